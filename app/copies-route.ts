@@ -15,9 +15,9 @@ export const copiesPage = (request: Request): Promise<Response> =>
     readsCodes: true,
   })
 
-export const syncCopies = (request: Request, actor: Actor, ask: OneMaterial): Promise<Response> =>
+export const syncCopies = (request: Request, actor: Actor, input: OneMaterial): Promise<Response> =>
   offlineSync(request, {
     deed: copyDeed,
-    take: (entry) => takeCopyDeed(actor, ask, entry),
-    view: () => copyDeskFor(actor, ask),
+    take: (entry) => takeCopyDeed(actor, input, entry),
+    view: () => copyDeskFor(actor, input),
   })

@@ -83,14 +83,14 @@ export async function offlinePage(
 }
 
 /** The door of the POST route. An entry has room for about 2,000 Chinese characters. */
-export const OFFLINE_DOOR = { writes: true, bytes: OFFLINE_BATCH * 6400 } as const
+export const OFFLINE_ROUTE_LIMITS = { writes: true, bytes: OFFLINE_BATCH * 6400 } as const
 
 const instant = z
   .number()
   .int()
   .min(0)
   .max(2 ** 45)
-const offlineAsk = z.object({
+const offlineInput = z.object({
   sentAt: instant,
   entries: z
     .array(z.object({ nonce: z.string().regex(/^[\w-]{12,64}$/), at: instant, deed: z.unknown() }))
@@ -114,13 +114,13 @@ export async function offlineSync<Schema extends z.ZodType, View>(
   { deed, take, view }: Sync<Schema, View>,
 ): Promise<Response> {
   // The deeds are read one by one, so that one which cannot be stored does not hold up the queue.
-  const ask = offlineAsk.safeParse(await request.json().catch(() => null))
-  if (!ask.success) return jsonAnswer({ code: "bad_input" }, 400)
+  const input = offlineInput.safeParse(await request.json().catch(() => null))
+  if (!input.success) return jsonAnswer({ code: "bad_input" }, 400)
   const arrived = clock.now().getTime()
   const refused: { nonce: string; refusal: Refusal }[] = []
-  for (const entry of ask.data.entries) {
+  for (const entry of input.data.entries) {
     const read = readInput(deed, entry.deed)
-    const at = new Date(correctedTime(entry.at, ask.data.sentAt, arrived))
+    const at = new Date(correctedTime(entry.at, input.data.sentAt, arrived))
     const taken = read.ok ? await take({ nonce: entry.nonce, at, deed: read.value }) : read
     if (!taken.ok) refused.push({ nonce: entry.nonce, refusal: taken.refusal })
   }

@@ -90,7 +90,7 @@ type OfficeEntry = {
   /** Not for door staff. */
   office?: true
   /** Only for those who may book a room. */
-  plans?: true
+  mayPlan?: true
   administrators?: true
   /** Who has the page where the administration is divided among three. */
   officer?: Officer | "all"
@@ -104,7 +104,7 @@ export const OFFICE_PAGES = {
   myTasks: { entry: "today", path: "/my-tasks", office: true },
   meetings: { entry: "meetings", path: "/meetings" },
   events: { entry: "meetings", path: "/events" },
-  neighbours: { entry: "meetings", path: "/neighbours", plans: true },
+  neighbours: { entry: "meetings", path: "/neighbours", mayPlan: true },
   rooms: { entry: "rooms", path: "/rooms", officer: "SYSTEM_ADMINISTRATOR" },
   venues: { entry: "rooms", path: "/venues" },
   directory: { entry: "directory", path: "/directory", office: true },
@@ -161,7 +161,7 @@ export const officePagesOf = (actor: UserActor): OfficePage[] =>
     const page: OfficeEntry = OFFICE_PAGES[key]
     if (isOfficer(actor.role)) return page.officer === actor.role || page.officer === "all"
     if (page.administrators) return actor.role === "ADMINISTRATOR"
-    if (page.plans) return mayBook(actor)
+    if (page.mayPlan) return mayBook(actor)
     return !page.office || actor.role !== "DOOR"
   })
 

@@ -1,5 +1,5 @@
 /** Processes requests and reports news, in a worker or on the page. */
-export type Engine<Ask> = { ask: (ask: Ask) => void; end: () => void }
+export type Engine<Ask> = { ask: (input: Ask) => void; end: () => void }
 
 /**
  * Runs work in a worker (a classic one, because older browsers have no module workers). Without workers, `inPage` runs it
@@ -10,7 +10,7 @@ export function workerEngine<Ask, News>(
   start: () => Worker,
   inPage: () => Engine<Ask>,
   tell: (news: News) => void,
-  kept: (ask: Ask, before: Ask | null) => Ask | null,
+  kept: (input: Ask, before: Ask | null) => Ask | null,
 ): Engine<Ask> {
   try {
     const worker = start()
@@ -23,10 +23,10 @@ export function workerEngine<Ask, News>(
       if (last) fallback.ask(last)
     }
     return {
-      ask: (ask) => {
-        last = kept(ask, last)
-        if (fallback) fallback.ask(ask)
-        else worker.postMessage(ask)
+      ask: (input) => {
+        last = kept(input, last)
+        if (fallback) fallback.ask(input)
+        else worker.postMessage(input)
       },
       end: () => {
         worker.terminate()

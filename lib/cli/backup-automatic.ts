@@ -27,9 +27,9 @@ export function automaticBackups(asked: Options, databaseUrl: string): Automatio
   const folder = backupFolder(asked.data)
   if (folder === null) return null
   const keep = keepOf(process.env.HUIWU_BACKUP_KEEP)
-  const ask: Automatic = { databaseUrl, folder, key: backupKey(asked), keep, now: clock.now }
+  const input: Automatic = { databaseUrl, folder, key: backupKey(asked), keep, now: clock.now }
   return {
-    beforeUpgrade: () => backUpBeforeUpgrade(ask),
-    start: () => repeat("backup", EVERY, async () => void (await backUpIfDue(ask))),
+    beforeUpgrade: () => backUpBeforeUpgrade(input),
+    start: () => repeat("backup", EVERY, async () => void (await backUpIfDue(input))),
   }
 }

@@ -52,13 +52,13 @@ async function tidy(folder: string, keep: Keep): Promise<void> {
 }
 
 /** Writes a back-up into the folder, reads it again to the end, and removes old ones. Returns the path. */
-async function makeOne(ask: Automatic, upgrade: boolean): Promise<string> {
-  const madeAt = ask.now()
-  await mkdir(ask.folder, { recursive: true, mode: 0o700 })
-  const file = path.join(ask.folder, backupName(madeAt, DEFAULT_ZONE, upgrade))
-  await writeBackup(ask.databaseUrl, file, { version: productVersion(), madeAt, key: ask.key })
-  await verifyBackup({ file, key: ask.key })
-  await tidy(ask.folder, ask.keep)
+async function makeOne(input: Automatic, upgrade: boolean): Promise<string> {
+  const madeAt = input.now()
+  await mkdir(input.folder, { recursive: true, mode: 0o700 })
+  const file = path.join(input.folder, backupName(madeAt, DEFAULT_ZONE, upgrade))
+  await writeBackup(input.databaseUrl, file, { version: productVersion(), madeAt, key: input.key })
+  await verifyBackup({ file, key: input.key })
+  await tidy(input.folder, input.keep)
   return file
 }
 
@@ -71,23 +71,23 @@ async function record(client: Client, startedAt: Date, finishedAt: Date, file: s
 }
 
 /** Backs the database up if it is due and no other server is at it. Failures are logged and kept for administrators. */
-export async function backUpIfDue(ask: Automatic): Promise<"made" | "failed" | "not due"> {
-  const client = new Client({ connectionString: ask.databaseUrl, connectionTimeoutMillis: 10_000 })
+export async function backUpIfDue(input: Automatic): Promise<"made" | "failed" | "not due"> {
+  const client = new Client({ connectionString: input.databaseUrl, connectionTimeoutMillis: 10_000 })
   client.on("error", () => undefined)
   await client.connect()
   try {
     const { rows } = await client.query<{ got: boolean }>("SELECT pg_try_advisory_lock($1) AS got", [BACKUP_LOCK])
-    if (!rows[0]?.got || !(await isDue(client, ask.now()))) return "not due"
-    const startedAt = ask.now()
+    if (!rows[0]?.got || !(await isDue(client, input.now()))) return "not due"
+    const startedAt = input.now()
     try {
-      const file = await makeOne(ask, false)
-      await record(client, startedAt, ask.now(), file, null)
+      const file = await makeOne(input, false)
+      await record(client, startedAt, input.now(), file, null)
       log.info("backup.made", { file })
       return "made"
     } catch (error) {
       const reason = reasonOf(error)
       log.error("backup.failed", { reason })
-      await record(client, startedAt, ask.now(), "", reason.slice(0, 500))
+      await record(client, startedAt, input.now(), "", reason.slice(0, 500))
       return "failed"
     }
   } finally {
@@ -96,9 +96,9 @@ export async function backUpIfDue(ask: Automatic): Promise<"made" | "failed" | "
 }
 
 /** Backs the database up before its structure changes. Without a back-up there is no upgrade. */
-export async function backUpBeforeUpgrade(ask: Automatic): Promise<void> {
+export async function backUpBeforeUpgrade(input: Automatic): Promise<void> {
   try {
-    const file = await makeOne(ask, true)
+    const file = await makeOne(input, true)
     console.log(`升级前已备份到 Backed up before the upgrade: ${file}`)
   } catch (error) {
     const reason = error instanceof LauncherError ? error.zh : reasonOf(error)

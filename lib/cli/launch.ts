@@ -25,35 +25,35 @@ export type Launch = Options & {
  * Starts the database, migrates it and keeps the web server running. Stops them in the opposite order on SIGTERM or
  * SIGINT, and returns when everything has ended.
  */
-export async function launch(ask: Launch): Promise<number> {
+export async function launch(input: Launch): Promise<number> {
   const stopped = new AbortController()
   const signalled = once(stopped.signal, "abort").then(() => undefined)
   const onSignal = (): void => stopped.abort()
   process.on("SIGTERM", onSignal)
   process.on("SIGINT", onSignal)
 
-  await portIsFree(ask.port, ask.host)
-  const database = await openDatabase(ask.data)
+  await portIsFree(input.port, input.host)
+  const database = await openDatabase(input.data)
   try {
     console.log(`${database.which.zh} — ${database.which.en}`)
     // Samples and databases of developers can be made again.
-    const isReal = ask.mode === "start" && !ask.prepare
-    const backups = isReal ? automaticBackups(ask, database.url) : null
-    const extra = { HUIWU_KEY_FINGERPRINT: (isReal && keyFingerprint(ask)) || "", ...ask.extra }
+    const isReal = input.mode === "start" && !input.prepare
+    const backups = isReal ? automaticBackups(input, database.url) : null
+    const extra = { HUIWU_KEY_FINGERPRINT: (isReal && keyFingerprint(input)) || "", ...input.extra }
     const { applied } = await migrate(database.url, undefined, backups?.beforeUpgrade)
     if (applied[0] === knownMigrations()[0]) console.log(`数据库已建立 Database created: ${applied.at(-1)}`)
     else if (applied.length > 0) console.log(`数据库已升级 Database upgraded: ${applied.join(", ")}`)
-    const prepared = await ask.prepare?.(database.url, stopped.signal).catch((error: unknown) => {
+    const prepared = await input.prepare?.(database.url, stopped.signal).catch((error: unknown) => {
       if (!stopped.signal.aborted) throw error
     })
     if (stopped.signal.aborted) return 0
     await grantToProgram(database.url, database.programUrl)
     console.log("正在启动网站 Starting the web server")
-    const address = publicAddress(ask)
+    const address = publicAddress(input)
     await keepServing({
-      start: () => serve({ ...ask, extra, databaseUrl: database.programUrl }),
-      ready: (child) => ready(child, ask),
-      answers: () => answers(ask),
+      start: () => serve({ ...input, extra, databaseUrl: database.programUrl }),
+      ready: (child) => ready(child, input),
+      answers: () => answers(input),
       signalled,
       onReady: async () => {
         backups?.start()
@@ -61,8 +61,8 @@ export async function launch(ask: Launch): Promise<number> {
         // Signals sent to npx or npm do not always reach this process.
         console.log(`停止 To stop: Ctrl-C, kill ${process.pid}`)
         if (prepared) console.log(prepared)
-        console.log(`\n${howToReach(ask)}`)
-        const link = ask.prepare
+        console.log(`\n${howToReach(input)}`)
+        const link = input.prepare
           ? null
           : await runApart<string | null>("lib/cli/claim-link", "claimLink", [database.url, address])
         if (link)

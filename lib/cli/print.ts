@@ -9,7 +9,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { chartWays } from "@/lib/session/documents/rules/chart/advice"
 import type { Paper } from "@/lib/session/documents/rules/paper"
 import { rareNames } from "@/lib/session/documents/rules/rare-names"
-import { type DocumentAsk, documentAsk, hasFormat } from "@/lib/session/documents/schema"
+import { type DocumentInput, documentInput, hasFormat } from "@/lib/session/documents/schema"
 import { makeFile } from "@/lib/session/documents/store/make-file"
 import { InputError, inputSentence, localeOf } from "./input-error"
 import { readPlanFile } from "./seat/plan-file"
@@ -19,9 +19,9 @@ import { snapshotOf } from "./seat/snapshot"
 const KINDS = ["seat-chart", "name-cards", "index", "sign-in", "table-plan", "photo", "read-aloud"] as const
 
 /** The choices of a paper are options of the same name: --size a4, --part stage … */
-const CHOICES = Object.keys(documentAsk.shape).filter((name) => !["kind", "version", "meeting"].includes(name))
+const CHOICES = Object.keys(documentInput.shape).filter((name) => !["kind", "version", "meeting"].includes(name))
 
-type Asked = { ask: DocumentAsk; plan: string; output: string }
+type Asked = { ask: DocumentInput; plan: string; output: string }
 
 function read(argv: readonly string[]): Asked {
   const text = { type: "string" } as const
@@ -45,22 +45,22 @@ function read(argv: readonly string[]): Asked {
   if (!plan) throw new InputError("option", { problem: "--plan" })
   if (!output) throw new InputError("option", { problem: "-o" })
   const format = /\.(xlsx|svg|png)$/i.exec(output)?.[1]?.toLowerCase() ?? "pdf"
-  const ask = documentAsk.safeParse({ format, ...rest, kind, version: "draft", meeting: "meeting" })
-  if (ask.success && !hasFormat(ask.data)) throw new InputError("no_such_format", { kind: ask.data.kind, format })
-  if (ask.success) return { ask: ask.data, plan, output }
-  const option = String(ask.error.issues[0]?.path[0] ?? "")
+  const input = documentInput.safeParse({ format, ...rest, kind, version: "draft", meeting: "meeting" })
+  if (input.success && !hasFormat(input.data)) throw new InputError("no_such_format", { kind: input.data.kind, format })
+  if (input.success) return { ask: input.data, plan, output }
+  const option = String(input.error.issues[0]?.path[0] ?? "")
   throw new InputError("option", { problem: `--${option} ${rest[option] ?? ""}`.trim() })
 }
 
 /** What will not be legible on this paper: characters without a glyph, and names on a chart that are too small. */
-function warnings(paper: Paper, ask: DocumentAsk, t: Say<"commands">): string[] {
-  const meetingId = ask.meeting ?? ""
-  const rare = rareNames(paper, meetingId, printFontCoverage(ask.kind === "name-cards" ? "serif" : "sans"))
+function warnings(paper: Paper, input: DocumentInput, t: Say<"commands">): string[] {
+  const meetingId = input.meeting ?? ""
+  const rare = rareNames(paper, meetingId, printFontCoverage(input.kind === "name-cards" ? "serif" : "sans"))
   const names = [...new Set(rare.map(({ name, characters }) => `${name}（${characters}）`))]
   const boxes = names.length > 0 ? [t("print.missingGlyphs", { names: listed(names, paper.locale) })] : []
   const way =
-    ask.kind === "seat-chart" && ask.format !== "xlsx"
-      ? chartWays(paper, meetingId, ask).find(({ size, tiles }) => size === ask.size && tiles === ask.tiles)
+    input.kind === "seat-chart" && input.format !== "xlsx"
+      ? chartWays(paper, meetingId, input).find(({ size, tiles }) => size === input.size && tiles === input.tiles)
       : undefined
   if (!way || way.readable) return boxes
   const better = way.better ? t("print.better", way.better) : t("print.sections")

@@ -50,35 +50,35 @@ export async function portIsFree(port: number, host: string | undefined): Promis
  * Starts the web server as a child process in its own process group, so that Ctrl-C reaches only the launcher, which
  * stops everything in order.
  */
-export function serve(ask: Serve): ChildProcess {
-  const address = publicAddress(ask)
+export function serve(input: Serve): ChildProcess {
+  const address = publicAddress(input)
   const env = {
-    ...(ask.mode === "start" ? ALLOCATOR : {}),
+    ...(input.mode === "start" ? ALLOCATOR : {}),
     ...process.env,
-    DATABASE_URL: ask.databaseUrl,
+    DATABASE_URL: input.databaseUrl,
     DATABASE_OWNER_URL: undefined,
-    NEXTAUTH_SECRET: sessionSecret(ask.data),
+    NEXTAUTH_SECRET: sessionSecret(input.data),
     NEXTAUTH_URL: address,
     HUIWU_URL: address,
     HUIWU_ROOT: productRoot(),
-    HUIWU_DATA: ask.data,
+    HUIWU_DATA: input.data,
     HUIWU_LAUNCHER_PID: String(process.pid),
-    NODE_ENV: ask.mode === "dev" ? "development" : "production",
+    NODE_ENV: input.mode === "dev" ? "development" : "production",
     NEXT_TELEMETRY_DISABLED: "1",
-    ...(ask.tls ? { HUIWU_TLS_KEY: path.resolve(ask.tls.key), HUIWU_TLS_CERT: path.resolve(ask.tls.cert) } : {}),
-    ...ask.extra,
+    ...(input.tls ? { HUIWU_TLS_KEY: path.resolve(input.tls.key), HUIWU_TLS_CERT: path.resolve(input.tls.cert) } : {}),
+    ...input.extra,
   } as NodeJS.ProcessEnv
   readEnv(env)
   const next = path.join(productRoot(), "node_modules/next/dist/bin/next")
-  const asked = [ask.mode, "-p", String(ask.port), ...(ask.host ? ["-H", ask.host] : [])]
+  const asked = [input.mode, "-p", String(input.port), ...(input.host ? ["-H", input.host] : [])]
   const https = pathToFileURL(path.join(productRoot(), "lib/cli/tls-server.mjs")).href
-  const options = [...(ask.mode === "start" ? heapOptions() : []), ...(ask.tls ? ["--import", https] : [])]
+  const options = [...(input.mode === "start" ? heapOptions() : []), ...(input.tls ? ["--import", https] : [])]
   const args = [...options, next, ...asked]
   return spawn(process.execPath, args, {
     cwd: productRoot(),
     env,
     detached: true,
-    stdio: ["ignore", ask.output ?? "inherit", ask.output ?? "inherit"],
+    stdio: ["ignore", input.output ?? "inherit", input.output ?? "inherit"],
   })
 }
 

@@ -2,7 +2,7 @@ import { parseArgs } from "node:util"
 import { normaliseLoginName } from "@/lib/core/accounts/schema"
 import {
   type CreateToken,
-  createTokenAsk,
+  createTokenInput,
   MOST_TOKEN_DAYS,
   MOST_TOKENS,
   TOKEN_AREAS,
@@ -51,31 +51,31 @@ export async function run(argv: string[]): Promise<number> {
   const [verb, name, ...more] = positionals
   if (verb !== "create" || name === undefined || more.length > 0 || !values.user)
     throw new UsageError(`用法：${USAGE}`, `Usage: ${USAGE}`)
-  const ask = createTokenAsk.safeParse({
+  const input = createTokenInput.safeParse({
     name,
     writes: values.write,
     privateFields: values.private,
     areas: values.areas?.split(",").map((area) => area.trim()),
     days: values.days === undefined ? undefined : Number(values.days),
   })
-  if (!ask.success) {
-    const [zh, en] = FAULTS[String(ask.error.issues[0]?.path[0])] ?? [USAGE, USAGE]
+  if (!input.success) {
+    const [zh, en] = FAULTS[String(input.error.issues[0]?.path[0])] ?? [USAGE, USAGE]
     throw new UsageError(zh, en)
   }
   const loginName = normaliseLoginName(values.user)
   const database = await visitDatabase(options(values.data === undefined ? [] : ["--data", values.data]).data)
   try {
-    return await onDatabase(database.url, () => create(loginName, ask.data, values.json))
+    return await onDatabase(database.url, () => create(loginName, input.data, values.json))
   } finally {
     await database.stop()
   }
 }
 
-async function create(loginName: string, ask: CreateToken, json: boolean): Promise<number> {
+async function create(loginName: string, input: CreateToken, json: boolean): Promise<number> {
   const { db } = await import("@/lib/platform/db")
   const { createToken } = await import("@/lib/integration/tokens/store/tokens")
   const user = await db().user.findUnique({ where: { loginName }, select: { id: true } })
-  const made = user && (await createToken(OPERATOR, user.id, ask, clock.now()))
+  const made = user && (await createToken(OPERATOR, user.id, input, clock.now()))
   if (made?.ok) {
     if (!json) console.error("令牌仅显示一次，请妥善保存。 The token is shown only this once; keep it safe.")
     console.log(json ? JSON.stringify(made.value) : made.value.token)

@@ -11,7 +11,7 @@ export type Queued<Deed> = { readonly nonce: string; readonly at: number; readon
 /** An entry as a store gets it: `at` is corrected for the device's clock, and never lies in the future. */
 export type Received<Deed> = { readonly nonce: string; readonly at: Date; readonly deed: Deed }
 
-export type OfflineAsk<Deed> = { readonly entries: readonly Queued<Deed>[]; readonly sentAt: number }
+export type OfflineInput<Deed> = { readonly entries: readonly Queued<Deed>[]; readonly sentAt: number }
 
 /** Every entry of the request that is not named in `refused` has been taken, and `view` includes it. */
 export type OfflineAnswer<View> = {

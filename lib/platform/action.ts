@@ -20,8 +20,8 @@ export type NotSignedIn = { readonly code: "not_signed_in" }
 export function formAction<S extends z.ZodType, T, R extends Refusal>(
   name: string,
   schema: S,
-  handler: (actor: UserActor, ask: z.output<S>) => Promise<Outcome<T, R>>,
-  afterwards?: (ask: z.output<S>, value: T) => void,
+  handler: (actor: UserActor, input: z.output<S>) => Promise<Outcome<T, R>>,
+  afterwards?: (input: z.output<S>, value: T) => void,
 ): (input: z.input<S>) => Promise<Outcome<T, R | BadInput | NotSignedIn | Undone["refusal"] | Unreadable | NotSaved>> {
   return reading(schema, async (input: z.input<S>) => {
     let actor: UserActor | null = null
@@ -45,12 +45,12 @@ export function formAction<S extends z.ZodType, T, R extends Refusal>(
 export const timedAction = <S extends z.ZodType, T, R extends Refusal>(
   name: string,
   schema: S,
-  store: (actor: UserActor, ask: z.output<S>, now: Date) => Promise<Outcome<T, R>>,
+  store: (actor: UserActor, input: z.output<S>, now: Date) => Promise<Outcome<T, R>>,
   afterwards?: () => void,
 ) =>
   formAction(
     name,
     schema,
-    (actor, ask) => store(actor, ask, clock.now()),
+    (actor, input) => store(actor, input, clock.now()),
     () => afterwards?.(),
   )

@@ -26,7 +26,7 @@ function tooMany(participationId: string, now: number): boolean {
 export const delegateForm = <D extends DelegateActor, S extends z.ZodType>(
   name: string,
   schema: S,
-  handler: (delegate: D, ask: z.output<S>) => Promise<Outcome<string>>,
+  handler: (delegate: D, input: z.output<S>) => Promise<Outcome<string>>,
 ) =>
   reading(schema, async (delegate: D, fields: unknown): Promise<Outcome<string>> => {
     if (tooMany(delegate.participationId, Date.now())) return refuse({ code: "too_many_forms" })

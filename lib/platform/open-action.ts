@@ -13,7 +13,7 @@ import { refuseTrouble } from "./trouble"
 export function openAction<S extends z.ZodType, T, R extends Refusal>(
   name: string,
   schema: S,
-  handler: (ask: z.output<S>) => Promise<Outcome<T, R>>,
+  handler: (input: z.output<S>) => Promise<Outcome<T, R>>,
 ): (input: z.input<S>) => Promise<Outcome<T, R | BadInput | Unreadable | NotSaved>> {
   return reading(schema, async (input: z.input<S>) => {
     const read = readInput(schema, input)

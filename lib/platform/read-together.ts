@@ -9,7 +9,7 @@ type Waiting<Ask, Row> = { ask: Ask; resolve: (row: Row | undefined) => void; re
  */
 export function readTogether<Ask, Row>(
   read: (tx: Tx, asks: readonly Ask[]) => Promise<readonly (Row & { nth: number })[]>,
-): (tx: Tx, ask: Ask) => Promise<Row | undefined> {
+): (tx: Tx, input: Ask) => Promise<Row | undefined> {
   const waiting: Waiting<Ask, Row>[] = []
   let reading = false
   const send = async (batch: readonly Waiting<Ask, Row>[]): Promise<void> => {

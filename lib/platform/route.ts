@@ -10,7 +10,7 @@ import { isFromOwnPages } from "./own-origin"
 import { BODY_SECONDS, bodyWithin, refuseBody } from "./request-body"
 import { troubleCode } from "./trouble"
 
-type Door = {
+type RouteLimits = {
   /** Largest body in bytes. Without it the handler gets none. */
   readonly bytes?: number
   /** Seconds in which the body must have arrived; 15 by default. */
@@ -25,7 +25,7 @@ type Door = {
 
 type Handler<C> = (request: Request, context: C) => Promise<Response>
 
-const doors = new WeakMap<object, Door>()
+const limitsByHandler = new WeakMap<object, RouteLimits>()
 const refused = (status: number): Response => new Response(null, { status, headers: { "Cache-Control": "no-store" } })
 
 /** One sentence for a user whose work was not done, or met trouble with the database. Other errors are rethrown. */
@@ -48,25 +48,25 @@ async function refuseInWords(request: Request, error: unknown): Promise<Response
  * memory. `handler` gets the request with its body read. Users who ask for too much at once are told so (429),
  * and everybody when the database is in trouble (503).
  */
-export function route<C>(door: Door, handler: Handler<C>): Handler<C> {
+export function route<C>(limits: RouteLimits, handler: Handler<C>): Handler<C> {
   const admit: Handler<C> = async (request, context) => {
     const { pathname, searchParams } = new URL(request.url)
-    const own = (status: number, refusal: Refusal) => door.refuse?.(request, status, refusal)
+    const own = (status: number, refusal: Refusal) => limits.refuse?.(request, status, refusal)
     if (!isReadablePath(pathname)) return own(404, { code: "no_such_address" }) ?? refused(404)
     const fields = unreadableParameters(searchParams)
     if (fields.length > 0) return own(400, { code: "bad_input", fields }) ?? refuseParameters(fields)
-    if (door.writes && !isFromOwnPages(request.headers)) return own(403, { code: "not_allowed" }) ?? refused(403)
-    if (door.signedIn && !(await currentActor())) return refused(401)
+    if (limits.writes && !isFromOwnPages(request.headers)) return own(403, { code: "not_allowed" }) ?? refused(403)
+    if (limits.signedIn && !(await currentActor())) return refused(401)
     if (request.method === "GET" || request.method === "HEAD") return handler(request, context)
-    const limits = { bytes: door.bytes ?? 0, seconds: door.seconds ?? BODY_SECONDS }
-    const body = await bodyWithin(request, limits)
+    const bounds = { bytes: limits.bytes ?? 0, seconds: limits.seconds ?? BODY_SECONDS }
+    const body = await bodyWithin(request, bounds)
     if (body === 400) return own(body, { code: "json_broken", line: 1 }) ?? refused(body)
     if (typeof body === "number") {
       const refusal =
         body === 408
-          ? { code: "post_too_slow", seconds: limits.seconds }
-          : { code: "post_too_large", most: limits.bytes }
-      return own(body, refusal) ?? refuseBody(body, limits, request.headers)
+          ? { code: "post_too_slow", seconds: bounds.seconds }
+          : { code: "post_too_large", most: bounds.bytes }
+      return own(body, refusal) ?? refuseBody(body, bounds, request.headers)
     }
     const { url, method, headers } = request
     const read = new Request(url, { method, headers, body: body.byteLength > 0 ? body : null })
@@ -74,9 +74,9 @@ export function route<C>(door: Door, handler: Handler<C>): Handler<C> {
   }
   const guarded: Handler<C> = (request, context) =>
     admit(request, context).catch((error: unknown) => refuseInWords(request, error))
-  doors.set(guarded, door)
+  limitsByHandler.set(guarded, limits)
   return guarded
 }
 
 /** What the door of a route handler asks for; undefined for a function that has none. */
-export const doorOf = (handler: object): Door | undefined => doors.get(handler)
+export const limitsOf = (handler: object): RouteLimits | undefined => limitsByHandler.get(handler)

@@ -1,5 +1,5 @@
 import { detailChecks, type EventPart, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
-import { type Chosen, defineChecks, severityOf } from "@/lib/core/findings/rules/find"
+import { type ChosenSeverities, defineChecks, severityOf } from "@/lib/core/findings/rules/find"
 import type { Check, Found } from "@/lib/core/findings/schema"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { beginningWithin, scheduledOf } from "@/lib/core/meetings/rules/upcoming"
@@ -50,7 +50,7 @@ const gravityOf = ({ code, severity }: SeatingFinding): Pick<Found<Code>, "code"
   code === "constraint_broken" ? { code, severity, atMost: severity } : { code, severity }
 
 /** The findings of one plan with the chosen severities, without hidden ones, gravest first. */
-export const chosenFindings = (findings: readonly SeatingFinding[], chosen: Chosen): SeatingFinding[] =>
+export const chosenFindings = (findings: readonly SeatingFinding[], chosen: ChosenSeverities): SeatingFinding[] =>
   findings
     .flatMap((finding) => {
       const severity = severityOf(gravityOf(finding), CHECKS[finding.code], chosen)

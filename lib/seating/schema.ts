@@ -154,26 +154,26 @@ const seatMove = z.object({
 export type SeatMove = z.output<typeof seatMove>
 
 const plan = { eventId: idInput, planId: idInput }
-export const createPlanAsk = z.object({ eventId: idInput, meetingId: idInput })
-export const planAsk = z.object(plan)
-export const arrangeAsk = z.object({ ...plan, settings: seatingSettings })
-export const movesAsk = z.object({ ...plan, moves: z.array(seatMove).min(1).max(20_000) })
-export const lockAsk = z.object({
+export const createPlanInput = z.object({ eventId: idInput, meetingId: idInput })
+export const planInput = z.object(plan)
+export const arrangeInput = z.object({ ...plan, settings: seatingSettings })
+export const movesInput = z.object({ ...plan, moves: z.array(seatMove).min(1).max(20_000) })
+export const lockInput = z.object({
   ...plan,
   participationIds: z.array(idInput).min(1).max(20_000),
   locked: z.boolean(),
 })
-export const reopenSeatsAsk = z.object({ ...plan, seatIds: z.array(seatId).min(1).max(2000) })
-export const shareHallAsk = z.object({ ...plan, fromPlanId: idInput })
-export const copyPlanAsk = z.object({ ...plan, fromPlanId: idInput })
-export type CreatePlanAsk = z.output<typeof createPlanAsk>
-export type PlanAsk = z.output<typeof planAsk>
-export type ArrangeAsk = z.output<typeof arrangeAsk>
-export type MovesAsk = z.output<typeof movesAsk>
-export type LockAsk = z.output<typeof lockAsk>
-export type ReopenSeatsAsk = z.output<typeof reopenSeatsAsk>
-export type ShareHallAsk = z.output<typeof shareHallAsk>
-export type CopyPlanAsk = z.output<typeof copyPlanAsk>
+export const reopenSeatsInput = z.object({ ...plan, seatIds: z.array(seatId).min(1).max(2000) })
+export const shareHallInput = z.object({ ...plan, fromPlanId: idInput })
+export const copyPlanInput = z.object({ ...plan, fromPlanId: idInput })
+export type CreatePlanInput = z.output<typeof createPlanInput>
+export type PlanInput = z.output<typeof planInput>
+export type ArrangeInput = z.output<typeof arrangeInput>
+export type MovesInput = z.output<typeof movesInput>
+export type LockInput = z.output<typeof lockInput>
+export type ReopenSeatsInput = z.output<typeof reopenSeatsInput>
+export type ShareHallInput = z.output<typeof shareHallInput>
+export type CopyPlanInput = z.output<typeof copyPlanInput>
 
 /** The stored settings of a plan: choices, seats for companions, reserves, decisions about tables. */
 export const planState = seatingSettings.extend({

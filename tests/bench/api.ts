@@ -1,6 +1,6 @@
 import http from "node:http"
 import { setTimeout as pause } from "node:timers/promises"
-import { createTokenAsk } from "@/lib/integration/tokens/schema"
+import { createTokenInput } from "@/lib/integration/tokens/schema"
 import { createToken } from "@/lib/integration/tokens/store/tokens"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { API_ROOT, REQUESTS_A_MINUTE } from "@/lib/workflows/api/schema/common"
@@ -97,7 +97,12 @@ export async function bench(): Promise<BenchLine[]> {
   const tokens: string[] = []
   const ready = await stage(async ({ id }) => {
     while (tokens.length < ROUNDS + 2) {
-      const made = await createToken(THE_PROGRAM, id, createTokenAsk.parse({ name: "bench", writes: true }), new Date())
+      const made = await createToken(
+        THE_PROGRAM,
+        id,
+        createTokenInput.parse({ name: "bench", writes: true }),
+        new Date(),
+      )
       if (!made.ok) throw new Error(made.refusal.code)
       tokens.push(made.value.token)
     }

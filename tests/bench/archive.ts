@@ -2,7 +2,7 @@ import { must } from "@/lib/cli/demo/must"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { itemsOfArchive } from "@/lib/workflows/archive/queries/stored"
-import { archiveFileAsk } from "@/lib/workflows/archive/schema"
+import { archiveFileInput } from "@/lib/workflows/archive/schema"
 import { beginGathering } from "@/lib/workflows/archive/store/archive"
 import { downloadArchive } from "@/lib/workflows/event-file/store/with-archive"
 import { largeEvent, publishUnchecked } from "../support/large-event"
@@ -18,7 +18,7 @@ async function archived(actor: UserActor, name: string, size: Parameters<typeof 
   const when = { now: new Date(), locale: "zh-CN" } as const
   const start = performance.now()
   must("gathering", await beginGathering(actor, { eventId }, when.now))
-  const zip = must("zip", await downloadArchive(actor, archiveFileAsk.parse({ eventId }), when))
+  const zip = must("zip", await downloadArchive(actor, archiveFileInput.parse({ eventId }), when))
   const took = performance.now() - start
   const items = await itemsOfArchive(eventId)
   const { unmade } = await db().archive.findUniqueOrThrow({ where: { eventId } })

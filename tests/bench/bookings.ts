@@ -6,7 +6,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { migrate } from "@/lib/platform/migrate"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
-import { createBookingAsk } from "@/lib/schedule/bookings/schema"
+import { createBookingInput } from "@/lib/schedule/bookings/schema"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { updateBooking } from "@/lib/schedule/bookings/store/update"
 import { randomOf } from "../support/random"
@@ -145,7 +145,7 @@ async function throughStore(actors: readonly UserActor[], roomId: string): Promi
   const own = new Map<number, { bookingId: string; revision: number }>()
   return movers(async (writer, n) => {
     const actor = actors[writer] as UserActor
-    const fields = createBookingAsk.parse({ roomId, title: `${writer}`, ...slot(n) })
+    const fields = createBookingInput.parse({ roomId, title: `${writer}`, ...slot(n) })
     const mine = own.get(writer)
     const outcome = mine
       ? await updateBooking(actor, { ...fields, ...mine }, NOW)
@@ -166,8 +166,8 @@ async function booking(actors: readonly UserActor[], roomId: string): Promise<nu
   await Promise.all(
     actors.map(async (actor, writer) => {
       for (let n = 0; n < OWN; n += 1) {
-        const ask = createBookingAsk.parse({ roomId, title: `${writer}`, ...slot(n * WRITERS + writer) })
-        const outcome = await createBooking(actor, ask, NOW)
+        const input = createBookingInput.parse({ roomId, title: `${writer}`, ...slot(n * WRITERS + writer) })
+        const outcome = await createBooking(actor, input, NOW)
         if (!outcome.ok) throw new Error(outcome.refusal.code)
       }
     }),

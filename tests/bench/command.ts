@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { repairRoster } from "@/lib/day/duty/rules/propose"
 import { runState } from "@/lib/day/run-sheet/rules/run"
 import type { LiveNews } from "@/lib/day/run-sheet/schema"
@@ -49,12 +49,12 @@ function rosterFigures(): BenchLine[] {
   ]
 }
 
-async function withSheet(actor: UserActor, ask: MeetingInEvent): Promise<string[]> {
-  const { eventId, meetingId } = ask
+async function withSheet(actor: UserActor, input: MeetingInEvent): Promise<string[]> {
+  const { eventId, meetingId } = input
   await db().agendaItem.createMany({
     data: ["听取政府工作报告", "表决选举办法", "选举"].map((title, position) => ({ meetingId, title, position })),
   })
-  accepted(await draftRunSheet(actor, { ...ask, template: "opening", revision: null }))
+  accepted(await draftRunSheet(actor, { ...input, template: "opening", revision: null }))
   const ids = Array.from({ length: PHONES }, (_, at) => `deputy-${2999 - at}`)
   await db().participation.updateMany({ where: { id: { in: ids } }, data: { category: "STAFF" } })
   return accepted(await linkTokensFor(actor, eventId, ids)).map(({ path }) => path)
@@ -67,8 +67,8 @@ export async function bench(): Promise<BenchLine[]> {
     data,
     cookie: session,
     made,
-  } = await congressWithDoors(3000, DOORS, async (actor, ask) => {
-    links = await withSheet(actor, ask)
+  } = await congressWithDoors(3000, DOORS, async (actor, input) => {
+    links = await withSheet(actor, input)
   })
   const { eventId, meetingId } = made
   process.env.HUIWU_CLOCK = "2027-01-12T00:30:00Z"

@@ -1,11 +1,11 @@
 import { must } from "@/lib/cli/demo/must"
-import { saveMaterialAsk } from "@/lib/day/materials/schema/asks"
+import { saveMaterialInput } from "@/lib/day/materials/schema/inputs"
 import { saveMaterial } from "@/lib/day/materials/store/edit"
 import { setMaterialState } from "@/lib/day/materials/store/holders"
 import type { UserActor } from "@/lib/kernel/actor"
-import { busesFor } from "@/lib/logistics/buses/queries/desk"
+import { busesFor } from "@/lib/logistics/buses/queries/page-data"
 import { proposeRiders } from "@/lib/logistics/buses/rules/propose"
-import { saveBusAsk, saveRunsAsk } from "@/lib/logistics/buses/schema/asks"
+import { saveBusInput, saveRunsInput } from "@/lib/logistics/buses/schema/inputs"
 import { saveBus, saveRuns } from "@/lib/logistics/buses/store/buses"
 import { adoptRiders } from "@/lib/logistics/buses/store/riders"
 import { usualNights } from "@/lib/logistics/lodging/rules/needs"
@@ -14,10 +14,10 @@ import { writeRooms } from "@/lib/logistics/lodging/store/hotels"
 import { writeNeeds } from "@/lib/logistics/lodging/store/needs"
 import { inLodging, openLodging } from "@/lib/logistics/lodging/store/open"
 import { writeStays } from "@/lib/logistics/lodging/store/write"
-import { planMealsAsk } from "@/lib/logistics/meals/schema/asks"
+import { planMealsInput } from "@/lib/logistics/meals/schema/inputs"
 import { planMeals } from "@/lib/logistics/meals/store/sittings"
 import { coverageFor } from "@/lib/workflows/coverage/queries"
-import { handbookAsk } from "@/lib/workflows/handbook/schema"
+import { handbookInput } from "@/lib/workflows/handbook/schema"
 import { printHandbook } from "@/lib/workflows/handbook/store/print"
 import { forgetFindings } from "@/lib/workflows/readiness/queries/stream"
 import { largeEvent, publishUnchecked } from "../support/large-event"
@@ -57,13 +57,17 @@ async function seatOnBuses(actor: UserActor, eventId: string, meetingIds: readon
   for (const at of numbers(70))
     must(
       "bus",
-      await saveBus(actor, saveBusAsk.parse({ eventId, name: `${at + 1}号车`, seats: 49, stop: "宾馆门前" }), NOW),
+      await saveBus(actor, saveBusInput.parse({ eventId, name: `${at + 1}号车`, seats: 49, stop: "宾馆门前" }), NOW),
     )
   const desk = async () => must("buses", (await busesFor(actor, eventId, NOW)) ?? undefined)
   const busIds = (await desk()).buses.map(({ id }) => id)
   must(
     "runs",
-    await saveRuns(actor, saveRunsAsk.parse({ eventId, meetingIds, busIds, before: 40, after: 10, minutes: 15 }), NOW),
+    await saveRuns(
+      actor,
+      saveRunsInput.parse({ eventId, meetingIds, busIds, before: 40, after: 10, minutes: 15 }),
+      NOW,
+    ),
   )
   const wish = { anew: false, lodgedOnly: false }
   const filled = await desk()
@@ -83,10 +87,10 @@ async function feedAndSupply(actor: UserActor, eventId: string): Promise<void> {
   const days = { firstDay: "2027-01-12", lastDay: "2027-01-15" }
   must(
     "meals",
-    await planMeals(actor, planMealsAsk.parse({ eventId, ...days, meals, place: "餐厅", waveSize: 800 }), NOW),
+    await planMeals(actor, planMealsInput.parse({ eventId, ...days, meals, place: "餐厅", waveSize: 800 }), NOW),
   )
   for (const at of numbers(12)) {
-    const fields = saveMaterialAsk.parse({
+    const fields = saveMaterialInput.parse({
       eventId,
       number: at + 1,
       title: `文件${at + 1}`,
@@ -112,7 +116,7 @@ export async function bench(): Promise<BenchLine[]> {
     const warm = await middleOf(5, table)
     const before = process.memoryUsage().rss
     const print = async () =>
-      must("handbook", await printHandbook(actor, handbookAsk.parse({ eventId, form: "booklet" }), when))
+      must("handbook", await printHandbook(actor, handbookInput.parse({ eventId, form: "booklet" }), when))
     const printing = await middleOf(1, print)
     const memory = (process.memoryUsage().rss - before) / 2 ** 20
     return [

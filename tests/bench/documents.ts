@@ -3,7 +3,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { renderPdf } from "@/lib/platform/typst"
 import { buildDocument } from "@/lib/session/documents/rules/build"
 import type { Paper } from "@/lib/session/documents/rules/paper"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { bigHall, person, planOf } from "../support/paper-plan"
 import type { BenchLine } from "./line"
 
@@ -30,7 +30,7 @@ function paper(count: number, rows: number, perRow: number): Paper {
 /** Milliseconds from the plan to the bytes of the PDF. */
 function time(of: Paper, kind: string, size = "a3"): number {
   const started = performance.now()
-  const built = buildDocument(of, documentAsk.parse({ kind, meeting: "opening", size }), new Map())
+  const built = buildDocument(of, documentInput.parse({ kind, meeting: "opening", size }), new Map())
   if (!built) throw new Error(`${kind}: nothing to print`)
   renderPdf(built.template, built.data, { tags: built.tags })
   return performance.now() - started

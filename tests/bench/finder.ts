@@ -3,8 +3,8 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes, overlaps, toMinutes } from "@/lib/kernel/interval"
 import { instantOf, minuteOfDay } from "@/lib/kernel/zoned"
-import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { type Finder, finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
+import { inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import { momentOf } from "@/lib/schedule/conflicts/rules/finder/moment"
 import { roomFits } from "@/lib/schedule/conflicts/rules/finder/room-fits"
 import { timeReasons } from "@/lib/schedule/conflicts/rules/finder/time-reasons"
@@ -105,10 +105,10 @@ function fastest(runs: number, work: () => void): number {
 /** Finding a place and a time: 640 times × 5 rooms with reasons, and all of 60 rooms at one time. Fastest of several runs. */
 export async function bench(): Promise<BenchLine[]> {
   const prepared = prepare(plan(5, 7))
-  const ask = askOfMeeting(prepared.meetings.get("x") as MeetingPlan, prepared)
+  const input = inputOfMeeting(prepared.meetings.get("x") as MeetingPlan, prepared)
   let free = 0
   const five = fastest(7, () => {
-    free = found(finderFor(ask, prepared))
+    free = found(finderFor(input, prepared))
   })
   let plain = 0
   const naive = fastest(2, () => {
@@ -116,7 +116,7 @@ export async function bench(): Promise<BenchLine[]> {
   })
   if (free !== plain) throw new Error(`the finder finds ${free}, asking everything plainly finds ${plain}`)
   const many = prepare(plan(60, 8))
-  const finder = finderFor(askOfMeeting(many.meetings.get("x") as MeetingPlan, many), many)
+  const finder = finderFor(inputOfMeeting(many.meetings.get("x") as MeetingPlan, many), many)
   const sixty = fastest(50, () => roomFits(finder, { from: start + 60, to: start + 120 }))
   return [
     {

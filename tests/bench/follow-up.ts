@@ -33,8 +33,10 @@ async function importItems(actor: UserActor, first: number, last: number): Promi
     ].join()
   })
   const bytes = new TextEncoder().encode(["督办事项,承办单位,交办日期,期限,办结日期,进展情况", ...rows].join("\n"))
-  const ask = { file: { name: "台账.csv", bytes }, choices: null }
-  accepted(await importLedger(actor, { ...ask, digest: accepted(await previewLedger(actor, ask, NOW)).digest }, NOW))
+  const input = { file: { name: "台账.csv", bytes }, choices: null }
+  accepted(
+    await importLedger(actor, { ...input, digest: accepted(await previewLedger(actor, input, NOW)).digest }, NOW),
+  )
   await db().$executeRaw`VACUUM ANALYZE`
 }
 

@@ -8,7 +8,7 @@ import { db } from "@/lib/platform/db"
 import { migrate } from "@/lib/platform/migrate"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
-import { changeAsk } from "@/lib/workflows/late-change/schema"
+import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { printChange } from "@/lib/workflows/late-change/store/papers"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
@@ -61,11 +61,11 @@ export async function bench(): Promise<BenchLine[]> {
   const access = await eventFor(actor, eventId)
   if (!access) throw new Error("no event")
   const happened = { what: "leave", who: WHO, scope: "event", reason: "住院", approvedBy: "李秋实" }
-  const ask = changeAsk.parse({ eventId, happened })
-  const found = await took(() => workOut(access.event, ask, NOW))
+  const input = changeInput.parse({ eventId, happened })
+  const found = await took(() => workOut(access.event, input, NOW))
   const { shown = "" } = found.value ?? {}
   const written = await took(async () => {
-    const { changeId, versionId } = done(await confirmChange(actor, { ...ask, shown, publish: true, ahead: "" }, NOW))
+    const { changeId, versionId } = done(await confirmChange(actor, { ...input, shown, publish: true, ahead: "" }, NOW))
     done(await confirmUrgent(checker, versionId ?? "", NOW))
     return changeId
   })

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
-import { noticeSettingsAsk } from "@/lib/core/notices/schema"
+import { noticeSettingsInput } from "@/lib/core/notices/schema"
 import { saveNoticeSettings } from "@/lib/core/notices/store/rounds"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -29,7 +29,7 @@ async function telling(actor: UserActor, { eventId, plenaries }: LargeEvent): Pr
   const smtp = await startMailServer({ reads: false })
   await switchOn({ kind: "mail", url: smtp.url, sign: "huiwu@example.cn" })
   await db().$executeRaw`UPDATE "Person" SET email = id || '@example.cn'`
-  accepted(await saveNoticeSettings(actor, noticeSettingsAsk.parse({ eventId, invitations: true })))
+  accepted(await saveNoticeSettings(actor, noticeSettingsInput.parse({ eventId, invitations: true })))
   const first = await middleOf(1, () => publishUnchecked(actor, eventId, NOW))
   const invited = await db().invitation.count()
   let version = await uncheckedVersion(actor, eventId)

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process"
 import { writeFileSync } from "node:fs"
 import path from "node:path"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
-import { leadGroundOf } from "@/lib/core/events/queries/deadlines"
+import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -56,16 +56,16 @@ async function inStore(actor: UserActor) {
     () => findingStream(event),
     () => forgetFindings(eventId),
   )
-  const ground = {
+  const context = {
     now: NOW,
     zone: event.zone,
-    leadGround: await leadGroundOf(event),
+    leadGround: await leadContextOf(event),
     staff,
     meetings: meetings.map(({ id, title }) => ({ id, title, cancelled: false })),
   }
   const parsed = warm(
     () => "明天下午3点前 钱春 摆好桌牌 @全体会议",
-    (typed) => readTaskLine(typed, ground),
+    (typed) => readTaskLine(typed, context),
   ).ms
   const from = performance.now()
   const bytes =

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises"
 import { MATTERS } from "@/lib/cli/demo/parts/suggestion-matters"
 import { similarForAuthor, similarLines } from "@/lib/deputies/suggestions/queries/similar"
-import { intakeAsk, type LinkedAuthor, ownDraftAsk } from "@/lib/deputies/suggestions/schema/asks"
+import { intakeInput, type LinkedAuthor, ownDraftInput } from "@/lib/deputies/suggestions/schema/inputs"
 import type { ItemText } from "@/lib/deputies/suggestions/schema/item"
 import { enterItems, ledgerIntake } from "@/lib/deputies/suggestions/store/enter"
 import { saveIntake } from "@/lib/deputies/suggestions/store/intakes"
@@ -100,7 +100,7 @@ async function lastMinute(intakeId: string, authors: readonly LinkedAuthor[], cl
   const forms = authors.map((author, at) => ({
     author,
     arrived: new Date(closesAt.getTime() + (at % 11 === 10 ? 1 + at : -180 * at)),
-    ask: ownDraftAsk.parse({ ...next(), itemId: newId(), intakeId, kind: "suggestion", invited: [] }),
+    ask: ownDraftInput.parse({ ...next(), itemId: newId(), intakeId, kind: "suggestion", invited: [] }),
   }))
   const send = async ({ author, arrived, ask }: (typeof forms)[number]): Promise<boolean> =>
     (await saveOwnDraft(author, ask, arrived)).ok &&
@@ -154,7 +154,7 @@ export async function bench(): Promise<BenchLine[]> {
         name: person.name,
       }),
     )
-    const ask = {
+    const input = {
       intakeId: newId(),
       title,
       year: 2027,
@@ -162,12 +162,12 @@ export async function bench(): Promise<BenchLine[]> {
       signersNeeded: 10,
       closesAt: "2027-01-14T12:00",
     }
-    await saveIntake(administrator, intakeAsk.parse(ask), new Date("2027-01-13"))
+    await saveIntake(administrator, intakeInput.parse(input), new Date("2027-01-13"))
     const [first] = authors
     if (!first) throw new Error("The session has no deputies.")
     return [
       ...(await similarItems(administrator, first)),
-      ...(await lastMinute(ask.intakeId, authors, new Date("2027-01-14T04:00:00Z"))),
+      ...(await lastMinute(input.intakeId, authors, new Date("2027-01-14T04:00:00Z"))),
     ]
   })
   return made

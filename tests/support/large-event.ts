@@ -89,9 +89,9 @@ export type LargeEvent = {
  */
 export async function largeEvent(
   actor: UserActor,
-  ask: { people?: number; delegations?: number; meetings?: number; seated?: number; tag?: string } = {},
+  input: { people?: number; delegations?: number; meetings?: number; seated?: number; tag?: string } = {},
 ): Promise<LargeEvent> {
-  const { people = 3000, delegations = 35, meetings = 120, seated = 1, tag = "" } = ask
+  const { people = 3000, delegations = 35, meetings = 120, seated = 1, tag = "" } = input
   const plan = timetable(meetings, delegations)
   const lastDay = new Date(Math.max(FIRST, ...plan.map(({ from }) => from))).toISOString().slice(0, 10)
   const { id: eventId } = await db().event.create({

@@ -3,7 +3,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
-import { holdAsk } from "@/lib/workflows/small-meetings/schema"
+import { holdInput } from "@/lib/workflows/small-meetings/schema"
 import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
@@ -27,7 +27,7 @@ export async function smallOffice(name: string, names: readonly string[]) {
   for (const person of names) personIds.push((await db().person.create({ data: { name: person, post: "副主任" } })).id)
   const usual = { title: "预算审查座谈会", day: "2027-03-09", from: "10:00", to: "11:30", roomId: room.id, personIds }
   const hold = async (form: object = {}) =>
-    accepted(await holdMeeting(admin, holdAsk.parse({ ...usual, ...form }), MONDAY))
+    accepted(await holdMeeting(admin, holdInput.parse({ ...usual, ...form }), MONDAY))
   const correct = async (meetingId: string, change: object) => {
     const small = await smallMeetingFor(admin, meetingId)
     const form = { ...(await formOfMeeting(admin, small)), meetingId, revision: small.meeting.revision }

@@ -11,13 +11,15 @@ import { thisVisitor } from "@/lib/platform/visitor"
 /** Also available to users who still have to change their first password, who may do nothing else. */
 export const changePasswordAction = openAction("account.change_password", changePasswordInput, change)
 
-async function change(ask: ChangePassword): Promise<Outcome<{ loginName: string }, OwnPasswordRefusal | NotSignedIn>> {
+async function change(
+  input: ChangePassword,
+): Promise<Outcome<{ loginName: string }, OwnPasswordRefusal | NotSignedIn>> {
   const user = await signedInUser()
   if (!user) return refuse({ code: "not_signed_in" })
   return changeOwnPassword(
     { kind: "user", id: user.id, name: user.name, role: user.role },
     user,
-    ask,
+    input,
     await thisVisitor(),
   )
 }

@@ -4,18 +4,23 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { previewLine } from "@/lib/cars/cars/queries/choices"
 import {
-  carRuleAsk,
-  distanceAsk,
-  driverFormAsk,
-  oneDriverAsk,
-  onePlaceAsk,
-  oneVehicleAsk,
-  placeAsk,
-  twoPlacesAsk,
-  vehicleAsk,
+  carRuleInput,
+  distanceInput,
+  driverFormInput,
+  oneDriverInput,
+  onePlaceInput,
+  oneVehicleInput,
+  placeInput,
+  twoPlacesInput,
+  vehicleInput,
 } from "@/lib/cars/cars/schema/fleet"
-import { requestFormAsk, requestLineAsk, returnRequestAsk, seenRequestAsk } from "@/lib/cars/cars/schema/request"
-import { draftAsk, endOutageAsk, undoAsk } from "@/lib/cars/cars/schema/trip"
+import {
+  requestFormInput,
+  requestLineInput,
+  returnRequestInput,
+  seenRequestInput,
+} from "@/lib/cars/cars/schema/request"
+import { draftInput, endOutageInput, undoInput } from "@/lib/cars/cars/schema/trip"
 import {
   approveRequest,
   followMeeting,
@@ -38,29 +43,29 @@ import {
 } from "@/lib/cars/cars/store/keep-fleet"
 import { timedAction } from "@/lib/platform/action"
 
-export const readCarLineAction = timedAction("cars.read_line", requestLineAsk, previewLine)
-export const submitCarRequestAction = timedAction("cars.request", requestFormAsk, submitRequest, refresh)
-export const withdrawCarRequestAction = timedAction("cars.withdraw", seenRequestAsk, withdrawRequest, refresh)
-export const approveCarRequestAction = timedAction("cars.approve", seenRequestAsk, approveRequest, refresh)
-export const referCarRequestAction = timedAction("cars.refer", seenRequestAsk, referRequest, refresh)
-export const returnCarRequestAction = timedAction("cars.return", returnRequestAsk, returnRequest, refresh)
-export const followMeetingAction = timedAction("cars.follow", seenRequestAsk, followMeeting, refresh)
+export const readCarLineAction = timedAction("cars.read_line", requestLineInput, previewLine)
+export const submitCarRequestAction = timedAction("cars.request", requestFormInput, submitRequest, refresh)
+export const withdrawCarRequestAction = timedAction("cars.withdraw", seenRequestInput, withdrawRequest, refresh)
+export const approveCarRequestAction = timedAction("cars.approve", seenRequestInput, approveRequest, refresh)
+export const referCarRequestAction = timedAction("cars.refer", seenRequestInput, referRequest, refresh)
+export const returnCarRequestAction = timedAction("cars.return", returnRequestInput, returnRequest, refresh)
+export const followMeetingAction = timedAction("cars.follow", seenRequestInput, followMeeting, refresh)
 
-export const dispatchAction = timedAction("cars.dispatch", draftAsk, carryOutDraft, refresh)
-export const undoDispatchAction = timedAction("cars.undo", undoAsk, undoChange, refresh)
-export const endOutageAction = timedAction("cars.outage_end", endOutageAsk, endOutage, refresh)
+export const dispatchAction = timedAction("cars.dispatch", draftInput, carryOutDraft, refresh)
+export const undoDispatchAction = timedAction("cars.undo", undoInput, undoChange, refresh)
+export const endOutageAction = timedAction("cars.outage_end", endOutageInput, endOutage, refresh)
 
-export const saveVehicleAction = timedAction("cars.vehicle", vehicleAsk, enterVehicle, refresh)
-export const removeVehicleAction = timedAction("cars.vehicle_remove", oneVehicleAsk, removeVehicle, refresh)
-export const saveDriverAction = timedAction("cars.driver", driverFormAsk, enterDriver, refresh)
-export const removeDriverAction = timedAction("cars.driver_remove", oneDriverAsk, removeDriver, refresh)
+export const saveVehicleAction = timedAction("cars.vehicle", vehicleInput, enterVehicle, refresh)
+export const removeVehicleAction = timedAction("cars.vehicle_remove", oneVehicleInput, removeVehicle, refresh)
+export const saveDriverAction = timedAction("cars.driver", driverFormInput, enterDriver, refresh)
+export const removeDriverAction = timedAction("cars.driver_remove", oneDriverInput, removeDriver, refresh)
 export const savePlaceAction = timedAction(
   "cars.place",
-  placeAsk.extend({ isBase: z.boolean().default(false) }),
+  placeInput.extend({ isBase: z.boolean().default(false) }),
   enterPlace,
   refresh,
 )
-export const removePlaceAction = timedAction("cars.place_remove", onePlaceAsk, removePlace, refresh)
-export const saveDistanceAction = timedAction("cars.distance", distanceAsk, enterDistance, refresh)
-export const removeDistanceAction = timedAction("cars.distance_remove", twoPlacesAsk, removeDistance, refresh)
-export const saveCarRuleAction = timedAction("cars.rule", carRuleAsk, saveCarRule, refresh)
+export const removePlaceAction = timedAction("cars.place_remove", onePlaceInput, removePlace, refresh)
+export const saveDistanceAction = timedAction("cars.distance", distanceInput, enterDistance, refresh)
+export const removeDistanceAction = timedAction("cars.distance_remove", twoPlacesInput, removeDistance, refresh)
+export const saveCarRuleAction = timedAction("cars.rule", carRuleInput, saveCarRule, refresh)

@@ -2,16 +2,16 @@
 
 import { refresh } from "next/cache"
 import {
-  addEntriesAsk,
-  answerCorrectionAsk,
-  changeEntryAsk,
-  deleteEntryAsk,
-  oneEntryAsk,
-  oneLineAsk,
-  pointsAsk,
-  returnEntryAsk,
-  strikeLineAsk,
-} from "@/lib/deputies/deputy-record/schema/asks"
+  addEntriesInput,
+  answerCorrectionInput,
+  changeEntryInput,
+  deleteEntryInput,
+  oneEntryInput,
+  oneLineInput,
+  pointsInput,
+  returnEntryInput,
+  strikeLineInput,
+} from "@/lib/deputies/deputy-record/schema/inputs"
 import { answerCorrection, restoreLine, strikeLine } from "@/lib/deputies/deputy-record/store/corrections"
 import {
   addEntries,
@@ -23,12 +23,12 @@ import {
 import { savePoints } from "@/lib/deputies/deputy-record/store/points"
 import { timedAction } from "@/lib/platform/action"
 
-export const addRecordEntriesAction = timedAction("record.create", addEntriesAsk, addEntries, refresh)
-export const changeRecordEntryAction = timedAction("record.update", changeEntryAsk, changeEntry, refresh)
-export const confirmRecordEntryAction = timedAction("record.confirm", oneEntryAsk, confirmEntry, refresh)
-export const returnRecordEntryAction = timedAction("record.return", returnEntryAsk, returnEntry, refresh)
-export const deleteRecordEntryAction = timedAction("record.delete", deleteEntryAsk, deleteEntry, refresh)
-export const strikeRecordLineAction = timedAction("record.strike", strikeLineAsk, strikeLine, refresh)
-export const restoreRecordLineAction = timedAction("record.restore", oneLineAsk, restoreLine, refresh)
-export const answerCorrectionAction = timedAction("record.answer", answerCorrectionAsk, answerCorrection, refresh)
-export const saveRecordPointsAction = timedAction("record.points", pointsAsk, savePoints, refresh)
+export const addRecordEntriesAction = timedAction("record.create", addEntriesInput, addEntries, refresh)
+export const changeRecordEntryAction = timedAction("record.update", changeEntryInput, changeEntry, refresh)
+export const confirmRecordEntryAction = timedAction("record.confirm", oneEntryInput, confirmEntry, refresh)
+export const returnRecordEntryAction = timedAction("record.return", returnEntryInput, returnEntry, refresh)
+export const deleteRecordEntryAction = timedAction("record.delete", deleteEntryInput, deleteEntry, refresh)
+export const strikeRecordLineAction = timedAction("record.strike", strikeLineInput, strikeLine, refresh)
+export const restoreRecordLineAction = timedAction("record.restore", oneLineInput, restoreLine, refresh)
+export const answerCorrectionAction = timedAction("record.answer", answerCorrectionInput, answerCorrection, refresh)
+export const saveRecordPointsAction = timedAction("record.points", pointsInput, savePoints, refresh)

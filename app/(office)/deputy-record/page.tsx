@@ -11,7 +11,7 @@ import { type Records, recordsFor } from "@/lib/deputies/deputy-record/queries/r
 import { waitingDeputies } from "@/lib/deputies/deputy-record/queries/waiting"
 import { delegationsTable, deputiesTable } from "@/lib/deputies/deputy-record/rules/papers"
 import type { RecordWords } from "@/lib/deputies/deputy-record/rules/words"
-import { type RecordView, recordView } from "@/lib/deputies/deputy-record/schema/asks"
+import { type RecordView, recordView } from "@/lib/deputies/deputy-record/schema/inputs"
 import { recordPath } from "@/lib/deputies/deputy-record/schema/record"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"

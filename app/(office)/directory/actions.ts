@@ -4,24 +4,24 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { encodedMembersPreview } from "@/lib/core/directory/queries/import-members"
 import {
-  addMembersAsk,
-  addPersonAsk,
-  archiveBodyAsk,
-  bodySettingsAsk,
-  createBodyAsk,
-  endMemberAsk,
+  addMembersInput,
+  addPersonInput,
+  archiveBodyInput,
+  bodySettingsInput,
+  createBodyInput,
+  endMemberInput,
   linkHolder,
-  mergeAsk,
-  oneBodyAsk,
-  oneMemberAsk,
-  oneUnitAsk,
-  replaceMemberAsk,
-  splitAsk,
-  unitAsk,
-  updateBodyAsk,
-  updateMemberAsk,
-  updatePersonAsk,
-} from "@/lib/core/directory/schema/asks"
+  mergeInput,
+  oneBodyInput,
+  oneMemberInput,
+  oneUnitInput,
+  replaceMemberInput,
+  splitInput,
+  unitInput,
+  updateBodyInput,
+  updateMemberInput,
+  updatePersonInput,
+} from "@/lib/core/directory/schema/inputs"
 import { archiveBody, createBody, deleteBody, saveBodySettings, updateBody } from "@/lib/core/directory/store/bodies"
 import { importMembers } from "@/lib/core/directory/store/import-members"
 import { addMembers, endMember, removeMember, replaceMember, updateMember } from "@/lib/core/directory/store/members"
@@ -29,27 +29,27 @@ import { mergePersons, splitPersons } from "@/lib/core/directory/store/merge"
 import { addPerson, updatePerson } from "@/lib/core/directory/store/people"
 import { issueLinksToMembers, issueStandingLink, revokeStandingLink } from "@/lib/core/directory/store/standing-links"
 import { deleteUnit, saveUnit } from "@/lib/core/directory/store/units"
-import { bodyRulesAsk } from "@/lib/day/absence-rules/schema/asks"
+import { bodyRulesInput } from "@/lib/day/absence-rules/schema/inputs"
 import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
 import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 
-export const createBodyAction = timedAction("directory.body_create", createBodyAsk, createBody)
-export const updateBodyAction = timedAction("directory.body_update", updateBodyAsk, updateBody, refresh)
-export const bodySettingsAction = timedAction("directory.body_settings", bodySettingsAsk, saveBodySettings, refresh)
-export const bodyRulesAction = timedAction("directory.body_rules", bodyRulesAsk, saveBodyRules, refresh)
-export const archiveBodyAction = timedAction("directory.body_archive", archiveBodyAsk, archiveBody, refresh)
-export const deleteBodyAction = timedAction("directory.body_delete", oneBodyAsk, deleteBody)
+export const createBodyAction = timedAction("directory.body_create", createBodyInput, createBody)
+export const updateBodyAction = timedAction("directory.body_update", updateBodyInput, updateBody, refresh)
+export const bodySettingsAction = timedAction("directory.body_settings", bodySettingsInput, saveBodySettings, refresh)
+export const bodyRulesAction = timedAction("directory.body_rules", bodyRulesInput, saveBodyRules, refresh)
+export const archiveBodyAction = timedAction("directory.body_archive", archiveBodyInput, archiveBody, refresh)
+export const deleteBodyAction = timedAction("directory.body_delete", oneBodyInput, deleteBody)
 
-export const addMembersAction = timedAction("directory.member_add", addMembersAsk, addMembers, refresh)
-export const updateMemberAction = timedAction("directory.member_update", updateMemberAsk, updateMember, refresh)
-export const endMemberAction = timedAction("directory.member_end", endMemberAsk, endMember, refresh)
-export const replaceMemberAction = timedAction("directory.member_replace", replaceMemberAsk, replaceMember, refresh)
-export const deleteMembershipAction = timedAction("directory.member_remove", oneMemberAsk, removeMember, refresh)
+export const addMembersAction = timedAction("directory.member_add", addMembersInput, addMembers, refresh)
+export const updateMemberAction = timedAction("directory.member_update", updateMemberInput, updateMember, refresh)
+export const endMemberAction = timedAction("directory.member_end", endMemberInput, endMember, refresh)
+export const replaceMemberAction = timedAction("directory.member_replace", replaceMemberInput, replaceMember, refresh)
+export const deleteMembershipAction = timedAction("directory.member_remove", oneMemberInput, removeMember, refresh)
 
-const upload = addMembersAsk
+const upload = addMembersInput
   .pick({ bodyId: true, fromDay: true })
   .extend({ file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/core/directory/queries/import-members", { encodedMembersPreview })
@@ -59,36 +59,40 @@ const bytesOf = async (file: File) => ({
   bytes: new Uint8Array(await file.arrayBuffer()),
 })
 
-export const previewMembersAction = timedAction("directory.member_preview", upload, async (actor, ask, now) =>
-  preview(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+export const previewMembersAction = timedAction("directory.member_preview", upload, async (actor, input, now) =>
+  preview(actor, { ...input, file: await bytesOf(input.file) }, now),
 )
 export const importMembersAction = timedAction(
   "directory.member_import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, ask, now) => confirm(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+  async (actor, input, now) => confirm(actor, { ...input, file: await bytesOf(input.file) }, now),
 )
 
-export const addPersonAction = timedAction("directory.person_add", addPersonAsk, addPerson, refresh)
-export const updatePersonAction = timedAction("directory.person_update", updatePersonAsk, updatePerson, refresh)
-export const mergeAction = timedAction("directory.merge", mergeAsk, mergePersons, refresh)
-export const splitAction = timedAction("directory.split", splitAsk, splitPersons, refresh)
+export const addPersonAction = timedAction("directory.person_add", addPersonInput, addPerson, refresh)
+export const updatePersonAction = timedAction("directory.person_update", updatePersonInput, updatePerson, refresh)
+export const mergeAction = timedAction("directory.merge", mergeInput, mergePersons, refresh)
+export const splitAction = timedAction("directory.split", splitInput, splitPersons, refresh)
 
-export const saveUnitAction = timedAction("directory.unit_save", unitAsk, saveUnit)
-export const deleteUnitAction = timedAction("directory.unit_delete", oneUnitAsk, deleteUnit)
+export const saveUnitAction = timedAction("directory.unit_save", unitInput, saveUnit)
+export const deleteUnitAction = timedAction("directory.unit_delete", oneUnitInput, deleteUnit)
 
 const holder = z.object({ holder: linkHolder })
 export const issueStandingLinkAction = timedAction(
   "directory.link_issue",
   holder,
-  (actor, ask, now) => issueStandingLink(actor, ask.holder, now),
+  (actor, input, now) => issueStandingLink(actor, input.holder, now),
   refresh,
 )
 export const revokeStandingLinkAction = timedAction(
   "directory.link_revoke",
   holder,
-  (actor, ask, now) => revokeStandingLink(actor, ask.holder, now),
+  (actor, input, now) => revokeStandingLink(actor, input.holder, now),
   refresh,
 )
-export const issueMemberLinksAction = timedAction("directory.link_issue", oneBodyAsk, issueLinksToMembers, refresh)
+export const issueMemberLinksAction = timedAction("directory.link_issue", oneBodyInput, issueLinksToMembers, refresh)
 
-export const eraseUnlistedAction = timedAction("person.erase", updatePersonAsk.pick({ personId: true }), eraseUnlisted)
+export const eraseUnlistedAction = timedAction(
+  "person.erase",
+  updatePersonInput.pick({ personId: true }),
+  eraseUnlisted,
+)

@@ -4,14 +4,14 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { encodedLedgerPreview } from "@/lib/follow-up/follow-up/queries/import"
 import {
-  changeItemAsk,
-  correctStepAsk,
-  moveAsk,
-  oneItemAsk,
-  oneStepAsk,
-  typedItemAsk,
-} from "@/lib/follow-up/follow-up/schema/asks"
-import { circularAsk, circularRevisionAsk, oneCircularAsk } from "@/lib/follow-up/follow-up/schema/views"
+  changeItemInput,
+  correctStepInput,
+  moveInput,
+  oneItemInput,
+  oneStepInput,
+  typedItemInput,
+} from "@/lib/follow-up/follow-up/schema/inputs"
+import { circularInput, circularRevisionInput, oneCircularInput } from "@/lib/follow-up/follow-up/schema/views"
 import {
   deleteCircular,
   draftCircular,
@@ -27,34 +27,39 @@ import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 
-export const openItemAction = timedAction("follow_up.open", typedItemAsk, async (actor, ask, now) => {
-  const opened = await openItem(actor, ask, now)
+export const openItemAction = timedAction("follow_up.open", typedItemInput, async (actor, input, now) => {
+  const opened = await openItem(actor, input, now)
   return opened.ok ? accept({ id: opened.value.id }) : opened
 })
 export const moveItemAction = timedAction(
   "follow_up.move",
-  moveAsk,
-  async (actor, ask, now) => {
-    const moved = await moveItem(actor, ask, now)
+  moveInput,
+  async (actor, input, now) => {
+    const moved = await moveItem(actor, input, now)
     return moved.ok ? accept(null) : moved
   },
   refresh,
 )
-export const changeItemAction = timedAction("follow_up.change", changeItemAsk, changeItem)
-export const deleteItemAction = timedAction("follow_up.delete", oneItemAsk, deleteItem)
-export const correctItemStepAction = timedAction("follow_up.step_correct", correctStepAsk, correctStep, refresh)
-export const removeItemStepAction = timedAction("follow_up.step_remove", oneStepAsk, removeStep, refresh)
+export const changeItemAction = timedAction("follow_up.change", changeItemInput, changeItem)
+export const deleteItemAction = timedAction("follow_up.delete", oneItemInput, deleteItem)
+export const correctItemStepAction = timedAction("follow_up.step_correct", correctStepInput, correctStep, refresh)
+export const removeItemStepAction = timedAction("follow_up.step_remove", oneStepInput, removeStep, refresh)
 
-export const draftCircularAction = timedAction("follow_up.circular_draft", oneCircularAsk, draftCircular)
-export const saveCircularAction = timedAction("follow_up.circular_save", circularAsk, saveCircular, refresh)
-export const issueCircularAction = timedAction("follow_up.circular_issue", circularRevisionAsk, issueCircular, refresh)
+export const draftCircularAction = timedAction("follow_up.circular_draft", oneCircularInput, draftCircular)
+export const saveCircularAction = timedAction("follow_up.circular_save", circularInput, saveCircular, refresh)
+export const issueCircularAction = timedAction(
+  "follow_up.circular_issue",
+  circularRevisionInput,
+  issueCircular,
+  refresh,
+)
 export const recallCircularAction = timedAction(
   "follow_up.circular_recall",
-  circularRevisionAsk,
+  circularRevisionInput,
   recallCircular,
   refresh,
 )
-export const deleteCircularAction = timedAction("follow_up.circular_delete", circularRevisionAsk, deleteCircular)
+export const deleteCircularAction = timedAction("follow_up.circular_delete", circularRevisionInput, deleteCircular)
 
 const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/follow-up/follow-up/queries/import", { encodedLedgerPreview })
@@ -64,11 +69,11 @@ const bytesOf = async (file: File) => ({
   bytes: new Uint8Array(await file.arrayBuffer()),
 })
 
-export const previewItemsAction = timedAction("follow_up.preview", upload, async (actor, ask, now) =>
-  preview(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+export const previewItemsAction = timedAction("follow_up.preview", upload, async (actor, input, now) =>
+  preview(actor, { ...input, file: await bytesOf(input.file) }, now),
 )
 export const importItemsAction = timedAction(
   "follow_up.import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, ask, now) => confirm(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+  async (actor, input, now) => confirm(actor, { ...input, file: await bytesOf(input.file) }, now),
 )

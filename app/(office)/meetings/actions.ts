@@ -3,17 +3,17 @@
 import { refresh } from "next/cache"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"
-import { returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
+import { returnInput, versionInput } from "@/lib/session/itineraries/schema"
 import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
 import {
-  addRoomAsk,
-  bookingAsk,
-  callOffAsk,
-  checkerAsk,
-  correctAsk,
-  holdAsk,
-  meetingAsk,
-  previewAsk,
+  addRoomInput,
+  bookingInput,
+  callOffInput,
+  checkerInput,
+  correctInput,
+  holdInput,
+  meetingInput,
+  previewInput,
 } from "@/lib/workflows/small-meetings/schema"
 import {
   approveMeetingNotice,
@@ -24,15 +24,20 @@ import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/s
 import { holdBookedMeeting, holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom, setMeetingChecker } from "@/lib/workflows/small-meetings/store/office"
 
-export const previewMeetingAction = timedAction("smallMeeting.preview", previewAsk, async (actor, ask, now) =>
-  previewMeeting(actor, ask, now, await currentLocale()),
+export const previewMeetingAction = timedAction("smallMeeting.preview", previewInput, async (actor, input, now) =>
+  previewMeeting(actor, input, now, await currentLocale()),
 )
-export const holdMeetingAction = timedAction("smallMeeting.hold", holdAsk, holdMeeting, refresh)
-export const holdBookedMeetingAction = timedAction("smallMeeting.fromBooking", bookingAsk, holdBookedMeeting, refresh)
-export const correctMeetingAction = timedAction("smallMeeting.correct", correctAsk, correctMeeting, refresh)
-export const callOffMeetingAction = timedAction("smallMeeting.callOff", callOffAsk, callOffMeeting, refresh)
-export const sendMeetingNoticeAction = timedAction("smallMeeting.send", meetingAsk, sendMeetingNotice, refresh)
-export const approveMeetingNoticeAction = timedAction("smallMeeting.approve", versionAsk, approveMeetingNotice, refresh)
-export const returnMeetingNoticeAction = timedAction("smallMeeting.return", returnAsk, returnMeetingNotice, refresh)
-export const addRoomAction = formAction("smallMeeting.addRoom", addRoomAsk, addRoom, refresh)
-export const setMeetingCheckerAction = formAction("smallMeeting.checker", checkerAsk, setMeetingChecker, refresh)
+export const holdMeetingAction = timedAction("smallMeeting.hold", holdInput, holdMeeting, refresh)
+export const holdBookedMeetingAction = timedAction("smallMeeting.fromBooking", bookingInput, holdBookedMeeting, refresh)
+export const correctMeetingAction = timedAction("smallMeeting.correct", correctInput, correctMeeting, refresh)
+export const callOffMeetingAction = timedAction("smallMeeting.callOff", callOffInput, callOffMeeting, refresh)
+export const sendMeetingNoticeAction = timedAction("smallMeeting.send", meetingInput, sendMeetingNotice, refresh)
+export const approveMeetingNoticeAction = timedAction(
+  "smallMeeting.approve",
+  versionInput,
+  approveMeetingNotice,
+  refresh,
+)
+export const returnMeetingNoticeAction = timedAction("smallMeeting.return", returnInput, returnMeetingNotice, refresh)
+export const addRoomAction = formAction("smallMeeting.addRoom", addRoomInput, addRoom, refresh)
+export const setMeetingCheckerAction = formAction("smallMeeting.checker", checkerInput, setMeetingChecker, refresh)

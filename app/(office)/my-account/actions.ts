@@ -11,7 +11,7 @@ import { signedInUser } from "@/lib/platform/auth"
 export const endOwnSessionAction = formAction(
   "account.end_own_session",
   z.object({ sessionId: z.string().min(1).max(MAX_ID_LENGTH) }),
-  (actor, ask) => endOwnSession(actor, ask.sessionId),
+  (actor, input) => endOwnSession(actor, input.sessionId),
   refresh,
 )
 

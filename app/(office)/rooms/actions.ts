@@ -11,21 +11,21 @@ import { clock } from "@/lib/platform/clock"
 import { mayBook } from "@/lib/schedule/bookings/policy"
 import { previewSeries } from "@/lib/schedule/bookings/queries/preview"
 import {
-  appointmentAsk,
-  arriveAsk,
-  askRoomAsk,
-  cancelBookingAsk,
-  closureAsk,
-  confirmRoomAsk,
-  createBookingAsk,
-  createSeriesAsk,
-  decideBookingAsk,
-  extendBookingAsk,
-  finderWeekAsk,
-  previewSeriesAsk,
-  removeHoldAsk,
-  updateBookingAsk,
-  updateSeriesAsk,
+  appointmentInput,
+  arriveInput,
+  askRoomInput,
+  cancelBookingInput,
+  closureInput,
+  confirmRoomInput,
+  createBookingInput,
+  createSeriesInput,
+  decideBookingInput,
+  extendBookingInput,
+  finderWeekInput,
+  previewSeriesInput,
+  removeHoldInput,
+  updateBookingInput,
+  updateSeriesInput,
 } from "@/lib/schedule/bookings/schema"
 import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
 import { arriveAtBooking } from "@/lib/schedule/bookings/store/arrive"
@@ -41,88 +41,88 @@ import { updateSeries } from "@/lib/schedule/bookings/store/update-series"
 import { finderWeek } from "./finder-week"
 
 /** The form leads on to the board, so it is not read again. */
-export const createBookingAction = formAction("booking.create", createBookingAsk, (actor, ask) =>
-  createBooking(actor, ask, clock.now()),
+export const createBookingAction = formAction("booking.create", createBookingInput, (actor, input) =>
+  createBooking(actor, input, clock.now()),
 )
 export const updateBookingAction = formAction(
   "booking.update",
-  updateBookingAsk,
-  (actor, ask) => updateBooking(actor, ask, clock.now()),
+  updateBookingInput,
+  (actor, input) => updateBooking(actor, input, clock.now()),
   () => refresh(),
 )
 export const cancelBookingAction = formAction(
   "booking.cancel",
-  cancelBookingAsk,
-  (actor, ask) => cancelBooking(actor, ask, clock.now()),
+  cancelBookingInput,
+  (actor, input) => cancelBooking(actor, input, clock.now()),
   () => refresh(),
 )
 export const decideBookingAction = formAction(
   "booking.decide",
-  decideBookingAsk,
-  (actor, ask) => decideBooking(actor, ask, clock.now()),
+  decideBookingInput,
+  (actor, input) => decideBooking(actor, input, clock.now()),
   () => refresh(),
 )
 export const extendBookingAction = formAction(
   "booking.extend",
-  extendBookingAsk,
-  (actor, ask) => extendBooking(actor, ask, clock.now()),
+  extendBookingInput,
+  (actor, input) => extendBooking(actor, input, clock.now()),
   () => refresh(),
 )
 export const arriveAtBookingAction = formAction(
   "booking.arrive",
-  arriveAsk,
-  (actor, ask) => arriveAtBooking(actor, ask, clock.now()),
+  arriveInput,
+  (actor, input) => arriveAtBooking(actor, input, clock.now()),
   () => refresh(),
 )
 
 /** Reads what is in all rooms around a day, to find a free one. Writes nothing. */
-export const finderWeekAction = formAction("rooms.week", finderWeekAsk, async (actor, { day }) =>
+export const finderWeekAction = formAction("rooms.week", finderWeekInput, async (actor, { day }) =>
   mayBook(actor)
     ? accept(await finderWeek(actor, day, (await getLocale()) as Locale))
     : refuse({ code: "not_allowed" as const }),
 )
 
 /** Previews all occurrences. Writes nothing. */
-export const previewSeriesAction = formAction("series.preview", previewSeriesAsk, (actor, ask) =>
-  previewSeries(actor, ask, clock.now()),
+export const previewSeriesAction = formAction("series.preview", previewSeriesInput, (actor, input) =>
+  previewSeries(actor, input, clock.now()),
 )
 export const createSeriesAction = formAction(
   "series.create",
-  createSeriesAsk,
-  (actor, ask) => createSeries(actor, ask, clock.now()),
+  createSeriesInput,
+  (actor, input) => createSeries(actor, input, clock.now()),
   () => refresh(),
 )
 export const updateSeriesAction = formAction(
   "series.update",
-  updateSeriesAsk,
-  (actor, ask) => updateSeries(actor, ask, clock.now()),
+  updateSeriesInput,
+  (actor, input) => updateSeries(actor, input, clock.now()),
   () => refresh(),
 )
 
 export const createClosureAction = formAction(
   "block.create",
-  closureAsk,
-  (actor, ask) => createClosure(actor, ask, clock.now()),
+  closureInput,
+  (actor, input) => createClosure(actor, input, clock.now()),
   () => refresh(),
 )
-export const removeClosureAction = formAction("block.delete", removeHoldAsk, removeClosure, () => refresh())
-export const createAppointmentAction = formAction("appointment.create", appointmentAsk, createAppointment, () =>
+export const removeClosureAction = formAction("block.delete", removeHoldInput, removeClosure, () => refresh())
+export const createAppointmentAction = formAction("appointment.create", appointmentInput, createAppointment, () =>
   refresh(),
 )
-export const removeAppointmentAction = formAction("appointment.delete", removeHoldAsk, removeAppointment, () =>
+export const removeAppointmentAction = formAction("appointment.delete", removeHoldInput, removeAppointment, () =>
   refresh(),
 )
 
 export const askForRoomAction = formAction(
   "confirmation.ask",
-  askRoomAsk,
-  (actor, ask) => askForRoom(actor, ask, clock.now()),
+  askRoomInput,
+  (actor, input) => askForRoom(actor, input, clock.now()),
   () => refresh(),
 )
 export const confirmRoomAction = formAction(
   "confirmation.decide",
-  confirmRoomAsk,
-  (actor, ask) => confirmRoom(actor, ask, clock.now()),
+  confirmRoomInput,
+  (actor, input) => confirmRoom(actor, input, clock.now()),
   () => refresh(),
 )
 export const updateOfficeSettingsAction = formAction("office.update", officeSettings, updateOfficeSettings, () =>

@@ -6,7 +6,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { mayBook, mayDecide } from "@/lib/schedule/bookings/policy"
 import { pendingCount } from "@/lib/schedule/bookings/queries/approvals"
-import { PlainFrame } from "../desk-frame"
+import { PlainFrame } from "../plain-frame"
 
 /** The layout of the pages about rooms and bookings. Each page checks its own permissions. */
 export default async function RoomsLayout({ children }: { children: ReactNode }) {

@@ -4,13 +4,13 @@ import { eventDetails } from "@/lib/core/events/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { recogniseFile } from "@/lib/workflows/start/queries/files"
-import { fileAsk } from "@/lib/workflows/start/schema"
+import { fileInput } from "@/lib/workflows/start/schema"
 import { createSession } from "@/lib/workflows/start/store/session"
 
 const recognise = runAside("lib/workflows/start/queries/files", { recogniseFile })
 
 /** Reads no stored data: looks at the file sent with the request. */
-export const recogniseFileAction = timedAction("start.recognise", fileAsk, async (actor, { file }, now) =>
+export const recogniseFileAction = timedAction("start.recognise", fileInput, async (actor, { file }, now) =>
   recognise(actor, { name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) }, now),
 )
 

@@ -5,22 +5,22 @@ import { z } from "zod"
 import { withReplyGists } from "@/lib/deputies/replies/queries/gists"
 import { similarLines, unitProposals } from "@/lib/deputies/suggestions/queries/similar"
 import {
-  deskItemAsk,
-  deskSettingsAsk,
-  handOverAsk,
-  intakeAsk,
-  itemsAsk,
-  likeTextAsk,
-  mergeAsk,
-  numberAsk,
-  oneIntakeAsk,
-  openAsk,
-  planAsk,
-  planEachAsk,
-  proposalAsk,
-  reasonAsk,
-  subjectAsk,
-} from "@/lib/deputies/suggestions/schema/asks"
+  deskItemInput,
+  deskSettingsInput,
+  handOverInput,
+  intakeInput,
+  itemsInput,
+  likeTextInput,
+  mergeInput,
+  numberInput,
+  oneIntakeInput,
+  openInput,
+  planEachInput,
+  planInput,
+  proposalInput,
+  reasonInput,
+  subjectInput,
+} from "@/lib/deputies/suggestions/schema/inputs"
 import {
   acceptItems,
   checkAgain,
@@ -44,11 +44,11 @@ import { runAside } from "@/lib/platform/aside"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 
-export const saveIntakeAction = timedAction("suggestions.intake", intakeAsk, saveIntake, refresh)
-export const deleteIntakeAction = timedAction("suggestions.intake_delete", oneIntakeAsk, deleteIntake, refresh)
+export const saveIntakeAction = timedAction("suggestions.intake", intakeInput, saveIntake, refresh)
+export const deleteIntakeAction = timedAction("suggestions.intake_delete", oneIntakeInput, deleteIntake, refresh)
 export const saveSuggestionSettingsAction = timedAction(
   "suggestions.settings",
-  deskSettingsAsk,
+  deskSettingsInput,
   saveDeskSettings,
   refresh,
 )
@@ -61,29 +61,29 @@ export const readSuggestionFileAction = formAction(
   async (actor, { file }) =>
     readFile(actor, { name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) }),
 )
-export const findSimilarSuggestionsAction = formAction("suggestions.similar", likeTextAsk, async (actor, ask) => {
+export const findSimilarSuggestionsAction = formAction("suggestions.similar", likeTextInput, async (actor, input) => {
   const locale = await currentLocale()
-  const lines = await similarLines(actor, ask, { t: wordsFor(locale, "suggestions"), locale })
+  const lines = await similarLines(actor, input, { t: wordsFor(locale, "suggestions"), locale })
   return lines.ok ? accept(await withReplyGists(lines.value, locale)) : lines
 })
-export const saveSuggestionAction = timedAction("suggestions.save", deskItemAsk, saveAtDesk)
-export const deleteSuggestionsAction = timedAction("suggestions.delete", itemsAsk, deleteItems)
+export const saveSuggestionAction = timedAction("suggestions.save", deskItemInput, saveAtDesk)
+export const deleteSuggestionsAction = timedAction("suggestions.delete", itemsInput, deleteItems)
 
-export const acceptSuggestionsAction = timedAction("suggestions.accept", subjectAsk, acceptItems, refresh)
-export const sendBackSuggestionsAction = timedAction("suggestions.send_back", reasonAsk, sendBackItems, refresh)
-export const withdrawSuggestionsAction = timedAction("suggestions.withdraw", reasonAsk, withdrawItems, refresh)
-export const checkSuggestionsAgainAction = timedAction("suggestions.check_again", itemsAsk, checkAgain, refresh)
-export const motionsToSuggestionsAction = timedAction("suggestions.turn", reasonAsk, motionsToSuggestions, refresh)
-export const restoreMotionsAction = timedAction("suggestions.restore_motion", itemsAsk, restoreMotions, refresh)
-export const proposeForMotionsAction = timedAction("suggestions.propose", proposalAsk, proposeForMotions, refresh)
-export const classSuggestionsAction = timedAction("suggestions.class", subjectAsk, classItems, refresh)
-export const openSuggestionsAction = timedAction("suggestions.open", openAsk, openItems, refresh)
-export const renumberSuggestionAction = timedAction("suggestions.number", numberAsk, renumberItem, refresh)
-export const mergeSuggestionsAction = timedAction("suggestions.merge", mergeAsk, mergeItems, refresh)
-export const unmergeSuggestionsAction = timedAction("suggestions.unmerge", itemsAsk, unmergeItems, refresh)
+export const acceptSuggestionsAction = timedAction("suggestions.accept", subjectInput, acceptItems, refresh)
+export const sendBackSuggestionsAction = timedAction("suggestions.send_back", reasonInput, sendBackItems, refresh)
+export const withdrawSuggestionsAction = timedAction("suggestions.withdraw", reasonInput, withdrawItems, refresh)
+export const checkSuggestionsAgainAction = timedAction("suggestions.check_again", itemsInput, checkAgain, refresh)
+export const motionsToSuggestionsAction = timedAction("suggestions.turn", reasonInput, motionsToSuggestions, refresh)
+export const restoreMotionsAction = timedAction("suggestions.restore_motion", itemsInput, restoreMotions, refresh)
+export const proposeForMotionsAction = timedAction("suggestions.propose", proposalInput, proposeForMotions, refresh)
+export const classSuggestionsAction = timedAction("suggestions.class", subjectInput, classItems, refresh)
+export const openSuggestionsAction = timedAction("suggestions.open", openInput, openItems, refresh)
+export const renumberSuggestionAction = timedAction("suggestions.number", numberInput, renumberItem, refresh)
+export const mergeSuggestionsAction = timedAction("suggestions.merge", mergeInput, mergeItems, refresh)
+export const unmergeSuggestionsAction = timedAction("suggestions.unmerge", itemsInput, unmergeItems, refresh)
 
-export const proposeUnitsAction = formAction("suggestions.propose_units", itemsAsk, unitProposals)
-export const planUnitsAction = timedAction("suggestions.plan", planAsk, planUnits, refresh)
-export const planEachUnitAction = timedAction("suggestions.plan_each", planEachAsk, planEachUnit, refresh)
-export const handOverSuggestionsAction = timedAction("suggestions.hand_over", handOverAsk, handOver, refresh)
-export const takeBackHandOverAction = timedAction("suggestions.hand_over_undo", reasonAsk, takeBackHandOver, refresh)
+export const proposeUnitsAction = formAction("suggestions.propose_units", itemsInput, unitProposals)
+export const planUnitsAction = timedAction("suggestions.plan", planInput, planUnits, refresh)
+export const planEachUnitAction = timedAction("suggestions.plan_each", planEachInput, planEachUnit, refresh)
+export const handOverSuggestionsAction = timedAction("suggestions.hand_over", handOverInput, handOver, refresh)
+export const takeBackHandOverAction = timedAction("suggestions.hand_over_undo", reasonInput, takeBackHandOver, refresh)

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import { PlainFrame } from "../desk-frame"
+import { PlainFrame } from "../plain-frame"
 
 export default function DeskLayout({ children }: { children: ReactNode }) {
   return <PlainFrame>{children}</PlainFrame>

@@ -17,7 +17,7 @@ import {
   unitWords,
   type Words,
 } from "@/lib/deputies/suggestions/rules/words"
-import { deskView } from "@/lib/deputies/suggestions/schema/asks"
+import { deskView } from "@/lib/deputies/suggestions/schema/inputs"
 import { ITEM_STATES, type Item } from "@/lib/deputies/suggestions/schema/item"
 import { clauses } from "@/lib/kernel/listed"
 import { dayAndTime } from "@/lib/kernel/zoned"

@@ -1,17 +1,17 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { revokeFeedAsk } from "@/lib/core/accounts/schema/feeds"
+import { revokeFeedInput } from "@/lib/core/accounts/schema/feeds"
 import { createFeedLink, revokeFeedLink } from "@/lib/core/accounts/store/feed-links"
 import {
   copyRoomInput,
-  roomAsk,
   roomInput,
   roomsFileInput,
   saveHallInput,
+  saveRoomInput,
+  saveVenueInput,
   sketchInput,
   travelInput,
-  venueAsk,
   venueInput,
 } from "@/lib/core/venues/schema"
 import { deleteHall, saveHall } from "@/lib/core/venues/store/hall"
@@ -25,12 +25,12 @@ import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 
 export const saveVenueAction = formAction("venue.save", venueInput, saveVenue, () => refresh())
-export const deleteVenueAction = formAction("venue.delete", venueAsk, deleteVenue, () => refresh())
+export const deleteVenueAction = formAction("venue.delete", saveVenueInput, deleteVenue, () => refresh())
 export const saveRoomAction = formAction("room.save", roomInput, saveRoom, () => refresh())
 export const copyRoomAction = formAction("room.copy", copyRoomInput, copyRoom, () => refresh())
-export const deleteRoomAction = formAction("room.delete", roomAsk, deleteRoom, () => refresh())
+export const deleteRoomAction = formAction("room.delete", saveRoomInput, deleteRoom, () => refresh())
 export const setTravelAction = formAction("travel.set", travelInput, setTravel, () => refresh())
-export const deleteHallAction = formAction("hall.delete", roomAsk, deleteHall, () => refresh())
+export const deleteHallAction = formAction("hall.delete", saveRoomInput, deleteHall, () => refresh())
 
 export const saveHallAction = formAction(
   "hall.save",
@@ -62,8 +62,8 @@ export const importRoomsAction = formAction(
 /** The page at a room's door: a link of its own, for a tablet that has no account. */
 export const createDoorLinkAction = formAction(
   "door.create",
-  roomAsk,
+  saveRoomInput,
   (actor, { roomId }) => createFeedLink(actor, { kind: "DOOR", subjectId: roomId }),
   () => refresh(),
 )
-export const revokeDoorLinkAction = formAction("door.revoke", revokeFeedAsk, revokeFeedLink, () => refresh())
+export const revokeDoorLinkAction = formAction("door.revoke", revokeFeedInput, revokeFeedLink, () => refresh())

@@ -2,7 +2,7 @@ import { useTranslations } from "next-intl"
 import { TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import type { VisitKind } from "@/lib/logistics/visits/schema"
-import type { VisitFields as Values } from "@/lib/logistics/visits/schema/asks"
+import type { VisitFields as Values } from "@/lib/logistics/visits/schema/inputs"
 
 /** Who comes, why and when. */
 export function VisitFields({ kind, given }: { kind: VisitKind; given?: Values }) {

@@ -12,7 +12,7 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { yearDesk } from "@/lib/workflows/year/queries/desk"
+import { yearPageData } from "@/lib/workflows/year/queries/page-data"
 import { linesWithin, periodAround, yearOfDay } from "@/lib/workflows/year/rules/periods"
 import { periodWords } from "@/lib/workflows/year/rules/words"
 import { FIRST_YEAR, LAST_YEAR, yearView } from "@/lib/workflows/year/schema"
@@ -35,20 +35,20 @@ export default async function YearPage({ searchParams }: { searchParams: SearchP
   const { span, day: asked = today } = yearView.parse(await searchParams)
   const period = periodAround(span, asked)
   const year = yearOfDay(asked)
-  const desk = await yearDesk(actor, year, now)
-  if (!desk) notFound()
+  const pageData = await yearPageData(actor, year, now)
+  if (!pageData) notFound()
   const locale = await currentLocale()
   const t = wordsFor(locale, "year")
   const words = { t, locale }
   const day = period.from <= today && today <= period.until ? today : asked
-  const lines = linesWithin(period, desk.lines)
+  const lines = linesWithin(period, pageData.lines)
   const paper = `/year/paper?span=${span}&day=${day}`
-  const { adoptedOn } = desk.plan
-  const lead = desk.lines.length > 0 && (
+  const { adoptedOn } = pageData.plan
+  const lead = pageData.lines.length > 0 && (
     <>
       {t("tally", { all: lines.length, done: lines.filter(({ state }) => state === "done").length })} ·{" "}
       {adoptedOn ? t("adopted", { day: adoptedOn }) : t("draft")}
-      <Provisional years={desk.provisional} />
+      <Provisional years={pageData.provisional} />
     </>
   )
   const actions = (
@@ -58,11 +58,11 @@ export default async function YearPage({ searchParams }: { searchParams: SearchP
       ) : null}
       {lines.length > 0 ? <FileLink href={paper}>{t("printList")}</FileLink> : null}
       {lines.length > 0 ? <FileLink href={`${paper}&format=xlsx`}>{t("export")}</FileLink> : null}
-      {desk.mayPlan && desk.lines.length > 0 ? (
+      {pageData.mayPlan && pageData.lines.length > 0 ? (
         <LinkButton href={`/year/propose?day=${day}`}>{t("proposeMore")}</LinkButton>
       ) : null}
-      {desk.mayPlan ? (
-        <LineDialog line={{ id: newId(), year, span, day }} bodies={desk.bodies} points={pointsOf(desk)} />
+      {pageData.mayPlan ? (
+        <LineDialog line={{ id: newId(), year, span, day }} bodies={pageData.bodies} points={pointsOf(pageData)} />
       ) : null}
     </>
   )
@@ -96,7 +96,7 @@ export default async function YearPage({ searchParams }: { searchParams: SearchP
         </div>
       </div>
       <div className="grid gap-4">
-        <View period={period} desk={desk} words={words} />
+        <View period={period} pageData={pageData} words={words} />
       </div>
     </>
   )

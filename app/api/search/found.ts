@@ -16,14 +16,14 @@ import { wordsFor } from "@/lib/platform/messages"
 import { searchFor } from "@/lib/workflows/search/queries/search"
 import { best } from "@/lib/workflows/search/rules/best"
 import { happenedIn } from "@/lib/workflows/search/rules/happened"
-import type { SearchAsk } from "@/lib/workflows/search/schema"
+import type { SearchInput } from "@/lib/workflows/search/schema"
 
 const PAGES = 6
 
 /** All search results. Pages and actions come last, because names are searched most. */
 export async function foundLinks(
   actor: UserActor,
-  { q, event: eventId, only }: SearchAsk,
+  { q, event: eventId, only }: SearchInput,
   locale: Locale,
 ): Promise<FoundLink[]> {
   const access = eventId === null ? null : await eventFor(actor, eventId)

@@ -5,13 +5,13 @@ import { feedByToken } from "@/lib/core/accounts/store/feed-links"
 import { clock } from "@/lib/platform/clock"
 import { openAction } from "@/lib/platform/open-action"
 import { arriveAtDoor, extendAtDoor } from "@/lib/schedule/bookings/store/door"
-import { doorAsk } from "./asks"
+import { doorInput } from "./inputs"
 
 /**
  * The door page has no account; its link is the permission. It can confirm arrivals and extend the current booking of
  * its room.
  */
-const door = openAction("door", doorAsk, async ({ token, want, bookingId }) => {
+const door = openAction("door", doorInput, async ({ token, want, bookingId }) => {
   const feed = await feedByToken(token)
   const roomId = feed?.kind === "DOOR" ? feed.subjectId : ""
   return want === "arrive"

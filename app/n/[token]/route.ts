@@ -1,5 +1,5 @@
 import { crashPage } from "@/app/p/[link]/document"
-import { answerAsk } from "@/lib/integration/neighbours/schema/asks"
+import { answerInput } from "@/lib/integration/neighbours/schema/inputs"
 import { answerRequest } from "@/lib/integration/neighbours/store/requests"
 import { clock } from "@/lib/platform/clock"
 import { readInput } from "@/lib/platform/input"
@@ -15,8 +15,8 @@ export const GET = route({}, async (_: Request, { params }: Context) =>
 export const POST = route({ writes: true, bytes: 4000 }, async (request: Request, { params }: Context) => {
   const { token } = await params
   const typed = Object.fromEntries(new URLSearchParams(await request.text()))
-  const ask = readInput(answerAsk, typed)
-  const outcome = ask.ok ? await answerRequest(token, ask.value, clock.now()) : ask
+  const input = readInput(answerInput, typed)
+  const outcome = input.ok ? await answerRequest(token, input.value, clock.now()) : input
   if (!outcome.ok) return answerPage(token, { refusal: outcome.refusal, typed })
   return new Response(null, { status: 303, headers: { location: `/n/${token}` } })
 })

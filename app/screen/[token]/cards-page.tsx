@@ -3,7 +3,7 @@ import { Choice, Line, Send } from "@/components/session/itinerary/form-parts"
 import { optionsFor } from "@/components/ui/field-group"
 import { Callout } from "@/components/ui/panel"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { CARD_DAYS_AHEAD, CARD_PIXELS, cardLookAsk } from "@/lib/integration/screens/schema"
+import { CARD_DAYS_AHEAD, CARD_PIXELS, cardLookInput } from "@/lib/integration/screens/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -19,8 +19,8 @@ export async function cardsPage(token: string, screen: { name: string; roomId: s
   const [locale, { zone }] = await Promise.all([currentLocale(), officeSettingsOf()])
   const t = wordsFor(locale, "screens")
   const typed = Object.fromEntries(search)
-  const read = cardLookAsk.safeParse(typed)
-  const look = read.data ?? cardLookAsk.parse({})
+  const read = cardLookInput.safeParse(typed)
+  const look = read.data ?? cardLookInput.parse({})
   const { meeting, seats } = await listedCards(token, screen.roomId, look, locale)
   const sample = seats.find(({ name }) => name !== "")
   const wrong = read.error?.issues.map(({ path }) => path.join()).join()
@@ -53,7 +53,7 @@ export async function cardsPage(token: string, screen: { name: string; roomId: s
             {optionsFor(["png", "jpg"], (format) => format.toUpperCase())}
           </Choice>
           <Choice name="ground" label={t("cards.ground")} value={look.ground}>
-            {optionsFor(CARD_GROUNDS, (ground) => t(`cards.grounds.${ground}`))}
+            {optionsFor(CARD_GROUNDS, (context) => t(`cards.grounds.${context}`))}
           </Choice>
           <Choice name="post" label={t("cards.post")} value={look.post}>
             {optionsFor(["no", "yes"], (post) => t(`cards.posts.${post}`))}

@@ -10,18 +10,18 @@ import { wordsFor } from "@/lib/platform/messages"
 import { seatWords } from "@/lib/session/documents/rules/paper"
 
 /** The room of a link for name cards, with what the device asks for; or the answer that refuses it. */
-export async function readCardsAsk<S extends z.ZodType>(
+export async function readCardsInput<S extends z.ZodType>(
   token: string,
   request: Request,
   schema: S,
 ): Promise<{ roomId: string; ask: z.output<S> } | Response> {
   const roomId = (await screenByToken(token))?.roomId
   if (!roomId) return new Response(null, { status: 404 })
-  const ask = readInput(schema, Object.fromEntries(new URL(request.url).searchParams))
-  if (ask.ok) return { roomId, ask: ask.value }
+  const input = readInput(schema, Object.fromEntries(new URL(request.url).searchParams))
+  if (input.ok) return { roomId, ask: input.value }
   const text = wordsFor(await currentLocale(), "screens")("cards.wrong", {
     ...CARD_PIXELS,
-    fields: ask.refusal.fields.join(),
+    fields: input.refusal.fields.join(),
   })
   return new Response(text, { status: 400, headers: { "Content-Type": "text/plain; charset=utf-8" } })
 }

@@ -3,7 +3,7 @@ import { withWaysOut } from "@/lib/cars/dispatch/rules/propose"
 import { searchUntil } from "@/lib/cars/dispatch/rules/timed"
 import type { DispatchProblem, Proposal } from "@/lib/cars/dispatch/schema"
 
-export type SearchAsk =
+export type SearchInput =
   | { readonly kind: "start"; readonly problem: DispatchProblem }
   | { readonly kind: "stop" | "drop" }
 /** The proposal comes with the last news. */
@@ -18,7 +18,7 @@ const LONGEST = 20_000
 export function searchLoop(
   tell: (news: SearchNews) => void,
   pace: { readonly slice: number; readonly pause: number },
-): (ask: SearchAsk) => void {
+): (input: SearchInput) => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let finish: (() => void) | null = null
 
@@ -42,10 +42,10 @@ export function searchLoop(
     timer = setTimeout(turn, pace.pause)
   }
 
-  return (ask) => {
+  return (input) => {
     clearTimeout(timer)
-    if (ask.kind === "start") start(ask.problem)
-    else if (ask.kind === "stop") finish?.()
+    if (input.kind === "start") start(input.problem)
+    else if (input.kind === "stop") finish?.()
     else finish = null
   }
 }

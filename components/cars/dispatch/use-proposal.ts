@@ -3,10 +3,10 @@
 import { useEffect, useRef, useState } from "react"
 import { type Engine, workerEngine } from "@/components/ui/worker-engine"
 import type { DispatchProblem } from "@/lib/cars/dispatch/schema"
-import { type SearchAsk, type SearchNews, searchLoop } from "./search-loop"
+import { type SearchInput, type SearchNews, searchLoop } from "./search-loop"
 
 /** Runs the search in a worker, or in short slices on the page. */
-const engineFor = (tell: (news: SearchNews) => void): Engine<SearchAsk> =>
+const engineFor = (tell: (news: SearchNews) => void): Engine<SearchInput> =>
   workerEngine(
     () => new Worker(new URL("./search.worker.ts", import.meta.url)),
     () => {
@@ -14,7 +14,7 @@ const engineFor = (tell: (news: SearchNews) => void): Engine<SearchAsk> =>
       return { ask, end: () => ask({ kind: "drop" }) }
     },
     tell,
-    (ask, before) => (ask.kind === "start" ? ask : before),
+    (input, before) => (input.kind === "start" ? input : before),
   )
 
 export type ProposalRun = SearchNews & {
@@ -29,7 +29,7 @@ export type ProposalRun = SearchNews & {
 /** Automatic dispatch in the browser, so that the web server has no work with it. Saves nothing. */
 export function useProposal(): ProposalRun {
   const [news, setNews] = useState<SearchNews | null>(null)
-  const engine = useRef<Engine<SearchAsk> | null>(null)
+  const engine = useRef<Engine<SearchInput> | null>(null)
   useEffect(() => () => engine.current?.end(), [])
 
   const halt = (): void => {

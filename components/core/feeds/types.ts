@@ -8,7 +8,7 @@ export type FeedProps = {
   /** The public address, without a trailing slash. */
   origin: string
   actions: {
-    create: (ask: FeedSubject) => Promise<Outcome<FeedLinkDto>>
-    revoke: (ask: RevokeFeed) => Promise<Outcome<null>>
+    create: (input: FeedSubject) => Promise<Outcome<FeedLinkDto>>
+    revoke: (input: RevokeFeed) => Promise<Outcome<null>>
   }
 }

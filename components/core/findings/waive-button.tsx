@@ -6,12 +6,12 @@ import type { z } from "zod"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { unwaiveAsk, waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
+import type { unwaiveInput, waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
 import { WaiveDialog } from "./waive-dialog"
 
 export type WaiverActions = {
-  readonly waive: (ask: z.input<typeof waiveAsk>) => Promise<Outcome<unknown>>
-  readonly unwaive: (ask: z.input<typeof unwaiveAsk>) => Promise<Outcome<unknown>>
+  readonly waive: (ask: z.input<typeof waiveInput>) => Promise<Outcome<unknown>>
+  readonly unwaive: (ask: z.input<typeof unwaiveInput>) => Promise<Outcome<unknown>>
 }
 
 type Props = { eventId: string; findingKey: string; text: string; actions: WaiverActions }

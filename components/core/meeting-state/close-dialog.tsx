@@ -9,11 +9,11 @@ import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { ClosingView, changeStateAsk, StateView, stillOpenAsk } from "@/lib/workflows/proceedings/schema"
+import type { ClosingView, changeStateInput, StateView, stillOpenInput } from "@/lib/workflows/proceedings/schema"
 
 export type StateActions = {
-  readonly change: (ask: z.input<typeof changeStateAsk>) => Promise<Outcome<null>>
-  readonly stillOpen: (ask: z.input<typeof stillOpenAsk>) => Promise<Outcome<ClosingView>>
+  readonly change: (ask: z.input<typeof changeStateInput>) => Promise<Outcome<null>>
+  readonly stillOpen: (ask: z.input<typeof stillOpenInput>) => Promise<Outcome<ClosingView>>
 }
 export type StateProps = { view: StateView; actions: StateActions }
 
@@ -22,13 +22,13 @@ export function useClosing({ view: { eventId, meeting, state, now }, actions }: 
   const t = useTranslations("meetingState")
   const [closing, setClosing] = useState<ClosingView | null>(null)
   const { run, busy } = useAction(actions.stillOpen, { onDone: setClosing, previews: true })
-  const ask = { eventId, meetingId: meeting.id }
+  const input = { eventId, meetingId: meeting.id }
   const label = t(state.phase === "closed" ? "correctEnd" : "close")
   const dialog = closing && (
     <Dialog open onClose={() => setClosing(null)} title={`${label} · ${meeting.title}`} lead={t("closeLead")}>
       <ActionForm
         action={actions.change}
-        fixed={{ ...ask, to: "closed" }}
+        fixed={{ ...input, to: "closed" }}
         submit={label}
         onDone={() => setClosing(null)}
       >
@@ -53,5 +53,5 @@ export function useClosing({ view: { eventId, meeting, state, now }, actions }: 
       </ActionForm>
     </Dialog>
   )
-  return { label, busy, dialog, ask: () => void run(ask) }
+  return { label, busy, dialog, ask: () => void run(input) }
 }

@@ -4,12 +4,12 @@ import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
 import type { OrderedPerson, StatedCharacter } from "@/lib/core/people/queries/name-order"
-import type { SortAsAsk } from "@/lib/core/people/schema/name-order"
+import type { SortAsInput } from "@/lib/core/people/schema/name-order"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { SetStrokes } from "./stroke-form"
 import { signsOf } from "./stroke-signs"
 
-export type SetSortAs = (ask: SortAsAsk) => Promise<Outcome<{ spelling: string }>>
+export type SetSortAs = (input: SortAsInput) => Promise<Outcome<{ spelling: string }>>
 
 /** The strokes and spellings set by the office, each with a button to remove it. */
 export function Stated({

@@ -6,11 +6,11 @@ import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
 import { isHan } from "@/lib/core/names/rules/han"
-import type { StrokesAsk } from "@/lib/core/people/schema/name-order"
+import type { StrokesInput } from "@/lib/core/people/schema/name-order"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { STROKE_SIGNS, signsOf } from "./stroke-signs"
 
-export type SetStrokes = (ask: StrokesAsk) => Promise<Outcome<{ character: string }>>
+export type SetStrokes = (input: StrokesInput) => Promise<Outcome<{ character: string }>>
 
 /** The strokes of one character, entered as digits or signs. `char` "": the user enters the character too. */
 export function StrokeForm({ eventId, char, save }: { eventId: string; char: string; save: SetStrokes }) {

@@ -1,19 +1,19 @@
 import type { z } from "zod"
 import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
 import type { ShownReach } from "@/lib/core/notices/rules/reach"
-import type { enterAnswerAsk, noticeInput, remindAsk, retryMailAsk } from "@/lib/core/notices/schema"
+import type { enterAnswerInput, noticeInput, remindInput, retryMailInput } from "@/lib/core/notices/schema"
 import type { SentNotice } from "@/lib/core/notices/store/create"
 import type { Reminded } from "@/lib/core/notices/store/remind"
 import type { Standing } from "@/lib/core/presence/rules/answer"
-import type { decideAsk } from "@/lib/core/presence/schema"
+import type { decideInput } from "@/lib/core/presence/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 
 type Action<S extends z.ZodType, T = unknown> = (ask: z.input<S>) => Promise<Outcome<T>>
 
-export type EnterAction = Action<typeof enterAnswerAsk>
-export type DecideAction = Action<typeof decideAsk>
-export type RemindAction = Action<typeof remindAsk, Reminded>
-export type RetryAction = Action<typeof retryMailAsk, { readonly count: number }>
+export type EnterAction = Action<typeof enterAnswerInput>
+export type DecideAction = Action<typeof decideInput>
+export type RemindAction = Action<typeof remindInput, Reminded>
+export type RetryAction = Action<typeof retryMailInput, { readonly count: number }>
 export type SendAction = Action<typeof noticeInput, SentNotice>
 
 /** A receipt as listed, with formatted times. */

@@ -6,7 +6,7 @@ import { Button, buttonClass } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
 import type { Outcome } from "@/lib/kernel/outcome"
 
-export type RevealAction = (ask: { eventId: string; id: string }) => Promise<Outcome<{ phone: string }>>
+export type RevealAction = (input: { eventId: string; id: string }) => Promise<Outcome<{ phone: string }>>
 
 /** Fetches somebody's phone number on request, which is recorded, and shows it as a link to call. */
 export function PhoneToCall({

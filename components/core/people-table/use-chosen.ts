@@ -4,12 +4,12 @@ import type { RosterPage } from "@/lib/core/people/rules/roster-page"
 import type { RosterRow } from "@/lib/core/people/schema"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 
-export type Chosen = Pick<RosterRow, "id" | "displayName" | "hanging">
+export type ChosenPerson = Pick<RosterRow, "id" | "displayName" | "hanging">
 
-async function fetchAll(address: string): Promise<Outcome<Chosen[]>> {
+async function fetchAll(address: string): Promise<Outcome<ChosenPerson[]>> {
   const response = await fetch(address, { cache: "no-store" })
   if (!response.ok) throw new Error(`${response.status} for ${address}`)
-  return accept((await response.json()) as Chosen[])
+  return accept((await response.json()) as ChosenPerson[])
 }
 
 /**
@@ -17,10 +17,10 @@ async function fetchAll(address: string): Promise<Outcome<Chosen[]>> {
  * “select all”.
  */
 export function useChosen({ rows, pages }: RosterPage<RosterRow>, everybody: string) {
-  const [chosen, setChosen] = useState<ReadonlyMap<string, Chosen>>(new Map())
+  const [chosen, setChosen] = useState<ReadonlyMap<string, ChosenPerson>>(new Map())
   /** The view in which everybody is selected. */
   const [whole, setWhole] = useState("")
-  const choose = (people: readonly Chosen[]) => setChosen(new Map(people.map((person) => [person.id, person])))
+  const choose = (people: readonly ChosenPerson[]) => setChosen(new Map(people.map((person) => [person.id, person])))
   const asking = useAction(fetchAll, {
     onDone: (people) => {
       choose(people)
@@ -36,7 +36,7 @@ export function useChosen({ rows, pages }: RosterPage<RosterRow>, everybody: str
       choose([])
       setWhole("")
     },
-    toggle: (row: Chosen) => {
+    toggle: (row: ChosenPerson) => {
       const next = new Map(chosen)
       if (!next.delete(row.id)) next.set(row.id, row)
       else setWhole("")

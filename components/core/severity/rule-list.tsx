@@ -7,7 +7,7 @@ import { messageOfData } from "@/lib/kernel/sentence"
 import type { SeverityChoice } from "@/lib/kernel/severity"
 
 /** The chosen severity of each check by code. "" or missing = the default. */
-export type Chosen = Readonly<Record<string, SeverityChoice | "">>
+export type SeverityChoices = Readonly<Record<string, SeverityChoice | "">>
 
 /** All checks, folded by noun, each with a description and its severity. */
 export function RuleList({
@@ -16,8 +16,8 @@ export function RuleList({
   onChange,
 }: {
   checks: readonly CheckLine[]
-  chosen: Chosen
-  onChange: (chosen: Chosen) => void
+  chosen: SeverityChoices
+  onChange: (chosen: SeverityChoices) => void
 }) {
   const t = useTranslations("rules")
   const nouns = [...new Set(checks.map(({ noun }) => noun))]

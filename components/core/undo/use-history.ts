@@ -7,13 +7,13 @@ import { useToast } from "@/components/ui/toasts"
 import { isFromUpgrade, useFailure } from "@/components/ui/upgrade/use-failure"
 import type { MadeStep, StepHead, Undoable } from "@/lib/core/undo-steps/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { Turned, turnStepAsk } from "@/lib/workflows/undo/schema"
+import type { Turned, undoOrRedoInput } from "@/lib/workflows/undo/schema"
 import { useStepWords } from "./use-step-words"
 import { useTurnRefusal } from "./use-turn-refusal"
 
-export type TurnAction = (input: z.input<typeof turnStepAsk>) => Promise<Outcome<Turned>>
+export type TurnAction = (input: z.input<typeof undoOrRedoInput>) => Promise<Outcome<Turned>>
 
-type Doors = {
+type HistoryOptions = {
   eventId: string
   /** As the page has read it. Null: the user may not edit here. */
   read: Undoable | null
@@ -30,8 +30,8 @@ const FOR_GOOD = new Set(["step_overtaken", "no_such_step", "step_turned_already
  * Undo and redo of one's own changes on a page. They are kept by the server, so they outlast the page. Every press names the step
  * it means: the one on the button. A second press while the first is on its way means the same step, and does nothing.
  */
-export function useHistory(doors: Doors) {
-  const { read, eventId } = doors
+export function useHistory(options: HistoryOptions) {
+  const { read, eventId } = options
   const router = useRouter()
   const fail = useFailure()
   const tellRefusal = useTurnRefusal()
@@ -44,8 +44,8 @@ export function useHistory(doors: Doors) {
   /** "page": the change is on the page that is read after it. */
   const saving = useRef<Promise<MadeStep | "page"> | null>(null)
   const turning = useRef(false)
-  const latest = useRef(doors)
-  latest.current = doors
+  const latest = useRef(options)
+  latest.current = options
 
   const now = (): Undoable => {
     const page = latest.current.read ?? NOTHING

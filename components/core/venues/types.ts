@@ -51,5 +51,5 @@ export type HallActions = {
   readSketch: Action<{ file: File }, SketchRead>
 }
 
-type FileAsk = { file: File; mappings: Record<string, Record<string, number>> }
-export type ImportActions = { preview: Action<FileAsk, RoomsImportPlan>; run: Action<FileAsk, RoomsImported> }
+type FileInput = { file: File; mappings: Record<string, Record<string, number>> }
+export type ImportActions = { preview: Action<FileInput, RoomsImportPlan>; run: Action<FileInput, RoomsImported> }

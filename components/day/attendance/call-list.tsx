@@ -10,13 +10,13 @@ import { Button } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
 import { linesAt } from "@/lib/day/attendance/rules/tally"
 import { entryTime } from "@/lib/day/attendance/rules/words"
-import type { callAsk, MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { callInput, MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { CALL_KINDS } from "@/lib/day/attendance/schema/register"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { useRegister } from "./use-register"
 
 type Props = MeetingInEvent & {
-  note: ((ask: z.input<typeof callAsk>) => Promise<Outcome<null>>) | null
+  note: ((ask: z.input<typeof callInput>) => Promise<Outcome<null>>) | null
   reveal: RevealAction | null
 }
 const PAGE = 60

@@ -8,7 +8,7 @@ import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { TickGroups } from "@/components/ui/tick-groups"
-import type { addDeviceAsk, MeetingInEvent, ownDeviceAsk } from "@/lib/day/attendance/schema/asks"
+import type { addDeviceInput, MeetingInEvent, ownDeviceInput } from "@/lib/day/attendance/schema/inputs"
 import type { Outcome } from "@/lib/kernel/outcome"
 
 type Paired = Promise<Outcome<{ code: string; address: string; qr: string }>>
@@ -20,7 +20,7 @@ export function NewDevice({
   meetings,
 }: {
   eventId: string
-  add: (ask: z.input<typeof addDeviceAsk>) => Paired
+  add: (ask: z.input<typeof addDeviceInput>) => Paired
   meetings: ComponentProps<typeof TickGroups>["things"]
 }) {
   const t = useTranslations("attendance.devices")
@@ -63,7 +63,10 @@ export function OwnDevice({
   add,
   title,
   ...ask
-}: MeetingInEvent & { title: string; add: (ask: z.input<typeof ownDeviceAsk>) => Promise<Outcome<{ code: string }>> }) {
+}: MeetingInEvent & {
+  title: string
+  add: (ask: z.input<typeof ownDeviceInput>) => Promise<Outcome<{ code: string }>>
+}) {
   const t = useTranslations("attendance.devices")
   const locale = useLocale()
   return (

@@ -18,8 +18,8 @@ import { useList } from "@/components/ui/use-list"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
 import { chairSentence, headFigures, memberLines, quorumIn } from "@/lib/day/attendance/rules/tally"
 import { entryTime } from "@/lib/day/attendance/rules/words"
-import type { headCountAsk, MeetingInEvent } from "@/lib/day/attendance/schema/asks"
 import type { HeadFigures, HeadTally } from "@/lib/day/attendance/schema/head-count"
+import type { headCountInput, MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import type { Roll } from "@/lib/day/attendance/schema/register"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { dayAndTime } from "@/lib/kernel/zoned"
@@ -28,7 +28,7 @@ import { ArrivalChart, BoardHall } from "./board-hall"
 import { TallyBar } from "./tally-bar"
 import { type LiveRegister, useRegister } from "./use-register"
 
-type CountHeads = (ask: z.input<typeof headCountAsk>) => Promise<Outcome<{ number: number }>>
+type CountHeads = (ask: z.input<typeof headCountInput>) => Promise<Outcome<{ number: number }>>
 /** Minutes before the start from which the missing are called. */
 const CALL_FROM = 15
 const COLOURS = {
@@ -136,7 +136,7 @@ function QuorumBar({ figures }: { figures: HeadFigures }) {
   )
 }
 
-function Freeze({ countHeads, ask }: { countHeads: CountHeads; ask: z.input<typeof headCountAsk> }) {
+function Freeze({ countHeads, ask }: { countHeads: CountHeads; ask: z.input<typeof headCountInput> }) {
   const t = useTranslations("attendance")
   const [last, setLast] = useState(0)
   const address = (number: number) =>

@@ -5,7 +5,7 @@ import { startPolling } from "@/components/ui/live/polling"
 import type { BoardNews } from "@/lib/day/attendance/queries/board"
 import { withFeed } from "@/lib/day/attendance/rules/feed"
 import { rollLines } from "@/lib/day/attendance/rules/tally"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import type { RegisterCopy } from "@/lib/day/attendance/schema/register"
 import { BOARD_PAUSE } from "@/lib/day/attendance/schema/register"
 

@@ -6,7 +6,7 @@ import { createRoot } from "react-dom/client"
 import { guardLeaving, keepPage } from "@/components/workflows/offline/keep-page"
 import { readClocks } from "@/components/workflows/offline/queue"
 import { browserStorage } from "@/components/workflows/offline/storage"
-import type { SentEntry } from "@/lib/day/attendance/schema/asks"
+import type { SentEntry } from "@/lib/day/attendance/schema/inputs"
 import { localeOf } from "@/lib/kernel/locale"
 import { DoorApp } from "./door-app"
 import { pairBrowser, postFromDoor } from "./server"
@@ -22,7 +22,7 @@ const locale = localeOf(document.documentElement.lang)
 const messages = JSON.parse(words)
 const session = new DoorSession({
   storage: browserStorage<DoorKept, SentEntry>("huiwu-check-in"),
-  send: (ask) => postFromDoor("sync", ask),
+  send: (input) => postFromDoor("sync", input),
   read: readClocks,
 })
 

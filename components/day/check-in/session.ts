@@ -2,7 +2,7 @@ import { newNonce } from "@/components/ui/live/nonce"
 import { inRounds } from "@/components/ui/live/polling"
 import { DeviceQueue, type QueueState } from "@/components/workflows/offline/queue"
 import { withFeed } from "@/lib/day/attendance/rules/feed"
-import type { SentEntry, SyncAsk } from "@/lib/day/attendance/schema/asks"
+import type { SentEntry, SyncInput } from "@/lib/day/attendance/schema/inputs"
 import { BATCH_SIZE, type DeviceCard, type RegisterCopy, type SyncAnswer } from "@/lib/day/attendance/schema/register"
 import type { ClockReading } from "@/lib/kernel/device-clock"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -25,7 +25,7 @@ export type DoorDeed = Pick<SentEntry, "participationId" | "kind" | "way"> & Par
 export type DoorOutside = {
   readonly storage: DoorStorage
   /** Rejects when the server cannot be reached. */
-  readonly send: (ask: SyncAsk) => Promise<Outcome<SyncAnswer>>
+  readonly send: (input: SyncInput) => Promise<Outcome<SyncAnswer>>
   readonly read: () => ClockReading
 }
 
@@ -89,9 +89,9 @@ export class DoorSession extends DeviceQueue<SentEntry, DoorKept, DoorState> {
     const { meetingId, copy, pending, device } = this.state
     const entries = pending.slice(0, BATCH_SIZE)
     const cursor = { stamp: copy?.stamp ?? "", after: copy?.after ?? 0 }
-    const ask = { ...cursor, meetingId, entries, sentAt: this.now(), showsCode: this.showsCode }
-    const answer = await this.outside.send(ask).catch(() => null)
-    if (answer?.ok) await this.take(ask, answer.value)
+    const input = { ...cursor, meetingId, entries, sentAt: this.now(), showsCode: this.showsCode }
+    const answer = await this.outside.send(input).catch(() => null)
+    if (answer?.ok) await this.take(input, answer.value)
     else if (answer) await this.end(answer.refusal.code === "device_ended" ? "ended" : "unpaired")
     else this.set({ online: false, selfCode: undefined })
     // Hidden, not forgotten: a clock that was set wrongly must not cost a door its list.
@@ -100,7 +100,7 @@ export class DoorSession extends DeviceQueue<SentEntry, DoorKept, DoorState> {
   }
 
   private async take(
-    { meetingId, entries }: SyncAsk,
+    { meetingId, entries }: SyncInput,
     { now, feed, device, refused, selfCode }: SyncAnswer,
   ): Promise<void> {
     this.setClock(now)

@@ -1,5 +1,5 @@
 import type { DeviceStorage } from "@/components/workflows/offline/storage"
-import type { SentEntry } from "@/lib/day/attendance/schema/asks"
+import type { SentEntry } from "@/lib/day/attendance/schema/inputs"
 import type { DeviceCard, RegisterCopy } from "@/lib/day/attendance/schema/register"
 import type { ClockAnchor } from "@/lib/kernel/device-clock"
 import { pick } from "@/lib/kernel/pick"

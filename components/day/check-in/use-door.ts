@@ -2,7 +2,7 @@ import { useMemo, useState } from "react"
 import { type DoorDoubt, doubtAbout, holderOfCode, isStillIn, repeatsOf } from "@/lib/day/attendance/rules/door"
 import { placesInRoll } from "@/lib/day/attendance/rules/feed"
 import { type RollLine, rollLines } from "@/lib/day/attendance/rules/tally"
-import type { SentEntry } from "@/lib/day/attendance/schema/asks"
+import type { SentEntry } from "@/lib/day/attendance/schema/inputs"
 import type { DoorWay, RegisterCopy } from "@/lib/day/attendance/schema/register"
 import type { DoorSession, DoorState } from "./session"
 

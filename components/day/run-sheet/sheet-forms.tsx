@@ -7,15 +7,15 @@ import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
-import type { editSheetAsk, RunContent, ShownStep } from "@/lib/day/run-sheet/schema"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
+import type { editSheetInput, RunContent, ShownStep } from "@/lib/day/run-sheet/schema"
 import { CREW_POSTS, STAGE_NOTES } from "@/lib/day/run-sheet/schema/choices"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { StaffChoice } from "@/lib/session/tasks/queries/staff"
 
 /** What all forms of a sheet share. `shown`: its steps as they are read. */
 export type SheetEditing = {
-  readonly action: (input: z.input<typeof editSheetAsk>) => Promise<Outcome<null>>
+  readonly action: (input: z.input<typeof editSheetInput>) => Promise<Outcome<null>>
   readonly fixed: MeetingInEvent & { readonly revision: number }
   readonly sheet: RunContent
   readonly shown: readonly Pick<ShownStep, "id" | "title">[]

@@ -6,7 +6,13 @@ import { FieldGroup } from "@/components/ui/field-group"
 import type { Voting } from "@/lib/day/votes/queries"
 import { boxIdsOf } from "@/lib/day/votes/rules/boxes"
 import { isVoid } from "@/lib/day/votes/rules/double-entry"
-import type { annulElectionAsk, issueAsk, KeptElection, OneElection, returnAsk } from "@/lib/day/votes/schema/election"
+import type {
+  annulElectionInput,
+  issueInput,
+  KeptElection,
+  OneElection,
+  returnInput,
+} from "@/lib/day/votes/schema/election"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { HeadCountField, VotesField } from "./count-fields"
 
@@ -15,7 +21,7 @@ import { HeadCountField, VotesField } from "./count-fields"
 export type StepAction<Input> = (input: Input) => Promise<Outcome<null>>
 type Step<Schema extends z.ZodType> = { ask: OneElection; action: StepAction<z.input<Schema>> }
 
-export function IssueDialog({ voting, ask, action, lead }: Step<typeof issueAsk> & { voting: Voting; lead: string }) {
+export function IssueDialog({ voting, ask, action, lead }: Step<typeof issueInput> & { voting: Voting; lead: string }) {
   const t = useTranslations("votes")
   return (
     <FormDialog tone="primary" label={t("step.issue")} lead={lead} submit={t("step.issue")} action={action} fixed={ask}>
@@ -30,7 +36,7 @@ export function ReturnDialog({
   election: { setup },
   ask,
   action,
-}: Step<typeof returnAsk> & { election: KeptElection }) {
+}: Step<typeof returnInput> & { election: KeptElection }) {
   const t = useTranslations("votes")
   return (
     <FormDialog
@@ -60,7 +66,7 @@ export function AnnulDialog({
   ask,
   action,
   lead,
-}: Step<typeof annulElectionAsk> & { election: KeptElection; lead: string }) {
+}: Step<typeof annulElectionInput> & { election: KeptElection; lead: string }) {
   const t = useTranslations("votes")
   return (
     <FormDialog

@@ -7,7 +7,7 @@ import { defaultPlacement } from "./board-geometry"
 import { MeetingForm } from "./form/meeting-form"
 import { MeetingPanel } from "./meeting-panel"
 import { MoveDialog } from "./move-dialog"
-import type { Opened, Scene } from "./scene"
+import type { OpenedDialog, Scene } from "./scene"
 import { ShelveDialog } from "./shelve-dialog"
 import type { Approval, PreviewMove, ScheduleActions } from "./types"
 import type { DeskActs } from "./use-desk-acts"
@@ -22,7 +22,7 @@ export function DeskDialogs({
   save,
 }: {
   scene: Scene
-  opened: Opened
+  opened: OpenedDialog
   actions: ScheduleActions
   preview: PreviewMove
   approval: Approval

@@ -140,7 +140,7 @@ export function FindingsPanel({
   const t = useTranslations("schedule")
   const [all, setAll] = useState(false)
   const shown = all ? findings : findings.slice(0, SHOWN_FIRST)
-  const ask = useAction(askRoom, { done: t("approval.asked") })
+  const input = useAction(askRoom, { done: t("approval.asked") })
   const waiverOf = (finding: Finding, actions: WaiverActions) => {
     const text = words.finding(finding)
     return { eventId, findingKey: finding.key, text, actions }
@@ -169,7 +169,7 @@ export function FindingsPanel({
               waive={waiving ? <WaiveButton {...waiverOf(finding, waiving)} /> : null}
               onMove={onMove}
               onOpen={onOpen}
-              askRoom={() => void ask.run({ eventId, meetingId: finding.a })}
+              askRoom={() => void input.run({ eventId, meetingId: finding.a })}
             />
           ))}
           {shown.length < findings.length ? (

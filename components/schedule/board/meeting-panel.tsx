@@ -125,7 +125,7 @@ function Agenda({ scene, meeting, actions }: Omit<Part, "onClose">) {
 
 function PanelButtons({ scene, meeting, actions, onClose }: Part) {
   const t = useTranslations("schedule.meeting")
-  const ask = { eventId: meeting.eventId, meetingId: meeting.id }
+  const input = { eventId: meeting.eventId, meetingId: meeting.id }
   const copy = useAction(actions.copy, { done: t("copied"), onDone: onClose })
   const cancel = useAction(actions.cancel, { done: t("cancelled"), onDone: onClose })
   const restore = useAction(actions.restore, { done: t("restored"), onDone: onClose })
@@ -134,15 +134,15 @@ function PanelButtons({ scene, meeting, actions, onClose }: Part) {
     <>
       <DeleteButton meeting={meeting} remove={actions.remove} onDone={onClose} />
       {meeting.cancelled ? (
-        <Button busy={restore.busy} onClick={() => restore.run({ ...ask, revision: meeting.revision })}>
+        <Button busy={restore.busy} onClick={() => restore.run({ ...input, revision: meeting.revision })}>
           {t("restore")}
         </Button>
       ) : (
-        <Button busy={cancel.busy} onClick={() => cancel.run({ ...ask, revision: meeting.revision })}>
+        <Button busy={cancel.busy} onClick={() => cancel.run({ ...input, revision: meeting.revision })}>
           {t("cancel")}
         </Button>
       )}
-      <Button busy={copy.busy} onClick={() => copy.run({ ...ask, title, day: "", keepRoom: false })}>
+      <Button busy={copy.busy} onClick={() => copy.run({ ...input, title, day: "", keepRoom: false })}>
         {t("copy")}
       </Button>
       <Button onClick={() => scene.open({ what: "find", meetingId: meeting.id })}>{t("find")}</Button>

@@ -62,7 +62,7 @@ export function MoveDialog({
   )
   const findings = inHand ? scene.judgement.findings(inHand) : []
   const bad = findings.some(blocksPublishing)
-  const ask = wanted ? { eventId: meeting.eventId, revision: seen, family, ...wanted } : null
+  const input = wanted ? { eventId: meeting.eventId, revision: seen, family, ...wanted } : null
   const nameOf = (id: string) => plan.participants.find((person) => person.id === id)?.name ?? ""
   const now =
     meeting.from === null ? t("meeting.unscheduled") : `${scene.roomName(meeting.roomId)} ${scene.stampOf(meeting)}`
@@ -83,7 +83,7 @@ export function MoveDialog({
       footer={
         <>
           <Button onClick={onClose}>{t("form.cancel")}</Button>
-          <Button tone="primary" busy={busy} disabled={!ask || meeting.revision > seen} onClick={move}>
+          <Button tone="primary" busy={busy} disabled={!input || meeting.revision > seen} onClick={move}>
             {t("move.confirm")}
           </Button>
         </>
@@ -129,7 +129,7 @@ export function MoveDialog({
           </ul>
         ) : null}
         <h3 className="mt-4 mb-1 font-semibold text-[15px]">{t("move.touches")}</h3>
-        <TouchesList ask={ask} preview={preview} nameOf={nameOf} />
+        <TouchesList ask={input} preview={preview} nameOf={nameOf} />
       </div>
     </Dialog>
   )

@@ -30,7 +30,7 @@ export function RoomApproval({ meeting, scene, approval }: { meeting: MeetingPla
   const t = useTranslations("schedule.approval")
   const locale = useLocale() as Locale
   const [note, setNote] = useState("")
-  const ask = useAction(approval.actions.ask, { done: t("asked") })
+  const input = useAction(approval.actions.ask, { done: t("asked") })
   const decision = useAction(approval.actions.confirm, { done: t("decided"), onDone: () => setNote("") })
   const { plan } = scene
   const state = confirmationLack(meeting, plan.confirmations ?? []) ?? "confirmed"
@@ -60,7 +60,7 @@ export function RoomApproval({ meeting, scene, approval }: { meeting: MeetingPla
       {asks || decides ? (
         <div className="mt-2 flex flex-wrap items-end gap-2">
           {asks ? (
-            <Button tone={decides ? undefined : "primary"} busy={ask.busy} onClick={() => ask.run(target)}>
+            <Button tone={decides ? undefined : "primary"} busy={input.busy} onClick={() => input.run(target)}>
               {t(state === "none" ? "ask" : "askAgain")}
             </Button>
           ) : null}

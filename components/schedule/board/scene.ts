@@ -16,7 +16,7 @@ export type View = (typeof VIEWS)[number]
  * The open dialog: a meeting; its form (null = a new meeting, `place`: its initial time and room); the finder of rooms
  * and times (null = for a new meeting); a move to confirm; or a meeting to unschedule.
  */
-export type Opened =
+export type OpenedDialog =
   | { what: "panel"; meetingId: string }
   | { what: "form"; meetingId: string | null; place?: Omit<Placement, "meetingId"> }
   | { what: "find"; meetingId: string | null; slot?: Interval; roomOrTime?: "rooms" | "times" }
@@ -53,7 +53,7 @@ export type Scene = {
   hand: HandStore
   judgement: Judgement
   show: (day: string, view: View) => void
-  open: (what: Opened) => void
+  open: (what: OpenedDialog) => void
   /**
    * Drops a meeting at a new place. Saved at once if it fits and affects nobody, otherwise after confirmation. `seen`:
    * its revision when it was grabbed.

@@ -21,7 +21,7 @@ import { HandCard } from "./hand/hand-card"
 import { HandWords } from "./hand/hand-words"
 import { judgementOf } from "./hand/judgement"
 import { whenIdle } from "./hand/when-idle"
-import { type Opened, type Scene, VIEWS, type View } from "./scene"
+import { type OpenedDialog, type Scene, VIEWS, type View } from "./scene"
 import { Tray } from "./tray"
 import type { Approval, PreviewMove, ScheduleActions, WaivedFinding } from "./types"
 import { useDeskActs } from "./use-desk-acts"
@@ -92,7 +92,7 @@ export function ScheduleDesk({
   const [view, setView] = useAddressChoice<View>("view", "day", VIEWS)
   const [day, setDay] = useAddressChoice("day", initialDay)
   const meetingId = useSearchParams().get("meeting")
-  const [opened, open] = useState<Opened>(
+  const [opened, open] = useState<OpenedDialog>(
     initialMove && editable
       ? { what: "move", placement: initialMove }
       : meetingId

@@ -2,18 +2,18 @@ import type { z } from "zod"
 import type { Waiver } from "@/components/core/findings/waived-by"
 import type { TurnAction } from "@/components/core/undo/use-history"
 import type {
-  cancelMeetingAsk,
-  copyMeetingAsk,
-  createMeetingAsk,
-  deleteMeetingAsk,
-  moveMeetingAsk,
-  moveMeetingsAsk,
-  setAgendaAsk,
-  updateMeetingAsk,
+  cancelMeetingInput,
+  copyMeetingInput,
+  createMeetingInput,
+  deleteMeetingInput,
+  moveMeetingInput,
+  moveMeetingsInput,
+  setAgendaInput,
+  updateMeetingInput,
 } from "@/lib/core/meetings/schema"
 import type { MadeStep } from "@/lib/core/undo-steps/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { ApprovalState, askRoomAsk, confirmRoomAsk } from "@/lib/schedule/bookings/schema"
+import type { ApprovalState, askRoomInput, confirmRoomInput } from "@/lib/schedule/bookings/schema"
 import type { MoveImpact } from "@/lib/schedule/conflicts/rules/move-impact"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 
@@ -21,16 +21,16 @@ type ServerAction<S extends z.ZodType, T = unknown> = (input: z.input<S>) => Pro
 
 /** The server actions of the schedule. */
 export type ScheduleActions = {
-  create: ServerAction<typeof createMeetingAsk, { id: string }>
-  update: ServerAction<typeof updateMeetingAsk>
-  moves: ServerAction<typeof moveMeetingsAsk, { revisions: Record<string, number>; made: MadeStep }>
+  create: ServerAction<typeof createMeetingInput, { id: string }>
+  update: ServerAction<typeof updateMeetingInput>
+  moves: ServerAction<typeof moveMeetingsInput, { revisions: Record<string, number>; made: MadeStep }>
   /** Undo and redo. */
   turn: TurnAction
-  copy: ServerAction<typeof copyMeetingAsk>
-  cancel: ServerAction<typeof cancelMeetingAsk>
-  restore: ServerAction<typeof cancelMeetingAsk>
-  remove: ServerAction<typeof deleteMeetingAsk>
-  setAgenda: ServerAction<typeof setAgendaAsk>
+  copy: ServerAction<typeof copyMeetingInput>
+  cancel: ServerAction<typeof cancelMeetingInput>
+  restore: ServerAction<typeof cancelMeetingInput>
+  remove: ServerAction<typeof deleteMeetingInput>
+  setAgenda: ServerAction<typeof setAgendaInput>
 }
 
 /** What a move affects besides the meeting itself. */
@@ -43,7 +43,7 @@ export type MoveTouches = {
   solved: number
   arising: number
 }
-export type PreviewMove = ServerAction<typeof moveMeetingAsk, MoveTouches>
+export type PreviewMove = ServerAction<typeof moveMeetingInput, MoveTouches>
 
 export type WaivedFinding = { finding: Finding; waiver: Waiver }
 
@@ -51,5 +51,5 @@ export type WaivedFinding = { finding: Finding; waiver: Waiver }
 export type Approval = {
   said: Readonly<Record<string, ApprovalState>>
   decidesIn: readonly string[]
-  actions: { ask: ServerAction<typeof askRoomAsk>; confirm: ServerAction<typeof confirmRoomAsk> }
+  actions: { ask: ServerAction<typeof askRoomInput>; confirm: ServerAction<typeof confirmRoomInput> }
 }

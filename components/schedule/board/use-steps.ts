@@ -9,7 +9,7 @@ import { afterStep, type BoardStep } from "@/lib/core/meetings/rules/steps"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { MadeStep, Undoable } from "@/lib/core/undo-steps/schema"
 import { accept } from "@/lib/kernel/outcome"
-import type { Opened } from "./scene"
+import type { OpenedDialog } from "./scene"
 import type { ScheduleActions } from "./types"
 
 type Revisions = Readonly<Record<string, number>>
@@ -38,7 +38,7 @@ type Doors = {
   meetings: readonly MeetingPlan[]
   actions: Pick<ScheduleActions, "moves" | "turn">
   undoable: Undoable | null
-  open: (what: Opened) => void
+  open: (what: OpenedDialog) => void
 }
 
 /**

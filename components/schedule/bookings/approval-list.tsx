@@ -61,7 +61,7 @@ export function ApprovalList({
         />
       ))}
       {meetings.map((meeting) => (
-        <MeetingAsk
+        <MeetingInput
           key={meeting.meetingId}
           meeting={meeting}
           room={roomNames[meeting.roomId] ?? ""}
@@ -115,7 +115,7 @@ function BookingAsk({
   )
 }
 
-function MeetingAsk({
+function MeetingInput({
   meeting,
   room,
   hits,

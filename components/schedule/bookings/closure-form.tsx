@@ -11,7 +11,7 @@ import type { VenueDto } from "@/lib/core/venues/schema"
 import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 import { TimeFields } from "./time-fields"
 
-type ClosureAsk = {
+type ClosureInput = {
   roomId: string
   title: string
   note: string
@@ -21,7 +21,7 @@ type ClosureAsk = {
   to: string
   confirmed: boolean
 }
-export type CreateClosure = (input: ClosureAsk) => Promise<Outcome<{ id: string; displaced: number }, Refusal>>
+export type CreateClosure = (input: ClosureInput) => Promise<Outcome<{ id: string; displaced: number }, Refusal>>
 
 /**
  * Closes a room for a period. Lists the entries in conflict first. They stay and become contested, and their people are

@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
-import { type Chosen, RuleList } from "@/components/core/severity/rule-list"
+import { RuleList, type SeverityChoices } from "@/components/core/severity/rule-list"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
@@ -39,7 +39,7 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
     bookAhead: String(settings.bookAhead),
   })
   const [ownDays, setOwnDays] = useState(chosenDays(settings.ownDays))
-  const [severities, setSeverities] = useState<Chosen>(settings.severities)
+  const [severities, setSeverities] = useState<SeverityChoices>(settings.severities)
   const [kindNames, setKindNames] = useState(settings.kindNames)
   const [privacy, setPrivacy] = useState<PrivacyChoice>({
     maskPhones: settings.maskPhones,

@@ -11,8 +11,8 @@ const PAUSE_MS = 350
 /** A single booking is previewed as the only occurrence of a rule. */
 const ONCE = "FREQ=DAILY;COUNT=1"
 
-type PreviewAsk = FormFields & { rule: string; bookingId: string }
-export type PreviewAct = Act<PreviewAsk, readonly OccurrencePreview[]>
+type PreviewInput = FormFields & { rule: string; bookingId: string }
+export type PreviewAct = Act<PreviewInput, readonly OccurrencePreview[]>
 export type Preview = { previews: readonly OccurrencePreview[]; refusal: string; looking: boolean }
 
 type Answer = { asked: string; previews: readonly OccurrencePreview[]; refusal: Refusal | null }
@@ -33,7 +33,7 @@ export function usePreview(
     let over = false
     const timer = setTimeout(async () => {
       try {
-        const outcome = await preview(JSON.parse(asked) as PreviewAsk)
+        const outcome = await preview(JSON.parse(asked) as PreviewInput)
         if (over) return
         if (outcome.ok) setAnswer({ asked, previews: outcome.value, refusal: null })
         else setAnswer({ asked, previews: [], refusal: outcome.refusal })

@@ -1,6 +1,6 @@
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan, ScopeItem } from "@/lib/core/meetings/schema"
-import { adHocAsk, askOfMeeting, type FinderAsk } from "@/lib/schedule/conflicts/rules/finder/ask"
+import { adHocInput, type FinderInput, inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 
 /** The people shown: those of a meeting, or a group. */
@@ -35,10 +35,10 @@ export function subjectsOf(prepared: Prepared): Subject[] {
 }
 
 /** The request for the selected people. Groups need a length in minutes. */
-export function askOfSubject(subject: Subject, minutes: number, prepared: Prepared): FinderAsk {
-  if (subject.kind === "meeting") return askOfMeeting(subject.meeting, prepared)
+export function askOfSubject(subject: Subject, minutes: number, prepared: Prepared): FinderInput {
+  if (subject.kind === "meeting") return inputOfMeeting(subject.meeting, prepared)
   const required = subject.scope
     ? [...resolveScope([subject.scope], prepared.roster)]
     : prepared.roster.people.map((person) => person.id)
-  return adHocAsk({ minutes, required }, prepared.roster)
+  return adHocInput({ minutes, required }, prepared.roster)
 }

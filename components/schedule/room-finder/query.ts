@@ -2,7 +2,7 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
-import { adHocAsk, askOfMeeting, type FinderAsk } from "@/lib/schedule/conflicts/rules/finder/ask"
+import { adHocInput, type FinderInput, inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 
 /** The values of the search fields. */
@@ -18,14 +18,14 @@ export type Query = {
 /** A day of the plan with its label. */
 export type FinderDay = { iso: string; label: string; from: number; to: number }
 
-export function queryOf(ask: FinderAsk, slot: Interval, zone: string): Query {
+export function queryOf(input: FinderInput, slot: Interval, zone: string): Query {
   return {
     day: dayOf(fromMinutes(slot.from), zone),
     from: timeOf(fromMinutes(slot.from), zone),
     to: timeOf(fromMinutes(slot.to), zone),
-    people: ask.expected > 0 ? String(ask.expected) : "",
-    layout: ask.layout,
-    equipment: ask.equipment,
+    people: input.expected > 0 ? String(input.expected) : "",
+    layout: input.layout,
+    equipment: input.equipment,
   }
 }
 
@@ -40,8 +40,13 @@ export function slotOfQuery({ day, from, to }: Query, zone: string): Interval | 
 }
 
 /** The request of the meeting (or an empty one), with the values of the fields. */
-export function askOfQuery(meeting: MeetingPlan | null, query: Query, minutes: number, prepared: Prepared): FinderAsk {
-  const own = meeting ? askOfMeeting(meeting, prepared) : adHocAsk({ minutes }, prepared.roster)
+export function askOfQuery(
+  meeting: MeetingPlan | null,
+  query: Query,
+  minutes: number,
+  prepared: Prepared,
+): FinderInput {
+  const own = meeting ? inputOfMeeting(meeting, prepared) : adHocInput({ minutes }, prepared.roster)
   const people = Number(query.people)
   return {
     ...own,

@@ -7,9 +7,9 @@ import { ConfirmDialog } from "@/components/ui/dialog"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { KeepHistoryAsk } from "@/lib/seating/schema/history"
+import type { KeepHistoryInput } from "@/lib/seating/schema/history"
 
-type Keep = (ask: KeepHistoryAsk) => Promise<Outcome<{ kept: number; changed: boolean }>>
+type Keep = (input: KeepHistoryInput) => Promise<Outcome<{ kept: number; changed: boolean }>>
 
 /** 记入历次座次: stores this plan's seats for this session. Asks before replacing stored ones. */
 export function KeepPanel({
@@ -22,7 +22,7 @@ export function KeepPanel({
   mayEdit,
   keep,
 }: {
-  ask: KeepHistoryAsk
+  ask: KeepHistoryInput
   title: string
   term: string
   session: number

@@ -12,7 +12,7 @@ type Open = "substitute" | "rank" | null
 /**
  * Asks what happened to the selected people: one click in most cases, two more fields for a substitute or a new rank.
  */
-export function ChangeAsk({
+export function ChangeInput({
   participationIds,
   seatId,
   people,

@@ -7,7 +7,7 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { ChangeProposal, SeatChange } from "@/lib/seating/schema/change"
-import { ChangeAsk } from "./change-ask"
+import { ChangeInput } from "./change-ask"
 import { ChangeDone } from "./change-done"
 import { ChangeItems } from "./change-items"
 import { ChangeWays } from "./change-ways"
@@ -51,8 +51,8 @@ export function LateChangePanel(props: LateChangePanelProps) {
         onChoose={() => ask({ ...change, absent: [...change.absent, ...leaving] })}
       />
       <div className="border-line-2 border-b px-4 py-3">
-        <ChangeAsk {...props} {...{ closed, change }} onMended={mended} onChange={ask} />
-        {slot.desk && participationIds.length === 1 ? (
+        <ChangeInput {...props} {...{ closed, change }} onMended={mended} onChange={ask} />
+        {slot.pageData && participationIds.length === 1 ? (
           <Link
             href={`/events/${eventId}/change?who=${participationIds[0]}`}
             className="mt-2 inline-flex min-h-7 items-center text-[14px] text-blue"

@@ -1,7 +1,7 @@
 import type { z } from "zod"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { planAsk, reopenSeatsAsk, shareHallAsk } from "@/lib/seating/schema"
-import type { applyChangeAsk, LateChangeView } from "@/lib/seating/schema/change"
+import type { planInput, reopenSeatsInput, shareHallInput } from "@/lib/seating/schema"
+import type { applyChangeInput, LateChangeView } from "@/lib/seating/schema/change"
 
 type ServerAction<S extends z.ZodType, T> = (input: z.input<S>) => Promise<Outcome<T>>
 
@@ -14,13 +14,13 @@ export type LateChangeSlot = {
   /** Seats closed for this meeting. */
   closed: readonly string[]
   /** Whether the user may do a change in all meetings at once. */
-  desk: boolean
+  pageData: boolean
   /** People on leave from this meeting who still have a seat. Empty for users who may not edit it. */
   onLeave: readonly string[]
   actions: {
-    apply: ServerAction<typeof applyChangeAsk, { moved: number; made: number; removed: number }>
-    reopen: ServerAction<typeof reopenSeatsAsk, { opened: number }>
-    share: ServerAction<typeof shareHallAsk, { changed: number; unseated: number }>
-    unshare: ServerAction<typeof planAsk, null>
+    apply: ServerAction<typeof applyChangeInput, { moved: number; made: number; removed: number }>
+    reopen: ServerAction<typeof reopenSeatsInput, { opened: number }>
+    share: ServerAction<typeof shareHallInput, { changed: number; unseated: number }>
+    unshare: ServerAction<typeof planInput, null>
   }
 }

@@ -1,6 +1,6 @@
 import type { z } from "zod"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { constraintsAsk } from "@/lib/seating/schema/constraint"
+import type { constraintsInput } from "@/lib/seating/schema/constraint"
 
 /** Saves the complete list; passed in by the page. */
-export type SaveConstraints = (input: z.input<typeof constraintsAsk>) => Promise<Outcome<{ constraints: number }>>
+export type SaveConstraints = (input: z.input<typeof constraintsInput>) => Promise<Outcome<{ constraints: number }>>

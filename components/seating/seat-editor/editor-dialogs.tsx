@@ -44,7 +44,7 @@ export function EditorDialogs({
 }) {
   const { t } = useSeatingWords()
   const router = useRouter()
-  const ask = { eventId, planId: plan.id }
+  const input = { eventId, planId: plan.id }
   const change = async (run: () => Promise<Outcome<unknown> | null>): Promise<void> => {
     onChanging(true)
     const outcome = await run()
@@ -71,7 +71,7 @@ export function EditorDialogs({
           preview={preview}
           busy={arrange.busy}
           onClose={onClose}
-          onApply={(settings) => change(() => arrange.run({ ...ask, settings }))}
+          onApply={(settings) => change(() => arrange.run({ ...input, settings }))}
         />
       ) : null}
       {dialog?.kind === "copy" ? (
@@ -79,13 +79,13 @@ export function EditorDialogs({
           others={others}
           busy={copy.busy}
           onClose={onClose}
-          onCopy={(fromPlanId) => change(() => copy.run({ ...ask, fromPlanId }))}
+          onCopy={(fromPlanId) => change(() => copy.run({ ...input, fromPlanId }))}
         />
       ) : null}
       <ConfirmDialog
         open={dialog?.kind === "clear"}
         onClose={onClose}
-        onConfirm={() => change(() => clear.run(ask))}
+        onConfirm={() => change(() => clear.run(input))}
         title={t("clear.title")}
         confirm={t("clear.confirm", { count: seats.length - locked })}
         busy={clear.busy}
@@ -95,7 +95,7 @@ export function EditorDialogs({
       <ConfirmDialog
         open={dialog?.kind === "remove"}
         onClose={onClose}
-        onConfirm={() => remove.run(ask)}
+        onConfirm={() => remove.run(input)}
         title={t("remove.title")}
         confirm={t("remove.confirm")}
         busy={remove.busy}

@@ -4,10 +4,10 @@ import { type ReactNode, type Ref, useCallback, useEffect, useImperativeHandle, 
 import {
   brought,
   fitted,
-  type Part,
   pulled,
   revealed,
   type View,
+  type ViewBounds,
   WHOLE,
   zoomedTo,
 } from "@/lib/core/venues/rules/pan-zoom"
@@ -45,7 +45,7 @@ export function PanZoom({
   ratio: number
   natural: number
   /** The part shown at first. */
-  begin: Part
+  begin: ViewBounds
   onScale: (scale: number) => void
   children: ReactNode
   ref?: Ref<PanZoomHandle>

@@ -6,12 +6,12 @@ import type { Undoable } from "@/lib/core/undo-steps/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { SentPlan } from "@/lib/seating/rules/sent-plan"
 import type {
-  arrangeAsk,
-  copyPlanAsk,
-  createPlanAsk,
-  lockAsk,
-  movesAsk,
-  planAsk,
+  arrangeInput,
+  copyPlanInput,
+  createPlanInput,
+  lockInput,
+  movesInput,
+  planInput,
   SeatingNote,
   SeatingPerson,
   SeatingSettings,
@@ -23,16 +23,16 @@ type ServerAction<S extends z.ZodType, T> = (input: z.input<S>) => Promise<Outco
 
 /** The server actions of the seating pages. */
 export type SeatingActions = {
-  create: ServerAction<typeof createPlanAsk, { planId: string }>
-  arrange: ServerAction<typeof arrangeAsk, { seated: number; unseated: number }>
-  move: ServerAction<typeof movesAsk, StepDone & { moved: number }>
-  lock: ServerAction<typeof lockAsk, StepDone & { changed: number }>
+  create: ServerAction<typeof createPlanInput, { planId: string }>
+  arrange: ServerAction<typeof arrangeInput, { seated: number; unseated: number }>
+  move: ServerAction<typeof movesInput, StepDone & { moved: number }>
+  lock: ServerAction<typeof lockInput, StepDone & { changed: number }>
   /** Undo and redo. */
   turn: TurnAction
-  clear: ServerAction<typeof planAsk, { unseated: number }>
-  copy: ServerAction<typeof copyPlanAsk, { copied: number; skipped: number }>
-  remove: ServerAction<typeof planAsk, null>
-  rehall: ServerAction<typeof planAsk, { kept: number; unseated: number }>
+  clear: ServerAction<typeof planInput, { unseated: number }>
+  copy: ServerAction<typeof copyPlanInput, { copied: number; skipped: number }>
+  remove: ServerAction<typeof planInput, null>
+  rehall: ServerAction<typeof planInput, { kept: number; unseated: number }>
 }
 
 /** The result of arranging with these settings, in numbers. */

@@ -8,10 +8,10 @@ import { makeHandStore } from "./hand-store"
 import { useSeatingWords } from "./use-words"
 
 /** Selecting and moving in this editor. The object stays the same when the plan changes. */
-export function useHand(ask: Omit<HandWorld, "t" | "seat" | "refuse">): Hand {
+export function useHand(input: Omit<HandWorld, "t" | "seat" | "refuse">): Hand {
   const { t, seat } = useSeatingWords()
   const tell = useToast()
-  const world: HandWorld = { ...ask, t, seat, refuse: (text) => tell(text, "refused") }
+  const world: HandWorld = { ...input, t, seat, refuse: (text) => tell(text, "refused") }
   const latest = useRef(world)
   useLayoutEffect(() => {
     latest.current = world

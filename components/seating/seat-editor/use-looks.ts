@@ -24,7 +24,7 @@ export function useLooks(
     const problems = new Set(plan.findings.flatMap((finding) => (blocksPublishing(finding) ? finding.seatIds : [])))
     const spoken = (person: SeatingPerson): string =>
       phrases([person.shownName, person.groupName || t(`category.${person.category}`)], locale)
-    const ask = {
+    const input = {
       seats,
       people,
       groupPlace,
@@ -39,7 +39,7 @@ export function useLooks(
         t("reserve.spoken", { group: plan.groups.find(({ id }) => id === groupId)?.name ?? "" }),
     }
     // Only a cache: the result does not depend on it.
-    memory.looks = seatLooks(ask, memory.looks)
+    memory.looks = seatLooks(input, memory.looks)
     return memory.looks
   }, [memory, plan.findings, plan.holds, plan.reserves, plan.groups, seats, people, groupPlace, only, t, locale])
 }

@@ -1,13 +1,13 @@
 import { px, py } from "@/components/seating/seat-map/scale"
 import type { SeatLooks } from "@/components/seating/seat-map/seat-layer"
-import type { Part } from "@/lib/core/venues/rules/pan-zoom"
+import type { ViewBounds } from "@/lib/core/venues/rules/pan-zoom"
 import type { HallGeometry } from "@/lib/core/venues/schema"
 
 /**
  * The part of the hall to show: the stage, the first section and all others with people, so that an empty gallery does
  * not make names smaller.
  */
-export function usedPart(drawn: HallGeometry, looks: SeatLooks, width: number, height: number): Part {
+export function usedPart(drawn: HallGeometry, looks: SeatLooks, width: number, height: number): ViewBounds {
   const used = new Set(["stage", "0"])
   for (const seat of drawn.seats) if (looks[seat.id]) used.add(seat.area)
   const [left, top, right, bottom] = [...bounds(drawn, used)]

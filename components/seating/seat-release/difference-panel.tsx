@@ -3,7 +3,7 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { Panel } from "@/components/ui/panel"
 import { clauses } from "@/lib/kernel/listed"
 import type { SeatDifference } from "@/lib/seating/schema/release"
-import type { SeatComparison } from "@/lib/session/documents/queries/release-desk"
+import type { SeatComparison } from "@/lib/session/documents/queries/release-page-data"
 import { partsWords, stateWords } from "./state-words"
 
 /** The differences between two states of the seats by person, with old and new seat. The stage comes first. */

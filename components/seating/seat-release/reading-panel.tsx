@@ -5,29 +5,29 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { READING_ORDERS, type ReadingOrder } from "@/lib/seating/rules/release/read-aloud"
 import { sentReading } from "@/lib/seating/rules/release/sent-reading"
-import type { ReleaseDesk } from "@/lib/session/documents/queries/release-desk"
+import type { ReleasePageData } from "@/lib/session/documents/queries/release-page-data"
 import { ReadingList } from "./reading-list"
 import { stateWords } from "./state-words"
 
-type Props = { desk: ReleaseDesk; order: ReadingOrder; here: string; mayPrint: boolean }
+type Props = { pageData: ReleasePageData; order: ReadingOrder; here: string; mayPrint: boolean }
 
 /**
  * The read-aloud list of the open release (or of the current seats) in one of three orders, with a link to print it.
  */
-export async function ReadingPanel({ desk, order, here, mayPrint }: Props) {
+export async function ReadingPanel({ pageData, order, here, mayPrint }: Props) {
   const t = await getTranslations("releases")
-  const { rows, state } = desk.reading
+  const { rows, state } = pageData.reading
   const count = rows.reduce((sum, row) => sum + row.lines.length, 0)
-  const listId = desk.open?.id ?? desk.plan.id
+  const listId = pageData.open?.id ?? pageData.plan.id
   const version = state.kind === "release" ? `release:${state.number}` : "draft"
-  const paper = new URLSearchParams({ meeting: desk.meetingId, version, reading: order })
+  const paper = new URLSearchParams({ meeting: pageData.meetingId, version, reading: order })
   return (
     <Panel
       title={t("reading.title")}
       aside={t("reading.aside", { state: stateWords(t, state), rows: rows.length, count })}
       actions={
         mayPrint ? (
-          <LinkButton size="sm" target="_blank" href={`/api/events/${desk.event.id}/documents/read-aloud?${paper}`}>
+          <LinkButton size="sm" target="_blank" href={`/api/events/${pageData.event.id}/documents/read-aloud?${paper}`}>
             {t("reading.print")}
           </LinkButton>
         ) : null

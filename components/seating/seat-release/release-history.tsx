@@ -7,7 +7,7 @@ import { Scroller } from "@/components/ui/scroller"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
 import type { ReleaseStatus } from "@/lib/seating/schema/release"
-import type { ReleaseDesk } from "@/lib/session/documents/queries/release-desk"
+import type { ReleasePageData } from "@/lib/session/documents/queries/release-page-data"
 import { type SeatState, stateText } from "@/lib/session/documents/schema/states"
 import { stateWords } from "./state-words"
 
@@ -21,18 +21,18 @@ const TONES: Record<ReleaseStatus, Tone> = {
 const COLUMNS = ["number", "status", "author", "checker", "approver", "note"] as const
 
 /** The history of releases: who submitted, checked and approved them. Any two states can be compared. */
-export async function ReleaseHistory({ desk }: { desk: ReleaseDesk }) {
+export async function ReleaseHistory({ pageData }: { pageData: ReleasePageData }) {
   const t = await getTranslations("releases")
   const locale = (await getLocale()) as Locale
-  const when = (at: Date | null): string => (at ? momentLabel(at, desk.event.zone, locale) : "")
+  const when = (at: Date | null): string => (at ? momentLabel(at, pageData.event.zone, locale) : "")
   const who = (name: string | null, at: Date | null) => (
     <td>
       {name} <span className="whitespace-nowrap text-ink-2 tabular-nums">{when(at)}</span>
     </td>
   )
   return (
-    <Panel title={t("history.title")} actions={<CompareForm desk={desk} />}>
-      {desk.heads.length === 0 ? (
+    <Panel title={t("history.title")} actions={<CompareForm pageData={pageData} />}>
+      {pageData.heads.length === 0 ? (
         <EmptyState title={t("history.none")} />
       ) : (
         <Scroller label={t("history.title")}>
@@ -47,7 +47,7 @@ export async function ReleaseHistory({ desk }: { desk: ReleaseDesk }) {
               </tr>
             </thead>
             <tbody>
-              {desk.heads.map((head) => (
+              {pageData.heads.map((head) => (
                 <tr key={head.id}>
                   <td className="whitespace-nowrap font-medium">{t("number", { number: head.number })}</td>
                   <td>
@@ -69,12 +69,12 @@ export async function ReleaseHistory({ desk }: { desk: ReleaseDesk }) {
   )
 }
 
-async function CompareForm({ desk }: { desk: ReleaseDesk }) {
+async function CompareForm({ pageData }: { pageData: ReleasePageData }) {
   const t = await getTranslations("releases")
   const states: SeatState[] = [
     { kind: "now" },
-    ...desk.heads.map(({ number }): SeatState => ({ kind: "release", number })),
-    ...desk.versions.map((number): SeatState => ({ kind: "version", number })),
+    ...pageData.heads.map(({ number }): SeatState => ({ kind: "release", number })),
+    ...pageData.versions.map((number): SeatState => ({ kind: "version", number })),
   ]
   if (states.length < 2) return null
   const options = states.map((state) => (
@@ -82,7 +82,7 @@ async function CompareForm({ desk }: { desk: ReleaseDesk }) {
       {stateWords(t, state)}
     </option>
   ))
-  const { from, to } = desk.comparison
+  const { from, to } = pageData.comparison
   const second = states[1] ?? { kind: "now" }
   return (
     <form method="get" className="no-print flex flex-wrap items-center gap-2">

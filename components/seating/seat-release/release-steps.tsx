@@ -2,28 +2,28 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { classNames } from "@/components/ui/class-names"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
-import type { ReleaseDesk } from "@/lib/session/documents/queries/release-desk"
+import type { ReleasePageData } from "@/lib/session/documents/queries/release-page-data"
 
 type Step = { key: "arranged" | "submitted" | "checked" | "approved" | "printed"; done: string | null }
 
 /** The steps from seating plan to print, with who took each and when. */
-export async function ReleaseSteps({ desk }: { desk: ReleaseDesk }) {
+export async function ReleaseSteps({ pageData }: { pageData: ReleasePageData }) {
   const t = await getTranslations("releases")
   const locale = (await getLocale()) as Locale
-  const { zone } = desk.event
+  const { zone } = pageData.event
   const doneText = (name: string | null, at: Date | null) =>
     name && at ? t("steps.done", { name, time: momentLabel(at, zone, locale) }) : null
-  const head = desk.open ?? (desk.later === 0 ? desk.approved : null)
+  const head = pageData.open ?? (pageData.later === 0 ? pageData.approved : null)
   const steps: Step[] = [
-    { key: "arranged", done: desk.plan.seated > 0 ? t("steps.seated", { count: desk.plan.seated }) : null },
+    { key: "arranged", done: pageData.plan.seated > 0 ? t("steps.seated", { count: pageData.plan.seated }) : null },
     { key: "submitted", done: head && doneText(head.authorName, head.submittedAt) },
     { key: "checked", done: head && head.status !== "SUBMITTED" ? doneText(head.checkerName, head.checkedAt) : null },
     { key: "approved", done: head && doneText(head.approverName, head.approvedAt) },
     {
       key: "printed",
       done:
-        head?.approvedAt && desk.lastPrint && desk.lastPrint.at >= head.approvedAt
-          ? doneText(desk.lastPrint.by, desk.lastPrint.at)
+        head?.approvedAt && pageData.lastPrint && pageData.lastPrint.at >= head.approvedAt
+          ? doneText(pageData.lastPrint.by, pageData.lastPrint.at)
           : null,
     },
   ]

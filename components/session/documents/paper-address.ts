@@ -2,5 +2,5 @@
 export const paperAddress = (
   eventId: string,
   noun: "handbook" | "attendance" | "votes" | "polls" | "absences" | "tasks" | "readiness" | "event-file",
-  ask: Record<string, string>,
-): string => `/api/events/${eventId}/documents/${noun}?${new URLSearchParams(ask)}`
+  input: Record<string, string>,
+): string => `/api/events/${eventId}/documents/${noun}?${new URLSearchParams(input)}`

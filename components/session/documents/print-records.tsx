@@ -5,7 +5,7 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { momentLabel } from "@/lib/kernel/zoned"
-import type { PrintDesk } from "@/lib/session/documents/queries/desk"
+import type { PrintPageData } from "@/lib/session/documents/queries/page-data"
 import { printHistory, printVariant } from "@/lib/session/documents/rules/printed/history"
 import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import { printSource } from "./print-source"
@@ -14,23 +14,23 @@ const SHOWN = 20
 const SHOWN_EARLIER = 20
 
 /** The prints of an event, one line for each document, with the earlier ones of the same behind it. */
-export async function PrintRecords({ desk }: { desk: PrintDesk }) {
+export async function PrintRecords({ pageData }: { pageData: PrintPageData }) {
   const t = await getTranslations("documents")
   const locale = (await getLocale()) as Locale
-  const newest = desk.versions[0]?.number ?? 0
-  const titles = new Map(desk.meetings.map((meeting) => [meeting.id, meeting.title]))
+  const newest = pageData.versions[0]?.number ?? 0
+  const titles = new Map(pageData.meetings.map((meeting) => [meeting.id, meeting.title]))
   const when = (print: PrintedRecord) => (
     <>
-      <span className="tabular-nums text-ink-2">{momentLabel(print.createdAt, desk.event.zone, locale)}</span>
-      {isSmallMeeting(desk.event) ? null : <span className="text-ink-2">{printSource(t, print)}</span>}
+      <span className="tabular-nums text-ink-2">{momentLabel(print.createdAt, pageData.event.zone, locale)}</span>
+      {isSmallMeeting(pageData.event) ? null : <span className="text-ink-2">{printSource(t, print)}</span>}
       <span className="text-ink-2">{print.userName}</span>
     </>
   )
   return (
     <Panel title={t("desk.records")} padded>
-      {desk.prints.length === 0 ? <p className="m-0 text-ink-2">{t("desk.recordsNone")}</p> : null}
+      {pageData.prints.length === 0 ? <p className="m-0 text-ink-2">{t("desk.recordsNone")}</p> : null}
       <ul className="m-0 list-none p-0">
-        {printHistory(desk.prints)
+        {printHistory(pageData.prints)
           .slice(0, SHOWN)
           .map(({ key, latest, earlier }) => (
             <li

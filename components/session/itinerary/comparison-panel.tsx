@@ -3,7 +3,7 @@ import type { ReactNode } from "react"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import type { Locale } from "@/lib/kernel/locale"
 import { changeParts } from "@/lib/session/itineraries/rules/change-words"
-import type { Comparison } from "@/lib/workflows/publishing/queries/desk"
+import type { Comparison } from "@/lib/workflows/publishing/queries/page-data"
 import { ChangeList } from "./change-list"
 
 /** The differences between two versions, or between the current version and the next one. */

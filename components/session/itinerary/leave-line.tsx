@@ -1,5 +1,5 @@
 import type { Asked } from "@/lib/core/presence/queries/asked"
-import { isOpen, standingOf } from "@/lib/core/presence/rules/answer"
+import { isOpen, receiptStateOf } from "@/lib/core/presence/rules/answer"
 import type { OwnWords } from "./own-words"
 import { PostForm } from "./post-form"
 import { StandingBadge } from "./receipt-forms"
@@ -9,7 +9,7 @@ type Props = { words: OwnWords; link: string; leave: Asked; what: string }
 /** A request for leave beside what it is for: how it stands, why it was refused, and taking it back. */
 export function LeaveLine({ words, link, leave, what }: Props) {
   const { t } = words
-  const standing = standingOf(leave)
+  const standing = receiptStateOf(leave)
   return (
     <div className="mt-[0.3em] flex flex-wrap items-center gap-x-3 gap-y-1 text-[0.9em]">
       {what === "" ? null : <span>{what}</span>}

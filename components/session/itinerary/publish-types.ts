@@ -1,13 +1,13 @@
 import type { z } from "zod"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { proposeAsk, publishAsk, returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
+import type { proposeInput, publishInput, returnInput, versionInput } from "@/lib/session/itineraries/schema"
 
 type Action<S extends z.ZodType, T = unknown> = (ask: z.input<S>) => Promise<Outcome<T>>
 
 export type PublishActions = {
-  propose: Action<typeof proposeAsk>
-  check: Action<typeof versionAsk>
-  giveBack: Action<typeof returnAsk>
-  withdraw: Action<typeof versionAsk>
-  publish: Action<typeof publishAsk, { number: number; affected: number; mails: number }>
+  propose: Action<typeof proposeInput>
+  check: Action<typeof versionInput>
+  giveBack: Action<typeof returnInput>
+  withdraw: Action<typeof versionInput>
+  publish: Action<typeof publishInput, { number: number; affected: number; mails: number }>
 }

@@ -4,9 +4,9 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
-import type { PublishDesk } from "@/lib/workflows/publishing/queries/desk"
+import type { PublishPageData } from "@/lib/workflows/publishing/queries/page-data"
 
-type Props = { eventId: string; zone: string; releases: PublishDesk["releases"] }
+type Props = { eventId: string; zone: string; releases: PublishPageData["releases"] }
 
 /** Which way is for what: everything together here, the seats of one meeting on their own. */
 export async function ReleaseList({ eventId, zone, releases }: Props) {

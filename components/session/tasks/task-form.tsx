@@ -12,13 +12,13 @@ import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { instantOf } from "@/lib/kernel/zoned"
 import { leadTimeOf } from "@/lib/session/tasks/rules/lead"
 import { blankTask } from "@/lib/session/tasks/rules/task"
-import type { createTaskAsk, TaskDto, TaskRecord } from "@/lib/session/tasks/schema"
+import type { createTaskInput, TaskDto, TaskRecord } from "@/lib/session/tasks/schema"
 import { TASK_PROOFS, USUAL_DUE_TIME } from "@/lib/session/tasks/schema/choices"
 import { DeadlineFields, type TypedDeadline } from "./deadline-fields"
 import { OwnerSelect } from "./owner-select"
 import type { TaskScene } from "./types"
 
-type Typed = Omit<z.input<typeof createTaskAsk>, "dueAt" | "priority"> & TypedDeadline & { priority: string }
+type Typed = Omit<z.input<typeof createTaskInput>, "dueAt" | "priority"> & TypedDeadline & { priority: string }
 
 function Folded({ title, count, children }: { title: string; count: number; children: ReactNode }) {
   return (
@@ -70,13 +70,13 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
       counting === "date"
         ? { leadDays: null, leadMinutes: null }
         : counting && leadTimeOf({ stage: typed.stage, amount, unit: counting })
-    const ask = {
+    const input = {
       ...typed,
       ...lead,
       priority: Number(typed.priority),
       dueAt: instantOf(day, time || USUAL_DUE_TIME, zone)?.toISOString() ?? null,
     }
-    return task ? actions.update({ ...ask, taskId: task.id, revision: task.revision }) : actions.create(ask)
+    return task ? actions.update({ ...input, taskId: task.id, revision: task.revision }) : actions.create(input)
   }
   const remove = task && (
     <FormDialog

@@ -14,7 +14,7 @@ const AT_WORK = 60_000
 /** The server's answer since `cursor`: the latest revision, and the changes of others. */
 export type News<Work> = { revision: number; cursor: string; others: Work[] }
 
-export type LiveDoors<Work> = {
+export type LiveOptions<Work> = {
   /** The URL that returns `News`. Called with `?since=` and the last cursor. */
   address: string
   /** The initial cursor, and the latest revision that the page shows or has made. */
@@ -40,14 +40,14 @@ export const isBehind = (
  * Live updates for several users: polls while the page is visible, and reloads it when somebody else has made changes.
  * `news`: a message about them, `others`: the changes, both for a few seconds. `present`: the active users.
  */
-export function useLive<Work extends { name: string }>(doors: LiveDoors<Work>) {
+export function useLive<Work extends { name: string }>(options: LiveOptions<Work>) {
   const router = useRouter()
   const [marked, setMarked] = useState<{ news: string; others: readonly Work[] }>({ news: "", others: [] })
   const [present, setPresent] = useState<{ name: string; until: number } | null>(null)
   const [reading, read] = useTransition()
-  const latest = useRef(doors)
-  latest.current = doors
-  const { address, hold } = doors
+  const latest = useRef(options)
+  latest.current = options
+  const { address, hold } = options
 
   useEffect(() => {
     let { cursor, revision: asked } = latest.current.seen

@@ -1,7 +1,7 @@
 /** A step that is being saved, or has been saved but is not yet part of the loaded page. */
 export type Sent<Step, Answer> = { readonly step: Step; readonly answer: Answer | null }
 
-export type SaveDoors<Step, Answer> = {
+export type SaveOptions<Step, Answer> = {
   /** Saves a step after the previous ones. Null: it was refused, and the user has been informed. */
   save: (step: Step) => Promise<Answer | null>
   /** True when the page already contains this answer, so that its step is no longer applied on top. */
@@ -21,7 +21,7 @@ export type SaveQueue<Step, Answer> = {
 /**
  * Optimistic steps: shown at once, saved one after another. A refused step is reverted alone, and those made after it stay.
  */
-export function makeSaveQueue<Step, Answer>(doors: () => SaveDoors<Step, Answer>): SaveQueue<Step, Answer> {
+export function makeSaveQueue<Step, Answer>(options: () => SaveOptions<Step, Answer>): SaveQueue<Step, Answer> {
   let sent: readonly Sent<Step, Answer>[] = []
   let last: Promise<unknown> = Promise.resolve()
   const listeners = new Set<() => void>()
@@ -30,7 +30,7 @@ export function makeSaveQueue<Step, Answer>(doors: () => SaveDoors<Step, Answer>
     for (const listener of listeners) listener()
   }
   const answered = (next: readonly Sent<Step, Answer>[]) => {
-    const { isRead } = doors()
+    const { isRead } = options()
     change(next.filter(({ answer }) => answer === null || !isRead(answer)))
   }
   return {
@@ -43,7 +43,7 @@ export function makeSaveQueue<Step, Answer>(doors: () => SaveDoors<Step, Answer>
       const waiting = { step, answer: null }
       change([...sent, waiting])
       const saved = last.then(async () => {
-        const answer = await doors().save(step)
+        const answer = await options().save(step)
         answered(
           sent.flatMap((pending) => (pending === waiting ? (answer === null ? [] : [{ step, answer }]) : [pending])),
         )

@@ -1,7 +1,7 @@
 import { newNonce } from "@/components/ui/live/nonce"
 import { inRounds } from "@/components/ui/live/polling"
 import type { ClockAnchor, ClockReading } from "@/lib/kernel/device-clock"
-import { OFFLINE_BATCH, type OfflineAnswer, type OfflineAsk, type Queued } from "@/lib/kernel/offline"
+import { OFFLINE_BATCH, type OfflineAnswer, type OfflineInput, type Queued } from "@/lib/kernel/offline"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { DeviceQueue, type QueueState } from "./queue"
 import type { DeviceStorage } from "./storage"
@@ -27,7 +27,7 @@ type Kept<View, Deed> = {
 export type OfflineOutside<View, Deed> = {
   readonly storage: DeviceStorage<Kept<View, Deed>, Queued<Deed>>
   /** Rejects when the server cannot be reached. */
-  readonly send: (ask: OfflineAsk<Deed>) => Promise<OfflineAnswer<View> | "gone">
+  readonly send: (input: OfflineInput<Deed>) => Promise<OfflineAnswer<View> | "gone">
   readonly read: () => ClockReading
 }
 

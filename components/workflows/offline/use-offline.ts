@@ -1,7 +1,7 @@
 import { useEffect, useState, useSyncExternalStore } from "react"
 import { jsonWithin } from "@/components/ui/live/fetch-within"
 import { startPolling } from "@/components/ui/live/polling"
-import type { OfflineAnswer, OfflineAsk, Queued } from "@/lib/kernel/offline"
+import type { OfflineAnswer, OfflineInput, Queued } from "@/lib/kernel/offline"
 import { guardLeaving } from "./keep-page"
 import { readClocks } from "./queue"
 import { OfflineSession, type OfflineState } from "./session"
@@ -10,8 +10,8 @@ import { browserStorage } from "./storage"
 /** A network that takes longer counts as down (milliseconds). */
 const PATIENCE = 15_000
 
-async function send<View, Deed>(ask: OfflineAsk<Deed>): Promise<OfflineAnswer<View> | "gone"> {
-  const { status, value } = await jsonWithin<OfflineAnswer<View>>(PATIENCE, location.pathname + location.search, ask)
+async function send<View, Deed>(input: OfflineInput<Deed>): Promise<OfflineAnswer<View> | "gone"> {
+  const { status, value } = await jsonWithin<OfflineAnswer<View>>(PATIENCE, location.pathname + location.search, input)
   if (status === 200) return value
   if (status === 401 || status === 404) return "gone"
   throw new Error(`status ${status}`)

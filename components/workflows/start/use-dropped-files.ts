@@ -7,7 +7,7 @@ import { type FilePart, MOST_FILES, type RecognisedFile } from "@/lib/workflows/
 
 /** A file with what it holds. `refusal`: why it cannot be read; it has no parts then. */
 export type DroppedFile = RecognisedFile & { file: File; refusal: Refusal | null }
-export type Recognise = (ask: { file: File }) => Promise<Outcome<RecognisedFile>>
+export type Recognise = (input: { file: File }) => Promise<Outcome<RecognisedFile>>
 
 const UNREAD: RecognisedFile = { parts: [], title: "", days: null }
 const isSameFile = (a: File, b: File): boolean => a.name === b.name && a.size === b.size

@@ -2,7 +2,7 @@ import { search } from "@/lib/schedule/arrangement/rules/search"
 import type { Arranged, Problem } from "@/lib/schedule/arrangement/schema"
 
 /** `seconds`: for preparing and searching together. */
-export type LoopAsk = { problem: Problem; seed: number; seconds: number }
+export type LoopInput = { problem: Problem; seed: number; seconds: number }
 /** `best` is sent when the plan has improved, a few times per second; `done` at the end. */
 export type LoopNews = { arranged: Arranged; steps: number; elapsedMs: number; done: boolean }
 
@@ -13,7 +13,7 @@ const FIRST_PLAN = 0.6
 
 /** Searches for some seconds, or until `stopped`. The result depends only on the number of steps. */
 export function searchLoop(
-  { problem, seed, seconds }: LoopAsk,
+  { problem, seed, seconds }: LoopInput,
   stopped: () => boolean,
   tell: (news: LoopNews) => void,
 ): Arranged {

@@ -2,7 +2,7 @@ import path from "node:path"
 import { Worker } from "node:worker_threads"
 import { productRoot } from "@/lib/platform/root"
 import type { ArrangeConflict } from "@/lib/schedule/arrangement/schema"
-import type { LoopAsk, LoopNews } from "./loop"
+import type { LoopInput, LoopNews } from "./loop"
 
 /** `trouble`: the meetings with a hard penalty. `conflict`: those that cannot be placed together; null when none were found in time. */
 type Reasons = { trouble: readonly number[]; conflict: ArrangeConflict | null }
@@ -21,7 +21,7 @@ function usedSeconds(): number {
  * Runs the search in a worker thread. Ctrl+C (SIGINT) ends it early with the best plan so far; a second one ends the
  * command. `tell` receives improvements.
  */
-export function runSearch(ask: LoopAsk, tell: (news: LoopNews) => void): Promise<LoopNews & Reasons> {
+export function runSearch(ask: LoopInput, tell: (news: LoopNews) => void): Promise<LoopNews & Reasons> {
   const stop = new Int32Array(new SharedArrayBuffer(4))
   const worker = new Worker(path.join(productRoot(), "lib/cli/arrange/worker.mjs"), { workerData: { ask, stop } })
   const interrupt = () => void Atomics.store(stop, 0, 1)

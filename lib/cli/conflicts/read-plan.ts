@@ -37,7 +37,7 @@ export type ReadPlan = {
   window: Window | null
 }
 /** `from`, `to`: days; endless meetings are read between them. */
-export type ReadPlanAsk = Pick<
+export type ReadPlanInput = Pick<
   Options,
   "file" | "rooms" | "roster" | "zone" | "kindNames" | "from" | "to" | "year" | "minutes"
 >
@@ -74,7 +74,7 @@ function namedInFile(meetings: readonly MeetingPlan[]): { meetings: MeetingPlan[
 const YEAR = 366 * DAY
 
 /** The days asked for, in minutes. One day alone begins or ends a year. */
-function windowOf({ from, to }: ReadPlanAsk, zone: string): Window | null {
+function windowOf({ from, to }: ReadPlanInput, zone: string): Window | null {
   const first = from && instantOf(from, "00:00", zone)
   const last = to && instantOf(to, "24:00", zone)
   if (!first && !last) return null
@@ -124,7 +124,7 @@ function sayAlike(rooms: readonly RoomDto[], asides: Asides): void {
  * Reads a schedule (spreadsheet, frab XML or JSON, calendar) with rooms and people from their own files, or from the
  * schedule itself. Single entries that cannot be read are left out and named. Throws InputError when nothing can be read.
  */
-export async function readPlan(asked: ReadPlanAsk): Promise<ReadPlan> {
+export async function readPlan(asked: ReadPlanInput): Promise<ReadPlan> {
   const { file, rooms: roomsFile, roster: rosterFile, zone: askedZone, kindNames, year, minutes } = asked
   const asides = noAsides()
   const listed = rosterFile === null ? null : await readRoster(rosterFile, asides)

@@ -3,11 +3,11 @@ import { updateOfficeSettings } from "@/lib/core/office/store/settings"
 import type { Role, UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import {
-  appointmentAsk,
+  appointmentInput,
   type CreateBooking,
-  closureAsk,
-  createBookingAsk,
-  createSeriesAsk,
+  closureInput,
+  createBookingInput,
+  createSeriesInput,
 } from "@/lib/schedule/bookings/schema"
 import { createAppointment } from "@/lib/schedule/bookings/store/appointments"
 import { createClosure } from "@/lib/schedule/bookings/store/closures"
@@ -58,11 +58,11 @@ export async function ordinaryWeek(users: ReadonlyMap<Role, UserActor>, eventId:
   })
   const people = staff.map(({ personId }, n) => ({ personId, required: n < 3 }))
   const weekly = { day: "2027-01-04", from: "09:00", to: "10:30", rule: "FREQ=WEEKLY;BYDAY=MO;COUNT=4" }
-  const chairs = createSeriesAsk.parse({ roomId: own, title: "主任会议", layout: "回形", people, ...weekly })
+  const chairs = createSeriesInput.parse({ roomId: own, title: "主任会议", layout: "回形", people, ...weekly })
   must("series", await createSeries(organiser, chairs, BOOKED_AT))
 
-  const book = async (actor: UserActor, ask: Partial<CreateBooking>): Promise<void> => {
-    must("booking", await createBooking(actor, createBookingAsk.parse(ask), BOOKED_AT))
+  const book = async (actor: UserActor, input: Partial<CreateBooking>): Promise<void> => {
+    must("booking", await createBooking(actor, createBookingInput.parse(input), BOOKED_AT))
   }
   const large = { roomId: ninth, people: people.slice(0, 2) }
   await book(clerk, {
@@ -100,9 +100,9 @@ export async function ordinaryWeek(users: ReadonlyMap<Role, UserActor>, eventId:
   })
 
   const repair = { title: "音响检修", note: "会后例行检修", day: "2027-01-18", from: "08:00", to: "18:00" }
-  must("block", await createClosure(organiser, closureAsk.parse({ roomId: hall, ...repair }), BOOKED_AT))
+  must("block", await createClosure(organiser, closureInput.parse({ roomId: hall, ...repair }), BOOKED_AT))
   const first = staff[0]
   const away = { title: "赴市人大常委会参加会议", day: "2027-01-20", from: "08:00", to: "18:00" }
   if (first)
-    must("appointment", await createAppointment(admin, appointmentAsk.parse({ personId: first.personId, ...away })))
+    must("appointment", await createAppointment(admin, appointmentInput.parse({ personId: first.personId, ...away })))
 }

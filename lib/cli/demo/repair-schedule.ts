@@ -20,7 +20,7 @@ export async function repairSchedule(
     const place = await db().room.findFirstOrThrow({ where: { name: room } })
     const minute = (time: string) =>
       toMinutes(must("time", instantOf(movedDay(day, firstDay), time, ZONE) ?? undefined))
-    const ask = {
+    const input = {
       eventId,
       meetingId: meeting.id,
       revision: meeting.revision,
@@ -29,6 +29,6 @@ export async function repairSchedule(
       roomId: place.id,
       family: false,
     }
-    must(`repair of ${code}`, await moveMeeting(actor, ask))
+    must(`repair of ${code}`, await moveMeeting(actor, input))
   }
 }

@@ -1,6 +1,6 @@
 import type { z } from "zod"
 import { JSON_LIMITS, type JsonLimits } from "@/lib/kernel/json/measure"
-import { type JsonAsk, parseJson, shapedJson } from "@/lib/kernel/json/read"
+import { type JsonReading, parseJson, shapedJson } from "@/lib/kernel/json/read"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { InputError, inputSentence, reasonOf } from "../input-error"
@@ -10,7 +10,7 @@ import { bytesOf } from "./bytes"
 type JsonFile = {
   value: unknown
   /** The file, or a part of it, in this shape. Throws InputError with the place and the line. */
-  read: <S extends z.ZodType>(shape: S, ask?: JsonAsk) => z.output<S>
+  read: <S extends z.ZodType>(shape: S, input?: JsonReading) => z.output<S>
 }
 
 /** Says on the standard error what was passed over in a file. */
@@ -33,5 +33,9 @@ export function openJson(file: string, locale: Locale, limits: JsonLimits = JSON
 }
 
 /** Reads a JSON file of this shape, and names its unknown keys. Throws InputError with the place and the line. */
-export const readJson = <S extends z.ZodType>(file: string, shape: S, locale: Locale, ask?: JsonAsk): z.output<S> =>
-  openJson(file, locale).read(shape, ask)
+export const readJson = <S extends z.ZodType>(
+  file: string,
+  shape: S,
+  locale: Locale,
+  input?: JsonReading,
+): z.output<S> => openJson(file, locale).read(shape, input)

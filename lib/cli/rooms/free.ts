@@ -6,9 +6,9 @@ import { fromMinutes, type Interval } from "@/lib/kernel/interval"
 import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
 import { dayOf, spanLabel } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
-import { adHocAsk, askOfMeeting, type FinderAsk } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { type Finder, finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import { freeTimes, type TimeOffer } from "@/lib/schedule/conflicts/rules/finder/free-times"
+import { adHocInput, type FinderInput, inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import { momentOf } from "@/lib/schedule/conflicts/rules/finder/moment"
 import type { RoomFit } from "@/lib/schedule/conflicts/rules/finder/reasons"
 import { roomFits } from "@/lib/schedule/conflicts/rules/finder/room-fits"
@@ -26,16 +26,16 @@ const KNOWN_SHOWN = 12
 /** The output and the exit code: 0 found, 1 nothing suitable. */
 export type Answer = { text: string; code: 0 | 1 }
 
-function askOf(asked: Options, minutes: number, prepared: Prepared, hours: Interval): FinderAsk {
+function askOf(asked: Options, minutes: number, prepared: Prepared, hours: Interval): FinderInput {
   const { meeting: code, people, layout, equipment } = asked
-  if (code === null) return adHocAsk({ minutes, people, layout, equipment, hours }, prepared.roster)
+  if (code === null) return adHocInput({ minutes, people, layout, equipment, hours }, prepared.roster)
   const meetings = prepared.plan.meetings
   const meeting = meetings.find((candidate) => candidate.code === code || candidate.id === code)
   if (!meeting) {
     const known = meetings.slice(0, KNOWN_SHOWN).map((candidate) => candidate.code || candidate.title)
     throw new InputError("no_such_meeting", { meeting: code, known: { list: known } })
   }
-  const own = askOfMeeting(meeting, prepared, hours)
+  const own = inputOfMeeting(meeting, prepared, hours)
   return {
     ...own,
     minutes: minutes || own.minutes,

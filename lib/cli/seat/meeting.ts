@@ -29,8 +29,8 @@ type Ask = {
  * The meeting to seat. With a schedule: the one with this code or title (the first plenary when none is named). Without:
  * 全体会议, 预备会议 or 主席团会议 of the roster's people, or the plenary of an executive group (一, 二, 三).
  */
-export async function chosenMeeting(ask: Ask): Promise<SeatedMeeting> {
-  return ask.schedule === undefined ? plainMeeting(ask) : scheduledMeeting(ask, ask.schedule)
+export async function chosenMeeting(input: Ask): Promise<SeatedMeeting> {
+  return input.schedule === undefined ? plainMeeting(input) : scheduledMeeting(input, input.schedule)
 }
 
 function plainMeeting({ meeting = USUAL, kindNames, participants }: Ask): SeatedMeeting {

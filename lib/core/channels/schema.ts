@@ -3,8 +3,8 @@ import { idInput } from "@/lib/core/events/schema"
 import type { ChannelKind, ChannelSettings } from "@/lib/kernel/channels"
 import { CHANNEL_KINDS, channelSettings, PERSONAL_CHANNELS, TEMPLATE_KINDS } from "@/lib/kernel/channels"
 /** An empty secret keeps the one that is stored. */
-export const saveChannelAsk = channelSettings.extend({ kind: z.enum(CHANNEL_KINDS) })
-export const testChannelAsk = z.object({
+export const saveChannelInput = channelSettings.extend({ kind: z.enum(CHANNEL_KINDS) })
+export const testChannelInput = z.object({
   kind: z.enum(CHANNEL_KINDS),
   to: z.string().trim().max(254).default(""),
   /** The kind of message whose SMS template is tried. */
@@ -16,7 +16,7 @@ export const channelOrder = z
   .array(z.enum(PERSONAL_CHANNELS))
   .max(PERSONAL_CHANNELS.length)
   .transform((kinds) => [...new Set(kinds)])
-export const chooseChannelsAsk = z.object({
+export const chooseChannelsInput = z.object({
   eventId: idInput,
   participationIds: z.array(idInput).min(1).max(5000),
   channels: channelOrder,

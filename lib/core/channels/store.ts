@@ -24,12 +24,12 @@ import { newId } from "@/lib/platform/new-id"
 import { seal } from "@/lib/platform/sealed"
 import { openChannels, routedPeople, SEALED_AS, storedChannels } from "./queries"
 import { faultyProxy, faultySetting, shownProxy } from "./rules"
-import type { chooseChannelsAsk, saveChannelAsk, testChannelAsk } from "./schema"
+import type { chooseChannelsInput, saveChannelInput, testChannelInput } from "./schema"
 
 const WORKS = { downSince: null, lastError: "", pausedUntil: null, unknownIds: [] }
 
 /** Saves a channel, encrypted, and ends its pause. A stored secret is not kept for another server, or another way to it. Refusals: not_allowed, channel_setting_wrong. */
-export const saveChannel = (actor: Actor, { kind, ...asked }: z.output<typeof saveChannelAsk>) =>
+export const saveChannel = (actor: Actor, { kind, ...asked }: z.output<typeof saveChannelInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
     const before = (await storedChannels(tx)).find((channel) => channel.kind === kind)?.settings
@@ -58,7 +58,7 @@ export const saveChannel = (actor: Actor, { kind, ...asked }: z.output<typeof sa
  */
 export async function testChannel(
   actor: Actor,
-  { kind, to, templateOf }: z.output<typeof testChannelAsk>,
+  { kind, to, templateOf }: z.output<typeof testChannelInput>,
 ): Promise<Outcome<null>> {
   if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
   const settings = (await openChannels()).get(kind)
@@ -77,7 +77,7 @@ export async function testChannel(
 async function sendTest(
   kind: SendingChannel,
   settings: ChannelSettings,
-  ask: Pick<Mail, "to" | "kind">,
+  input: Pick<Mail, "to" | "kind">,
   name: string,
 ): Promise<string | null> {
   const t = wordsFor(DEFAULT_LOCALE, "channels")
@@ -86,7 +86,7 @@ async function sendTest(
   const when = { date: shortDay(now, DEFAULT_ZONE, DEFAULT_LOCALE), time: timeOf(now, DEFAULT_ZONE) }
   const transport = openChannel(kind, settings)
   const result = await transport.send({
-    ...ask,
+    ...input,
     isTest: true,
     text,
     subject: text,
@@ -115,7 +115,7 @@ export async function noteChannel(
 /** Records by which channels people agree to be told: they themselves, or the office for them. Refuses no_such_person, and as `lockForDay`. */
 export function chooseChannels(
   actor: Actor,
-  { eventId, participationIds, channels }: z.output<typeof chooseChannelsAsk>,
+  { eventId, participationIds, channels }: z.output<typeof chooseChannelsInput>,
 ) {
   const ids = actor.kind === "delegate" ? [actor.participationId] : [...new Set(participationIds)]
   return inEventAs(

@@ -34,7 +34,7 @@ export const PAPER_KINDS = [
 export type PaperKind = (typeof PAPER_KINDS)[number]
 
 /** The event is a session, a small meeting or a visit, which the actor runs. Files are made in the office's language, and the page asks in the reader's. */
-export type ArchiveAsk = EventAccess & { readonly actor: UserActor; readonly now: Date; readonly locale: Locale }
+export type ArchiveInput = EventAccess & { readonly actor: UserActor; readonly now: Date; readonly locale: Locale }
 
 type ArchiveFile = { readonly bytes: Buffer; readonly fileName: string }
 
@@ -70,5 +70,5 @@ export type ArchivePart = { readonly papers: readonly ArchivePaper[]; readonly m
 
 export type NounArchive = {
   /** The archive's page asks this on every visit, so it makes no file itself. `facts` are those of all nouns, as the checks read them. */
-  archivePart(ask: ArchiveAsk, facts: object): ArchivePart | Promise<ArchivePart>
+  archivePart(input: ArchiveInput, facts: object): ArchivePart | Promise<ArchivePart>
 }

@@ -6,7 +6,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import type { Worded } from "@/lib/kernel/worded"
 import type { Writing } from "./change"
 
-export type CoverageAsk = {
+export type CoverageInput = {
   readonly event: EventHead
   readonly locale: Locale
   readonly now: Date
@@ -59,7 +59,7 @@ export type CoverageColumn = {
   readonly page: string
   label(locale: Locale): string
   /** `facts` are those of all nouns, as the checks read them. */
-  read(ask: CoverageAsk, facts: object): Covered | Promise<Covered>
+  read(input: CoverageInput, facts: object): Covered | Promise<Covered>
   /** Writes with its audit row and tells nobody. It reads again in the transaction, and refuses a filling that is gone. */
   fill?(writing: Writing, id: string, key: string): Promise<Outcome<unknown>>
   /** Releases what these people hold for the times at which they are absent. */

@@ -2,7 +2,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import type { Category } from "@/lib/core/people/schema"
 import type { Locale } from "@/lib/kernel/locale"
 
-export type HandbookAsk = {
+export type HandbookInput = {
   readonly event: EventHead
   readonly locale: Locale
   /** Whose edition this is. A part holds only what all of them may see. */
@@ -34,5 +34,5 @@ export type HandbookPart = {
 
 export type HandbookParts = {
   /** `facts` are those of all nouns, as the checks read them. */
-  handbookParts(ask: HandbookAsk, facts: object): readonly HandbookPart[] | Promise<readonly HandbookPart[]>
+  handbookParts(input: HandbookInput, facts: object): readonly HandbookPart[] | Promise<readonly HandbookPart[]>
 }

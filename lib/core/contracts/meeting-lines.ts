@@ -8,7 +8,7 @@ import type { Locale } from "@/lib/kernel/locale"
 export const MEETING_STAGES = ["before", "during", "after"] as const
 type MeetingStage = (typeof MEETING_STAGES)[number]
 
-export type MeetingAsk = EventAccess & {
+export type MeetingInput = EventAccess & {
   readonly actor: UserActor
   readonly meeting: MeetingPlan
   readonly phase: MeetingPhase
@@ -33,5 +33,5 @@ export type MeetingLine = {
 
 export type MeetingLines = {
   /** `facts` are those of all nouns, as the checks read them. */
-  meetingLines(ask: MeetingAsk, facts: object): readonly MeetingLine[] | Promise<readonly MeetingLine[]>
+  meetingLines(input: MeetingInput, facts: object): readonly MeetingLine[] | Promise<readonly MeetingLine[]>
 }

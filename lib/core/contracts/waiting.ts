@@ -16,7 +16,7 @@ export type CurrentEvent = {
 }
 
 /** Who asks what waits for them. */
-export type WaitingAsk = {
+export type WaitingInput = {
   readonly actor: UserActor
   readonly now: Date
   readonly locale: Locale
@@ -51,4 +51,4 @@ export type WaitingItem = {
 }
 
 /** Every page asks this for the counts in the menu, so it must cost one cheap query when nothing waits. */
-export type Waiting = (ask: WaitingAsk) => Promise<WaitingItem[]>
+export type Waiting = (input: WaitingInput) => Promise<WaitingItem[]>

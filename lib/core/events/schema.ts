@@ -148,7 +148,7 @@ export type EventRules = z.output<typeof eventRules>
 export const updateRulesInput = oneEventInput.extend({ rules: eventRules })
 export const updateSettingsInput = oneEventInput.extend({ settings: eventSettings })
 export const memberInput = oneEventInput.extend({ userId: idInput, areas: z.array(z.enum(AREAS)).max(AREAS.length) })
-export type MemberAsk = z.output<typeof memberInput>
+export type MemberInput = z.output<typeof memberInput>
 export const removeMemberInput = oneEventInput.extend({ userId: idInput })
 
 /** One row of the list of events. */

@@ -135,14 +135,14 @@ const oneMeeting = { eventId: idInput, meetingId: idInput }
 const seen = { revision: z.number().int().min(0) }
 const minute = z.number().int().min(0).max(100_000_000)
 
-export const createMeetingAsk = meetingFields.extend({ eventId: idInput })
-export type CreateMeeting = z.output<typeof createMeetingAsk>
+export const createMeetingInput = meetingFields.extend({ eventId: idInput })
+export type CreateMeeting = z.output<typeof createMeetingInput>
 
-export const updateMeetingAsk = meetingFields.extend({ ...oneMeeting, ...seen })
-export type UpdateMeeting = z.output<typeof updateMeetingAsk>
+export const updateMeetingInput = meetingFields.extend({ ...oneMeeting, ...seen })
+export type UpdateMeeting = z.output<typeof updateMeetingInput>
 
 /** A new time (minutes since the epoch, both null = unscheduled) or room. `family`: meetings below it move too. */
-export const moveMeetingAsk = z.object({
+export const moveMeetingInput = z.object({
   ...oneMeeting,
   ...seen,
   from: minute.nullable(),
@@ -150,36 +150,36 @@ export const moveMeetingAsk = z.object({
   roomId: idInput.nullable(),
   family: z.boolean().default(false),
 })
-export type MoveMeeting = z.output<typeof moveMeetingAsk>
+export type MoveMeeting = z.output<typeof moveMeetingInput>
 
 /** Moves several meetings at once, all or none (e.g. to undo the move of a family). */
-export const moveMeetingsAsk = z.object({
+export const moveMeetingsInput = z.object({
   eventId: idInput,
   moves: z
-    .array(moveMeetingAsk.omit({ eventId: true, family: true }))
+    .array(moveMeetingInput.omit({ eventId: true, family: true }))
     .min(1)
     .max(500)
     .refine((moves) => new Set(moves.map((move) => move.meetingId)).size === moves.length),
 })
-export type MoveMeetings = z.output<typeof moveMeetingsAsk>
+export type MoveMeetings = z.output<typeof moveMeetingsInput>
 
 /** Copies a meeting to the given day ("" = not scheduled) at the same clock times. `keepRoom`: in the same room. */
-export const copyMeetingAsk = z.object({
+export const copyMeetingInput = z.object({
   ...oneMeeting,
   title: z.string().trim().min(1).max(200),
   day: when.day,
   keepRoom: z.boolean().default(false),
 })
-export type CopyMeeting = z.output<typeof copyMeetingAsk>
+export type CopyMeeting = z.output<typeof copyMeetingInput>
 
-export const cancelMeetingAsk = z.object({ ...oneMeeting, ...seen })
-export type CancelMeeting = z.output<typeof cancelMeetingAsk>
+export const cancelMeetingInput = z.object({ ...oneMeeting, ...seen })
+export type CancelMeeting = z.output<typeof cancelMeetingInput>
 
 /** `confirmed`: the user has seen what depends on the meeting. */
-export const deleteMeetingAsk = z.object({ ...oneMeeting, confirmed: z.boolean().default(false) })
-export type DeleteMeeting = z.output<typeof deleteMeetingAsk>
+export const deleteMeetingInput = z.object({ ...oneMeeting, confirmed: z.boolean().default(false) })
+export type DeleteMeeting = z.output<typeof deleteMeetingInput>
 
-export const setAgendaAsk = z.object({
+export const setAgendaInput = z.object({
   ...oneMeeting,
   ...seen,
   items: z
@@ -192,15 +192,15 @@ export const setAgendaAsk = z.object({
     )
     .max(100),
 })
-export type SetAgenda = z.output<typeof setAgendaAsk>
+export type SetAgenda = z.output<typeof setAgendaInput>
 
 /** Moves the meeting under another one (null = top level) before `beforeId` (null = last). */
-const placeMeetingAsk = z.object({
+const placeMeetingInput = z.object({
   ...oneMeeting,
   parentId: idInput.nullable(),
   beforeId: idInput.nullable().default(null),
 })
-export type PlaceMeeting = z.output<typeof placeMeetingAsk>
+export type PlaceMeeting = z.output<typeof placeMeetingInput>
 
 /** Refusals of the stores of meetings. `from`, `until` and `now` are formatted times in the event's zone. */
 export type MeetingRefusal =

@@ -54,17 +54,17 @@ export const noticeInput = z.object({
 })
 export type NoticeInput = z.output<typeof noticeInput>
 
-export const enterAnswerAsk = answerFields.extend({ recipientId: idInput })
+export const enterAnswerInput = answerFields.extend({ recipientId: idInput })
 /** noticeId null: the published plan. */
-export const remindAsk = z.object({ eventId: idInput, noticeId: idInput.nullable() })
+export const remindInput = z.object({ eventId: idInput, noticeId: idInput.nullable() })
 /** One failed mail, or null for all of the event. */
-export const retryMailAsk = z.object({ eventId: idInput, messageId: idInput.nullable() })
+export const retryMailInput = z.object({ eventId: idInput, messageId: idInput.nullable() })
 
 /** `name`: whose messages to show; "" for any five. */
 export const dryRunOf = { name: z.string().trim().max(50).default("") }
-export const steerRoundAsk = z.object({
+export const steerRoundInput = z.object({
   eventId: idInput,
   round: z.string().min(1).max(200),
   how: z.enum(["pause", "resume", "stop", "undo", "urgent"]),
 })
-export const noticeSettingsAsk = noticeSettings.extend({ eventId: idInput })
+export const noticeSettingsInput = noticeSettings.extend({ eventId: idInput })

@@ -51,5 +51,5 @@ export const officeSettings = z.object({
 export type OfficeSettings = z.output<typeof officeSettings>
 
 /** Names a key of back-ups without giving it away (lib/cli/backup-key.ts). */
-export const keyKeptAsk = z.object({ fingerprint: z.string().regex(/^[0-9a-f]{32}$/) })
-export type KeyKept = z.output<typeof keyKeptAsk>
+export const keyKeptInput = z.object({ fingerprint: z.string().regex(/^[0-9a-f]{32}$/) })
+export type KeyKept = z.output<typeof keyKeptInput>

@@ -44,7 +44,7 @@ const decisionFields = z.object({
   note: z.string().trim().max(500).default(""),
 })
 export type DecisionFields = z.output<typeof decisionFields>
-export const decideAsk = decisionFields.extend({ presenceId: idInput })
+export const decideInput = decisionFields.extend({ presenceId: idInput })
 
 /** Marks the line that confirms an absence to its person. Their page drops it once they are no longer away. */
 export const ABOUT_ABSENCE = "absence"

@@ -219,8 +219,8 @@ export const roomInput = z.object({
 export type RoomInput = z.output<typeof roomInput>
 
 export const copyRoomInput = z.object({ roomId: id, name: line(60).min(1) })
-export const roomAsk = z.object({ roomId: id })
-export const venueAsk = z.object({ venueId: id })
+export const saveRoomInput = z.object({ roomId: id })
+export const saveVenueInput = z.object({ venueId: id })
 
 /** `minutes: null` deletes the time. `both`: also set the way back. */
 export const travelInput = z.object({

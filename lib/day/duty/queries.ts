@@ -141,10 +141,10 @@ export async function dutyFor(actor: Actor, eventId: string, now: Date) {
     incidents,
     me,
     now: toMinutes(now),
-    plans: mayPlanTasks(actor, membership),
+    mayPlan: mayPlanTasks(actor, membership),
   }
 }
-export type DutyDesk = NonNullable<Awaited<ReturnType<typeof dutyFor>>>
+export type DutyPageData = NonNullable<Awaited<ReturnType<typeof dutyFor>>>
 
 /** `proposeRoster` for an event as it stands. Callers check permissions. */
 export const rosterProposal = async (event: EventHead, wish: RosterWish, now: Date, tx?: Tx) =>

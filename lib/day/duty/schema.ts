@@ -54,13 +54,13 @@ const days = { from: calendarDay, to: calendarDay }
 export const MOST_MEMBERS = 200
 const someone = z.array(idInput).max(MOST_MEMBERS)
 
-export const dutyMembersAsk = inEvent.extend({ leader: someone, staff: someone })
+export const dutyMembersInput = inEvent.extend({ leader: someone, staff: someone })
 /** Days, both included, and for each role the clock times at which it changes hands: "08:00 20:00". */
 export const rosterWish = z.object({ ...days, leader: z.string().max(40), staff: z.string().max(40) })
 export type RosterWish = z.output<typeof rosterWish>
 /** `seen`: the fingerprint of the proposal. */
-export const adoptRosterAsk = rosterWish.extend({ eventId: idInput, seen: z.string().max(40) })
-export const saveShiftAsk = inEvent.extend({
+export const adoptRosterInput = rosterWish.extend({ eventId: idInput, seen: z.string().max(40) })
+export const saveShiftInput = inEvent.extend({
   shiftId: idInput.nullable(),
   revision: z.int32().default(0),
   role: z.enum(DUTY_ROLES),
@@ -69,22 +69,22 @@ export const saveShiftAsk = inEvent.extend({
   holderId: someId,
   remove: z.boolean().default(false),
 })
-export const dutyLeaveAsk = inEvent.extend({ ...days, participationId: idInput })
-export const endDutyLeaveAsk = inEvent.extend({ leaveId: idInput })
-export const askSwapAsk = ofShift.extend({ otherId: idInput })
-export const answerSwapAsk = askSwapAsk.extend({ answer: z.enum(["yes", "no"]) })
-export const shiftNoteAsk = ofShift.extend({ note: z.string().trim().min(1).max(2000) })
+export const dutyLeaveInput = inEvent.extend({ ...days, participationId: idInput })
+export const endDutyLeaveInput = inEvent.extend({ leaveId: idInput })
+export const askSwapInput = ofShift.extend({ otherId: idInput })
+export const answerSwapInput = askSwapInput.extend({ answer: z.enum(["yes", "no"]) })
+export const shiftNoteInput = ofShift.extend({ note: z.string().trim().min(1).max(2000) })
 /** `seen`: the fingerprint of the note and the incidents that were shown. */
-export const takeOverAsk = ofShift.extend({ seen: z.string().max(40) })
+export const takeOverInput = ofShift.extend({ seen: z.string().max(40) })
 /** `month`: "2027-01", or "" for the whole roster. */
-export const dutyPaperAsk = z.object({
+export const dutyPaperInput = z.object({
   eventId: z.string(),
   month: z.string().max(7).default(""),
   format: reportFormat,
 })
 
 /** People of the directory for the office's duty: picked ones, and today's members of a body. `role` "": for contingency plans alone. */
-export const officePeopleAsk = z.object({
+export const officePeopleInput = z.object({
   personIds: someone.default([]),
   bodyId: z.string().max(64).default(""),
   role: z.enum(["", ...DUTY_ROLES]).default(""),

@@ -6,21 +6,21 @@ import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { incidentCourse, isDrillOverdue } from "./rules"
-import type { Contingency, TroubleFacts } from "./schema"
+import type { Contingency, IncidentFacts } from "./schema"
 
-type Part = PlanPart & EventPart & NowPart & { readonly trouble: TroubleFacts }
+type Part = PlanPart & EventPart & NowPart & { readonly contingencies: IncidentFacts }
 
 const place = { mendedAt: "incidents" } as const
 const plansWhere = (wrong: (plan: Contingency, part: Part) => boolean) => (part: Part) =>
-  hitForAll(part.trouble.plans.filter((plan) => wrong(plan, part)).map(({ title }) => title))
+  hitForAll(part.contingencies.plans.filter((plan) => wrong(plan, part)).map(({ title }) => title))
 
-export const incidentChecks = detailChecks<Part>("incidents", ["plan", "event", "now", "trouble"], {
+export const incidentChecks = detailChecks<Part>("incidents", ["plan", "event", "now", "contingencies"], {
   contingency_missing: {
     ...place,
     severity: "warning",
-    find: ({ trouble, plan, now, event }) =>
-      trouble.plans.length === 0 &&
-      !trouble.officePlans &&
+    find: ({ contingencies, plan, now, event }) =>
+      contingencies.plans.length === 0 &&
+      !contingencies.officePlans &&
       beginningWithin(3, plan.meetings, now, event.zone).some(isPlenary)
         ? [{}]
         : [],
@@ -45,8 +45,8 @@ export const incidentChecks = detailChecks<Part>("incidents", ["plan", "event", 
   incident_reported_late: {
     ...place,
     severity: "blocksGate",
-    find: ({ trouble, now }) =>
-      trouble.incidents.flatMap((incident): DetailHit[] => {
+    find: ({ contingencies, now }) =>
+      contingencies.incidents.flatMap((incident): DetailHit[] => {
         const { late, reported, reportBy } = incidentCourse(incident, now)
         return late
           ? [
@@ -66,9 +66,9 @@ export const incidentChecks = detailChecks<Part>("incidents", ["plan", "event", 
   incident_without_lesson: {
     ...place,
     severity: "warning",
-    find: ({ trouble, now }) =>
+    find: ({ contingencies, now }) =>
       hitForAll(
-        trouble.incidents.flatMap((incident) => {
+        contingencies.incidents.flatMap((incident) => {
           const { ended, lesson } = incidentCourse(incident, now)
           return ended && !lesson ? incident.title : []
         }),

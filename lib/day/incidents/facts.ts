@@ -3,7 +3,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import { millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
-import type { TroubleFacts } from "./schema"
+import type { IncidentFacts } from "./schema"
 import type { incidentTables } from "./tables"
 
 type Source = Rows<typeof incidentTables>
@@ -19,7 +19,7 @@ function facts(
   _earlier: object,
   officePlans?: number,
 ): {
-  trouble: TroubleFacts
+  contingencies: IncidentFacts
 } {
   const entries = groupedBy(
     sortedBy(IncidentEntry, ({ at, id }) => [millisecondsOf(at), id]).map((entry) => ({
@@ -32,7 +32,11 @@ function facts(
     .reverse()
     .map((incident) => ({ ...incident, entries: entries.get(incident.id) ?? [] }))
   return {
-    trouble: { plans: sortedBy(ContingencyPlan, ({ id }) => [id]), incidents, ...(officePlans ? { officePlans } : {}) },
+    contingencies: {
+      plans: sortedBy(ContingencyPlan, ({ id }) => [id]),
+      incidents,
+      ...(officePlans ? { officePlans } : {}),
+    },
   }
 }
 

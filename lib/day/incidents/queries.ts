@@ -10,10 +10,10 @@ import { taskRecords } from "@/lib/session/tasks/queries/tasks"
 import { mayReadAllLogs } from "./policy"
 import { withOfficePlans } from "./queries/office-plans"
 import { incidentCourse } from "./rules"
-import type { TroubleFacts } from "./schema"
+import type { IncidentFacts } from "./schema"
 import { incidentEntryKind, planNoteKind } from "./schema"
 /** The plans of an event, and its incidents, newest first. Callers check permissions. */
-export async function troubleOf(eventId: string, tx: Tx = db()): Promise<TroubleFacts> {
+export async function incidentFactsOf(eventId: string, tx: Tx = db()): Promise<IncidentFacts> {
   const [plans, incidents] = await Promise.all([
     tx.contingencyPlan.findMany({ where: { eventId }, orderBy: { id: "asc" } }),
     tx.incident.findMany({
@@ -42,7 +42,7 @@ export async function troubleOf(eventId: string, tx: Tx = db()): Promise<Trouble
 export async function handledIncidents(
   actor: Actor,
   { event, membership }: EventAccess,
-  { plans, incidents }: TroubleFacts,
+  { plans, incidents }: IncidentFacts,
   now: Date,
   tx: Tx = db(),
 ): Promise<Set<string>> {
@@ -73,11 +73,11 @@ export async function handledIncidents(
  * What the page of incidents shows. Door staff get only the plans. Of an incident that the actor does not handle, the times are
  * shown without texts and photographs. Null when the actor may not see the event.
  */
-export async function troubleFor(actor: Actor, eventId: string, now: Date) {
+export async function incidentsPageData(actor: Actor, eventId: string, now: Date) {
   const access = await eventOrOfficeFor(actor, eventId)
   if (!access) return null
-  const reads = mayReadTasks(actor)
-  const { plans, incidents } = await troubleOf(eventId)
+  const mayRead = mayReadTasks(actor)
+  const { plans, incidents } = await incidentFactsOf(eventId)
   const handled = await handledIncidents(actor, access, { plans, incidents }, now)
   const shown = incidents.map((incident) =>
     handled.has(incident.id)
@@ -85,12 +85,12 @@ export async function troubleFor(actor: Actor, eventId: string, now: Date) {
       : { ...incident, entries: incident.entries.map((line) => ({ ...line, text: "" })) },
   )
   const [notes, photos, tasks, me] = await Promise.all([
-    reads ? db().contingencyNote.findMany({ where: { plan: { eventId } }, orderBy: { id: "desc" } }) : [],
+    mayRead ? db().contingencyNote.findMany({ where: { plan: { eventId } }, orderBy: { id: "desc" } }) : [],
     db().incidentEntry.findMany({
       where: { incidentId: { in: [...handled] }, photo: { not: null } },
       select: { id: true },
     }),
-    reads
+    mayRead
       ? taskRecords(
           eventId,
           db(),
@@ -110,23 +110,23 @@ export async function troubleFor(actor: Actor, eventId: string, now: Date) {
     actor,
     plans,
     tasks,
-    reads,
+    mayRead,
     me,
-    incidents: reads ? shown : [],
+    incidents: mayRead ? shown : [],
     handled,
     openTitles: incidents.filter((incident) => !incidentCourse(incident, 0).ended).map(({ title }) => title),
     notes: notes.map((note) => ({ ...note, kind: planNoteKind.parse(note.kind) })),
     withPhoto: new Set(photos.map(({ id }) => id)),
-    edits: mayPlanTasks(actor, access.membership),
+    mayEdit: mayPlanTasks(actor, access.membership),
     now: toMinutes(now),
   }
 }
-export type TroubleDesk = NonNullable<Awaited<ReturnType<typeof troubleFor>>>
+export type IncidentsPageData = NonNullable<Awaited<ReturnType<typeof incidentsPageData>>>
 
 /** The photograph of a line of a log. Null when the actor may not see it. */
 export async function incidentPhotoFor(actor: Actor, eventId: string, id: string, now: Date) {
   const access = await eventOrOfficeFor(actor, eventId)
-  const handled = access ? await handledIncidents(actor, access, await troubleOf(eventId), now) : []
+  const handled = access ? await handledIncidents(actor, access, await incidentFactsOf(eventId), now) : []
   const entry = await db().incidentEntry.findFirst({
     where: { id, incidentId: { in: [...handled] } },
     select: { photo: true },

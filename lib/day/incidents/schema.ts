@@ -60,7 +60,7 @@ export type IncidentRecord = {
   /** Earliest first. */
   readonly entries: readonly IncidentLine[]
 }
-export type TroubleFacts = {
+export type IncidentFacts = {
   readonly plans: readonly Contingency[]
   readonly incidents: readonly IncidentRecord[]
   /** How many plans the office has, which hold in every event. Only the checks ask. */
@@ -71,8 +71,8 @@ const inEvent = z.object({ eventId: idInput })
 /** A local time as a form has it; "" = now. */
 const at = z.string().max(16).default("")
 
-export const usualPlansAsk = inEvent.extend({ ownerId: someId, backupId: someId, phone: words(40) })
-export const saveContingencyAsk = contingencyFields.extend({
+export const usualPlansInput = inEvent.extend({ ownerId: someId, backupId: someId, phone: words(40) })
+export const saveContingencyInput = contingencyFields.extend({
   eventId: idInput,
   planId: idInput.nullable(),
   version: z.int32().default(0),
@@ -84,9 +84,13 @@ export const saveContingencyAsk = contingencyFields.extend({
   remove: z.boolean().default(false),
 })
 /** With `drilledOn` it is the result of a drill, else a comment. */
-export const planNoteAsk = inEvent.extend({ planId: idInput, text: words(2000).min(1), drilledOn: someDay.default("") })
+export const planNoteInput = inEvent.extend({
+  planId: idInput,
+  text: words(2000).min(1),
+  drilledOn: someDay.default(""),
+})
 /** `another`: it is not the open incident of the same kind. */
-export const reportIncidentAsk = inEvent.extend({
+export const reportIncidentInput = inEvent.extend({
   planId: someId,
   place: words(60).min(1),
   text: words(2000).default(""),
@@ -95,7 +99,7 @@ export const reportIncidentAsk = inEvent.extend({
   another: z.coerce.boolean().default(false),
 })
 /** A correction has the kind of its line, and keeps that line's time unless it has one. `openTasks`: what closing does with them. */
-export const incidentEntryAsk = inEvent
+export const incidentEntryInput = inEvent
   .extend({
     incidentId: idInput,
     kind: incidentEntryKind,
@@ -108,4 +112,4 @@ export const incidentEntryAsk = inEvent
   })
   .refine(({ kind, text }) => kind === "informed" || text !== "", { path: ["text"] })
 /** Without `incident`: the plans. */
-export const troublePaperAsk = z.object({ eventId: z.string(), incident: z.string().default("") })
+export const incidentPaperInput = z.object({ eventId: z.string(), incident: z.string().default("") })

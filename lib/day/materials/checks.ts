@@ -12,7 +12,7 @@ import type { PresenceFacts } from "@/lib/core/presence/facts"
 import { oncePer } from "@/lib/kernel/recent"
 import { meetingOf } from "./rules/audience"
 import { copyNumberText } from "./rules/copies"
-import { currentVersion, hasReached, isMissing, type Standing, standingOf } from "./rules/standing"
+import { currentVersion, hasReached, isMissing, materialStateOf, type Standing } from "./rules/standing"
 import { deadlineOf, isPast } from "./rules/times"
 import { labelOf } from "./rules/words"
 import type { Material, MaterialFacts } from "./schema"
@@ -25,7 +25,7 @@ const calendarOf = ({ event, plan }: MaterialPart) => ({ event, meetings: plan.m
 const comingPapers = oncePer((part: MaterialPart) =>
   part.materials
     .filter((material) => !meetingOf(material, part.plan)?.cancelled && !isPast(material, calendarOf(part), part.now))
-    .map((material) => ({ material, standing: standingOf(material, { ...part.plan, presence: part.presence }) })),
+    .map((material) => ({ material, standing: materialStateOf(material, { ...part.plan, presence: part.presence }) })),
 )
 
 const about = (material: Material, part: MaterialPart, values: DetailHit["values"] = {}): DetailHit => ({

@@ -30,9 +30,9 @@ import {
   materialSecrecy,
   materialState,
 } from "./schema"
-import { saveMaterialAsk } from "./schema/asks"
+import { saveMaterialInput } from "./schema/inputs"
 
-const field = saveMaterialAsk.shape
+const field = saveMaterialInput.shape
 const fromOne = code(z.int32().min(1))
 
 const withoutHolder = (stored: unknown, who: Erased): unknown =>

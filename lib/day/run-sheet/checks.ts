@@ -15,7 +15,7 @@ import type { StagePart } from "@/lib/seating/checks"
 import { slipHits } from "@/lib/session/proofreading/rules/slips"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
 import { followsAgenda, peopleOfSheet } from "./rules/edit"
-import type { SheetGround } from "./rules/fields"
+import type { SheetContext } from "./rules/fields"
 import {
   agendaKeys,
   callsOnStaff,
@@ -29,20 +29,20 @@ import type { ShownStep, StoredSheet } from "./schema"
 import { KEY_POSTS, RUN_PAPERS, SCRIPT_FIELD } from "./schema/choices"
 
 type Part = StagePart & SaidPart & { readonly sheets: readonly StoredSheet[] }
-type Read = SheetGround & { readonly sheet: StoredSheet; readonly steps: readonly ShownStep[] }
+type Read = SheetContext & { readonly sheet: StoredSheet; readonly steps: readonly ShownStep[] }
 
 /** The sheets of meetings that are not over, each with the steps that take place. */
 const sheetsOf = oncePer(({ plan, event, now, stages, sheets }: Part): Read[] =>
   sheets.flatMap((sheet) => {
     const meeting = plan.meetings.find(({ id }) => id === sheet.meetingId)
     if (!meeting || meeting.cancelled || (meeting.to ?? Infinity) <= now) return []
-    const ground = {
+    const context = {
       plan,
       event,
       meeting,
       rostrum: stages.find(({ meetingId }) => meetingId === meeting.id)?.rostrum ?? [],
     }
-    return { ...ground, sheet, steps: shownSteps(sheet, ground).filter(({ minutes }) => minutes > 0) }
+    return { ...context, sheet, steps: shownSteps(sheet, context).filter(({ minutes }) => minutes > 0) }
   }),
 )
 

@@ -80,8 +80,8 @@ const ofMeeting = z.object({ eventId: idInput, meetingId: idInput })
 const ofSheet = ofMeeting.extend({ revision: z.int32() })
 
 /** `revision`: of the sheet whose steps are replaced; null when there is none. */
-export const draftSheetAsk = ofMeeting.extend({ template: z.enum(SCRIPT_TEMPLATES), revision: z.int32().nullable() })
-export const editSheetAsk = z.discriminatedUnion("edit", [
+export const draftSheetInput = ofMeeting.extend({ template: z.enum(SCRIPT_TEMPLATES), revision: z.int32().nullable() })
+export const editSheetInput = z.discriminatedUnion("edit", [
   /** `afterId`: the step that it follows, "" for none. */
   ofSheet.extend({
     edit: z.literal("step"),
@@ -95,7 +95,7 @@ export const editSheetAsk = z.discriminatedUnion("edit", [
   ofSheet.extend({ edit: z.literal("awards"), lines: z.string().max(40_000) }),
   ofSheet.extend({ edit: z.literal("follow") }),
 ])
-export type SheetEdit = z.output<typeof editSheetAsk>
+export type SheetEdit = z.output<typeof editSheetInput>
 
 /** `stepId`: the step that was current on the screen, or for `adjust` the one to change. `at`: milliseconds by the server's clock. */
 export const runPress = z.object({
@@ -107,8 +107,8 @@ export const runPress = z.object({
 })
 /** As a mark, a press that counted. The `stepId` of `next` is then the step that began, "" at the end. */
 export type RunPress = z.output<typeof runPress>
-export const pressesAsk = z.object({ presses: z.array(runPress).min(1).max(MOST_PRESSES) })
-export const runPaperAsk = z.object({
+export const pressesInput = z.object({ presses: z.array(runPress).min(1).max(MOST_PRESSES) })
+export const runPaperInput = z.object({
   eventId: z.string(),
   meetingId: z.string(),
   paper: z.enum(RUN_PAPERS),

@@ -3,8 +3,8 @@ import { headCountsOf, rollFor } from "@/lib/day/attendance/queries/book"
 import { readLog } from "@/lib/day/attendance/queries/log"
 import { heldMeetings, seatsAtMeeting } from "@/lib/day/attendance/rules/roll"
 import { headFigures, rollLines } from "@/lib/day/attendance/rules/tally"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
 import { headCountFormat } from "@/lib/day/attendance/schema/head-count"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
 import { db, type Tx } from "@/lib/platform/db"
@@ -46,8 +46,8 @@ export async function electionsIn(eventId: string, tx: Tx = db()): Promise<KeptE
 }
 
 /** The same of one meeting. */
-export const electionsOf = async (ask: MeetingInEvent, tx: Tx = db()): Promise<KeptElection[]> =>
-  (await electionsIn(ask.eventId, tx)).filter(({ meetingId }) => meetingId === ask.meetingId)
+export const electionsOf = async (input: MeetingInEvent, tx: Tx = db()): Promise<KeptElection[]> =>
+  (await electionsIn(input.eventId, tx)).filter(({ meetingId }) => meetingId === input.meetingId)
 
 /** Votes and elections in the words of a host script, which is Chinese. Callers check permissions. */
 export async function spokenVotingOf({ eventId, meetingId }: MeetingInEvent, tx: Tx = db()): Promise<SpokenVoting> {
@@ -73,14 +73,14 @@ export async function spokenVotingOf({ eventId, meetingId }: MeetingInEvent, tx:
  * The votes and elections of a meeting, with what their forms offer. Null unless the actor may type count sheets: figures are
  * not for others before they are announced.
  */
-export async function votingFor(actor: Actor, ask: MeetingInEvent, now: Date) {
-  const found = await rollFor(actor, ask, now)
+export async function votingFor(actor: Actor, input: MeetingInEvent, now: Date) {
+  const found = await rollFor(actor, input, now)
   if (!found || !mayTypeSheets(actor, found.membership)) return null
-  const { eventId, meetingId } = ask
+  const { eventId, meetingId } = input
   const [rows, counts, elections, plan, { entries }] = await Promise.all([
     db().vote.findMany({ where: { headCount: { eventId, meetingId } }, orderBy: { id: "asc" } }),
-    headCountsOf(ask),
-    electionsOf(ask),
+    headCountsOf(input),
+    electionsOf(input),
     publishedPlan(db(), eventId, found.roll.version),
     readLog(meetingId),
   ])

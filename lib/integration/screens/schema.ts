@@ -10,9 +10,9 @@ export const CARD_DAYS_AHEAD = 60
 
 const someId = z.string().max(64).default("")
 
-export const screenAsk = z.object({ screenId: idInput })
+export const screenInput = z.object({ screenId: idInput })
 /** With a room it is for name cards, and otherwise for a lobby. */
-export const saveScreenAsk = z.object({
+export const saveScreenInput = z.object({
   screenId: idInput.optional(),
   name: z.string().trim().min(1).max(60),
   roomId: someId,
@@ -23,7 +23,7 @@ export const saveScreenAsk = z.object({
 const side = z.coerce.number().int().min(CARD_PIXELS.least).max(CARD_PIXELS.most)
 
 /** How a device wants its pictures. `meeting`: this one, and not the room's next. */
-export const cardLookAsk = z.object({
+export const cardLookInput = z.object({
   width: side.default(800),
   height: side.default(480),
   format: z.enum(["png", "jpg"]).default("png"),
@@ -31,5 +31,5 @@ export const cardLookAsk = z.object({
   post: z.enum(["no", "yes"]).default("no"),
   meeting: idInput.optional(),
 })
-export type CardLook = z.output<typeof cardLookAsk>
-export const cardAsk = cardLookAsk.extend({ seat: z.string().min(1).max(200) })
+export type CardLook = z.output<typeof cardLookInput>
+export const cardInput = cardLookInput.extend({ seat: z.string().min(1).max(200) })

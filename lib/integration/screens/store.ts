@@ -7,7 +7,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { hashOfScreen } from "./queries/screens"
-import { MOST_SCREENS, type saveScreenAsk, type screenAsk } from "./schema"
+import { MOST_SCREENS, type saveScreenInput, type screenInput } from "./schema"
 
 const audit = (tx: Tx, actor: Actor, action: string, { id, name }: Screen): Promise<void> =>
   writeAudit(tx, actor, { action, subject: { kind: "screen", id, title: name } })
@@ -16,7 +16,7 @@ const audit = (tx: Tx, actor: Actor, action: string, { id, name }: Screen): Prom
  * Adds a screen with its link, or corrects one, whose link stays. The same form again adds none.
  * Refusals: not_allowed, no_such_screen, no_such_room, no_such_venue, too_many_screens.
  */
-export const saveScreen = (actor: Actor, { screenId, ...ask }: z.output<typeof saveScreenAsk>) =>
+export const saveScreen = (actor: Actor, { screenId, ...ask }: z.output<typeof saveScreenInput>) =>
   inTransaction<Outcome<{ id: string }>>(async (tx) => {
     if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('screens'))`
@@ -45,7 +45,7 @@ export const saveScreen = (actor: Actor, { screenId, ...ask }: z.output<typeof s
   })
 
 /** Removes a screen, which ends its link. Refusals: not_allowed, no_such_screen. */
-export const removeScreen = (actor: Actor, { screenId }: z.output<typeof screenAsk>) =>
+export const removeScreen = (actor: Actor, { screenId }: z.output<typeof screenInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
     const screen = await tx.screen.findUnique({ where: { id: screenId } })

@@ -22,15 +22,15 @@ export const MOST_TOKEN_DAYS = 3650
 export const ANSWER_HOURS = 24
 
 /** No area means all of them, and no `days` that the token does not expire. */
-export const createTokenAsk = z.object({
+export const createTokenInput = z.object({
   name: z.string().trim().min(1).max(60),
   writes: z.boolean().default(false),
   privateFields: z.boolean().default(false),
   areas: z.array(z.enum(TOKEN_AREAS)).max(TOKEN_AREAS.length).default([]),
   days: z.int().min(1).max(MOST_TOKEN_DAYS).optional(),
 })
-export type CreateToken = z.output<typeof createTokenAsk>
-export const revokeTokenAsk = z.object({ tokenId: idInput })
+export type CreateToken = z.output<typeof createTokenInput>
+export const revokeTokenInput = z.object({ tokenId: idInput })
 
 export type TokenRights = {
   readonly id: string

@@ -119,7 +119,7 @@ function faultOf(issue: z.core.$ZodIssue, whole: unknown, at: JsonPath, input: J
 }
 
 /** `part`: a value that was made of the input's at this path, to be read in place of the whole. `foreign`: as for `fitted`. */
-export type JsonAsk = { foreign?: boolean; part?: { at: JsonPath; value: unknown } }
+export type JsonReading = { foreign?: boolean; part?: { at: JsonPath; value: unknown } }
 
 /**
  * Holds a JSON input against a shape. Numbers may stand in quotes. Every unknown key is named: in the refusal json_unknown_key where
@@ -128,7 +128,7 @@ export type JsonAsk = { foreign?: boolean; part?: { at: JsonPath; value: unknown
 export function shapedJson<S extends z.ZodType>(
   input: JsonInput,
   shape: S,
-  { foreign = false, part = { at: [], value: input.value } }: JsonAsk = {},
+  { foreign = false, part = { at: [], value: input.value } }: JsonReading = {},
 ): Outcome<{ data: z.output<S>; notes: Refusal[] }> {
   const unknown: UnknownKey[] = []
   const value = fitted(shape, part.value, part.at, { unknown, foreign })

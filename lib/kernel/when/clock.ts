@@ -8,7 +8,7 @@ type ClockTold = "afternoon_assumed" | "night_time" | "next_day" | "half_disagre
 export type ClockSpan = { from: number; to: number | null; told: readonly ClockTold[] }
 
 /** `half`: 上午 or 下午 from another cell of the row. `wholeDay`: the file writes 14:30, so 2:30 is not the afternoon. */
-export type ClockAsk = { half: Half | null; wholeDay: boolean }
+export type ClockInput = { half: Half | null; wholeDay: boolean }
 
 /** A longer meeting is not concluded from an end that stands before its start. */
 const LONGEST_GUESS = 600
@@ -43,7 +43,7 @@ const withHalf = (clock: WrittenClock, half: Half): number | null => {
   return hour === null ? null : literal({ ...clock, hour })
 }
 
-function startOf(span: WrittenSpan, after: number | null, ask: ClockAsk): ClockSpan | null {
+function startOf(span: WrittenSpan, after: number | null, input: ClockInput): ClockSpan | null {
   const { from, to } = span
   const plain = literal(from)
   if (from.half) {
@@ -52,7 +52,7 @@ function startOf(span: WrittenSpan, after: number | null, ask: ClockAsk): ClockS
   }
   const done = (minutes: number, ...notes: ClockTold[]): ClockSpan => ({ from: minutes, to: null, told: notes })
   if (from.next || from.offset !== null || from.hour > 12) {
-    const against = ask.half && from.hour > 12 && !from.next && withHalf(from, ask.half) === null
+    const against = input.half && from.hour > 12 && !from.next && withHalf(from, input.half) === null
     return against ? done(plain, "half_disagrees") : done(plain)
   }
   // 2:30-5:00 PM: the word at the end counts for both, as far as the start stays before the end.
@@ -62,12 +62,12 @@ function startOf(span: WrittenSpan, after: number | null, ask: ClockAsk): ClockS
     return done(plain)
   }
   if (after !== null && plain < after && plain + 720 >= after) return done(plain + 720)
-  if (ask.half) {
-    const minutes = withHalf(from, ask.half)
+  if (input.half) {
+    const minutes = withHalf(from, input.half)
     return minutes === null ? null : done(minutes)
   }
   if (from.hour < 1 || from.hour > 5) return done(plain)
-  return ask.wholeDay ? done(plain, "night_time") : done(plain + 720, "afternoon_assumed")
+  return input.wholeDay ? done(plain, "night_time") : done(plain + 720, "afternoon_assumed")
 }
 
 /**
@@ -102,11 +102,11 @@ export type SpanRead = ClockSpan | { problem: "time_unreadable" | "ends_before_s
  * The times of a cell as minutes, in their order. An end without 上午 or 下午 is the first such time after its start. Ends
  * with a day of their own are left to the caller (`to` is then counted from that day's midnight).
  */
-export function spansOf(spans: readonly WrittenSpan[], ask: ClockAsk): SpanRead[] {
+export function spansOf(spans: readonly WrittenSpan[], input: ClockInput): SpanRead[] {
   const read: SpanRead[] = []
   let after: number | null = null
   for (const span of spans) {
-    const start = startOf(span, after, ask)
+    const start = startOf(span, after, input)
     if (!start) return [{ problem: "time_unreadable" }]
     const { to } = span
     if (!to) {

@@ -4,7 +4,7 @@ import type { DayPart } from "./tokens"
 export type WrittenDay = { part: DayPart; join: "to" | "and" | null; weekday: number | null }
 
 /** What is known about days that are not written in full. */
-export type DayAsk = {
+export type DayInput = {
   /** A day without a year is the one nearest to this day. Null: no year is known. */
   near: string | null
   /** The day that stands before this one in the list, for "6日". */
@@ -66,15 +66,15 @@ export const openDays = ({ first, second, year }: Extract<DayPart, { kind: "open
   date: realDay(year, second, first),
 })
 
-function dayOf(part: DayPart, weekday: number | null, ask: DayAsk): One {
+function dayOf(part: DayPart, weekday: number | null, input: DayInput): One {
   switch (part.kind) {
     case "full":
       return known(realDay(part.year, part.month, part.date))
     case "short":
-      if (ask.near === null) return { problem: "day_without_year" }
-      return known(nearestDay(part.month, part.date, ask.near))
+      if (input.near === null) return { problem: "day_without_year" }
+      return known(nearestDay(part.month, part.date, input.near))
     case "date": {
-      const day = ask.last === null ? null : nextDate(part.date, ask.last)
+      const day = input.last === null ? null : nextDate(part.date, input.last)
       return day === null ? { problem: part.date > 31 ? "day_unreadable" : "day_without_month" } : { day }
     }
     case "open": {
@@ -82,7 +82,7 @@ function dayOf(part: DayPart, weekday: number | null, ask: DayAsk): One {
       if (month === date || !month || !date) return known(month ?? date)
       const matching = weekday === null ? [] : [month, date].filter((day) => weekdayOf(day) === weekday)
       if (matching.length === 1 && matching[0]) return { day: matching[0] }
-      return ask.first === null ? { problem: "day_ambiguous" } : { day: ask.first === "month" ? month : date }
+      return input.first === null ? { problem: "day_ambiguous" } : { day: input.first === "month" ? month : date }
     }
   }
 }
@@ -90,11 +90,11 @@ function dayOf(part: DayPart, weekday: number | null, ask: DayAsk): One {
 /**
  * The days of a cell: one, a list, or every day of a range. A problem when one of them cannot be told or does not exist.
  */
-export function daysOf(written: readonly WrittenDay[], ask: DayAsk): DaysRead {
+export function daysOf(written: readonly WrittenDay[], input: DayInput): DaysRead {
   const days: string[] = []
   for (const { part, join, weekday } of written) {
     const last = days.at(-1)
-    const read = dayOf(part, weekday, last ? { ...ask, near: last, last } : ask)
+    const read = dayOf(part, weekday, last ? { ...input, near: last, last } : input)
     if ("problem" in read) return last ? { problem: "day_unreadable" } : read
     if (join === "to" && last) {
       const count = Math.round((time(read.day) - time(last)) / DAY_MS)

@@ -2,7 +2,7 @@ import { Cursor, matchAt, sticky } from "./cursor"
 import { changedFrom, passLimit, passRest, unknownOrigins, vagueEnd } from "./partial"
 import { type Anchor, type Phrase, type Place, type Point, phraseAt } from "./phrase"
 import { plainWithPlaces } from "./spelling"
-import { beginsClause, type Standing, standingOf } from "./standing"
+import { beginsClause, phraseRoleOf, type Standing } from "./standing"
 import { NAME_MARK, WORD_END } from "./time-words"
 
 /** Words of a text that are a time, or look like one. `phrase` is null when they are not understood as a whole. */
@@ -12,7 +12,7 @@ export type FoundTime = Place & { readonly words: string; readonly phrase: Phras
  * `anchors`: what times can be counted from. `people`: names in which nothing is a time. `listed`: times that are joined by 、
  * or 和 are found one by one; otherwise such a list is not understood.
  */
-export type FindAsk = {
+export type FindInput = {
   readonly anchors?: readonly Anchor[]
   readonly people?: readonly string[]
   readonly listed?: boolean
@@ -66,7 +66,7 @@ function timeAt(
   const countedFromWord = hasRest && phrase?.from.origin?.kind === "anchor"
   const bareWord = phrase?.from.origin?.kind === "anchor" && !phrase.from.shift?.period && changed !== null
   if (bareWord && !hasRest && !(beginsClause(text, start) && matchAt(ENDS, text, end))) return null
-  const standing = standingOf(countedFromWord ? null : phrase, { text, at: start, end, marked: lead.marked })
+  const standing = phraseRoleOf(countedFromWord ? null : phrase, { text, at: start, end, marked: lead.marked })
   if (standing === null) return null
   if (!phrase || hasRest || changed !== null) return { at: start, end, phrase: null, standing }
   return {
@@ -81,7 +81,7 @@ function timeAt(
  * The times in running text, in their order, with places in the text as it was written. Each is read whole or not at all; parts of
  * words and names are no times.
  */
-export function timesIn(written: string, { anchors = [], people = [], listed = false }: FindAsk = {}): FoundTime[] {
+export function timesIn(written: string, { anchors = [], people = [], listed = false }: FindInput = {}): FoundTime[] {
   const masked = [...people]
     .filter((name) => name.length > 1)
     .sort((a, b) => b.length - a.length)
@@ -129,8 +129,8 @@ export function timesIn(written: string, { anchors = [], people = [], listed = f
 }
 
 /** The phrase that is the whole of a cell or a field. Null when anything else stands in it. */
-export function phraseOf(written: string, ask: FindAsk = {}): Phrase | null {
+export function phraseOf(written: string, input: FindInput = {}): Phrase | null {
   const words = written.trim().replace(/[。.]$/, "")
-  const [first] = timesIn(words, ask)
+  const [first] = timesIn(words, input)
   return first?.words === words ? first.phrase : null
 }

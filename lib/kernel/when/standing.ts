@@ -77,7 +77,7 @@ const isQuoted = (before: string): boolean =>
 type Words = { readonly text: string; readonly at: number; readonly end: number; readonly marked: boolean }
 
 /** How words stand in their sentence. Null when they are part of another word or of a name. `phrase`: null for vague words (月初). */
-export function standingOf(phrase: Phrase | null, { text, at, end, marked }: Words): Standing | null {
+export function phraseRoleOf(phrase: Phrase | null, { text, at, end, marked }: Words): Standing | null {
   const before = text.slice(Math.max(0, at - 60), at)
   const follows = (pattern: RegExp, place = end): boolean => matchAt(pattern, text, place) !== null
   const begins = beginsClause(text, at)

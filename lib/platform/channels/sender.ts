@@ -54,7 +54,7 @@ export function failureOf(verdict: Verdict | undefined, answer: string): SendFai
     : { sent: false, fault: concerns === "unsure" ? "unsure" : "server", minutes, reason }
 }
 
-/** Sends by one channel. Never throws: a failure is returned with its reason. `ask`: where the vendor tells only when asked. */
+/** Sends by one channel. Never throws: a failure is returned with its reason. `input`: where the vendor tells only when asked. */
 export type MailTransport = {
   send: (mail: Mail) => Promise<SendResult>
   close: () => void

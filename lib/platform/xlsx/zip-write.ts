@@ -1,6 +1,6 @@
 import { crc32, deflateRawSync } from "node:zlib"
 
-export type Part = { readonly name: string; readonly text: string | Uint8Array }
+export type ZipPart = { readonly name: string; readonly text: string | Uint8Array }
 
 const VERSION = 20
 /** Debian's unzip reads the names of a zip that was made on DOS in a DOS code page, whatever its flags say. */
@@ -35,7 +35,7 @@ const signature = (code: number): Buffer => {
 }
 
 /** Writes texts or bytes as files of a zip, in the given order. The counterpart of `openZip`. */
-export function writeZip(parts: readonly Part[]): Buffer {
+export function writeZip(parts: readonly ZipPart[]): Buffer {
   const files: Buffer[] = []
   const directory: Buffer[] = []
   let offset = 0

@@ -53,31 +53,31 @@ const occurrenceChoice = z.discriminatedUnion("choice", [
 ])
 export type OccurrenceChoice = z.output<typeof occurrenceChoice>
 
-export const createBookingAsk = bookingFields
+export const createBookingInput = bookingFields
 export type CreateBooking = BookingFields
-export const createSeriesAsk = bookingFields.extend({
+export const createSeriesInput = bookingFields.extend({
   rule: ruleText,
   choices: z.array(occurrenceChoice).max(MAX_OCCURRENCES).default([]),
 })
-export type CreateSeries = z.output<typeof createSeriesAsk>
+export type CreateSeries = z.output<typeof createSeriesInput>
 /** `bookingId`: the first occurrence to be changed; "" = a new series. */
-export const finderWeekAsk = z.object({ day: calendarDay })
+export const finderWeekInput = z.object({ day: calendarDay })
 
-export const previewSeriesAsk = bookingFields.extend({
+export const previewSeriesInput = bookingFields.extend({
   rule: ruleText,
   bookingId: z.union([idInput, z.literal("")]).default(""),
 })
-export type PreviewSeries = z.output<typeof previewSeriesAsk>
+export type PreviewSeries = z.output<typeof previewSeriesInput>
 
 const bookingRef = { bookingId: idInput, revision: z.number().int().min(0) }
-export const updateBookingAsk = bookingFields.extend(bookingRef)
-export type UpdateBooking = z.output<typeof updateBookingAsk>
+export const updateBookingInput = bookingFields.extend(bookingRef)
+export type UpdateBooking = z.output<typeof updateBookingInput>
 /** Changes this occurrence and all later ones. They are placed again, with a choice for each conflict. */
-export const updateSeriesAsk = createSeriesAsk.extend(bookingRef)
-export type UpdateSeries = z.output<typeof updateSeriesAsk>
+export const updateSeriesInput = createSeriesInput.extend(bookingRef)
+export type UpdateSeries = z.output<typeof updateSeriesInput>
 /** `whole`: this occurrence and all later ones. */
-export const cancelBookingAsk = z.object({ ...bookingRef, whole: z.boolean().default(false) })
-export const decideBookingAsk = z.object({
+export const cancelBookingInput = z.object({ ...bookingRef, whole: z.boolean().default(false) })
+export const decideBookingInput = z.object({
   ...bookingRef,
   approve: z.boolean(),
   note: z.string().trim().max(500).default(""),
@@ -87,18 +87,18 @@ export const decideBookingAsk = z.object({
  * Extends a booking by this many minutes. `force`: even if something follows, which becomes contested; only for
  * organisers.
  */
-export const extendBookingAsk = z.object({
+export const extendBookingInput = z.object({
   ...bookingRef,
   minutes: z.number().int().min(5).max(240),
   force: z.boolean().default(false),
 })
-export const arriveAsk = z.object({ bookingId: idInput })
-export type CancelBooking = z.output<typeof cancelBookingAsk>
-export type DecideBooking = z.output<typeof decideBookingAsk>
-export type ExtendBooking = z.output<typeof extendBookingAsk>
+export const arriveInput = z.object({ bookingId: idInput })
+export type CancelBooking = z.output<typeof cancelBookingInput>
+export type DecideBooking = z.output<typeof decideBookingInput>
+export type ExtendBooking = z.output<typeof extendBookingInput>
 
 /** 停用、维修 of a room. Entries in conflict are listed first; they stay and become contested. */
-export const closureAsk = z.object({
+export const closureInput = z.object({
   roomId: idInput,
   title: z.string().trim().min(1).max(100),
   note: z.string().trim().max(500).default(""),
@@ -109,10 +109,10 @@ export const closureAsk = z.object({
   /** The user has seen the entries in conflict. */
   confirmed: z.boolean().default(false),
 })
-export type ClosureFields = z.output<typeof closureAsk>
+export type ClosureFields = z.output<typeof closureInput>
 
 /** 另有安排 of a person. Day and clock times are in the office's zone. */
-export const appointmentAsk = z.object({
+export const appointmentInput = z.object({
   personId: idInput,
   title: z.string().trim().min(1).max(100),
   note: z.string().trim().max(500).default(""),
@@ -124,11 +124,11 @@ export const appointmentAsk = z.object({
   tentative: z.boolean().default(false),
   confidential: z.boolean().default(false),
 })
-export type AppointmentFields = z.output<typeof appointmentAsk>
-export const removeHoldAsk = z.object({ holdId: idInput })
+export type AppointmentFields = z.output<typeof appointmentInput>
+export const removeHoldInput = z.object({ holdId: idInput })
 
 /** Approves or refuses the room of a meeting, for the room and time the user saw. */
-export const confirmRoomAsk = z.object({
+export const confirmRoomInput = z.object({
   eventId: idInput,
   meetingId: idInput,
   revision: z.number().int().min(0),
@@ -136,8 +136,8 @@ export const confirmRoomAsk = z.object({
   note: z.string().trim().max(500).default(""),
 })
 
-export const askRoomAsk = z.object({ eventId: idInput, meetingId: idInput })
-export type ConfirmRoom = z.output<typeof confirmRoomAsk>
+export const askRoomInput = z.object({ eventId: idInput, meetingId: idInput })
+export type ConfirmRoom = z.output<typeof confirmRoomInput>
 
 /**
  * Who requested the room of a meeting and who decided, with their notes. `decidedAt` in milliseconds since the epoch,

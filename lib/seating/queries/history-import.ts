@@ -72,5 +72,5 @@ export async function previewHistory(
 }
 
 /** previewHistory for the way to the browser. */
-export const encodedPreview = async (...ask: Parameters<typeof previewHistory>) =>
-  encodeOutcome(await previewHistory(...ask))
+export const encodedPreview = async (...input: Parameters<typeof previewHistory>) =>
+  encodeOutcome(await previewHistory(...input))

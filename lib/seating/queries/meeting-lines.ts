@@ -1,11 +1,11 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { wordsFor } from "@/lib/platform/messages"
 import type { SeatingFacts } from "../facts"
 
 export function meetingLines(
-  { actor, event, membership, meeting, locale }: MeetingAsk,
+  { actor, event, membership, meeting, locale }: MeetingInput,
   { stages, releases }: SeatingFacts,
 ): MeetingLine[] {
   if (!kindRules(meeting.kind).seated) return []

@@ -45,4 +45,4 @@ const releases: Waiting = async ({ actor, locale, events }) => {
     })
 }
 
-export const waiting: Waiting = async (ask) => (await Promise.all([releases(ask), seatsToClear(ask)])).flat()
+export const waiting: Waiting = async (input) => (await Promise.all([releases(input), seatsToClear(input)])).flat()

@@ -1,7 +1,7 @@
 import type { DeputyLayout } from "../schema/orders"
 import type { Grid, GridSeat } from "./grid"
 import { fillingSequence } from "./orders/filling"
-import type { StripAsk, Strips } from "./strips"
+import type { StripInput, Strips } from "./strips"
 
 /**
  * 横排法: the delegations follow each other along the rows from the front, without empty seats. With
@@ -10,17 +10,17 @@ import type { StripAsk, Strips } from "./strips"
  */
 export function bandStrips(
   grid: Grid,
-  asks: readonly StripAsk[],
+  asks: readonly StripInput[],
   layout: Exclude<DeputyLayout, "strips">,
 ): Strips | null {
   const sequence = fillingSequence(grid.rows.flat(), layout, 0)
-  const needed = asks.reduce((sum, ask) => sum + ask.seats, 0)
+  const needed = asks.reduce((sum, input) => sum + input.seats, 0)
   if (sequence.length < needed) return null
   const seats = new Map<string, GridSeat[]>()
   let at = 0
-  for (const ask of asks) {
-    seats.set(ask.key, sequence.slice(at, at + ask.seats))
-    at += ask.seats
+  for (const input of asks) {
+    seats.set(input.key, sequence.slice(at, at + input.seats))
+    at += input.seats
   }
   return { seats, depth: 1 + (sequence[needed - 1]?.row ?? -1) }
 }

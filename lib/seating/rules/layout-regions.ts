@@ -6,7 +6,7 @@ import { type HallIndex, hallIndex } from "./constraints/hall-index"
 import type { Region } from "./constraints/regions"
 import { type HallLayout, layoutHall } from "./layout"
 
-export type RegionsAsk = {
+export type RegionsInput = {
   input: SeatHallInput
   people: readonly Participant[]
   usable: (seat: Seat) => boolean
@@ -19,19 +19,19 @@ export type RegionsAsk = {
  * Lays out people by region: first those with a required area, smallest region first, then everybody else on the
  * remaining seats, zone after zone. With one region this is the normal layout of the hall.
  */
-export function layoutRegions(ask: RegionsAsk): HallLayout {
-  const { geometry, settings, customs } = ask.input
+export function layoutRegions(input: RegionsInput): HallLayout {
+  const { geometry, settings, customs } = input.input
   const { at } = hallIndex(geometry)
   const taken = new Uint8Array(geometry.seats.length)
   const result: HallLayout = { given: [], holds: [], reserves: [], left: [], notes: [] }
   const used = new Map<string, number>()
-  for (const { region, people } of ordered(ask)) {
+  for (const { region, people } of ordered(input)) {
     const allowed = region.allowed
     const open = (seat: Seat, number: number): boolean =>
-      taken[number] === 0 && (allowed === null || allowed[number] === 1) && ask.usable(seat)
+      taken[number] === 0 && (allowed === null || allowed[number] === 1) && input.usable(seat)
     const layout = (gap: number | null): HallLayout =>
       layoutHall({
-        ...ask,
+        ...input,
         geometry,
         settings,
         customs,
@@ -71,7 +71,7 @@ function noteRows({ seats, at }: HallIndex, laid: HallLayout, used: Map<string, 
   }
 }
 
-function ordered({ input, people, regions, usable }: RegionsAsk): { region: Region; people: Participant[] }[] {
+function ordered({ input, people, regions, usable }: RegionsInput): { region: Region; people: Participant[] }[] {
   const all = regions.map((region) => ({
     region,
     people: people.filter((person) => region.units.has(blockOf(person))),

@@ -7,7 +7,7 @@ import { delegationsOf } from "./delegations"
 import { sectionGrids } from "./grid"
 import { joinBlocks } from "./join-blocks"
 import { fillingSequence } from "./orders/filling"
-import { planSection, type ZoneAsk, type ZonePlace } from "./section-plan"
+import { planSection, type ZoneInput, type ZonePlace } from "./section-plan"
 import { seatZone } from "./zone"
 
 export type HallLayout = {
@@ -18,7 +18,7 @@ export type HallLayout = {
   notes: SeatingNote[]
 }
 
-export type LayoutAsk = {
+export type LayoutInput = {
   geometry: HallGeometry
   people: readonly Participant[]
   /** `number`: the index of the seat in `geometry.seats`. */
@@ -34,20 +34,21 @@ export type LayoutAsk = {
  * Seats people in the hall (not on the stage): the zones one after another in the first section, and what does not fit
  * there in the sections behind. `left`: people for whom there was no room in the zones.
  */
-export function layoutHall(ask: LayoutAsk): HallLayout {
+export function layoutHall(input: LayoutInput): HallLayout {
   const result: HallLayout = { given: [], holds: [], reserves: [], left: [], notes: [] }
-  const grids = sectionGrids(ask.geometry, ask.usable)
-  const zones = zoneAsks(ask)
-  const up = new Set(grids.length > 1 ? ask.settings.upstairs : [])
+  const grids = sectionGrids(input.geometry, input.usable)
+  const zones = zoneAsks(input)
+  const up = new Set(grids.length > 1 ? input.settings.upstairs : [])
   let waiting = zones.filter(({ category }) => !up.has(category))
   for (const [index, grid] of grids.entries()) {
-    if (index === 1) waiting = inOrder([...waiting, ...zones.filter(({ category }) => up.has(category))], ask.settings)
+    if (index === 1)
+      waiting = inOrder([...waiting, ...zones.filter(({ category }) => up.has(category))], input.settings)
     if (waiting.length === 0) continue
-    const plan = planSection(grid, waiting, ask.settings, ask.geometry.axis)
-    if (index === 0 && plan.gap < ask.settings.gapRows && waiting.length > 1)
+    const plan = planSection(grid, waiting, input.settings, input.geometry.axis)
+    if (index === 0 && plan.gap < input.settings.gapRows && waiting.length > 1)
       result.notes.push({ code: "gaps_dropped" })
-    const whole = joinBlocks(plan.places, grid.rows.flat(), hallIndex(ask.geometry))
-    for (const place of whole) seatPlace(place, ask, result)
+    const whole = joinBlocks(plan.places, grid.rows.flat(), hallIndex(input.geometry))
+    for (const place of whole) seatPlace(place, input, result)
     waiting = plan.left
   }
   for (const { people, delegations } of waiting) {
@@ -56,8 +57,8 @@ export function layoutHall(ask: LayoutAsk): HallLayout {
   return result
 }
 
-function seatPlace(place: ZonePlace, ask: LayoutAsk, result: HallLayout): void {
-  const { settings, rank, geometry, customs } = ask
+function seatPlace(place: ZonePlace, input: LayoutInput, result: HallLayout): void {
+  const { settings, rank, geometry, customs } = input
   if (place.delegation) {
     const { key, name, members, reserve = 0 } = place.delegation
     const seated = seatDelegation(name, members, place.seats, { ...settings, customs }, rank, geometry.doors)
@@ -77,8 +78,8 @@ function seatPlace(place: ZonePlace, ask: LayoutAsk, result: HallLayout): void {
   result.left.push(...seated.left)
 }
 
-function zoneAsks({ people, settings, customs, reserve }: LayoutAsk): ZoneAsk[] {
-  const asks = CATEGORIES.map((category): ZoneAsk => {
+function zoneAsks({ people, settings, customs, reserve }: LayoutInput): ZoneInput[] {
+  const asks = CATEGORIES.map((category): ZoneInput => {
     const own = people.filter((person) => person.category === category)
     if (category !== "DEPUTY") return { category, people: own, delegations: [] }
     const blocks = delegationsOf(own, settings, customs)
@@ -91,7 +92,7 @@ function zoneAsks({ people, settings, customs, reserve }: LayoutAsk): ZoneAsk[] 
   )
 }
 
-const inOrder = (asks: readonly ZoneAsk[], { zones }: SeatingSettings): ZoneAsk[] =>
+const inOrder = (asks: readonly ZoneInput[], { zones }: SeatingSettings): ZoneInput[] =>
   asks
     .filter(({ category }) => zones.includes(category))
     .sort((a, b) => zones.indexOf(a.category) - zones.indexOf(b.category))

@@ -1,15 +1,15 @@
 import type { SeatGiven, SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "../schema"
 import type { Constraint, ConstraintVerdict } from "../schema/constraint"
-import { type Placed, placedOf } from "./constraints/placed"
+import { type PlacedPeople, placedOf } from "./constraints/placed"
 import { withReasons, zonedReason } from "./constraints/reasons"
 import type { SeatRule } from "./constraints/seat-rules"
 import type { Company } from "./constraints/who-where"
-import { chosenOf, groundOf } from "./feasible/ground"
+import { chosenOf, groundOf } from "./feasible/context"
 import { isSmall } from "./feasible/refute"
 import { searchAll } from "./feasible/search"
 import { improve } from "./improve/improve"
 
-export type ObeyAsk = {
+export type ObeyInput = {
   input: SeatHallInput
   company: Company
   constraints: readonly Constraint[]
@@ -30,7 +30,7 @@ export type Obeyed = {
 }
 
 /** Repairs the violated requirements of a finished layout seat by seat, and records the reasons. */
-export function obeyConstraints(ask: ObeyAsk): Obeyed {
+export function obeyConstraints(ask: ObeyInput): Obeyed {
   const { input, constraints, rules, locks, holds, reserves } = ask
   if (constraints.length === 0) return { assignments: ask.assignments, holds, reserves, verdicts: [] }
   const placed = placedOf({ ...input, seats: [...ask.assignments, ...locks], holds, reserves }, ask.company)
@@ -54,7 +54,7 @@ export function obeyConstraints(ask: ObeyAsk): Obeyed {
 }
 
 /** Who stays on their accessible seat: everybody but those whom a hard requirement may have to move. No wish outweighs it. */
-function keepAccessible({ assignments, constraints, rules }: ObeyAsk, { index }: Placed): string[] {
+function keepAccessible({ assignments, constraints, rules }: ObeyInput, { index }: PlacedPeople): string[] {
   const isHard = ({ weight }: Constraint): boolean => weight === "hard"
   const bound = new Set(
     constraints
@@ -76,15 +76,15 @@ function keepAccessible({ assignments, constraints, rules }: ObeyAsk, { index }:
  * For small halls where single steps did not help: finds a plan that fulfils all hard requirements by exhaustive
  * search.
  */
-function bySearch({ input, holds, assignments, locks }: ObeyAsk): { seats: SeatTaken[] } | null {
-  const ground = groundOf(input)
+function bySearch({ input, holds, assignments, locks }: ObeyInput): { seats: SeatTaken[] } | null {
+  const context = groundOf(input)
   const seated = new Set([...assignments, ...locks].map((assignment) => assignment.participationId))
-  if (!isSmall(ground) || holds.length > 0 || seated.size < ground.people.length) return null
-  const found = searchAll(ground, chosenOf(ground, ground.elements), ground.people, { steps: STEPS })
+  if (!isSmall(context) || holds.length > 0 || seated.size < context.people.length) return null
+  const found = searchAll(context, chosenOf(context, context.elements), context.people, { steps: STEPS })
   return found.answer === "possible" ? found : null
 }
 
-function seatAt(placed: Placed, id: string, seatId: string): void {
+function seatAt(placed: PlacedPeople, id: string, seatId: string): void {
   const from = placed.seatOf.get(id)
   const seat = placed.index.at.get(seatId) as number
   if (from !== undefined && placed.takenBy[from] === id) placed.takenBy[from] = null

@@ -38,7 +38,7 @@ export type Placing = {
 }
 
 /** The moves to make, the seats that will be taken, and the people who give way. */
-export type Placed = { moves: SeatMove[]; targets: string[]; displaced: string[] }
+export type PlacingResult = { moves: SeatMove[]; targets: string[]; displaced: string[] }
 
 /** Rows that are offset by less than a seat (an aisle, a staggered row) still count as aligned. */
 const ASIDE = 0.95
@@ -49,7 +49,10 @@ const ASIDE = 0.95
  * that become free, so two blocks swap places; if the new people had no seat, they lose theirs. All or none. People
  * without a seat fill the free seats from there on.
  */
-export function decidePlacing(index: PlaceIndex, { participationIds, to }: Placing): Outcome<Placed, PlaceRefusal> {
+export function decidePlacing(
+  index: PlaceIndex,
+  { participationIds, to }: Placing,
+): Outcome<PlacingResult, PlaceRefusal> {
   const target = index.seatOf.get(to)
   const [lead] = participationIds
   if (!target || lead === undefined) return refuse({ code: "not_one_block" })

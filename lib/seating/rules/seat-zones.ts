@@ -8,7 +8,7 @@ import type { SeatRule } from "./constraints/seat-rules"
 import type { HallLayout } from "./layout"
 import { layoutRegions } from "./layout-regions"
 
-export type ZonesAsk = {
+export type ZonesInput = {
   input: SeatHallInput
   /** Everybody who sits in the hall. */
   people: readonly Participant[]
@@ -23,7 +23,7 @@ export type ZonesAsk = {
  * when somebody needs an accessible seat: first to find out where their delegation sits, then around their seats. Reduces
  * reserves equally as far as needed to seat everybody.
  */
-export function seatZones(ask: ZonesAsk): HallLayout {
+export function seatZones(ask: ZonesInput): HallLayout {
   const { input, people, isFree } = ask
   const regions = unitRegions(people, ask.rules)
   const usable = (seat: Seat): boolean => isFree(seat) && !seat.accessible

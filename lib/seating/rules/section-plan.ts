@@ -5,13 +5,13 @@ import type { Grid, GridSeat } from "./grid"
 import { seatsNeeded, zoneSeats } from "./zone"
 
 /** A zone to be placed: deputies by delegation, others as one list. */
-export type ZoneAsk = { category: Category; delegations: Delegation[]; people: Participant[] }
+export type ZoneInput = { category: Category; delegations: Delegation[]; people: Participant[] }
 
 export type ZonePlace =
   | { category: Category; delegation: Delegation; seats: GridSeat[] }
   | { category: Category; delegation: null; people: Participant[]; seats: GridSeat[] }
 
-export type SectionPlan = { places: ZonePlace[]; left: ZoneAsk[]; gap: number }
+export type SectionPlan = { places: ZonePlace[]; left: ZoneInput[]; gap: number }
 
 type Attempt = { gap: number; shared: boolean; reserve: boolean }
 
@@ -22,7 +22,7 @@ type Attempt = { gap: number; shared: boolean; reserve: boolean }
  */
 export function planSection(
   grid: Grid,
-  asks: readonly ZoneAsk[],
+  asks: readonly ZoneInput[],
   settings: SeatingSettings,
   axis: number,
 ): SectionPlan {
@@ -45,7 +45,7 @@ function attempts(gapRows: number): Attempt[] {
 
 function tryPlan(
   grid: Grid,
-  asks: readonly ZoneAsk[],
+  asks: readonly ZoneInput[],
   settings: SeatingSettings,
   axis: number,
   attempt: Attempt,
@@ -64,10 +64,10 @@ function tryPlan(
 }
 
 /** The first row that must stay free, so that the following zones fit behind. */
-function rowsBefore(grid: Grid, following: readonly ZoneAsk[], gap: number): number {
+function rowsBefore(grid: Grid, following: readonly ZoneInput[], gap: number): number {
   let end = grid.rows.length
-  for (const ask of [...following].reverse()) {
-    let wanted = askedSeats(ask)
+  for (const input of [...following].reverse()) {
+    let wanted = askedSeats(input)
     while (wanted > 0 && end > 0) {
       end--
       wanted -= grid.rows[end]?.length ?? 0
@@ -77,59 +77,59 @@ function rowsBefore(grid: Grid, following: readonly ZoneAsk[], gap: number): num
   return Math.max(0, end)
 }
 
-const askedSeats = (ask: ZoneAsk): number =>
-  seatsNeeded(ask.people) + ask.delegations.reduce((sum, delegation) => sum + delegationSeats(delegation), 0)
+const askedSeats = (input: ZoneInput): number =>
+  seatsNeeded(input.people) + input.delegations.reduce((sum, delegation) => sum + delegationSeats(delegation), 0)
 
 function placeDelegations(
   grid: Grid,
   from: number,
   to: number,
-  ask: ZoneAsk,
+  input: ZoneInput,
   attempt: Attempt,
   settings: SeatingSettings,
   plan: SectionPlan,
 ): number {
-  const whole = delegationBlocks(grid, from, to, ask.delegations, attempt.shared, settings)
+  const whole = delegationBlocks(grid, from, to, input.delegations, attempt.shared, settings)
   if (whole || attempt.reserve || !attempt.shared) {
-    if (!whole) plan.left.push(ask)
-    return whole ? push(plan, ask, ask.delegations, whole.seats, whole.rows) : 0
+    if (!whole) plan.left.push(input)
+    return whole ? push(plan, input, input.delegations, whole.seats, whole.rows) : 0
   }
   const seats = grid.rows.slice(from, to).reduce((sum, row) => sum + row.length, 0)
-  const [fitting, there] = fittingDelegations(ask.delegations, seats)
+  const [fitting, there] = fittingDelegations(input.delegations, seats)
   const part =
     delegationBlocks(grid, from, to, fitting, false, settings) ??
     delegationBlocks(grid, from, to, fitting, true, settings)
-  plan.left.push({ ...ask, delegations: part ? there : ask.delegations })
-  return part ? push(plan, ask, fitting, part.seats, part.rows) : 0
+  plan.left.push({ ...input, delegations: part ? there : input.delegations })
+  return part ? push(plan, input, fitting, part.seats, part.rows) : 0
 }
 
 function push(
   plan: SectionPlan,
-  ask: ZoneAsk,
+  input: ZoneInput,
   delegations: readonly Delegation[],
   seats: ReadonlyMap<string, GridSeat[]>,
   rows: number,
 ): number {
   for (const delegation of delegations) {
-    plan.places.push({ category: ask.category, delegation, seats: seats.get(delegation.key) ?? [] })
+    plan.places.push({ category: input.category, delegation, seats: seats.get(delegation.key) ?? [] })
   }
   return rows
 }
 
-function placePeople(grid: Grid, from: number, to: number, ask: ZoneAsk, axis: number, plan: SectionPlan): number {
+function placePeople(grid: Grid, from: number, to: number, input: ZoneInput, axis: number, plan: SectionPlan): number {
   const rows = grid.rows.slice(from, Math.max(from, to))
-  const seats = zoneSeats(rows, askedSeats(ask), axis)
+  const seats = zoneSeats(rows, askedSeats(input), axis)
   const fitting: Participant[] = []
   let free = seats.length
-  for (const person of ask.people) {
+  for (const person of input.people) {
     free -= 1 + person.companions
     if (free < 0) break
     fitting.push(person)
   }
-  const there = ask.people.slice(fitting.length)
-  if (there.length > 0) plan.left.push({ ...ask, people: there })
+  const there = input.people.slice(fitting.length)
+  if (there.length > 0) plan.left.push({ ...input, people: there })
   if (fitting.length === 0) return 0
-  plan.places.push({ category: ask.category, delegation: null, people: fitting, seats })
+  plan.places.push({ category: input.category, delegation: null, people: fitting, seats })
   const furthest = seats.reduce((most, place) => Math.max(most, place.row), from)
   return furthest - from + 1
 }

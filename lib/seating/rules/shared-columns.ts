@@ -1,5 +1,5 @@
 import type { Grid, GridSeat } from "./grid"
-import type { StripAsk, Strips } from "./strips"
+import type { StripInput, Strips } from "./strips"
 
 /**
  * Strips for a nearly full hall: delegations follow each other down the columns, and two neighbours may share one. If a
@@ -7,8 +7,8 @@ import type { StripAsk, Strips } from "./strips"
  * seats within the depth stay empty except at the end. Uses the smallest depth for everybody, at most `maxDepth`; null
  * when the section is too small.
  */
-export function sharedStrips(grid: Grid, asks: readonly StripAsk[], maxDepth: number): Strips | null {
-  const needed = asks.reduce((sum, ask) => sum + ask.seats, 0)
+export function sharedStrips(grid: Grid, asks: readonly StripInput[], maxDepth: number): Strips | null {
+  const needed = asks.reduce((sum, input) => sum + input.seats, 0)
   let capacity = 0
   for (let depth = 1; depth <= maxDepth; depth++) {
     capacity += grid.rows[depth - 1]?.length ?? 0
@@ -17,8 +17,8 @@ export function sharedStrips(grid: Grid, asks: readonly StripAsk[], maxDepth: nu
   return null
 }
 
-function pour(grid: Grid, asks: readonly StripAsk[], depth: number): Map<string, GridSeat[]> {
-  const seats = new Map<string, GridSeat[]>(asks.map((ask) => [ask.key, []]))
+function pour(grid: Grid, asks: readonly StripInput[], depth: number): Map<string, GridSeat[]> {
+  const seats = new Map<string, GridSeat[]>(asks.map((input) => [input.key, []]))
   const columns = grid.columns.map((column) => column.filter(({ row }) => row < depth))
   let at = 0
   let left = asks[0]?.seats ?? 0
@@ -29,9 +29,9 @@ function pour(grid: Grid, asks: readonly StripAsk[], depth: number): Map<string,
         at++
         left = asks[at]?.seats ?? 0
       }
-      const ask = asks[at]
-      if (!ask) return seats
-      seats.get(ask.key)?.push(seat)
+      const input = asks[at]
+      if (!input) return seats
+      seats.get(input.key)?.push(seat)
       left--
     }
   }
@@ -40,7 +40,7 @@ function pour(grid: Grid, asks: readonly StripAsk[], depth: number): Map<string,
 
 /** True when the delegation that begins in `column` would be split between it and the next one. */
 function wouldPart(
-  asks: readonly StripAsk[],
+  asks: readonly StripInput[],
   at: number,
   left: number,
   column: readonly GridSeat[],

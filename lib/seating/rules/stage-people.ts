@@ -18,13 +18,13 @@ type Ask = Pick<SeatHallInput, "participants" | "attendIds" | "chairGroup" | "ch
  * 预备会议: nobody, because the presidium has not been elected and its members sit with their delegations. Other kinds: the chairs.
  * Precedence is the stored rank, never guessed from titles; without a rank, list order.
  */
-export function stagePeople(ask: Ask, strokeRank: ReadonlyMap<string, number>): StagePeople {
-  const mode = ask.settings.rostrum === "byKind" ? kindRules(ask.kind).rostrum : ask.settings.rostrum
+export function stagePeople(input: Ask, strokeRank: ReadonlyMap<string, number>): StagePeople {
+  const mode = input.settings.rostrum === "byKind" ? kindRules(input.kind).rostrum : input.settings.rostrum
   if (mode === "empty") return { front: [], behind: [], notes: [{ code: "rostrum_not_elected" }] }
-  const chairs = new Set(ask.chairIds)
-  const attending = attendingOf(ask.attendIds)
+  const chairs = new Set(input.chairIds)
+  const attending = attendingOf(input.attendIds)
   const present = (belongs: (person: Participant) => boolean): Participant[] =>
-    ask.participants.filter((person) => belongs(person) && attending.has(person.id)).sort(byRank)
+    input.participants.filter((person) => belongs(person) && attending.has(person.id)).sort(byRank)
   if (mode === "chairs") {
     return {
       front: present(({ id }) => chairs.has(id)).map((person) => ({ person, as: "chair" })),
@@ -35,7 +35,7 @@ export function stagePeople(ask: Ask, strokeRank: ReadonlyMap<string, number>): 
   const guests = mode !== "presidium"
   const roled = present(
     (person) => person.presidiumDuty !== "" || chairs.has(person.id) || (guests && isRankedGuest(person)),
-  ).map((person): StagePerson => ({ person, as: roleOf(person, ask.chairGroup, chairs) }))
+  ).map((person): StagePerson => ({ person, as: roleOf(person, input.chairGroup, chairs) }))
   if (mode === "presidium") return { front: [], behind: roled, notes: [] }
   const byOffice = roled.filter(({ as }) => as === "standing" || as === "executive")
   const lastRank = Math.max(0, ...byOffice.filter(({ as }) => as === "standing").map(({ person }) => person.rank ?? 0))
@@ -43,7 +43,7 @@ export function stagePeople(ask: Ask, strokeRank: ReadonlyMap<string, number>): 
     as === "guest" ? (person.rank ?? UNRANKED) <= lastRank : as !== "presidium"
   const front = roled.filter(inFront)
   const behind = roled.filter((member) => !inFront(member))
-  if (ask.settings.behindOrder === "stroke") {
+  if (input.settings.behindOrder === "stroke") {
     const strokes = ({ person, as }: StagePerson): number => (as === "guest" ? -1 : (strokeRank.get(person.id) ?? 0))
     behind.sort((a, b) => strokes(a) - strokes(b))
   }

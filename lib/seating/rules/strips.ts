@@ -1,7 +1,7 @@
 import { type Grid, type GridSeat, OVERLAP } from "./grid"
 
 /** A delegation with the number of seats it needs. */
-export type StripAsk = { key: string; seats: number }
+export type StripInput = { key: string; seats: number }
 export type Strips = { seats: Map<string, GridSeat[]>; depth: number }
 
 /** How much deeper than necessary the strips may become, so that every delegation reaches the first row. */
@@ -13,8 +13,13 @@ const DEEPER = 1.34
  * that is sufficient, or a slightly larger one if every delegation then reaches the first row. Null when no depth is
  * sufficient.
  */
-export function columnStrips(grid: Grid, asks: readonly StripAsk[], minDepth: number, maxDepth: number): Strips | null {
-  const needed = asks.reduce((sum, ask) => sum + ask.seats, 0)
+export function columnStrips(
+  grid: Grid,
+  asks: readonly StripInput[],
+  minDepth: number,
+  maxDepth: number,
+): Strips | null {
+  const needed = asks.reduce((sum, input) => sum + input.seats, 0)
   let least: { depth: number; ranges: Range[] } | null = null
   // The seats of each column within the depth, which grows by one row each time.
   const capacity = grid.columns.map((column) => column.reduce((sum, { row }) => sum + (row < minDepth - 1 ? 1 : 0), 0))
@@ -39,7 +44,7 @@ type Range = { from: number; to: number }
 function centred(
   grid: Grid,
   capacity: readonly number[],
-  asks: readonly StripAsk[],
+  asks: readonly StripInput[],
 ): { ranges: Range[]; behind: number } | null {
   const x = (column: number): number => grid.columns[column]?.[0]?.seat.x ?? 0
   const middle = (x(0) + x(grid.columns.length - 1)) / 2
@@ -58,13 +63,13 @@ function centred(
   return best
 }
 
-function rangesFrom(start: number, capacity: readonly number[], asks: readonly StripAsk[]): Range[] | null {
+function rangesFrom(start: number, capacity: readonly number[], asks: readonly StripInput[]): Range[] | null {
   const ranges: Range[] = []
   let column = start
-  for (const ask of asks) {
+  for (const input of asks) {
     const from = column
     let seats = 0
-    while (seats < ask.seats) {
+    while (seats < input.seats) {
       if (column >= capacity.length) return null
       seats += capacity[column] ?? 0
       column++
@@ -74,7 +79,7 @@ function rangesFrom(start: number, capacity: readonly number[], asks: readonly S
   return ranges
 }
 
-function fillStrips(grid: Grid, asks: readonly StripAsk[], ranges: readonly Range[], depth: number) {
+function fillStrips(grid: Grid, asks: readonly StripInput[], ranges: readonly Range[], depth: number) {
   const seats = new Map<string, GridSeat[]>()
   for (const [index, ask] of asks.entries()) {
     const range = ranges[index]

@@ -42,7 +42,7 @@ export type SeatChange = z.output<typeof lateChange>
 const cardMove = z.object({ participationId: idInput, from: seatId.nullable(), to: seatId.nullable() })
 export type CardMove = z.output<typeof cardMove>
 
-export const applyChangeAsk = z.object({
+export const applyChangeInput = z.object({
   eventId: idInput,
   planId: idInput,
   change: lateChange,
@@ -50,7 +50,7 @@ export const applyChangeAsk = z.object({
   /** The cards as shown when the user chose this. */
   shown: z.array(cardMove).max(20_000),
 })
-export type ApplyChangeAsk = z.output<typeof applyChangeAsk>
+export type ApplyChangeInput = z.output<typeof applyChangeInput>
 
 /** The possible ways to handle a late change, for the page. */
 export type LateChangeView = {

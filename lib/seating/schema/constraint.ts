@@ -126,5 +126,5 @@ export type ConstraintVerdict = {
 }
 
 /** `seen`: the digest of the list before the user changed it. */
-export const constraintsAsk = z.object({ eventId: idInput, planId: idInput, seen: z.string().max(64), constraints })
-export type ConstraintsAsk = z.output<typeof constraintsAsk>
+export const constraintsInput = z.object({ eventId: idInput, planId: idInput, seen: z.string().max(64), constraints })
+export type ConstraintsInput = z.output<typeof constraintsInput>

@@ -1,5 +1,5 @@
 import type { HallDescription, Seat } from "@/lib/core/venues/schema"
-import type { SeatingGroup, SeatingPerson, SeatTaken } from "."
+import type { SeatingGroup, SeatingPerson, SeatTaken } from "../schema"
 import type { Constraint, ConstraintVerdict } from "./constraint"
 import type { Infeasible } from "./infeasible"
 

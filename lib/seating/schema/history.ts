@@ -13,5 +13,5 @@ export type SeatPlace = {
 }
 export type PastSeat = SeatPlace & { personId: string }
 
-export const keepHistoryAsk = z.object({ eventId: idInput, planId: idInput })
-export type KeepHistoryAsk = z.output<typeof keepHistoryAsk>
+export const keepHistoryInput = z.object({ eventId: idInput, planId: idInput })
+export type KeepHistoryInput = z.output<typeof keepHistoryInput>

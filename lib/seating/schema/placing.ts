@@ -1,5 +1,5 @@
 import type { Seat } from "@/lib/core/venues/schema"
-import type { SeatingSeat } from "."
+import type { SeatingSeat } from "../schema"
 
 /** A hall with its people, indexed for many queries. */
 export type PlaceIndex = {

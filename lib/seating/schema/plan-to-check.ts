@@ -1,6 +1,6 @@
 import type { Participant } from "@/lib/core/people/schema"
 import type { Seat } from "@/lib/core/venues/schema"
-import type { SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "."
+import type { SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "../schema"
 import type { PastSeat } from "./history"
 
 /** The input of the engine with a finished plan, automatic or manual. `seats` includes the locked ones. */

@@ -1,4 +1,4 @@
-import type { SeatParts } from "."
+import type { SeatParts } from "../schema"
 
 export type MoveRefusal =
   | ({

@@ -2,7 +2,7 @@ import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Newest } from "@/lib/kernel/frozen"
-import type { SeatParts } from "."
+import type { SeatParts } from "../schema"
 import type { releaseFormat } from "./release-format"
 
 const RELEASE_STATUSES = ["SUBMITTED", "CHECKED", "APPROVED", "RETURNED", "WITHDRAWN"] as const
@@ -39,7 +39,7 @@ export type ReleaseHead = {
   returnReason: string | null
 }
 
-export const submitReleaseAsk = z.object({
+export const submitReleaseInput = z.object({
   checkerId: idInput.optional(),
   eventId: idInput,
   planId: idInput,
@@ -47,17 +47,17 @@ export const submitReleaseAsk = z.object({
   revision: z.number().int().min(0),
   note: z.string().trim().max(500).default(""),
 })
-export type SubmitReleaseAsk = z.output<typeof submitReleaseAsk>
+export type SubmitReleaseInput = z.output<typeof submitReleaseInput>
 
-export const releaseAsk = z.object({ releaseId: idInput })
+export const releaseInput = z.object({ releaseId: idInput })
 /** `anyway`: decide on the frozen plan even though the current one has changed since. */
-export const decideReleaseAsk = releaseAsk.extend({ anyway: z.boolean().default(false) })
+export const decideReleaseInput = releaseInput.extend({ anyway: z.boolean().default(false) })
 /** `read`: how many lines of the read-aloud list were ticked off. */
-export const checkReleaseAsk = decideReleaseAsk.extend({ read: z.number().int().min(0).max(100_000).default(0) })
-export const returnReleaseAsk = releaseAsk.extend({ reason: z.string().trim().min(2).max(500) })
-export type CheckReleaseAsk = z.output<typeof checkReleaseAsk>
-export type DecideReleaseAsk = z.output<typeof decideReleaseAsk>
-export type ReturnReleaseAsk = z.output<typeof returnReleaseAsk>
+export const checkReleaseInput = decideReleaseInput.extend({ read: z.number().int().min(0).max(100_000).default(0) })
+export const returnReleaseInput = releaseInput.extend({ reason: z.string().trim().min(2).max(500) })
+export type CheckReleaseInput = z.output<typeof checkReleaseInput>
+export type DecideReleaseInput = z.output<typeof decideReleaseInput>
+export type ReturnReleaseInput = z.output<typeof returnReleaseInput>
 
 export type ReleaseStep = "check" | "approve" | "return" | "withdraw"
 

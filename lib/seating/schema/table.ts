@@ -40,8 +40,8 @@ export const tableSettings = z.object({
 })
 export type TableSettings = z.output<typeof tableSettings>
 
-export const tableSettingsAsk = z.object({ eventId: idInput, planId: idInput, tables: tableSettings })
-export type TableSettingsAsk = z.output<typeof tableSettingsAsk>
+export const tableSettingsInput = z.object({ eventId: idInput, planId: idInput, tables: tableSettings })
+export type TableSettingsInput = z.output<typeof tableSettingsInput>
 
 /** A guest, as needed for arranging tables. `diet` is "" for readers who may not see needs. */
 export type TablePerson = {

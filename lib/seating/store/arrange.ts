@@ -5,7 +5,7 @@ import { movesBetween } from "../rules/moves"
 import { seatHall } from "../rules/seat-hall"
 import { keptSeats } from "../rules/shared-hall"
 import { engineInput } from "../rules/situation"
-import type { ArrangeAsk, SeatingSeat } from "../schema"
+import type { ArrangeInput, SeatingSeat } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepWhole } from "./keep"
 import { openPlan } from "./open"
@@ -16,13 +16,17 @@ import { writeSeats } from "./write-seats"
  * 自动排座: assigns seats to everybody who is not locked, and stores the settings. Refusals: no_such_event,
  * not_allowed, no_such_plan.
  */
-export const arrange = (actor: Actor, ask: ArrangeAsk): Promise<Outcome<Arranged, SeatingRefusal>> =>
-  inTransaction((tx) => arrangeSeats(tx, actor, ask))
+export const arrange = (actor: Actor, input: ArrangeInput): Promise<Outcome<Arranged, SeatingRefusal>> =>
+  inTransaction((tx) => arrangeSeats(tx, actor, input))
 
 export type Arranged = { seated: number; unseated: number }
 
 /** arrange as part of a larger change, in the caller's transaction. */
-export async function arrangeSeats(tx: Tx, actor: Actor, ask: ArrangeAsk): Promise<Outcome<Arranged, SeatingRefusal>> {
+export async function arrangeSeats(
+  tx: Tx,
+  actor: Actor,
+  ask: ArrangeInput,
+): Promise<Outcome<Arranged, SeatingRefusal>> {
   const opened = await openPlan(tx, actor, ask)
   if (!opened.ok) return opened
   const { situation, hall, plan, event } = opened.value

@@ -10,7 +10,7 @@ import { outOf } from "../rules/change/sort-out"
 import { decideMoves } from "../rules/moves"
 import { awayAfter, sharedChange } from "../rules/shared-hall"
 import type { SeatMove } from "../schema"
-import type { ApplyChangeAsk, CardMove } from "../schema/change"
+import type { ApplyChangeInput, CardMove } from "../schema/change"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepWhole } from "./keep"
 import type { OpenPlan } from "./open"
@@ -27,14 +27,14 @@ export type ChangeDone = { moved: number; made: number; removed: number; revisio
  * Other refusals: no_such_event, not_allowed (also for ranks without the right to edit people), no_such_plan,
  * hall_shared, and those of single moves.
  */
-export const applyChange = (actor: Actor, ask: ApplyChangeAsk): Promise<Outcome<ChangeDone, SeatingRefusal>> =>
-  inTransaction((tx) => changeSeats(tx, actor, ask))
+export const applyChange = (actor: Actor, input: ApplyChangeInput): Promise<Outcome<ChangeDone, SeatingRefusal>> =>
+  inTransaction((tx) => changeSeats(tx, actor, input))
 
 /** applyChange as part of a larger change, in the caller's transaction. */
 export async function changeSeats(
   tx: Tx,
   actor: Actor,
-  ask: ApplyChangeAsk,
+  ask: ApplyChangeInput,
 ): Promise<Outcome<ChangeDone, SeatingRefusal>> {
   const opened = await openPlan(tx, actor, ask)
   if (!opened.ok) return opened
@@ -61,12 +61,13 @@ export async function changeSeats(
 export async function changeSeatsAsSolved(
   tx: Tx,
   actor: Actor,
-  ask: ApplyChangeAsk,
+  input: ApplyChangeInput,
   { revision, proposal }: SolvedPlan,
 ): Promise<Outcome<ChangeDone, SeatingRefusal>> {
-  if ((await tx.seatingPlan.count({ where: { id: ask.planId, revision } })) === 0) return changeSeats(tx, actor, ask)
-  const opened = await openPlan(tx, actor, ask, movesOf(proposal))
-  return opened.ok ? writeChange(tx, actor, opened.value, ask, proposal) : opened
+  if ((await tx.seatingPlan.count({ where: { id: input.planId, revision } })) === 0)
+    return changeSeats(tx, actor, input)
+  const opened = await openPlan(tx, actor, input, movesOf(proposal))
+  return opened.ok ? writeChange(tx, actor, opened.value, input, proposal) : opened
 }
 
 const movesOf = ({ cards }: WorkedProposal): SeatMove[] =>
@@ -76,7 +77,7 @@ async function writeChange(
   tx: Tx,
   actor: Actor,
   opened: OpenPlan,
-  ask: ApplyChangeAsk,
+  input: ApplyChangeInput,
   chosen: WorkedProposal,
 ): Promise<Outcome<ChangeDone, SeatingRefusal>> {
   const { situation, hall, plan } = opened
@@ -84,7 +85,9 @@ async function writeChange(
   const attendIds = attendingOf(situation.attendIds)
   const decision = decideMoves(
     {
-      seats: plan.seats.map((seat) => (released(seat, ask, situation.meeting.id) ? { ...seat, locked: false } : seat)),
+      seats: plan.seats.map((seat) =>
+        released(seat, input, situation.meeting.id) ? { ...seat, locked: false } : seat,
+      ),
       seatOf: new Map(hall.geometry.seats.map((seat) => [seat.id, seat])),
       nameOf: new Map(situation.participants.map((person) => [person.id, person.name])),
       attendIds,
@@ -96,14 +99,14 @@ async function writeChange(
   await tx.seatAssignment.deleteMany({ where: { planId: plan.id, participationId: { in: leave } } })
   await writeSeats(tx, plan.id, sit)
   const known = new Set(hall.geometry.seats.map((seat) => seat.id))
-  const closed = [...new Set([...plan.closed, ...ask.change.broken.filter((id) => known.has(id))])]
+  const closed = [...new Set([...plan.closed, ...input.change.broken.filter((id) => known.has(id))])]
   const data = planData({ ...plan, closed, away: awayAfter(plan, hall.geometry, moves) }, plan.settings, chosen)
   await tx.seatingPlan.update({ where: { id: plan.id }, data })
   const { moved, made, removed } = chosen.counts
   await auditMoves(tx, actor, opened, "seating.change", moves, {
-    method: ask.method,
+    method: input.method,
     cards: { moved, made, removed },
-    closed: ask.change.broken.length,
+    closed: input.change.broken.length,
   })
   await keepWhole(tx, actor, opened, "seating.change", moves, data)
   return accept({ moved, made, removed, revision: plan.revision + 1 })
@@ -112,7 +115,7 @@ async function writeChange(
 /** A lock ends when its person does not come or takes the chair, or when its seat is broken. */
 const released = (
   seat: { participationId: string; seatId: string },
-  { change }: ApplyChangeAsk,
+  { change }: ApplyChangeInput,
   meetingId: string,
 ): boolean =>
   change.broken.includes(seat.seatId) ||

@@ -1,12 +1,12 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import { forgetSteps } from "@/lib/core/undo-steps/store/keep"
+import { forgetSteps } from "@/lib/core/undo-steps/store/record"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { movesBetween } from "../rules/moves"
 import { keptSeats } from "../rules/shared-hall"
 import { engineInput } from "../rules/situation"
-import type { PlanAsk } from "../schema"
+import type { PlanInput } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepWhole } from "./keep"
 import { openPlan } from "./open"
@@ -16,7 +16,7 @@ import { auditMoves, planData } from "./write"
  * Removes the seats of everybody who is not locked and does not sit in a shared hall. Refusals: no_such_event,
  * not_allowed, no_such_plan.
  */
-export const clearPlan = (actor: Actor, ask: PlanAsk): Promise<Outcome<{ unseated: number }, SeatingRefusal>> =>
+export const clearPlan = (actor: Actor, ask: PlanInput): Promise<Outcome<{ unseated: number }, SeatingRefusal>> =>
   inTransaction<Outcome<{ unseated: number }, SeatingRefusal>>(async (tx) => {
     const opened = await openPlan(tx, actor, ask)
     if (!opened.ok) return opened
@@ -34,9 +34,9 @@ export const clearPlan = (actor: Actor, ask: PlanAsk): Promise<Outcome<{ unseate
   })
 
 /** Deletes the seating plan of a meeting. The page shows beforehand how many people have a seat. */
-export const deletePlan = (actor: Actor, ask: PlanAsk): Promise<Outcome<null, SeatingRefusal>> =>
+export const deletePlan = (actor: Actor, input: PlanInput): Promise<Outcome<null, SeatingRefusal>> =>
   inTransaction<Outcome<null, SeatingRefusal>>(async (tx) => {
-    const opened = await openPlan(tx, actor, ask)
+    const opened = await openPlan(tx, actor, input)
     if (!opened.ok) return opened
     const { plan, subject, event, hall } = opened.value
     await tx.seatingPlan.delete({ where: { id: plan.id } })

@@ -3,7 +3,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { constraintsDigest } from "../queries/constraints-digest"
-import type { Constraint, ConstraintsAsk } from "../schema/constraint"
+import type { Constraint, ConstraintsInput } from "../schema/constraint"
 import type { SeatingRefusal } from "../schema/refusals"
 import { openPlan } from "./open"
 
@@ -13,23 +13,23 @@ import { openPlan } from "./open"
  */
 export const setConstraints = (
   actor: Actor,
-  ask: ConstraintsAsk,
+  input: ConstraintsInput,
 ): Promise<Outcome<{ constraints: number }, SeatingRefusal>> =>
   inTransaction<Outcome<{ constraints: number }, SeatingRefusal>>(async (tx) => {
-    const opened = await openPlan(tx, actor, ask)
+    const opened = await openPlan(tx, actor, input)
     if (!opened.ok) return opened
     const { plan, subject, event } = opened.value
-    if (constraintsDigest(plan.constraints) !== ask.seen) return refuse({ code: "constraints_changed_meanwhile" })
-    await tx.seatingPlan.update({ where: { id: plan.id }, data: { constraints: ask.constraints } })
-    const changed = changedBetween(plan.constraints, ask.constraints)
+    if (constraintsDigest(plan.constraints) !== input.seen) return refuse({ code: "constraints_changed_meanwhile" })
+    await tx.seatingPlan.update({ where: { id: plan.id }, data: { constraints: input.constraints } })
+    const changed = changedBetween(plan.constraints, input.constraints)
     await writeAudit(tx, actor, {
       eventId: event.id,
       action: "seating.constraints",
       subject,
       before: { constraints: changed.map(({ before }) => before) },
-      after: { constraints: changed.map(({ after }) => after), count: ask.constraints.length },
+      after: { constraints: changed.map(({ after }) => after), count: input.constraints.length },
     })
-    return accept({ constraints: ask.constraints.length })
+    return accept({ constraints: input.constraints.length })
   })
 
 /** The requirements that differ, old and new; null where there is none. */

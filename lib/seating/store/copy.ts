@@ -3,7 +3,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { copiedSeats } from "../rules/copy"
 import { movesBetween } from "../rules/moves"
-import type { CopyPlanAsk } from "../schema"
+import type { CopyPlanInput } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepWhole } from "./keep"
 import { openPlan } from "./open"
@@ -17,12 +17,12 @@ import { writeSeats } from "./write-seats"
  */
 export const copyPlan = (
   actor: Actor,
-  ask: CopyPlanAsk,
+  input: CopyPlanInput,
 ): Promise<Outcome<{ copied: number; skipped: number }, SeatingRefusal>> =>
   inTransaction<Outcome<{ copied: number; skipped: number }, SeatingRefusal>>(async (tx) => {
-    const opened = await openPlan(tx, actor, ask)
+    const opened = await openPlan(tx, actor, input)
     if (!opened.ok) return opened
-    const source = await openPlan(tx, actor, { eventId: ask.eventId, planId: ask.fromPlanId })
+    const source = await openPlan(tx, actor, { eventId: input.eventId, planId: input.fromPlanId })
     if (!source.ok) return source
     const { plan, hall, situation } = opened.value
     if (source.value.plan.hallId !== plan.hallId) {

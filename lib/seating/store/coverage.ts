@@ -1,5 +1,5 @@
 import type { Writing } from "@/lib/core/contracts/change"
-import type { CoverageAsk, CoverageColumn, Covered, Filling } from "@/lib/core/contracts/coverage"
+import type { CoverageColumn, CoverageInput, Covered, Filling } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { PlanPart } from "@/lib/core/meetings/checks"
@@ -45,7 +45,7 @@ function seating(event: EventHead, situation: SeatingSituation, id: string) {
   return { ask, title: meeting.title, seat: seatValues(seatName(seat)), moved: best.cards.length - 1 }
 }
 
-async function fillings({ event, now }: CoverageAsk, id: string): Promise<Filling[]> {
+async function fillings({ event, now }: CoverageInput, id: string): Promise<Filling[]> {
   const open = (await seatingSituations(event.id)).filter((situation) => lacksSeat(situation, id, now))
   const found = open.flatMap((situation) => seating(event, situation, id) ?? [])
   if (found.length === 0) return []
@@ -59,10 +59,10 @@ async function fillings({ event, now }: CoverageAsk, id: string): Promise<Fillin
   return [{ key: "recommended", words, because: say((t) => t("seat.because", { moved })) }]
 }
 
-async function read(ask: CoverageAsk, { plan, seating: plans, stages }: PlanPart & SeatingFacts): Promise<Covered> {
-  const meetings = meetingsOnDay(plan.meetings, ask.day)
+async function read(input: CoverageInput, { plan, seating: plans, stages }: PlanPart & SeatingFacts): Promise<Covered> {
+  const meetings = meetingsOnDay(plan.meetings, input.day)
   const begun = new Set(stages.flatMap(({ meetingId, seated }) => (seated ? meetingId : [])))
-  const toCome = new Set(meetings.flatMap(({ id, to }) => (to > toMinutes(ask.now) ? id : [])))
+  const toCome = new Set(meetings.flatMap(({ id, to }) => (to > toMinutes(input.now) ? id : [])))
   const without = groupedBy(
     plans.flatMap(({ meetingId, findings }) =>
       findings.flatMap(({ code, participationIds }) =>
@@ -75,7 +75,7 @@ async function read(ask: CoverageAsk, { plan, seating: plans, stages }: PlanPart
     SELECT seat."participationId" AS id, count(*)::int AS seats FROM "SeatAssignment" seat JOIN "SeatingPlan" plan ON plan.id = seat."planId"
     WHERE plan."meetingId" = ANY(${meetings.map(({ id }) => id)}) GROUP BY 1`
   const seats = new Map(counted.map(({ id, seats: count }) => [id, count]))
-  const t = wordsFor(ask.locale, "coverage")
+  const t = wordsFor(input.locale, "coverage")
   return {
     coverOf(id) {
       const missing = without.get(id)
@@ -84,7 +84,7 @@ async function read(ask: CoverageAsk, { plan, seating: plans, stages }: PlanPart
     },
     textOf: (id) =>
       t(without.has(id) ? "seat.missing" : "seat.has", { count: without.get(id)?.length ?? seats.get(id) ?? 0 }),
-    fillings: (id) => fillings(ask, id),
+    fillings: (id) => fillings(input, id),
   }
 }
 

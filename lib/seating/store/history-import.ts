@@ -30,16 +30,16 @@ const bySession = (seats: readonly PastSeat[]): Map<number, PastSeat[]> => {
  */
 export const confirmHistory = (
   actor: Actor,
-  ask: ConfirmHistory,
+  input: ConfirmHistory,
 ): Promise<Outcome<HistoryImported, HistoryImportRefusal>> =>
   inTransaction<Outcome<HistoryImported, HistoryImportRefusal>>(async (tx) => {
-    const opened = await openDraft(tx, actor, ask.eventId, "seating")
+    const opened = await openDraft(tx, actor, input.eventId, "seating")
     if (!opened.ok) return opened
     const { settings, title } = opened.value.event
-    const planned = await plannedHistory(tx, opened.value.event, ask.file, ask.choices)
+    const planned = await plannedHistory(tx, opened.value.event, input.file, input.choices)
     if (!planned.ok) return planned
     const { plan, digest } = planned.value
-    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     if (plan.write.length === 0) return refuse({ code: "nothing_to_import" })
     const { term } = settings
     for (const [session, seats] of bySession(plan.write)) {
@@ -49,9 +49,9 @@ export const confirmHistory = (
     }
     const done = { written: plan.write.length, unchanged: plan.unchanged, errors: plan.errors }
     await writeAudit(tx, actor, {
-      eventId: ask.eventId,
+      eventId: input.eventId,
       action: "seating.import_history",
-      subject: { kind: "event", id: ask.eventId, title: ask.file.name.slice(0, 200) || title },
+      subject: { kind: "event", id: input.eventId, title: input.file.name.slice(0, 200) || title },
       after: { term, ...done },
     })
     return accept(done)

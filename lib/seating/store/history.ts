@@ -6,7 +6,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { historyOf } from "../queries/history"
 import { seatingSituations } from "../queries/situation"
 import { deputySeats } from "../rules/rotation/rows"
-import type { KeepHistoryAsk, PastSeat } from "../schema/history"
+import type { KeepHistoryInput, PastSeat } from "../schema/history"
 
 export type KeepRefusal =
   | DraftRefusal
@@ -53,14 +53,14 @@ const textOf = (seats: readonly PastSeat[]): string =>
  */
 export const keepHistory = (
   actor: Actor,
-  ask: KeepHistoryAsk,
+  input: KeepHistoryInput,
 ): Promise<Outcome<{ kept: number; changed: boolean }, KeepRefusal>> =>
   inTransaction<Outcome<{ kept: number; changed: boolean }, KeepRefusal>>(async (tx) => {
-    const opened = await openDraft(tx, actor, ask.eventId, "seating")
+    const opened = await openDraft(tx, actor, input.eventId, "seating")
     if (!opened.ok) return opened
     const { term, sessionOfTerm } = opened.value.event.settings
-    const row = await tx.seatingPlan.findFirst({ where: { id: ask.planId, eventId: ask.eventId } })
-    const [situation] = row ? await seatingSituations(ask.eventId, row.meetingId, tx) : []
+    const row = await tx.seatingPlan.findFirst({ where: { id: input.planId, eventId: input.eventId } })
+    const [situation] = row ? await seatingSituations(input.eventId, row.meetingId, tx) : []
     if (!situation?.hall || !situation.plan) return refuse({ code: "no_such_plan" })
     if (term === "") return refuse({ code: "term_missing" })
     const { participants, meeting, plan, hall } = situation
@@ -73,9 +73,9 @@ export const keepHistory = (
       ({ session }) => session === sessionOfTerm,
     )
     if (textOf(before) === textOf(seats)) return accept({ kept: seats.length, changed: false })
-    await replaceSession(tx, term, sessionOfTerm, ask.eventId, seats, plan.id)
+    await replaceSession(tx, term, sessionOfTerm, input.eventId, seats, plan.id)
     await writeAudit(tx, actor, {
-      eventId: ask.eventId,
+      eventId: input.eventId,
       action: "seating.keep_history",
       subject: { kind: "seatingPlan", id: plan.id, title: meeting.title },
       before: { people: before.length },

@@ -1,5 +1,5 @@
 import type { MadeStep, StepWords } from "@/lib/core/undo-steps/schema"
-import { keepStep } from "@/lib/core/undo-steps/store/keep"
+import { recordUndoStep } from "@/lib/core/undo-steps/store/record"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
@@ -37,7 +37,7 @@ export async function keepSeats(
   const [first] = step.kind === "move" ? step.moves : []
   const seat = hall.geometry.seats.find((candidate) => candidate.id === first?.to)
   const seats = step.kind === "move" ? step.moves.flatMap(({ from, to }) => [from ?? [], to ?? []].flat()) : []
-  return keepStep(tx, actor, {
+  return recordUndoStep(tx, actor, {
     eventId: event.id,
     area: "seating",
     planId: plan.id,

@@ -2,7 +2,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import type { LockAsk, StepDone } from "../schema"
+import type { LockInput, StepDone } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepSeats } from "./keep"
 import { openPlan } from "./open"
@@ -15,25 +15,25 @@ import { seatText } from "./seat-text"
  */
 export const setLocked = (
   actor: Actor,
-  ask: LockAsk,
+  input: LockInput,
 ): Promise<Outcome<StepDone & { changed: number }, SeatingRefusal>> =>
-  inTransaction((tx) => lockSeats(tx, actor, ask, ask.locked ? "seating.lock" : "seating.unlock"))
+  inTransaction((tx) => lockSeats(tx, actor, input, input.locked ? "seating.lock" : "seating.unlock"))
 
 /** setLocked as part of a larger change, in the caller's transaction. */
 export async function lockSeats(
   tx: Tx,
   actor: Actor,
-  ask: LockAsk,
+  input: LockInput,
   action: string,
 ): Promise<Outcome<StepDone & { changed: number }, SeatingRefusal>> {
-  const opened = await openPlan(tx, actor, ask)
+  const opened = await openPlan(tx, actor, input)
   if (!opened.ok) return opened
   const { plan, situation, subject, event } = opened.value
-  const wanted = new Set(ask.participationIds)
-  const changing = plan.seats.filter((seat) => wanted.has(seat.participationId) && seat.locked !== ask.locked)
+  const wanted = new Set(input.participationIds)
+  const changing = plan.seats.filter((seat) => wanted.has(seat.participationId) && seat.locked !== input.locked)
   await tx.seatAssignment.updateMany({
     where: { planId: plan.id, participationId: { in: changing.map((seat) => seat.participationId) } },
-    data: { locked: ask.locked },
+    data: { locked: input.locked },
   })
   const names = new Map(situation.participants.map((person) => [person.id, person.name]))
   await writeAudit(tx, actor, {
@@ -44,7 +44,7 @@ export async function lockSeats(
       seats: changing.map((seat) => [names.get(seat.participationId) ?? "", seatText(opened.value, seat.seatId)]),
     },
   })
-  const { participationIds, locked } = ask
+  const { participationIds, locked } = input
   const made = await keepSeats(tx, actor, opened.value, { kind: "lock", participationIds, locked }, action)
   return accept({ changed: changing.length, revision: plan.revision + 1, made })
 }

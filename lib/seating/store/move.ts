@@ -5,7 +5,7 @@ import { isUniqueViolation } from "@/lib/platform/db-errors"
 import { attendingOf } from "../rules/attending"
 import { decideMoves } from "../rules/moves"
 import { awayAfter, sharedMoves } from "../rules/shared-hall"
-import type { MovesAsk, StepDone } from "../schema"
+import type { MovesInput, StepDone } from "../schema"
 import type { MoveRefusal, SeatingRefusal } from "../schema/refusals"
 import { keepSeats } from "./keep"
 import { type OpenPlan, openPlan } from "./open"
@@ -19,10 +19,10 @@ import { writeSeats } from "./write-seats"
  */
 export async function applyMoves(
   actor: Actor,
-  ask: MovesAsk,
+  input: MovesInput,
 ): Promise<Outcome<StepDone & { moved: number }, SeatingRefusal>> {
   try {
-    return await inTransaction((tx) => moveSeats(tx, actor, ask))
+    return await inTransaction((tx) => moveSeats(tx, actor, input))
   } catch (error) {
     // The event's lock already separates writers. This catches anything that writes without it.
     if (isUniqueViolation(error)) return refuse({ code: "seated_elsewhere_meanwhile", name: "" })
@@ -34,13 +34,13 @@ export async function applyMoves(
 export async function moveSeats(
   tx: Tx,
   actor: Actor,
-  ask: MovesAsk,
+  input: MovesInput,
   action = "seating.move",
 ): Promise<Outcome<StepDone & { moved: number }, SeatingRefusal>> {
-  const opened = await openPlan(tx, actor, ask, ask.moves)
+  const opened = await openPlan(tx, actor, input, input.moves)
   if (!opened.ok) return opened
   const { plan, hall, situation } = opened.value
-  const shared = sharedMoves(plan, hall.geometry, ask.moves)
+  const shared = sharedMoves(plan, hall.geometry, input.moves)
   if (shared) return refuse(shared)
   const decision = decideMoves(
     {
@@ -49,19 +49,19 @@ export async function moveSeats(
       nameOf: new Map(situation.participants.map((person) => [person.id, person.name])),
       attendIds: attendingOf(situation.attendIds),
     },
-    ask.moves,
+    input.moves,
   )
   if (!decision.ok) return refuse(await withUser(tx, opened.value, decision.refusal))
   const { leave, sit } = decision.value
   await tx.seatAssignment.deleteMany({ where: { planId: plan.id, participationId: { in: leave } } })
   await writeSeats(tx, plan.id, sit)
-  const away = awayAfter(plan, hall.geometry, ask.moves)
+  const away = awayAfter(plan, hall.geometry, input.moves)
   if (away.length > 0 || plan.away.length > 0) {
     await tx.seatingPlan.update({ where: { id: plan.id }, data: planData({ ...plan, away }, plan.settings, plan) })
   }
-  await auditMoves(tx, actor, opened.value, action, ask.moves)
-  const made = await keepSeats(tx, actor, opened.value, { kind: "move", moves: ask.moves }, action)
-  return accept({ moved: ask.moves.length, revision: plan.revision + 1, made })
+  await auditMoves(tx, actor, opened.value, action, input.moves)
+  const made = await keepSeats(tx, actor, opened.value, { kind: "move", moves: input.moves }, action)
+  return accept({ moved: input.moves.length, revision: plan.revision + 1, made })
 }
 
 /** Finds out from the audit log who put the other person there. */

@@ -23,22 +23,22 @@ export type OpenPlan = EventAccess & {
 export async function openPlan(
   tx: Tx,
   actor: Actor,
-  ask: { eventId: string; planId: string },
+  input: { eventId: string; planId: string },
   moves?: readonly SeatMove[],
 ): Promise<Outcome<OpenPlan, SeatingRefusal>> {
-  const opened = await openDraft(tx, actor, ask.eventId, "seating")
+  const opened = await openDraft(tx, actor, input.eventId, "seating")
   if (!opened.ok) return opened
-  const row = await tx.seatingPlan.findFirst({ where: { id: ask.planId, eventId: ask.eventId } })
-  const people = moves && (await concernedBy(tx, ask.planId, moves))
-  const [situation] = row ? await seatingSituations(ask.eventId, row.meetingId, tx, people) : []
+  const row = await tx.seatingPlan.findFirst({ where: { id: input.planId, eventId: input.eventId } })
+  const people = moves && (await concernedBy(tx, input.planId, moves))
+  const [situation] = row ? await seatingSituations(input.eventId, row.meetingId, tx, people) : []
   if (!situation?.hall || !situation.plan) return refuse({ code: "no_such_plan" })
-  await tx.seatingPlan.update({ where: { id: ask.planId }, data: { revision: { increment: 1 } } })
+  await tx.seatingPlan.update({ where: { id: input.planId }, data: { revision: { increment: 1 } } })
   return accept({
     ...opened.value,
     situation,
     hall: situation.hall,
     plan: situation.plan,
-    subject: { kind: "seatingPlan", id: ask.planId, title: situation.meeting.title },
+    subject: { kind: "seatingPlan", id: input.planId, title: situation.meeting.title },
   })
 }
 

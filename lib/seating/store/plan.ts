@@ -7,7 +7,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { seatingSituations } from "../queries/situation"
 import { defaultConstraints } from "../rules/constraints/defaults"
 import type { SeatingSituation } from "../rules/situation"
-import { type CreatePlanAsk, seatingSettings } from "../schema"
+import { type CreatePlanInput, seatingSettings } from "../schema"
 import type { Constraint } from "../schema/constraint"
 import type { SeatingRefusal } from "../schema/refusals"
 import { arrange } from "./arrange"
@@ -16,33 +16,35 @@ import { arrange } from "./arrange"
  * Creates an empty plan for a meeting in the hall of its room. Refusals: no_such_event, not_allowed, no_such_meeting,
  * meeting_without_hall, plan_exists.
  */
-export const createPlan = (actor: Actor, ask: CreatePlanAsk): Promise<Outcome<{ planId: string }, SeatingRefusal>> =>
-  inTransaction((tx) => writePlan(tx, actor, ask))
+export const createPlan = (
+  actor: Actor,
+  input: CreatePlanInput,
+): Promise<Outcome<{ planId: string }, SeatingRefusal>> => inTransaction((tx) => writePlan(tx, actor, input))
 
 /** createPlan as part of a larger change, in the caller's transaction. */
 export async function writePlan(
   tx: Tx,
   actor: Actor,
-  ask: CreatePlanAsk,
+  input: CreatePlanInput,
 ): Promise<Outcome<{ planId: string }, SeatingRefusal>> {
-  const opened = await openDraft(tx, actor, ask.eventId, "seating")
+  const opened = await openDraft(tx, actor, input.eventId, "seating")
   if (!opened.ok) return opened
-  const [situation] = await seatingSituations(ask.eventId, ask.meetingId, tx)
+  const [situation] = await seatingSituations(input.eventId, input.meetingId, tx)
   if (!situation) return refuse({ code: "no_such_meeting" })
   const { title } = situation.meeting
   if (situation.plan) return refuse({ code: "plan_exists", title })
   if (!situation.roomHallId) return refuse({ code: "meeting_without_hall", title })
   const plan = await tx.seatingPlan.create({
     data: {
-      eventId: ask.eventId,
-      meetingId: ask.meetingId,
+      eventId: input.eventId,
+      meetingId: input.meetingId,
       hallId: situation.roomHallId,
       settings: seatingSettings.parse({}),
       constraints: usualConstraints(situation),
     },
   })
   await writeAudit(tx, actor, {
-    eventId: ask.eventId,
+    eventId: input.eventId,
     action: "seating.create",
     subject: { kind: "seatingPlan", id: plan.id, title },
     after: { hall: situation.hall?.name ?? "" },

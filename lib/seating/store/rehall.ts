@@ -1,4 +1,4 @@
-import { forgetSteps } from "@/lib/core/undo-steps/store/keep"
+import { forgetSteps } from "@/lib/core/undo-steps/store/record"
 import { plainHall } from "@/lib/core/venues/queries/halls"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import type { Actor } from "@/lib/kernel/actor"
@@ -6,7 +6,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { movesBetween } from "../rules/moves"
 import { planInOtherHall } from "../rules/other-hall"
-import type { PlanAsk } from "../schema"
+import type { PlanInput } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { openPlan } from "./open"
 import { auditMoves, planData } from "./write"
@@ -17,14 +17,18 @@ import { writeSeats } from "./write-seats"
  * The plan no longer shares its hall, because only plans in one hall can. Refusals: no_such_event, not_allowed,
  * no_such_plan, meeting_without_hall.
  */
-export const moveToHall = (actor: Actor, ask: PlanAsk): Promise<Outcome<MovedToHall, SeatingRefusal>> =>
-  inTransaction((tx) => takeToHall(tx, actor, ask))
+export const moveToHall = (actor: Actor, input: PlanInput): Promise<Outcome<MovedToHall, SeatingRefusal>> =>
+  inTransaction((tx) => takeToHall(tx, actor, input))
 
 export type MovedToHall = { kept: number; unseated: number }
 
 /** moveToHall as part of a larger change, in the caller's transaction. */
-export async function takeToHall(tx: Tx, actor: Actor, ask: PlanAsk): Promise<Outcome<MovedToHall, SeatingRefusal>> {
-  const opened = await openPlan(tx, actor, ask)
+export async function takeToHall(
+  tx: Tx,
+  actor: Actor,
+  input: PlanInput,
+): Promise<Outcome<MovedToHall, SeatingRefusal>> {
+  const opened = await openPlan(tx, actor, input)
   if (!opened.ok) return opened
   const { plan, hall, situation, subject } = opened.value
   const target = situation.roomHallId === null ? null : await plainHall(situation.roomHallId, tx)
@@ -43,7 +47,7 @@ export async function takeToHall(tx: Tx, actor: Actor, ask: PlanAsk): Promise<Ou
       }),
     },
   })
-  await forgetSteps(tx, ask.eventId, plan.id)
+  await forgetSteps(tx, input.eventId, plan.id)
   await tx.seatingPlan.updateMany({ where: { hallFromId: plan.id }, data: { hallFromId: null } })
   const unlocked = plan.seats.map((seat) => ({ ...seat, locked: false }))
   await auditMoves(tx, actor, opened.value, "seating.rehall", movesBetween(unlocked, moved.seats), {

@@ -9,11 +9,11 @@ import { maySubmitRelease } from "../policy"
 import { seatingNow } from "../queries/release"
 import { seatDifferences } from "../rules/release/difference"
 import type {
-  CheckReleaseAsk,
-  DecideReleaseAsk,
+  CheckReleaseInput,
+  DecideReleaseInput,
   ReleaseRefusal,
-  ReturnReleaseAsk,
-  SubmitReleaseAsk,
+  ReturnReleaseInput,
+  SubmitReleaseInput,
 } from "../schema/release"
 import { releaseFormat } from "../schema/release-format"
 import { archived, type OpenRelease, openRelease } from "./release-open"
@@ -24,32 +24,32 @@ type Step = Promise<Outcome<{ number: number }, ReleaseRefusal>>
  * 送审 of one meeting's seating plan: freezes it under the next number and withdraws an earlier open release. Refusals:
  * release_changed_meanwhile (another revision than the author saw), nobody_seated, no_such_plan and the usual ones.
  */
-export const submitRelease = (actor: Actor, ask: SubmitReleaseAsk, now: Date): Step =>
+export const submitRelease = (actor: Actor, input: SubmitReleaseInput, now: Date): Step =>
   inTransaction<Awaited<Step>>(async (tx) => {
-    const locked = await lockEvent(tx, actor, ask.eventId)
+    const locked = await lockEvent(tx, actor, input.eventId)
     if (!locked.ok) return locked
     const { event, membership } = locked.value
     if (!maySubmitRelease(actor, membership)) return refuse({ code: "not_allowed" })
     if (await archived(tx, event.id)) return refuse({ code: "event_archived" })
-    const plan = await tx.seatingPlan.findFirst({ where: { id: ask.planId, eventId: event.id } })
+    const plan = await tx.seatingPlan.findFirst({ where: { id: input.planId, eventId: event.id } })
     const current = plan && (await seatingNow(tx, event, plan.meetingId))
     if (!current) return refuse({ code: "no_such_plan" })
-    if (current.revision !== ask.revision) return refuse({ code: "release_changed_meanwhile", people: 0 })
+    if (current.revision !== input.revision) return refuse({ code: "release_changed_meanwhile", people: 0 })
     if (current.snapshot.seats.length === 0) return refuse({ code: "nobody_seated" })
-    const admitted = await admitChecker(tx, actor, event.id, ask.checkerId)
+    const admitted = await admitChecker(tx, actor, event.id, input.checkerId)
     if (!admitted.ok) return admitted
     await tx.seatingRelease.updateMany({
-      where: { planId: ask.planId, status: { in: ["SUBMITTED", "CHECKED"] } },
+      where: { planId: input.planId, status: { in: ["SUBMITTED", "CHECKED"] } },
       data: { status: "WITHDRAWN" },
     })
-    const last = await tx.seatingRelease.aggregate({ where: { planId: ask.planId }, _max: { number: true } })
+    const last = await tx.seatingRelease.aggregate({ where: { planId: input.planId }, _max: { number: true } })
     const number = (last._max.number ?? 0) + 1
     const release = await tx.seatingRelease.create({
       data: {
-        planId: ask.planId,
+        planId: input.planId,
         number,
-        planRevision: ask.revision,
-        note: ask.note,
+        planRevision: input.revision,
+        note: input.note,
         authorId: actorId(actor),
         authorName: actor.name,
         submittedAt: now,
@@ -61,7 +61,7 @@ export const submitRelease = (actor: Actor, ask: SubmitReleaseAsk, now: Date): S
       eventId: event.id,
       action: "release.submit",
       subject: { kind: "release", id: release.id, title: current.snapshot.meeting.title },
-      after: { number, note: ask.note, seats: current.snapshot.seats.length },
+      after: { number, note: input.note, seats: current.snapshot.seats.length },
     })
     return accept({ number })
   })
@@ -72,7 +72,7 @@ async function drift(tx: Tx, { event, release, meetingId }: OpenRelease): Promis
   return current ? seatDifferences(releaseFormat.open(release.snapshot), current.snapshot).length : 0
 }
 
-type StepAsk = {
+type StepInput = {
   releaseId: string
   kind: "check" | "approve" | "return" | "withdraw"
   anyway: boolean
@@ -84,7 +84,7 @@ type StepAsk = {
 async function stepIn(
   tx: Tx,
   actor: Actor,
-  { releaseId, kind, anyway, data, told }: StepAsk,
+  { releaseId, kind, anyway, data, told }: StepInput,
 ): Promise<Outcome<OpenRelease, ReleaseRefusal>> {
   const opened = await openRelease(tx, actor, releaseId, kind)
   if (!opened.ok) return opened
@@ -103,9 +103,9 @@ async function stepIn(
   return opened
 }
 
-const step = (actor: Actor, ask: StepAsk): Step =>
+const step = (actor: Actor, input: StepInput): Step =>
   inTransaction<Awaited<Step>>(async (tx) => {
-    const done = await stepIn(tx, actor, ask)
+    const done = await stepIn(tx, actor, input)
     return done.ok ? accept({ number: done.value.release.number }) : done
   })
 
@@ -114,13 +114,13 @@ const step = (actor: Actor, ask: StepAsk): Step =>
  * the number of people, while the plan differs from the submitted one, unless `anyway`. Other refusals:
  * cannot_check_own, already_decided.
  */
-export const checkRelease = (actor: Actor, ask: CheckReleaseAsk, now: Date): Step =>
+export const checkRelease = (actor: Actor, input: CheckReleaseInput, now: Date): Step =>
   step(actor, {
-    releaseId: ask.releaseId,
+    releaseId: input.releaseId,
     kind: "check",
-    anyway: ask.anyway,
+    anyway: input.anyway,
     data: { status: "CHECKED", checkerId: actorId(actor), checkerName: actor.name, checkedAt: now },
-    told: { read: ask.read, anyway: ask.anyway },
+    told: { read: input.read, anyway: input.anyway },
   })
 
 /**
@@ -130,7 +130,7 @@ export const checkRelease = (actor: Actor, ask: CheckReleaseAsk, now: Date): Ste
 export const approveSeats = (
   tx: Tx,
   actor: Actor,
-  { releaseId, anyway }: DecideReleaseAsk,
+  { releaseId, anyway }: DecideReleaseInput,
   now: Date,
 ): Promise<Outcome<OpenRelease, ReleaseRefusal>> => {
   const data = { status: "APPROVED", approverId: actorId(actor), approverName: actor.name, approvedAt: now } as const
@@ -138,19 +138,19 @@ export const approveSeats = (
 }
 
 /** 退回: returns the release to its author with a reason, until it is approved. */
-export const returnRelease = (actor: Actor, ask: ReturnReleaseAsk, now: Date): Step =>
+export const returnRelease = (actor: Actor, input: ReturnReleaseInput, now: Date): Step =>
   step(actor, {
-    releaseId: ask.releaseId,
+    releaseId: input.releaseId,
     kind: "return",
     anyway: true,
     data: {
       status: "RETURNED",
-      returnReason: ask.reason,
+      returnReason: input.reason,
       checkerId: actorId(actor),
       checkerName: actor.name,
       checkedAt: now,
     },
-    told: { reason: ask.reason },
+    told: { reason: input.reason },
   })
 
 /** 撤回 by the author, until it is approved. */

@@ -1,7 +1,7 @@
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import type { ReopenSeatsAsk, StepDone } from "../schema"
+import type { ReopenSeatsInput, StepDone } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { openPlan } from "./open"
 import { seatText } from "./seat-text"
@@ -12,8 +12,8 @@ import { auditMoves, planData } from "./write"
  * the other plan. Seats that are not closed, or are out of use in the hall, are ignored; `opened` counts the rest.
  * Refusals: no_such_event, not_allowed, no_such_plan.
  */
-export const reopenSeats = (actor: Actor, ask: ReopenSeatsAsk): Promise<Outcome<Reopened, SeatingRefusal>> =>
-  inTransaction((tx) => openSeatsAgain(tx, actor, ask))
+export const reopenSeats = (actor: Actor, input: ReopenSeatsInput): Promise<Outcome<Reopened, SeatingRefusal>> =>
+  inTransaction((tx) => openSeatsAgain(tx, actor, input))
 
 type Reopened = StepDone & { opened: number }
 
@@ -21,12 +21,12 @@ type Reopened = StepDone & { opened: number }
 export async function openSeatsAgain(
   tx: Tx,
   actor: Actor,
-  ask: ReopenSeatsAsk,
+  input: ReopenSeatsInput,
 ): Promise<Outcome<Reopened, SeatingRefusal>> {
-  const opened = await openPlan(tx, actor, ask)
+  const opened = await openPlan(tx, actor, input)
   if (!opened.ok) return opened
   const { plan } = opened.value
-  const wanted = new Set(ask.seatIds)
+  const wanted = new Set(input.seatIds)
   const opening = plan.closed.filter((seatId) => wanted.has(seatId))
   const closed = plan.closed.filter((seatId) => !wanted.has(seatId))
   await tx.seatingPlan.update({ where: { id: plan.id }, data: planData({ ...plan, closed }, plan.settings, plan) })

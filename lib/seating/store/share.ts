@@ -2,7 +2,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
-import type { PlanAsk, ShareHallAsk } from "../schema"
+import type { PlanInput, ShareHallInput } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { type Followed, follow } from "./carry-over"
 import { openPlan } from "./open"
@@ -14,11 +14,11 @@ import { planData } from "./write"
  * no_such_plan, plan_of_other_hall, base_shares_itself (that plan follows a third one), plan_is_shared (others follow
  * this one).
  */
-export const shareHall = (actor: Actor, ask: ShareHallAsk): Promise<Outcome<Followed, SeatingRefusal>> =>
+export const shareHall = (actor: Actor, input: ShareHallInput): Promise<Outcome<Followed, SeatingRefusal>> =>
   inTransaction<Outcome<Followed, SeatingRefusal>>(async (tx) => {
-    const opened = await openPlan(tx, actor, ask)
+    const opened = await openPlan(tx, actor, input)
     if (!opened.ok) return opened
-    const base = await openPlan(tx, actor, { eventId: ask.eventId, planId: ask.fromPlanId })
+    const base = await openPlan(tx, actor, { eventId: input.eventId, planId: input.fromPlanId })
     if (!base.ok) return base
     const { plan, subject, event, situation } = opened.value
     const { title } = base.value.subject
@@ -40,9 +40,9 @@ export const shareHall = (actor: Actor, ask: ShareHallAsk): Promise<Outcome<Foll
   })
 
 /** Stops sharing. Everybody keeps their current seat. Refusals: no_such_event, not_allowed, no_such_plan. */
-export const unshareHall = (actor: Actor, ask: PlanAsk): Promise<Outcome<null, SeatingRefusal>> =>
+export const unshareHall = (actor: Actor, input: PlanInput): Promise<Outcome<null, SeatingRefusal>> =>
   inTransaction<Outcome<null, SeatingRefusal>>(async (tx) => {
-    const opened = await openPlan(tx, actor, ask)
+    const opened = await openPlan(tx, actor, input)
     if (!opened.ok) return opened
     const { plan, subject, event } = opened.value
     await tx.seatingPlan.update({

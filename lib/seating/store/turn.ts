@@ -3,7 +3,7 @@ import type { Turn } from "@/lib/core/undo-steps/store/turn"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { turnedStep } from "../rules/kept-step"
-import { type PlanAsk, planState } from "../schema"
+import { type PlanInput, planState } from "../schema"
 import { type SeatStep, seatStep } from "../schema/step"
 import { lockSeats } from "./lock"
 import { moveSeats } from "./move"
@@ -16,16 +16,16 @@ export const turn: Turn = async (tx, actor, stored, redo, zone) => {
   const { eventId, planId, data } = stored
   const kept = seatStep.open(data)
   const step = turnedStep(kept, redo)
-  const ask = { eventId, planId }
+  const input = { eventId, planId }
   const action = redo ? "seating.redo" : "seating.undo"
-  if (kept.kind === "move") await turnSettings(tx, ask, kept, redo)
+  if (kept.kind === "move") await turnSettings(tx, input, kept, redo)
   const done =
     step.kind === "move"
-      ? await moveSeats(tx, actor, { ...ask, moves: [...step.moves] }, action)
+      ? await moveSeats(tx, actor, { ...input, moves: [...step.moves] }, action)
       : await lockSeats(
           tx,
           actor,
-          { ...ask, participationIds: [...step.participationIds], locked: step.locked },
+          { ...input, participationIds: [...step.participationIds], locked: step.locked },
           action,
         )
   if (done.ok) return accept({ seats: { step, revision: done.value.revision } })
@@ -36,7 +36,7 @@ export const turn: Turn = async (tx, actor, stored, redo, zone) => {
 
 async function turnSettings(
   tx: Tx,
-  { eventId, planId: id }: PlanAsk,
+  { eventId, planId: id }: PlanInput,
   { settings }: Extract<SeatStep, { kind: "move" }>,
   redo: boolean,
 ): Promise<void> {

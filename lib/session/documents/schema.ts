@@ -37,7 +37,7 @@ export const CARD_GROUNDS = ["white", "pink", "red"] as const
 export const TILINGS = ["1x1", "2x1", "1x2", "2x2", "3x1", "3x2", "2x3", "3x3", "4x2", "4x3", "4x4"] as const
 
 /** The request for a document: GET /api/events/<eventId>/documents/<kind>?… Every choice is a plain word. */
-export const documentAsk = z.object({
+export const documentInput = z.object({
   kind: z.enum(DOCUMENT_KINDS),
   /**
    * A published version's number, "latest" (published), "draft", or "release:2" for a release of one meeting's seating
@@ -83,12 +83,12 @@ export const documentAsk = z.object({
   /** Rows of the group photo; 0 = automatic. */
   rows: z.coerce.number().int().min(0).max(20).default(0),
 })
-export type DocumentAsk = z.output<typeof documentAsk>
+export type DocumentInput = z.output<typeof documentInput>
 /** Whether a document exists in this format: lists as spreadsheets, drawings as images, everything as PDF. */
-export const hasFormat = ({ kind, format }: Pick<DocumentAsk, "kind" | "format">): boolean =>
+export const hasFormat = ({ kind, format }: Pick<DocumentInput, "kind" | "format">): boolean =>
   format === "pdf" || (format === "xlsx" ? SHEET_KINDS : PICTURE_KINDS).includes(kind)
 
-export type PaperSize = DocumentAsk["size"]
+export type PaperSize = DocumentInput["size"]
 
 /** The text on every page. Templates contain no text of their own. */
 export type DocumentHead = {

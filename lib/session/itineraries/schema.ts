@@ -17,12 +17,12 @@ export type ItineraryEntry = Newest<typeof entriesFormat>[number]
 /** A difference for one person between two versions. Texts are messages `changes.<code>`. */
 export type Change = Newest<typeof changesFormat>[number]
 
-export const proposeAsk = z.object({
+export const proposeInput = z.object({
   eventId: idInput,
   note: z.string().trim().max(1000).default(""),
   checkerId: idInput.optional(),
 })
-export const versionAsk = z.object({ versionId: idInput })
-export const returnAsk = versionAsk.extend({ reason: z.string().trim().min(2).max(1000) })
+export const versionInput = z.object({ versionId: idInput })
+export const returnInput = versionInput.extend({ reason: z.string().trim().min(2).max(1000) })
 /** answerBy: the deadline for answers (UTC). */
-export const publishAsk = versionAsk.extend({ answerBy: z.coerce.date().nullable().default(null) })
+export const publishInput = versionInput.extend({ answerBy: z.coerce.date().nullable().default(null) })

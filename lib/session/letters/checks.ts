@@ -2,12 +2,12 @@ import type { DetailHit, NowPart } from "@/lib/core/findings/rules/details"
 import { detailChecks } from "@/lib/core/findings/rules/details"
 import type { Severity } from "@/lib/kernel/severity"
 import { slipHits } from "@/lib/session/proofreading/rules/slips"
-import type { LetterGround } from "./rules/draft"
+import type { LetterContext } from "./rules/draft"
 import { callsMeeting, plannedParts, scheduleMark, staleParts } from "./rules/draft"
 import type { LetterFacts } from "./schema"
 import { LETTER_PARTS, LETTER_TEXTS } from "./schema"
 
-type Part = LetterGround & NowPart & { readonly letters: readonly LetterFacts[] }
+type Part = LetterContext & NowPart & { readonly letters: readonly LetterFacts[] }
 
 const ofLetter = (severity: Severity, find: (letter: LetterFacts, part: Part) => readonly DetailHit[]) =>
   ({

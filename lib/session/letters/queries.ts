@@ -15,7 +15,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
-import type { LetterGround } from "./rules/draft"
+import type { LetterContext } from "./rules/draft"
 import { officialDate } from "./rules/draft"
 import { lastMinuteToSend } from "./rules/due"
 import { annexTables, letterBody, titleLines } from "./rules/paper"
@@ -55,9 +55,9 @@ export async function lettersOf(event: EventHead, meetings: readonly MeetingPlan
 export type StoredLetter = Awaited<ReturnType<typeof lettersOf>>[number]
 
 /** The letters of an event with the plan they are about. Callers check permissions. */
-export async function letterDesk(event: EventHead, tx: Tx = db()) {
+export async function letterPageData(event: EventHead, tx: Tx = db()) {
   const { meetings, roster, rooms } = await readPlan(event, tx)
-  const ground: LetterGround = {
+  const ground: LetterContext = {
     event,
     plan: { meetings, participants: (await roster()).participants, rooms: await rooms() },
   }
@@ -67,17 +67,17 @@ export async function letterDesk(event: EventHead, tx: Tx = db()) {
 /** The same for a user. Null when they may not read notices. */
 export async function lettersFor(actor: Actor, eventId: string) {
   const access = await eventFor(actor, eventId)
-  return access && mayReadPresence(actor) ? { ...access, ...(await letterDesk(access.event)) } : null
+  return access && mayReadPresence(actor) ? { ...access, ...(await letterPageData(access.event)) } : null
 }
 
 /** What would stand on a letter if it were signed now. Callers check permissions. */
 export async function paperOfLetter(
   letter: StoredLetter,
-  ground: LetterGround,
+  context: LetterContext,
   now: Date,
   tx: Tx = db(),
 ): Promise<LetterPaper> {
-  const { id, zone } = ground.event
+  const { id, zone } = context.event
   const published = letter.annexes.includes("seats") ? (await latestPublished(tx, id))?.snapshot : undefined
   const t = wordsFor("zh-CN", "changes")
   return paperFormat.freeze({
@@ -86,7 +86,7 @@ export async function paperOfLetter(
     date: officialDate(now, zone),
     title: titleLines(letter.title),
     body: letterBody(letter, zone),
-    tables: annexTables(letter, ground, published, (seat) => seatWords(seat, t)),
+    tables: annexTables(letter, context, published, (seat) => seatWords(seat, t)),
     files: letter.uploads.map(({ name }) => name.replace(/\.\w{1,5}$/, "")),
   })
 }

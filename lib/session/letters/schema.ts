@@ -91,20 +91,20 @@ export type LetterFacts = LetterContent & {
 }
 
 const inEvent = z.object({ eventId: idInput })
-export const letterAsk = inEvent.extend({ letterId: idInput, revision: z.int32() })
+export const letterInput = inEvent.extend({ letterId: idInput, revision: z.int32() })
 /** `since`: the published version with which a change is compared; by default the one before the newest. */
-export const draftLetterAsk = inEvent.extend({
+export const draftLetterInput = inEvent.extend({
   kind: z.enum(LETTER_KINDS),
   meetingId: someId,
   since: z.int32().min(1).optional(),
 })
-export const editLetterAsk = z.discriminatedUnion("edit", [
-  letterAsk.extend({ edit: z.literal("fields"), fields: letterFields }),
-  letterAsk.extend({ edit: z.literal("attach"), file: z.file() }),
-  letterAsk.extend({ edit: z.literal("detach"), fileId: idInput }),
-  letterAsk.extend({ edit: z.enum(["refill", "remove"]) }),
+export const editLetterInput = z.discriminatedUnion("edit", [
+  letterInput.extend({ edit: z.literal("fields"), fields: letterFields }),
+  letterInput.extend({ edit: z.literal("attach"), file: z.file() }),
+  letterInput.extend({ edit: z.literal("detach"), fileId: idInput }),
+  letterInput.extend({ edit: z.enum(["refill", "remove"]) }),
 ])
 /** `serial`: a higher number than the next, where the office gives numbers elsewhere too. */
-export const signLetterAsk = letterAsk.extend({ serial: z.int().min(1).max(99_999).optional() })
+export const signLetterInput = letterInput.extend({ serial: z.int().min(1).max(99_999).optional() })
 /** `file`: "pdf", "docx", or the id of an uploaded annex. */
-export const letterFileAsk = z.object({ eventId: z.string(), letterId: z.string(), file: z.string().default("pdf") })
+export const letterFileInput = z.object({ eventId: z.string(), letterId: z.string(), file: z.string().default("pdf") })

@@ -6,12 +6,12 @@ import { comparedHeadcounts, comparedSalutations } from "./rules/audience"
 import { bannerSlips, blankSlips, comparedPlaces, ordinalSlips } from "./rules/facts"
 import { mistakes, nameSlips, type TextSlip } from "./rules/names"
 import { slipCases, type TextPiece, textOfPieces } from "./rules/slips"
-import type { TextGround } from "./rules/text-ground"
+import type { TextContext } from "./rules/text-context"
 import { comparedDates, comparedTimes, comparedWeekdays } from "./rules/times"
 import type { CheckedText } from "./schema"
 
 type Part = PlanPart & EventPart & { readonly texts: readonly CheckedText[] }
-type Ground = TextGround & { readonly pieces: readonly TextPiece[] }
+type Ground = TextContext & { readonly pieces: readonly TextPiece[] }
 
 const groundsOf = oncePer(({ plan, event, texts }: Part): Ground[] => {
   const written = texts.map(({ text, ...about }) => ({
@@ -37,7 +37,7 @@ const groundsOf = oncePer(({ plan, event, texts }: Part): Ground[] => {
     return meeting?.cancelled ? [] : { ...about, text, plan, event, meeting }
   })
 })
-const namesOf = oncePer(({ text, plan }: TextGround) => nameSlips(text, plan.participants))
+const namesOf = oncePer(({ text, plan }: TextContext) => nameSlips(text, plan.participants))
 
 const AREAS: Readonly<Record<CheckedText["kind"], WorkArea>> = {
   banner: "venue",
@@ -49,14 +49,14 @@ const AREAS: Readonly<Record<CheckedText["kind"], WorkArea>> = {
 }
 
 /** One case for each mistake in a text, however often it is made there. */
-const slipCheck = (slipsOf: (ground: TextGround) => TextSlip[]) =>
+const slipCheck = (slipsOf: (context: TextContext) => TextSlip[]) =>
   ({
     severity: "blocksGate",
     mendedAt: "wordings",
     find: (part: Part) =>
-      groundsOf(part).flatMap((ground) => {
-        const { id, kind, pieces, meeting } = ground
-        const cases = slipCases(pieces, slipsOf(ground), { kind: kind === "agenda" ? kind : "wording", id })
+      groundsOf(part).flatMap((context) => {
+        const { id, kind, pieces, meeting } = context
+        const cases = slipCases(pieces, slipsOf(context), { kind: kind === "agenda" ? kind : "wording", id })
         return cases.map(
           ({ count, ...slip }): DetailHit => ({
             ...slip,
@@ -80,8 +80,8 @@ export const wordingChecks = detailChecks<Part>("wordings", ["plan", "event", "t
   time_wrong: slipCheck(mistakes(comparedTimes)),
   place_wrong: slipCheck(mistakes(comparedPlaces)),
   banner_wrong: slipCheck(bannerSlips),
-  name_misspelt: slipCheck((ground) => namesOf(ground).names),
-  post_wrong: slipCheck((ground) => namesOf(ground).posts),
+  name_misspelt: slipCheck((context) => namesOf(context).names),
+  post_wrong: slipCheck((context) => namesOf(context).posts),
   headcount_wrong: slipCheck(mistakes(comparedHeadcounts)),
   salutation_wrong: slipCheck(mistakes(comparedSalutations)),
   blank_left: slipCheck(blankSlips),

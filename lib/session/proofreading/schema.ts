@@ -13,7 +13,7 @@ export type CheckedText = {
 }
 
 /** An empty text removes the wording. `revision`: the one that was seen. */
-export const wordingAsk = z.object({
+export const wordingInput = z.object({
   eventId: idInput,
   wordingId: idInput.nullable(),
   revision: z.number().int().min(0).max(1e9).default(0),

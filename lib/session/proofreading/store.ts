@@ -8,13 +8,13 @@ import { newId } from "@/lib/platform/new-id"
 import { mayEditWordings } from "./policy"
 import { wordingsOf } from "./queries"
 import { mendedText } from "./rules/slips"
-import type { wordingAsk } from "./schema"
+import type { wordingInput } from "./schema"
 
 /** Characters of all wordings of an event: they are read by the checks of every page. */
 export const MOST = 300_000
 
 /** Creates, changes or removes a wording. Refusals: no_such_meeting, changed_meanwhile, wordings_too_long, and those of `lockForDay`. */
-export const saveWording = (actor: Actor, { eventId, wordingId, revision, ...fields }: z.output<typeof wordingAsk>) =>
+export const saveWording = (actor: Actor, { eventId, wordingId, revision, ...fields }: z.output<typeof wordingInput>) =>
   inEventAs(actor, eventId, mayEditWordings, async (tx) => {
     const all = await wordingsOf(eventId, tx)
     const before = all.find(({ id }) => id === wordingId)

@@ -66,28 +66,33 @@ export type TaskRecord = z.output<typeof taskRecord>
 
 /** With a lead time the deadline is counted, whatever `dueAt` says. */
 const taskFields = { ...basics.shape, ...details.extend({ leadDays, leadMinutes }).partial().shape }
-export const createTaskAsk = z.object({
+export const createTaskInput = z.object({
   eventId: idInput,
   kind: z.enum(TASK_KINDS).default("OTHER"),
   ...taskFields,
   /** The words of the task line from which `dueAt` was read. */
   dueWords: z.string().max(400).optional(),
 })
-export type CreateTaskAsk = z.output<typeof createTaskAsk>
+export type CreateTaskInput = z.output<typeof createTaskInput>
 
 /** How the deadline of a new task was given, and when. `words` is "" for a date from the form. The task's first audit entry keeps it. */
 export const typedDue = z.object({ words: z.string(), at: z.iso.datetime() })
 export type TypedDue = z.output<typeof typedDue>
 
-export const updateTaskAsk = z.object({ eventId: idInput, taskId: idInput, revision: z.number().int(), ...taskFields })
-export type UpdateTaskAsk = z.output<typeof updateTaskAsk>
+export const updateTaskInput = z.object({
+  eventId: idInput,
+  taskId: idInput,
+  revision: z.number().int(),
+  ...taskFields,
+})
+export type UpdateTaskInput = z.output<typeof updateTaskInput>
 
 const someTasks = z.object({ eventId: idInput, taskIds: z.array(idInput).min(1).max(2000) })
-export const assignOwnerAsk = someTasks.extend({ ownerId: someId })
-export type AssignOwnerAsk = z.output<typeof assignOwnerAsk>
+export const assignOwnerInput = someTasks.extend({ ownerId: someId })
+export type AssignOwnerInput = z.output<typeof assignOwnerInput>
 
 /** What is left empty stays as it is. */
-export const editTasksAsk = someTasks.extend({
+export const editTasksInput = someTasks.extend({
   backupId: someId.default(null),
   leaderId: someId.default(null),
   area: z.enum(["", ...WORK_AREAS]).default(""),
@@ -97,31 +102,31 @@ export const editTasksAsk = someTasks.extend({
   remove: z.boolean().default(false),
 })
 /** Without `toId` each task goes to its backup. */
-export const handOverAsk = z.object({
+export const handOverInput = z.object({
   eventId: idInput,
   fromId: idInput,
   toId: someId,
   reason: z.string().trim().min(2).max(200),
 })
 
-export const taskAsk = z.object({ eventId: idInput, taskId: idInput })
-export type TaskAsk = z.output<typeof taskAsk>
+export const taskInput = z.object({ eventId: idInput, taskId: idInput })
+export type TaskInput = z.output<typeof taskInput>
 
-export const finishTaskAsk = taskAsk.extend({ result: z.string().trim().max(2000), file: z.file().optional() })
-export type FinishTaskAsk = z.output<typeof finishTaskAsk>
+export const finishTaskInput = taskInput.extend({ result: z.string().trim().max(2000), file: z.file().optional() })
+export type FinishTaskInput = z.output<typeof finishTaskInput>
 
-export const templateAsk = z.object({ eventId: idInput })
-export type TemplateAsk = z.output<typeof templateAsk>
+export const templateInput = z.object({ eventId: idInput })
+export type TemplateInput = z.output<typeof templateInput>
 const templateName = z.string().trim().min(1).max(40)
-export const applyTemplateAsk = templateAsk.extend({ name: templateName, meetingId: someId.default(null) })
+export const applyTemplateInput = templateInput.extend({ name: templateName, meetingId: someId.default(null) })
 /** Without a file the office's template of this name is removed. */
-export const saveTemplateAsk = templateAsk.extend({ name: templateName, file: z.file().optional() })
+export const saveTemplateInput = templateInput.extend({ name: templateName, file: z.file().optional() })
 
 const areaLead = z.object({ area: z.enum(WORK_AREAS), ownerId: someId, backupId: someId, leaderId: someId })
 export type AreaLeadRow = z.output<typeof areaLead>
-export const areaLeadsAsk = templateAsk.extend({ leads: z.array(areaLead).max(WORK_AREAS.length) })
+export const areaLeadsInput = templateInput.extend({ leads: z.array(areaLead).max(WORK_AREAS.length) })
 
-export const taskPaperAsk = z.object({
+export const taskPaperInput = z.object({
   eventId: z.string(),
   paper: z.enum(["breakdown", "assignment", "notebook", "template"]),
   /** A participation id for one notebook, or the name of a template. */

@@ -57,29 +57,29 @@ export type UnitMember = Pick<Participant, "id" | "name" | "post" | "category"> 
 export const AGENT_ROLES = ["liaison", "approver"] as const
 const inEvent = z.object({ eventId: idInput })
 
-export const unitAgentAsk = inEvent.extend({
+export const unitAgentInput = inEvent.extend({
   unit: z.string().min(1).max(200),
   role: z.enum(AGENT_ROLES),
   participationId: someId,
 })
-export const repliesAsk = inEvent.extend({ lines: z.array(replyLine).min(1).max(500) })
-export const repliesFileAsk = inEvent.extend({ file: z.file() })
+export const repliesInput = inEvent.extend({ lines: z.array(replyLine).min(1).max(500) })
+export const repliesFileInput = inEvent.extend({ file: z.file() })
 /** `seen`: the fingerprint of the member as they were shown. */
-export const settleReplyAsk = inEvent.extend({
+export const settleReplyInput = inEvent.extend({
   participationId: idInput,
   how: z.enum(["own", "unit", "adopt"]),
   seen: z.string().max(40),
 })
-export const endorseAsk = inEvent.extend({
+export const endorseInput = inEvent.extend({
   presenceId: idInput,
   decision: z.enum(["APPROVED", "REFUSED"]),
   note: words(500),
 })
-export const unitPaperAsk = z.object({ eventId: z.string(), unit: z.string(), format: reportFormat })
+export const unitPaperInput = z.object({ eventId: z.string(), unit: z.string(), format: reportFormat })
 
 /** `calling` keeps others from calling the same person. `told`: they now know of a change. */
 export const callResult = z.enum(["calling", "attends", "leave", "told", "noAnswer", "later"])
-export const callAsk = inEvent.extend({
+export const callInput = inEvent.extend({
   recipientId: idInput,
   result: callResult,
   note: words(300),
@@ -87,4 +87,4 @@ export const callAsk = inEvent.extend({
 })
 
 /** `participationId`: one who is silent, or "all" of them. */
-export const noticeReplyAsk = answerFields.extend({ eventId: idInput, noticeId: idInput, participationId: idInput })
+export const noticeReplyInput = answerFields.extend({ eventId: idInput, noticeId: idInput, participationId: idInput })

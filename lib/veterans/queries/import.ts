@@ -48,15 +48,15 @@ export async function plannedRoll(
 }
 
 /** What importing a file would do. Refusals: no_such_roll, and as `plannedRoll`. */
-export async function previewRoll(actor: Actor, ask: RollFile, now: Date): Promise<Outcome<RollPreview>> {
+export async function previewRoll(actor: Actor, input: RollFile, now: Date): Promise<Outcome<RollPreview>> {
   const body = await rollFor(actor)
   if (!body) return refuse({ code: "no_such_roll" })
-  const planned = await plannedRoll(db(), actor, body.id, ask, now)
+  const planned = await plannedRoll(db(), actor, body.id, input, now)
   if (!planned.ok) return planned
   const { plan, ...rest } = planned.value
   return accept({ ...rest, rows: plan.rows, digest: plan.digest, missing: plan.missing })
 }
 
 /** previewRoll for the way to the browser. */
-export const encodedRollPreview = async (...ask: Parameters<typeof previewRoll>) =>
-  encodeOutcome(await previewRoll(...ask))
+export const encodedRollPreview = async (...input: Parameters<typeof previewRoll>) =>
+  encodeOutcome(await previewRoll(...input))

@@ -7,7 +7,7 @@ import { apartFrom, type RoundLine } from "../rules/lines"
 import type { TeamView } from "../schema/phone"
 import type { Round, WishLine } from "../schema/round"
 import { rollFor } from "./roll"
-import { deskOf, readRound, roundContext } from "./round"
+import { readRound, roundContext, roundPageData } from "./round"
 import { lastWishesOf, wishesOf } from "./wishes"
 
 // What the holder of a standing link sees of the rounds.
@@ -31,9 +31,9 @@ export async function teamOfLink({ id, personId }: OpenedLink, teamId: string, t
 /** The page of a team's phone. Once its round is closed, it shows no addresses. */
 export async function teamView(link: OpenedLink, teamId: string, now: Date): Promise<TeamView | null> {
   const team = await teamOfLink(link, teamId)
-  const desk = team && (await deskOf(db(), team.roundId, now))
-  if (!team || !desk) return null
-  const { facts, lines, zone } = desk
+  const pageData = team && (await roundPageData(db(), team.roundId, now))
+  if (!team || !pageData) return null
+  const { facts, lines, zone } = pageData
   const { title, closed, kind } = facts.round
   const head = { title, closed, zone, team: team.name, checkUp: kind === "checkUp" }
   if (closed) return { ...head, stops: [], calledOff: [] }

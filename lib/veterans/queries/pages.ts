@@ -122,14 +122,14 @@ async function teamLinks(actor: Actor, teams: readonly Team[]) {
 export async function roundPage(actor: Actor, roundId: string, now: Date) {
   const row = (await rollFor(actor)) && (await db().round.findFirst({ where: { id: roundId, rollId: ROLL_ID } }))
   if (!row) return null
-  const desk = await readRound(db(), row, await roundContext(db(), now))
+  const pageData = await readRound(db(), row, await roundContext(db(), now))
   return {
-    ...desk,
+    ...pageData,
     places: await placeNames(),
-    links: await teamLinks(actor, desk.facts.teams),
+    links: await teamLinks(actor, pageData.facts.teams),
     mayUndo: placements.parse(row.lastPlan).length > 0,
-    next: row.followed ? null : nextRound(desk.facts.round, desk.facts.today),
-    wishes: await wishesOf(db(), desk.zone, { roundId }),
+    next: row.followed ? null : nextRound(pageData.facts.round, pageData.facts.today),
+    wishes: await wishesOf(db(), pageData.zone, { roundId }),
   }
 }
 

@@ -65,7 +65,7 @@ export async function roundContext(tx: Tx, now: Date) {
 type RoundContext = Awaited<ReturnType<typeof roundContext>>
 
 /** A round with its roll. `days`: those on which stops can still be planned. */
-export type RoundDesk = {
+export type RoundPageData = {
   readonly facts: RoundFacts
   readonly lines: readonly RoundLine[]
   readonly days: readonly string[]
@@ -73,7 +73,7 @@ export type RoundDesk = {
 }
 
 /** Callers check the right. */
-export async function readRound(tx: Tx, row: RoundRow, context: RoundContext): Promise<RoundDesk> {
+export async function readRound(tx: Tx, row: RoundRow, context: RoundContext): Promise<RoundPageData> {
   const { zone, today, veterans, places, ways, works } = context
   const round = roundOf(row)
   const stored = await tx.roundStop.findMany({ where: { roundId: round.id } })
@@ -105,7 +105,7 @@ export async function readRound(tx: Tx, row: RoundRow, context: RoundContext): P
 }
 
 /** Null when there is no such round. Callers check the right. */
-export async function deskOf(tx: Tx, roundId: string, now: Date): Promise<RoundDesk | null> {
+export async function roundPageData(tx: Tx, roundId: string, now: Date): Promise<RoundPageData | null> {
   const row = await tx.round.findUnique({ where: { id: roundId } })
   return row && readRound(tx, row, await roundContext(tx, now))
 }

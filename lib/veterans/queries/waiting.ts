@@ -1,4 +1,4 @@
-import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { listed } from "@/lib/kernel/listed"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
@@ -7,14 +7,14 @@ import { wordsFor } from "@/lib/platform/messages"
 import { teamsWithStaleRoute } from "../rules/cards"
 import type { RoundLine } from "../rules/lines"
 import { keptRoll } from "./roll"
-import { type RoundDesk, readRound, roundContext } from "./round"
+import { type RoundPageData, readRound, roundContext } from "./round"
 import { wishesOf } from "./wishes"
 
 /** A round is listed from so many days before it begins, and somebody without a car from so many before their day. */
 const DAYS_AHEAD = { round: 14, car: 3 }
 const NAMED = 3
 
-function itemsOfRound({ facts, lines }: RoundDesk, { locale, zone }: WaitingAsk): WaitingItem[] {
+function itemsOfRound({ facts, lines }: RoundPageData, { locale, zone }: WaitingInput): WaitingItem[] {
   const { round, today } = facts
   const t = wordsFor(locale, "veterans")
   const item = (code: string, day: string, sentence: string, names: readonly string[]): WaitingItem => ({
@@ -48,8 +48,8 @@ function itemsOfRound({ facts, lines }: RoundDesk, { locale, zone }: WaitingAsk)
 }
 
 /** For those who keep the roll: who is missing, has no car or was promised something that is overdue, and routes to print again. */
-export const waiting: Waiting = async (ask) => {
-  const { actor, now, zone, locale } = ask
+export const waiting: Waiting = async (input) => {
+  const { actor, now, zone, locale } = input
   const today = dayOf(now, zone)
   const roll = await db().veteranRoll.findFirst({
     where: keptRoll(actor),
@@ -75,6 +75,6 @@ export const waiting: Waiting = async (ask) => {
   )
   if (roll.rounds.length === 0) return items
   const context = await roundContext(db(), now)
-  for (const row of roll.rounds) items.push(...itemsOfRound(await readRound(db(), row, context), ask))
+  for (const row of roll.rounds) items.push(...itemsOfRound(await readRound(db(), row, context), input))
   return items
 }

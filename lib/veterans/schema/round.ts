@@ -102,9 +102,9 @@ export type WishLine = {
 const clockTime = z.string().regex(/^([01]?\d|2[0-3]):[0-5]\d$/)
 const text = (most: number) => z.string().trim().max(most).default("")
 
-export const oneRoundAsk = z.object({ roundId: idInput })
+export const oneRoundInput = z.object({ roundId: idInput })
 /** Without `roundId` the round is new. Its kind never changes. */
-export const roundAsk = z.object({
+export const roundInput = z.object({
   roundId: perhapsId,
   revision,
   kind: z.enum(ROUND_KINDS),
@@ -120,20 +120,20 @@ export const roundAsk = z.object({
   destination: text(TEXT_LIMITS.area),
   bring: text(TEXT_LIMITS.bring),
 })
-export const teamAsk = oneRoundAsk.extend({
+export const teamInput = oneRoundInput.extend({
   teamId: perhapsId,
   name: z.string().trim().min(1).max(30),
   leaderIds: z.array(idInput).max(1),
   others: text(100),
 })
-export const oneTeamAsk = oneRoundAsk.extend({ teamId: idInput })
-export const pickPeopleAsk = oneRoundAsk.extend({ personIds: z.array(idInput).max(MOST_VETERANS).default([]) })
+export const oneTeamInput = oneRoundInput.extend({ teamId: idInput })
+export const pickPeopleInput = oneRoundInput.extend({ personIds: z.array(idInput).max(MOST_VETERANS).default([]) })
 /** `anew`: also those who are arranged are shared out again. */
-export const shareOutAsk = oneRoundAsk.extend({ anew: z.boolean().default(false) })
+export const shareOutInput = oneRoundInput.extend({ anew: z.boolean().default(false) })
 
-const oneStopAsk = oneRoundAsk.extend({ personId: idInput })
+const oneStopInput = oneRoundInput.extend({ personId: idInput })
 /** Without a team the stop leaves the plan. Without a `number` it goes where it makes the shortest way. */
-export const arrangeStopAsk = oneStopAsk.extend({
+export const arrangeStopInput = oneStopInput.extend({
   teamId: perhapsId,
   day: perhapsDay,
   number: z.int().min(1).max(MOST_VETERANS).optional(),
@@ -142,11 +142,11 @@ export const arrangeStopAsk = oneStopAsk.extend({
 })
 /** `was`: the result that the user saw. */
 const mark = { result: z.enum(STOP_RESULTS), was: z.enum(STOP_RESULTS), note: text(LONGEST_NOTE) }
-export const markStopAsk = oneStopAsk.extend(mark)
+export const markStopInput = oneStopInput.extend(mark)
 
 const wishText = z.string().trim().min(1).max(LONGEST_WISH)
 /** The form of a new wish gives it its id, so that sending it twice makes one task. */
-export const wishAsk = z.object({
+export const wishInput = z.object({
   wishId: idInput,
   personId: idInput,
   roundId: perhapsId,
@@ -154,8 +154,8 @@ export const wishAsk = z.object({
   ownerIds: z.array(idInput).max(1),
   dueDay: calendarDay,
 })
-export const oneWishAsk = z.object({ wishId: idInput })
-export const finishWishAsk = oneWishAsk.extend({ done: z.boolean(), result: text(2000) })
+export const oneWishInput = z.object({ wishId: idInput })
+export const finishWishInput = oneWishInput.extend({ done: z.boolean(), result: text(2000) })
 
 /** What a team's phone sends. Phones keep these across releases: only add to it. */
 export const teamDeed = z.discriminatedUnion("kind", [
@@ -164,7 +164,7 @@ export const teamDeed = z.discriminatedUnion("kind", [
 ])
 export type TeamDeed = z.output<typeof teamDeed>
 
-export const veteranPaperAsk = z.object({
+export const veteranPaperInput = z.object({
   paper: z.enum(["roll", "rounds", "wishes", "round", "routes"]),
   round: perhapsId,
   team: perhapsId,

@@ -61,12 +61,12 @@ export const perhapsDay = z.union([z.literal(""), calendarDay]).default("")
 export const revision = z.int().min(0).max(1e9).default(0)
 
 /** Without `bodyId` a new body is made. */
-export const setUpRollAsk = z.object({ bodyId: perhapsId, keeperIds: z.array(idInput).max(200).default([]) })
-export const healthReadersAsk = z.object({ userIds: z.array(idInput).max(200).default([]) })
+export const setUpRollInput = z.object({ bodyId: perhapsId, keeperIds: z.array(idInput).max(200).default([]) })
+export const healthReadersInput = z.object({ userIds: z.array(idInput).max(200).default([]) })
 
-export const oneVeteranAsk = z.object({ personId: idInput })
+export const oneVeteranInput = z.object({ personId: idInput })
 /** Without `personId` the person is new. `namesake`: they are not one of those who have the same name. */
-export const veteranAsk = veteranDetails.extend({
+export const veteranInput = veteranDetails.extend({
   personId: perhapsId,
   revision,
   name: FIELDS.name.input,
@@ -75,16 +75,16 @@ export const veteranAsk = veteranDetails.extend({
   phone: FIELDS.phone.input.default(""),
   namesake: z.boolean().default(false),
 })
-export const knownVeteransAsk = z.object({ personIds: z.array(idInput).max(500).default([]) })
-export const onRollAsk = oneVeteranAsk.extend({ onRoll: z.boolean() })
+export const knownVeteransInput = z.object({ personIds: z.array(idInput).max(500).default([]) })
+export const onRollInput = oneVeteranInput.extend({ onRoll: z.boolean() })
 /** `spouseName`: the spouse who stays on the roll; "" = nobody. */
-export const deathAsk = oneVeteranAsk.extend({
+export const deathInput = oneVeteranInput.extend({
   day: calendarDay,
   spouseName: text(TEXT_LIMITS.spouse),
   spousePhone: FIELDS.phone.input.default(""),
 })
 /** `seen`: the mark that the look gave. */
-export const healthAsk = oneVeteranAsk.extend({ text: text(LONGEST_HEALTH), seen: z.string().max(64) })
+export const healthInput = oneVeteranInput.extend({ text: text(LONGEST_HEALTH), seen: z.string().max(64) })
 
 /** What the address of the roll's page may say. */
 export const rollView = z.object({

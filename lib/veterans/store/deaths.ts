@@ -7,19 +7,19 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { veteransOf } from "../queries/roll"
 import { areSpouses } from "../rules/roll"
-import { type deathAsk, type oneVeteranAsk, type Veteran, veteranDetails } from "../schema/veteran"
+import { type deathInput, type oneVeteranInput, type Veteran, veteranDetails } from "../schema/veteran"
 import { type OpenRoll, onVeteran } from "./open"
 import { tellTeams } from "./tell"
 import { dropVeteran, enrol, hasRecords, moveOnRoll, writeVeteran } from "./veterans"
 import { dropWishes } from "./wishes"
 
-type DeathAsk = z.output<typeof deathAsk>
+type DeathInput = z.output<typeof deathInput>
 
 /** Puts the surviving spouse on the roll, at the same address, unless they are on it. */
 async function keepSpouse(
   open: OpenRoll,
   late: Veteran,
-  { spouseName, spousePhone: phone }: DeathAsk,
+  { spouseName, spousePhone: phone }: DeathInput,
 ): Promise<Outcome<null>> {
   const { tx, actor } = open
   const name = normaliseName(spouseName)
@@ -53,26 +53,26 @@ async function keepSpouse(
 }
 
 /** Enters a death, or corrects its day. The person leaves every open round, and their cars are released. Refuses death_in_future. */
-export const recordDeath = (actor: Actor, ask: DeathAsk, now: Date) =>
-  onVeteran<null>(actor, ask.personId, now, async (open, veteran) => {
-    if (ask.day > open.today) return refuse({ code: "death_in_future", input: "day" })
-    if (veteran.diedOn !== ask.day) await writeDeath(open.tx, actor, veteran, ask.day)
+export const recordDeath = (actor: Actor, input: DeathInput, now: Date) =>
+  onVeteran<null>(actor, input.personId, now, async (open, veteran) => {
+    if (input.day > open.today) return refuse({ code: "death_in_future", input: "day" })
+    if (veteran.diedOn !== input.day) await writeDeath(open.tx, actor, veteran, input.day)
     if (veteran.diedOn === null) await tellTeams(open, veteran, "died")
     // A visit that a closed round has left as a task must not remind anybody to call.
     const dropped = await dropWishes(open, {
-      personId: ask.personId,
+      personId: input.personId,
       leftOver: true,
       task: { status: { not: "DONE" } },
     })
     if (!dropped.ok) return dropped
-    return ask.spouseName === "" ? accept(null) : keepSpouse(open, veteran, ask)
+    return input.spouseName === "" ? accept(null) : keepSpouse(open, veteran, input)
   })
 
 /**
  * Takes back a death that was entered by mistake: the person is where they were in every round, and their cars are asked for again. A
  * spouse who came on the roll with it goes again, or is only taken off it once something has been recorded of them.
  */
-export const takeBackDeath = (actor: Actor, { personId }: z.output<typeof oneVeteranAsk>, now: Date) =>
+export const takeBackDeath = (actor: Actor, { personId }: z.output<typeof oneVeteranInput>, now: Date) =>
   onVeteran<null>(actor, personId, now, async (open, veteran) => {
     const { tx } = open
     if (veteran.diedOn === null) return accept(null)

@@ -6,14 +6,20 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { healthReaderChoices, readsHealth } from "../queries/roll"
-import { type healthAsk, type healthReadersAsk, type oneVeteranAsk, ROLL_ID, type Veteran } from "../schema/veteran"
+import {
+  type healthInput,
+  type healthReadersInput,
+  type oneVeteranInput,
+  ROLL_ID,
+  type Veteran,
+} from "../schema/veteran"
 import { onRoll, onVeteran, personSubject } from "./open"
 
 /** `seen` tells whether the remarks have changed since. */
 export type HealthLook = { readonly text: string; readonly seen: string }
 
 /** Names the accounts that see health remarks. Only keepers of the roll can be named, and the audit log has who named whom. */
-export const saveHealthReaders = (actor: Actor, { userIds }: z.output<typeof healthReadersAsk>, now: Date) =>
+export const saveHealthReaders = (actor: Actor, { userIds }: z.output<typeof healthReadersInput>, now: Date) =>
   onRoll<null>(actor, now, async ({ tx, body }) => {
     if (!mayRunDirectory(actor)) return refuse({ code: "not_allowed" })
     const choices = await healthReaderChoices(body.id, tx)
@@ -43,14 +49,14 @@ const onHealth = <T>(
   })
 
 /** The only way by which health remarks reach a reader. Each call is in the audit log. */
-export const lookAtHealth = (actor: Actor, { personId }: z.output<typeof oneVeteranAsk>, now: Date) =>
+export const lookAtHealth = (actor: Actor, { personId }: z.output<typeof oneVeteranInput>, now: Date) =>
   onHealth<HealthLook>(actor, personId, now, async (tx, veteran, look) => {
     await writeAudit(tx, actor, { action: "veterans.health_look", subject: personSubject(veteran) })
     return accept(look)
   })
 
 /** Replaces somebody's health remarks. The audit log has that it was done, and no word of them. Refuses changed_meanwhile. */
-export const saveHealth = (actor: Actor, { personId, text, seen }: z.output<typeof healthAsk>, now: Date) =>
+export const saveHealth = (actor: Actor, { personId, text, seen }: z.output<typeof healthInput>, now: Date) =>
   onHealth<null>(actor, personId, now, async (tx, veteran, look) => {
     if (look.seen !== seen) return refuse({ code: "changed_meanwhile" })
     if (look.text === text) return accept(null)

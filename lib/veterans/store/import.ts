@@ -9,13 +9,13 @@ import { onRoll, personSubject } from "./open"
 import { enrol, writeVeteran } from "./veterans"
 
 /** Imports what the preview showed. Refusals: as `plannedRoll`, no_such_roll, import_changed_meanwhile, nothing_to_import. */
-export const importRoll = (actor: Actor, ask: RollFile & { digest: string }, now: Date) =>
+export const importRoll = (actor: Actor, input: RollFile & { digest: string }, now: Date) =>
   onRoll<MembersImported>(actor, now, async (open) => {
     const { tx, body } = open
-    const planned = await plannedRoll(tx, actor, body.id, ask, now)
+    const planned = await plannedRoll(tx, actor, body.id, input, now)
     if (!planned.ok) return planned
     const { rows, people, writes, digest } = planned.value.plan
-    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     const count = (status: string): number => rows.filter((row) => row.status === status).length
     const done = {
       created: count("create"),
@@ -46,7 +46,7 @@ export const importRoll = (actor: Actor, ask: RollFile & { digest: string }, now
     await writeAudit(tx, actor, {
       action: "veterans.import",
       subject: bodySubject(body),
-      after: { ...done, file: ask.file.name },
+      after: { ...done, file: input.file.name },
     })
     return accept(done)
   })

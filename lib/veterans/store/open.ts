@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { veteranOf } from "../queries/roll"
-import { deskOf, type RoundDesk } from "../queries/round"
+import { type RoundPageData, roundPageData } from "../queries/round"
 import type { Round } from "../schema/round"
 import { ROLL_ID, type Veteran } from "../schema/veteran"
 import { syncRides } from "./rides"
@@ -61,10 +61,10 @@ export const onRound = <T>(
   actor: Actor,
   roundId: string,
   now: Date,
-  work: (open: OpenRoll, desk: RoundDesk) => Promise<Outcome<T>>,
+  work: (open: OpenRoll, pageData: RoundPageData) => Promise<Outcome<T>>,
 ) =>
   onRoll<T>(actor, now, async (open) => {
-    const desk = await deskOf(open.tx, roundId, now)
-    if (!desk) return refuse({ code: "no_such_round" })
-    return desk.facts.round.closed ? refuse({ code: "round_closed" }) : work(open, desk)
+    const pageData = await roundPageData(open.tx, roundId, now)
+    if (!pageData) return refuse({ code: "no_such_round" })
+    return pageData.facts.round.closed ? refuse({ code: "round_closed" }) : work(open, pageData)
   })

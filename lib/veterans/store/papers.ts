@@ -11,14 +11,14 @@ import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/pr
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { roundsPage } from "../queries/pages"
 import { rollFor, veteransOf } from "../queries/roll"
-import { deskOf, type RoundDesk } from "../queries/round"
+import { type RoundPageData, roundPageData } from "../queries/round"
 import { lastWishesOf, wishesOf } from "../queries/wishes"
 import { cardsOf, onRoute, routeMark } from "../rules/cards"
 import { type PaperWords, rollPaper, roundPaper, roundsPaper, routesPaper, wishesPaper } from "../rules/papers"
 import { isOnRoll, livingSpouse } from "../rules/roll"
-import type { veteranPaperAsk } from "../schema/round"
+import type { veteranPaperInput } from "../schema/round"
 
-type PaperAsk = z.output<typeof veteranPaperAsk>
+type PaperInput = z.output<typeof veteranPaperInput>
 /** `people`: the ids of the persons in it. */
 type Made = { report: ReportPaper; people: string[]; onceMade?: () => Promise<unknown> }
 
@@ -27,7 +27,7 @@ const idsOf = (people: readonly { personId: string }[]): string[] => [
 ]
 
 /** The routes of one team or of all. What was printed is noted, so that a later change can ask for a new print. */
-async function routes({ facts, lines }: RoundDesk, teamId: string, words: PaperWords): Promise<Made | null> {
+async function routes({ facts, lines }: RoundPageData, teamId: string, words: PaperWords): Promise<Made | null> {
   const lastWishes = await lastWishesOf(db(), idsOf(facts.stops))
   const chosen = facts.teams
     .filter(({ id }) => teamId === "" || id === teamId)
@@ -43,37 +43,45 @@ async function routes({ facts, lines }: RoundDesk, teamId: string, words: PaperW
   return people.length > 0 ? { report: routesPaper(facts.round, chosen, words), people, onceMade } : null
 }
 
-async function paperOf(actor: Actor, ask: PaperAsk, zone: string, { now, locale }: PrintMoment): Promise<Made | null> {
+async function paperOf(
+  actor: Actor,
+  input: PaperInput,
+  zone: string,
+  { now, locale }: PrintMoment,
+): Promise<Made | null> {
   const words = { t: wordsFor(locale, "veterans"), locale }
-  if (ask.paper === "roll") {
+  if (input.paper === "roll") {
     const all = await veteransOf(db())
     const dead = all.filter(({ diedOn }) => diedOn !== null)
     const living = all
       .filter((veteran) => isOnRoll(veteran, dayOf(now, zone)))
       .map((veteran) => (veteran.standing === "spouse" ? veteran : { ...veteran, spouse: livingSpouse(veteran, dead) }))
-    return { report: rollPaper(living, ask.format === "xlsx", words), people: idsOf(living) }
+    return { report: rollPaper(living, input.format === "xlsx", words), people: idsOf(living) }
   }
-  if (ask.paper === "wishes") {
+  if (input.paper === "wishes") {
     const wishes = await wishesOf(db(), zone, {})
     return { report: wishesPaper(wishes, words), people: idsOf(wishes) }
   }
-  if (ask.paper === "rounds")
+  if (input.paper === "rounds")
     return { report: roundsPaper((await roundsPage(actor, null, now))?.rows ?? [], words), people: [] }
-  const desk = await deskOf(db(), ask.round, now)
-  if (!desk) return null
-  if (ask.paper === "routes") return routes(desk, ask.team, words)
-  return { report: roundPaper(desk.facts, desk.lines, words), people: idsOf(desk.lines.map(({ stop }) => stop)) }
+  const pageData = await roundPageData(db(), input.round, now)
+  if (!pageData) return null
+  if (input.paper === "routes") return routes(pageData, input.team, words)
+  return {
+    report: roundPaper(pageData.facts, pageData.lines, words),
+    people: idsOf(pageData.lines.map(({ stop }) => stop)),
+  }
 }
 
 /** A list or a route as PDF or workbook, read at this moment. Refusals: not_allowed, nothing_to_print. */
 export async function printVeteranPaper(
   actor: Actor,
-  ask: PaperAsk,
+  input: PaperInput,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   if (!(await rollFor(actor))) return refuse({ code: "not_allowed" })
   const { zone } = await officeSettingsOf()
-  const made = await paperOf(actor, ask, zone, when)
+  const made = await paperOf(actor, input, zone, when)
   if (!made) return refuse({ code: "nothing_to_print" })
-  return handOutReport(actor, { id: await openOffice(), zone }, { ...made, format: ask.format }, when)
+  return handOutReport(actor, { id: await openOffice(), zone }, { ...made, format: input.format }, when)
 }

@@ -4,7 +4,7 @@ import type { Received } from "@/lib/kernel/offline"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { teamOfLink } from "../queries/own"
-import { deskOf } from "../queries/round"
+import { roundPageData } from "../queries/round"
 import { type TeamDeed, WISH_DAYS } from "../schema/round"
 import { onRoll } from "./open"
 import { writeResult } from "./stops"
@@ -24,16 +24,16 @@ export async function takeDeed(
   const holder: Actor = { kind: "system", name: link.name }
   return onRoll<null>(holder, now, async (open) => {
     const team = await teamOfLink(link, teamId, open.tx)
-    const desk = team && (await deskOf(open.tx, team.roundId, now))
-    if (!team?.leaderId || !desk) return refuse({ code: "no_such_team" })
+    const pageData = team && (await roundPageData(open.tx, team.roundId, now))
+    if (!team?.leaderId || !pageData) return refuse({ code: "no_such_team" })
     const { roundId, leaderId: ownerId } = team
     if ((await open.tx.roundEntry.createMany({ data: { nonce, roundId }, skipDuplicates: true })).count === 0)
       return accept(null)
-    const { round, stops, veterans } = desk.facts
+    const { round, stops, veterans } = pageData.facts
     const veteran = veterans.find(({ personId }) => personId === deed.personId)
     if (!veteran || !stops.some(({ personId }) => personId === deed.personId)) return refuse({ code: "not_in_round" })
     if (deed.kind === "wish")
       return writeWish(open, veteran, { text: deed.text, ownerId, roundId, dueDay: dayAfter(open.today, WISH_DAYS) })
-    return round.closed ? refuse({ code: "round_closed" }) : writeResult(open, desk, deed)
+    return round.closed ? refuse({ code: "round_closed" }) : writeResult(open, pageData, deed)
   })
 }

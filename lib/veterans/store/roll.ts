@@ -7,13 +7,13 @@ import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { ROLL_ID, type setUpRollAsk } from "../schema/veteran"
+import { ROLL_ID, type setUpRollInput } from "../schema/veteran"
 
 /**
  * Makes a body of the directory the office's roll: a new one, or one that exists. While the roll has no rounds, those who run it can
  * choose another. Refusals: not_allowed, roll_exists, as `lockBody` and `insertBody`.
  */
-export const setUpRoll = (actor: Actor, { bodyId, keeperIds }: z.output<typeof setUpRollAsk>) =>
+export const setUpRoll = (actor: Actor, { bodyId, keeperIds }: z.output<typeof setUpRollInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     if (!mayRunDirectory(actor)) return refuse({ code: "not_allowed" })
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('veteran-roll'))`

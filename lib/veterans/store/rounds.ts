@@ -11,13 +11,13 @@ import { wordsFor } from "@/lib/platform/messages"
 import { roundOf } from "../queries/round"
 import { minutesOf } from "../rules/days"
 import { madeOn, nextRound } from "../rules/repeat"
-import { MOST_ROUND_DAYS, type oneRoundAsk, type Round, type roundAsk } from "../schema/round"
+import { MOST_ROUND_DAYS, type oneRoundInput, type Round, type roundInput } from "../schema/round"
 import { ROLL_ID } from "../schema/veteran"
 import { type OpenRoll, onRoll, onRound, roundSubject } from "./open"
 import { dropWishes, writeWish } from "./wishes"
 
-type RoundAsk = z.output<typeof roundAsk>
-type OneRound = z.output<typeof oneRoundAsk>
+type RoundInput = z.output<typeof roundInput>
+type OneRound = z.output<typeof oneRoundInput>
 
 /** As many of those who are missing as a refusal names. */
 const NAMED = 5
@@ -34,19 +34,19 @@ const SETTINGS = [
 ] as const
 
 /** The columns of a form. Refusals: round_days_wrong, round_hours_wrong, round_without_place. */
-function readForm(ask: RoundAsk) {
-  const days = daysBetween(ask.fromDay, ask.untilDay) + 1
-  const most = ask.repeat === "week" ? 7 : ask.repeat === "month" ? 31 : MOST_ROUND_DAYS
+function readForm(input: RoundInput) {
+  const days = daysBetween(input.fromDay, input.untilDay) + 1
+  const most = input.repeat === "week" ? 7 : input.repeat === "month" ? 31 : MOST_ROUND_DAYS
   if (days < 1 || days > most) return refuse({ code: "round_days_wrong", input: "untilDay", most })
-  const startMinute = minutesOf(ask.start)
-  const endMinute = minutesOf(ask.end)
-  const isCheckUp = ask.kind === "checkUp"
+  const startMinute = minutesOf(input.start)
+  const endMinute = minutesOf(input.end)
+  const isCheckUp = input.kind === "checkUp"
   const fits = isCheckUp
-    ? endMinute >= startMinute && endMinute + ask.stopMinutes < DAY
-    : endMinute >= startMinute + ask.stopMinutes
+    ? endMinute >= startMinute && endMinute + input.stopMinutes < DAY
+    : endMinute >= startMinute + input.stopMinutes
   if (!fits) return refuse({ code: "round_hours_wrong", input: "end" })
-  if (isCheckUp && ask.destination === "") return refuse({ code: "round_without_place", input: "destination" })
-  return accept({ ...pick(ask, SETTINGS), startMinute, endMinute })
+  if (isCheckUp && input.destination === "") return refuse({ code: "round_without_place", input: "destination" })
+  return accept({ ...pick(input, SETTINGS), startMinute, endMinute })
 }
 
 const shown = ({ title, fromDay, untilDay }: Pick<Round, "title" | "fromDay" | "untilDay">) => ({
@@ -55,22 +55,22 @@ const shown = ({ title, fromDay, untilDay }: Pick<Round, "title" | "fromDay" | "
   to: untilDay,
 })
 
-const createRound = (actor: Actor, ask: RoundAsk, now: Date) =>
+const createRound = (actor: Actor, input: RoundInput, now: Date) =>
   onRoll<{ roundId: string }>(actor, now, async ({ tx }) => {
-    const read = readForm(ask)
+    const read = readForm(input)
     if (!read.ok) return read
-    if ((await tx.round.count({ where: pick(ask, ["title", "fromDay"]) })) > 0)
+    if ((await tx.round.count({ where: pick(input, ["title", "fromDay"]) })) > 0)
       return refuse({ code: "round_exists", input: "title" })
-    const round = await tx.round.create({ data: { ...read.value, kind: ask.kind, rollId: ROLL_ID } })
+    const round = await tx.round.create({ data: { ...read.value, kind: input.kind, rollId: ROLL_ID } })
     await writeAudit(tx, actor, { action: "round.create", subject: roundSubject(round), after: shown(round) })
     return accept({ roundId: round.id })
   })
 
-const changeRound = (actor: Actor, ask: RoundAsk, now: Date) =>
-  onRound<{ roundId: string }>(actor, ask.roundId, now, async ({ tx }, { facts: { round }, lines }) => {
-    const read = readForm({ ...ask, kind: round.kind })
+const changeRound = (actor: Actor, input: RoundInput, now: Date) =>
+  onRound<{ roundId: string }>(actor, input.roundId, now, async ({ tx }, { facts: { round }, lines }) => {
+    const read = readForm({ ...input, kind: round.kind })
     if (!read.ok) return read
-    if (round.revision !== ask.revision) return refuse({ code: "changed_meanwhile" })
+    if (round.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
     const roundId = round.id
     const { fromDay, untilDay, scope, startMinute } = read.value
     await tx.round.update({ where: { id: roundId }, data: { ...read.value, lastPlan: [], revision: { increment: 1 } } })
@@ -94,14 +94,14 @@ const changeRound = (actor: Actor, ask: RoundAsk, now: Date) =>
       action: "round.update",
       subject: roundSubject(round),
       before: shown(round),
-      after: shown(ask),
+      after: shown(input),
     })
     return accept({ roundId })
   })
 
 /** Makes a round or changes it. The arrivals at a check-up move with its first. Refusals: as `readForm`, round_exists, changed_meanwhile. */
-export const saveRound = (actor: Actor, ask: RoundAsk, now: Date) =>
-  (ask.roundId ? changeRound : createRound)(actor, ask, now)
+export const saveRound = (actor: Actor, input: RoundInput, now: Date) =>
+  (input.roundId ? changeRound : createRound)(actor, input, now)
 
 /** Deletes a round in which nobody has been visited, and releases its cars. Its wishes stay. Refuses round_has_visits. */
 export const deleteRound = (actor: Actor, { roundId }: OneRound, now: Date) =>

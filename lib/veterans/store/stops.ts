@@ -3,20 +3,20 @@ import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import type { RoundDesk } from "../queries/round"
+import type { RoundPageData } from "../queries/round"
 import { areaOf } from "../rules/address"
 import { minutesOf } from "../rules/days"
 import { blankStop, type RoundLine } from "../rules/lines"
 import { isOnRoll } from "../rules/roll"
 import { moveStop, shareOut, unplanned } from "../rules/share-out"
 import {
-  type arrangeStopAsk,
-  type markStopAsk,
-  type oneRoundAsk,
+  type arrangeStopInput,
+  type markStopInput,
+  type oneRoundInput,
   type Placement,
-  type pickPeopleAsk,
+  type pickPeopleInput,
   placements,
-  type shareOutAsk,
+  type shareOutInput,
 } from "../schema/round"
 import { type OpenRoll, onRound, roundSubject } from "./open"
 import { syncRides } from "./rides"
@@ -32,7 +32,11 @@ async function writePlacements(tx: Tx, roundId: string, changed: readonly Placem
 }
 
 /** Writes a change of the plan, and keeps what it replaces for `undoPlan`. */
-async function replan(tx: Tx, { facts: { round, stops } }: RoundDesk, changed: readonly Placement[]): Promise<void> {
+async function replan(
+  tx: Tx,
+  { facts: { round, stops } }: RoundPageData,
+  changed: readonly Placement[],
+): Promise<void> {
   const stopOf = new Map(stops.map((stop) => [stop.personId, stop]))
   const lastPlan = placements.parse(changed.map(({ personId }) => stopOf.get(personId) ?? blankStop(personId)))
   await writePlacements(tx, round.id, changed)
@@ -40,16 +44,16 @@ async function replan(tx: Tx, { facts: { round, stops } }: RoundDesk, changed: r
 }
 
 /** Refusals: veteran_dead, not_in_round. */
-function lineOf({ facts, lines }: RoundDesk, personId: string): Outcome<RoundLine> {
+function lineOf({ facts, lines }: RoundPageData, personId: string): Outcome<RoundLine> {
   const line = lines.find(({ stop }) => stop.personId === personId)
   const { name = "", diedOn } = facts.veterans.find((veteran) => veteran.personId === personId) ?? {}
   return line ? accept(line) : diedOn ? refuse({ code: "veteran_dead", name }) : refuse({ code: "not_in_round" })
 }
 
 /** Shares the stops among teams and days. Refusals: round_without_teams, round_days_over, nothing_to_share_out, round_without_time. */
-export const shareOutRound = (actor: Actor, { roundId, anew }: z.output<typeof shareOutAsk>, now: Date) =>
-  onRound<null>(actor, roundId, now, async ({ tx }, desk) => {
-    const { facts, lines, days } = desk
+export const shareOutRound = (actor: Actor, { roundId, anew }: z.output<typeof shareOutInput>, now: Date) =>
+  onRound<null>(actor, roundId, now, async ({ tx }, pageData) => {
+    const { facts, lines, days } = pageData
     if (!facts.teams.some(({ leader }) => leader)) return refuse({ code: "round_without_teams" })
     if (days.length === 0) return refuse({ code: "round_days_over" })
     const changed = shareOut(facts, lines, days, anew)
@@ -57,7 +61,7 @@ export const shareOutRound = (actor: Actor, { roundId, anew }: z.output<typeof s
       return lines.some(({ why }) => why === "unplanned")
         ? refuse({ code: "round_without_time" })
         : refuse({ code: "nothing_to_share_out" })
-    await replan(tx, desk, changed)
+    await replan(tx, pageData, changed)
     await writeAudit(tx, actor, {
       action: "round.share_out",
       subject: roundSubject(facts.round),
@@ -67,7 +71,7 @@ export const shareOutRound = (actor: Actor, { roundId, anew }: z.output<typeof s
   })
 
 /** Takes back the last sharing out or move, except where a result has been reported since. Refuses no_plan_to_undo. */
-export const undoPlan = (actor: Actor, { roundId }: z.output<typeof oneRoundAsk>, now: Date) =>
+export const undoPlan = (actor: Actor, { roundId }: z.output<typeof oneRoundInput>, now: Date) =>
   onRound<null>(actor, roundId, now, async ({ tx }, { facts: { round, stops } }) => {
     const before = placements.parse((await tx.round.findUniqueOrThrow({ where: { id: roundId } })).lastPlan)
     if (before.length === 0) return refuse({ code: "no_plan_to_undo" })
@@ -89,11 +93,11 @@ export const undoPlan = (actor: Actor, { roundId }: z.output<typeof oneRoundAsk>
  * Moves one stop to a team, a day, a place in the order or another address, or out of the plan. Somebody who had declined is expected
  * again. Refusals: as `lineOf`, no_such_team, stop_day_wrong, stop_time_missing, and those of the request for its car.
  */
-export const arrangeStop = (actor: Actor, ask: z.output<typeof arrangeStopAsk>, now: Date) =>
-  onRound<null>(actor, ask.roundId, now, async ({ tx, today }, desk) => {
-    const { roundId, personId, teamId, day, number, time, address } = ask
-    const { round, teams, places } = desk.facts
-    const found = lineOf(desk, personId)
+export const arrangeStop = (actor: Actor, input: z.output<typeof arrangeStopInput>, now: Date) =>
+  onRound<null>(actor, input.roundId, now, async ({ tx, today }, pageData) => {
+    const { roundId, personId, teamId, day, number, time, address } = input
+    const { round, teams, places } = pageData.facts
+    const found = lineOf(pageData, personId)
     if (!found.ok) return found
     const { veteran, stop, ride, state } = found.value
     const team = teams.find(({ id }) => id === teamId)
@@ -104,7 +108,7 @@ export const arrangeStop = (actor: Actor, ask: z.output<typeof arrangeStopAsk>, 
     if (team && isCheckUp && time === "") return refuse({ code: "stop_time_missing", input: "time" })
     const line = address ? { ...found.value, address, area: areaOf(address, "", places) } : found.value
     const move = { teamId, day, number, minute: isCheckUp && time ? minutesOf(time) : null }
-    await replan(tx, desk, team ? moveStop(desk.facts, desk.lines, line, move) : [unplanned(line)])
+    await replan(tx, pageData, team ? moveStop(pageData.facts, pageData.lines, line, move) : [unplanned(line)])
     // Where the dispatcher has declined the request, arranging the stop asks again.
     await tx.roundStop.updateMany({
       where: { roundId, personId },
@@ -130,30 +134,30 @@ const RESULT_ACTIONS = {
 /** Writes what came of a stop, or takes that back. Refusals: as `lineOf`; stop_changed when somebody else has reported otherwise. */
 export async function writeResult(
   { tx, actor }: OpenRoll,
-  desk: RoundDesk,
-  { personId, result, was, note }: Omit<z.output<typeof markStopAsk>, "roundId">,
+  pageData: RoundPageData,
+  { personId, result, was, note }: Omit<z.output<typeof markStopInput>, "roundId">,
 ): Promise<Outcome<null>> {
-  const line = lineOf(desk, personId)
+  const line = lineOf(pageData, personId)
   if (!line.ok) return line
   const { veteran, stop } = line.value
   if (stop.result !== was && stop.result !== result) return refuse({ code: "stop_changed", name: veteran.name })
   if (stop.result === result && (stop.result !== was || stop.note === note)) return accept(null)
-  const key = { roundId: desk.facts.round.id, personId }
+  const key = { roundId: pageData.facts.round.id, personId }
   const data = { result, note: result === "" ? "" : note, resultBy: result === "" ? "" : actor.name }
   await tx.roundStop.upsert({ where: { roundId_personId: key }, create: { ...key, ...data }, update: data })
   await writeAudit(tx, actor, {
     action: RESULT_ACTIONS[result],
-    subject: roundSubject(desk.facts.round),
+    subject: roundSubject(pageData.facts.round),
     after: { name: veteran.name },
   })
   return accept(null)
 }
 
-export const markStop = (actor: Actor, ask: z.output<typeof markStopAsk>, now: Date) =>
-  onRound<null>(actor, ask.roundId, now, (open, desk) => writeResult(open, desk, ask))
+export const markStop = (actor: Actor, input: z.output<typeof markStopInput>, now: Date) =>
+  onRound<null>(actor, input.roundId, now, (open, pageData) => writeResult(open, pageData, input))
 
 /** Says whom a round of picked people is for. Somebody of whom a result has been reported stays. Refuses no_such_veteran. */
-export const pickPeople = (actor: Actor, { roundId, personIds }: z.output<typeof pickPeopleAsk>, now: Date) =>
+export const pickPeople = (actor: Actor, { roundId, personIds }: z.output<typeof pickPeopleInput>, now: Date) =>
   onRound<null>(actor, roundId, now, async ({ tx, today }, { facts: { round, veterans }, lines }) => {
     if (round.scope !== "picked") return refuse({ code: "changed_meanwhile" })
     const living = new Set(veterans.filter((veteran) => isOnRoll(veteran, today)).map(({ personId }) => personId))

@@ -3,7 +3,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { personFor } from "@/lib/core/directory/queries/person"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { MOST_TEAMS, type oneTeamAsk, type teamAsk } from "../schema/round"
+import { MOST_TEAMS, type oneTeamInput, type teamInput } from "../schema/round"
 import { type OpenRoll, onRound, roundSubject } from "./open"
 
 /** The one person who was picked to answer for something. Refusals: one_person_needed, no_such_person, veteran_dead. */
@@ -23,7 +23,7 @@ export async function responsible(
 /** Adds a team or changes it. Refusals: as `responsible`, no_such_team, team_name_taken, too_many_records. */
 export const saveTeam = (
   actor: Actor,
-  { roundId, teamId, name, others, leaderIds }: z.output<typeof teamAsk>,
+  { roundId, teamId, name, others, leaderIds }: z.output<typeof teamInput>,
   now: Date,
 ) =>
   onRound<null>(actor, roundId, now, async (open, { facts: { round, teams } }) => {
@@ -47,7 +47,7 @@ export const saveTeam = (
   })
 
 /** Deletes a team. Its stops are missing until they are shared out again. Refusals: no_such_team, team_has_visits. */
-export const deleteTeam = (actor: Actor, { roundId, teamId }: z.output<typeof oneTeamAsk>, now: Date) =>
+export const deleteTeam = (actor: Actor, { roundId, teamId }: z.output<typeof oneTeamInput>, now: Date) =>
   onRound<null>(actor, roundId, now, async ({ tx }, { facts: { round, teams, stops } }) => {
     const team = teams.find(({ id }) => id === teamId)
     if (!team) return refuse({ code: "no_such_team" })

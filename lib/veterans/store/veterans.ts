@@ -16,19 +16,19 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import type { Tx } from "@/lib/platform/db"
 import { areaAfterMove, birthOf, isOnRoll } from "../rules/roll"
 import {
-  type knownVeteransAsk,
+  type knownVeteransInput,
   MOST_VETERANS,
-  type oneVeteranAsk,
-  type onRollAsk,
+  type oneVeteranInput,
+  type onRollInput,
   type Veteran,
   type VeteranDetails,
-  type veteranAsk,
   veteranDetails,
+  type veteranInput,
 } from "../schema/veteran"
 import { type OpenRoll, onRoll, onVeteran, personSubject } from "./open"
 import { syncRides } from "./rides"
 
-type VeteranAsk = z.output<typeof veteranAsk>
+type VeteranInput = z.output<typeof veteranInput>
 
 export const writeVeteran = (tx: Tx, personId: string, details: VeteranDetails): Promise<unknown> =>
   tx.veteran.upsert({
@@ -60,19 +60,19 @@ export async function enrol(
 }
 
 /** The details of a form as they are stored. Refusals: birth_unread, and as `cleanValues`, each at its field. */
-function readForm(ask: VeteranAsk, today: string) {
-  const bornOn = birthOf(ask.bornOn)
+function readForm(input: VeteranInput, today: string) {
+  const bornOn = birthOf(input.bornOn)
   if (bornOn === null || bornOn > today) return refuse({ code: "birth_unread", input: "bornOn" })
-  const person = cleanValues(pick(ask, ["name", "phone", "sex", "post"]))
+  const person = cleanValues(pick(input, ["name", "phone", "sex", "post"]))
   if (!person.ok) return refuse({ ...person.refusal, input: person.refusal.code === "name_empty" ? "name" : "phone" })
-  return accept({ person: person.value, details: { ...veteranDetails.parse(ask), bornOn } })
+  return accept({ person: person.value, details: { ...veteranDetails.parse(input), bornOn } })
 }
 
-const addVeteran = (actor: Actor, ask: VeteranAsk, now: Date) =>
+const addVeteran = (actor: Actor, input: VeteranInput, now: Date) =>
   onRoll<{ personId: string }>(actor, now, async (open) => {
-    const read = readForm(ask, open.today)
+    const read = readForm(input, open.today)
     if (!read.ok) return read
-    const person = await insertPerson(open.tx, actor, { ...ask, ethnicity: "", unit: "", email: "" })
+    const person = await insertPerson(open.tx, actor, { ...input, ethnicity: "", unit: "", email: "" })
     if (!person.ok) return person
     const { id: personId, name } = person.value
     const added = await enrol(open, [{ personId, name }])
@@ -81,12 +81,12 @@ const addVeteran = (actor: Actor, ask: VeteranAsk, now: Date) =>
     return accept({ personId })
   })
 
-const changeVeteran = (actor: Actor, ask: VeteranAsk, now: Date) =>
-  onVeteran<{ personId: string }>(actor, ask.personId, now, async ({ tx, today }, veteran) => {
+const changeVeteran = (actor: Actor, input: VeteranInput, now: Date) =>
+  onVeteran<{ personId: string }>(actor, input.personId, now, async ({ tx, today }, veteran) => {
     const { personId, name } = veteran
-    const read = readForm(ask, today)
+    const read = readForm(input, today)
     if (!read.ok) return read
-    if (veteran.revision !== ask.revision) return refuse({ code: "changed_meanwhile" })
+    if (veteran.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
     const { person, details } = read.value
     const differs = (["name", "phone", "sex", "post"] as const).some((field) => person[field] !== veteran[field])
     if (differs && (await readOnlyPersons(tx, actor, [personId])).size > 0)
@@ -106,11 +106,11 @@ const changeVeteran = (actor: Actor, ask: VeteranAsk, now: Date) =>
   })
 
 /** Enters a veteran or changes them. Refusals: as `readForm`, `insertPerson` and `enrol`; changed_meanwhile, details_elsewhere. */
-export const saveVeteran = (actor: Actor, ask: VeteranAsk, now: Date) =>
-  (ask.personId ? changeVeteran : addVeteran)(actor, ask, now)
+export const saveVeteran = (actor: Actor, input: VeteranInput, now: Date) =>
+  (input.personId ? changeVeteran : addVeteran)(actor, input, now)
 
 /** Puts people of the directory on the roll. Refusals: no_person_picked, no_such_person, as `enrol`. */
-export const addKnownVeterans = (actor: Actor, { personIds }: z.output<typeof knownVeteransAsk>, now: Date) =>
+export const addKnownVeterans = (actor: Actor, { personIds }: z.output<typeof knownVeteransInput>, now: Date) =>
   onRoll<null>(actor, now, async (open) => {
     if (personIds.length === 0) return refuse({ code: "no_person_picked" })
     const found = await open.tx.person.findMany({
@@ -135,8 +135,8 @@ export async function moveOnRoll(open: OpenRoll, veteran: Veteran, wanted: boole
   return changeMember(tx, actor, body, member, { fromDay, untilDay })
 }
 
-export const setOnRoll = (actor: Actor, ask: z.output<typeof onRollAsk>, now: Date) =>
-  onVeteran<null>(actor, ask.personId, now, (open, veteran) => moveOnRoll(open, veteran, ask.onRoll))
+export const setOnRoll = (actor: Actor, input: z.output<typeof onRollInput>, now: Date) =>
+  onVeteran<null>(actor, input.personId, now, (open, veteran) => moveOnRoll(open, veteran, input.onRoll))
 
 /** Whether a round or a task records something of a person, which only erasure may destroy. */
 export const hasRecords = async (tx: Tx, personId: string): Promise<boolean> =>
@@ -156,7 +156,7 @@ export async function dropVeteran({ tx, actor, body, now }: OpenRoll, veteran: V
 }
 
 /** Deletes somebody who was entered by mistake. Refuses veteran_has_records, also for a death, which would be out of reach afterwards. */
-export const deleteVeteran = (actor: Actor, { personId }: z.output<typeof oneVeteranAsk>, now: Date) =>
+export const deleteVeteran = (actor: Actor, { personId }: z.output<typeof oneVeteranInput>, now: Date) =>
   onVeteran<null>(actor, personId, now, async (open, veteran) => {
     if (veteran.diedOn || (await hasRecords(open.tx, personId)))
       return refuse({ code: "veteran_has_records", name: veteran.name })

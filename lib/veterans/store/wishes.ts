@@ -11,7 +11,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { blankTask, changedTask } from "@/lib/session/tasks/rules/task"
 import { openTasks, writeTasks } from "@/lib/session/tasks/store/write"
-import type { finishWishAsk, oneWishAsk, wishAsk } from "../schema/round"
+import type { finishWishInput, oneWishInput, wishInput } from "../schema/round"
 import type { Veteran } from "../schema/veteran"
 import { type OpenRoll, onRoll, onVeteran, personSubject } from "./open"
 import { responsible } from "./teams"
@@ -66,7 +66,7 @@ export async function writeWish(
 /** Makes a task of what a veteran has asked for, or changes it. Refusals: as `responsible`, no_such_round, no_such_wish. */
 export const saveWish = (
   actor: Actor,
-  { wishId: id, personId, roundId, ownerIds, text, dueDay }: z.output<typeof wishAsk>,
+  { wishId: id, personId, roundId, ownerIds, text, dueDay }: z.output<typeof wishInput>,
   now: Date,
 ) =>
   onVeteran<null>(actor, personId, now, async (open, veteran) => {
@@ -85,7 +85,7 @@ export const saveWish = (
   })
 
 /** Enters that a wish has been seen to, for an owner who reports by phone, or opens it again. Refuses no_such_wish. */
-export const finishWish = (actor: Actor, { wishId, done, result }: z.output<typeof finishWishAsk>, now: Date) =>
+export const finishWish = (actor: Actor, { wishId, done, result }: z.output<typeof finishWishInput>, now: Date) =>
   onRoll<null>(actor, now, async ({ tx }) => {
     const wish = await tx.veteranWish.findUnique({ where: { id: wishId }, include: { person: true } })
     if (!wish) return refuse({ code: "no_such_wish" })
@@ -123,5 +123,5 @@ export async function dropWishes({ tx, actor }: OpenRoll, where: Prisma.VeteranW
   return accept(null)
 }
 
-export const deleteWish = (actor: Actor, { wishId }: z.output<typeof oneWishAsk>, now: Date) =>
+export const deleteWish = (actor: Actor, { wishId }: z.output<typeof oneWishInput>, now: Date) =>
   onRoll<null>(actor, now, (open) => dropWishes(open, { id: wishId }))

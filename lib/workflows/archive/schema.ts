@@ -76,7 +76,7 @@ export type CatalogueItem = ArchiveNumber & {
 }
 
 /** `what`: "all" for the whole archive as a zip, "catalogue", or the id of an item. */
-export const archiveFileAsk = z.object({
+export const archiveFileInput = z.object({
   eventId: z.string(),
   what: z.string().max(64).default("all"),
   format: reportFormat,

@@ -126,4 +126,4 @@ export async function coverageFor(actor: UserActor, eventId: string, view: Cover
     },
   }
 }
-export type CoverageDesk = NonNullable<Awaited<ReturnType<typeof coverageFor>>>
+export type CoveragePageData = NonNullable<Awaited<ReturnType<typeof coverageFor>>>

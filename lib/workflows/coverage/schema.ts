@@ -7,11 +7,11 @@ const part = z.string().max(100).catch("")
 export const coverageView = z.object({ day: part, group: part, person: part })
 export type CoverageView = z.output<typeof coverageView>
 
-export const fillAsk = oneEventInput.extend({
+export const fillInput = oneEventInput.extend({
   id: idInput,
   chosen: z
     .array(z.object({ column: z.string().max(40), key: z.string().max(2000) }))
     .min(1)
     .max(20),
 })
-export type FillAsk = z.output<typeof fillAsk>
+export type FillInput = z.output<typeof fillInput>

@@ -12,7 +12,7 @@ import { newId } from "@/lib/platform/new-id"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { rightFor } from "./policy"
 import { readColumns } from "./queries"
-import type { FillAsk } from "./schema"
+import type { FillInput } from "./schema"
 
 /** The columns as they are at this moment, if the actor may fill any. They are read before the transaction, which reads its own again. */
 async function columnsToChange(actor: UserActor, eventId: string, now: Date) {
@@ -32,7 +32,7 @@ async function columnsToChange(actor: UserActor, eventId: string, now: Date) {
  */
 export async function fillHoles(
   actor: UserActor,
-  { eventId, id, chosen }: FillAsk,
+  { eventId, id, chosen }: FillInput,
   now: Date,
 ): Promise<Outcome<{ toCall: string[] }>> {
   const found = await columnsToChange(actor, eventId, now)

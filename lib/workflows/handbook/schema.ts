@@ -16,14 +16,14 @@ export const handbookChoices = oneEventInput.extend({
 })
 export type HandbookChoices = z.output<typeof handbookChoices>
 
-export const handbookAsk = z.object({
+export const handbookInput = z.object({
   eventId: z.string(),
   readers: readersInput.default("DEPUTY"),
   /** pages: A5 pages in order. booklet: two to a side of A4, to be folded. erratum: what differs from the print `since`. */
   form: z.enum(["pages", "booklet", "erratum"]).default("pages"),
   since: z.string().default(""),
 })
-export type HandbookPaperAsk = z.output<typeof handbookAsk>
+export type HandbookPaperInput = z.output<typeof handbookInput>
 
 /** Each row of a printed handbook with its page. `key` is that of the part and that of the row. */
 export const printedRows = z.array(z.object({ key: z.string(), page: z.int(), text: z.string() }))

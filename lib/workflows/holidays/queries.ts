@@ -1,6 +1,6 @@
 import { eventFor, eventOrOfficeFor } from "@/lib/core/events/queries/access"
-import { leadGroundOf } from "@/lib/core/events/queries/deadlines"
-import { hasLeadTime, type LeadGround, leadDeadline, worksFor } from "@/lib/core/events/rules/lead-time"
+import { leadContextOf } from "@/lib/core/events/queries/deadlines"
+import { hasLeadTime, type LeadContext, leadDeadline, worksFor } from "@/lib/core/events/rules/lead-time"
 import type { EventHead } from "@/lib/core/events/schema"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
@@ -33,8 +33,8 @@ async function changedTasks(
   ownDays: OwnDays,
   tx: Tx,
 ): Promise<ChangedDeadline[]> {
-  const before = await leadGroundOf(event, tx, meetings)
-  const after: LeadGround = { ...before, ownDays }
+  const before = await leadContextOf(event, tx, meetings)
+  const after: LeadContext = { ...before, ownDays }
   const open = (await taskRecords(event.id, tx)).filter(({ status }) => status !== "DONE")
   const typedDues = await typedDuesOf(event.id, tx)
   const [firstChanged] = Object.keys(differingDays(year, before.ownDays, ownDays))

@@ -6,8 +6,8 @@ import type { Interval } from "@/lib/kernel/interval"
 /** A notice has less than a thousand characters. The rest is room for the page around it. */
 export const LONGEST_NOTICE = 10_000
 
-export const noticeAsk = z.object({ text: z.string().trim().min(1).max(LONGEST_NOTICE) })
-export const removeNoticeAsk = z.object({ year: z.number().int().min(2000).max(2099) })
+export const noticeInput = z.object({ text: z.string().trim().min(1).max(LONGEST_NOTICE) })
+export const removeNoticeInput = z.object({ year: z.number().int().min(2000).max(2099) })
 
 /** The State Council's notice of one year. `unused`: sentences that name a day, and neither give it off nor have it worked. */
 export type HolidayNotice = { readonly year: number; readonly holidays: Holiday[]; readonly unused: readonly string[] }

@@ -1,10 +1,10 @@
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { waitingFor } from "./queries/waiting"
-import type { SettleAsk } from "./schema"
+import type { SettleInput } from "./schema"
 
 /** Presses the button of an item on the actor's own list. The noun's store checks permissions and writes the audit row. */
-export async function settleWaiting(actor: UserActor, { code, id }: SettleAsk, now: Date): Promise<Outcome<null>> {
+export async function settleWaiting(actor: UserActor, { code, id }: SettleInput, now: Date): Promise<Outcome<null>> {
   const item = (await waitingFor(actor, now)).find((waiting) => waiting.code === code && waiting.id === id)
   if (!item?.press) return refuse({ code: "no_such_waiting_item" })
   const settled = await item.press.settle()

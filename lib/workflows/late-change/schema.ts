@@ -73,17 +73,17 @@ const choices = {
   /** Where meetings go, as shown. Empty: to be worked out. */
   places: z.record(idInput, z.object({ from: minute, to: minute, roomId: idInput.nullable() })).default({}),
 }
-export const changeAsk = z.object({ eventId: idInput, happened: whatHappened, ...choices })
-export type ChangeAsk = z.output<typeof changeAsk>
+export const changeInput = z.object({ eventId: idInput, happened: whatHappened, ...choices })
+export type ChangeInput = z.output<typeof changeInput>
 
 /** `shown`: identifies what the user saw. If it would be something else by now, nothing is done. */
-export const confirmChangeAsk = changeAsk.extend({
+export const confirmChangeInput = changeInput.extend({
   shown: z.string().max(64),
   publish: z.boolean().default(true),
   /** Why it has to be published before somebody else has checked it; "" = it waits. */
   ahead: line(500),
 })
-export type ConfirmChange = z.output<typeof confirmChangeAsk>
-export const undoChangeAsk = z.object({ eventId: idInput, changeId: idInput })
+export type ConfirmChange = z.output<typeof confirmChangeInput>
+export const undoChangeInput = z.object({ eventId: idInput, changeId: idInput })
 /** `wrong` "": everything is correct. */
-export const checkAfterAsk = z.object({ versionId: idInput, wrong: line(500) })
+export const checkAfterInput = z.object({ versionId: idInput, wrong: line(500) })

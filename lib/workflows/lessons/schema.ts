@@ -30,6 +30,6 @@ export type Lesson = Proposed & {
 
 const oneLesson = lessonName.extend({ eventId: idInput })
 /** The form of one's own lesson makes up its key, so that sending it twice writes one. */
-export const keepLessonAsk = oneLesson.extend(lessonFields.shape)
-export const decideLessonAsk = oneLesson.extend({ kept: z.boolean() })
-export const carryAsk = z.object({ eventId: idInput, toId: idInput })
+export const keepLessonInput = oneLesson.extend(lessonFields.shape)
+export const decideLessonInput = oneLesson.extend({ kept: z.boolean() })
+export const carryInput = z.object({ eventId: idInput, toId: idInput })

@@ -1,8 +1,8 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 
-export const personAsk = z.object({ eventId: idInput, participationId: idInput })
-export type PersonAsk = z.output<typeof personAsk>
+export const personInput = z.object({ eventId: idInput, participationId: idInput })
+export type PersonInput = z.output<typeof personInput>
 
 /** A file or a print that names a person, or may name them when it was made of a long list. */
 export type HandedOutCopy = {

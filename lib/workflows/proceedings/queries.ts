@@ -4,7 +4,7 @@ import { mayChangeState } from "@/lib/core/meeting-state/policy"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { closedAt, usualEnd } from "@/lib/core/meeting-state/rules"
 import type { TimedMeeting } from "@/lib/core/meeting-state/schema"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -26,12 +26,12 @@ export async function timedMeeting({ eventId, meetingId: id }: MeetingInEvent, t
 }
 
 /** The state of a meeting for its control. Null when the actor may not see the event, and as `timedMeeting`. */
-export async function stateViewFor(actor: Actor, ask: MeetingInEvent, now: Date): Promise<StateView | null> {
-  const access = await eventFor(actor, ask.eventId)
-  const meeting = access && (await timedMeeting(ask, db()))
+export async function stateViewFor(actor: Actor, input: MeetingInEvent, now: Date): Promise<StateView | null> {
+  const access = await eventFor(actor, input.eventId)
+  const meeting = access && (await timedMeeting(input, db()))
   if (!access || !meeting) return null
   return {
-    eventId: ask.eventId,
+    eventId: input.eventId,
     meeting,
     state: await stateOfMeeting(meeting.id),
     zone: access.event.zone,
@@ -48,12 +48,12 @@ type StillOpen = {
 }
 
 /** What all nouns still have open at a meeting. Refusals: no_such_event, not_allowed, meeting_not_held. */
-export async function stillOpenAt(actor: Actor, ask: MeetingInEvent, now: Date): Promise<Outcome<StillOpen>> {
-  const access = await eventFor(actor, ask.eventId)
+export async function stillOpenAt(actor: Actor, input: MeetingInEvent, now: Date): Promise<Outcome<StillOpen>> {
+  const access = await eventFor(actor, input.eventId)
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayChangeState(actor, access.membership)) return refuse({ code: "not_allowed" })
   const { event } = access
-  const meeting = await timedMeeting(ask, db())
+  const meeting = await timedMeeting(input, db())
   if (!meeting) return refuse({ code: "meeting_not_held" })
   const matters = await Promise.all(
     Object.entries(MEETING_STATES).map(async ([name, { stillOpen }]) => {

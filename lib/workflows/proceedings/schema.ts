@@ -3,15 +3,15 @@ import { clockTime, idInput } from "@/lib/core/events/schema"
 import type { MeetingState, TimedMeeting } from "@/lib/core/meeting-state/schema"
 import type { Zone } from "@/lib/kernel/zoned"
 
-export const stillOpenAsk = z.object({ eventId: idInput, meetingId: idInput })
+export const stillOpenInput = z.object({ eventId: idInput, meetingId: idInput })
 
-export const changeStateAsk = z.discriminatedUnion("to", [
-  stillOpenAsk.extend({ to: z.enum(["notBegun", "doorsOpen", "inSession"]) }),
+export const changeStateInput = z.discriminatedUnion("to", [
+  stillOpenInput.extend({ to: z.enum(["notBegun", "doorsOpen", "inSession"]) }),
   /** With a time, a meeting that is closed already gets that one instead. */
-  stillOpenAsk.extend({ to: z.literal("closed"), time: clockTime.optional() }),
-  stillOpenAsk.extend({ to: z.literal("reopened"), reason: z.string().trim().min(2).max(200) }),
+  stillOpenInput.extend({ to: z.literal("closed"), time: clockTime.optional() }),
+  stillOpenInput.extend({ to: z.literal("reopened"), reason: z.string().trim().min(2).max(200) }),
 ])
-export type ChangeStateAsk = z.output<typeof changeStateAsk>
+export type ChangeStateInput = z.output<typeof changeStateInput>
 
 /** What the control of a meeting's state shows. `now` is in milliseconds. */
 export type StateView = {

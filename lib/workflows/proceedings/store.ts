@@ -7,14 +7,14 @@ import type { MeetingState } from "@/lib/core/meeting-state/schema"
 import { writeState } from "@/lib/core/meeting-state/store"
 import { recordWebhooks } from "@/lib/core/webhooks/store/record"
 import { timeAtMeeting } from "@/lib/day/attendance/rules/roll"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import type { RunPress } from "@/lib/day/run-sheet/schema"
 import { takePresses } from "@/lib/day/run-sheet/store/press"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { MEETING_STATES } from "@/lib/workflows/nouns/answers/meeting-state"
 import { timedMeeting } from "./queries"
-import type { ChangeStateAsk } from "./schema"
+import type { ChangeStateInput } from "./schema"
 
 /** Writes a state and tells every noun. */
 async function applyState(change: StateChange): Promise<Outcome<null>> {
@@ -32,13 +32,13 @@ async function applyState(change: StateChange): Promise<Outcome<null>> {
 }
 
 function instantAsked(
-  ask: ChangeStateAsk,
+  input: ChangeStateInput,
   before: MeetingState,
   { event: { zone }, meeting, now }: MeetingNow,
 ): Outcome<number> {
-  if (ask.to !== "closed") return accept(now.getTime())
-  if (ask.time === undefined) return accept(usualEnd(before, meeting, now.getTime()))
-  const typed = timeAtMeeting({ startsAt: meeting.from * 60_000, endsAt: meeting.to * 60_000, zone }, ask.time)
+  if (input.to !== "closed") return accept(now.getTime())
+  if (input.time === undefined) return accept(usualEnd(before, meeting, now.getTime()))
+  const typed = timeAtMeeting({ startsAt: meeting.from * 60_000, endsAt: meeting.to * 60_000, zone }, input.time)
   return typedEnd(typed, meeting, now.getTime())
 }
 
@@ -46,19 +46,19 @@ function instantAsked(
  * Changes the state of a meeting, in one transaction with all that follows from it. A second press for the same state changes
  * nothing. Refusals: meeting_not_held, changed_meanwhile, those of `typedEnd` and `inEventAs`, and those of the nouns.
  */
-export const changeMeetingState = (actor: Actor, ask: ChangeStateAsk, now: Date): Promise<Outcome<null>> =>
-  inEventAs(actor, ask.eventId, mayChangeState, async (tx, event) => {
-    const meeting = await timedMeeting(ask, tx)
+export const changeMeetingState = (actor: Actor, input: ChangeStateInput, now: Date): Promise<Outcome<null>> =>
+  inEventAs(actor, input.eventId, mayChangeState, async (tx, event) => {
+    const meeting = await timedMeeting(input, tx)
     if (!meeting) return refuse({ code: "meeting_not_held" })
     const before = await stateOfMeeting(meeting.id, tx)
-    if (before.phase !== ask.to && !mayFollow(before.phase, ask.to)) return refuse({ code: "changed_meanwhile" })
-    if (before.phase === ask.to && !(ask.to === "closed" && ask.time)) return accept(null)
-    const since = instantAsked(ask, before, { event, meeting, now })
+    if (before.phase !== input.to && !mayFollow(before.phase, input.to)) return refuse({ code: "changed_meanwhile" })
+    if (before.phase === input.to && !(input.to === "closed" && input.time)) return accept(null)
+    const since = instantAsked(input, before, { event, meeting, now })
     if (!since.ok) return since
-    const after = { phase: ask.to, since: since.value, reason: ask.to === "reopened" ? ask.reason : "" }
+    const after = { phase: input.to, since: since.value, reason: input.to === "reopened" ? input.reason : "" }
     return applyState({ tx, actor, event, meeting, now, before, after })
   })
 
 /** Takes presses on a run sheet. Its first step begins the meeting and its last closes it. Refusals: see `takePresses`. */
-export const pressSteps = (actor: Actor, ask: MeetingInEvent, presses: readonly RunPress[], now: Date) =>
-  takePresses(actor, { ...ask, presses, applyState }, now)
+export const pressSteps = (actor: Actor, input: MeetingInEvent, presses: readonly RunPress[], now: Date) =>
+  takePresses(actor, { ...input, presses, applyState }, now)

@@ -2,11 +2,11 @@ import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 
 /** A search from the navigation. `event`: also search its people, meetings and seats. */
-export const searchAsk = z.object({
+export const searchInput = z.object({
   q: z.string().trim().max(60).default(""),
   event: idInput.nullable().catch(null),
   /** "people": only the people of the event. */
   only: z.enum(["people"]).nullable().catch(null),
 })
 
-export type SearchAsk = z.output<typeof searchAsk>
+export type SearchInput = z.output<typeof searchInput>

@@ -68,24 +68,24 @@ export const typedForm = meetingForm.extend({
 })
 
 /** `after`: the meeting whose customs are kept. `bookingId`: the booking whose place it takes. */
-export const holdAsk = meetingForm.extend({ after: someId, bookingId: someId })
-export type HoldAsk = z.output<typeof holdAsk>
+export const holdInput = meetingForm.extend({ after: someId, bookingId: someId })
+export type HoldInput = z.output<typeof holdInput>
 
-export const meetingAsk = z.object({ meetingId: idInput })
-const seen = { ...meetingAsk.shape, revision: z.int32() }
-export const correctAsk = meetingForm.extend(seen)
-export type CorrectAsk = z.output<typeof correctAsk>
-export const callOffAsk = z.object(seen)
-export const bookingAsk = z.object({ bookingId: idInput })
-export const checkerAsk = z.object({ checkerId: someId })
+export const meetingInput = z.object({ meetingId: idInput })
+const seen = { ...meetingInput.shape, revision: z.int32() }
+export const correctInput = meetingForm.extend(seen)
+export type CorrectInput = z.output<typeof correctInput>
+export const callOffInput = z.object(seen)
+export const bookingInput = z.object({ bookingId: idInput })
+export const checkerInput = z.object({ checkerId: someId })
 
 /** `meetingId`, `bookingId`: what the form changes or replaces, which is not in its own way. */
-export const previewAsk = whoFields.extend({
+export const previewInput = whoFields.extend({
   ...typedForm.pick({ day: true, from: true, to: true, endDay: true, roomId: true }).shape,
   meetingId: someId,
   bookingId: someId,
 })
-export type PreviewAsk = z.output<typeof previewAsk>
+export type PreviewInput = z.output<typeof previewInput>
 
-export const addRoomAsk = roomLayout.extend({ name: roomInput.shape.name, venue: z.string().trim().min(1).max(60) })
-export type AddRoomAsk = z.output<typeof addRoomAsk>
+export const addRoomInput = roomLayout.extend({ name: roomInput.shape.name, venue: z.string().trim().min(1).max(60) })
+export type AddRoomInput = z.output<typeof addRoomInput>

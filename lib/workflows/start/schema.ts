@@ -32,34 +32,34 @@ export type RecognisedFile = {
   days: { startsOn: string; endsOn: string } | null
 }
 
-export const fileAsk = z.object({ file: z.instanceof(File) })
-export const hallFileAsk = fileAsk.extend({ sheet: z.number().int().min(0).max(100) })
-export const placeHallAsk = hallFileAsk.extend({ roomId: idInput })
+export const fileInput = z.object({ file: z.instanceof(File) })
+export const hallFileInput = fileInput.extend({ sheet: z.number().int().min(0).max(100) })
+export const placeHallInput = hallFileInput.extend({ roomId: idInput })
 
-export const ordinalAsk = oneEventInput.extend({
+export const ordinalInput = oneEventInput.extend({
   term: eventSettings.shape.term,
   sessionOfTerm: eventSettings.shape.sessionOfTerm.unwrap(),
 })
-export type OrdinalAsk = z.output<typeof ordinalAsk>
+export type OrdinalInput = z.output<typeof ordinalInput>
 
-export const headsAsk = oneEventInput.extend({ ids: z.array(idInput).max(500) })
+export const headsInput = oneEventInput.extend({ ids: z.array(idInput).max(500) })
 
-export const ranksAsk = oneEventInput.extend({
+export const ranksInput = oneEventInput.extend({
   ranks: z.array(z.object({ id: idInput, rank: participantInput.shape.rank })).max(2000),
 })
-export type RanksAsk = z.output<typeof ranksAsk>
+export type RanksInput = z.output<typeof ranksInput>
 
-export const ownersAsk = oneEventInput.extend({
+export const ownersInput = oneEventInput.extend({
   owners: z.array(z.object({ area: z.enum(WORK_AREAS), ownerId: idInput })).max(WORK_AREAS.length),
 })
-export type OwnersAsk = z.output<typeof ownersAsk>
+export type OwnersInput = z.output<typeof ownersInput>
 
-export const staffAsk = oneEventInput.extend(participantInput.pick({ name: true, phone: true }).shape)
-export type StaffAsk = z.output<typeof staffAsk>
+export const staffInput = oneEventInput.extend(participantInput.pick({ name: true, phone: true }).shape)
+export type StaffInput = z.output<typeof staffInput>
 
-export const checkerAsk = oneEventInput.extend(createAccountInput.pick({ loginName: true, displayName: true }).shape)
-export type CheckerAsk = z.output<typeof checkerAsk>
+export const checkerInput = oneEventInput.extend(createAccountInput.pick({ loginName: true, displayName: true }).shape)
+export type CheckerInput = z.output<typeof checkerInput>
 
 /** `again`: a meeting whose seats are arranged anew. Without it, all meetings are seated in which nobody has a seat yet. */
-export const seatsAsk = oneEventInput.extend({ again: idInput.optional() })
-export type SeatsAsk = z.output<typeof seatsAsk>
+export const seatsInput = oneEventInput.extend({ again: idInput.optional() })
+export type SeatsInput = z.output<typeof seatsInput>

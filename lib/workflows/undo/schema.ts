@@ -4,13 +4,13 @@ import type { StepArea, Undoable } from "@/lib/core/undo-steps/schema"
 import type { PlanStep } from "@/lib/seating/rules/steps"
 
 /** `redo`: makes a step again that was taken back. `anyway`: also when some of the removed rows cannot come back. */
-export const turnStepAsk = z.object({
+export const undoOrRedoInput = z.object({
   eventId: idInput,
   stepId: z.string().regex(/^\d{1,18}$/),
   redo: z.boolean().default(false),
   anyway: z.boolean().optional(),
 })
-export type TurnStep = z.output<typeof turnStepAsk>
+export type UndoOrRedoInput = z.output<typeof undoOrRedoInput>
 
 /** The answer to undo and redo. */
 export type Turned = {

@@ -87,35 +87,35 @@ const rhythm = z.object({
   noticeDays,
 })
 export type Rhythm = z.output<typeof rhythm>
-export const rhythmAsk = rhythm.extend({ bodyId: idInput })
+export const rhythmInput = rhythm.extend({ bodyId: idInput })
 
 /** The form of a new line makes up its id and has no revision, so that sending it twice writes one. */
-export const lineAsk = lineFields.extend({
+export const lineInput = lineFields.extend({
   year,
   lineId: z.string().regex(/^[\w-]{5,64}$/),
   revision: revision.optional(),
   parentId: text(64),
 })
-export const oneLineAsk = z.object({ lineId: idInput })
+export const oneLineInput = z.object({ lineId: idInput })
 /** Without `doneOn` the tick is taken back. */
-export const tickAsk = oneLineAsk.extend({
+export const tickInput = oneLineInput.extend({
   doneOn: z.union([z.literal(""), calendarDay]),
   result: text(YEAR_LIMITS.note),
 })
 /** What is left empty comes from the line, and the supervisor is whoever asks. */
-export const followLineAsk = oneLineAsk.extend({
+export const followLineInput = oneLineInput.extend({
   unit: text(YEAR_LIMITS.name),
   supervisorId: text(64),
   deadline: text(60),
 })
-export const adoptAsk = z.object({
+export const adoptInput = z.object({
   year,
   origins: z
     .array(z.string().max(200))
     .max(4 * YEAR_LIMITS.lines)
     .default([]),
 })
-export const planAsk = z.object({
+export const planInput = z.object({
   year,
   revision,
   intro: text(YEAR_LIMITS.intro),
@@ -129,4 +129,7 @@ export const yearView = z.object({
   day: inYears.optional().catch(undefined),
 })
 /** `sheet`: the year on one page. `list`: the lines of a period as a table. */
-export const yearPaperAsk = yearView.extend({ paper: z.enum(["sheet", "list"]).default("list"), format: reportFormat })
+export const yearPaperInput = yearView.extend({
+  paper: z.enum(["sheet", "list"]).default("list"),
+  format: reportFormat,
+})

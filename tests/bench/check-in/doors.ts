@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto"
 import { Agent, request } from "node:http"
 import { must } from "@/lib/cli/demo/must"
-import type { MeetingInEvent, SentEntry } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent, SentEntry } from "@/lib/day/attendance/schema/inputs"
 import type { FeedCursor, RegisterFeed, SyncAnswer } from "@/lib/day/attendance/schema/register"
 import { addDevice, pairDevice } from "@/lib/day/attendance/store/devices"
 import type { UserActor } from "@/lib/kernel/actor"

@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from "vitest"
-import { makeSaveQueue, type SaveDoors } from "@/components/ui/saving/save-queue"
+import { makeSaveQueue, type SaveOptions } from "@/components/ui/saving/save-queue"
 
 /** Steps add a number; the server answers with its revision, or refuses. */
 type Step = { add: number }
 let waiting: { step: Step; answer: (revision: number | null) => void }[] = []
-let doors: SaveDoors<Step, number>
+let doors: SaveOptions<Step, number>
 let read = 0
 
 beforeEach(() => {

@@ -13,7 +13,7 @@ import { conflictChecks } from "@/lib/schedule/conflicts/checks"
 import { seatingChecks } from "@/lib/seating/checks"
 import { buildDocument } from "@/lib/session/documents/rules/build"
 import type { Paper } from "@/lib/session/documents/rules/paper"
-import { DOCUMENT_KINDS, documentAsk } from "@/lib/session/documents/schema"
+import { DOCUMENT_KINDS, documentInput } from "@/lib/session/documents/schema"
 import { changeWords } from "@/lib/session/itineraries/rules/change-words"
 import type { Change } from "@/lib/session/itineraries/schema"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
@@ -136,8 +136,11 @@ describe("nothing is said beside the messages", () => {
     const plan = paperPlan(people, smallHall)
     const t = wordsFor(DEFAULT_LOCALE, "documents")
     const paper: Paper = { plan, version: 3, now: new Date("2027-01-10T06:03:00Z"), locale: DEFAULT_LOCALE, t }
-    const ask = documentAsk.parse({ kind, meeting: "opening" })
-    const built = buildDocument(paper, ask, new Map(people.map(({ id }) => [id, "<svg/>"])), { print: [], remove: [] })
+    const input = documentInput.parse({ kind, meeting: "opening" })
+    const built = buildDocument(paper, input, new Map(people.map(({ id }) => [id, "<svg/>"])), {
+      print: [],
+      remove: [],
+    })
     const texts: string[] = []
     JSON.stringify(built?.data ?? {}, (_, value: unknown) => {
       if (typeof value === "string") texts.push(value)

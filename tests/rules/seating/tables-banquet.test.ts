@@ -16,7 +16,7 @@ import type { SeatingSeat } from "@/lib/seating/schema"
 import { constraints } from "@/lib/seating/schema/constraint"
 import type { TableFinding, TableWish } from "@/lib/seating/schema/table"
 import { tableSettings } from "@/lib/seating/schema/table"
-import { banquetAsk, banquetHall, company, guest } from "../../support/tables/banquet-hall"
+import { banquetHall, banquetInput, company, guest } from "../../support/tables/banquet-hall"
 
 /** Clockwise from the host: the seat before is at his right, the seat after at his left. */
 describe("the order around one table", () => {
@@ -59,31 +59,31 @@ describe("the order around one table", () => {
 
 /** The plan after a search of so many steps, by the names of the seats. */
 function arranged(
-  ask: TablesInput,
+  input: TablesInput,
   steps = 60_000,
 ): { seats: SeatingSeat[]; tableOf: Map<string, string>; hard: number } {
-  const built = buildTables(ask)
+  const built = buildTables(input)
   const found = advanceSearch(compileTables(built.problem), startSearch(built.problem, 1, built.now), steps)
-  const seats = layTables(built, ask.seats, found.best)
-  const tableOfSeat = new Map(ask.geometry.seats.map((seat) => [seat.id, seat.table ?? ""]))
+  const seats = layTables(built, input.seats, found.best)
+  const tableOfSeat = new Map(input.geometry.seats.map((seat) => [seat.id, seat.table ?? ""]))
   return {
     seats,
     tableOf: new Map(seats.map((one) => [one.participationId, tableOfSeat.get(one.seatId) ?? ""])),
     hard: scoreTables(built.problem, found.best).hard,
   }
 }
-const labels = (ask: TablesInput): string[] => ask.geometry.tables.map((table) => table.id)
+const labels = (input: TablesInput): string[] => input.geometry.tables.map((table) => table.id)
 
 describe("a whole banquet", () => {
   test("main table by the list, delegations whole, halal apart, a host at every table", () => {
     const geometry = banquetHall([10, 10, 10, 10])
-    const [main = "", second = ""] = labels(banquetAsk(geometry, []))
+    const [main = "", second = ""] = labels(banquetInput(geometry, []))
     const people = company(36, 9).map((person, n) => ({
       ...person,
       diet: [5, 14, 23].includes(n) ? ("halal" as const) : ("" as const),
     }))
     const vips = ["h", "d", "v1", "v2", "v3", "v4"].map((id) => guest(id, { category: "INVITED" }))
-    const ask = banquetAsk(geometry, [...people.slice(0, 28), ...vips], {
+    const input = banquetInput(geometry, [...people.slice(0, 28), ...vips], {
       settings: {
         host: "h",
         deputyHost: "d",
@@ -91,7 +91,7 @@ describe("a whole banquet", () => {
         diets: [{ tableId: second, diet: "halal" }],
       },
     })
-    const { seats, tableOf, hard } = arranged(ask, 200_000)
+    const { seats, tableOf, hard } = arranged(input, 200_000)
     expect(seats.length).toBe(28 + 6)
     // 25 ordinary guests for two tables of ten: five find no place that keeps everything, and are shown as such.
     expect(hard).toBeGreaterThan(0)
@@ -109,18 +109,18 @@ describe("a whole banquet", () => {
 
   test("all that is asked holds when it can", () => {
     const geometry = banquetHall([10, 10, 10, 10, 6])
-    const [main = "", , , , small = ""] = labels(banquetAsk(geometry, []))
+    const [main = "", , , , small = ""] = labels(banquetInput(geometry, []))
     const people = company(27, 9).map((person, n) => (n % 9 === 8 ? { ...person, diet: "halal" as const } : person))
     const vips = ["h", "v1"].map((id) => guest(id))
     const wishes: TableWish[] = [
       { id: "w1", kind: "together", weight: "hard", people: ["p2", "p11"], tables: [], note: "" },
       { id: "w2", kind: "apart", weight: "hard", people: ["p3", "p4"], tables: [], note: "" },
     ]
-    const ask = banquetAsk(geometry, [...people, ...vips], {
+    const input = banquetInput(geometry, [...people, ...vips], {
       wishes,
       settings: { host: "h", guests: ["v1"], hostEach: "must", diets: [{ tableId: small, diet: "halal" }] },
     })
-    const { seats, tableOf, hard } = arranged(ask, 200_000)
+    const { seats, tableOf, hard } = arranged(input, 200_000)
     expect(hard).toBe(0)
     expect(["p9", "p18", "p27"].map((id) => tableOf.get(id))).toEqual([small, small, small])
     expect([...tableOf.values()].filter((table) => table === small).length).toBe(3)
@@ -149,7 +149,7 @@ describe("a whole banquet", () => {
       ...people.slice(0, 4).map((person, n) => seat(person.id, `0/1/${(n + 2) % 4}`, n === 2)),
       seat("p5", "0/2/3", true),
     ]
-    const after = arranged(banquetAsk(geometry, people, { seats: now, settings: { least: 0 } })).seats
+    const after = arranged(banquetInput(geometry, people, { seats: now, settings: { least: 0 } })).seats
     const moves = movesBetween(now, after)
     expect(moves.map((move) => move.participationId).sort()).toEqual(["p6", "p7", "p8"])
     expect(after.find((one) => one.participationId === "p5")).toMatchObject({ seatId: "0/2/3", locked: true })
@@ -168,16 +168,16 @@ describe("a whole banquet", () => {
         reason: null,
       }),
     )
-    const carried = (ask: TablesInput) => {
-      const built = buildTables(ask)
+    const carried = (input: TablesInput) => {
+      const built = buildTables(input)
       const at = [...built.now.slice(0, 4), ...built.now.slice(8, 16), ...built.now.slice(4, 8)]
       return { built, back: keepTables(compileTables(built.problem), built.now, at), at }
     }
-    const free = carried(banquetAsk(geometry, people, { seats, settings: { least: 0 } }))
+    const free = carried(banquetInput(geometry, people, { seats, settings: { least: 0 } }))
     expect(free.back).toEqual(free.built.now)
     expect(movesBetween(seats, layTables(free.built, seats, free.back))).toEqual([])
     const wish: TableWish = { id: "w", kind: "only", weight: "hard", people: ["p5"], tables: [second], note: "" }
-    const bound = carried(banquetAsk(geometry, people, { seats, wishes: [wish], settings: { least: 0 } }))
+    const bound = carried(banquetInput(geometry, people, { seats, wishes: [wish], settings: { least: 0 } }))
     expect(scoreTables(bound.built.problem, bound.back).hard).toBe(scoreTables(bound.built.problem, bound.at).hard)
   })
 
@@ -192,31 +192,31 @@ describe("a whole banquet", () => {
         reason: null,
       }),
     )
-    const built = buildTables(banquetAsk(geometry, people, { seats }))
+    const built = buildTables(banquetInput(geometry, people, { seats }))
     const at = built.now.map((guest, seat) => (seat === 4 ? 2 : guest))
     expect(movesBetween(seats, layTables(built, seats, at)).map((move) => move.participationId)).toEqual(["p3"])
   })
 
   test("where diets are not known, diet tables are left as they are", () => {
     const geometry = banquetHall([4, 4, 4])
-    const [, second = ""] = labels(banquetAsk(geometry, []))
+    const [, second = ""] = labels(banquetInput(geometry, []))
     const people = company(6, 3)
     const seats: SeatingSeat[] = [{ participationId: "p6", seatId: "0/1/2", locked: false, reason: null }]
-    const ask = banquetAsk(geometry, people, {
+    const input = banquetInput(geometry, people, {
       seats,
       knowsDiets: false,
       settings: { diets: [{ tableId: second, diet: "halal" }] },
     })
-    const { tableOf, hard } = arranged(ask)
+    const { tableOf, hard } = arranged(input)
     expect(hard).toBe(0)
     expect([...tableOf].filter(([, table]) => table === second)).toEqual([["p6", second]])
-    expect(JSON.stringify(buildTables(ask).problem)).not.toContain("halal")
+    expect(JSON.stringify(buildTables(input).problem)).not.toContain("halal")
   })
 
   test("equal input, equal plan; the order of the lists given plays no role for who is with whom", () => {
-    const ask = banquetAsk(banquetHall([6, 6, 6]), company(18, 6))
-    expect(arranged(ask)).toEqual(arranged(ask))
-    expect(arranged(ask).hard).toBe(0)
+    const input = banquetInput(banquetHall([6, 6, 6]), company(18, 6))
+    expect(arranged(input)).toEqual(arranged(input))
+    expect(arranged(input).hard).toBe(0)
   })
 })
 
@@ -238,7 +238,7 @@ describe("what cannot be is said by counting", () => {
     locked: true,
     reason: null,
   })
-  type Over = Parameters<typeof banquetAsk>[2]
+  type Over = Parameters<typeof banquetInput>[2]
   const halal = people.map((person) => ({ ...person, diet: "halal" as const }))
   const cases: [string, Partial<TableFinding>, Over, typeof people?, typeof geometry?][] = [
     ["no tables", { code: "no_tables" }, {}, people, { ...geometry, tables: [] }],
@@ -313,18 +313,18 @@ describe("what cannot be is said by counting", () => {
     ],
   ]
   test.each(cases)("%s", (_, expected, over, guests = people, hall = geometry) => {
-    const ask = banquetAsk(hall, guests, over)
-    const found = tableFindings(ask, buildTables(ask))
+    const input = banquetInput(hall, guests, over)
+    const found = tableFindings(input, buildTables(input))
     expect(found).toContainEqual(expect.objectContaining(expected))
     // The rest is kept: a plan is made all the same, nobody twice, no seat twice.
-    const { seats } = arranged(ask, 3000)
+    const { seats } = arranged(input, 3000)
     expect(new Set(seats.map((one) => one.seatId)).size).toBe(seats.length)
     expect(new Set(seats.map((one) => one.participationId)).size).toBe(seats.length)
   })
 
   test("nothing is found where all is well", () => {
-    const ask = banquetAsk(geometry, people, { settings: { host: "p1" } })
-    expect(tableFindings(ask, buildTables(ask))).toEqual([])
+    const input = banquetInput(geometry, people, { settings: { host: "p1" } })
+    expect(tableFindings(input, buildTables(input))).toEqual([])
   })
 })
 
@@ -389,21 +389,21 @@ describe("the host's seat at the main table", () => {
   const [ring] = tableRings(geometry)
   const atTheHead = (seats: readonly SeatingSeat[]) =>
     seats.find(({ seatId }) => seatId === ring?.seats[ring.host]?.id)?.participationId
-  const findingsOf = (ask: TablesInput) => tableFindings(ask, buildTables(ask))
+  const findingsOf = (input: TablesInput) => tableFindings(input, buildTables(input))
 
   test.each([
     ["only guests are named", { guests: ["p1", "p2", "p3", "p4"] }, "p1"],
     ["the host does not come", { host: "gone", guests: ["p1", "p2", "p3"] }, "p1"],
     ["there is only a deputy host", { deputyHost: "p2", guests: ["p1", "p3", "p4"] }, "p2"],
   ])("goes to the first in order when %s, and the host is asked for", (_, settings, name) => {
-    const ask = banquetAsk(geometry, people, { settings })
-    expect(atTheHead(arranged(ask, 3000).seats)).toBe(name)
-    expect(findingsOf(ask)).toContainEqual({ code: "main_without_host", wishes: [], name })
+    const input = banquetInput(geometry, people, { settings })
+    expect(atTheHead(arranged(input, 3000).seats)).toBe(name)
+    expect(findingsOf(input)).toContainEqual({ code: "main_without_host", wishes: [], name })
   })
 
   test("goes to a host who is named later, although the same people stay at the table", () => {
-    const { seats } = arranged(banquetAsk(geometry, people, { settings: { guests: ["p1", "p2", "p3", "p4"] } }), 3000)
-    const again = banquetAsk(geometry, people, { seats, settings: { host: "p3", guests: ["p1", "p2", "p4"] } })
+    const { seats } = arranged(banquetInput(geometry, people, { settings: { guests: ["p1", "p2", "p3", "p4"] } }), 3000)
+    const again = banquetInput(geometry, people, { seats, settings: { host: "p3", guests: ["p1", "p2", "p4"] } })
     expect(atTheHead(arranged(again, 3000).seats)).toBe("p3")
   })
 
@@ -420,10 +420,10 @@ describe("the host's seat at the main table", () => {
   })
 
   test("a main table without anybody is reported, on its page and by the checks", () => {
-    const ask = banquetAsk(geometry, people)
-    expect(findingsOf(ask)).toEqual([{ code: "main_empty", wishes: [], table: ring?.table.label }])
+    const input = banquetInput(geometry, people)
+    expect(findingsOf(input)).toEqual([{ code: "main_empty", wishes: [], table: ring?.table.label }])
     const seats = [{ participationId: "p1", seatId: "0/1/0", locked: false }]
-    const faults = banquetFaults(tableRings(geometry), { tables: ask.settings, seats }, people, new Set())
+    const faults = banquetFaults(tableRings(geometry), { tables: input.settings, seats }, people, new Set())
     expect(faults.emptyMain).toEqual([ring?.table.label])
   })
 })

@@ -8,14 +8,14 @@ import { bodyIdOf } from "@/lib/cli/demo/office"
 import { type DemoAccess, demoUsers } from "@/lib/cli/demo-data"
 import { bodyLines } from "@/lib/core/directory/queries/body-pages"
 import { unitsPage } from "@/lib/core/directory/queries/units"
-import { directoryView } from "@/lib/core/directory/schema/asks"
+import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { eventsOf } from "@/lib/core/events/queries/list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { bodyAttendance } from "@/lib/day/absence-rules/queries/across"
-import { registersFor } from "@/lib/day/attendance/queries/desk"
+import { registersFor } from "@/lib/day/attendance/queries/page-data"
 import { dutyFor } from "@/lib/day/duty/queries"
-import { troubleFor } from "@/lib/day/incidents/queries"
+import { incidentsPageData } from "@/lib/day/incidents/queries"
 import { materialsOf } from "@/lib/day/materials/queries/materials"
 import { isMissing, isReadable } from "@/lib/day/materials/rules/standing"
 import { meetingsWithSheets } from "@/lib/day/run-sheet/queries/sheets"
@@ -27,7 +27,7 @@ import { yearAtDesk } from "@/lib/deputies/replies/queries/pages"
 import { promisesOf } from "@/lib/deputies/replies/rules/state"
 import { deskPage } from "@/lib/deputies/suggestions/queries/pages"
 import { fallsShort } from "@/lib/deputies/suggestions/rules/signers"
-import { deskView } from "@/lib/deputies/suggestions/schema/asks"
+import { deskView } from "@/lib/deputies/suggestions/schema/inputs"
 import { ledgerPage } from "@/lib/follow-up/follow-up/queries/pages"
 import { ledgerView } from "@/lib/follow-up/follow-up/schema/views"
 import { calendar as busyElsewhere } from "@/lib/integration/neighbours/queries/calendar"
@@ -36,10 +36,10 @@ import { screensFor } from "@/lib/integration/screens/queries/screens"
 import type { Role, UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_ZONE, dayOf } from "@/lib/kernel/zoned"
-import { busesFor, pickUpRequests } from "@/lib/logistics/buses/queries/desk"
+import { busesFor, pickUpRequests } from "@/lib/logistics/buses/queries/page-data"
 import { splitParties } from "@/lib/logistics/buses/rules/propose"
 import { costsFor } from "@/lib/logistics/costs/queries/costs"
-import { lodgingFor } from "@/lib/logistics/lodging/queries/desk"
+import { lodgingFor } from "@/lib/logistics/lodging/queries/page-data"
 import { mealsFor } from "@/lib/logistics/meals/queries/meals"
 import { visitList } from "@/lib/logistics/visits/queries/list"
 import { clock, followClock } from "@/lib/platform/clock"
@@ -47,15 +47,15 @@ import { db } from "@/lib/platform/db"
 import { appointmentsFor, closuresFor } from "@/lib/schedule/bookings/queries/appointments"
 import { pendingApprovals } from "@/lib/schedule/bookings/queries/approvals"
 import { roomsWeek } from "@/lib/schedule/bookings/queries/week"
-import { printDesk } from "@/lib/session/documents/queries/desk"
+import { printPageData } from "@/lib/session/documents/queries/page-data"
 import { lettersFor } from "@/lib/session/letters/queries"
 import { myTasks } from "@/lib/session/tasks/queries/tasks"
 import { callListFor } from "@/lib/session/unit-receipts/queries/calls"
 import { roundsPage } from "@/lib/veterans/queries/pages"
-import { archiveDesk } from "@/lib/workflows/archive/queries/desk"
+import { archivePageData } from "@/lib/workflows/archive/queries/page-data"
 import { beginGathering } from "@/lib/workflows/archive/store/archive"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { standingOfYear } from "@/lib/workflows/year/queries/lines"
@@ -113,7 +113,7 @@ test("the office's pages have something to show", async () => {
     duty: (await dutyFor(actor, OFFICE_ID, now))?.facts.shifts.filter(({ takenAt }) => takenAt !== null),
     statements: (await statementsFor(actor, {}, now))?.statements,
     cars: (await boardFor(actor, workingDayAfter(dayOf(now, DEFAULT_ZONE), 1), now, ""))?.plan.requests,
-    plans: (await troubleFor(actor, OFFICE_ID, now))?.plans,
+    plans: (await incidentsPageData(actor, OFFICE_ID, now))?.plans,
     followUp: (await ledgerPage(actor, ledgerView.parse({}), now))?.list.rows,
     promises: (await yearAtDesk(actor, 2026, now))?.handlings.flatMap(promisesOf).filter(({ carriedTo }) => carriedTo),
     checkUps: (await roundsPage(actor, 1, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
@@ -163,7 +163,7 @@ test("last year's session has all its records, and the coming one is in preparat
       calls: (await callListFor(actor, id, null, now))?.rows,
       runSheets: (await meetingsWithSheets(id)).filter(({ runSheet }) => runSheet),
       duty: (await dutyFor(actor, id, now))?.facts.shifts.filter(({ holderId }) => holderId),
-      plans: (await troubleFor(actor, id, now))?.plans,
+      plans: (await incidentsPageData(actor, id, now))?.plans,
     }
     for (const [page, rows] of Object.entries(pages))
       expect.soft(rows?.length, `${page} ${startsOn}`).toBeGreaterThan(0)
@@ -174,8 +174,8 @@ test("last year's session has all its records, and the coming one is in preparat
   expect.soft(meetings.map(({ state }) => state.phase)).toEqual(["closed", "closed", "closed"])
   const voting = await votingFor(actor, { eventId, meetingId: must("closing", meetings[2]).id }, now)
   expect.soft(voting).toMatchObject({ elections: [{ state: "announced" }], votes: [{ figures: { abstain: 1 } }] })
-  expect.soft((await troubleFor(actor, eventId, now))?.incidents).toHaveLength(1)
-  expect.soft((await printDesk(actor, eventId, "latest"))?.prints).toHaveLength(2)
+  expect.soft((await incidentsPageData(actor, eventId, now))?.incidents).toHaveLength(1)
+  expect.soft((await printPageData(actor, eventId, "latest"))?.prints).toHaveLength(2)
   expect.soft((await changesOf(actor, eventId))?.changes).toMatchObject([{ version: { status: "PUBLISHED" } }])
   expect.soft(await db().task.count({ where: { eventId, status: { not: "DONE" } } })).toBe(0)
   // The same people, and not a second copy of each.
@@ -206,7 +206,7 @@ test("this year has a plan, and last year's session is archived whole as PDF/A",
   expect([...states].sort()).toEqual(["arranged", "done", "overdue", "planned"])
   const [, { id: eventId }] = await eventsOf(actor, false)
   must("archive", await beginGathering(actor, { eventId }, now))
-  const desk = await archiveDesk(actor, eventId, { now, locale: "zh-CN" })
+  const desk = await archivePageData(actor, eventId, { now, locale: "zh-CN" })
   expect([desk.pending, desk.items.filter(({ form }) => form !== "archival")]).toEqual([[], []])
   const nouns = desk.items.map(({ key }) => key.split(" ")[0])
   expect(nouns).toEqual(

@@ -52,17 +52,17 @@ describe("requirements of a plan", () => {
     const seat = taken.find((one) => one.participationId === observer)?.seatId ?? ""
     const where = { seats: [seat] }
     const away = constraint.parse({ id: "away", kind: "keepOut", who: { people: [observer] }, where, note: "正对立柱" })
-    const ask = { eventId: own.eventId, planId, seen: digest, constraints: [...constraints, away] }
-    expect(code(await setConstraints(stranger, ask))).toBe("no_such_event")
-    expect(code(await setConstraints(own.organiser, { ...ask, planId: "nothing" }))).toBe("no_such_plan")
-    expect(code(await setConstraints(own.organiser, ask))).toBe("ok")
+    const input = { eventId: own.eventId, planId, seen: digest, constraints: [...constraints, away] }
+    expect(code(await setConstraints(stranger, input))).toBe("no_such_event")
+    expect(code(await setConstraints(own.organiser, { ...input, planId: "nothing" }))).toBe("no_such_plan")
+    expect(code(await setConstraints(own.organiser, input))).toBe("ok")
     const entry = await db().auditEntry.findFirst({ where: { action: "seating.constraints" } })
     expect(JSON.stringify(entry?.after)).toContain("正对立柱")
 
     const page = await seatingPlanFor(own.organiser, own.eventId, own.plenary)
     const broken = page?.plan?.findings.filter((one) => one.code === "constraint_broken")
     expect(broken).toMatchObject([
-      { severity: "blocksPublishing", number: ask.constraints.length, kind: "keepOut", people: 1 },
+      { severity: "blocksPublishing", number: input.constraints.length, kind: "keepOut", people: 1 },
     ])
     expect(code(await again())).toBe("ok")
     const after = await pageOf()
@@ -74,16 +74,16 @@ describe("requirements of a plan", () => {
     const { constraints, digest } = await pageOf()
     const lone = constraint.parse({ id: "lone-9", kind: "noLoneSeat", note: "甲" })
     const voting = constraint.parse({ id: "voting-9", kind: "votingSeats", note: "乙" })
-    const ask = { eventId: own.eventId, planId, seen: digest }
+    const input = { eventId: own.eventId, planId, seen: digest }
     const both = await Promise.all([
-      setConstraints(own.organiser, { ...ask, constraints: [...constraints, lone] }),
-      setConstraints(own.organiser, { ...ask, constraints: [...constraints, voting] }),
+      setConstraints(own.organiser, { ...input, constraints: [...constraints, lone] }),
+      setConstraints(own.organiser, { ...input, constraints: [...constraints, voting] }),
     ])
     expect(both.map(code).sort()).toEqual(["constraints_changed_meanwhile", "ok"])
     const after = await pageOf()
     expect(after.constraints.slice(0, -1)).toEqual(constraints)
     const late = both[0]?.ok ? voting : lone
-    const again = { ...ask, seen: after.digest, constraints: [...after.constraints, late] }
+    const again = { ...input, seen: after.digest, constraints: [...after.constraints, late] }
     expect(code(await setConstraints(own.organiser, again))).toBe("ok")
     expect((await pageOf()).constraints.map(({ note }) => note)).toEqual(expect.arrayContaining(["甲", "乙"]))
   })
@@ -115,21 +115,21 @@ describe("requirements of a plan", () => {
       who: { categories: ["OBSERVER"] },
       where: { seats: [free?.id] },
     })
-    const ask = { eventId: own.eventId, planId, seen: digest, constraints: [...constraints, tight] }
-    expect(code(await setConstraints(own.organiser, ask))).toBe("ok")
+    const input = { eventId: own.eventId, planId, seen: digest, constraints: [...constraints, tight] }
+    expect(code(await setConstraints(own.organiser, input))).toBe("ok")
     const after = await preview()
     expect(after?.verdicts.filter((one) => !one.holds)).toMatchObject([{ constraintId: "tight", hard: true }])
     expect(after?.infeasible).toMatchObject({ constraintIds: ["tight"], fact: { code: "too_few_seats", seats: 1 } })
     expect(await preview()).toEqual(after)
-    const restored = await setConstraints(own.organiser, { ...ask, seen: (await pageOf()).digest, constraints })
+    const restored = await setConstraints(own.organiser, { ...input, seen: (await pageOf()).digest, constraints })
     expect(code(restored)).toBe("ok")
   })
 
   it("clearing the plan gives up the reserves as well", async () => {
     const { constraints, digest } = await pageOf()
     const kept = constraint.parse({ id: "kept", kind: "reserve", seats: 1 })
-    const ask = { eventId: own.eventId, planId, seen: digest, constraints: [...constraints, kept] }
-    expect(code(await setConstraints(own.organiser, ask))).toBe("ok")
+    const input = { eventId: own.eventId, planId, seen: digest, constraints: [...constraints, kept] }
+    expect(code(await setConstraints(own.organiser, input))).toBe("ok")
     expect(code(await again())).toBe("ok")
     const plan = async () => (await seatingPlanFor(own.organiser, own.eventId, own.plenary))?.plan
     expect((await plan())?.reserves.length).toBeGreaterThan(0)

@@ -44,10 +44,10 @@ describe("what others did meanwhile", () => {
     const before = await page()
     const [one, two] = before.seats.filter((seat) => seat.seatId.startsWith("0/5/"))
     if (!one || !two) throw new Error("row 6 is empty")
-    const ask = { eventId: own.eventId, planId }
-    const locked = await setLocked(own.organiser, { ...ask, participationIds: [one.participationId], locked: true })
+    const input = { eventId: own.eventId, planId }
+    const locked = await setLocked(own.organiser, { ...input, participationIds: [one.participationId], locked: true })
     expect(locked).toMatchObject({ ok: true, value: { changed: 1, revision: before.revision + 1 } })
-    await setLocked(own.organiser, { ...ask, participationIds: [one.participationId], locked: false })
+    await setLocked(own.organiser, { ...input, participationIds: [one.participationId], locked: false })
     const quiet = await heard(before.cursor)
     expect(quiet).toMatchObject({ revision: before.revision + 2, others: [] })
 
@@ -55,7 +55,7 @@ describe("what others did meanwhile", () => {
       { participationId: one.participationId, from: one.seatId, to: two.seatId, reason: null },
       { participationId: two.participationId, from: two.seatId, to: one.seatId, reason: null },
     ]
-    expect(await applyMoves(colleague, { ...ask, moves })).toMatchObject({
+    expect(await applyMoves(colleague, { ...input, moves })).toMatchObject({
       ok: true,
       value: { moved: 2, revision: before.revision + 3 },
     })

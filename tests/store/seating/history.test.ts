@@ -134,15 +134,15 @@ describe("seats of earlier sessions from a spreadsheet", () => {
     await db().seatHistory.deleteMany({ where: { term: "第十九届" } })
     const shown = await preview()
     expect(shown.rows.map(({ status }) => status)).toEqual(["create"])
-    const ask = { eventId: at.eventId, file: first, choices: null, digest: shown.digest }
-    expect(await confirmHistory(at.organiser, ask)).toMatchObject({ ok: true, value: { written: 1, errors: 0 } })
+    const input = { eventId: at.eventId, file: first, choices: null, digest: shown.digest }
+    expect(await confirmHistory(at.organiser, input)).toMatchObject({ ok: true, value: { written: 1, errors: 0 } })
     expect(await db().seatHistory.findMany({ select: { row: true, rows: true, fromCentre: true } })).toEqual([
       { row: 3, rows: 12, fromCentre: -1 },
     ])
-    expect(code(await confirmHistory(at.organiser, ask))).toBe("import_changed_meanwhile")
+    expect(code(await confirmHistory(at.organiser, input))).toBe("import_changed_meanwhile")
     const again = await preview()
     expect(again.rows.map(({ status }) => status)).toEqual(["unchanged"])
-    expect(code(await confirmHistory(at.organiser, { ...ask, digest: again.digest }))).toBe("nothing_to_import")
+    expect(code(await confirmHistory(at.organiser, { ...input, digest: again.digest }))).toBe("nothing_to_import")
     expect(await db().auditEntry.count({ where: { action: "seating.import_history" } })).toBe(1)
   })
 

@@ -4,7 +4,7 @@ import { db } from "@/lib/platform/db"
 import { rostrumAlarm } from "@/lib/seating/queries/release"
 import { applyMoves } from "@/lib/seating/store/move"
 import { checkRelease, returnRelease, submitRelease, withdrawRelease } from "@/lib/seating/store/release"
-import { releaseDesk } from "@/lib/session/documents/queries/release-desk"
+import { releasePageData } from "@/lib/session/documents/queries/release-page-data"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
 import { approveRelease } from "@/lib/workflows/publishing/store/release"
@@ -54,7 +54,7 @@ const move = async (name: string, from: string, to: string) =>
     }),
   )
 const desk = (from: never | null = null, to: never | null = null) =>
-  releaseDesk(session.checker, session.eventId, session.opening, { from, to, order: "fromLeft" })
+  releasePageData(session.checker, session.eventId, session.opening, { from, to, order: "fromLeft" })
 
 describe("a release of the seats", () => {
   it("goes from its author over another person to approval, and leaves a row for every step", async () => {
@@ -231,9 +231,9 @@ describe("the sign-off page", () => {
   })
 
   it("does not exist for people of another event", async () => {
-    const ask = { from: null, to: null, order: "fromLeft" as const }
-    expect(await releaseDesk(session.outsider, session.eventId, session.opening, ask)).toBeNull()
-    expect(await releaseDesk(session.checker, session.eventId, session.debate, ask)).toBeNull()
+    const input = { from: null, to: null, order: "fromLeft" as const }
+    expect(await releasePageData(session.outsider, session.eventId, session.opening, input)).toBeNull()
+    expect(await releasePageData(session.checker, session.eventId, session.debate, input)).toBeNull()
   })
 })
 

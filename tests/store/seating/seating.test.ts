@@ -10,7 +10,7 @@ import { copyPlan } from "@/lib/seating/store/copy"
 import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
 import { createAndArrangePlan, createPlan } from "@/lib/seating/store/plan"
-import { turnStep } from "@/lib/workflows/undo/store/turn"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { freshDatabase } from "@/tests/support/database"
 import { code, type Session, session, user } from "./session"
 
@@ -86,7 +86,7 @@ describe("a plan from the first step to the last", () => {
       const done = await applyMoves(own.organiser, ask(moves))
       expect((await planOf(own.plenary)).seats).not.toEqual(before)
       const stepId = (done.ok && done.value.made?.step.id) || ""
-      expect(code(await turnStep(own.organiser, { eventId: own.eventId, stepId, redo: false }))).toBe("ok")
+      expect(code(await undoOrRedo(own.organiser, { eventId: own.eventId, stepId, redo: false }))).toBe("ok")
       expect((await planOf(own.plenary)).seats).toEqual(before)
     }
     const entry = await db().auditEntry.findFirst({

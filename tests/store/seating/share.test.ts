@@ -113,8 +113,8 @@ describe("two plenaries that share their hall", () => {
     const view = await lateChangeFor(own.organiser, own.eventId, own.second, change)
     expect(view?.sharedWith).toBe("第一次全体会议")
     expect(view?.proposals).toEqual([])
-    const ask = { eventId: own.eventId, planId: follower, change, method: "closeUp" as const, shown: [] }
-    expect(code(await applyChange(own.organiser, ask))).toBe("hall_shared")
+    const input = { eventId: own.eventId, planId: follower, change, method: "closeUp" as const, shown: [] }
+    expect(code(await applyChange(own.organiser, input))).toBe("hall_shared")
   })
 
   it("who does not come to this meeting alone leaves their seat empty here, whatever happens there, and comes back", async () => {
@@ -129,8 +129,8 @@ describe("two plenaries that share their hall", () => {
     const [best] = view?.proposals ?? []
     expect(best?.cards).toEqual([{ participationId: id, from: seatId, to: null }])
     const shown = [...(best?.cards ?? [])]
-    const ask = { eventId: own.eventId, planId: follower, change, method: "recommended" as const, shown }
-    expect(code(await applyChange(own.organiser, ask))).toBe("ok")
+    const input = { eventId: own.eventId, planId: follower, change, method: "recommended" as const, shown }
+    expect(code(await applyChange(own.organiser, input))).toBe("ok")
     expect((await seats(own.plenary)).get(id)).toBe(seatId)
     expect((await seats(own.second)).has(id)).toBe(false)
     expect((await plan(own.second)).away).toEqual([id])
@@ -160,8 +160,8 @@ describe("two plenaries that share their hall", () => {
     const change = lateChange.parse({ absent: [id], broken: [seatId] })
     const view = await lateChangeFor(own.organiser, own.eventId, own.second, change)
     const shown = [...(view?.proposals.find((one) => one.method === "leaveGap")?.cards ?? [])]
-    const ask = { eventId: own.eventId, planId: follower, change, method: "leaveGap" as const, shown }
-    expect(code(await applyChange(own.organiser, ask))).toBe("ok")
+    const input = { eventId: own.eventId, planId: follower, change, method: "leaveGap" as const, shown }
+    expect(code(await applyChange(own.organiser, input))).toBe("ok")
     const state = await plan(own.second)
     expect(state.closed).toEqual([seatId])
     expect(code(await move(follower, id, null, seatId))).toBe("seat_blocked")

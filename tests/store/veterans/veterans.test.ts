@@ -17,7 +17,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { stampOf } from "@/lib/kernel/zoned"
 import { db, inTransaction } from "@/lib/platform/db"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { installation } from "@/lib/veterans/queries/dead-on-list"
 import { previewRoll } from "@/lib/veterans/queries/import"
@@ -26,8 +26,8 @@ import { rollPage, roundPage, veteranPage } from "@/lib/veterans/queries/pages"
 import { veteransOf } from "@/lib/veterans/queries/roll"
 import { waiting } from "@/lib/veterans/queries/waiting"
 import { tallyOf } from "@/lib/veterans/rules/lines"
-import { arrangeStopAsk, roundAsk, teamDeed, USUAL_ROUND, veteranPaperAsk } from "@/lib/veterans/schema/round"
-import { deathAsk, rollView, veteranAsk } from "@/lib/veterans/schema/veteran"
+import { arrangeStopInput, roundInput, teamDeed, USUAL_ROUND, veteranPaperInput } from "@/lib/veterans/schema/round"
+import { deathInput, rollView, veteranInput } from "@/lib/veterans/schema/veteran"
 import { recordDeath, takeBackDeath } from "@/lib/veterans/store/deaths"
 import { lookAtHealth, saveHealth, saveHealthReaders } from "@/lib/veterans/store/health"
 import { importRoll } from "@/lib/veterans/store/import"
@@ -70,10 +70,10 @@ const statuses = async (text: string, actor = keeper) =>
 const named = async (name: string) => (await veteransOf(db(), { name }))[0]
 const idOf = async (name: string): Promise<string> => (await named(name)).personId
 const tally = async (roundId: string, now = NOW) => tallyOf((await roundPage(keeper, roundId, now)).lines)
-const paper = async (ask: object) =>
-  textInFile(accepted(await printVeteranPaper(keeper, veteranPaperAsk.parse(ask), when)).bytes)
+const paper = async (input: object) =>
+  textInFile(accepted(await printVeteranPaper(keeper, veteranPaperInput.parse(input), when)).bytes)
 const dies = async (name: string, more = {}) =>
-  accepted(await recordDeath(keeper, deathAsk.parse({ personId: await idOf(name), day: "2027-01-04", ...more }), NOW))
+  accepted(await recordDeath(keeper, deathInput.parse({ personId: await idOf(name), day: "2027-01-04", ...more }), NOW))
 /** The requests for cars that stand, by rider. */
 const rides = async () =>
   Object.fromEntries(
@@ -84,7 +84,7 @@ const rides = async () =>
   )
 
 async function makeRound(kind: "festival" | "checkUp", title: string) {
-  const ask = roundAsk.parse({
+  const input = roundInput.parse({
     ...USUAL_ROUND[kind],
     kind,
     title,
@@ -92,7 +92,7 @@ async function makeRound(kind: "festival" | "checkUp", title: string) {
     untilDay: "2027-01-11",
     destination: "县医院",
   })
-  const { roundId } = accepted(await saveRound(keeper, ask, NOW))
+  const { roundId } = accepted(await saveRound(keeper, input, NOW))
   expect(codeOf(await shareOutRound(keeper, { roundId, anew: false }, NOW))).toBe("round_without_teams")
   accepted(await saveTeam(keeper, { roundId, teamId: "", name: "第1组", others: "", leaderIds: [leaderId] }, NOW))
   accepted(await shareOutRound(keeper, { roundId, anew: false }, NOW))
@@ -146,7 +146,7 @@ test("an office's list is read whole without the dead, and neither it nor the ex
   })
   expect(await statuses(LIST)).toEqual(["unchanged", "unchanged", "unchanged", "unchanged", "skipped", "skipped"])
   const { bytes } = accepted(
-    await printVeteranPaper(keeper, veteranPaperAsk.parse({ paper: "roll", format: "xlsx" }), when),
+    await printVeteranPaper(keeper, veteranPaperInput.parse({ paper: "roll", format: "xlsx" }), when),
   )
   const again = accepted(await previewRoll(keeper, { file: { name: "名册.xlsx", bytes }, choices: null }, NOW))
   expect(again.rows.map(({ status }) => status)).toEqual(Array(4).fill("unchanged"))
@@ -218,7 +218,7 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
   const refusal = { roundId, personId: await idOf("钱秀英"), note: "在外地" }
   accepted(await markStop(keeper, { ...refusal, was: "", result: "declined" }, NOW))
   expect(codeOf(await markStop(keeper, { ...refusal, was: "", result: "visited" }, NOW))).toBe("stop_changed")
-  const move = arrangeStopAsk.parse({
+  const move = arrangeStopInput.parse({
     roundId,
     teamId,
     personId: await idOf("李守信"),
@@ -226,7 +226,7 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
     time: "08:10",
   })
   accepted(await arrangeStop(keeper, move, NOW))
-  accepted(await saveVeteran(keeper, veteranAsk.parse({ ...(await named("李守信")), address: "滨河小区2栋" }), NOW))
+  accepted(await saveVeteran(keeper, veteranInput.parse({ ...(await named("李守信")), address: "滨河小区2栋" }), NOW))
   await paper({ paper: "routes", round: roundId })
   const his = (await requestsOfOrigin(db(), "round")).find(({ riders }) => riders[0].name === "赵德厚")
   await dies("赵德厚", { spouseName: "孙玉兰" })
@@ -300,7 +300,7 @@ test("a phone's entries count once, a wish is a task of the responsible person, 
   accepted(await closeRound(keeper, { roundId }, NOW))
   expect((await ownRounds(link, NOW)).wishes).toHaveLength(4)
   expect(await send("c", { ...visit, was: "visited", result: "" })).toBe("round_closed")
-  accepted(await saveVeteran(keeper, veteranAsk.parse({ name: "新同志", sex: "" }), NOW))
+  accepted(await saveVeteran(keeper, veteranInput.parse({ name: "新同志", sex: "" }), NOW))
   expect(await tally(roundId)).toEqual({ roll: 4, visited: 1, arranged: 3, declined: 0, missing: 0 })
   accepted(await reopenRound(keeper, { roundId }, NOW))
   expect(await tally(roundId)).toMatchObject({ roll: 5, missing: 1 })
@@ -337,8 +337,8 @@ test("a death stops the messages that wait, new notices and name cards, until it
     return addresses
   }
   const cards = async () => {
-    const ask = documentAsk.parse({ kind: "name-cards", meeting: opening, format: "xlsx" })
-    return (await textInFile(accepted(await printDocument(keeper, eventId, ask, when)).bytes)).replace(/\s/g, "")
+    const input = documentInput.parse({ kind: "name-cards", meeting: opening, format: "xlsx" })
+    return (await textInFile(accepted(await printDocument(keeper, eventId, input, when)).bytes)).replace(/\s/g, "")
   }
   const { email } = await db().person.findUniqueOrThrow({ where: { id: personId } })
 

@@ -48,7 +48,7 @@ export const otherInputs: Record<string, Trial> = {
     mayRefuse: ["change_looks_different"],
   },
   checkAfterAction: { input: { versionId, wrong: "" }, allowedFor: ["checker"], mayRefuse: ["not_urgent"] },
-  turnStepAction: { input: { eventId, stepId: "1" }, mayRefuse: ["no_such_step"] },
+  undoOrRedoAction: { input: { eventId, stepId: "1" }, mayRefuse: ["no_such_step"] },
   turnSeatsAction: { input: { eventId, stepId: "1" }, mayRefuse: ["no_such_step"] },
   undoChangeAction: { input: { eventId, changeId: versionId }, mayRefuse: ["no_such_change"] },
   confirmUrgentAction: { input: { versionId }, allowedFor: ["checker"], mayRefuse: ["not_urgent"] },

@@ -2,7 +2,7 @@ import { Ajv2020 } from "ajv/dist/2020"
 import addFormats from "ajv-formats"
 import { expect } from "vitest"
 import { DELETE, GET, PATCH, POST, PUT } from "@/app/api/v1/[...path]/route"
-import { createTokenAsk } from "@/lib/integration/tokens/schema"
+import { createTokenInput } from "@/lib/integration/tokens/schema"
 import { createToken } from "@/lib/integration/tokens/store/tokens"
 import type { UserActor } from "@/lib/kernel/actor"
 import { descriptionText } from "@/lib/workflows/api/store/description"
@@ -55,7 +55,7 @@ export async function call(
 export const outcomeOf = ({ status, body }: Answered): string => (status < 400 ? `${status}` : `${status} ${body.code}`)
 
 export async function tokenOf(actor: UserActor, rights: object = { writes: true }, now = new Date()): Promise<string> {
-  const made = await createToken(actor, actor.id, createTokenAsk.parse({ name: "test", ...rights }), now)
+  const made = await createToken(actor, actor.id, createTokenInput.parse({ name: "test", ...rights }), now)
   if (!made.ok) throw new Error(made.refusal.code)
   return made.value.token
 }

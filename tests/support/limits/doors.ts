@@ -3,7 +3,7 @@ import { FORMS } from "@/app/p/[link]/forms/forms"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { schemaOf } from "@/lib/platform/input"
 import { BODY_SECONDS } from "@/lib/platform/request-body"
-import { doorOf } from "@/lib/platform/route"
+import { limitsOf } from "@/lib/platform/route"
 import { discoverActions } from "../actions/discover"
 import { discoverRoutes } from "../routes/discover"
 import { type InputLimit, n, size } from "./table"
@@ -12,7 +12,7 @@ import { type InputLimit, n, size } from "./table"
 export async function postLimits(): Promise<InputLimit[]> {
   const posts = (await discoverRoutes()).filter(({ method }) => method !== "GET" && method !== "HEAD")
   return posts.map(({ name, run }) => {
-    const { bytes = 0, seconds = BODY_SECONDS } = doorOf(run) ?? {}
+    const { bytes = 0, seconds = BODY_SECONDS } = limitsOf(run) ?? {}
     return { input: `\`${name}\``, size: size(bytes), rate: `all of it within ${seconds} s` }
   })
 }

@@ -1,6 +1,6 @@
 import { must } from "@/lib/cli/demo/must"
 import { saveNote } from "@/lib/day/materials/store/notes"
-import { boardingDeed } from "@/lib/logistics/buses/schema/asks"
+import { boardingDeed } from "@/lib/logistics/buses/schema/inputs"
 import { markBoarding } from "@/lib/logistics/buses/store/boarding"
 import { costsFor } from "@/lib/logistics/costs/queries/costs"
 import { figuresMark } from "@/lib/logistics/costs/rules/sums"

@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs"
 import path from "node:path"
 import { must } from "@/lib/cli/demo/must"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { absencesFor } from "@/lib/day/absence-rules/queries/desk"
+import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { NOT_BEGUN } from "@/lib/day/run-sheet/rules/run"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
-import { changeAsk } from "@/lib/workflows/late-change/schema"
+import { changeInput } from "@/lib/workflows/late-change/schema"
 import { pressSteps } from "@/lib/workflows/proceedings/store"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
@@ -72,7 +72,7 @@ export async function makePreparations(session: SmallSession): Promise<void> {
     eventId,
     happened: { what: "leave", who: idOf("魏雅瑶"), scope: "event", reason: "出差", approvedBy: "秘书长" },
   }
-  const worked = await workOut(await eventOf(session), changeAsk.parse(change), clock.now())
+  const worked = await workOut(await eventOf(session), changeInput.parse(change), clock.now())
   await act("confirmChange", { ...change, shown: worked?.shown, publish: false })
 
   const file = new File([readFileSync(path.join(INPUTS, "attendance.csv"))], "考勤.csv")

@@ -41,7 +41,7 @@ export const company = (count: number, size: number): TablePerson[] =>
     guest(`p${n + 1}`, { groupId: `g${Math.floor(n / size) + 1}`, leads: n % size === 0 }),
   )
 
-export const banquetAsk = (
+export const banquetInput = (
   geometry: HallGeometry,
   people: readonly TablePerson[],
   over: Partial<Omit<TablesInput, "settings">> & { settings?: Partial<TableSettings> } = {},

@@ -14,34 +14,34 @@ export const updateAccountAction = formAction("account.update", updateAccountInp
 export const resetPasswordAction = formAction(
   "account.reset_password",
   oneAccountInput,
-  (actor, ask) => resetPassword(actor, ask.userId),
+  (actor, input) => resetPassword(actor, input.userId),
   refresh,
 )
 
 export const setDisabledAction = formAction(
   "account.disable",
   oneAccountInput.extend({ disabled: z.boolean() }),
-  (actor, ask) => setDisabled(actor, ask.userId, ask.disabled),
+  (actor, input) => setDisabled(actor, input.userId, input.disabled),
   refresh,
 )
 
 export const unlockAccountAction = formAction(
   "account.unlock",
   oneAccountInput,
-  (actor, ask) => unlockAccount(actor, ask.userId),
+  (actor, input) => unlockAccount(actor, input.userId),
   refresh,
 )
 
 export const resetSecondFactorAction = formAction(
   "account.reset_second_factor",
   oneAccountInput,
-  (actor, ask) => resetSecondFactor(actor, ask.userId),
+  (actor, input) => resetSecondFactor(actor, input.userId),
   refresh,
 )
 
 export const endSessionsAction = formAction(
   "account.end_sessions",
   oneAccountInput,
-  (actor, ask) => endSessions(actor, ask.userId),
+  (actor, input) => endSessions(actor, input.userId),
   refresh,
 )

@@ -1,19 +1,19 @@
 "use server"
 import { refresh } from "next/cache"
 import { failureWords } from "@/lib/core/channels/rules"
-import { saveChannelAsk, testChannelAsk } from "@/lib/core/channels/schema"
+import { saveChannelInput, testChannelInput } from "@/lib/core/channels/schema"
 import { saveChannel, testChannel } from "@/lib/core/channels/store"
 import { refuse } from "@/lib/kernel/outcome"
 import { timedAction } from "@/lib/platform/action"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 
-export const saveChannelAction = timedAction("channel.update", saveChannelAsk, saveChannel, refresh)
+export const saveChannelAction = timedAction("channel.update", saveChannelInput, saveChannel, refresh)
 export const testChannelAction = timedAction(
   "channel.send",
-  testChannelAsk,
-  async (actor, ask) => {
-    const tested = await testChannel(actor, ask)
+  testChannelInput,
+  async (actor, input) => {
+    const tested = await testChannel(actor, input)
     if (tested.ok || tested.refusal.code !== "channel_failed") return tested
     const reason = failureWords(String(tested.refusal.reason), wordsFor(await currentLocale(), "channels"))
     return refuse({ code: "channel_failed", reason })

@@ -8,13 +8,13 @@ import { SelectField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
-import type { OfficerDesk } from "@/lib/core/accounts/queries/officers"
+import type { OfficerPageData } from "@/lib/core/accounts/queries/officers"
 import type { Officers } from "@/lib/core/accounts/schema/officers"
 import { OFFICERS } from "@/lib/kernel/actor"
 import { setOfficersAction } from "./actions"
 
 /** 三员分设: divides the administration among three accounts, or hands a part over. */
-export function OfficersPanel({ desk }: { desk: OfficerDesk }) {
+export function OfficersPanel({ pageData }: { pageData: OfficerPageData }) {
   const t = useTranslations("accounts.officers")
   const roles = useTranslations("shell")
   const words = useRefusalWords()
@@ -37,7 +37,7 @@ export function OfficersPanel({ desk }: { desk: OfficerDesk }) {
   }
   return (
     <Panel title={t("title")} padded className="mt-4 max-w-3xl">
-      <p className="mt-0 mb-4 text-[14px] text-ink-2">{t(desk.holders ? "leadOn" : "leadOff")}</p>
+      <p className="mt-0 mb-4 text-[14px] text-ink-2">{t(pageData.holders ? "leadOn" : "leadOff")}</p>
       <form id={form} onSubmit={submit} className="grid gap-4">
         {refusal ? <Callout tone="seal" title={words(refusal)} /> : null}
         {OFFICERS.map((officer) => (
@@ -46,11 +46,11 @@ export function OfficersPanel({ desk }: { desk: OfficerDesk }) {
             name={officer}
             label={roles(`roles.${officer}`)}
             hint={t(`may.${officer}`)}
-            defaultValue={desk.holders?.[officer] ?? ""}
+            defaultValue={pageData.holders?.[officer] ?? ""}
             required
           >
             <option value="">{t("choose")}</option>
-            {desk.accounts.map(({ id, name, role }) => (
+            {pageData.accounts.map(({ id, name, role }) => (
               <option key={id} value={id}>
                 {`${name} · ${roles(`roles.${role}`)}`}
               </option>
@@ -59,7 +59,7 @@ export function OfficersPanel({ desk }: { desk: OfficerDesk }) {
         ))}
         <div>
           <Button type="submit" busy={busy}>
-            {t(desk.holders ? "handOver" : "divide")}
+            {t(pageData.holders ? "handOver" : "divide")}
           </Button>
         </div>
       </form>
@@ -70,7 +70,7 @@ export function OfficersPanel({ desk }: { desk: OfficerDesk }) {
           if (asked) void run(asked)
           setAsked(null)
         }}
-        title={t(desk.holders ? "confirmHandOver" : "confirm")}
+        title={t(pageData.holders ? "confirmHandOver" : "confirm")}
         confirm={t("do")}
         busy={busy}
         danger

@@ -3,7 +3,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
 import { maySetSignInRules } from "@/lib/core/accounts/policy"
-import { officerDesk } from "@/lib/core/accounts/queries/officers"
+import { officerPageData } from "@/lib/core/accounts/queries/officers"
 import { signInRulesOf } from "@/lib/core/accounts/queries/sign-in-rules"
 import { requireActor } from "@/lib/platform/auth"
 import { OfficersPanel } from "./officers-panel"
@@ -16,12 +16,12 @@ export async function generateMetadata(): Promise<Metadata> {
 export default async function SignInRulesPage() {
   const [actor, t] = await Promise.all([requireActor(), getTranslations("accounts")])
   if (!maySetSignInRules(actor)) notFound()
-  const [rules, desk] = await Promise.all([signInRulesOf(), officerDesk(actor)])
+  const [rules, pageData] = await Promise.all([signInRulesOf(), officerPageData(actor)])
   return (
     <>
       <PageHead title={t("rules.title")} lead={t("rules.lead")} />
       <SignInRulesForm rules={rules} />
-      {desk ? <OfficersPanel desk={desk} /> : null}
+      {pageData ? <OfficersPanel pageData={pageData} /> : null}
     </>
   )
 }

@@ -1,12 +1,12 @@
 "use server"
 import { refresh } from "next/cache"
 import {
-  changeWebhookAsk,
-  registerWebhookAsk,
-  sendAgainAsk,
-  switchWebhookAsk,
-  webhookAsk,
-} from "@/lib/core/webhooks/schema/asks"
+  changeWebhookInput,
+  registerWebhookInput,
+  sendAgainInput,
+  switchWebhookInput,
+  webhookInput,
+} from "@/lib/core/webhooks/schema/inputs"
 import {
   changeWebhook,
   registerWebhook,
@@ -18,10 +18,10 @@ import {
 } from "@/lib/core/webhooks/store/addresses"
 import { timedAction } from "@/lib/platform/action"
 
-export const registerWebhookAction = timedAction("webhook.create", registerWebhookAsk, registerWebhook, refresh)
-export const changeWebhookAction = timedAction("webhook.update", changeWebhookAsk, changeWebhook, refresh)
-export const switchWebhookAction = timedAction("webhook.switch", switchWebhookAsk, switchWebhook, refresh)
-export const renewWebhookSecretAction = timedAction("webhook.renew", webhookAsk, renewWebhookSecret, refresh)
-export const removeWebhookAction = timedAction("webhook.delete", webhookAsk, removeWebhook, refresh)
-export const testWebhookAction = timedAction("webhook.test", webhookAsk, testWebhook, refresh)
-export const sendWebhookAgainAction = timedAction("webhook.retry", sendAgainAsk, sendWebhookAgain, refresh)
+export const registerWebhookAction = timedAction("webhook.create", registerWebhookInput, registerWebhook, refresh)
+export const changeWebhookAction = timedAction("webhook.update", changeWebhookInput, changeWebhook, refresh)
+export const switchWebhookAction = timedAction("webhook.switch", switchWebhookInput, switchWebhook, refresh)
+export const renewWebhookSecretAction = timedAction("webhook.renew", webhookInput, renewWebhookSecret, refresh)
+export const removeWebhookAction = timedAction("webhook.delete", webhookInput, removeWebhook, refresh)
+export const testWebhookAction = timedAction("webhook.test", webhookInput, testWebhook, refresh)
+export const sendWebhookAgainAction = timedAction("webhook.retry", sendAgainInput, sendWebhookAgain, refresh)

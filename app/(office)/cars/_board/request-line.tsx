@@ -10,7 +10,7 @@ import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
 import type { LinePreview, RequestChoices } from "@/lib/cars/cars/queries/choices"
-import { requestFormAsk } from "@/lib/cars/cars/schema/request"
+import { requestFormInput } from "@/lib/cars/cars/schema/request"
 import { dayLabel } from "@/lib/kernel/zoned"
 import { RequestForm } from "../_components/request-form"
 import { readCarLineAction, submitCarRequestAction } from "../actions"
@@ -82,8 +82,8 @@ export function RequestLine({ choices }: { choices: RequestChoices }) {
     const read = await reading.run({ line })
     if (!read?.ok) return
     const { form, doubts } = read.value
-    const ask = requestFormAsk.safeParse({ ...form, riderIds: form.riders.map(({ personId }) => personId) })
-    const saved = doubts.length === 0 && ask.success ? await saving.run(ask.data) : null
+    const input = requestFormInput.safeParse({ ...form, riderIds: form.riders.map(({ personId }) => personId) })
+    const saved = doubts.length === 0 && input.success ? await saving.run(input.data) : null
     if (saved?.ok) {
       setLine("")
       router.push(`/cars?day=${saved.value.day}`)

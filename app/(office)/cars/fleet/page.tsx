@@ -5,7 +5,7 @@ import { Badge } from "@/components/ui/badge"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { fleetDesk } from "@/lib/cars/cars/queries/desk"
+import { fleetPageData } from "@/lib/cars/cars/queries/page-data"
 import { hasExpired } from "@/lib/cars/cars/rules/fitness"
 import { DAYS_OF_WARNING } from "@/lib/cars/cars/schema/fleet"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -21,7 +21,7 @@ export async function generateMetadata() {
   return { title: (await getTranslations("cars"))("tabs.fleet") }
 }
 
-type Desk = NonNullable<Awaited<ReturnType<typeof fleetDesk>>>
+type Desk = NonNullable<Awaited<ReturnType<typeof fleetPageData>>>
 const BUTTONS = "flex flex-wrap gap-1.5"
 
 /** The last day of an inspection, an insurance or a licence. On a phone it has no column, so it names itself. */
@@ -42,7 +42,7 @@ async function Until({ label, until, today }: { label: string; until: string; to
   )
 }
 
-async function Vehicles({ desk: { vehicles, drivers, today, mayEdit } }: { desk: Desk }) {
+async function Vehicles({ pageData: { vehicles, drivers, today, mayEdit } }: { pageData: Desk }) {
   const t = await getTranslations("cars")
   const columns = (["name", "plate", "kind", "usualDriver", "inspection", "insurance"] as const).map((key) =>
     t(`fleet.${key}`),
@@ -86,7 +86,7 @@ async function Vehicles({ desk: { vehicles, drivers, today, mayEdit } }: { desk:
   )
 }
 
-async function Drivers({ desk: { drivers, phones, today, mayEdit } }: { desk: Desk }) {
+async function Drivers({ pageData: { drivers, phones, today, mayEdit } }: { pageData: Desk }) {
   const t = await getTranslations("cars")
   const columns = (["driverName", "licence", "licenceUntil"] as const).map((key) => t(`fleet.${key}`))
   return (
@@ -126,7 +126,7 @@ async function Drivers({ desk: { drivers, phones, today, mayEdit } }: { desk: De
   )
 }
 
-async function Outages({ desk: { outages, vehicles, drivers, zone, mayEdit } }: { desk: Desk }) {
+async function Outages({ pageData: { outages, vehicles, drivers, zone, mayEdit } }: { pageData: Desk }) {
   const t = await getTranslations("cars")
   const locale = await getLocale()
   const columns = (["subject", "from", "to", "reason"] as const).map((key) => t(`outage.${key}`))
@@ -157,19 +157,19 @@ async function Outages({ desk: { outages, vehicles, drivers, zone, mayEdit } }: 
 }
 
 export default async function FleetPage() {
-  const desk = (await fleetDesk(await requireActor(), clock.now())) ?? notFound()
+  const pageData = (await fleetPageData(await requireActor(), clock.now())) ?? notFound()
   const t = await getTranslations("cars")
   return (
     <>
       <PageHead
         title={t("tabs.fleet")}
-        lead={t(desk.mayEdit ? "fleet.lead" : "readOnly")}
-        actions={desk.mayEdit && <ListLinks list="vehicles" />}
+        lead={t(pageData.mayEdit ? "fleet.lead" : "readOnly")}
+        actions={pageData.mayEdit && <ListLinks list="vehicles" />}
       />
       <div className="flex flex-col gap-4">
-        {desk.outages.length > 0 ? <Outages desk={desk} /> : null}
-        <Vehicles desk={desk} />
-        <Drivers desk={desk} />
+        {pageData.outages.length > 0 ? <Outages pageData={pageData} /> : null}
+        <Vehicles pageData={pageData} />
+        <Drivers pageData={pageData} />
       </div>
     </>
   )

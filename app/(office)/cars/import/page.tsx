@@ -4,7 +4,7 @@ import { z } from "zod"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
-import { deskOf } from "@/lib/cars/car-accounts/queries/desk"
+import { carAccountAccessOf } from "@/lib/cars/car-accounts/queries/access"
 import { IMPORTED_LISTS } from "@/lib/cars/car-accounts/rules/import/fields"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -18,7 +18,7 @@ export async function generateMetadata() {
 }
 
 export default async function CarImportPage({ searchParams }: { searchParams: SearchParams }) {
-  if (!(await deskOf(await requireActor(), clock.now()))?.mayRecord) notFound()
+  if (!(await carAccountAccessOf(await requireActor(), clock.now()))?.mayRecord) notFound()
   const list = listIn.parse((await searchParams).list)
   const t = await getTranslations("carAccounts")
   const tabs = IMPORTED_LISTS.map((other) => ({

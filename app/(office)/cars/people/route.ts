@@ -1,5 +1,5 @@
 import { findRiders } from "@/lib/cars/cars/queries/choices"
-import { directoryView } from "@/lib/core/directory/schema/asks"
+import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
 

@@ -2,11 +2,11 @@ import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
-import type { placesDesk } from "@/lib/cars/cars/queries/desk"
+import type { placesPageData } from "@/lib/cars/cars/queries/page-data"
 import { APPROVALS, type Drive } from "@/lib/cars/cars/schema/fleet"
 import { saveCarRuleAction, saveDistanceAction, savePlaceAction } from "../actions"
 
-export type Desk = NonNullable<Awaited<ReturnType<typeof placesDesk>>>
+export type Desk = NonNullable<Awaited<ReturnType<typeof placesPageData>>>
 
 function DriveFields({ drive, legend, required }: { drive?: Drive; legend?: string; required?: boolean }) {
   const t = useTranslations("cars.places")
@@ -36,9 +36,17 @@ function DriveFields({ drive, legend, required }: { drive?: Drive; legend?: stri
 }
 
 /** While the office has no base, the place that is added is its base. */
-export function PlaceDialog({ desk, place, drive }: { desk: Desk; place?: Desk["places"][number]; drive?: Drive }) {
+export function PlaceDialog({
+  pageData,
+  place,
+  drive,
+}: {
+  pageData: Desk
+  place?: Desk["places"][number]
+  drive?: Drive
+}) {
   const t = useTranslations("cars")
-  const base = desk.places.find(({ id }) => id === desk.rule.baseId)
+  const base = pageData.places.find(({ id }) => id === pageData.rule.baseId)
   return (
     <FormDialog
       label={t(place ? "edit" : base ? "places.add" : "places.addBase")}
@@ -68,7 +76,7 @@ export function PlaceDialog({ desk, place, drive }: { desk: Desk; place?: Desk["
         defaultValue={place?.venueId ?? ""}
       >
         <option value="">{t("places.noVenue")}</option>
-        {namedOptions(desk.venues)}
+        {namedOptions(pageData.venues)}
       </SelectField>
       <CheckField name="far" label={t("places.far")} defaultChecked={place?.far} />
       <CheckField name="home" label={t("places.isHome")} defaultChecked={place?.home} />
@@ -77,11 +85,11 @@ export function PlaceDialog({ desk, place, drive }: { desk: Desk; place?: Desk["
 }
 
 export function DistanceDialog({
-  desk,
+  pageData,
   distance,
   about,
 }: {
-  desk: Desk
+  pageData: Desk
   distance?: Desk["distances"][number]
   about?: string
 }) {
@@ -99,10 +107,10 @@ export function DistanceDialog({
       {distance ? null : (
         <FieldGroup least={200}>
           <SelectField name="fromId" label={t("request.from")}>
-            {namedOptions(desk.places)}
+            {namedOptions(pageData.places)}
           </SelectField>
           <SelectField name="toId" label={t("request.to")}>
-            {namedOptions(desk.places)}
+            {namedOptions(pageData.places)}
           </SelectField>
         </FieldGroup>
       )}
@@ -111,7 +119,7 @@ export function DistanceDialog({
   )
 }
 
-export function RuleDialog({ desk: { rule, accounts, places } }: { desk: Desk }) {
+export function RuleDialog({ pageData: { rule, accounts, places } }: { pageData: Desk }) {
   const t = useTranslations("cars")
   return (
     <FormDialog

@@ -5,7 +5,7 @@ import { Badge } from "@/components/ui/badge"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { placesDesk } from "@/lib/cars/cars/queries/desk"
+import { placesPageData } from "@/lib/cars/cars/queries/page-data"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
 import { ListLinks } from "../_components/list-links"
@@ -18,20 +18,25 @@ export async function generateMetadata() {
 
 const BUTTONS = "flex flex-wrap gap-1.5"
 
-async function Rule({ desk }: { desk: Desk }) {
+async function Rule({ pageData }: { pageData: Desk }) {
   const t = await getTranslations("cars.rule")
-  const { rule } = desk
+  const { rule } = pageData
   const accountOf = (userId: string | null): string =>
-    desk.accounts.find(({ id }) => id === userId)?.name ?? t("administrators")
+    pageData.accounts.find(({ id }) => id === userId)?.name ?? t("administrators")
   const facts = [
     [t("dispatcherId"), accountOf(rule.dispatcherId)],
     [t("approverId"), accountOf(rule.approverId)],
     [t("approval"), t(`approvals.${rule.approval}`)],
-    [t("baseId"), desk.places.find(({ id }) => id === rule.baseId)?.name ?? t("noBase")],
+    [t("baseId"), pageData.places.find(({ id }) => id === rule.baseId)?.name ?? t("noBase")],
     ...(["earlyMinutes", "lateMinutes", "detourMinutes"] as const).map((name) => [t(name), String(rule[name])]),
   ]
   return (
-    <Panel padded title={t("title")} aside={t("lead")} actions={desk.maySetRule ? <RuleDialog desk={desk} /> : null}>
+    <Panel
+      padded
+      title={t("title")}
+      aside={t("lead")}
+      actions={pageData.maySetRule ? <RuleDialog pageData={pageData} /> : null}
+    >
       <dl className="m-0 flex flex-wrap gap-x-8 gap-y-2">
         {facts.map(([name, value]) => (
           <div key={name}>
@@ -44,18 +49,18 @@ async function Rule({ desk }: { desk: Desk }) {
   )
 }
 
-async function Places({ desk }: { desk: Desk }) {
+async function Places({ pageData }: { pageData: Desk }) {
   const t = await getTranslations("cars")
   const locale = await getLocale()
-  const { rule, mayEdit, distances } = desk
+  const { rule, mayEdit, distances } = pageData
   const columns = (["name", "drive", "otherNames", "address"] as const).map((key) => t(`places.${key}`))
   return (
-    <Panel title={t("places.title")} actions={mayEdit ? <PlaceDialog desk={desk} /> : null}>
+    <Panel title={t("places.title")} actions={mayEdit ? <PlaceDialog pageData={pageData} /> : null}>
       <PlainTable
         label={t("places.title")}
         columns={mayEdit ? [...columns, t("actions")] : columns}
         empty={t("places.none")}
-        rows={desk.places.map((place) => {
+        rows={pageData.places.map((place) => {
           const drive = distances.find(({ fromId, toId }) => fromId === rule.baseId && toId === place.id)
           const isLost = place.id !== rule.baseId && !distances.some(({ toId }) => toId === place.id)
           return {
@@ -76,7 +81,7 @@ async function Places({ desk }: { desk: Desk }) {
               listed(place.otherNames, locale),
               place.address,
               <div key="buttons" className={BUTTONS}>
-                <PlaceDialog desk={desk} place={place} drive={drive} />
+                <PlaceDialog pageData={pageData} place={place} drive={drive} />
                 <FormDialog
                   label={t("remove")}
                   about={place.name}
@@ -95,29 +100,29 @@ async function Places({ desk }: { desk: Desk }) {
   )
 }
 
-async function Distances({ desk }: { desk: Desk }) {
+async function Distances({ pageData }: { pageData: Desk }) {
   const t = await getTranslations("cars")
-  const names = new Map(desk.places.map(({ id, name }) => [id, name]))
-  const between = desk.distances.filter(
-    ({ fromId, toId }) => fromId < toId && ![fromId, toId].includes(desk.rule.baseId ?? ""),
+  const names = new Map(pageData.places.map(({ id, name }) => [id, name]))
+  const between = pageData.distances.filter(
+    ({ fromId, toId }) => fromId < toId && ![fromId, toId].includes(pageData.rule.baseId ?? ""),
   )
   const columns = [t("places.between"), t("places.distance")]
   return (
     <Panel
       title={t("places.distances")}
       aside={t("places.distancesLead")}
-      actions={desk.mayEdit ? <DistanceDialog desk={desk} /> : null}
+      actions={pageData.mayEdit ? <DistanceDialog pageData={pageData} /> : null}
     >
       <PlainTable
         label={t("places.distances")}
-        columns={desk.mayEdit ? [...columns, t("actions")] : columns}
+        columns={pageData.mayEdit ? [...columns, t("actions")] : columns}
         empty={t("places.noDistances")}
         rows={between.map((distance) => {
           const { fromId, toId, minutes, metres } = distance
           const about = `${names.get(fromId)} – ${names.get(toId)}`
           const buttons = (
             <div key="buttons" className={BUTTONS}>
-              <DistanceDialog desk={desk} distance={distance} about={about} />
+              <DistanceDialog pageData={pageData} distance={distance} about={about} />
               <ActionButton
                 label={t("remove")}
                 about={about}
@@ -135,19 +140,19 @@ async function Distances({ desk }: { desk: Desk }) {
 }
 
 export default async function PlacesPage() {
-  const desk = (await placesDesk(await requireActor())) ?? notFound()
+  const pageData = (await placesPageData(await requireActor())) ?? notFound()
   const t = await getTranslations("cars")
   return (
     <>
       <PageHead
         title={t("tabs.places")}
-        lead={t(desk.mayEdit ? "places.lead" : "readOnly")}
-        actions={desk.mayEdit && <ListLinks list="places" />}
+        lead={t(pageData.mayEdit ? "places.lead" : "readOnly")}
+        actions={pageData.mayEdit && <ListLinks list="places" />}
       />
       <div className="flex flex-col gap-4">
-        <Rule desk={desk} />
-        <Places desk={desk} />
-        {desk.places.length > 2 ? <Distances desk={desk} /> : null}
+        <Rule pageData={pageData} />
+        <Places pageData={pageData} />
+        {pageData.places.length > 2 ? <Distances pageData={pageData} /> : null}
       </div>
     </>
   )

@@ -4,19 +4,19 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { encodedListPreview } from "@/lib/cars/car-accounts/queries/import"
 import { IMPORTED_LISTS } from "@/lib/cars/car-accounts/rules/import/fields"
-import { driverLinkAsk } from "@/lib/cars/car-accounts/schema/driver"
+import { driverLinkInput } from "@/lib/cars/car-accounts/schema/driver"
 import {
-  allowanceAsk,
-  entryAsk,
-  expenseAsk,
-  grantAsk,
-  oneEntryAsk,
-  oneExpenseAsk,
-  onePriceAsk,
-  priceAsk,
-  yearAsk,
+  allowanceInput,
+  entryInput,
+  expenseInput,
+  grantInput,
+  ofYearInput,
+  oneEntryInput,
+  oneExpenseInput,
+  onePriceInput,
+  priceInput,
 } from "@/lib/cars/car-accounts/schema/money"
-import { answerAsk, pastTripAsk, recordAsk, withdrawAsk } from "@/lib/cars/car-accounts/schema/register"
+import { answerInput, pastTripInput, recordInput, withdrawInput } from "@/lib/cars/car-accounts/schema/register"
 import {
   addEntry,
   changeAllowance,
@@ -34,22 +34,22 @@ import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 
-export const recordTripAction = timedAction("car_register.record", recordAsk, recordTrip, refresh)
-export const answerDoubtsAction = timedAction("car_register.answer", answerAsk, answerDoubts, refresh)
-export const withdrawRecordAction = timedAction("car_register.withdraw", withdrawAsk, withdrawRecord, refresh)
-export const enterPastTripAction = timedAction("car_register.past", pastTripAsk, enterPastTrip, refresh)
-export const driverLinkAction = timedAction("car_register.link", driverLinkAsk, setDriverLink, refresh)
+export const recordTripAction = timedAction("car_register.record", recordInput, recordTrip, refresh)
+export const answerDoubtsAction = timedAction("car_register.answer", answerInput, answerDoubts, refresh)
+export const withdrawRecordAction = timedAction("car_register.withdraw", withdrawInput, withdrawRecord, refresh)
+export const enterPastTripAction = timedAction("car_register.past", pastTripInput, enterPastTrip, refresh)
+export const driverLinkAction = timedAction("car_register.link", driverLinkInput, setDriverLink, refresh)
 
-export const saveCarPriceAction = timedAction("car_account.price", priceAsk, savePrice, refresh)
-export const deleteCarPriceAction = timedAction("car_account.price_delete", onePriceAsk, deletePrice, refresh)
-export const saveCarExpenseAction = timedAction("car_account.expense", expenseAsk, saveExpense, refresh)
-export const deleteCarExpenseAction = timedAction("car_account.expense_delete", oneExpenseAsk, deleteExpense, refresh)
+export const saveCarPriceAction = timedAction("car_account.price", priceInput, savePrice, refresh)
+export const deleteCarPriceAction = timedAction("car_account.price_delete", onePriceInput, deletePrice, refresh)
+export const saveCarExpenseAction = timedAction("car_account.expense", expenseInput, saveExpense, refresh)
+export const deleteCarExpenseAction = timedAction("car_account.expense_delete", oneExpenseInput, deleteExpense, refresh)
 
-export const grantAllowancesAction = timedAction("car_account.grant", grantAsk, grantAllowances, refresh)
-export const changeAllowanceAction = timedAction("car_account.allowance", allowanceAsk, changeAllowance, refresh)
-export const repeatAllowancesAction = timedAction("car_account.repeat", yearAsk, repeatAllowances, refresh)
-export const addCarEntryAction = timedAction("car_account.entry", entryAsk, addEntry, refresh)
-export const reverseCarEntryAction = timedAction("car_account.reverse", oneEntryAsk, reverseEntry, refresh)
+export const grantAllowancesAction = timedAction("car_account.grant", grantInput, grantAllowances, refresh)
+export const changeAllowanceAction = timedAction("car_account.allowance", allowanceInput, changeAllowance, refresh)
+export const repeatAllowancesAction = timedAction("car_account.repeat", ofYearInput, repeatAllowances, refresh)
+export const addCarEntryAction = timedAction("car_account.entry", entryInput, addEntry, refresh)
+export const reverseCarEntryAction = timedAction("car_account.reverse", oneEntryInput, reverseEntry, refresh)
 
 const upload = z.object({ list: z.enum(IMPORTED_LISTS), file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/cars/car-accounts/queries/import", { encodedListPreview })
@@ -59,11 +59,11 @@ const bytesOf = async (file: File) => ({
   bytes: new Uint8Array(await file.arrayBuffer()),
 })
 
-export const previewCarListAction = timedAction("car_register.preview", upload, async (actor, ask, now) =>
-  preview(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+export const previewCarListAction = timedAction("car_register.preview", upload, async (actor, input, now) =>
+  preview(actor, { ...input, file: await bytesOf(input.file) }, now),
 )
 export const importCarListAction = timedAction(
   "car_register.import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, ask, now) => confirm(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+  async (actor, input, now) => confirm(actor, { ...input, file: await bytesOf(input.file) }, now),
 )

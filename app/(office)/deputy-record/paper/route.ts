@@ -1,5 +1,5 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
-import { recordPaperAsk } from "@/lib/deputies/deputy-record/schema/asks"
+import { recordPaperInput } from "@/lib/deputies/deputy-record/schema/inputs"
 import { printRecords } from "@/lib/deputies/deputy-record/store/papers"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
@@ -8,6 +8,6 @@ const print = runAside("lib/deputies/deputy-record/store/papers", { printRecords
 
 /** The yearly sheets, the delegations' table or the version to publish. */
 export const GET = route({ writes: true }, async (request: Request) => {
-  const ask = recordPaperAsk.safeParse(Object.fromEntries(new URL(request.url).searchParams))
-  return answerWith(request, ask.success ? (actor, when) => print(actor, ask.data, when) : null)
+  const input = recordPaperInput.safeParse(Object.fromEntries(new URL(request.url).searchParams))
+  return answerWith(request, input.success ? (actor, when) => print(actor, input.data, when) : null)
 })

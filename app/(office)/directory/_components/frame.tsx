@@ -6,7 +6,7 @@ import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { Pager } from "@/components/ui/pager"
 import { Tabs } from "@/components/ui/tabs"
-import type { Paged } from "@/lib/core/directory/schema/asks"
+import type { Paged } from "@/lib/core/directory/schema/inputs"
 
 export type SearchParams = Promise<Record<string, string | string[] | undefined>>
 

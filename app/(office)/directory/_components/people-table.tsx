@@ -2,7 +2,7 @@ import { useLocale, useTranslations } from "next-intl"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import type { PersonLine } from "@/lib/core/directory/queries/people"
-import type { Paged } from "@/lib/core/directory/schema/asks"
+import type { Paged } from "@/lib/core/directory/schema/inputs"
 import { listed } from "@/lib/kernel/listed"
 import { ListFoot, PersonLink } from "./frame"
 

@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
-import type { PersonDetails } from "@/lib/core/directory/schema/asks"
+import type { PersonDetails } from "@/lib/core/directory/schema/inputs"
 import { fieldOf, SEXES } from "@/lib/core/people/schema/fields"
 
 type Props = {

@@ -3,7 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { unitsPage } from "@/lib/core/directory/queries/units"
-import { directoryView } from "@/lib/core/directory/schema/asks"
+import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import {
   addressWith,

@@ -6,13 +6,13 @@ import { copyEventInput, eventDetails } from "@/lib/core/events/schema"
 import { copyEvent, createEvent } from "@/lib/core/events/store/create"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import { importEventAsk } from "@/lib/workflows/event-file/schema/file"
+import { importEventInput } from "@/lib/workflows/event-file/schema/file"
 import { uploadEvent } from "@/lib/workflows/event-file/store/import"
 
 export const createEventAction = formAction(
   "event.create",
   eventDetails,
-  (actor, ask) => createEvent(actor, ask, usualSettings(ask.title)),
+  (actor, input) => createEvent(actor, input, usualSettings(input.title)),
   refresh,
 )
 export const copyEventAction = formAction("event.copy", copyEventInput, copyEvent, refresh)
@@ -21,7 +21,7 @@ const uploadAside = runAside("lib/workflows/event-file/store/import", { uploadEv
 
 export const importEventAction = timedAction(
   "event.import",
-  importEventAsk,
+  importEventInput,
   async (actor, { file, ...next }, now) => uploadAside(actor, new Uint8Array(await file.arrayBuffer()), next, now),
   refresh,
 )

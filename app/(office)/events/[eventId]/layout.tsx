@@ -6,8 +6,8 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { containedMeeting } from "@/lib/core/events/queries/container"
 import { isVisit, OFFICE_ID } from "@/lib/core/events/schema"
 import { requireActor } from "@/lib/platform/auth"
-import { PlainFrame } from "../../desk-frame"
 import { EventFrame } from "../../event-frame"
+import { PlainFrame } from "../../plain-frame"
 
 type Props = { children: ReactNode; params: Promise<{ eventId: string }> }
 

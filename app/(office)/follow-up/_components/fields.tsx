@@ -7,7 +7,7 @@ import { HowCounted } from "@/components/core/office/how-counted"
 import { TextField } from "@/components/ui/field"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
 import { type DueContext, readDue } from "@/lib/follow-up/follow-up/rules/deadline"
-import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/asks"
+import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
 import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 
 type DueProps = { label: string; hint?: string; required?: boolean; context: DueContext }

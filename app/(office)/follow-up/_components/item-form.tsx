@@ -12,7 +12,7 @@ import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { FieldErrors } from "@/components/ui/refused-fields"
 import { calendarDay } from "@/lib/core/events/schema"
 import type { ItemChoices } from "@/lib/follow-up/follow-up/queries/item-page"
-import { ITEM_LIMITS, type typedItemAsk } from "@/lib/follow-up/follow-up/schema/asks"
+import { ITEM_LIMITS, type typedItemInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import { type CheckPoint, type Item, itemPath, type SourceKind } from "@/lib/follow-up/follow-up/schema/item"
 import { changeItemAction, openItemAction } from "../actions"
 import { DueField, PersonOrName, UnitField } from "./fields"
@@ -21,7 +21,7 @@ import { DueField, PersonOrName, UnitField } from "./fields"
 const TYPED_SOURCES: readonly SourceKind[] = ["instruction", "decision", "visit", "opinion", "plan", "other"]
 const TWO = "grid items-start gap-3 sm:grid-cols-2"
 
-type Typed = Omit<z.input<typeof typedItemAsk>, "deadline"> &
+type Typed = Omit<z.input<typeof typedItemInput>, "deadline"> &
   Partial<Record<"ownerIds" | "askerIds" | "helperIds" | "helperUnits", string[]>> & {
     deadline: string
     helpersDue: string
@@ -153,7 +153,7 @@ export function ItemForm(props: Props) {
       const known = item?.helpers.find(({ personId, name }) => (personId ?? name) === key)
       return known && helpersDue === commonDue(item) ? known.due : helpersDue || null
     }
-    const ask = {
+    const input = {
       ...typed,
       askerId: askerIds?.[0],
       checkPoints: checkPoints.filter(({ day, text }) => day || text),
@@ -163,8 +163,8 @@ export function ItemForm(props: Props) {
       ],
     }
     return item
-      ? changeItemAction({ ...ask, itemId: item.id, revision: item.revision })
-      : openItemAction({ ...ask, id, ownerId: ownerIds?.[0], visitId: visit?.id })
+      ? changeItemAction({ ...input, itemId: item.id, revision: item.revision })
+      : openItemAction({ ...input, id, ownerId: ownerIds?.[0], visitId: visit?.id })
   }
 
   return (

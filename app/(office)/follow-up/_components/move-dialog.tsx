@@ -7,7 +7,7 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import type { OwnDays } from "@/lib/core/office/schema"
-import { ITEM_LIMITS, type moveAsk } from "@/lib/follow-up/follow-up/schema/asks"
+import { ITEM_LIMITS, type moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import type { Item, MoveKind } from "@/lib/follow-up/follow-up/schema/item"
 import { moveItemAction } from "../actions"
 import { DueField, EvidenceFields, PersonOrName, UnitField } from "./fields"
@@ -101,7 +101,7 @@ export function MoveDialog(props: Props) {
   } as const
   const fixed = { itemId: item.id, kind, stepId, seen }
   if (kind === "accept" && item.owner !== "") return <ActionButton {...common} action={moveItemAction} input={fixed} />
-  const action = ({ ownerIds, ...ask }: z.input<typeof moveAsk> & { ownerIds?: string[] }) =>
+  const action = ({ ownerIds, ...ask }: z.input<typeof moveInput> & { ownerIds?: string[] }) =>
     moveItemAction({ ...ask, ownerId: ownerIds?.[0] })
   return (
     <FormDialog

@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
-import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/asks"
+import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
 import { MOVE_KINDS, type ShownStep } from "@/lib/follow-up/follow-up/schema/item"
 import { correctItemStepAction, removeItemStepAction } from "../actions"
 import { EvidenceFields } from "./fields"

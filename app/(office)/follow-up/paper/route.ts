@@ -1,5 +1,5 @@
 import { answerWith } from "@/app/api/events/[eventId]/documents/answer"
-import { followUpPaperAsk } from "@/lib/follow-up/follow-up/schema/views"
+import { followUpPaperInput } from "@/lib/follow-up/follow-up/schema/views"
 import { printFollowUpList, printItemPaper } from "@/lib/follow-up/follow-up/store/papers"
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
@@ -8,9 +8,9 @@ const printList = runAside("lib/follow-up/follow-up/store/papers", { printFollow
 
 /** The ledger, the rates, a digest, a circular, an item's notice or slip, or a file of evidence. */
 export const GET = route({ writes: true }, async (request: Request) => {
-  const ask = followUpPaperAsk.safeParse(Object.fromEntries(new URL(request.url).searchParams)).data
-  if (!ask) return answerWith(request, null)
+  const input = followUpPaperInput.safeParse(Object.fromEntries(new URL(request.url).searchParams)).data
+  if (!input) return answerWith(request, null)
   return answerWith(request, (actor, when) =>
-    "id" in ask ? printItemPaper(actor, ask, when) : printList(actor, ask, when),
+    "id" in input ? printItemPaper(actor, input, when) : printList(actor, input, when),
   )
 })

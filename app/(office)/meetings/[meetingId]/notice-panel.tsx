@@ -10,7 +10,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
-import { noticeDeskOf, type Unreached } from "@/lib/workflows/small-meetings/queries/notice"
+import { noticePageData, type Unreached } from "@/lib/workflows/small-meetings/queries/notice"
 import { CheckNoticeButtons, SendNoticeButton } from "./notice-buttons"
 
 const TONES = { unsent: "amber", changed: "amber", checking: "blue", sent: "pine" } as const
@@ -63,13 +63,13 @@ export async function NoticePanel({ meetingId }: { meetingId: string }) {
   const actor = await requireActor()
   const small = await smallMeetingFor(actor, meetingId)
   if (!small || !mayReadPresence(actor)) return null
-  const [desk, t, locale] = await Promise.all([
-    noticeDeskOf(actor, small),
+  const [pageData, t, locale] = await Promise.all([
+    noticePageData(actor, small),
     getTranslations("smallMeetings.notice"),
     currentLocale(),
   ])
   const { event, meeting, mayRun } = small
-  const { state, texts, checkerName, room } = desk
+  const { state, texts, checkerName, room } = pageData
   if (meeting.cancelledAt && state === "unsent") return null
   const count = texts.reduce((sum, { names }) => sum + names.length, 0)
   const isOver = meeting.endsAt !== null && meeting.endsAt <= clock.now()
@@ -81,25 +81,25 @@ export async function NoticePanel({ meetingId }: { meetingId: string }) {
       title={t("title")}
       aside={
         <>
-          <Badge tone={state === "sent" && desk.unreached.length > 0 && !isOver ? "amber" : TONES[state]} mark>
+          <Badge tone={state === "sent" && pageData.unreached.length > 0 && !isOver ? "amber" : TONES[state]} mark>
             {t(`state.${state}`)}
           </Badge>{" "}
-          {desk.sentAt ? dayAndTime(desk.sentAt, event.zone, locale) : null}
+          {pageData.sentAt ? dayAndTime(pageData.sentAt, event.zone, locale) : null}
         </>
       }
       actions={
         <>
           {state === "sent" ? <LinkButton href={`/events/${event.id}/notices`}>{t("receipts")}</LinkButton> : null}
-          {desk.versionToCheck ? <CheckNoticeButtons versionId={desk.versionToCheck} /> : null}
+          {pageData.versionToCheck ? <CheckNoticeButtons versionId={pageData.versionToCheck} /> : null}
           {maySend ? <SendNoticeButton meetingId={meetingId} label={label} /> : null}
         </>
       }
     >
       <div className="grid gap-3">
-        {desk.returned ? <Callout tone="seal" title={t("returned", desk.returned)} /> : null}
+        {pageData.returned ? <Callout tone="seal" title={t("returned", pageData.returned)} /> : null}
         {room ? <Callout tone="amber" title={t(`room.${room}`)} /> : null}
-        {desk.unseated.length > 0 && !meeting.cancelledAt ? (
-          <Callout tone="amber" title={t("unseated", { names: listed(desk.unseated, locale) })} />
+        {pageData.unseated.length > 0 && !meeting.cancelledAt ? (
+          <Callout tone="amber" title={t("unseated", { names: listed(pageData.unseated, locale) })} />
         ) : null}
         {state === "unsent" && count === 0 ? (
           <Callout
@@ -128,8 +128,8 @@ export async function NoticePanel({ meetingId }: { meetingId: string }) {
           </div>
         ))}
         {texts.length > 0 ? <p className="m-0 text-[13px] text-ink-2">{t("ownPart")}</p> : null}
-        {desk.unreached.length > 0 && !isOver ? (
-          <UnreachedPeople people={desk.unreached} eventId={event.id} ways={mayRun && state === "sent"} />
+        {pageData.unreached.length > 0 && !isOver ? (
+          <UnreachedPeople people={pageData.unreached} eventId={event.id} ways={mayRun && state === "sent"} />
         ) : null}
       </div>
     </Panel>

@@ -7,7 +7,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
 import { currentLocale } from "@/lib/platform/i18n"
 import { smallChartFor } from "@/lib/seating/queries/small-chart"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import type { MeetingPage } from "@/lib/workflows/meeting-page/queries/page"
 
 const CHANGES_SHOWN = 5

@@ -3,7 +3,7 @@
 import { useEffect, useEffectEvent, useState } from "react"
 import type { Refusal } from "@/lib/kernel/outcome"
 import type { MeetingPreview } from "@/lib/workflows/small-meetings/queries/preview"
-import type { PreviewAsk } from "@/lib/workflows/small-meetings/schema"
+import type { PreviewInput } from "@/lib/workflows/small-meetings/schema"
 import { previewMeetingAction } from "../actions"
 
 const PAUSE_MS = 250
@@ -11,10 +11,10 @@ const PAUSE_MS = 250
 type Answer = { preview: MeetingPreview | null; refusal: Refusal | null; question: string }
 
 /** Asks the server about people, rooms and conflicts whenever typing pauses. The last answer stays until the next one comes. */
-export function usePreview(ask: PreviewAsk, round: number): Answer & { isCurrent: boolean } {
+export function usePreview(input: PreviewInput, round: number): Answer & { isCurrent: boolean } {
   const [answer, setAnswer] = useState<Answer>({ preview: null, refusal: null, question: "" })
-  const question = JSON.stringify([ask, round])
-  const send = useEffectEvent(() => previewMeetingAction(ask))
+  const question = JSON.stringify([input, round])
+  const send = useEffectEvent(() => previewMeetingAction(input))
   useEffect(() => {
     let isWanted = true
     const timer = setTimeout(async () => {

@@ -1,14 +1,14 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { createTokenAsk, revokeTokenAsk } from "@/lib/integration/tokens/schema"
+import { createTokenInput, revokeTokenInput } from "@/lib/integration/tokens/schema"
 import { createToken, revokeToken } from "@/lib/integration/tokens/store/tokens"
 import { formAction, timedAction } from "@/lib/platform/action"
 
 export const createTokenAction = timedAction(
   "token.create",
-  createTokenAsk,
-  (actor, ask, now) => createToken(actor, actor.id, ask, now),
+  createTokenInput,
+  (actor, input, now) => createToken(actor, actor.id, input, now),
   refresh,
 )
-export const revokeTokenAction = formAction("token.revoke", revokeTokenAsk, revokeToken, () => refresh())
+export const revokeTokenAction = formAction("token.revoke", revokeTokenInput, revokeToken, () => refresh())

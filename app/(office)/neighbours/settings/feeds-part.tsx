@@ -4,7 +4,7 @@ import { Badge } from "@/components/ui/badge"
 import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import type { NeighbourDto } from "@/lib/integration/neighbours/queries/neighbours"
-import { NEIGHBOUR_LIMITS } from "@/lib/integration/neighbours/schema/asks"
+import { NEIGHBOUR_LIMITS } from "@/lib/integration/neighbours/schema/inputs"
 import { LONGEST_ADDRESS } from "@/lib/kernel/outgoing-address"
 import { messageOfData } from "@/lib/kernel/sentence"
 import {

@@ -11,7 +11,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { shiftDay } from "@/lib/session/documents/rules/weekly/week-days"
-import { CONFIDENTIAL_CHOICES, weeklyAsk } from "@/lib/session/documents/schema/weekly"
+import { CONFIDENTIAL_CHOICES, weeklyInput } from "@/lib/session/documents/schema/weekly"
 import { weekAround, weeklyListFor } from "@/lib/session/documents/store/weekly"
 import { officeEntries } from "@/lib/workflows/today/queries/calendar"
 
@@ -35,13 +35,13 @@ export default async function WeekListPage({
   ])
   const now = clock.now()
   const today = dayOf(now, zone)
-  const read = weeklyAsk.safeParse(given)
-  const ask = read.success ? read.data : weeklyAsk.parse({ day: today })
-  const others = await officeEntries(actor, await weekAround(ask.day), locale as Locale)
-  const list = await weeklyListFor(actor, ask, { now, locale: locale as Locale }, others)
-  const href = (change: Partial<typeof ask>, base = BASE) => `${base}?${new URLSearchParams({ ...ask, ...change })}`
+  const read = weeklyInput.safeParse(given)
+  const input = read.success ? read.data : weeklyInput.parse({ day: today })
+  const others = await officeEntries(actor, await weekAround(input.day), locale as Locale)
+  const list = await weeklyListFor(actor, input, { now, locale: locale as Locale }, others)
+  const href = (change: Partial<typeof input>, base = BASE) => `${base}?${new URLSearchParams({ ...input, ...change })}`
   const move = (days: number, label: string, sign: string) => (
-    <Link href={href({ day: shiftDay(ask.day, days) })} aria-label={label} title={label} className={buttonClass()}>
+    <Link href={href({ day: shiftDay(input.day, days) })} aria-label={label} title={label} className={buttonClass()}>
       <span aria-hidden="true">{sign}</span>
     </Link>
   )
@@ -79,19 +79,19 @@ export default async function WeekListPage({
         </div>
         <form action={BASE} className="flex flex-wrap items-end gap-2">
           <TextField
-            key={ask.day}
+            key={input.day}
             label={t("board.goTo")}
             hideLabel
             type="date"
             name="day"
-            defaultValue={ask.day}
+            defaultValue={input.day}
             className="w-40"
           />
           <SelectField
             label={t("weekly.confidentialChoice")}
             hideLabel
             name="confidential"
-            defaultValue={ask.confidential}
+            defaultValue={input.confidential}
             className="w-full sm:w-72"
           >
             {CONFIDENTIAL_CHOICES.map((choice) => (
@@ -104,7 +104,7 @@ export default async function WeekListPage({
             label={t("weekly.sessionsChoice")}
             hideLabel
             name="sessions"
-            defaultValue={ask.sessions}
+            defaultValue={input.sessions}
             className="w-full sm:w-48"
           >
             {(["1", "0"] as const).map((choice) => (

@@ -5,7 +5,7 @@ import { useId, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
-import { HANDLING_MODES, type UnitChoice } from "@/lib/deputies/suggestions/schema/asks"
+import { HANDLING_MODES, type UnitChoice } from "@/lib/deputies/suggestions/schema/inputs"
 import { ITEM_LIMITS } from "@/lib/deputies/suggestions/schema/item"
 
 export const NameList = ({ id, names }: { id: string; names: readonly string[] }) => (

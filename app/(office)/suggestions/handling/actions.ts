@@ -4,16 +4,16 @@ import { refresh } from "next/cache"
 import { z } from "zod"
 import { encodedLedgerPreview } from "@/lib/deputies/replies/queries/import"
 import {
-  carryAsk,
-  decisionAsk,
-  keyAsk,
-  ratingAsk,
-  replyAsk,
-  reportAsk,
-  requestAsk,
-  rowAsk,
-  yearAsk,
-} from "@/lib/deputies/replies/schema/asks"
+  carryInput,
+  decisionInput,
+  keyInput,
+  ratingInput,
+  replyInput,
+  reportInput,
+  requestInput,
+  rowInput,
+  yearInput,
+} from "@/lib/deputies/replies/schema/inputs"
 import { importLedger } from "@/lib/deputies/replies/store/import"
 import { closeAccepted, setKeyLeader } from "@/lib/deputies/replies/store/key"
 import { carryPromise, removeReport, reportOnPromise } from "@/lib/deputies/replies/store/promises"
@@ -24,18 +24,18 @@ import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 
-export const enterReplyAction = timedAction("replies.reply", replyAsk, saveReply, refresh)
-export const removeReplyAction = timedAction("replies.remove", rowAsk, removeReply, refresh)
-export const enterRatingAction = timedAction("replies.rate", ratingAsk, rate, refresh)
-export const removeRatingAction = timedAction("replies.unrate", rowAsk, removeRating, refresh)
-export const enterHandlingRequestAction = timedAction("replies.ask", requestAsk, askOfDesk, refresh)
-export const decideHandlingRequestAction = timedAction("replies.decide", decisionAsk, decideRequest, refresh)
-export const removeHandlingRequestAction = timedAction("replies.unask", rowAsk, removeRequest, refresh)
-export const enterPromiseReportAction = timedAction("replies.report", reportAsk, reportOnPromise, refresh)
-export const removePromiseReportAction = timedAction("replies.report_remove", rowAsk, removeReport, refresh)
-export const carryPromiseAction = timedAction("replies.carry", carryAsk, carryPromise, refresh)
-export const setKeyLeaderAction = timedAction("replies.key", keyAsk, setKeyLeader, refresh)
-export const closeAcceptedRepliesAction = timedAction("replies.close", yearAsk, closeAccepted, refresh)
+export const enterReplyAction = timedAction("replies.reply", replyInput, saveReply, refresh)
+export const removeReplyAction = timedAction("replies.remove", rowInput, removeReply, refresh)
+export const enterRatingAction = timedAction("replies.rate", ratingInput, rate, refresh)
+export const removeRatingAction = timedAction("replies.unrate", rowInput, removeRating, refresh)
+export const enterHandlingRequestAction = timedAction("replies.ask", requestInput, askOfDesk, refresh)
+export const decideHandlingRequestAction = timedAction("replies.decide", decisionInput, decideRequest, refresh)
+export const removeHandlingRequestAction = timedAction("replies.unask", rowInput, removeRequest, refresh)
+export const enterPromiseReportAction = timedAction("replies.report", reportInput, reportOnPromise, refresh)
+export const removePromiseReportAction = timedAction("replies.report_remove", rowInput, removeReport, refresh)
+export const carryPromiseAction = timedAction("replies.carry", carryInput, carryPromise, refresh)
+export const setKeyLeaderAction = timedAction("replies.key", keyInput, setKeyLeader, refresh)
+export const closeAcceptedRepliesAction = timedAction("replies.close", yearInput, closeAccepted, refresh)
 
 const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/deputies/replies/queries/import", { encodedLedgerPreview })
@@ -45,11 +45,11 @@ const bytesOf = async (file: File) => ({
   bytes: new Uint8Array(await file.arrayBuffer()),
 })
 
-export const previewSuggestionLedgerAction = timedAction("replies.preview", upload, async (actor, ask, now) =>
-  preview(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+export const previewSuggestionLedgerAction = timedAction("replies.preview", upload, async (actor, input, now) =>
+  preview(actor, { ...input, file: await bytesOf(input.file) }, now),
 )
 export const importSuggestionLedgerAction = timedAction(
   "replies.import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, ask, now) => confirm(actor, { ...ask, file: await bytesOf(ask.file) }, now),
+  async (actor, input, now) => confirm(actor, { ...input, file: await bytesOf(input.file) }, now),
 )

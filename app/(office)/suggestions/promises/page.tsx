@@ -8,7 +8,7 @@ import { yearAtDesk } from "@/lib/deputies/replies/queries/pages"
 import { promisesInYear } from "@/lib/deputies/replies/rules/figures"
 import { keptOn } from "@/lib/deputies/replies/rules/state"
 import { itemText, promiseDueText, promiseStateText, ratingText } from "@/lib/deputies/replies/rules/words"
-import { handlingView } from "@/lib/deputies/replies/schema/asks"
+import { handlingView } from "@/lib/deputies/replies/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { ListFoot, NameLink, type SearchParams } from "../../directory/_components/frame"
@@ -24,14 +24,14 @@ export async function generateMetadata() {
 
 export default async function PromisesPage({ searchParams }: { searchParams: SearchParams }) {
   const actor = await requireActor()
-  const ask = handlingView.parse(await searchParams)
-  const found = await yearAtDesk(actor, ask.year, clock.now())
+  const input = handlingView.parse(await searchParams)
+  const found = await yearAtDesk(actor, input.year, clock.now())
   if (!found) return <NotAtDesk />
   const { year, years, today, classes } = found
   const t = await getTranslations("replies")
   const words = { t, classes, locale: await getLocale() }
   const lines = promisesInYear(found.handlings, year, today)
-  const { skip, take, ...paging } = pageOf(lines.length, ask.page)
+  const { skip, take, ...paging } = pageOf(lines.length, input.page)
   const rows = lines.slice(skip, skip + take).map(({ handling, promise }) => {
     const { item, unitName } = handling
     const report = promise.reports.at(-1)

@@ -9,7 +9,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { visitFor } from "@/lib/logistics/visits/queries/visit"
 import { outgrewApproval } from "@/lib/logistics/visits/rules/approval"
 import { daysText } from "@/lib/logistics/visits/rules/words"
-import { VISIT_PAPERS } from "@/lib/logistics/visits/schema/asks"
+import { VISIT_PAPERS } from "@/lib/logistics/visits/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -37,13 +37,13 @@ export default async function VisitPage({ params }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
   const now = clock.now()
-  const [desk, t, locale] = await Promise.all([
+  const [pageData, t, locale] = await Promise.all([
     visitFor(actor, eventId, now),
     getTranslations("visits"),
     currentLocale(),
   ])
-  if (!desk) notFound()
-  const { event, visit } = desk
+  if (!pageData) notFound()
+  const { event, visit } = pageData
   const today = dayOf(now, event.zone)
   return (
     <>
@@ -67,26 +67,26 @@ export default async function VisitPage({ params }: Props) {
           <Callout
             tone="amber"
             title={t("states.cancelled")}
-            action={desk.mayRun ? <CancelledActions eventId={eventId} /> : null}
+            action={pageData.mayRun ? <CancelledActions eventId={eventId} /> : null}
           >
             {t("cancelledBody")}
           </Callout>
         ) : null}
-        <VisitFindings desk={desk} />
+        <VisitFindings pageData={pageData} />
         <div className="grid items-start gap-4 xl:grid-cols-2">
-          <BasicsPanel desk={desk} />
+          <BasicsPanel pageData={pageData} />
           <div className="grid min-w-0 gap-4">
-            {visit.kind === "reception" ? <LetterPanel desk={desk} today={today} /> : null}
-            <ApprovalPanel desk={desk} today={today} userId={actor.id} />
+            {visit.kind === "reception" ? <LetterPanel pageData={pageData} today={today} /> : null}
+            <ApprovalPanel pageData={pageData} today={today} userId={actor.id} />
           </div>
-          <PeoplePanel desk={desk} side={visit.kind === "reception" ? "guest" : "deputy"} />
-          <PeoplePanel desk={desk} side="host" />
+          <PeoplePanel pageData={pageData} side={visit.kind === "reception" ? "guest" : "deputy"} />
+          <PeoplePanel pageData={pageData} side="host" />
         </div>
-        <ProgrammePanel desk={desk} />
+        <ProgrammePanel pageData={pageData} />
         <PromisesPanel actor={actor} eventId={eventId} now={now} />
-        <RidesPanel desk={desk} />
-        <RoomsPanel desk={desk} />
-        <CostsPanel desk={desk} today={today} />
+        <RidesPanel pageData={pageData} />
+        <RoomsPanel pageData={pageData} />
+        <CostsPanel pageData={pageData} today={today} />
       </div>
     </>
   )

@@ -2,7 +2,7 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { TextAreaField, TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
-import type { YearDesk } from "@/lib/workflows/year/queries/desk"
+import type { YearPageData } from "@/lib/workflows/year/queries/page-data"
 import type { WarnedLine } from "@/lib/workflows/year/queries/warned"
 import { periodOfLine } from "@/lib/workflows/year/rules/periods"
 import { isUnmade } from "@/lib/workflows/year/rules/standing"
@@ -12,7 +12,7 @@ import { deleteYearLineAction, tickYearLineAction } from "../actions"
 import { FollowButton, MakeButton } from "./become-buttons"
 import { LineDialog } from "./line-dialog"
 
-export type Shown = { desk: YearDesk; words: YearWords }
+export type Shown = { pageData: YearPageData; words: YearWords }
 
 const TONES: Record<LineState, Tone> = {
   planned: "neutral",
@@ -22,10 +22,10 @@ const TONES: Record<LineState, Tone> = {
   calledOff: "amber",
 }
 
-export const pointsOf = ({ lines }: YearDesk) =>
+export const pointsOf = ({ lines }: YearPageData) =>
   lines.filter(({ span }) => span === "year").map(({ id, title }) => ({ id, name: title }))
 
-function LineButtons({ line, desk, words: { t } }: Shown & { line: WarnedLine }) {
+function LineButtons({ line, pageData, words: { t } }: Shown & { line: WarnedLine }) {
   const { id: lineId, title, kind, unit, doneOn, state, made } = line
   const isFollowed = made?.what === "item" && made.state !== "calledOff"
   const become =
@@ -35,8 +35,8 @@ function LineButtons({ line, desk, words: { t } }: Shown & { line: WarnedLine })
         title={title}
         unit={unit}
         due={periodOfLine(line).until}
-        userId={desk.userId}
-        supervisors={desk.supervisors}
+        userId={pageData.userId}
+        supervisors={pageData.supervisors}
       />
     ) : (
       <MakeButton lineId={lineId} title={title} kind={kind} />
@@ -54,7 +54,7 @@ function LineButtons({ line, desk, words: { t } }: Shown & { line: WarnedLine })
           action={tickYearLineAction}
           fixed={{ lineId }}
         >
-          <TextField name="doneOn" type="date" label={t("doneOn")} defaultValue={desk.today} required />
+          <TextField name="doneOn" type="date" label={t("doneOn")} defaultValue={pageData.today} required />
           <TextAreaField name="result" label={t("result")} maxLength={YEAR_LIMITS.note} rows={2} />
         </FormDialog>
       )}
@@ -67,7 +67,7 @@ function LineButtons({ line, desk, words: { t } }: Shown & { line: WarnedLine })
           input={{ lineId, doneOn: "" }}
         />
       )}
-      <LineDialog line={line} bodies={desk.bodies} points={pointsOf(desk)} />
+      <LineDialog line={line} bodies={pageData.bodies} points={pointsOf(pageData)} />
       <FormDialog
         size="sm"
         label={t("delete")}
@@ -90,7 +90,7 @@ export const Warnings = ({ line, words }: { line: WarnedLine; words: YearWords }
       </span>
     ))
 
-function LineRow({ line, desk, words }: Shown & { line: WarnedLine }) {
+function LineRow({ line, pageData, words }: Shown & { line: WarnedLine }) {
   const { t } = words
   const { state, made, parts, doneOn, result, parentId } = line
   const details = [
@@ -100,7 +100,7 @@ function LineRow({ line, desk, words }: Shown & { line: WarnedLine }) {
     t(`kinds.${line.kind}`),
     line.unit,
     line.owner,
-    desk.lines.find(({ id }) => id === parentId)?.title,
+    pageData.lines.find(({ id }) => id === parentId)?.title,
     basisWords(line, words),
     parts.all > 0 && t("tally", parts),
     line.note,
@@ -126,7 +126,7 @@ function LineRow({ line, desk, words }: Shown & { line: WarnedLine }) {
         <span className="block text-ink-2 text-sm">{details.filter(Boolean).join(" · ")}</span>
         <Warnings line={line} words={words} />
       </div>
-      {desk.mayPlan ? <LineButtons line={line} desk={desk} words={words} /> : null}
+      {pageData.mayPlan ? <LineButtons line={line} pageData={pageData} words={words} /> : null}
     </li>
   )
 }

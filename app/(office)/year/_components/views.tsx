@@ -14,7 +14,7 @@ import { YearGrid } from "./year-grid"
 
 type Props = Shown & { period: Period }
 
-function PlanDialog({ desk: { plan }, words: { t } }: Shown) {
+function PlanDialog({ pageData: { plan }, words: { t } }: Shown) {
   const { year, revision, intro, adoptedOn } = plan
   return (
     <FormDialog
@@ -31,9 +31,9 @@ function PlanDialog({ desk: { plan }, words: { t } }: Shown) {
 }
 
 export function YearView({ period, ...shown }: Props) {
-  const { desk, words } = shown
+  const { pageData, words } = shown
   const { t, locale } = words
-  const { lines, plan, gaps, mayPlan, today } = desk
+  const { lines, plan, gaps, mayPlan, today } = pageData
   if (lines.length === 0 && plan.intro === "")
     return (
       <Panel>
@@ -100,13 +100,13 @@ export function YearView({ period, ...shown }: Props) {
 
 /** A quarter, a month or a week: its own lines, then those of its parts, and last what is planned for the periods around it. */
 export function PeriodView({ period, ...shown }: Props) {
-  const { desk, words } = shown
+  const { pageData, words } = shown
   const { t } = words
   const depth = SPANS.indexOf(period.span)
-  const { own, parts } = treeOf(period, desk.lines, SPANS[depth + 1] ?? "day")
+  const { own, parts } = treeOf(period, pageData.lines, SPANS[depth + 1] ?? "day")
   const around = SPANS.slice(1, depth)
     .reverse()
-    .map((span) => treeOf(periodAround(span, period.from), desk.lines, "week"))
+    .map((span) => treeOf(periodAround(span, period.from), pageData.lines, "week"))
   const section = (part: Period, lines: typeof own) =>
     lines.length === 0 ? null : (
       <Panel

@@ -9,7 +9,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
-import { proposalDesk } from "@/lib/workflows/year/queries/proposal"
+import { proposalPageData } from "@/lib/workflows/year/queries/proposal"
 import { periodAround, yearOfDay } from "@/lib/workflows/year/rules/periods"
 import { basisWords, whenWords } from "@/lib/workflows/year/rules/words"
 import { LINE_SOURCES, yearView } from "@/lib/workflows/year/schema"
@@ -29,16 +29,19 @@ export default async function ProposePage({ searchParams }: { searchParams: Sear
   const locale = await currentLocale()
   const day = yearView.parse(await searchParams).day ?? (await officeDay(now))
   const year = yearOfDay(day)
-  const desk = await proposalDesk(actor, year, { now, locale })
-  if (!desk) notFound()
+  const pageData = await proposalPageData(actor, year, { now, locale })
+  if (!pageData) notFound()
   const t = wordsFor(locale, "year")
   const words = { t, locale }
   const back = addressOf(periodAround("year", day))
-  const groups = LINE_SOURCES.map((source) => ({ source, lines: desk.lines.filter((line) => line.source === source) }))
+  const groups = LINE_SOURCES.map((source) => ({
+    source,
+    lines: pageData.lines.filter((line) => line.source === source),
+  }))
   const lead = (
     <>
       {t("proposeLead")}
-      <Provisional years={desk.provisional} />
+      <Provisional years={pageData.provisional} />
     </>
   )
   return (
@@ -49,8 +52,8 @@ export default async function ProposePage({ searchParams }: { searchParams: Sear
         actions={<LinkButton href={back}>{t("back")}</LinkButton>}
       />
       <div className="grid gap-4">
-        <RhythmPanel bodies={desk.bodies} words={words} />
-        {desk.lines.length === 0 ? (
+        <RhythmPanel bodies={pageData.bodies} words={words} />
+        {pageData.lines.length === 0 ? (
           <Panel>
             <EmptyState title={t("nothingToPropose")} />
           </Panel>

@@ -1,4 +1,4 @@
-import { syncAsk } from "@/lib/day/attendance/schema/asks"
+import { syncInput } from "@/lib/day/attendance/schema/inputs"
 import { BATCH_SIZE } from "@/lib/day/attendance/schema/register"
 import { syncDevice } from "@/lib/day/attendance/store/sync"
 import { clock } from "@/lib/platform/clock"
@@ -12,10 +12,10 @@ import { deviceToken } from "../device-cookie"
 export const POST = route({ writes: true, bytes: BATCH_SIZE * 800 }, async (request: Request) => {
   const token = deviceToken(request)
   if (token === "") return jsonAnswer({ code: "device_unpaired" }, 401)
-  const ask = readInput(syncAsk, await request.json().catch(() => null))
-  if (!ask.ok) return jsonAnswer(ask.refusal, 400)
+  const input = readInput(syncInput, await request.json().catch(() => null))
+  if (!input.ok) return jsonAnswer(input.refusal, 400)
   try {
-    const synced = await syncDevice(token, ask.value, clock.now())
+    const synced = await syncDevice(token, input.value, clock.now())
     return synced.ok ? jsonAnswer(synced.value) : jsonAnswer(synced.refusal, 401)
   } catch (error) {
     return jsonAnswer(refuseTrouble(error).refusal, 503)

@@ -1,12 +1,12 @@
 import { route } from "@/lib/platform/route"
 import { LARGEST_BODY } from "@/lib/workflows/api/schema/common"
-import { refuseAtDoor, serveApi } from "@/lib/workflows/api/store/serve"
+import { refuseOverLimits, serveApi } from "@/lib/workflows/api/store/serve"
 
 export const dynamic = "force-dynamic"
 
-const writing = route({ writes: true, bytes: LARGEST_BODY, refuse: refuseAtDoor }, serveApi)
+const writing = route({ writes: true, bytes: LARGEST_BODY, refuse: refuseOverLimits }, serveApi)
 
-export const GET = route({ refuse: refuseAtDoor }, serveApi)
+export const GET = route({ refuse: refuseOverLimits }, serveApi)
 export const POST = writing
 export const PATCH = writing
 export const DELETE = writing

@@ -3,7 +3,7 @@ import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
 import { Badge } from "@/components/ui/badge"
 import {
-  type BulletinDesk,
+  type BulletinPageData,
   type Delegation,
   type StoredBulletin,
   speakersOfBulletin,
@@ -13,12 +13,12 @@ import { MINUTES_LIMITS } from "@/lib/follow-up/minutes/schema/text"
 import { listed } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
 
-type Common = { link: string; words: OwnWords; desk: BulletinDesk }
+type Common = { link: string; words: OwnWords; pageData: BulletinPageData }
 
 /** Where a bulletin stands, and whom it names. */
-function Standing({ words: { locale }, desk, bulletin }: Common & { bulletin: StoredBulletin }) {
+function Standing({ words: { locale }, pageData, bulletin }: Common & { bulletin: StoredBulletin }) {
   const t = wordsFor(locale, "minutes")
-  const { speakers, unknown } = speakersOfBulletin(desk, bulletin)
+  const { speakers, unknown } = speakersOfBulletin(pageData, bulletin)
   const { state, note } = bulletin
   return (
     <div className="mb-2 flex flex-col items-start gap-1 text-[0.9em]">
@@ -45,13 +45,13 @@ function Standing({ words: { locale }, desk, bulletin }: Common & { bulletin: St
 
 /** The recorder's form for each day of the event. `openDay`: the one that is unfolded. */
 export function RecorderPart({ delegation, openDay, ...common }: Common & { delegation: Delegation; openDay: string }) {
-  const { link, words, desk } = common
+  const { link, words, pageData } = common
   const t = wordsFor(words.locale, "minutes")
   return (
     <section className="flex flex-col gap-2">
       <h2 className="m-0 font-semibold text-[1em]">{delegation.name}</h2>
-      {desk.days.map((day) => {
-        const bulletin = desk.bulletins.find((other) => other.groupId === delegation.id && other.day === day)
+      {pageData.days.map((day) => {
+        const bulletin = pageData.bulletins.find((other) => other.groupId === delegation.id && other.day === day)
         const fields = { groupId: delegation.id, day, revision: bulletin?.revision ?? 0 }
         return (
           <Fold
@@ -94,9 +94,11 @@ export function RecorderPart({ delegation, openDay, ...common }: Common & { dele
 
 /** What the recorder has sent, for the head to confirm or return. */
 export function HeadPart({ delegation, ...common }: Common & { delegation: Delegation }) {
-  const { link, words, desk } = common
+  const { link, words, pageData } = common
   const t = wordsFor(words.locale, "minutes")
-  const sent = desk.bulletins.filter(({ groupId, state }) => groupId === delegation.id && state !== "draft").reverse()
+  const sent = pageData.bulletins
+    .filter(({ groupId, state }) => groupId === delegation.id && state !== "draft")
+    .reverse()
   if (sent.length === 0) return <p className="m-0">{t("bulletins.nothingSent", { delegation: delegation.name })}</p>
   return sent.map((bulletin) => {
     const { id: bulletinId, revision, state, day, text } = bulletin

@@ -17,12 +17,13 @@ async function bulletinsPage(link: string, search: URLSearchParams): Promise<Res
   const delegate = await delegateByToken(link)
   const own = delegate && (await ownBulletins(delegate))
   if (!own) return gonePage()
-  const { desk, recorded, headed } = own
+  const { pageData, recorded, headed } = own
   const words = await ownWords()
   const t = wordsFor(words.locale, "minutes")
-  const common = { link, words, desk }
+  const common = { link, words, pageData }
   const openDay =
-    desk.days.find((day) => day === search.get("day")) ?? nearestDay(desk.days, dayOf(clock.now(), desk.event.zone))
+    pageData.days.find((day) => day === search.get("day")) ??
+    nearestDay(pageData.days, dayOf(clock.now(), pageData.event.zone))
   return subPage(
     link,
     words,

@@ -1,6 +1,6 @@
-import { OFFLINE_DOOR, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
+import { OFFLINE_ROUTE_LIMITS, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
-import { boardingDeed } from "@/lib/logistics/buses/schema/asks"
+import { boardingDeed } from "@/lib/logistics/buses/schema/inputs"
 import { markBoarding } from "@/lib/logistics/buses/store/boarding"
 import { leaderView, leadsBus } from "@/lib/logistics/buses/store/leader"
 import { wordsFor } from "@/lib/platform/messages"
@@ -20,7 +20,7 @@ export const GET = route({}, async (request: Request, { params }: Context) => {
   })
 })
 
-export const POST = route(OFFLINE_DOOR, async (request: Request, { params }: Context) => {
+export const POST = route(OFFLINE_ROUTE_LIMITS, async (request: Request, { params }: Context) => {
   const leader = await delegateByToken((await params).link, { polled: true })
   if (!leader) return offlineGone()
   return offlineSync(request, {

@@ -4,7 +4,7 @@ import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { ownCars } from "@/lib/cars/cars/queries/own"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { legsOf, mayLeaveRide } from "@/lib/cars/cars/rules/rides"
-import { oneRequestAsk, ownRequestAsk, REQUEST_SHAPES } from "@/lib/cars/cars/schema/request"
+import { oneRequestInput, ownRequestInput, REQUEST_SHAPES } from "@/lib/cars/cars/schema/request"
 import { askOwnCar, type LinkedRider, leaveOwnRide } from "@/lib/cars/cars/store/own"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -148,7 +148,7 @@ export async function carsPage(
   )
 }
 
-const ask = delegateForm("delegate.ask_car", ownRequestAsk, (rider: LinkedRider, fields) =>
+const ask = delegateForm("delegate.ask_car", ownRequestInput, (rider: LinkedRider, fields) =>
   // Whoever names a time for the way back wants to come back.
   askOwnCar(
     rider,
@@ -156,11 +156,11 @@ const ask = delegateForm("delegate.ask_car", ownRequestAsk, (rider: LinkedRider,
     clock.now(),
   ),
 )
-const leave = delegateForm("delegate.leave_car", oneRequestAsk, (rider: LinkedRider, fields) =>
+const leave = delegateForm("delegate.leave_car", oneRequestInput, (rider: LinkedRider, fields) =>
   leaveOwnRide(rider, fields, clock.now()),
 )
 
-export const CARS_DOOR = { writes: true, bytes: 4000 } as const
+export const CARS_ROUTE_LIMITS = { writes: true, bytes: 4000 } as const
 
 /** Takes either form of the page. */
 export async function takeCarsForm(reader: CarsReader, request: Request): Promise<Response> {

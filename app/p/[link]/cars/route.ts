@@ -3,7 +3,7 @@ import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { route } from "@/lib/platform/route"
 import { gonePage } from "../document"
 import type { LinkContext } from "../sub-page"
-import { CARS_DOOR, type CarsReader, carsPage, takeCarsForm } from "./cars-page"
+import { CARS_ROUTE_LIMITS, type CarsReader, carsPage, takeCarsForm } from "./cars-page"
 
 async function readerOf({ params }: LinkContext): Promise<CarsReader | null> {
   const { link } = await params
@@ -17,7 +17,7 @@ export const GET = route({}, async (request: Request, context: LinkContext) => {
   return reader ? carsPage(reader, new URL(request.url).searchParams.get("said")) : gonePage()
 })
 
-export const POST = route(CARS_DOOR, async (request: Request, context: LinkContext) => {
+export const POST = route(CARS_ROUTE_LIMITS, async (request: Request, context: LinkContext) => {
   const reader = await readerOf(context)
   return reader ? takeCarsForm(reader, request) : gonePage()
 })

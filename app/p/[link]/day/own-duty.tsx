@@ -3,7 +3,7 @@ import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
 import { FactList } from "@/components/ui/fact-list"
 import { namedOptions } from "@/components/ui/field-group"
-import type { DutyDesk } from "@/lib/day/duty/queries"
+import type { DutyPageData } from "@/lib/day/duty/queries"
 import { isAhead, openSwaps, swapChoices } from "@/lib/day/duty/rules/fit"
 import { dutyNow, handOverRows, handOverSeen } from "@/lib/day/duty/rules/on-duty"
 import { shiftTime } from "@/lib/day/duty/rules/slots"
@@ -15,8 +15,8 @@ import { wordsFor } from "@/lib/platform/messages"
 const SWAPPABLE = 8
 
 /** Somebody's shifts: taking over, the note for the next, and swaps. */
-export function OwnDuty({ desk, link, words }: { desk: DutyDesk; link: string; words: OwnWords }) {
-  const { facts, now, me, nameOf, event, incidents } = desk
+export function OwnDuty({ pageData, link, words }: { pageData: DutyPageData; link: string; words: OwnWords }) {
+  const { facts, now, me, nameOf, event, incidents } = pageData
   const t = wordsFor(words.locale, "duty")
   const form = { link, failed: words.t("postFailed") }
   const named = (shift: Shift): string => `${nameOf(shift.holderId)} ${shiftTime(shift, event.zone, words.locale)}`

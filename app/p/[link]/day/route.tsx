@@ -6,7 +6,7 @@ import { FactList } from "@/components/ui/fact-list"
 import { namedOptions } from "@/components/ui/field-group"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { dutyFor } from "@/lib/day/duty/queries"
-import { troubleOf } from "@/lib/day/incidents/queries"
+import { incidentFactsOf } from "@/lib/day/incidents/queries"
 import { withOfficePlans } from "@/lib/day/incidents/queries/office-plans"
 import { contingencyRows } from "@/lib/day/incidents/rules"
 import { meetingsWithSheets } from "@/lib/day/run-sheet/queries/sheets"
@@ -30,22 +30,22 @@ const Part = ({ id, title, children }: { id: string; title: string; children: Re
 
 async function dayPage(link: string, search: URLSearchParams): Promise<Response> {
   const delegate = await delegateByToken(link)
-  const desk = delegate && (await dutyFor(delegate, delegate.eventId, clock.now()))
-  if (!delegate || !desk) return gonePage()
+  const pageData = delegate && (await dutyFor(delegate, delegate.eventId, clock.now()))
+  if (!delegate || !pageData) return gonePage()
   const [words, meetings, { plans: own }] = await Promise.all([
     ownWords(),
-    meetingsWithSheets(desk.event.id),
-    troubleOf(desk.event.id),
+    meetingsWithSheets(pageData.event.id),
+    incidentFactsOf(pageData.event.id),
   ])
   const { locale } = words
-  const { officePlans, nameOf } = await withOfficePlans(delegate, desk.event.id, own, desk.nameOf)
+  const { officePlans, nameOf } = await withOfficePlans(delegate, pageData.event.id, own, pageData.nameOf)
   const plans = [...own, ...officePlans]
-  const heading = desk.event.kind === "office" ? wordsFor(locale, "duty")("office.own") : words.t("onTheDay")
+  const heading = pageData.event.kind === "office" ? wordsFor(locale, "duty")("office.own") : words.t("onTheDay")
   const t = wordsFor(locale, "incidents")
   const called = meetings.flatMap(({ id, title, startsAt, runSheet }) =>
     runSheet && startsAt ? (
       <a key={id} href={`/p/${link}/live/${id}`} className={LINK}>
-        {dayAndTime(startsAt, desk.event.zone, locale)} {title}
+        {dayAndTime(startsAt, pageData.event.zone, locale)} {title}
       </a>
     ) : (
       []
@@ -70,13 +70,13 @@ async function dayPage(link: string, search: URLSearchParams): Promise<Response>
         </Part>
       ) : null}
       <Part id="duty" title={wordsFor(locale, "duty")("mine")}>
-        <OwnDuty desk={desk} link={link} words={words} />
+        <OwnDuty pageData={pageData} link={link} words={words} />
         <a href={`webcal://${new URL(baseUrl()).host}/p/${link}/duty.ics`} className={LINK}>
           {words.t("subscribe")}
         </a>
       </Part>
       <Part id="incidents" title={t("title")}>
-        {desk.incidents.map(({ id, title, place }) => (
+        {pageData.incidents.map(({ id, title, place }) => (
           <p key={id} className="m-0 text-seal">
             ● {t("open")} · {title} · {place}
           </p>

@@ -1,9 +1,9 @@
 import { fileAnswer, refusalAnswer } from "@/app/api/events/[eventId]/documents/answer"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { type Holder, ownCount, partyIn } from "@/lib/follow-up/follow-up/queries/own"
-import { correctStepAsk, moveAsk, oneItemAsk, oneStepAsk } from "@/lib/follow-up/follow-up/schema/asks"
+import { correctStepInput, moveInput, oneItemInput, oneStepInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import type { LinkParty } from "@/lib/follow-up/follow-up/schema/item"
-import { type LetterAsk, letterAsk } from "@/lib/follow-up/follow-up/schema/views"
+import { type LetterInput, letterInput } from "@/lib/follow-up/follow-up/schema/views"
 import { correctStep, removeStep } from "@/lib/follow-up/follow-up/store/corrections"
 import { moveItem } from "@/lib/follow-up/follow-up/store/items"
 import { itemOfPaper, printItemPaper } from "@/lib/follow-up/follow-up/store/papers"
@@ -18,19 +18,19 @@ import { ownItemPage } from "./item-page"
 import { type ItemsReader, itemsPage } from "./list-page"
 
 /** Room for the files of one step over a weak connection, so that one that is too large is refused in words. */
-export const ITEMS_DOOR = { writes: true, bytes: 28 * 2 ** 20, seconds: 300 } as const
+export const ITEMS_ROUTE_LIMITS = { writes: true, bytes: 28 * 2 ** 20, seconds: 300 } as const
 
-async function paperFor(holder: Holder, ask: LetterAsk): Promise<Response> {
+async function paperFor(holder: Holder, input: LetterInput): Promise<Response> {
   const isConcerned = (await ownCount(holder)) !== null
-  const party = await partyIn(holder, await itemOfPaper(ask))
-  const printed = isConcerned ? await printItemPaper(party, ask, { now: clock.now() }) : null
+  const party = await partyIn(holder, await itemOfPaper(input))
+  const printed = isConcerned ? await printItemPaper(party, input, { now: clock.now() }) : null
   return printed?.ok ? fileAnswer(printed.value) : refusalAnswer("nothing_to_print", await currentLocale())
 }
 
 /** The list, one item (`?item=`), or a paper or file (`?paper=`). */
 export function answerGet(reader: ItemsReader, request: Request): Promise<Response> {
   const search = Object.fromEntries(new URL(request.url).searchParams)
-  const paper = letterAsk.safeParse(search).data
+  const paper = letterInput.safeParse(search).data
   if (paper) return paperFor(reader.holder, paper)
   return (search.item ? ownItemPage(reader, search.item, { isSaved: "saved" in search }) : itemsPage(reader)).catch(
     crashPage,
@@ -42,14 +42,14 @@ const saved = async (written: Promise<Outcome<unknown>>): Promise<Outcome<string
   const outcome = await written
   return outcome.ok ? accept("saved") : outcome
 }
-const move = delegateForm("delegate.item_move", moveAsk, ({ party }: Sender, ask) =>
-  saved(moveItem(party, ask, clock.now())),
+const move = delegateForm("delegate.item_move", moveInput, ({ party }: Sender, input) =>
+  saved(moveItem(party, input, clock.now())),
 )
-const correct = delegateForm("delegate.item_correct", correctStepAsk, ({ party }: Sender, ask) =>
-  saved(correctStep(party, ask, clock.now())),
+const correct = delegateForm("delegate.item_correct", correctStepInput, ({ party }: Sender, input) =>
+  saved(correctStep(party, input, clock.now())),
 )
-const remove = delegateForm("delegate.item_remove", oneStepAsk, ({ party }: Sender, ask) =>
-  saved(removeStep(party, ask, clock.now())),
+const remove = delegateForm("delegate.item_remove", oneStepInput, ({ party }: Sender, input) =>
+  saved(removeStep(party, input, clock.now())),
 )
 
 /** Takes any form of an item's page. One that is refused comes back as it was typed. */
@@ -58,7 +58,7 @@ export async function answerPost(reader: ItemsReader, request: Request): Promise
   const form = await request.formData().catch(() => new FormData())
   const typed: Record<string, string> = {}
   for (const [name, value] of form) if (typeof value === "string") typed[name] = value.replaceAll("\r\n", "\n")
-  const { itemId } = oneItemAsk.safeParse(typed).data ?? {}
+  const { itemId } = oneItemInput.safeParse(typed).data ?? {}
   if (!itemId || !isStorable(itemId)) return new Response(null, { status: 400 })
   const files = form.getAll("files").filter((file) => file instanceof File && file.size > 0)
   const party = await partyIn(holder, itemId)

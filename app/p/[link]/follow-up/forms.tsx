@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import { Fold, Line, Send } from "@/components/session/itinerary/form-parts"
 import type { Wording } from "@/lib/follow-up/follow-up/rules/words"
-import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/asks"
+import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
 import { MOVE_KINDS, type MoveKind, type ShownStep, type WholeItem } from "@/lib/follow-up/follow-up/schema/item"
 import { newId } from "@/lib/platform/new-id"
 import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"

@@ -3,7 +3,7 @@ import { holderOfDelegate } from "@/lib/follow-up/follow-up/queries/own"
 import { route } from "@/lib/platform/route"
 import { gonePage } from "../document"
 import type { LinkContext } from "../sub-page"
-import { answerGet, answerPost, ITEMS_DOOR } from "./answers"
+import { answerGet, answerPost, ITEMS_ROUTE_LIMITS } from "./answers"
 import type { ItemsReader } from "./list-page"
 
 async function readerOf({ params }: LinkContext): Promise<ItemsReader | null> {
@@ -19,7 +19,7 @@ export const GET = route({}, async (request: Request, context: LinkContext) => {
   return reader ? answerGet(reader, request) : gonePage()
 })
 
-export const POST = route(ITEMS_DOOR, async (request: Request, context: LinkContext) => {
+export const POST = route(ITEMS_ROUTE_LIMITS, async (request: Request, context: LinkContext) => {
   const reader = await readerOf(context)
   return reader ? answerPost(reader, request) : gonePage()
 })

@@ -4,23 +4,23 @@ import { acknowledgeVersion, type LinkedDelegate } from "@/lib/core/accounts/sto
 import { answerNotice } from "@/lib/core/notices/store/answer"
 import { markPublishedRead } from "@/lib/core/notices/store/read"
 import { askLeave, withdrawLeave } from "@/lib/core/presence/store/leave"
-import { selfCheckInAsk } from "@/lib/day/attendance/schema/asks"
+import { selfCheckInInput } from "@/lib/day/attendance/schema/inputs"
 import { checkInSelf } from "@/lib/day/attendance/store/self"
-import { noteAsk } from "@/lib/day/materials/schema/asks"
+import { noteInput } from "@/lib/day/materials/schema/inputs"
 import { saveNote } from "@/lib/day/materials/store/notes"
 import { accept } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
-import { finishTaskAsk } from "@/lib/session/tasks/schema"
+import { finishTaskInput } from "@/lib/session/tasks/schema"
 import { acceptOwnTasks, finishTask } from "@/lib/session/tasks/store/work"
-import { acknowledgeAsk, answerAsk, leaveAsk, withdrawLeaveAsk } from "./asks"
+import { acknowledgeInput, answerInput, leaveInput, withdrawLeaveInput } from "./inputs"
 import { BULLETIN_FORMS, channelsForm, DAY_FORMS, UNIT_FORMS } from "./work-forms"
 
 const seen = (version: number): number | null => (version === 0 ? null : version)
 
 const acknowledge = delegateForm(
   "delegate.acknowledge",
-  acknowledgeAsk,
+  acknowledgeInput,
   async (delegate: LinkedDelegate, { version }) => {
     await acknowledgeVersion(delegate, version)
     await markPublishedRead(delegate, version, clock.now())
@@ -28,23 +28,23 @@ const acknowledge = delegateForm(
   },
 )
 
-const answer = delegateForm("delegate.answer", answerAsk, async (delegate, ask) => {
-  const { recipientId, version, ...fields } = ask
+const answer = delegateForm("delegate.answer", answerInput, async (delegate, input) => {
+  const { recipientId, version, ...fields } = input
   const outcome = await answerNotice(delegate, recipientId, seen(version), fields, clock.now())
   return outcome.ok ? accept("answered") : outcome
 })
 
-const leave = delegateForm("delegate.leave", leaveAsk, async (delegate, { version, ...fields }) => {
+const leave = delegateForm("delegate.leave", leaveInput, async (delegate, { version, ...fields }) => {
   const outcome = await askLeave(delegate, fields, seen(version), clock.now())
   return outcome.ok ? accept("leaveAsked") : outcome
 })
 
-const withdraw = delegateForm("delegate.withdraw_leave", withdrawLeaveAsk, async (delegate, ask) => {
-  const outcome = await withdrawLeave(delegate, ask.presenceId, clock.now())
+const withdraw = delegateForm("delegate.withdraw_leave", withdrawLeaveInput, async (delegate, input) => {
+  const outcome = await withdrawLeave(delegate, input.presenceId, clock.now())
   return outcome.ok ? accept("leaveWithdrawn") : outcome
 })
 
-const checkIn = delegateForm("delegate.check_in", selfCheckInAsk, async (delegate, { code }) => {
+const checkIn = delegateForm("delegate.check_in", selfCheckInInput, async (delegate, { code }) => {
   const outcome = await checkInSelf(delegate, code, clock.now())
   return outcome.ok ? accept("checkedIn") : outcome
 })
@@ -56,16 +56,16 @@ const acceptTasks = delegateForm("delegate.accept_tasks", z.object({}), async (d
 
 const finish = delegateForm(
   "delegate.finish_task",
-  finishTaskAsk.pick({ taskId: true, result: true, file: true }),
-  async (delegate, ask) => {
-    const outcome = await finishTask(delegate, { ...ask, eventId: delegate.eventId }, clock.now())
+  finishTaskInput.pick({ taskId: true, result: true, file: true }),
+  async (delegate, input) => {
+    const outcome = await finishTask(delegate, { ...input, eventId: delegate.eventId }, clock.now())
     return outcome.ok ? accept("taskFinished") : outcome
   },
 )
 
-const note = delegateForm("delegate.save_note", noteAsk, async (delegate, ask) => {
-  const outcome = await saveNote(delegate, ask, clock.now())
-  return outcome.ok ? accept(ask.text === "" ? "noteRemoved" : "noteSaved") : outcome
+const note = delegateForm("delegate.save_note", noteInput, async (delegate, input) => {
+  const outcome = await saveNote(delegate, input, clock.now())
+  return outcome.ok ? accept(input.text === "" ? "noteRemoved" : "noteSaved") : outcome
 })
 
 /** Forms that lead back to another page than the first. */

@@ -2,18 +2,24 @@ import { z } from "zod"
 import type { LinkedDelegate } from "@/lib/core/accounts/store/delegates"
 import { channelOrder } from "@/lib/core/channels/schema"
 import { chooseChannels } from "@/lib/core/channels/store"
-import { answerSwapAsk, askSwapAsk, shiftNoteAsk, takeOverAsk } from "@/lib/day/duty/schema"
+import { answerSwapInput, askSwapInput, shiftNoteInput, takeOverInput } from "@/lib/day/duty/schema"
 import { answerSwap, askSwap, takeOverShift, writeShiftNote } from "@/lib/day/duty/store/keep"
-import { reportIncidentAsk } from "@/lib/day/incidents/schema"
+import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
-import { answerBulletinAsk, writeBulletinAsk } from "@/lib/follow-up/minutes/schema/bulletin"
+import { answerBulletinInput, writeBulletinInput } from "@/lib/follow-up/minutes/schema/bulletin"
 import { answerBulletin, writeBulletin } from "@/lib/follow-up/minutes/store/bulletins"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { readInput } from "@/lib/platform/input"
-import { endorseAsk, noticeReplyAsk, repliesAsk, replyLine, unitAgentAsk } from "@/lib/session/unit-receipts/schema"
+import {
+  endorseInput,
+  noticeReplyInput,
+  repliesInput,
+  replyLine,
+  unitAgentInput,
+} from "@/lib/session/unit-receipts/schema"
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
 import { replyToNotice, takeReplies } from "@/lib/session/unit-receipts/store/replies"
 
@@ -21,11 +27,11 @@ import { replyToNotice, takeReplies } from "@/lib/session/unit-receipts/store/re
 const staffForm = <Ask>(
   name: string,
   schema: z.ZodType<Ask>,
-  store: (actor: LinkedDelegate, ask: Ask, now: Date) => Promise<Outcome<unknown>>,
+  store: (actor: LinkedDelegate, input: Ask, now: Date) => Promise<Outcome<unknown>>,
   reply = "noted",
 ) => {
-  const take = delegateForm(`delegate.${name}`, schema, async (delegate: LinkedDelegate, ask) => {
-    const outcome = await store(delegate, ask, clock.now())
+  const take = delegateForm(`delegate.${name}`, schema, async (delegate: LinkedDelegate, input) => {
+    const outcome = await store(delegate, input, clock.now())
     return outcome.ok ? accept(reply) : outcome
   })
   return (delegate: LinkedDelegate, fields: unknown) =>
@@ -33,17 +39,17 @@ const staffForm = <Ask>(
 }
 
 export const DAY_FORMS = {
-  "ask-swap": staffForm("ask_swap", askSwapAsk, askSwap, "swapAsked"),
-  "answer-swap": staffForm("answer_swap", answerSwapAsk, answerSwap),
-  "shift-note": staffForm("shift_note", shiftNoteAsk, writeShiftNote),
-  "take-over": staffForm("take_over", takeOverAsk, takeOverShift, "takenOver"),
+  "ask-swap": staffForm("ask_swap", askSwapInput, askSwap, "swapAsked"),
+  "answer-swap": staffForm("answer_swap", answerSwapInput, answerSwap),
+  "shift-note": staffForm("shift_note", shiftNoteInput, writeShiftNote),
+  "take-over": staffForm("take_over", takeOverInput, takeOverShift, "takenOver"),
   "report-incident": staffForm(
     "report_incident",
-    reportIncidentAsk,
-    (actor, ask, now) =>
+    reportIncidentInput,
+    (actor, input, now) =>
       reportIncident(
         actor,
-        { ...ask, planId: ask.planId === "other" ? null : ask.planId },
+        { ...input, planId: input.planId === "other" ? null : input.planId },
         { now, locale: actor.language },
       ),
     "incidentReported",
@@ -51,8 +57,8 @@ export const DAY_FORMS = {
 }
 
 export const BULLETIN_FORMS = {
-  "write-bulletin": staffForm("write_bulletin", writeBulletinAsk, writeBulletin, "bulletinSaved"),
-  "answer-bulletin": staffForm("answer_bulletin", answerBulletinAsk, answerBulletin),
+  "write-bulletin": staffForm("write_bulletin", writeBulletinInput, writeBulletin, "bulletinSaved"),
+  "answer-bulletin": staffForm("answer_bulletin", answerBulletinInput, answerBulletin),
 }
 
 function parsed(text: unknown): unknown {
@@ -68,12 +74,12 @@ export const UNIT_FORMS = {
     takeReplies(actor, { eventId: actor.eventId, lines: [line] }, now),
   ),
   "unit-replies": staffForm("unit_replies", z.object({ lines: z.string() }), async (actor, { lines }, now) => {
-    const ask = readInput(repliesAsk, { eventId: actor.eventId, lines: parsed(lines) })
-    return ask.ok ? takeReplies(actor, ask.value, now) : ask
+    const input = readInput(repliesInput, { eventId: actor.eventId, lines: parsed(lines) })
+    return input.ok ? takeReplies(actor, input.value, now) : input
   }),
-  "notice-reply": staffForm("notice_reply", noticeReplyAsk, replyToNotice),
-  endorse: staffForm("endorse", endorseAsk, endorseLeave),
-  "name-approver": staffForm("name_approver", unitAgentAsk, setUnitAgent),
+  "notice-reply": staffForm("notice_reply", noticeReplyInput, replyToNotice),
+  endorse: staffForm("endorse", endorseInput, endorseLeave),
+  "name-approver": staffForm("name_approver", unitAgentInput, setUnitAgent),
 }
 
 /** Its fields are named by their places: "0", "1" … */

@@ -4,7 +4,7 @@ import { route } from "@/lib/platform/route"
 import { crashPage, gonePage } from "../document"
 import type { LinkContext } from "../sub-page"
 import { type RecordReader, recordPage } from "./record-page"
-import { RECORD_DOOR, takeRecordForm } from "./take-form"
+import { RECORD_ROUTE_LIMITS, takeRecordForm } from "./take-form"
 
 async function readerOf({ params }: LinkContext): Promise<RecordReader | null> {
   const { link } = await params
@@ -18,7 +18,7 @@ export const GET = route({}, async (request: Request, context: LinkContext) => {
   return reader ? recordPage(reader, request).catch(crashPage) : gonePage()
 })
 
-export const POST = route(RECORD_DOOR, async (request: Request, context: LinkContext) => {
+export const POST = route(RECORD_ROUTE_LIMITS, async (request: Request, context: LinkContext) => {
   const reader = await readerOf(context)
   return reader ? takeRecordForm(reader, request) : gonePage()
 })

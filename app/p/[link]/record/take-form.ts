@@ -1,4 +1,9 @@
-import { askCorrectionAsk, recordView, reportEntryAsk, takeBackAsk } from "@/lib/deputies/deputy-record/schema/asks"
+import {
+  askCorrectionInput,
+  recordView,
+  reportEntryInput,
+  takeBackInput,
+} from "@/lib/deputies/deputy-record/schema/inputs"
 import { askCorrection, type LinkedDeputy, reportEntry, takeBack } from "@/lib/deputies/deputy-record/store/own"
 import { listed } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
@@ -7,15 +12,15 @@ import { delegateForm } from "@/lib/platform/delegate-form"
 import { ownWords } from "../words"
 import { type RecordReader, recordPage } from "./record-page"
 
-const report = delegateForm("delegate.report_entry", reportEntryAsk, (deputy: LinkedDeputy, ask) =>
-  reportEntry(deputy, ask, clock.now()),
+const report = delegateForm("delegate.report_entry", reportEntryInput, (deputy: LinkedDeputy, input) =>
+  reportEntry(deputy, input, clock.now()),
 )
-const correct = delegateForm("delegate.ask_correction", askCorrectionAsk, (deputy: LinkedDeputy, ask) =>
-  askCorrection(deputy, ask, clock.now()),
+const correct = delegateForm("delegate.ask_correction", askCorrectionInput, (deputy: LinkedDeputy, input) =>
+  askCorrection(deputy, input, clock.now()),
 )
-const withdraw = delegateForm("delegate.take_back_entry", takeBackAsk, takeBack)
+const withdraw = delegateForm("delegate.take_back_entry", takeBackInput, takeBack)
 
-export const RECORD_DOOR = { writes: true, bytes: 64_000 } as const
+export const RECORD_ROUTE_LIMITS = { writes: true, bytes: 64_000 } as const
 
 /** Takes any form of the record's page. */
 export async function takeRecordForm(reader: RecordReader, request: Request): Promise<Response> {

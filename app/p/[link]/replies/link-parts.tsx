@@ -4,8 +4,8 @@ import { fileAnswer } from "@/app/api/events/[eventId]/documents/answer"
 import { contextOf } from "@/lib/deputies/replies/queries/pages"
 import type { Facts } from "@/lib/deputies/replies/rules/shown"
 import type { ReplyWords } from "@/lib/deputies/replies/rules/words"
-import { letterAsk } from "@/lib/deputies/replies/schema/asks"
 import type { SignerActor, UnitActor } from "@/lib/deputies/replies/schema/handling"
+import { letterInput } from "@/lib/deputies/replies/schema/inputs"
 import { printReply } from "@/lib/deputies/replies/store/papers"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { messageOfData } from "@/lib/kernel/sentence"
@@ -27,7 +27,7 @@ export const FIELD = "min-h-11 w-full rounded-md border border-line bg-white px-
 export const LABEL = "mb-1 block text-[0.9em] text-ink-2"
 
 /** A text far over its limit still arrives, so that it can be given back with a sentence. Each Chinese character takes nine bytes. */
-export const REPLIES_DOOR = { writes: true, bytes: 1_000_000 } as const
+export const REPLIES_ROUTE_LIMITS = { writes: true, bytes: 1_000_000 } as const
 
 const SAID = ["replied", "opined", "asked", "unasked", "reported", "rated", "ratedAgain"] as const
 
@@ -126,8 +126,8 @@ export function linkPage(
 /** The 答复函 that an address asks for; null when it asks for none. */
 export async function letterAnswer(actor: UnitActor | SignerActor, search: URLSearchParams): Promise<Response | null> {
   if (!search.has("reply")) return null
-  const ask = letterAsk.safeParse(Object.fromEntries(search))
-  const printed = ask.success ? await printReply(actor, ask.data, { now: clock.now() }) : null
+  const input = letterInput.safeParse(Object.fromEntries(search))
+  const printed = input.success ? await printReply(actor, input.data, { now: clock.now() }) : null
   return printed?.ok ? fileAnswer(printed.value) : gonePage()
 }
 

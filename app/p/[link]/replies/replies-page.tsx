@@ -5,8 +5,8 @@ import { ownHandlings } from "@/lib/deputies/replies/queries/own"
 import { handlingFacts, promiseFacts, replyFacts, reportFacts } from "@/lib/deputies/replies/rules/shown"
 import { awaitsRatingBy, ratableBy, stateOf } from "@/lib/deputies/replies/rules/state"
 import { itemText, replyTitle } from "@/lib/deputies/replies/rules/words"
-import { ratingAsk } from "@/lib/deputies/replies/schema/asks"
 import type { Handling, Rated, SignerActor } from "@/lib/deputies/replies/schema/handling"
+import { ratingInput } from "@/lib/deputies/replies/schema/inputs"
 import { RATINGS } from "@/lib/deputies/replies/schema/kinds"
 import { rate } from "@/lib/deputies/replies/store/ratings"
 import { clock } from "@/lib/platform/clock"
@@ -153,8 +153,8 @@ export async function repliesAnswer(reader: RepliesReader, request: Request): Pr
   )
 }
 
-const takeRating = delegateForm("delegate.rate_reply", ratingAsk, (signer: SignerActor, ask) =>
-  rate(signer, ask, clock.now()),
+const takeRating = delegateForm("delegate.rate_reply", ratingInput, (signer: SignerActor, input) =>
+  rate(signer, input, clock.now()),
 )
 
 /** Takes a rating. One that is refused comes back as it was typed. */

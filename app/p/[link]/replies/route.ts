@@ -3,7 +3,7 @@ import { authorOfDelegate } from "@/lib/deputies/suggestions/queries/own"
 import { route } from "@/lib/platform/route"
 import { gonePage } from "../document"
 import type { LinkContext } from "../sub-page"
-import { REPLIES_DOOR } from "./link-parts"
+import { REPLIES_ROUTE_LIMITS } from "./link-parts"
 import { type RepliesReader, repliesAnswer, takeRatingForm } from "./replies-page"
 
 async function readerOf({ params }: LinkContext): Promise<RepliesReader | null> {
@@ -19,7 +19,7 @@ export const GET = route({}, async (request: Request, context: LinkContext) => {
   return reader ? repliesAnswer(reader, request) : gonePage()
 })
 
-export const POST = route(REPLIES_DOOR, async (request: Request, context: LinkContext) => {
+export const POST = route(REPLIES_ROUTE_LIMITS, async (request: Request, context: LinkContext) => {
   const reader = await readerOf(context)
   return reader ? takeRatingForm(reader, request) : gonePage()
 })

@@ -5,10 +5,10 @@ import { coSignersOf } from "@/lib/deputies/suggestions/rules/signers"
 import {
   itemIdInput,
   type LinkedAuthor,
-  likeTextAsk,
-  ownDraftAsk,
-  ownStepAsk,
-} from "@/lib/deputies/suggestions/schema/asks"
+  likeTextInput,
+  ownDraftInput,
+  ownStepInput,
+} from "@/lib/deputies/suggestions/schema/inputs"
 import { ITEM_KINDS, type Item, type ItemKind } from "@/lib/deputies/suggestions/schema/item"
 import { saveOwnDraft } from "@/lib/deputies/suggestions/store/own-draft"
 import { takeOwnStep } from "@/lib/deputies/suggestions/store/own-steps"
@@ -26,17 +26,17 @@ import type { SuggestionsReader } from "./reader"
 import { similarList } from "./similar-list"
 import { type Typed, writePage } from "./write-page"
 
-export const ITEM_DOOR = { writes: true, bytes: LARGEST_FORM } as const
+export const ITEM_ROUTE_LIMITS = { writes: true, bytes: LARGEST_FORM } as const
 
 /** An author with the time at which their request arrived, however long it then waits for the database. */
 type Arrival = LinkedAuthor & { readonly arrived: Date }
 
-const saveDraft = delegateForm("delegate.save_draft", ownDraftAsk, (author: Arrival, ask) =>
-  saveOwnDraft(author, ask, author.arrived),
+const saveDraft = delegateForm("delegate.save_draft", ownDraftInput, (author: Arrival, input) =>
+  saveOwnDraft(author, input, author.arrived),
 )
-const takeStep = delegateForm("delegate.suggestion_step", ownStepAsk, async (author: Arrival, ask) => {
-  const outcome = await takeOwnStep(author, ask, author.arrived)
-  return outcome.ok ? accept(ask.step) : outcome
+const takeStep = delegateForm("delegate.suggestion_step", ownStepInput, async (author: Arrival, input) => {
+  const outcome = await takeOwnStep(author, input, author.arrived)
+  return outcome.ok ? accept(input.step) : outcome
 })
 
 const kindNamed = (name: string | null): ItemKind | undefined => ITEM_KINDS.find((kind) => kind === name)
@@ -93,7 +93,7 @@ function typedIn(form: URLSearchParams, itemId: string): Typed {
 async function keepTyping(reader: SuggestionsReader, author: Arrival, typed: Typed, seen: string): Promise<Response> {
   const words = await pageWords()
   const saved = await saveDraft(author, { ...typed, seen, invited: undefined })
-  const asked = readInput(likeTextAsk, typed)
+  const asked = readInput(likeTextInput, typed)
   const isTooOften = !saved.ok && saved.refusal.code === "too_many_forms"
   // The framework refuses a static import of it, for fear that it reaches a browser.
   const { renderToStaticMarkup } = await import("react-dom/server")

@@ -14,7 +14,7 @@ import {
   unitWords,
   type Words,
 } from "@/lib/deputies/suggestions/rules/words"
-import type { OwnStep } from "@/lib/deputies/suggestions/schema/asks"
+import type { OwnStep } from "@/lib/deputies/suggestions/schema/inputs"
 import { ITEM_LIMITS, type Item, type ItemKind, type ItemText } from "@/lib/deputies/suggestions/schema/item"
 import { colonOf } from "@/lib/kernel/listed"
 import type { Refusal } from "@/lib/kernel/outcome"

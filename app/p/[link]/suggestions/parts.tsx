@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import { Badge } from "@/components/ui/badge"
 import { authorWords, numberWords, STATE_TONES, titleWords, type Words } from "@/lib/deputies/suggestions/rules/words"
-import { OWN_STEPS } from "@/lib/deputies/suggestions/schema/asks"
+import { OWN_STEPS } from "@/lib/deputies/suggestions/schema/inputs"
 import type { Item } from "@/lib/deputies/suggestions/schema/item"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"

@@ -1,7 +1,7 @@
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { authorOfDelegate, authorOfStandingLink } from "@/lib/deputies/suggestions/queries/own"
-import type { LinkedAuthor } from "@/lib/deputies/suggestions/schema/asks"
+import type { LinkedAuthor } from "@/lib/deputies/suggestions/schema/inputs"
 
 /** Whose pages they are, and the address of the link that has opened them. */
 export type SuggestionsReader = { readonly author: LinkedAuthor; readonly home: string }

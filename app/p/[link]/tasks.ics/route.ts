@@ -3,7 +3,7 @@ import { clock } from "@/lib/platform/clock"
 import { type IcsEntry, writeIcs } from "@/lib/platform/ics"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { taskDesk } from "@/lib/session/tasks/queries/tasks"
+import { taskPageData } from "@/lib/session/tasks/queries/tasks"
 import { worksOn } from "@/lib/session/tasks/rules/task"
 
 /** A task stands in the calendar for so many minutes before its deadline. */
@@ -14,7 +14,7 @@ export const GET = route({}, async (_: Request, { params }: { params: Promise<{ 
   const delegate = await delegateByToken((await params).link, { polled: true })
   if (!delegate) return new Response(null, { status: 404 })
   const t = wordsFor(delegate.language, "tasks")
-  const { tasks, calledOff } = await taskDesk(delegate.eventId)
+  const { tasks, calledOff } = await taskPageData(delegate.eventId)
   const own = [...tasks, ...calledOff].filter((task) => worksOn(task, delegate.participationId))
   const entries = own.flatMap((task): IcsEntry[] => {
     if (!task.dueAt || task.status === "DONE" || task.backupId === delegate.participationId) return []

@@ -10,7 +10,7 @@ import { ANSWERS } from "@/lib/core/presence/schema"
 import { LIST_ENDINGS } from "@/lib/kernel/sheets/list-files"
 import { wordsFor } from "@/lib/platform/messages"
 import type { OpenNotice } from "@/lib/session/unit-receipts/queries/open-notices"
-import type { headDeskFor } from "@/lib/session/unit-receipts/queries/units"
+import type { headPageData } from "@/lib/session/unit-receipts/queries/units"
 import { needsOfReply, replyText, unitTotals } from "@/lib/session/unit-receipts/rules/replies"
 import type { ReplyLine, UnitMember } from "@/lib/session/unit-receipts/schema"
 import { COUNTED_FIELDS } from "@/lib/session/unit-receipts/schema"
@@ -165,8 +165,8 @@ export function MemberList({ link, words, members }: Props & { members: readonly
 export function HeadPart({
   link,
   words,
-  desk: { event, led, requests },
-}: Props & { desk: NonNullable<Awaited<ReturnType<typeof headDeskFor>>> }) {
+  pageData: { event, led, requests },
+}: Props & { pageData: NonNullable<Awaited<ReturnType<typeof headPageData>>> }) {
   const t = wordsFor(words.locale, "unitReceipts")
   const form = { link, failed: words.t("postFailed") }
   return (

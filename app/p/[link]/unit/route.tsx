@@ -11,7 +11,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { reportFormat } from "@/lib/session/documents/schema/report"
 import { openNoticesOf } from "@/lib/session/unit-receipts/queries/open-notices"
-import { answerableBy, headDeskFor, previewUpload } from "@/lib/session/unit-receipts/queries/units"
+import { answerableBy, headPageData, previewUpload } from "@/lib/session/unit-receipts/queries/units"
 import { printReceipt } from "@/lib/session/unit-receipts/store/replies"
 import { gonePage } from "../document"
 import type { LinkContext } from "../sub-page"
@@ -32,7 +32,7 @@ export const GET = route({}, async (request: Request, { params }: LinkContext) =
     const file = await printReceipt(delegate, { eventId, unit: "", format }, { now: clock.now(), locale: words.locale })
     return file.ok ? fileAnswer(file.value) : gonePage()
   }
-  const [own, desk] = await Promise.all([answerableBy(delegate, eventId), headDeskFor(delegate)])
+  const [own, pageData] = await Promise.all([answerableBy(delegate, eventId), headPageData(delegate)])
   const member = own?.members.find(({ id }) => id === search.get("person"))
   if (member) return subPage(link, words, member.name, search, <MemberForm link={link} words={words} member={member} />)
   return subPage(
@@ -41,8 +41,8 @@ export const GET = route({}, async (request: Request, { params }: LinkContext) =
     own ? listed(own.units, words.locale) : words.t("forUnit"),
     search,
     <>
-      {desk && (desk.led || desk.requests.length > 0 || !own) ? (
-        <HeadPart link={link} words={words} desk={desk} />
+      {pageData && (pageData.led || pageData.requests.length > 0 || !own) ? (
+        <HeadPart link={link} words={words} pageData={pageData} />
       ) : null}
       {own &&
         (await openNoticesOf(eventId, own.members, clock.now())).map((notice) => (

@@ -1,4 +1,4 @@
-import { CARS_DOOR, type CarsReader, carsPage, takeCarsForm } from "@/app/p/[link]/cars/cars-page"
+import { CARS_ROUTE_LIMITS, type CarsReader, carsPage, takeCarsForm } from "@/app/p/[link]/cars/cars-page"
 import { gonePage } from "@/app/p/[link]/document"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { OFFICE_ID } from "@/lib/core/events/schema"
@@ -21,7 +21,7 @@ export const GET = route({}, async (request: Request, context: Context) => {
   return reader ? carsPage(reader, new URL(request.url).searchParams.get("said")) : gonePage()
 })
 
-export const POST = route(CARS_DOOR, async (request: Request, context: Context) => {
+export const POST = route(CARS_ROUTE_LIMITS, async (request: Request, context: Context) => {
   const reader = await readerOf(context)
   return reader ? takeCarsForm(reader, request) : gonePage()
 })

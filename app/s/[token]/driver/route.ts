@@ -1,4 +1,4 @@
-import { OFFLINE_DOOR, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
+import { OFFLINE_ROUTE_LIMITS, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
 import { crashPage, gonePage } from "@/app/p/[link]/document"
 import { driverOfLink, driverView } from "@/lib/cars/car-accounts/queries/links"
 import { driverDeed } from "@/lib/cars/car-accounts/schema/driver"
@@ -22,7 +22,7 @@ export const GET = route({}, (request: Request, context: Context) =>
 )
 
 /** Takes the readings and reports of a driver's phone, and answers with their trips. */
-export const POST = route(OFFLINE_DOOR, async (request: Request, context: Context) => {
+export const POST = route(OFFLINE_ROUTE_LIMITS, async (request: Request, context: Context) => {
   const driver = await driverOf(context)
   if (!driver) return offlineGone()
   return offlineSync(request, {

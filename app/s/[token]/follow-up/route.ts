@@ -1,5 +1,5 @@
 import { gonePage } from "@/app/p/[link]/document"
-import { answerGet, answerPost, ITEMS_DOOR } from "@/app/p/[link]/follow-up/answers"
+import { answerGet, answerPost, ITEMS_ROUTE_LIMITS } from "@/app/p/[link]/follow-up/answers"
 import type { ItemsReader } from "@/app/p/[link]/follow-up/list-page"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { holderOfLink } from "@/lib/follow-up/follow-up/queries/own"
@@ -19,7 +19,7 @@ export const GET = route({}, async (request: Request, context: Context) => {
   return reader ? answerGet(reader, request) : gonePage()
 })
 
-export const POST = route(ITEMS_DOOR, async (request: Request, context: Context) => {
+export const POST = route(ITEMS_ROUTE_LIMITS, async (request: Request, context: Context) => {
   const reader = await readerOf(context)
   return reader ? answerPost(reader, request) : gonePage()
 })

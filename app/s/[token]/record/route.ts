@@ -1,6 +1,6 @@
 import { crashPage, gonePage } from "@/app/p/[link]/document"
 import { type RecordReader, recordPage } from "@/app/p/[link]/record/record-page"
-import { RECORD_DOOR, takeRecordForm } from "@/app/p/[link]/record/take-form"
+import { RECORD_ROUTE_LIMITS, takeRecordForm } from "@/app/p/[link]/record/take-form"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { route } from "@/lib/platform/route"
@@ -22,7 +22,7 @@ export const GET = route({}, async (request: Request, context: Context) => {
   return reader ? recordPage(reader, request).catch(crashPage) : gonePage()
 })
 
-export const POST = route(RECORD_DOOR, async (request: Request, context: Context) => {
+export const POST = route(RECORD_ROUTE_LIMITS, async (request: Request, context: Context) => {
   const reader = await readerOf(context)
   return reader ? takeRecordForm(reader, request) : gonePage()
 })

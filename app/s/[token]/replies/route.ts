@@ -1,5 +1,5 @@
 import { gonePage } from "@/app/p/[link]/document"
-import { REPLIES_DOOR } from "@/app/p/[link]/replies/link-parts"
+import { REPLIES_ROUTE_LIMITS } from "@/app/p/[link]/replies/link-parts"
 import { type RepliesReader, repliesAnswer, takeRatingForm } from "@/app/p/[link]/replies/replies-page"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { signerOfLink } from "@/lib/deputies/replies/queries/access"
@@ -20,7 +20,7 @@ export const GET = route({}, async (request: Request, context: Context) => {
   return reader ? repliesAnswer(reader, request) : gonePage()
 })
 
-export const POST = route(REPLIES_DOOR, async (request: Request, context: Context) => {
+export const POST = route(REPLIES_ROUTE_LIMITS, async (request: Request, context: Context) => {
   const reader = await readerOf(context)
   return reader ? takeRatingForm(reader, request) : gonePage()
 })

@@ -1,15 +1,15 @@
 import { createHash } from "node:crypto"
 import { hasTag } from "@/app/feeds/feed-answer"
 import { cardAt } from "@/lib/integration/screens/queries/cards"
-import { cardAsk } from "@/lib/integration/screens/schema"
+import { cardInput } from "@/lib/integration/screens/schema"
 import { cardPicture } from "@/lib/integration/screens/templates/card"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
-import { readCardsAsk } from "../cards"
+import { readCardsInput } from "../cards"
 
 /** The picture for one seat. A device that sends the last ETag gets 304 until it changes, and nothing is drawn. */
 export const GET = route({}, async (request: Request, { params }: { params: Promise<{ token: string }> }) => {
-  const read = await readCardsAsk((await params).token, request, cardAsk)
+  const read = await readCardsInput((await params).token, request, cardInput)
   if (read instanceof Response) return read
   const { roomId, ask } = read
   const text = await cardAt(roomId, ask, clock.now())

@@ -55,8 +55,8 @@ export function useMeetingForm(
     setArranging,
     busy: creation.busy || change.busy,
     save: () => {
-      const ask = { eventId, ...askOfFields(fields), ...arranging, people, without }
-      return meeting ? change.run({ ...ask, meetingId: meeting.id, revision: meeting.revision }) : creation.run(ask)
+      const input = { eventId, ...askOfFields(fields), ...arranging, people, without }
+      return meeting ? change.run({ ...input, meetingId: meeting.id, revision: meeting.revision }) : creation.run(input)
     },
   }
 }

@@ -1,6 +1,6 @@
 import { isSamePlace, placeOfMeeting } from "@/lib/core/meetings/rules/steps"
 import { lengthOf, meetingUnder } from "./board-place"
-import type { Ground, HandActs } from "./ground"
+import type { BoardContext, HandActs } from "./context"
 import type { HandStore } from "./hand"
 import { neighbour } from "./neighbour"
 import { keyed } from "./spots"
@@ -17,7 +17,12 @@ const elsewhere = (target: EventTarget | null): boolean =>
  * Delete unschedules it; M asks for a place. Ctrl+Z and Ctrl+Y undo and redo. Returns a function that removes the
  * listeners.
  */
-export function attachKeys(root: HTMLElement, hand: HandStore, ground: () => Ground, acts: () => HandActs): () => void {
+export function attachKeys(
+  root: HTMLElement,
+  hand: HandStore,
+  ground: () => BoardContext,
+  acts: () => HandActs,
+): () => void {
   const putDown = (): void => {
     const inHand = hand.get()
     hand.set(null)

@@ -4,7 +4,7 @@ import type { Drag } from "@/components/ui/pointer/track-press"
 import { isSamePlace, placeOfMeeting } from "@/lib/core/meetings/rules/steps"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { dropUnder, meetingUnder, placeUnder, rowRoom, spotAt } from "./board-place"
-import type { Ground, HandActs } from "./ground"
+import type { BoardContext, HandActs } from "./context"
 import type { HandStore } from "./hand"
 import type { Grip } from "./spots"
 
@@ -23,7 +23,7 @@ type Taken = { meeting: MeetingPlan; grip: Grip; grab: number }
 export function attachPointer(
   root: HTMLElement,
   hand: HandStore,
-  ground: () => Ground,
+  ground: () => BoardContext,
   acts: () => HandActs,
 ): () => void {
   const take = (event: PointerEvent): Drag | null => {
@@ -55,7 +55,13 @@ export function attachPointer(
 }
 
 /** Drags one meeting over days, board and tray. Holding it over another day opens that day. */
-function dragOf(root: HTMLElement, hand: HandStore, taken: Taken, ground: () => Ground, acts: () => HandActs): Drag {
+function dragOf(
+  root: HTMLElement,
+  hand: HandStore,
+  taken: Taken,
+  ground: () => BoardContext,
+  acts: () => HandActs,
+): Drag {
   const { meeting, grip } = taken
   let spring: { iso: string; timer: ReturnType<typeof setTimeout> } | null = null
   return {

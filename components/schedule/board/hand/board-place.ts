@@ -2,7 +2,7 @@ import type { Point } from "@/components/ui/pointer/press"
 import { type MeetingPlace, placeOfMeeting } from "@/lib/core/meetings/rules/steps"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { NO_ROOM, snap } from "../board-geometry"
-import type { Ground } from "./ground"
+import type { BoardContext } from "./context"
 import { type Grip, isTimed, onDay, SHORTEST, slid } from "./spots"
 
 /** The default length of a meeting. */
@@ -81,7 +81,7 @@ export function spotAt(
   root: HTMLElement,
   press: { meeting: MeetingPlan; grip: Grip; grab: number; at: Point },
   now: MeetingPlace,
-  ground: Ground,
+  context: BoardContext,
 ): MeetingPlace {
   const { meeting, grip } = press
   if (grip !== "move") {
@@ -98,10 +98,10 @@ export function spotAt(
   const timed = isTimed(now) ? now : isTimed(meeting) ? { ...now, from: meeting.from, to: meeting.to } : null
   const dayName = over.closest<HTMLElement>("[data-day]")?.dataset.day
   if (dayName !== undefined) {
-    const day = ground.days.find((candidate) => candidate.iso === dayName)
-    const start = timed ?? { ...now, from: ground.today.from + 9 * 60, to: ground.today.from + 9 * 60 + length }
-    const old = ground.days.find((candidate) => start.from >= candidate.from && start.from < candidate.to)
-    return day ? onDay(start, day, old, ground.zone) : now
+    const day = context.days.find((candidate) => candidate.iso === dayName)
+    const start = timed ?? { ...now, from: context.today.from + 9 * 60, to: context.today.from + 9 * 60 + length }
+    const old = context.days.find((candidate) => start.from >= candidate.from && start.from < candidate.to)
+    return day ? onDay(start, day, old, context.zone) : now
   }
   const roomId = rowRoom(over)
   const minute = minuteAt(root, at.x)

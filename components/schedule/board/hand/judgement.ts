@@ -1,8 +1,8 @@
 import { movedMeetings } from "@/lib/core/meetings/rules/moved"
 import { placeOfMeeting } from "@/lib/core/meetings/rules/steps"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { type Finder, finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
+import { inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import type { RoomFit } from "@/lib/schedule/conflicts/rules/finder/reasons"
 import { roomFits } from "@/lib/schedule/conflicts/rules/finder/room-fits"
 import { mergeFindings } from "@/lib/schedule/conflicts/rules/gather"
@@ -44,7 +44,7 @@ export function judgementOf(prepared: Prepared, bound: BoundByMeeting): Judgemen
   }
   const finderOf = (meeting: MeetingPlan): Finder => {
     if (finder?.id !== meeting.id)
-      finder = { id: meeting.id, finder: finderFor(askOfMeeting(meeting, prepared), prepared) }
+      finder = { id: meeting.id, finder: finderFor(inputOfMeeting(meeting, prepared), prepared) }
     return finder.finder
   }
   const judgement: Judgement = {

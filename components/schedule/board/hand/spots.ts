@@ -41,7 +41,7 @@ export function onDay(spot: Timed, day: BoardDay, old: BoardDay | undefined, zon
 }
 
 export type Key = { key: string; shift: boolean; ctrl: boolean; alt: boolean }
-export type KeyGround = {
+export type KeyContext = {
   /** Rooms from top to bottom. */
   roomIds: readonly string[]
   days: readonly BoardDay[]
@@ -55,15 +55,15 @@ export type KeyGround = {
  * Applies a key to a dragged meeting: arrows five minutes (Shift fifteen), up and down the room, with Ctrl the end and
  * with Ctrl+Alt the start; Page keys the previous and next day; Delete unschedules it. Null: no such key.
  */
-export function keyed(spot: MeetingPlace, { key, shift, ctrl, alt }: Key, ground: KeyGround): MeetingPlace | null {
+export function keyed(spot: MeetingPlace, { key, shift, ctrl, alt }: Key, context: KeyContext): MeetingPlace | null {
   if (key === "Delete" || key === "Backspace") return { ...spot, from: null, to: null }
   const timed: Timed = isTimed(spot)
     ? spot
-    : { ...spot, from: ground.dayFrom + 9 * 60, to: ground.dayFrom + 9 * 60 + ground.length }
+    : { ...spot, from: context.dayFrom + 9 * 60, to: context.dayFrom + 9 * 60 + context.length }
   const step = shift ? LONG_STEP : STEP
   const grip: Grip = ctrl ? (alt ? "start" : "end") : "move"
-  const at = ground.roomIds.indexOf(spot.roomId ?? "")
-  const dayAt = ground.days.findIndex((day) => timed.from >= day.from && timed.from < day.to)
+  const at = context.roomIds.indexOf(spot.roomId ?? "")
+  const dayAt = context.days.findIndex((day) => timed.from >= day.from && timed.from < day.to)
   switch (key) {
     case "ArrowLeft":
       return isTimed(spot) ? slid(timed, grip, -step) : timed
@@ -72,14 +72,14 @@ export function keyed(spot: MeetingPlace, { key, shift, ctrl, alt }: Key, ground
     case "ArrowUp":
       return {
         ...timed,
-        roomId: ground.roomIds[at < 0 ? ground.roomIds.length - 1 : Math.max(0, at - 1)] ?? spot.roomId,
+        roomId: context.roomIds[at < 0 ? context.roomIds.length - 1 : Math.max(0, at - 1)] ?? spot.roomId,
       }
     case "ArrowDown":
-      return { ...timed, roomId: ground.roomIds[Math.min(at + 1, ground.roomIds.length - 1)] ?? spot.roomId }
+      return { ...timed, roomId: context.roomIds[Math.min(at + 1, context.roomIds.length - 1)] ?? spot.roomId }
     case "PageUp":
     case "PageDown": {
-      const day = ground.days[dayAt + (key === "PageUp" ? -1 : 1)]
-      return day && dayAt >= 0 ? onDay(timed, day, ground.days[dayAt], ground.zone) : null
+      const day = context.days[dayAt + (key === "PageUp" ? -1 : 1)]
+      return day && dayAt >= 0 ? onDay(timed, day, context.days[dayAt], context.zone) : null
     }
     default:
       return null

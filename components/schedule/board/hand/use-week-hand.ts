@@ -96,8 +96,8 @@ function attachWeekKeys(box: HTMLElement, week: () => Week): () => void {
     const key = TURNED[event.key]
     if (key !== undefined) {
       const { shiftKey: shift, ctrlKey, metaKey, altKey: alt } = event
-      const ground = { roomIds: [], days, zone: plan.zone, dayFrom: today.from, length: lengthOf(inHand.meeting) }
-      const spot = keyed(inHand.spot, { key, shift, ctrl: ctrlKey || metaKey, alt }, ground)
+      const context = { roomIds: [], days, zone: plan.zone, dayFrom: today.from, length: lengthOf(inHand.meeting) }
+      const spot = keyed(inHand.spot, { key, shift, ctrl: ctrlKey || metaKey, alt }, context)
       if (spot) hand.set({ ...inHand, spot })
     } else if (event.key === "Enter") putDown(scene)
     else if (event.key === "Escape") hand.set(null)

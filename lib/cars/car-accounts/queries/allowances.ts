@@ -4,11 +4,11 @@ import { type Allowance, allowancesOf, isCost, type Statement, statementsOf, yea
 import { costOf } from "../rules/entries"
 import { payerKey } from "../schema/money"
 import type { TripSheet } from "../schema/register"
-import { type Desk, deskOf } from "./desk"
+import { type CarAccountAccess, carAccountAccessOf } from "./access"
 import { daysIn, entriesOf } from "./entries"
 import { sheetsOf } from "./sheets"
 
-export type AllowanceYear = Desk & {
+export type AllowanceYear = CarAccountAccess & {
   readonly year: number
   readonly progress: number
   readonly allowances: readonly Allowance[]
@@ -19,10 +19,10 @@ export type AllowanceYear = Desk & {
 
 /** The allowances of a year, by default of this one. Null for those who do not keep the accounts. */
 export async function allowancesFor(actor: Actor, asked: number | undefined, now: Date): Promise<AllowanceYear | null> {
-  const desk = await deskOf(actor, now)
-  if (!desk?.mayKeep) return null
-  const year = asked ?? Number(desk.today.slice(0, 4))
-  const date = desk.today.startsWith(String(year)) ? desk.today.slice(5) : "12-31"
+  const access = await carAccountAccessOf(actor, now)
+  if (!access?.mayKeep) return null
+  const year = asked ?? Number(access.today.slice(0, 4))
+  const date = access.today.startsWith(String(year)) ? access.today.slice(5) : "12-31"
   const [entries, before] = await Promise.all([
     entriesOf(db(), { day: daysIn(year) }),
     db().carEntry.groupBy({
@@ -33,12 +33,12 @@ export async function allowancesFor(actor: Actor, asked: number | undefined, now
   ])
   const sumBefore = (kind: string): number => before.find((row) => row.kind === kind)?._sum.fen ?? 0
   const spentBefore = 0 - sumBefore("TRIP") - sumBefore("OTHER")
-  const progress = yearProgress(year, desk.today)
+  const progress = yearProgress(year, access.today)
   return {
-    ...desk,
+    ...access,
     year,
     progress,
-    allowances: allowancesOf(entries, year, desk.today),
+    allowances: allowancesOf(entries, year, access.today),
     lessThanLastYear: spentBefore > 0 && progress > 0 ? spentBefore - costOf(entries.filter(isCost)) : null,
     lastYearHadAllowances: sumBefore("GRANT") > 0,
   }
@@ -63,11 +63,11 @@ export async function statementsOfMonth(month: string, payer?: string): Promise<
 /** 月度对账单, by default of this month. Null for those who do not keep the accounts. */
 export async function statementsFor(
   actor: Actor,
-  ask: { month?: string; payer?: string },
+  input: { month?: string; payer?: string },
   now: Date,
-): Promise<(Desk & Statements) | null> {
-  const desk = await deskOf(actor, now)
-  return desk?.mayKeep
-    ? { ...desk, ...(await statementsOfMonth(ask.month ?? desk.today.slice(0, 7), ask.payer)) }
+): Promise<(CarAccountAccess & Statements) | null> {
+  const access = await carAccountAccessOf(actor, now)
+  return access?.mayKeep
+    ? { ...access, ...(await statementsOfMonth(input.month ?? access.today.slice(0, 7), input.payer)) }
     : null
 }

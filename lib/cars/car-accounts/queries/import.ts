@@ -98,12 +98,12 @@ export async function plannedList(
 }
 
 /** What importing a list would do, for the dispatcher. */
-export async function previewList(actor: Actor, ask: ListFile, now: Date): Promise<Outcome<ImportPreview>> {
+export async function previewList(actor: Actor, input: ListFile, now: Date): Promise<Outcome<ImportPreview>> {
   if (!mayDispatch(actor, await carRuleOf())) return refuse({ code: "not_allowed" })
-  const planned = await plannedList(db(), actor, ask, now)
+  const planned = await plannedList(db(), actor, input, now)
   return planned.ok ? accept(planned.value.preview) : planned
 }
 
 /** previewList for the way to the browser. */
-export const encodedListPreview = async (...ask: Parameters<typeof previewList>) =>
-  encodeOutcome(await previewList(...ask))
+export const encodedListPreview = async (...input: Parameters<typeof previewList>) =>
+  encodeOutcome(await previewList(...input))

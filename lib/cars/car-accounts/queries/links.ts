@@ -10,7 +10,7 @@ import { mayKeepAccounts } from "../policy"
 import { type Allowance, allowanceOf } from "../rules/allowance"
 import { driverTripOf } from "../rules/driver"
 import { DAYS_AHEAD, DAYS_BACK, type DriverView } from "../schema/driver"
-import { deskOf } from "./desk"
+import { carAccountAccessOf } from "./access"
 import { daysIn, entriesOf } from "./entries"
 import { sheetsOf } from "./sheets"
 
@@ -68,7 +68,7 @@ export type DriverLink = Readonly<{
 
 /** The drivers with their standing links. Null for all but the dispatcher. */
 export async function driverLinksFor(actor: Actor, now: Date): Promise<DriverLink[] | null> {
-  if (!(await deskOf(actor, now))?.mayRecord) return null
+  if (!(await carAccountAccessOf(actor, now))?.mayRecord) return null
   const drivers = await db().driver.findMany({
     where: { retired: false },
     include: { person: { select: { name: true } } },

@@ -11,7 +11,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { Price } from "../rules/price"
 import type { TripSheet } from "../schema/register"
-import { type Desk, deskOf } from "./desk"
+import { type CarAccountAccess, carAccountAccessOf } from "./access"
 import { pricesOf } from "./prices"
 import { sheetOf, sheetsOf } from "./sheets"
 
@@ -24,30 +24,30 @@ export function instantsIn(period: number | string, zone: Zone): { gte: Date; lt
 }
 
 /** Only the dispatcher is told whose home a trip has called at. */
-function shownTo({ mayRecord }: Desk, trip: TripSheet): TripSheet {
+function shownTo({ mayRecord }: CarAccountAccess, trip: TripSheet): TripSheet {
   if (mayRecord) return trip
   const place = wordsFor(DEFAULT_LOCALE, "cars")("places.home")
   return { ...trip, stops: trip.stops.map((stop) => (stop.home ? { ...stop, place, address: "" } : stop)) }
 }
 
-type RegisterContext = Desk & { readonly fleet: Fleet; readonly prices: readonly Price[] }
+type RegisterContext = CarAccountAccess & { readonly fleet: Fleet; readonly prices: readonly Price[] }
 export type Register = RegisterContext & { readonly period: string; readonly trips: readonly TripSheet[] }
 
 /** The trips of a month or a year, by default of this month. Null for those who do not see the trips. */
 export async function registerFor(
   actor: Actor,
-  ask: { period?: string; vehicleId?: string },
+  input: { period?: string; vehicleId?: string },
   now: Date,
 ): Promise<Register | null> {
-  const desk = await deskOf(actor, now)
-  if (!desk) return null
-  const period = ask.period ?? desk.today.slice(0, 7)
+  const access = await carAccountAccessOf(actor, now)
+  if (!access) return null
+  const period = input.period ?? access.today.slice(0, 7)
   const where: Prisma.TripWhereInput = {
-    startsAt: instantsIn(period, desk.zone),
-    vehicleId: ask.vehicleId || undefined,
+    startsAt: instantsIn(period, access.zone),
+    vehicleId: input.vehicleId || undefined,
   }
   const [trips, fleet, prices] = await Promise.all([sheetsOf(db(), where), fleetOf(), pricesOf()])
-  return { ...desk, period, trips: trips.map((trip) => shownTo(desk, trip)), fleet, prices }
+  return { ...access, period, trips: trips.map((trip) => shownTo(access, trip)), fleet, prices }
 }
 
 type DriverNote = Readonly<{ nonce: string; kind: string; note: string; at: Date }>
@@ -55,13 +55,13 @@ export type RegisterTrip = RegisterContext & { readonly trip: TripSheet; readonl
 
 /** One trip, with what its driver has reported of breakdowns and delays. */
 export async function registerTripFor(actor: Actor, tripId: string, now: Date): Promise<RegisterTrip | null> {
-  const desk = await deskOf(actor, now)
-  const trip = desk && (await sheetOf(db(), tripId))
-  if (!desk || !trip) return null
+  const access = await carAccountAccessOf(actor, now)
+  const trip = access && (await sheetOf(db(), tripId))
+  if (!access || !trip) return null
   const [fleet, prices, notes] = await Promise.all([
     fleetOf(),
     pricesOf(),
     db().driverReport.findMany({ where: { tripId, kind: { in: ["breakdown", "delay"] } }, orderBy: { at: "asc" } }),
   ])
-  return { ...desk, trip: shownTo(desk, trip), fleet, prices, notes }
+  return { ...access, trip: shownTo(access, trip), fleet, prices, notes }
 }

@@ -6,7 +6,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { allowancesOf } from "../rules/allowance"
 import { payerKey } from "../schema/money"
-import { deskOf } from "./desk"
+import { carAccountAccessOf } from "./access"
 import { daysIn, entriesOf } from "./entries"
 
 export const order = 70
@@ -16,8 +16,8 @@ const TICKET = /^(?:派车单)? ?(?:(\d{4})-)?(\d{1,5}) ?号?$/
 
 /** Trips by the number of their slip, and this year's allowances by their holders. */
 export async function search({ actor, query, locale, best }: SearchQuestion): Promise<SearchHit[]> {
-  const desk = await deskOf(actor, clock.now())
-  if (!desk) return []
+  const access = await carAccountAccessOf(actor, clock.now())
+  if (!access) return []
   const t = wordsFor(locale, "carAccounts")
   const [, year, number] = TICKET.exec(query.normalize("NFKC").trim()) ?? []
   if (number) {
@@ -27,13 +27,13 @@ export async function search({ actor, query, locale, best }: SearchQuestion): Pr
       kind: "trip",
       key: trip.id,
       text: t("slip.numbered", { ticket: ticketOf(trip) }),
-      aside: `${dayOf(trip.startsAt, desk.zone)} · ${trip.vehicle.name}`,
+      aside: `${dayOf(trip.startsAt, access.zone)} · ${trip.vehicle.name}`,
       href: `/cars/register/${trip.id}`,
     }))
   }
-  if (!desk.mayKeep) return []
-  const thisYear = Number(desk.today.slice(0, 4))
-  const holders = allowancesOf(await entriesOf(db(), { kind: "GRANT", day: daysIn(thisYear) }), thisYear, desk.today)
+  if (!access.mayKeep) return []
+  const thisYear = Number(access.today.slice(0, 4))
+  const holders = allowancesOf(await entriesOf(db(), { kind: "GRANT", day: daysIn(thisYear) }), thisYear, access.today)
   return best(holders, ({ payer }) => payer.name, MOST).map(({ payer }) => ({
     kind: "allowance",
     key: payer.id,

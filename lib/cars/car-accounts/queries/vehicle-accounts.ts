@@ -6,13 +6,13 @@ import { db } from "@/lib/platform/db"
 import { drivenMetres } from "../rules/readings"
 import { type Expense, type VehicleAccount, vehicleAccountOf } from "../rules/vehicle-account"
 import { EXPENSE_KINDS } from "../schema/money"
-import { type Desk, deskOf } from "./desk"
+import { type CarAccountAccess, carAccountAccessOf } from "./access"
 import { daysIn } from "./entries"
 import { instantsIn } from "./register"
 
 const kindOf = z.enum(EXPENSE_KINDS)
 
-export type VehicleAccounts = Desk & {
+export type VehicleAccounts = CarAccountAccess & {
   readonly year: number
   readonly vehicles: readonly Vehicle[]
   readonly accounts: readonly (VehicleAccount & { readonly vehicle: Vehicle })[]
@@ -26,14 +26,14 @@ export async function vehicleAccountsFor(
   asked: number | undefined,
   now: Date,
 ): Promise<VehicleAccounts | null> {
-  const desk = await deskOf(actor, now)
-  if (!desk?.mayKeep) return null
-  const year = asked ?? Number(desk.today.slice(0, 4))
+  const access = await carAccountAccessOf(actor, now)
+  if (!access?.mayKeep) return null
+  const year = asked ?? Number(access.today.slice(0, 4))
   const [{ vehicles }, rows, records] = await Promise.all([
     fleetOf(),
     db().carExpense.findMany({ where: { day: daysIn(year) }, orderBy: [{ day: "desc" }, { id: "desc" }] }),
     db().tripRecord.findMany({
-      where: { trip: { state: "DONE", startsAt: instantsIn(year, desk.zone) } },
+      where: { trip: { state: "DONE", startsAt: instantsIn(year, access.zone) } },
       include: { trip: { select: { vehicleId: true } } },
     }),
   ])
@@ -51,5 +51,5 @@ export async function vehicleAccountsFor(
     }
   })
   const used = accounts.filter(({ vehicle, trips, total }) => !vehicle.retired || trips > 0 || total > 0)
-  return { ...desk, year, vehicles, accounts: used, expenses }
+  return { ...access, year, vehicles, accounts: used, expenses }
 }

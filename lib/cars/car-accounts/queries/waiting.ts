@@ -1,5 +1,5 @@
 import { maySeeTrips } from "@/lib/cars/cars/policy"
-import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { dayAndTime, dayOf, daysLater, midnightOf } from "@/lib/kernel/zoned"
@@ -10,7 +10,7 @@ import { openDoubts } from "../rules/readings"
 import { payerKey } from "../schema/money"
 import { settleReport } from "../store/register"
 import { warningText } from "../templates/words"
-import { deskOf } from "./desk"
+import { carAccountAccessOf } from "./access"
 import { daysIn, entriesOf } from "./entries"
 import { readingsOf } from "./readings"
 
@@ -20,7 +20,7 @@ const DAYS = 60
 const WARNED_DAYS = 7
 const marks = "cars"
 
-async function reports({ actor, now, locale, zone }: WaitingAsk): Promise<WaitingItem[]> {
+async function reports({ actor, now, locale, zone }: WaitingInput): Promise<WaitingItem[]> {
   const t = wordsFor(locale, "carAccounts")
   const open = await db().driverReport.findMany({
     where: { settledAt: null },
@@ -43,7 +43,7 @@ async function reports({ actor, now, locale, zone }: WaitingAsk): Promise<Waitin
 }
 
 /** Trips whose readings are doubted, and those that ended before today without any. Each kind is one item, which leads to its first trip. */
-async function readings({ now, locale, zone }: WaitingAsk, since: Date): Promise<WaitingItem[]> {
+async function readings({ now, locale, zone }: WaitingInput, since: Date): Promise<WaitingItem[]> {
   const t = wordsFor(locale, "carAccounts")
   const [recorded, unfinished] = await Promise.all([
     readingsOf(db(), { since }),
@@ -86,7 +86,7 @@ async function readings({ now, locale, zone }: WaitingAsk, since: Date): Promise
   ]
 }
 
-async function warnings({ now, locale, zone }: WaitingAsk, today: string): Promise<WaitingItem[]> {
+async function warnings({ now, locale, zone }: WaitingInput, today: string): Promise<WaitingItem[]> {
   const t = wordsFor(locale, "carAccounts")
   const year = Number(today.slice(0, 4))
   const granted = { carEntries: { some: { kind: "GRANT", day: daysIn(year) } } }
@@ -109,13 +109,16 @@ async function warnings({ now, locale, zone }: WaitingAsk, today: string): Promi
 }
 
 /** For the dispatcher: what drivers report, and readings that are missing or doubted. For those who keep the accounts: allowances that will not last. */
-export const waiting: Waiting = async (ask) => {
-  const since = daysLater(ask.now, -DAYS, ask.zone)
-  if (!maySeeTrips(ask.actor)) return []
+export const waiting: Waiting = async (input) => {
+  const since = daysLater(input.now, -DAYS, input.zone)
+  if (!maySeeTrips(input.actor)) return []
   if (!(await db().trip.findFirst({ where: { startsAt: { gte: since } }, select: { id: true } }))) return []
-  const desk = await deskOf(ask.actor, ask.now)
-  if (!desk?.mayKeep) return []
+  const access = await carAccountAccessOf(input.actor, input.now)
+  if (!access?.mayKeep) return []
   return (
-    await Promise.all([...(desk.mayRecord ? [reports(ask), readings(ask, since)] : []), warnings(ask, desk.today)])
+    await Promise.all([
+      ...(access.mayRecord ? [reports(input), readings(input, since)] : []),
+      warnings(input, access.today),
+    ])
   ).flat()
 }

@@ -19,7 +19,7 @@ export const driverDeed = z.discriminatedUnion("kind", [
 ])
 export type DriverDeed = z.output<typeof driverDeed>
 
-export const driverLinkAsk = z.object({ personId: idInput, wanted: z.boolean() })
+export const driverLinkInput = z.object({ personId: idInput, wanted: z.boolean() })
 
 /** Instants are minutes since the epoch. */
 export type DriverTrip = ReadingsInRow & {

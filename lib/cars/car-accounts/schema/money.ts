@@ -60,7 +60,7 @@ export const accountDay = calendarDay.refine((day) => day >= "2000" && day < "22
 export const monthInput = z.string().regex(/^2[01]\d\d-(?:0[1-9]|1[0-2])$/)
 export const noteInput = z.string().trim().max(200)
 
-export const priceAsk = z.object({
+export const priceInput = z.object({
   priceId: perhapsId,
   validFrom: accountDay,
   kind: z.enum(["", ...VEHICLE_KINDS]).default(""),
@@ -69,30 +69,30 @@ export const priceAsk = z.object({
   kmFen: perhapsFen(MOST_KM_FEN),
   waitFen: perhapsFen(MOST_PRICE_FEN),
 })
-export const onePriceAsk = z.object({ priceId: idInput })
+export const onePriceInput = z.object({ priceId: idInput })
 
 /** Gives the same allowance to several people, or to one unit. */
-export const grantAsk = z.object({
+export const grantInput = z.object({
   year: yearInput,
   personIds: z.array(idInput).max(100).default([]),
   unit: z.string().trim().max(200).default(""),
   fen: fenInput(1, MOST_AMOUNT_FEN),
 })
 /** Nothing ends the allowance. */
-export const allowanceAsk = z.object({ year: yearInput, payer: payerInput, fen: fenInput(0, MOST_AMOUNT_FEN) })
-export const yearAsk = z.object({ year: yearInput })
+export const allowanceInput = z.object({ year: yearInput, payer: payerInput, fen: fenInput(0, MOST_AMOUNT_FEN) })
+export const ofYearInput = z.object({ year: yearInput })
 
 /** `fen` of a cost is typed above zero. */
-export const entryAsk = z.object({
+export const entryInput = z.object({
   payer: payerInput,
   kind: z.enum(["TOP_UP", "OTHER"]),
   day: accountDay,
   fen: fenInput(-MOST_AMOUNT_FEN, MOST_AMOUNT_FEN).refine((fen) => fen !== 0),
   note: noteInput.min(1),
 })
-export const oneEntryAsk = z.object({ entryId: idInput })
+export const oneEntryInput = z.object({ entryId: idInput })
 
-export const expenseAsk = z.object({
+export const expenseInput = z.object({
   expenseId: perhapsId,
   vehicleId: idInput,
   day: accountDay,
@@ -101,4 +101,4 @@ export const expenseAsk = z.object({
   litres: z.number().min(0).max(20_000).default(0),
   note: noteInput.default(""),
 })
-export const oneExpenseAsk = z.object({ expenseId: idInput })
+export const oneExpenseInput = z.object({ expenseId: idInput })

@@ -114,7 +114,7 @@ export type Measures = z.output<typeof measures>
 const seenTrip = z.object({ tripId: idInput, seen: z.string().max(100) })
 
 /** Blank times are those of the plan. A finished trip needs a `reason`; only then may its vehicle, driver and rides be given. */
-export const recordAsk = seenTrip.extend({
+export const recordInput = seenTrip.extend({
   ...measures.shape,
   outAt: localTime,
   inAt: localTime,
@@ -126,13 +126,13 @@ export const recordAsk = seenTrip.extend({
     .max(MOST_STOPS)
     .default([]),
 })
-export const answerAsk = seenTrip.extend({ answer: noteInput.min(1) })
-export const withdrawAsk = seenTrip.extend({ reason: noteInput.min(1) })
+export const answerInput = seenTrip.extend({ answer: noteInput.min(1) })
+export const withdrawInput = seenTrip.extend({ reason: noteInput.min(1) })
 
 const clockTime = z.string().regex(/^(?:[01]\d|2[0-3]):[0-5]\d$/)
 
 /** A trip that was never dispatched. With the payer "riders" each of them pays an equal share. */
-export const pastTripAsk = measures.extend({
+export const pastTripInput = measures.extend({
   vehicleId: idInput,
   driverId: perhapsId,
   day: accountDay,

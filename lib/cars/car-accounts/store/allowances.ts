@@ -12,14 +12,14 @@ import { findPayer, payersFor } from "../queries/payers"
 import { allowancesOf } from "../rules/allowance"
 import { entriesToReach, reversalOf, standingEntries, sumOf } from "../rules/entries"
 import {
-  type allowanceAsk,
-  type entryAsk,
-  type grantAsk,
+  type allowanceInput,
+  type entryInput,
+  type grantInput,
   type NamedPayer,
-  type oneEntryAsk,
+  type ofYearInput,
+  type oneEntryInput,
   type Payer,
   payerKey,
-  type yearAsk,
 } from "../schema/money"
 import { addEntries, type Writing } from "./post"
 
@@ -48,16 +48,16 @@ async function setGrant(writing: Writing, payer: NamedPayer, year: number, fen: 
 }
 
 /** Gives people, or a unit, an allowance for a year. Refusals: allowance_nobody, allowance_known, no_such_person, no_such_unit. */
-export const grantAllowances = (actor: Actor, ask: z.output<typeof grantAsk>, now: Date): Promise<Outcome<null>> =>
+export const grantAllowances = (actor: Actor, input: z.output<typeof grantInput>, now: Date): Promise<Outcome<null>> =>
   withCars<null>(actor, mayKeepAccounts, async (tx) => {
-    const ids = [...new Set(ask.personIds)]
+    const ids = [...new Set(input.personIds)]
     const persons = await tx.person.findMany({ where: { id: { in: ids }, AND: await joinablePersons(tx, actor) } })
     if (persons.length < ids.length) return refuse({ code: "no_such_person" })
     const payers = persons
       .sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))
       .map(({ id, name }): NamedPayer => ({ kind: "person", id, name }))
-    if (ask.unit !== "") {
-      const { name } = (await unitFor(actor, ask.unit, tx)) ?? {}
+    if (input.unit !== "") {
+      const { name } = (await unitFor(actor, input.unit, tx)) ?? {}
       if (!name) return refuse({ code: "no_such_unit", input: "unit" })
       payers.push({
         kind: "unit",
@@ -67,9 +67,9 @@ export const grantAllowances = (actor: Actor, ask: z.output<typeof grantAsk>, no
     }
     if (payers.length === 0) return refuse({ code: "allowance_nobody" })
     for (const payer of payers) {
-      if (sumOf(await grantsOf(tx, payer, ask.year)) > 0)
-        return refuse({ code: "allowance_known", name: payer.name, year: String(ask.year) })
-      await setGrant({ tx, actor, now }, payer, ask.year, ask.fen)
+      if (sumOf(await grantsOf(tx, payer, input.year)) > 0)
+        return refuse({ code: "allowance_known", name: payer.name, year: String(input.year) })
+      await setGrant({ tx, actor, now }, payer, input.year, input.fen)
     }
     return accept(null)
   })
@@ -77,7 +77,7 @@ export const grantAllowances = (actor: Actor, ask: z.output<typeof grantAsk>, no
 /** Changes an allowance, or with nothing ends it. The costs stay in the payer's account. */
 export const changeAllowance = (
   actor: Actor,
-  { payer, year, fen }: z.output<typeof allowanceAsk>,
+  { payer, year, fen }: z.output<typeof allowanceInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
   withCars<null>(actor, mayKeepAccounts, async (tx) => {
@@ -88,7 +88,11 @@ export const changeAllowance = (
   })
 
 /** Gives everybody who has no allowance in `year` the one that was set for them the year before. */
-export const repeatAllowances = (actor: Actor, { year }: z.output<typeof yearAsk>, now: Date): Promise<Outcome<null>> =>
+export const repeatAllowances = (
+  actor: Actor,
+  { year }: z.output<typeof ofYearInput>,
+  now: Date,
+): Promise<Outcome<null>> =>
   withCars<null>(actor, mayKeepAccounts, async (tx) => {
     const of = async (asked: number) =>
       allowancesOf(await entriesOf(tx, { kind: "GRANT", day: daysIn(asked) }), asked, `${asked}-01-01`)
@@ -101,7 +105,7 @@ export const repeatAllowances = (actor: Actor, { year }: z.output<typeof yearAsk
 /** Adds to an allowance or takes from it, or enters a cost without a trip. Refusals: account_no_payer, allowance_missing. */
 export const addEntry = (
   actor: Actor,
-  { kind, day, fen, note, ...ask }: z.output<typeof entryAsk>,
+  { kind, day, fen, note, ...ask }: z.output<typeof entryInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
   withCars<null>(actor, mayKeepAccounts, async (tx) => {
@@ -124,7 +128,7 @@ export const addEntry = (
 /** Reverses an entry that `addEntry` has made. */
 export const reverseEntry = (
   actor: Actor,
-  { entryId }: z.output<typeof oneEntryAsk>,
+  { entryId }: z.output<typeof oneEntryInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
   withCars<null>(actor, mayKeepAccounts, async (tx) => {

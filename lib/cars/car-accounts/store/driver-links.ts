@@ -4,12 +4,12 @@ import { withCars } from "@/lib/cars/cars/store/lock"
 import { endStandingLinks, giveStandingLink } from "@/lib/core/directory/store/standing-links"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { driverLinkAsk } from "../schema/driver"
+import type { driverLinkInput } from "../schema/driver"
 
 /** The dispatcher makes or revokes a driver's standing link. Refusals: no_such_driver, standing_link_of_another. */
 export const setDriverLink = (
   actor: Actor,
-  { personId, wanted }: z.output<typeof driverLinkAsk>,
+  { personId, wanted }: z.output<typeof driverLinkInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
   withCars<null>(actor, mayDispatch, async (tx) => {

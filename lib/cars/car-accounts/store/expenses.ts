@@ -5,14 +5,14 @@ import { officeDay } from "@/lib/core/directory/queries/today"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { mayKeepAccounts } from "../policy"
-import type { expenseAsk, oneExpenseAsk } from "../schema/money"
+import type { expenseInput, oneExpenseInput } from "../schema/money"
 
 const audited = ({ day, fen }: { day: string; fen: number }) => ({ accountDay: day, accountYuan: fen / 100 })
 
 /** Adds or changes what a vehicle has cost. Refusals: account_gone, no_such_vehicle, expense_ahead. */
 export const saveExpense = (
   actor: Actor,
-  { expenseId, litres, ...ask }: z.output<typeof expenseAsk>,
+  { expenseId, litres, ...ask }: z.output<typeof expenseInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
   withCars<null>(actor, mayKeepAccounts, async (tx) => {
@@ -36,7 +36,7 @@ export const saveExpense = (
     return accept(null)
   })
 
-export const deleteExpense = (actor: Actor, { expenseId }: z.output<typeof oneExpenseAsk>): Promise<Outcome<null>> =>
+export const deleteExpense = (actor: Actor, { expenseId }: z.output<typeof oneExpenseInput>): Promise<Outcome<null>> =>
   withCars<null>(actor, mayKeepAccounts, async (tx) => {
     const before = await tx.carExpense.findUnique({ where: { id: expenseId }, include: { vehicle: true } })
     if (!before) return refuse({ code: "account_gone" })

@@ -58,16 +58,16 @@ async function writePlaces({ tx, actor }: Writing, writes: readonly PlaceWrite[]
 /** Imports what the preview showed, or nothing. Refusals: those of the file and of the fleet, import_changed_meanwhile, nothing_to_import. */
 export const importList = (
   actor: Actor,
-  ask: ListFile & { digest: string },
+  input: ListFile & { digest: string },
   now: Date,
 ): Promise<Outcome<ListImported>> =>
   inTransaction<Outcome<ListImported>>(async (tx) => {
     await lockCars(tx)
     if (!mayDispatch(actor, await carRuleOf(tx))) return refuse({ code: "not_allowed" })
-    const planned = await plannedList(tx, actor, ask, now)
+    const planned = await plannedList(tx, actor, input, now)
     if (!planned.ok) return planned
     const { plan, preview } = planned.value
-    if (preview.digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (preview.digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     if (plan.writes.length === 0) return refuse({ code: "nothing_to_import" })
     const writing = { tx, actor, now }
     const written = await (plan.list === "vehicles"
@@ -83,7 +83,7 @@ export const importList = (
       unchanged: count("unchanged"),
       errors: count("error"),
     }
-    const subject = { kind: "car_register", id: ask.list, title: ask.file.name }
+    const subject = { kind: "car_register", id: input.list, title: input.file.name }
     await writeAudit(tx, actor, { action: "car_register.import", subject, after: done })
     return accept(done)
   })

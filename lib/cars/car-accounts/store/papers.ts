@@ -9,14 +9,14 @@ import { wordsFor } from "@/lib/platform/messages"
 import type { ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
+import { type CarAccountAccess, carAccountAccessOf } from "../queries/access"
 import { allowancesFor, statementsFor } from "../queries/allowances"
-import { type Desk, deskOf } from "../queries/desk"
 import { driversTable, placesTable, requestsTable, vehiclesTable } from "../queries/lists"
 import { pricesOf } from "../queries/prices"
 import { registerFor } from "../queries/register"
 import { sheetsOf } from "../queries/sheets"
 import { vehicleAccountsFor } from "../queries/vehicle-accounts"
-import type { exportAsk, slipsAsk } from "../schema/papers"
+import type { exportInput, slipsInput } from "../schema/papers"
 import {
   allowancesPaper,
   pricesPaper,
@@ -28,9 +28,9 @@ import {
 import { slipsPaper } from "../templates/slips"
 
 type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
-type ExportAsk = z.output<typeof exportAsk>
+type ExportInput = z.output<typeof exportInput>
 
-const wordingOf = ({ zone, officeName }: Desk, { locale }: PrintMoment) => ({
+const wordingOf = ({ zone, officeName }: CarAccountAccess, { locale }: PrintMoment) => ({
   t: wordsFor(locale, "carAccounts"),
   zone,
   locale,
@@ -38,40 +38,43 @@ const wordingOf = ({ zone, officeName }: Desk, { locale }: PrintMoment) => ({
 })
 
 /** The 派车单 of one trip or of a day, in the order of their numbers. They have phones, so only the dispatcher prints them. */
-export async function printSlips(actor: Actor, ask: z.output<typeof slipsAsk>, when: PrintMoment): Printed {
-  const desk = await deskOf(actor, when.now)
-  if (!desk?.mayRecord) return refuse({ code: "not_allowed" })
+export async function printSlips(actor: Actor, input: z.output<typeof slipsInput>, when: PrintMoment): Printed {
+  const access = await carAccountAccessOf(actor, when.now)
+  if (!access?.mayRecord) return refuse({ code: "not_allowed" })
   const ofDay = (day: string) => {
-    const { from, to } = daySpan(day, desk.zone)
+    const { from, to } = daySpan(day, access.zone)
     return { startsAt: { gte: fromMinutes(from), lt: fromMinutes(to) } }
   }
-  const trips = await sheetsOf(db(), { number: { not: null }, ...("trip" in ask ? { id: ask.trip } : ofDay(ask.day)) })
+  const trips = await sheetsOf(db(), {
+    number: { not: null },
+    ...("trip" in input ? { id: input.trip } : ofDay(input.day)),
+  })
   if (trips.length === 0) return refuse({ code: "nothing_to_print" })
   const report = slipsPaper(
     trips.sort((a, b) => a.ticket.localeCompare(b.ticket)),
-    wordingOf(desk, when),
+    wordingOf(access, when),
   )
-  return handOutReport(actor, { id: await openOffice(), zone: desk.zone }, { report, people: [] }, when)
+  return handOutReport(actor, { id: await openOffice(), zone: access.zone }, { report, people: [] }, when)
 }
 
 /** Null when the actor may not have it. */
 async function paperOf(
   actor: Actor,
-  ask: ExportAsk,
-  desk: Desk,
+  input: ExportInput,
+  access: CarAccountAccess,
   wording: TableWording,
   now: Date,
 ): Promise<ReportPaper | null> {
-  const { list, period } = ask
+  const { list, period } = input
   const year = period ? Number(period.slice(0, 4)) : undefined
   const worded = <Data>(data: Data | null, paper: (data: Data, wording: TableWording) => ReportPaper) =>
     data ? paper(data, wording) : null
   switch (list) {
     case "register":
-      return worded(await registerFor(actor, { period, vehicleId: ask.vehicle }, now), registerPaper)
+      return worded(await registerFor(actor, { period, vehicleId: input.vehicle }, now), registerPaper)
     case "statement":
       return worded(
-        await statementsFor(actor, { month: period && `${period}-01`.slice(0, 7), payer: ask.payer }, now),
+        await statementsFor(actor, { month: period && `${period}-01`.slice(0, 7), payer: input.payer }, now),
         statementPaper,
       )
     case "allowances":
@@ -81,19 +84,19 @@ async function paperOf(
     case "prices":
       return pricesPaper(await pricesOf(), wording)
     default: {
-      if (!desk.mayKeep) return null
+      if (!access.mayKeep) return null
       const tables = { vehicles: vehiclesTable, drivers: driversTable, places: placesTable, requests: requestsTable }
       const table: ReportTable = await tables[list](wording, period)
-      return { title: wording.t(`lists.${list}`), subtitle: desk.officeName, landscape: true, blocks: [table] }
+      return { title: wording.t(`lists.${list}`), subtitle: access.officeName, landscape: true, blocks: [table] }
     }
   }
 }
 
 /** A list of the fleet, the register or an account, as a spreadsheet or a PDF. */
-export async function exportList(actor: Actor, ask: ExportAsk, when: PrintMoment): Printed {
-  const desk = await deskOf(actor, when.now)
-  const { format } = ask
-  const report = desk && (await paperOf(actor, ask, desk, { ...wordingOf(desk, when), format }, when.now))
-  if (!desk || !report) return refuse({ code: "not_allowed" })
-  return handOutReport(actor, { id: await openOffice(), zone: desk.zone }, { report, format, people: [] }, when)
+export async function exportList(actor: Actor, input: ExportInput, when: PrintMoment): Printed {
+  const access = await carAccountAccessOf(actor, when.now)
+  const { format } = input
+  const report = access && (await paperOf(actor, input, access, { ...wordingOf(access, when), format }, when.now))
+  if (!access || !report) return refuse({ code: "not_allowed" })
+  return handOutReport(actor, { id: await openOffice(), zone: access.zone }, { report, format, people: [] }, when)
 }

@@ -14,7 +14,7 @@ import { findPayer, payersFor } from "../queries/payers"
 import { sheetOf } from "../queries/sheets"
 import { impossibleReadings } from "../rules/readings"
 import { THE_OFFICE } from "../schema/money"
-import { PAST_ORIGIN, type PastTrip, type pastTripAsk } from "../schema/register"
+import { PAST_ORIGIN, type PastTrip, type pastTripInput } from "../schema/register"
 import { tripSubject } from "./change-trip"
 import { postTrips, type Writing } from "./post"
 import { measured, queryDoubts, requestPayer } from "./register"
@@ -108,28 +108,30 @@ export async function insertPastTrips(writing: Writing, trips: readonly PastTrip
 /** 补登: enters one trip that was never dispatched. It begins at the base. */
 export const enterPastTrip = (
   actor: Actor,
-  ask: z.output<typeof pastTripAsk>,
+  input: z.output<typeof pastTripInput>,
   now: Date,
 ): Promise<Outcome<{ tripId: string }>> =>
   withCars<{ tripId: string }>(actor, mayDispatch, async (tx, { baseId }) => {
-    const { vehicleId, day, to, groupName, purpose, payer } = ask
+    const { vehicleId, day, to, groupName, purpose, payer } = input
     const { zone } = await officeSettingsOf(tx)
     const base = await tx.place.findUnique({ where: { id: baseId ?? "" } })
     if ((await tx.vehicle.count({ where: { id: vehicleId } })) === 0) return refuse({ code: "no_such_vehicle" })
-    if (ask.driverId && (await tx.driver.count({ where: { id: ask.driverId } })) === 0)
+    if (input.driverId && (await tx.driver.count({ where: { id: input.driverId } })) === 0)
       return refuse({ code: "no_such_driver" })
-    const riderIds = [...new Set(ask.riderIds)]
+    const riderIds = [...new Set(input.riderIds)]
     const known = await tx.person.count({ where: { id: { in: riderIds }, AND: await joinablePersons(tx, actor) } })
     if (known < riderIds.length) return refuse({ code: "no_such_person" })
     if (riderIds.length === 0 && groupName === "") return refuse({ code: "register_no_rider", input: "groupName" })
     if (payer !== "riders" && !findPayer(await payersFor(actor, tx), payer)) return refuse({ code: "account_no_payer" })
-    const measures = measured(ask)
+    const measures = measured(input)
     if (!measures.ok) return measures
     const impossible =
-      ask.outKm !== null && ask.inKm === null ? { code: "reading_in_missing", input: "inKm" } : impossibleReadings(ask)
+      input.outKm !== null && input.inKm === null
+        ? { code: "reading_in_missing", input: "inKm" }
+        : impossibleReadings(input)
     if (impossible) return refuse(impossible)
-    const outAt = instantOf(day, ask.outTime, zone)
-    const back = instantOf(day, ask.inTime || ask.outTime, zone)
+    const outAt = instantOf(day, input.outTime, zone)
+    const back = instantOf(day, input.inTime || input.outTime, zone)
     if (!outAt || !back || outAt > now) return refuse({ code: "register_time_ahead", input: "outTime" })
     const inAt = back < outAt ? daysLater(back, 1, zone) : back
     if (inAt > now) return refuse({ code: "register_time_ahead", input: "inTime" })
@@ -139,7 +141,7 @@ export const enterPastTrip = (
     const record = { ...measures.value, outAt, inAt }
     const past = {
       vehicleId,
-      driverId: ask.driverId || null,
+      driverId: input.driverId || null,
       day,
       from: base?.name ?? to,
       to,
@@ -154,7 +156,7 @@ export const enterPastTrip = (
     if (!inserted.ok) return inserted
     const trip = await sheetOf(tx, inserted.value[0] ?? "")
     if (!trip) throw new Error("A trip that was just entered is gone.")
-    const queried = await queryDoubts(writing, trip, ask.answer)
+    const queried = await queryDoubts(writing, trip, input.answer)
     if (!queried.ok) return queried
     await writeAudit(tx, actor, { action: "car_register.past", subject: tripSubject(trip) })
     return accept({ tripId: trip.id })

@@ -8,7 +8,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { mayKeepAccounts } from "../policy"
 import type { Price } from "../rules/price"
-import { MOST_PRICES, type onePriceAsk, type priceAsk } from "../schema/money"
+import { MOST_PRICES, type onePriceInput, type priceInput } from "../schema/money"
 import { repriceTrips, type Writing } from "./post"
 
 /** How many finished trips cost something else now. */
@@ -43,7 +43,7 @@ async function afterPriceChange(
 /** Adds or changes a line of the price list. Refusals: account_gone, price_empty, price_known, too_many_records. */
 export const savePrice = (
   actor: Actor,
-  { priceId, ...ask }: z.output<typeof priceAsk>,
+  { priceId, ...ask }: z.output<typeof priceInput>,
   now: Date,
 ): Promise<Outcome<Repriced>> =>
   withCars<Repriced>(actor, mayKeepAccounts, async (tx) => {
@@ -65,7 +65,7 @@ export const savePrice = (
 
 export const deletePrice = (
   actor: Actor,
-  { priceId }: z.output<typeof onePriceAsk>,
+  { priceId }: z.output<typeof onePriceInput>,
   now: Date,
 ): Promise<Outcome<Repriced>> =>
   withCars<Repriced>(actor, mayKeepAccounts, async (tx) => {

@@ -14,11 +14,11 @@ import { sheetOf } from "../queries/sheets"
 import { readingsKey } from "../rules/readings"
 import { tripSeen } from "../rules/sheet"
 import { type Payer, payerKey } from "../schema/money"
-import type { answerAsk, Measures, RecordValues, recordAsk, TripSheet, withdrawAsk } from "../schema/register"
+import type { answerInput, Measures, RecordValues, recordInput, TripSheet, withdrawInput } from "../schema/register"
 import { changeTrip, removeRecord, storeRecord, tripSubject } from "./change-trip"
 import type { Writing } from "./post"
 
-type RecordAsk = z.output<typeof recordAsk>
+type RecordInput = z.output<typeof recordInput>
 
 /** Runs `work` for the dispatcher on a trip that is still as the form showed it. Refusals: not_allowed, register_no_trip, register_stale. */
 const withTrip = <T>(
@@ -48,20 +48,21 @@ export function measured({
   return accept({ outKm, inKm, statedMetres, statedFen, extraFen: extraFen ?? 0 })
 }
 
-function valuesOf(trip: TripSheet, ask: RecordAsk, zone: Zone, now: Date): Outcome<RecordValues> {
-  const measures = measured(ask)
+function valuesOf(trip: TripSheet, input: RecordInput, zone: Zone, now: Date): Outcome<RecordValues> {
+  const measures = measured(input)
   if (!measures.ok) return measures
   const instant = (typed: string, stored: Date | null | undefined, planned: number): Date | null => {
     if (typed === "") return stored ?? new Date(Math.min(+fromMinutes(planned), +now))
     const given = instantOfField(typed, zone)
     return given && stored && toMinutes(given) === toMinutes(stored) ? stored : given
   }
-  const outAt = instant(ask.outAt, trip.record?.outAt, trip.from)
+  const outAt = instant(input.outAt, trip.record?.outAt, trip.from)
   if (!outAt || outAt > now) return refuse({ code: "register_time_ahead", input: "outAt" })
-  if (ask.inKm === null && ask.kilometres === undefined) return accept({ ...measures.value, outAt, inAt: null })
-  const inAt = instant(ask.inAt, trip.record?.inAt, trip.to)
+  if (input.inKm === null && input.kilometres === undefined) return accept({ ...measures.value, outAt, inAt: null })
+  const inAt = instant(input.inAt, trip.record?.inAt, trip.to)
   if (!inAt || inAt > now) return refuse({ code: "register_time_ahead", input: "inAt" })
-  if (toMinutes(inAt) < toMinutes(outAt) && ask.inAt !== "") return refuse({ code: "register_in_first", input: "inAt" })
+  if (toMinutes(inAt) < toMinutes(outAt) && input.inAt !== "")
+    return refuse({ code: "register_in_first", input: "inAt" })
   return accept({ ...measures.value, outAt, inAt: new Date(Math.max(+inAt, +outAt)) })
 }
 
@@ -73,9 +74,9 @@ export const requestPayer = ({ kind, id }: Payer) => ({
 })
 
 /** Corrects who drove which vehicle, and for whom. */
-async function correctParties({ tx, actor }: Writing, trip: TripSheet, ask: RecordAsk): Promise<Outcome<null>> {
-  const vehicleId = ask.vehicleId || trip.vehicle.id
-  const driverId = ask.driverId || (trip.driver?.id ?? null)
+async function correctParties({ tx, actor }: Writing, trip: TripSheet, input: RecordInput): Promise<Outcome<null>> {
+  const vehicleId = input.vehicleId || trip.vehicle.id
+  const driverId = input.driverId || (trip.driver?.id ?? null)
   if (vehicleId !== trip.vehicle.id || driverId !== (trip.driver?.id ?? null)) {
     if ((await tx.vehicle.count({ where: { id: vehicleId } })) === 0) return refuse({ code: "no_such_vehicle" })
     if (driverId && (await tx.driver.count({ where: { id: driverId } })) === 0)
@@ -83,7 +84,7 @@ async function correctParties({ tx, actor }: Writing, trip: TripSheet, ask: Reco
     await tx.trip.update({ where: { id: trip.id }, data: { vehicleId, driverId, revision: { increment: 1 } } })
     await releaseVehicle(tx, TRIP, [trip.id])
   }
-  for (const { requestId, purpose, payer } of ask.rides) {
+  for (const { requestId, purpose, payer } of input.rides) {
     const ride = trip.rides.find((known) => known.requestId === requestId)
     if (!ride) return refuse({ code: "register_stale" })
     const isSamePayer = payerKey(payer) === payerKey(ride.payer)
@@ -112,37 +113,41 @@ export async function queryDoubts(writing: Writing, trip: TripSheet, answer: str
 }
 
 /** The dispatcher enters a trip's readings, or corrects a finished trip. */
-export const recordTrip = (actor: Actor, ask: RecordAsk, now: Date): Promise<Outcome<null>> =>
-  withTrip<null>(actor, ask, now, async (writing, trip) => {
-    const values = valuesOf(trip, ask, (await officeSettingsOf(writing.tx)).zone, now)
+export const recordTrip = (actor: Actor, input: RecordInput, now: Date): Promise<Outcome<null>> =>
+  withTrip<null>(actor, input, now, async (writing, trip) => {
+    const values = valuesOf(trip, input, (await officeSettingsOf(writing.tx)).zone, now)
     if (!values.ok) return values
-    const changed = await changeTrip(writing, trip, ask.reason, async () => {
-      const corrected = trip.state === "DONE" ? await correctParties(writing, trip, ask) : accept(null)
+    const changed = await changeTrip(writing, trip, input.reason, async () => {
+      const corrected = trip.state === "DONE" ? await correctParties(writing, trip, input) : accept(null)
       return corrected.ok ? storeRecord(writing, trip, values.value) : corrected
     })
     if (!changed.ok) return changed
-    const isRetyped = ask.outKm !== trip.record?.outKm || ask.inKm !== trip.record?.inKm
-    return isRetyped || ask.answer !== "" ? queryDoubts(writing, changed.value, ask.answer) : accept(null)
+    const isRetyped = input.outKm !== trip.record?.outKm || input.inKm !== trip.record?.inKm
+    return isRetyped || input.answer !== "" ? queryDoubts(writing, changed.value, input.answer) : accept(null)
   })
 
 /** Says why the doubtful readings of a trip are right. */
-export const answerDoubts = (actor: Actor, ask: z.output<typeof answerAsk>, now: Date): Promise<Outcome<null>> =>
-  withTrip<null>(actor, ask, now, async (writing, trip) => {
+export const answerDoubts = (actor: Actor, input: z.output<typeof answerInput>, now: Date): Promise<Outcome<null>> =>
+  withTrip<null>(actor, input, now, async (writing, trip) => {
     if (trip.doubts.length === 0) return refuse({ code: "register_stale" })
-    await keepAnswer(writing, trip, ask.answer)
+    await keepAnswer(writing, trip, input.answer)
     await writeAudit(writing.tx, actor, {
       action: "car_register.answer",
       subject: tripSubject(trip),
-      after: { reason: ask.answer },
+      after: { reason: input.answer },
     })
     return accept(null)
   })
 
 /** Takes back what was recorded of a trip, with its costs. */
-export const withdrawRecord = (actor: Actor, ask: z.output<typeof withdrawAsk>, now: Date): Promise<Outcome<null>> =>
-  withTrip<null>(actor, ask, now, async (writing, trip) => {
+export const withdrawRecord = (
+  actor: Actor,
+  input: z.output<typeof withdrawInput>,
+  now: Date,
+): Promise<Outcome<null>> =>
+  withTrip<null>(actor, input, now, async (writing, trip) => {
     if (!trip.record) return refuse({ code: "register_stale" })
-    const changed = await changeTrip(writing, trip, ask.reason, () => removeRecord(writing, trip))
+    const changed = await changeTrip(writing, trip, input.reason, () => removeRecord(writing, trip))
     return changed.ok ? accept(null) : changed
   })
 

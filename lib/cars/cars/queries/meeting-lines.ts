@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -11,7 +11,7 @@ import { slotsOf } from "./meetings"
 import { servedRequests } from "./requests"
 
 /** The cars for a meeting that is not where the cars are parked. */
-export async function meetingLines({ actor, event, meeting, locale }: MeetingAsk): Promise<MeetingLine[]> {
+export async function meetingLines({ actor, event, meeting, locale }: MeetingInput): Promise<MeetingLine[]> {
   const rule = maySeeTrips(actor)
     ? await db().carRule.findFirst({ select: { base: { select: { venueId: true } } } })
     : null
@@ -20,11 +20,11 @@ export async function meetingLines({ actor, event, meeting, locale }: MeetingAsk
   const requests = await servedRequests(db(), { meetingId: meeting.id, state: { not: "CANCELLED" } })
   const slot = (await slotsOf(db(), [meeting.id])).get(meeting.id) ?? null
   const line = { stage: "before", order: 75, area: "logistics", label: t("title") } as const
-  const ask = { label: t("request.add"), href: `/cars/meetings/${meeting.id}` }
+  const input = { label: t("request.add"), href: `/cars/meetings/${meeting.id}` }
   const [first] = requests
   if (!first) {
     const isElsewhere = slot !== null && slot.venueId !== "" && slot.venueId !== rule.base.venueId
-    return isElsewhere ? [{ ...line, text: t("onMeeting.none"), state: "none", action: ask }] : []
+    return isElsewhere ? [{ ...line, text: t("onMeeting.none"), state: "none", action: input }] : []
   }
   const board = { label: t("onMeeting.open"), href: `/cars?day=${dayOf(fromMinutes(first.at), event.zone)}` }
   const says = ["car_lacking", "car_behind_meeting"]
@@ -34,12 +34,12 @@ export async function meetingLines({ actor, event, meeting, locale }: MeetingAsk
     return [{ ...line, says, text: t("onMeeting.behind", { names: names(behind) }), state: "attention", action: board }]
   const lacking = requests.filter(({ served }) => !served)
   if (lacking.length > 0)
-    return [{ ...line, says, text: t("onMeeting.lacking", { names: names(lacking) }), state: "open", action: ask }]
+    return [{ ...line, says, text: t("onMeeting.lacking", { names: names(lacking) }), state: "open", action: input }]
   const vehicles = listed(
     [...new Set(requests.flatMap(({ rides }) => rides.map(({ vehicleName }) => vehicleName)))],
     locale,
   )
   return [
-    { ...line, says, text: t("onMeeting.served", { names: names(requests), vehicles }), state: "done", action: ask },
+    { ...line, says, text: t("onMeeting.served", { names: names(requests), vehicles }), state: "done", action: input },
   ]
 }

@@ -1,4 +1,4 @@
-import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -29,7 +29,7 @@ const unservedTimes = (request: ServedRequest, now: number): number[] =>
     .map((leg) => (leg === "OUT" ? request.at : (request.backAt ?? request.at)))
     .filter((at) => at > now - 60 && at < now + DAYS_TO_DISPATCH * DAY)
 
-function toDispatch(requests: readonly ServedRequest[], { now, zone, locale }: WaitingAsk): WaitingItem[] {
+function toDispatch(requests: readonly ServedRequest[], { now, zone, locale }: WaitingInput): WaitingItem[] {
   const t = wordsFor(locale, "cars")
   const ways = requests
     .filter(({ state }) => state === "APPROVED")
@@ -52,7 +52,7 @@ function toDispatch(requests: readonly ServedRequest[], { now, zone, locale }: W
 }
 
 /** Papers that end within a month, and trips to come whose vehicle or driver may no longer go. */
-async function fleetItems({ vehicles, drivers }: Fleet, { now, zone, locale }: WaitingAsk): Promise<WaitingItem[]> {
+async function fleetItems({ vehicles, drivers }: Fleet, { now, zone, locale }: WaitingInput): Promise<WaitingItem[]> {
   const t = wordsFor(locale, "cars")
   const soon = dayAfter(dayOf(now, zone), DAYS_OF_WARNING)
   const papers = [
@@ -95,8 +95,8 @@ async function fleetItems({ vehicles, drivers }: Fleet, { now, zone, locale }: W
  * For the approver, requests to approve; for the dispatcher, those without a car and the fleet's papers; for whoever asked, what was
  * sent back. Administrators get what nobody is named for.
  */
-export const waiting: Waiting = async (ask) => {
-  const { actor, now, zone, locale } = ask
+export const waiting: Waiting = async (input) => {
+  const { actor, now, zone, locale } = input
   if (!maySeeTrips(actor)) return []
   const rule = await carRuleOf()
   if (!rule.baseId) return []
@@ -160,6 +160,6 @@ export const waiting: Waiting = async (ask) => {
         button: t("request.follow"),
         press: { done: t("request.followed"), settle: () => followMeeting(actor, seen(request), now) },
       })),
-    ...(dispatches ? [...toDispatch(requests, ask), ...(await fleetItems(await fleetOf(), ask))] : []),
+    ...(dispatches ? [...toDispatch(requests, input), ...(await fleetItems(await fleetOf(), input))] : []),
   ]
 }

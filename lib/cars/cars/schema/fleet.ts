@@ -34,10 +34,10 @@ export type CarRule = CarSettings & {
   readonly approverId: string | null
   readonly baseId: string | null
 }
-export const carRuleAsk = carSettings.extend({ dispatcherId: perhapsId, approverId: perhapsId, baseId: perhapsId })
+export const carRuleInput = carSettings.extend({ dispatcherId: perhapsId, approverId: perhapsId, baseId: perhapsId })
 
 /** Without `vehicleId` the vehicle is new. Without `licence` it needs the class that its seats call for. */
-export const vehicleAsk = z.object({
+export const vehicleInput = z.object({
   vehicleId: perhapsId,
   name: z.string().trim().min(1).max(30),
   plate: z.string().trim().max(20).default(""),
@@ -52,8 +52,8 @@ export const vehicleAsk = z.object({
   note: z.string().trim().max(200).default(""),
   retired: z.boolean().default(false),
 })
-export type VehicleAsk = z.output<typeof vehicleAsk>
-export const oneVehicleAsk = z.object({ vehicleId: idInput })
+export type VehicleInput = z.output<typeof vehicleInput>
+export const oneVehicleInput = z.object({ vehicleId: idInput })
 
 const driverDetails = z.object({
   licence: z.enum(LICENCES).default("C1"),
@@ -61,22 +61,22 @@ const driverDetails = z.object({
   hired: z.boolean().default(false),
   retired: z.boolean().default(false),
 })
-export type DriverAsk = z.output<typeof driverDetails> & { readonly personId: string }
+export type DriverInput = z.output<typeof driverDetails> & { readonly personId: string }
 /** The driver is picked from the directory, or else entered by name and phone. */
-export const driverFormAsk = driverDetails.extend({
+export const driverFormInput = driverDetails.extend({
   driverId: perhapsId,
   personIds: z.array(idInput).max(1).default([]),
   name: z.string().trim().max(40).default(""),
   phone: z.string().trim().max(40).default(""),
   namesake: z.boolean().default(false),
 })
-export const oneDriverAsk = z.object({ driverId: idInput })
+export const oneDriverInput = z.object({ driverId: idInput })
 
 const driveMinutes = z.int().min(1).max(1440)
 const kilometres = z.number().min(0).max(3000)
 
 /** Without `placeId` the place is new. `minutes` and `kilometres` are the drive from the base. */
-export const placeAsk = z.object({
+export const placeInput = z.object({
   placeId: perhapsId,
   name: z.string().trim().min(1).max(60),
   otherNames: z.array(z.string().trim().min(1).max(60)).max(10).default([]),
@@ -87,12 +87,12 @@ export const placeAsk = z.object({
   minutes: driveMinutes.optional(),
   kilometres: kilometres.optional(),
 })
-export type PlaceAsk = z.output<typeof placeAsk>
-export const onePlaceAsk = z.object({ placeId: idInput })
+export type PlaceInput = z.output<typeof placeInput>
+export const onePlaceInput = z.object({ placeId: idInput })
 
-export const twoPlacesAsk = z.object({ fromId: idInput, toId: idInput })
-export const distanceAsk = twoPlacesAsk.extend({ minutes: driveMinutes, kilometres })
-export type DistanceAsk = z.output<typeof distanceAsk>
+export const twoPlacesInput = z.object({ fromId: idInput, toId: idInput })
+export const distanceInput = twoPlacesInput.extend({ minutes: driveMinutes, kilometres })
+export type DistanceInput = z.output<typeof distanceInput>
 
 export type Vehicle = {
   readonly id: string

@@ -80,7 +80,7 @@ const journeyFields = z.object({
 export type JourneyFields = z.output<typeof journeyFields>
 
 /** Without `requestId` the request is new. `payer`: "", "rider" for the first of them, or "unit:<id>" and the like. */
-export const requestFormAsk = journeyFields.extend({
+export const requestFormInput = journeyFields.extend({
   requestId: perhapsId,
   revision: z.int().min(0).max(1e9).default(0),
   origin: z.enum(["form", "line"]).default("form"),
@@ -92,10 +92,10 @@ export const requestFormAsk = journeyFields.extend({
   alone: z.boolean().default(false),
   payer: z.string().max(80).default(""),
 })
-export type RequestForm = z.output<typeof requestFormAsk>
+export type RequestForm = z.output<typeof requestFormInput>
 
-export const ownRequestAsk = journeyFields
-export const oneRequestAsk = z.object({ requestId: idInput })
-export const seenRequestAsk = oneRequestAsk.extend({ revision: z.int().min(0).max(1e9) })
-export const returnRequestAsk = seenRequestAsk.extend({ reason: z.string().trim().min(1).max(200) })
-export const requestLineAsk = z.object({ line: z.string().trim().min(1).max(200) })
+export const ownRequestInput = journeyFields
+export const oneRequestInput = z.object({ requestId: idInput })
+export const seenRequestInput = oneRequestInput.extend({ revision: z.int().min(0).max(1e9) })
+export const returnRequestInput = seenRequestInput.extend({ reason: z.string().trim().min(1).max(200) })
+export const requestLineInput = z.object({ line: z.string().trim().min(1).max(200) })

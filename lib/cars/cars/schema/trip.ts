@@ -82,7 +82,7 @@ export const MOST_STOPS = 200
 /** The last minute of the year 2200. */
 const minute = z.int().min(0).max(121_494_239)
 
-export const draftAsk = z.object({
+export const draftInput = z.object({
   day: calendarDay,
   /** `planSeen` of the plan from which the draft was made. */
   seen: z.string().max(40),
@@ -109,5 +109,5 @@ export const draftAsk = z.object({
   sharingAgreed: z.boolean().optional(),
   outage: z.object({ subjectId: idInput, from: minute, to: minute, reason: z.string().trim().max(100) }).optional(),
 })
-export const undoAsk = z.object({ changeId: z.string().regex(/^\d{1,18}$/) })
-export const endOutageAsk = z.object({ outageId: idInput })
+export const undoInput = z.object({ changeId: z.string().regex(/^\d{1,18}$/) })
+export const endOutageInput = z.object({ outageId: idInput })

@@ -19,7 +19,14 @@ import { isBehind, slotKey } from "../rules/meeting"
 import { isLive, whoOf } from "../rules/rides"
 import { journeyOf } from "../rules/wish"
 import type { CarRule } from "../schema/fleet"
-import type { CarRequest, JourneyFields, RequestForm, returnRequestAsk, seenRequestAsk, Wish } from "../schema/request"
+import type {
+  CarRequest,
+  JourneyFields,
+  RequestForm,
+  returnRequestInput,
+  seenRequestInput,
+  Wish,
+} from "../schema/request"
 import { followSlot } from "./follow"
 import { withCars } from "./lock"
 import { placeNamed } from "./places"
@@ -28,7 +35,7 @@ import { tellAboutCars } from "./tell"
 
 // What people do with requests on the office's pages.
 
-type Seen = z.output<typeof seenRequestAsk>
+type Seen = z.output<typeof seenRequestInput>
 type Told = Outcome<{ toCall: string[] }>
 
 /** The journey of a form, between places that the actor may choose. A place that is only named is put on the list. */
@@ -118,12 +125,12 @@ const withRequest = (
     return request.revision === revision ? work(tx, request) : refuse({ code: "car_request_changed" })
   })
 
-export const withdrawRequest = (actor: Actor, ask: Seen, now: Date) =>
-  withRequest(actor, ask, mayChangeRequest, (tx) => cancelRequest(tx, actor, { requestId: ask.requestId }, now))
+export const withdrawRequest = (actor: Actor, input: Seen, now: Date) =>
+  withRequest(actor, input, mayChangeRequest, (tx) => cancelRequest(tx, actor, { requestId: input.requestId }, now))
 
 /** Moves a request after its meeting, or cancels it with the meeting. */
-export const followMeeting = (actor: Actor, ask: Seen, now: Date) =>
-  withRequest(actor, ask, mayChangeRequest, async (tx, request) => {
+export const followMeeting = (actor: Actor, input: Seen, now: Date) =>
+  withRequest(actor, input, mayChangeRequest, async (tx, request) => {
     const slot = (await slotsOf(tx, [request.meetingId])).get(request.meetingId) ?? null
     return isLive(request) && isBehind(request, slot)
       ? followSlot(tx, actor, { request, slot }, now)
@@ -139,17 +146,17 @@ async function setApproval(tx: Tx, actor: Actor, request: CarRequest, step: "app
   return accept({ toCall: [] })
 }
 
-export const approveRequest = (actor: Actor, ask: Seen) =>
-  withRequest(actor, ask, mayApproveCars, (tx, request) => setApproval(tx, actor, request, "approve"))
+export const approveRequest = (actor: Actor, input: Seen) =>
+  withRequest(actor, input, mayApproveCars, (tx, request) => setApproval(tx, actor, request, "approve"))
 
 /** The dispatcher asks the approver, before a car is hired. */
-export const referRequest = (actor: Actor, ask: Seen) =>
-  withRequest(actor, ask, mayDispatch, (tx, request) => setApproval(tx, actor, request, "refer"))
+export const referRequest = (actor: Actor, input: Seen) =>
+  withRequest(actor, input, mayDispatch, (tx, request) => setApproval(tx, actor, request, "refer"))
 
 const mayReturn = (actor: Actor, rule: CarRule): boolean => mayDispatch(actor, rule) || mayApproveCars(actor, rule)
 
 /** Sends a request back, and tells its riders why. */
-export const returnRequest = (actor: Actor, { reason, ...ask }: z.output<typeof returnRequestAsk>, now: Date) =>
+export const returnRequest = (actor: Actor, { reason, ...ask }: z.output<typeof returnRequestInput>, now: Date) =>
   withRequest(actor, ask, mayReturn, async (tx, request) => {
     if (!isLive(request)) return refuse({ code: "car_request_closed", who: whoOf(request) })
     const returned = await cancelRequest(tx, actor, { requestId: request.id, reason, untold: request.riderIds }, now)

@@ -11,7 +11,14 @@ import { daySpan, planOf, planOfDay } from "../queries/plan"
 import { plainTrip } from "../rules/effects"
 import { planSeen } from "../rules/rides"
 import { changeRecord } from "../schema/record"
-import { type CarPlan, type ChangeKind, type draftAsk, type endOutageAsk, OUTAGE, type undoAsk } from "../schema/trip"
+import {
+  type CarPlan,
+  type ChangeKind,
+  type draftInput,
+  type endOutageInput,
+  OUTAGE,
+  type undoInput,
+} from "../schema/trip"
 import { withCars } from "./lock"
 import { type Written, writeDraft } from "./write"
 
@@ -52,7 +59,7 @@ async function planReaching(tx: Tx, day: string, spans: readonly Interval[], now
  * Carries out what the dispatcher has seen on the board, and tells whom it touches. Refuses car_plan_changed when the day is no
  * longer as it was seen, and else as `judgeDraft`.
  */
-export const carryOutDraft = (actor: Actor, { day, seen, kind, ...draft }: z.output<typeof draftAsk>, now: Date) =>
+export const carryOutDraft = (actor: Actor, { day, seen, kind, ...draft }: z.output<typeof draftInput>, now: Date) =>
   withCars(actor, mayDispatch, async (tx): Promise<Outcome<{ toCall: string[] }>> => {
     if (planSeen(await planOfDay(tx, day, now)) !== seen) return refuse({ code: "car_plan_changed" })
     const plan = await planReaching(tx, day, [...draft.put, ...(draft.outage ? [draft.outage] : [])], now)
@@ -82,7 +89,7 @@ export const carryOutDraft = (actor: Actor, { day, seen, kind, ...draft }: z.out
  * Takes a change of the board back, and tells whom that touches. A trip that it had made is cancelled, and keeps its number; one
  * that it had cancelled returns under its number. Refuses car_change_overtaken when its trips or requests have changed since.
  */
-export const undoChange = (actor: Actor, { changeId }: z.output<typeof undoAsk>, now: Date) =>
+export const undoChange = (actor: Actor, { changeId }: z.output<typeof undoInput>, now: Date) =>
   withCars(actor, mayDispatch, async (tx): Promise<Outcome<{ toCall: string[] }>> => {
     const change = await tx.carChange.findFirst({ where: { id: BigInt(changeId), undoneAt: null } })
     if (!change) return refuse({ code: "car_change_overtaken" })
@@ -110,7 +117,7 @@ export const undoChange = (actor: Actor, { changeId }: z.output<typeof undoAsk>,
   })
 
 /** The vehicle or driver is available again from now on. Trips that went to others stay with them. */
-export const endOutage = (actor: Actor, { outageId }: z.output<typeof endOutageAsk>, now: Date) =>
+export const endOutage = (actor: Actor, { outageId }: z.output<typeof endOutageInput>, now: Date) =>
   withCars(actor, mayDispatch, async (tx): Promise<Outcome<null>> => {
     const outage = await tx.occupancy.findFirst({ where: { id: outageId, cause: OUTAGE, to: { gt: now } } })
     if (!outage) return accept(null)

@@ -4,7 +4,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { licenceFor, mayDrive } from "../rules/fitness"
-import { type DriverAsk, MOST_VEHICLES, type VehicleAsk } from "../schema/fleet"
+import { type DriverInput, MOST_VEHICLES, type VehicleInput } from "../schema/fleet"
 import { lockCars } from "./lock"
 
 // These run in the caller's transaction, who has checked the right.
@@ -25,7 +25,7 @@ const DRIVER_FIELDS = ["licence", "licenceUntil", "hired", "retired"] as const
 export async function saveVehicle(
   tx: Tx,
   actor: Actor,
-  { vehicleId, ...ask }: VehicleAsk,
+  { vehicleId, ...ask }: VehicleInput,
 ): Promise<Outcome<{ vehicleId: string }>> {
   await lockCars(tx)
   const before = await tx.vehicle.findUnique({ where: { id: vehicleId } })
@@ -55,12 +55,12 @@ export async function saveVehicle(
 }
 
 /** Makes a person a driver, or changes the driver that they are. Refuses no_such_person. */
-export async function saveDriver(tx: Tx, actor: Actor, ask: DriverAsk): Promise<Outcome<{ driverId: string }>> {
+export async function saveDriver(tx: Tx, actor: Actor, input: DriverInput): Promise<Outcome<{ driverId: string }>> {
   await lockCars(tx)
-  const { personId } = ask
+  const { personId } = input
   const person = await tx.person.findUnique({ where: { id: personId }, select: { name: true, driver: true } })
   if (!person) return refuse({ code: "no_such_person" })
-  const details = pick(ask, DRIVER_FIELDS)
+  const details = pick(input, DRIVER_FIELDS)
   const { id } = await tx.driver.upsert({ where: { personId }, create: { personId, ...details }, update: details })
   await writeAudit(tx, actor, {
     action: "fleet.driver",

@@ -1,7 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { identifier } from "@/lib/core/directory/queries/references"
-import { addPersonAsk } from "@/lib/core/directory/schema/asks"
+import { addPersonInput } from "@/lib/core/directory/schema/inputs"
 import { insertPerson } from "@/lib/core/directory/store/new-person"
 import { writeDetails } from "@/lib/core/directory/store/people"
 import { deleteUnusedPersons } from "@/lib/core/directory/store/unused"
@@ -12,7 +12,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { readInput } from "@/lib/platform/input"
 import { mayDispatch, maySeeTrips, maySetCarRule } from "../policy"
-import type { CarRule, carRuleAsk, DistanceAsk, driverFormAsk, PlaceAsk, VehicleAsk } from "../schema/fleet"
+import type { CarRule, carRuleInput, DistanceInput, driverFormInput, PlaceInput, VehicleInput } from "../schema/fleet"
 import { OUTAGE } from "../schema/trip"
 import { saveDriver, saveVehicle } from "./fleet"
 import { withCars } from "./lock"
@@ -20,11 +20,14 @@ import { saveDistance, savePlace } from "./places"
 
 // What the dispatcher does on the pages of the fleet and the places.
 
-export const enterVehicle = (actor: Actor, ask: VehicleAsk) =>
-  withCars(actor, mayDispatch, (tx) => saveVehicle(tx, actor, ask))
+export const enterVehicle = (actor: Actor, input: VehicleInput) =>
+  withCars(actor, mayDispatch, (tx) => saveVehicle(tx, actor, input))
 
 /** Adds a driver, who is picked from the directory or entered there, or changes one. Refuses driver_known, and as `insertPerson`. */
-export const enterDriver = (actor: Actor, { driverId, personIds: [picked], ...ask }: z.output<typeof driverFormAsk>) =>
+export const enterDriver = (
+  actor: Actor,
+  { driverId, personIds: [picked], ...ask }: z.output<typeof driverFormInput>,
+) =>
   withCars(actor, mayDispatch, async (tx): Promise<Outcome<{ driverId: string }>> => {
     if (driverId) {
       const driver = await tx.driver.findUnique({ where: { id: driverId }, include: { person: true } })
@@ -40,7 +43,7 @@ export const enterDriver = (actor: Actor, { driverId, personIds: [picked], ...as
       return saveDriver(tx, actor, { ...ask, personId: picked })
     }
     if (ask.name === "") return refuse({ code: "driver_unnamed", input: "name" })
-    const details = readInput(addPersonAsk, ask)
+    const details = readInput(addPersonInput, ask)
     const person = details.ok ? await insertPerson(tx, THE_PROGRAM, details.value) : details
     return person.ok ? saveDriver(tx, actor, { ...ask, personId: person.value.id }) : person
   })
@@ -98,7 +101,7 @@ async function storeRule(tx: Tx, { dispatcherId, approverId, baseId, ...settings
 }
 
 /** Saves a place. With `isBase` it is where the cars are parked, unless that is known already. */
-export const enterPlace = (actor: Actor, { isBase, ...ask }: PlaceAsk & { isBase: boolean }) =>
+export const enterPlace = (actor: Actor, { isBase, ...ask }: PlaceInput & { isBase: boolean }) =>
   withCars(actor, mayDispatch, async (tx, rule) => {
     const saved = await savePlace(tx, actor, ask)
     if (saved.ok && isBase && !rule.baseId) await storeRule(tx, { ...rule, baseId: saved.value.placeId })
@@ -118,8 +121,8 @@ export const removePlace = (actor: Actor, { placeId }: { placeId: string }) =>
     return accept(null)
   })
 
-export const enterDistance = (actor: Actor, ask: DistanceAsk) =>
-  withCars(actor, mayDispatch, (tx) => saveDistance(tx, actor, ask))
+export const enterDistance = (actor: Actor, input: DistanceInput) =>
+  withCars(actor, mayDispatch, (tx) => saveDistance(tx, actor, input))
 
 export const removeDistance = (actor: Actor, { fromId, toId }: { fromId: string; toId: string }) =>
   withCars(actor, mayDispatch, async (tx): Promise<Outcome<null>> => {
@@ -133,7 +136,7 @@ export const removeDistance = (actor: Actor, { fromId, toId }: { fromId: string;
   })
 
 /** Saves the office's rule. Refusals: not_allowed, no_such_place, car_role_unfit. */
-export const saveCarRule = (actor: Actor, ask: z.output<typeof carRuleAsk>) =>
+export const saveCarRule = (actor: Actor, ask: z.output<typeof carRuleInput>) =>
   withCars(actor, maySetCarRule, async (tx, before): Promise<Outcome<null>> => {
     const users = await tx.user.findMany({ select: { id: true, displayName: true, role: true } })
     const userOf = (userId: string | null) => users.find(({ id }) => id === userId)

@@ -4,7 +4,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { carRuleOf } from "../queries/rule"
-import { type DistanceAsk, MOST_PLACES, type PlaceAsk, placeAsk } from "../schema/fleet"
+import { type DistanceInput, MOST_PLACES, type PlaceInput, placeInput } from "../schema/fleet"
 import { lockCars } from "./lock"
 
 // These run in the caller's transaction, who has checked the right.
@@ -13,7 +13,7 @@ import { lockCars } from "./lock"
 export async function saveDistance(
   tx: Tx,
   actor: Actor,
-  { fromId, toId, minutes, kilometres }: DistanceAsk,
+  { fromId, toId, minutes, kilometres }: DistanceInput,
 ): Promise<Outcome<null>> {
   await lockCars(tx)
   if (fromId === toId) return refuse({ code: "car_same_place", input: "toId" })
@@ -35,9 +35,9 @@ export async function saveDistance(
  * Adds or changes a place, and with `minutes` its drive from the base. Refusals: no_such_place, place_known, place_of_venue_known,
  * no_such_venue, place_drive_half, car_base_missing, too_many_records.
  */
-export async function savePlace(tx: Tx, actor: Actor, ask: PlaceAsk): Promise<Outcome<{ placeId: string }>> {
+export async function savePlace(tx: Tx, actor: Actor, input: PlaceInput): Promise<Outcome<{ placeId: string }>> {
   await lockCars(tx)
-  const { placeId, minutes, kilometres, venueId, ...details } = ask
+  const { placeId, minutes, kilometres, venueId, ...details } = input
   const before = await tx.place.findUnique({ where: { id: placeId } })
   if (placeId && !before) return refuse({ code: "no_such_place" })
   if (!before && (await tx.place.count()) >= MOST_PLACES) return refuse({ code: "too_many_records", most: MOST_PLACES })
@@ -77,12 +77,12 @@ export async function placeNamed(
   home = false,
 ): Promise<Outcome<{ placeId: string }>> {
   await lockCars(tx)
-  const ask = placeAsk.safeParse({ name, home })
-  if (!ask.success) return refuse({ code: "no_such_place" })
+  const input = placeInput.safeParse({ name, home })
+  if (!input.success) return refuse({ code: "no_such_place" })
   const known = await tx.place.findFirst({
-    where: { OR: [{ name: ask.data.name }, { otherNames: { has: ask.data.name } }] },
+    where: { OR: [{ name: input.data.name }, { otherNames: { has: input.data.name } }] },
   })
-  return known ? accept({ placeId: known.id }) : savePlace(tx, actor, ask.data)
+  return known ? accept({ placeId: known.id }) : savePlace(tx, actor, input.data)
 }
 
 /** The place of a venue. It is made if there is none. */

@@ -109,14 +109,14 @@ export const requestSubject = (request: CarRequest) => ({ kind: "car_request", i
 export async function makeRequest(
   tx: Tx,
   actor: Actor,
-  ask: NewRequest,
+  input: NewRequest,
   now: Date,
 ): Promise<Outcome<{ requestId: string }>> {
   await lockCars(tx)
-  const wish = tidied({ ...BLANK, ...ask })
+  const wish = tidied({ ...BLANK, ...input })
   const check = await checked(tx, wish, now)
   if (!check.ok) return check
-  const { originKind, originKey, meetingId, approvedByName = "" } = ask
+  const { originKind, originKey, meetingId, approvedByName = "" } = input
   const { id } = await tx.carRequest.create({
     data: {
       ...columnsOf({ ...wish, holidayReason: check.value.holidayReason }),

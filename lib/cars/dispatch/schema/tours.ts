@@ -1,4 +1,4 @@
-import type { Travel } from "."
+import type { Travel } from "../schema"
 
 type TourTeam = {
   readonly id: string

@@ -1,15 +1,15 @@
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { busesFor } from "@/lib/logistics/buses/queries/desk"
+import { busesFor } from "@/lib/logistics/buses/queries/page-data"
 import { proposeRiders } from "@/lib/logistics/buses/rules/propose"
-import { saveBusAsk, saveRunsAsk } from "@/lib/logistics/buses/schema/asks"
+import { saveBusInput, saveRunsInput } from "@/lib/logistics/buses/schema/inputs"
 import { sendPickUps, takeReceipts } from "@/lib/logistics/buses/store/arrivals"
 import { saveBus, saveRuns } from "@/lib/logistics/buses/store/buses"
 import { adoptRiders } from "@/lib/logistics/buses/store/riders"
-import { planMealsAsk } from "@/lib/logistics/meals/schema/asks"
+import { planMealsInput } from "@/lib/logistics/meals/schema/inputs"
 import { planMeals } from "@/lib/logistics/meals/store/sittings"
 import { db } from "@/lib/platform/db"
-import { repliesAsk, unitReply } from "@/lib/session/unit-receipts/schema"
+import { repliesInput, unitReply } from "@/lib/session/unit-receipts/schema"
 import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
 import { must } from "../must"
 import { type DemoOffice, listedIn } from "../office"
@@ -36,16 +36,16 @@ export async function buses({ organiser, now, session: { eventId } }: DemoOffice
       leaderId: leaders[at]?.id,
     }
     const more = { plate: `云K6010${at + 1}`, driverPhone: `1390000060${at + 1}` }
-    must(bus.name, await saveBus(organiser, saveBusAsk.parse({ ...bus, ...more }), now))
+    must(bus.name, await saveBus(organiser, saveBusInput.parse({ ...bus, ...more }), now))
   }
-  const deskNow = async () => must("buses", (await busesFor(organiser, eventId, now)) ?? undefined)
-  const { buses: added, context } = await deskNow()
+  const pageDataNow = async () => must("buses", (await busesFor(organiser, eventId, now)) ?? undefined)
+  const { buses: added, context } = await pageDataNow()
   const meetingIds = context.meetings.filter(isPlenary).map(({ id }) => id)
   const runs = { eventId, meetingIds, busIds: added.map(({ id }) => id), before: 40, after: 10, minutes: 15 }
-  must("bus runs", await saveRuns(organiser, saveRunsAsk.parse(runs), now))
-  const desk = await deskNow()
+  must("bus runs", await saveRuns(organiser, saveRunsInput.parse(runs), now))
+  const pageData = await pageDataNow()
   const wish = { anew: false, lodgedOnly: false }
-  const { seen } = proposeRiders(desk, desk.context, wish, desk.now)
+  const { seen } = proposeRiders(pageData, pageData.context, wish, pageData.now)
   must("riders", await adoptRiders(organiser, { ...wish, eventId, seen }, now))
 }
 
@@ -60,7 +60,7 @@ async function pickUps({ organiser, clerk, now, session: { eventId, firstDay } }
     participationId,
     arrival: `${firstDay} ${ARRIVALS[at]} 高铁站`,
   }))
-  must("arrivals", await takeReplies(clerk, repliesAsk.parse({ eventId, lines }), now))
+  must("arrivals", await takeReplies(clerk, repliesInput.parse({ eventId, lines }), now))
   must("arrivals", await takeReceipts(organiser, { eventId, station: "" }, now))
   must("pick-ups", await sendPickUps(organiser, { eventId, destination: HOTEL }, now))
 }
@@ -72,5 +72,5 @@ export async function busesAndMeals(office: DemoOffice): Promise<void> {
   await pickUps(office)
   const meals = MEALS.map((meal) => ({ ...meal, wanted: true }))
   const plan = { eventId, firstDay, meals, lastDay: dayAfter(firstDay, 3), place: `${HOTEL}餐厅`, waveSize: 150 }
-  must("meals", await planMeals(office.organiser, planMealsAsk.parse(plan), office.now))
+  must("meals", await planMeals(office.organiser, planMealsInput.parse(plan), office.now))
 }

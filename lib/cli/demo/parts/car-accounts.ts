@@ -1,7 +1,7 @@
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"
 import { tripSeen } from "@/lib/cars/car-accounts/rules/sheet"
-import { expenseAsk, grantAsk, priceAsk } from "@/lib/cars/car-accounts/schema/money"
-import { type PastTrip, recordAsk } from "@/lib/cars/car-accounts/schema/register"
+import { expenseInput, grantInput, priceInput } from "@/lib/cars/car-accounts/schema/money"
+import { type PastTrip, recordInput } from "@/lib/cars/car-accounts/schema/register"
 import { grantAllowances } from "@/lib/cars/car-accounts/store/allowances"
 import { setDriverLink } from "@/lib/cars/car-accounts/store/driver-links"
 import { saveExpense } from "@/lib/cars/car-accounts/store/expenses"
@@ -74,8 +74,8 @@ async function finishTrips(keeper: Actor, now: Date, odometers: Map<string, numb
     if (trip.to > toMinutes(now) || outKm === undefined) continue
     const inKm = outKm + Math.round(trip.plannedMetres / 1000) + 1
     odometers.set(trip.vehicle.id, inKm)
-    const ask = recordAsk.parse({ tripId: trip.id, seen: tripSeen(trip), outKm: String(outKm), inKm: String(inKm) })
-    must("readings", await recordTrip(keeper, ask, now))
+    const input = recordInput.parse({ tripId: trip.id, seen: tripSeen(trip), outKm: String(outKm), inKm: String(inKm) })
+    must("readings", await recordTrip(keeper, input, now))
   }
 }
 
@@ -88,8 +88,11 @@ export async function carAccounts({ now, today, users }: DemoOffice): Promise<vo
   )
   const year = Number(today.slice(0, 4))
   const validFrom = `${year - 1}-01-01`
-  must("price", await savePrice(keeper, priceAsk.parse({ validFrom, kmFen: "1.5", waitFen: "10" }), now))
-  must("price", await savePrice(keeper, priceAsk.parse({ validFrom, hired: true, tripFen: "120", kmFen: "2.5" }), now))
+  must("price", await savePrice(keeper, priceInput.parse({ validFrom, kmFen: "1.5", waitFen: "10" }), now))
+  must(
+    "price",
+    await savePrice(keeper, priceInput.parse({ validFrom, hired: true, tripFen: "120", kmFen: "2.5" }), now),
+  )
   const { vehicles, drivers } = await fleetOf()
   const cars = vehicles.filter(({ hired, seats }) => !hired && seats < 9).slice(0, 3)
   const payers = await db().carRequest.findMany({ where: { payerPersonId: { not: null } }, orderBy: { id: "asc" } })
@@ -101,7 +104,7 @@ export async function carAccounts({ now, today, users }: DemoOffice): Promise<vo
   for (const granted of new Set([Number(dayAfter(today, -DAYS_BACK).slice(0, 4)), year]))
     must(
       "allowances",
-      await grantAllowances(keeper, grantAsk.parse({ year: granted, personIds: leaders, fen: "12000" }), now),
+      await grantAllowances(keeper, grantInput.parse({ year: granted, personIds: leaders, fen: "12000" }), now),
     )
   const expenses = cars.flatMap(({ id: vehicleId }, at) => [
     ...[40, 26, 12].map((back) => ({
@@ -113,6 +116,6 @@ export async function carAccounts({ now, today, users }: DemoOffice): Promise<vo
     })),
     ...(at === 1 ? [{ vehicleId, day: dayAfter(today, -20), kind: "REPAIR", fen: "860", note: "更换刹车片" }] : []),
   ])
-  for (const expense of expenses) must("expense", await saveExpense(keeper, expenseAsk.parse(expense), now))
+  for (const expense of expenses) must("expense", await saveExpense(keeper, expenseInput.parse(expense), now))
   for (const { personId } of drivers) must("link", await setDriverLink(keeper, { personId, wanted: true }, now))
 }

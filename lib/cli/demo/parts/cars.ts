@@ -1,4 +1,4 @@
-import { carRuleAsk, placeAsk, vehicleAsk } from "@/lib/cars/cars/schema/fleet"
+import { carRuleInput, placeInput, vehicleInput } from "@/lib/cars/cars/schema/fleet"
 import type { RequestShape } from "@/lib/cars/cars/schema/request"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { saveDriver, saveVehicle } from "@/lib/cars/cars/store/fleet"
@@ -80,13 +80,13 @@ export async function smallFleet(
 ): Promise<ReadonlyMap<string, string>> {
   const actor = THE_PROGRAM
   const room = await db().room.findFirst({ where: { name: COMMITTEE_ROOM } })
-  const base = placeAsk.parse({ name: BASE, otherNames: ["机关"], venueId: room?.venueId })
+  const base = placeInput.parse({ name: BASE, otherNames: ["机关"], venueId: room?.venueId })
   const { placeId: baseId } = must("base", await inTransaction((tx) => savePlace(tx, actor, base)))
-  must("rule", await saveCarRule(actor, carRuleAsk.parse({ baseId, dispatcherId, approverId })))
+  must("rule", await saveCarRule(actor, carRuleInput.parse({ baseId, dispatcherId, approverId })))
   const made = await inTransaction(async (tx) => {
     const ids = new Map([[BASE, baseId]])
     for (const [name, [minutes, kilometres]] of Object.entries(PLACES)) {
-      const place = placeAsk.parse({ name, minutes, kilometres, far: name === "市人大" })
+      const place = placeInput.parse({ name, minutes, kilometres, far: name === "市人大" })
       ids.set(name, must(name, await savePlace(tx, actor, place)).placeId)
     }
     const ends = { fromId: idIn(ids, "东山镇"), toId: idIn(ids, "西河镇") }
@@ -98,7 +98,7 @@ export async function smallFleet(
       const licence = { licence: "C1", licenceUntil: dayAfter(today, 900), hired: false, retired: false } as const
       const { driverId } = must(name, await saveDriver(tx, actor, { ...licence, personId: person.id }))
       const papers = { inspectionUntil: dayAfter(today, 120 + 60 * index), insuranceUntil: dayAfter(today, 200) }
-      must(car.name, await saveVehicle(tx, actor, vehicleAsk.parse({ ...car, ...papers, driverId })))
+      must(car.name, await saveVehicle(tx, actor, vehicleInput.parse({ ...car, ...papers, driverId })))
     }
     return accept(ids)
   })
@@ -121,8 +121,8 @@ export async function busyDay(
       const times = { at: toMinutes(at(day, time)), backAt: back ? toMinutes(at(day, back)) : null }
       const riders = { riderIds, groupName: guests > 0 ? "调研组" : "", groupCount: guests }
       const payer = riderIds.map((id) => ({ kind: "person" as const, id }))[0] ?? null
-      const ask = { originKind: "form", ...journey, ...times, ...riders, payer }
-      ids.push(must(purpose, await makeRequest(tx, actor, ask, at(dayAfter(day, -1), "16:00"))).requestId)
+      const input = { originKind: "form", ...journey, ...times, ...riders, payer }
+      ids.push(must(purpose, await makeRequest(tx, actor, input, at(dayAfter(day, -1), "16:00"))).requestId)
     }
     return accept(ids)
   })

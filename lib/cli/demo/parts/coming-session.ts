@@ -1,8 +1,8 @@
 import { draftRunSheet } from "@/lib/day/run-sheet/store/edit"
 import { db } from "@/lib/platform/db"
-import { createTaskAsk } from "@/lib/session/tasks/schema"
+import { createTaskInput } from "@/lib/session/tasks/schema"
 import { createTask } from "@/lib/session/tasks/store/plan"
-import { callAsk } from "@/lib/session/unit-receipts/schema"
+import { callInput } from "@/lib/session/unit-receipts/schema"
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
 import { at, workingDayAfter } from "../days"
 import { must } from "../must"
@@ -33,7 +33,7 @@ export async function comingSession(office: DemoOffice): Promise<void> {
   const silent = await db().noticeRecipient.findFirstOrThrow({
     where: { participationId: must("deputy", deputies[78]).id },
   })
-  must("call", await recordCall(clerk, callAsk.parse({ eventId, recipientId: silent.id, result: "noAnswer" }), now))
+  must("call", await recordCall(clerk, callInput.parse({ eventId, recipientId: silent.id, result: "noAnswer" }), now))
 
   const staff = await listedIn(eventId, "STAFF")
   for (const { owner, due, ...words } of TASKS) {
@@ -47,7 +47,7 @@ export async function comingSession(office: DemoOffice): Promise<void> {
       priority: 2,
       dueAt,
     }
-    must(words.title, await createTask(organiser, createTaskAsk.parse(task)))
+    must(words.title, await createTask(organiser, createTaskInput.parse(task)))
   }
   await finishDueTasks(office, eventId, now)
 

@@ -2,7 +2,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { costsFor } from "@/lib/logistics/costs/queries/costs"
 import { figuresMark } from "@/lib/logistics/costs/rules/sums"
 import type { Stage } from "@/lib/logistics/costs/schema"
-import { costAccountAsk, costItemAsk } from "@/lib/logistics/costs/schema/asks"
+import { costAccountInput, costItemInput } from "@/lib/logistics/costs/schema/inputs"
 import { saveCostAccount, setSubsidyClaims, signCosts } from "@/lib/logistics/costs/store/account"
 import { saveCostItem } from "@/lib/logistics/costs/store/items"
 import { correctCosts } from "@/lib/logistics/costs/store/statement"
@@ -27,9 +27,12 @@ const LAST_YEAR: readonly Item[] = [
 ]
 
 async function plan({ organiser }: DemoOffice, eventId: string, items: readonly Item[]): Promise<void> {
-  must("account", await saveCostAccount(organiser, costAccountAsk.parse({ eventId, meetingClass: 1, subsidy: "120" })))
+  must(
+    "account",
+    await saveCostAccount(organiser, costAccountInput.parse({ eventId, meetingClass: 1, subsidy: "120" })),
+  )
   for (const [part, title, budget, actual] of items)
-    must(title, await saveCostItem(organiser, costItemAsk.parse({ eventId, part, title, budget, actual })))
+    must(title, await saveCostItem(organiser, costItemInput.parse({ eventId, part, title, budget, actual })))
   const participationIds = (await listedIn(eventId, "DEPUTY")).slice(112, 126).map(({ id }) => id)
   must("subsidies", await setSubsidyClaims(organiser, { eventId, participationIds, known: [] }))
 }

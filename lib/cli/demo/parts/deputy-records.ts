@@ -1,4 +1,4 @@
-import { addEntriesAsk, reportEntryAsk } from "@/lib/deputies/deputy-record/schema/asks"
+import { addEntriesInput, reportEntryInput } from "@/lib/deputies/deputy-record/schema/inputs"
 import { addEntries } from "@/lib/deputies/deputy-record/store/entries"
 import { askCorrection, reportEntry } from "@/lib/deputies/deputy-record/store/own"
 import { savePoints } from "@/lib/deputies/deputy-record/store/points"
@@ -34,7 +34,7 @@ export async function deputyRecords({ organiser, clerk, session, today, now }: D
     const personIds = deputies.filter((_, at) => at % every === 0).map(({ personId }) => personId)
     must(
       title,
-      await addEntries(clerk, addEntriesAsk.parse({ bodyId, personIds, kind, day: daysAgo(days), title }), now),
+      await addEntries(clerk, addEntriesInput.parse({ bodyId, personIds, kind, day: daysAgo(days), title }), now),
     )
   }
   must("points", await savePoints(organiser, { bodyId, fromYear: year, points: POINTS }))
@@ -42,6 +42,6 @@ export async function deputyRecords({ organiser, clerk, session, today, now }: D
   const { id: participationId, personId, name } = must("deputy", deputies[30])
   const deputy = { kind: "delegate", participationId, eventId: session.eventId, personId, name } as const
   const entry = { kind: "voters", day: daysAgo(3), title: "走访选民，了解老旧小区停车问题" }
-  must("entry", await reportEntry(deputy, reportEntryAsk.parse(entry), now))
+  must("entry", await reportEntry(deputy, reportEntryInput.parse(entry), now))
   must("request", await askCorrection(deputy, { year, about: "", text: "本人参加的预算审查培训未记入，请补记。" }, now))
 }

@@ -1,6 +1,6 @@
 import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { previewLedger } from "@/lib/follow-up/follow-up/queries/import"
-import type { ItemDraft, MoveDraft } from "@/lib/follow-up/follow-up/schema/asks"
+import type { ItemDraft, MoveDraft } from "@/lib/follow-up/follow-up/schema/inputs"
 import { DOER_MOVES } from "@/lib/follow-up/follow-up/schema/item"
 import { draftCircular } from "@/lib/follow-up/follow-up/store/circulars"
 import { importLedger } from "@/lib/follow-up/follow-up/store/import"

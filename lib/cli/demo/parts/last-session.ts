@@ -7,7 +7,7 @@ import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { at, minutesAfter, sessionStart, workingDayAfter } from "../days"
 import { admitAccounts } from "../load-session"
@@ -78,7 +78,7 @@ export async function lastSession(office: DemoOffice): Promise<void> {
   )
   await lateLeave(office, eventId, must("deputy", deputies[100]), before(1))
   for (const kind of ["name-cards", "sign-in"]) {
-    const paper = documentAsk.parse({ kind, meeting: await meetingId("2") })
+    const paper = documentInput.parse({ kind, meeting: await meetingId("2") })
     must(kind, await printDocument(organiser, eventId, paper, { now: before(1, "15:00"), locale: DEFAULT_LOCALE }))
   }
   // The late change has brought tasks of its own.

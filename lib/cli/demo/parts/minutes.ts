@@ -35,9 +35,9 @@ async function record(
   now: Date,
 ) {
   must("minutes", await startMinutes(actor, { meetingId }, now))
-  const desk = must("minutes", (await minutesFor(actor, meetingId, now)) ?? undefined)
-  const partId = must("item", desk.written.items[place]).id
-  const names = desk.speakers.filter(({ isNear }) => isNear).map(({ name }) => name)
+  const pageData = must("minutes", (await minutesFor(actor, meetingId, now)) ?? undefined)
+  const partId = must("item", pageData.written.items[place]).id
+  const names = pageData.speakers.filter(({ isNear }) => isNear).map(({ name }) => name)
   const blocks = paragraphs(names).map((block, nth) => ({ ...block, id: `demo-${nth}` }))
   const saves = [{ partId, nonce: "demo", stint: "demo", changes: changesBetween([], blocks) }]
   must(
@@ -45,11 +45,11 @@ async function record(
     await syncMinutes(
       actor,
       meetingId,
-      { minutesId: must("minutes", desk.row ?? undefined).id, saves, known: [] },
+      { minutesId: must("minutes", pageData.row ?? undefined).id, saves, known: [] },
       now,
     ),
   )
-  return { partId, head: desk.written.head }
+  return { partId, head: pageData.written.head }
 }
 
 async function issueLast({ organiser, checker, clerk }: DemoOffice, meetingId: string, now: Date): Promise<void> {

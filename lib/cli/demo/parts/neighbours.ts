@@ -2,13 +2,13 @@ import { membersOn } from "@/lib/core/directory/queries/bodies"
 import { utcStamp } from "@/lib/core/meetings/rules/exchange/ics/wall"
 import { requestsFor } from "@/lib/integration/neighbours/queries/requests"
 import { requestStamp } from "@/lib/integration/neighbours/rules/request-state"
-import { answerAsk, saveRequestAsk } from "@/lib/integration/neighbours/schema/asks"
 import { BUSY_MARK } from "@/lib/integration/neighbours/schema/busy"
+import { answerInput, saveRequestInput } from "@/lib/integration/neighbours/schema/inputs"
 import { importBusyFile } from "@/lib/integration/neighbours/store/feeds"
 import { saveJoint } from "@/lib/integration/neighbours/store/joint"
 import { saveNeighbour, setShareLink, shareWith } from "@/lib/integration/neighbours/store/neighbours"
 import { answerRequest, saveRequest } from "@/lib/integration/neighbours/store/requests"
-import { saveScreenAsk } from "@/lib/integration/screens/schema"
+import { saveScreenInput } from "@/lib/integration/screens/schema"
 import { saveScreen } from "@/lib/integration/screens/store"
 import { toMinutes } from "@/lib/kernel/interval"
 import { writeIcs } from "@/lib/platform/ics"
@@ -45,13 +45,13 @@ export async function neighbours(office: DemoOffice): Promise<void> {
     const { id: neighbourId } = must(name, await saveNeighbour(organiser, { name, ...liaison }, now))
     must("share", await shareWith(organiser, { neighbourId, personIds }))
     must("link", await setShareLink(organiser, { neighbourId, open: true }))
-    const request = saveRequestAsk.parse({ neighbourId, meetingId, leaderName, matter: title })
+    const request = saveRequestInput.parse({ neighbourId, meetingId, leaderName, matter: title })
     must("request", await saveRequest(organiser, request, now))
     units.push({ neighbourId, joins: true, ...liaison })
   }
   must("joint", await saveJoint(organiser, { meetingId, liaisonName: clerk.name, liaisonPhone: "19900001327", units }))
   const first = must("request", (await requestsFor(organiser, { meetingId }))[0])
-  const answer = answerAsk.parse({ seen: requestStamp(first), answer: "yes", answeredBy: units[0]?.liaisonName })
+  const answer = answerInput.parse({ seen: requestStamp(first), answer: "yes", answeredBy: units[0]?.liaisonName })
   must("answer", await answerRequest(String(first.path).slice("/n/".length), answer, now))
   const bytes = busyFile(must("leader", leaders[3]).name, workingDayAfter(today, 3), now)
   must("file", await importBusyFile(organiser, { neighbourId: first.neighbourId, name: "忙闲.ics", bytes }, now))
@@ -60,9 +60,9 @@ export async function neighbours(office: DemoOffice): Promise<void> {
 /** The lobby's screen, and the name cards of the committee's room. */
 export async function screens({ users }: DemoOffice): Promise<void> {
   const admin = must("administrator", users.get("ADMINISTRATOR"))
-  for (const ask of [
+  for (const input of [
     { name: "今日会议", withBookings: true },
     { name: "电子桌牌", roomId: await roomId(COMMITTEE_ROOM) },
   ])
-    must(ask.name, await saveScreen(admin, saveScreenAsk.parse(ask)))
+    must(input.name, await saveScreen(admin, saveScreenInput.parse(input)))
 }

@@ -26,10 +26,10 @@ export async function officeDuty({ organiser, session, today, now }: DemoOffice)
   const { ids } = must("staff", await addOfficePeople(organiser, body, planned))
   must("roster", await makeOfficeRoster(organiser, { from, to: month.to, leader: "08:00", staff: "08:00" }, planned))
 
-  const desk = must("duty", (await dutyFor(organiser, eventId, now)) ?? undefined)
-  for (const shift of desk.facts.shifts.filter((span) => span.from <= desk.now && desk.now < span.to)) {
-    const ask = { eventId, shiftId: shift.id, seen: handOverSeen(undefined, []) }
-    must("hand-over", await takeOverShift(organiser, ask, fromMinutes(shift.from)))
+  const pageData = must("duty", (await dutyFor(organiser, eventId, now)) ?? undefined)
+  for (const shift of pageData.facts.shifts.filter((span) => span.from <= pageData.now && pageData.now < span.to)) {
+    const input = { eventId, shiftId: shift.id, seen: handOverSeen(undefined, []) }
+    must("hand-over", await takeOverShift(organiser, input, fromMinutes(shift.from)))
   }
   const backup = must("backup", staff[5])
   const owner = must("owner", staff[6])

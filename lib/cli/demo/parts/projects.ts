@@ -1,6 +1,6 @@
 import { pollsWhere } from "@/lib/deputies/polls/queries/polls"
 import { projectsOf } from "@/lib/deputies/polls/queries/projects"
-import { savePollAsk } from "@/lib/deputies/polls/schema/asks"
+import { savePollInput } from "@/lib/deputies/polls/schema/inputs"
 import { savePoll } from "@/lib/deputies/polls/store/poll"
 import { followProjects } from "@/lib/deputies/polls/store/projects"
 import { stepIn } from "@/lib/follow-up/follow-up/store/step"
@@ -39,6 +39,6 @@ export async function projects({ organiser, session, now, today }: DemoOffice): 
     lines: "",
     projects: ticked.map(({ key }) => key),
   }
-  const ask = savePollAsk.parse({ ...rating, eventId: session.eventId, meetingId: plenary.id, electionId: null })
-  must("rating", await savePoll(organiser, ask, now))
+  const input = savePollInput.parse({ ...rating, eventId: session.eventId, meetingId: plenary.id, electionId: null })
+  must("rating", await savePoll(organiser, input, now))
 }

@@ -1,6 +1,6 @@
 import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { handlingsWhere } from "@/lib/deputies/replies/queries/handlings"
-import { decisionAsk, ratingAsk, replyAsk, reportAsk, requestAsk } from "@/lib/deputies/replies/schema/asks"
+import { decisionInput, ratingInput, replyInput, reportInput, requestInput } from "@/lib/deputies/replies/schema/inputs"
 import type { Rating, ReplyClass } from "@/lib/deputies/replies/schema/kinds"
 import { closeAccepted, setKeyLeader } from "@/lib/deputies/replies/store/key"
 import { carryPromise, reportOnPromise } from "@/lib/deputies/replies/store/promises"
@@ -110,9 +110,15 @@ export async function replies(office: DemoOffice): Promise<void> {
     reason = "",
   ): Promise<string> => {
     const replyId = newId()
-    const ask = replyAsk.parse({ assignmentId, replyId, signedBy: "高志远", contact: "办公室 0571-5550100", ...reply })
-    must("reply", await saveReply(organiser, ask, after(days)))
-    const rating = ratingAsk.parse({ assignmentId, rowId: replyId, attitude: "satisfied", result, reason })
+    const input = replyInput.parse({
+      assignmentId,
+      replyId,
+      signedBy: "高志远",
+      contact: "办公室 0571-5550100",
+      ...reply,
+    })
+    must("reply", await saveReply(organiser, input, after(days)))
+    const rating = ratingInput.parse({ assignmentId, rowId: replyId, attitude: "satisfied", result, reason })
     must("rating", await rate(organiser, rating, after(days + 6)))
     return replyId
   }
@@ -123,7 +129,7 @@ export async function replies(office: DemoOffice): Promise<void> {
     "request",
     await askOfDesk(
       organiser,
-      requestAsk.parse({ ...request, kind: "giveBack", reason, proposedUnit: WATER }),
+      requestInput.parse({ ...request, kind: "giveBack", reason, proposedUnit: WATER }),
       after(3),
     ),
   )
@@ -131,7 +137,7 @@ export async function replies(office: DemoOffice): Promise<void> {
     "decision",
     await decideRequest(
       organiser,
-      decisionAsk.parse({ ...request, granted: true, unit: WATER, addsUnit: true }),
+      decisionInput.parse({ ...request, granted: true, unit: WATER, addsUnit: true }),
       after(4),
     ),
   )
@@ -165,7 +171,7 @@ export async function replies(office: DemoOffice): Promise<void> {
     where: { replyId: replyIds[STORIES.promised] },
   })
   const text = "5个单元已交付使用，其余3个单元因管线迁改尚未开工。"
-  const report = reportAsk.parse({ assignmentId, promiseId, rowId: newId(), progress: "underWay", text })
+  const report = reportInput.parse({ assignmentId, promiseId, rowId: newId(), progress: "underWay", text })
   must("report", await reportOnPromise(organiser, report, after(230)))
   const carried = {
     assignmentId,

@@ -1,5 +1,5 @@
-import { saveMaterialAsk } from "@/lib/day/materials/schema/asks"
 import { copyDeed } from "@/lib/day/materials/schema/desk"
+import { saveMaterialInput } from "@/lib/day/materials/schema/inputs"
 import { takeCopyDeed } from "@/lib/day/materials/store/copies"
 import { saveMaterial, setReading } from "@/lib/day/materials/store/edit"
 import { setMaterialState } from "@/lib/day/materials/store/holders"
@@ -60,19 +60,19 @@ export async function sessionPapers({ now, organiser, session: { eventId } }: De
     const place =
       at < 3 ? { audience: ["DEPUTY", "OBSERVER"] } : { meetingId: opening.id, audience: ["MEETING"], leadDays: 7 }
     const form = title === NUMBERED ? { form: "numbered", secrecy: "internal", audience: ["DEPUTY"], collectorIds } : {}
-    const fields = saveMaterialAsk.parse({ eventId, number: at + 1, title, author, ...place, ...form })
-    const ask = { eventId, ...must(title, await saveMaterial(organiser, fields)), version: 1 }
+    const fields = saveMaterialInput.parse({ eventId, number: at + 1, title, author, ...place, ...form })
+    const input = { eventId, ...must(title, await saveMaterial(organiser, fields)), version: 1 }
     if (title === REPORT) {
-      must("file", await attachFile(organiser, { ...ask, file: reportFile() }))
-      must("reading", await setReading(organiser, { ...ask, readable: true, until: "" }, now))
+      must("file", await attachFile(organiser, { ...input, file: reportFile() }))
+      must("reading", await setReading(organiser, { ...input, readable: true, until: "" }, now))
     }
-    must(title, await setMaterialState(organiser, { ...ask, state: "handedOut" }, now))
+    must(title, await setMaterialState(organiser, { ...input, state: "handedOut" }, now))
     if (title !== NUMBERED) continue
-    const out = await db().materialCopy.findMany({ where: { materialId: ask.materialId, outAt: { not: null } } })
+    const out = await db().materialCopy.findMany({ where: { materialId: input.materialId, outAt: { not: null } } })
     const deed = copyDeed.parse({
       kind: "back",
       numbers: out.map(({ number }) => number).filter((number) => number !== 42),
     })
-    must("return", await takeCopyDeed(organiser, ask, { nonce: newId(), at: now, deed }))
+    must("return", await takeCopyDeed(organiser, input, { nonce: newId(), at: now, deed }))
   }
 }

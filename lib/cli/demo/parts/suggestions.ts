@@ -1,7 +1,7 @@
 import { deputiesOf } from "@/lib/deputies/suggestions/queries/deputies"
 import { intakeOf } from "@/lib/deputies/suggestions/queries/items"
 import { deputyLabel } from "@/lib/deputies/suggestions/rules/names"
-import { deskItemAsk, handOverAsk, intakeAsk, ownDraftAsk } from "@/lib/deputies/suggestions/schema/asks"
+import { deskItemInput, handOverInput, intakeInput, ownDraftInput } from "@/lib/deputies/suggestions/schema/inputs"
 import type { ListedDeputy } from "@/lib/deputies/suggestions/schema/intake"
 import { acceptItems, proposeForMotions, sendBackItems } from "@/lib/deputies/suggestions/store/check"
 import { enterItems } from "@/lib/deputies/suggestions/store/enter"
@@ -54,7 +54,7 @@ async function motions({ organiser, now }: DemoOffice, intakeId: string, deputie
     const [lead, ...others] = deputies
       .slice(30 + 20 * at, 30 + 20 * at + signers)
       .map((deputy) => deputyLabel(deputy, deputies))
-    const ask = deskItemAsk.parse({
+    const input = deskItemInput.parse({
       ...text,
       itemId: newId(),
       intakeId,
@@ -62,7 +62,7 @@ async function motions({ organiser, now }: DemoOffice, intakeId: string, deputie
       lead,
       signers: others.join("\n"),
     })
-    const itemIds = [must(text.title, await saveAtDesk(organiser, ask, now)).itemId]
+    const itemIds = [must(text.title, await saveAtDesk(organiser, input, now)).itemId]
     if (at > 0) continue
     must("motion", await acceptItems(organiser, { itemIds, subject: "城建环保" }, now))
     must("motion", await proposeForMotions(organiser, { itemIds, proposal: "committee" }, now))
@@ -74,8 +74,8 @@ export async function suggestions(office: DemoOffice): Promise<void> {
   const { organiser, clerk, now, today, session } = office
   const { title } = await db().event.findUniqueOrThrow({ where: { id: session.eventId } })
   const open = async (fields: object): Promise<string> => {
-    const ask = intakeAsk.parse({ ...fields, intakeId: newId(), signersNeeded: 10 })
-    return must("intake", await saveIntake(organiser, ask, now)).intakeId
+    const input = intakeInput.parse({ ...fields, intakeId: newId(), signersNeeded: 10 })
+    return must("intake", await saveIntake(organiser, input, now)).intakeId
   }
   const year = Number(today.slice(0, 4))
   await open({ title: `${year}年闭会期间`, year, source: `body:${await bodyIdOf("congress")}` })
@@ -104,8 +104,8 @@ export async function suggestions(office: DemoOffice): Promise<void> {
     await inTransaction(async (tx) => accept(await enterItems(tx, clerk.name, accepted))),
   )
   for (const [at, { unit }] of all.slice(0, 4).entries()) {
-    const ask = { itemIds: [entered[at]?.id], unit, addsUnits: true, day: today, supervisorId: organiser.id }
-    must("hand-over", await handOver(organiser, handOverAsk.parse(ask), now))
+    const input = { itemIds: [entered[at]?.id], unit, addsUnits: true, day: today, supervisorId: organiser.id }
+    must("hand-over", await handOver(organiser, handOverInput.parse(input), now))
   }
   for (const [at, { lead, text }] of all.slice(-BY_LINK).entries()) {
     const { eventId } = session
@@ -114,7 +114,7 @@ export async function suggestions(office: DemoOffice): Promise<void> {
     const itemId = newId()
     must(
       text.title,
-      await saveOwnDraft(author, ownDraftAsk.parse({ ...text, itemId, intakeId, kind: "suggestion" }), now),
+      await saveOwnDraft(author, ownDraftInput.parse({ ...text, itemId, intakeId, kind: "suggestion" }), now),
     )
     must(text.title, await takeOwnStep(author, { itemId, step: "handIn", seen: "", reason: "" }, now))
     const reason = "请写明具体地点和涉及的人数，便于承办单位办理。"

@@ -1,5 +1,5 @@
 import type { UserActor } from "@/lib/kernel/actor"
-import { appointmentAsk, type CreateBooking, closureAsk, createBookingAsk } from "@/lib/schedule/bookings/schema"
+import { appointmentInput, type CreateBooking, closureInput, createBookingInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment } from "@/lib/schedule/bookings/store/appointments"
 import { createClosure } from "@/lib/schedule/bookings/store/closures"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
@@ -35,8 +35,8 @@ export async function thisWeek(office: DemoOffice): Promise<void> {
   const staff = { title: "机关工作例会", bodyId: await bodyIdOf("staff"), agenda: "通报上周工作\n安排本周工作" }
   await callMeeting(office, { ...staff, roomId: large, day: day(2), from: "15:00", to: "16:00" }, called)
 
-  const book = async (actor: UserActor, ask: Partial<CreateBooking>): Promise<void> => {
-    must("booking", await createBooking(actor, createBookingAsk.parse(ask), called))
+  const book = async (actor: UserActor, input: Partial<CreateBooking>): Promise<void> => {
+    must("booking", await createBooking(actor, createBookingInput.parse(input), called))
   }
   const people = leaders.slice(1, 2).map(({ personId }) => ({ personId, required: true }))
   await book(organiser, {
@@ -60,7 +60,7 @@ export async function thisWeek(office: DemoOffice): Promise<void> {
   // This booking waits for the approval of the room's keeper.
   await book(clerk, { title: "离退休干部座谈会", roomId: small, day: day(3), from: "14:30", to: "16:00", expected: 12 })
   const repair = { title: "音响检修", roomId: await roomId("大礼堂"), day: day(2), from: "08:00", to: "18:00" }
-  must("closure", await createClosure(organiser, closureAsk.parse(repair), called))
+  must("closure", await createClosure(organiser, closureInput.parse(repair), called))
 
   const besideCommittee =
     startOfToday(office) < at(today, "12:00") ? { from: "16:00", to: "17:30" } : { from: "09:00", to: "11:00" }
@@ -71,6 +71,6 @@ export async function thisWeek(office: DemoOffice): Promise<void> {
   ]
   for (const { leader, ...ask } of appointments) {
     const { personId } = must("leader", leaders[leader])
-    must(ask.title, await createAppointment(organiser, appointmentAsk.parse({ ...ask, personId })))
+    must(ask.title, await createAppointment(organiser, appointmentInput.parse({ ...ask, personId })))
   }
 }

@@ -10,7 +10,7 @@ import { previewRoll } from "@/lib/veterans/queries/import"
 import { veteransOf } from "@/lib/veterans/queries/roll"
 import { RIDE_ORIGIN } from "@/lib/veterans/queries/round"
 import type { StopResult } from "@/lib/veterans/schema/phone"
-import { type RoundKind, roundAsk, USUAL_ROUND } from "@/lib/veterans/schema/round"
+import { type RoundKind, roundInput, USUAL_ROUND } from "@/lib/veterans/schema/round"
 import { recordDeath } from "@/lib/veterans/store/deaths"
 import { saveHealthReaders } from "@/lib/veterans/store/health"
 import { importRoll } from "@/lib/veterans/store/import"
@@ -87,12 +87,12 @@ async function makeRound(
   leaders: readonly Listed[],
   now: Date,
 ): Promise<string> {
-  const ask = roundAsk.parse({
+  const input = roundInput.parse({
     ...USUAL_ROUND[made.kind],
     ...made,
     destination: made.kind === "checkUp" ? HOSPITAL : "",
   })
-  const { roundId } = must(made.title, await saveRound(organiser, ask, now))
+  const { roundId } = must(made.title, await saveRound(organiser, input, now))
   for (const [index, { personId }] of leaders.entries()) {
     const team = { roundId, teamId: "", name: `第${index + 1}组`, leaderIds: [personId], others: "" }
     must("team", await saveTeam(organiser, team, now))
@@ -102,11 +102,11 @@ async function makeRound(
 
 /** Reports a result for each person of a round for whose place in the roll `resultOf` has one. */
 const report = ({ clerk }: DemoOffice, roundId: string, resultOf: (index: number) => StopResult, now: Date) =>
-  onRound(clerk, roundId, now, async (open, desk) => {
-    for (const [index, { stop }] of desk.lines.entries()) {
+  onRound(clerk, roundId, now, async (open, pageData) => {
+    for (const [index, { stop }] of pageData.lines.entries()) {
       const result = resultOf(index)
       const note = result === "declined" ? "在外地子女家" : ""
-      must("result", await writeResult(open, desk, { personId: stop.personId, was: "", result, note }))
+      must("result", await writeResult(open, pageData, { personId: stop.personId, was: "", result, note }))
     }
     return accept(null)
   })

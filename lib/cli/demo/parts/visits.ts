@@ -1,10 +1,10 @@
 import { dayAfter } from "@/lib/kernel/when/days"
-import { costItemAsk } from "@/lib/logistics/costs/schema/asks"
+import { costItemInput } from "@/lib/logistics/costs/schema/inputs"
 import { saveCostItem } from "@/lib/logistics/costs/store/items"
 import { visitFor } from "@/lib/logistics/visits/queries/visit"
 import { visitMark } from "@/lib/logistics/visits/rules/approval"
 import type { Side, Visit } from "@/lib/logistics/visits/schema"
-import { createVisitAsk, letterAsk, stopAsk, visitRoomAsk } from "@/lib/logistics/visits/schema/asks"
+import { createVisitInput, letterInput, stopInput, visitRoomInput } from "@/lib/logistics/visits/schema/inputs"
 import { askApproval, enterPaperApproval, settleVisit } from "@/lib/logistics/visits/store/approval"
 import { saveLetter } from "@/lib/logistics/visits/store/letter"
 import { saveVisitRide, saveVisitRoom } from "@/lib/logistics/visits/store/logistics"
@@ -34,7 +34,7 @@ const read = async ({ organiser, now }: DemoOffice, eventId: string): Promise<Vi
 
 async function prepare(office: DemoOffice, sample: Sample, now: Date): Promise<string> {
   const { organiser, clerk } = office
-  const { eventId } = must("visit", await createVisit(organiser, createVisitAsk.parse(sample), now))
+  const { eventId } = must("visit", await createVisit(organiser, createVisitInput.parse(sample), now))
   must("colleague", await shareVisit(organiser, { eventId, userId: clerk.id }, now))
   for (const [side, people] of sample.people) {
     const who =
@@ -51,7 +51,7 @@ async function prepare(office: DemoOffice, sample: Sample, now: Date): Promise<s
       datedOn: dayAfter(sample.startsOn, -10),
       guests: visitors.length,
     }
-    must("letter", await saveLetter(organiser, letterAsk.parse({ ...letter, eventId }), now))
+    must("letter", await saveLetter(organiser, letterInput.parse({ ...letter, eventId }), now))
   }
   const attendeeIds = [...(kind === "inspection" ? visitors : []), ...hosts].map(({ id }) => id)
   for (const [from, to, title, place, meal] of sample.rows) {
@@ -65,14 +65,14 @@ async function prepare(office: DemoOffice, sample: Sample, now: Date): Promise<s
       meal,
       attendeeIds: meal?.paidBy === "guests" ? [] : attendeeIds,
     }
-    must(title, await saveStop(organiser, stopAsk.parse(row), now))
+    must(title, await saveStop(organiser, stopInput.parse(row), now))
   }
   return eventId
 }
 
 async function approve(office: DemoOffice, eventId: string, approverName: string, decidedOn: string): Promise<void> {
-  const ask = { eventId, approverName, decidedOn, opinion: "同意", seen: visitMark(await read(office, eventId)) }
-  must("approval", await enterPaperApproval(office.organiser, ask, at(decidedOn, "16:00")))
+  const input = { eventId, approverName, decidedOn, opinion: "同意", seen: visitMark(await read(office, eventId)) }
+  must("approval", await enterPaperApproval(office.organiser, input, at(decidedOn, "16:00")))
 }
 
 async function settledVisit(office: DemoOffice, hosts: readonly Listed[], leader: string): Promise<void> {
@@ -95,7 +95,7 @@ async function settledVisit(office: DemoOffice, hosts: readonly Listed[], leader
   const eventId = await prepare(office, { ...head, startsOn, endsOn, people, rows }, before)
   for (const { id: participationId, sex } of (await read(office, eventId)).visitors) {
     const room = { hotel: "云溪宾馆", room: sex === "MALE" ? "201" : "202", beds: 2, price: "260" }
-    const stay = visitRoomAsk.parse({ ...room, eventId, participationId, arrivesOn: startsOn, leavesOn: endsOn })
+    const stay = visitRoomInput.parse({ ...room, eventId, participationId, arrivesOn: startsOn, leavesOn: endsOn })
     must("room", await saveVisitRoom(organiser, stay, before))
   }
   await approve(office, eventId, leader, dayAfter(startsOn, -4))
@@ -103,7 +103,7 @@ async function settledVisit(office: DemoOffice, hosts: readonly Listed[], leader
     "payment",
     await saveCostItem(
       organiser,
-      costItemAsk.parse({ eventId, part: "collected", title: "收到晚餐费", budget: "240" }),
+      costItemInput.parse({ eventId, part: "collected", title: "收到晚餐费", budget: "240" }),
     ),
   )
   const seen = visitMark(await read(office, eventId))

@@ -7,7 +7,7 @@ import { decideLesson } from "@/lib/workflows/lessons/store/decide"
 import { standingOfYear } from "@/lib/workflows/year/queries/lines"
 import { proposalsOf } from "@/lib/workflows/year/queries/proposal"
 import { dayIn, periodOfLine, yearOfDay } from "@/lib/workflows/year/rules/periods"
-import { lineAsk } from "@/lib/workflows/year/schema"
+import { lineInput } from "@/lib/workflows/year/schema"
 import { saveLine, tickLine } from "@/lib/workflows/year/store/lines"
 import { adoptProposal, savePlan } from "@/lib/workflows/year/store/plan"
 import { must } from "../must"
@@ -54,7 +54,7 @@ export async function yearPlan({ organiser, today, now }: DemoOffice): Promise<v
   for (const [point, unit, lines] of POINTS) {
     const parentId = newId()
     const write = async (fields: object) =>
-      must(point, await saveLine(organiser, lineAsk.parse({ year, kind: "work", unit, ...fields }), now))
+      must(point, await saveLine(organiser, lineInput.parse({ year, kind: "work", unit, ...fields }), now))
     await write({ lineId: parentId, title: point, span: "year", day: dayIn(year) })
     for (const [title, span, month] of lines)
       await write({ lineId: newId(), parentId, title, span, day: dayIn(year, month) })

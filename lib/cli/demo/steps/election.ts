@@ -1,4 +1,4 @@
-import { issueAsk, saveElectionAsk } from "@/lib/day/votes/schema/election"
+import { issueInput, saveElectionInput } from "@/lib/day/votes/schema/election"
 import {
   announceElection,
   approveElection,
@@ -30,12 +30,12 @@ export async function electChairpersons(
     colour: "pink",
     setup: { posts, counters },
   }
-  must("election", await saveElection(organiser, saveElectionAsk.parse(draft), startsAt))
+  must("election", await saveElection(organiser, saveElectionInput.parse(draft), startsAt))
   const election = { ...meeting, electionId: (await db().election.findFirstOrThrow({ where: meeting })).id }
   must("tellers", await approveElection(organiser, election, minutesAfter(startsAt, 10)))
   must(
     "ballots",
-    await issueBallots(organiser, issueAsk.parse({ ...election, issued: voters }), minutesAfter(startsAt, 20)),
+    await issueBallots(organiser, issueInput.parse({ ...election, issued: voters }), minutesAfter(startsAt, 20)),
   )
   const count = (votes: number[]) => ({
     valid: voters,

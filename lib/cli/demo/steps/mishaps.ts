@@ -1,10 +1,10 @@
 import { eventFor } from "@/lib/core/events/queries/access"
-import { incidentEntryAsk, reportIncidentAsk } from "@/lib/day/incidents/schema"
+import { incidentEntryInput, reportIncidentInput } from "@/lib/day/incidents/schema"
 import { addIncidentEntry, reportIncident } from "@/lib/day/incidents/store/log"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
-import { changeAsk } from "@/lib/workflows/late-change/schema"
+import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { minutesAfter } from "../days"
@@ -21,7 +21,7 @@ const POWER_CUT_LOG = [
 /** A power cut, from its report to its lesson. The event must have the usual contingency plans. */
 export async function powerCut({ organiser }: DemoOffice, eventId: string, now: Date): Promise<void> {
   const plan = await db().contingencyPlan.findFirstOrThrow({ where: { eventId, title: { contains: "停电" } } })
-  const report = reportIncidentAsk.parse({
+  const report = reportIncidentInput.parse({
     eventId,
     planId: plan.id,
     place: "大礼堂",
@@ -29,7 +29,7 @@ export async function powerCut({ organiser }: DemoOffice, eventId: string, now: 
   })
   const { incidentId } = must("incident", await reportIncident(organiser, report, { now, locale: DEFAULT_LOCALE }))
   for (const { minutes, ...line } of POWER_CUT_LOG) {
-    const entry = incidentEntryAsk.parse({ eventId, incidentId, who: organiser.name, ...line })
+    const entry = incidentEntryInput.parse({ eventId, incidentId, who: organiser.name, ...line })
     must(line.kind, await addIncidentEntry(organiser, entry, minutesAfter(now, minutes)))
   }
 }
@@ -43,7 +43,7 @@ export async function lateLeave(
 ): Promise<void> {
   const { event } = must("event", (await eventFor(organiser, eventId)) ?? undefined)
   const happened = { what: "leave", who: who.id, scope: "event", reason: "突发疾病", approvedBy: "大会秘书长" }
-  const change = changeAsk.parse({ eventId, happened })
+  const change = changeInput.parse({ eventId, happened })
   const { shown } = must("late change", (await workOut(event, change, now)) ?? undefined)
   must("late change", await confirmChange(organiser, { ...change, shown, publish: true, ahead: "" }, now))
   const version = await db().planVersion.findFirstOrThrow({ where: { eventId, status: "PROPOSED" } })

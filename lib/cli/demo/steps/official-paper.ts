@@ -1,5 +1,5 @@
 import { db } from "@/lib/platform/db"
-import { draftLetterAsk, letterContent } from "@/lib/session/letters/schema"
+import { draftLetterInput, letterContent } from "@/lib/session/letters/schema"
 import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/session/letters/store/letters"
 import { must } from "../must"
 import type { DemoOffice } from "../office"
@@ -11,7 +11,7 @@ async function paperOf(eventId: string) {
 
 /** The clerk drafts the paper that calls a session. */
 export async function draftPaper({ clerk }: DemoOffice, eventId: string): Promise<void> {
-  must("paper", await draftLetter(clerk, draftLetterAsk.parse({ eventId, kind: "meeting", meetingId: null })))
+  must("paper", await draftLetter(clerk, draftLetterInput.parse({ eventId, kind: "meeting", meetingId: null })))
   const { ask, content } = await paperOf(eventId)
   const fields = { ...content, series: "云人常办", contact: "联系人：苏波，电话：19900001327" }
   must("paper", await editLetter(clerk, { ...ask, edit: "fields", fields }))

@@ -25,6 +25,6 @@ export async function shareOutDuty({ organiser }: DemoOffice, eventId: string, n
 export async function writePlans({ organiser }: DemoOffice, eventId: string, now: Date): Promise<void> {
   const [logistics, security] = (await listedIn(eventId, "STAFF")).slice(5)
   const { id: ownerId, phone } = must("head of security", security)
-  const ask = { eventId, ownerId, phone, backupId: must("head of logistics", logistics).id }
-  must("plans", await addUsualPlans(organiser, ask, { now, locale: DEFAULT_LOCALE }))
+  const input = { eventId, ownerId, phone, backupId: must("head of logistics", logistics).id }
+  must("plans", await addUsualPlans(organiser, input, { now, locale: DEFAULT_LOCALE }))
 }

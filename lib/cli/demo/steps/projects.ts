@@ -1,4 +1,4 @@
-import { savePollAsk } from "@/lib/deputies/polls/schema/asks"
+import { savePollInput } from "@/lib/deputies/polls/schema/inputs"
 import { announcePoll, issuePollBallots, typePollSheet } from "@/lib/deputies/polls/store/count"
 import { approvePoll, savePoll } from "@/lib/deputies/polls/store/poll"
 import { minutesAfter } from "../days"
@@ -32,7 +32,7 @@ export async function chooseProjects(
     lines,
     places: 4,
   }
-  const poll = { ...meeting, ...must("poll", await savePoll(organiser, savePollAsk.parse(draft), startsAt)) }
+  const poll = { ...meeting, ...must("poll", await savePoll(organiser, savePollInput.parse(draft), startsAt)) }
   must("list", await approvePoll(organiser, poll, at(92)))
   must("ballots", await issuePollBallots(organiser, { ...poll, issued: voters, headCountId: "" }, at(95)))
   const candidates = PROJECTS.map(([, without]) => ({ for: voters - without, against: 2, abstain: without - 2 }))

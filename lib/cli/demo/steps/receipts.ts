@@ -1,6 +1,6 @@
 import { decidePresence } from "@/lib/core/notices/store/decide"
 import { db } from "@/lib/platform/db"
-import { repliesAsk } from "@/lib/session/unit-receipts/schema"
+import { repliesInput } from "@/lib/session/unit-receipts/schema"
 import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
 import { must } from "../must"
 import type { DemoOffice, Listed } from "../office"
@@ -24,7 +24,7 @@ export async function enterReceipts(
       reason: REASONS[index % REASONS.length],
     })),
   ]
-  must("receipts", await takeReplies(clerk, repliesAsk.parse({ eventId, lines }), now))
+  must("receipts", await takeReplies(clerk, repliesInput.parse({ eventId, lines }), now))
 }
 
 /** The organiser approves all leave that has been asked for. */

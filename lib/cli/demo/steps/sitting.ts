@@ -4,7 +4,7 @@ import { enterAttendance } from "@/lib/day/attendance/store/enter"
 import { countHeads } from "@/lib/day/attendance/store/head-count"
 import { liveSheetOf } from "@/lib/day/run-sheet/queries/live"
 import { NOT_BEGUN } from "@/lib/day/run-sheet/rules/run"
-import { voteAsk } from "@/lib/day/votes/schema/vote"
+import { voteInput } from "@/lib/day/votes/schema/vote"
 import { recordVote } from "@/lib/day/votes/store/vote"
 import { DEFAULT_ZONE, timeOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
@@ -51,7 +51,7 @@ export async function carryMotion(
   title: string,
 ): Promise<void> {
   const vote = { ...meeting, title, method: "hands", share: "moreThanHalf", yes: voters - 1, no: 0, abstain: 1 }
-  must(title, await recordVote(organiser, voteAsk.parse(vote), minutesAfter(endsAt, -10)))
+  must(title, await recordVote(organiser, voteInput.parse(vote), minutesAfter(endsAt, -10)))
 }
 
 /** Calls the steps of the run sheet up to `now`, each for its share of the meeting's time. */

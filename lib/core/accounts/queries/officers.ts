@@ -6,14 +6,14 @@ import { maySetSignInRules } from "../policy"
 export const isAdministrationDivided = async (tx: Tx = db()): Promise<boolean> =>
   (await tx.user.count({ where: { role: { in: [...OFFICERS] } } })) > 0
 
-export type OfficerDesk = {
+export type OfficerPageData = {
   /** Who holds which part; null while administrators do everything. */
   readonly holders: Readonly<Record<Officer, string>> | null
   readonly accounts: readonly { readonly id: string; readonly name: string; readonly role: Role }[]
 }
 
 /** Who administers the office, and who could. Null when the actor may not see it. */
-export async function officerDesk(actor: Actor): Promise<OfficerDesk | null> {
+export async function officerPageData(actor: Actor): Promise<OfficerPageData | null> {
   if (!maySetSignInRules(actor)) return null
   const users = await db().user.findMany({ where: { disabledAt: null }, orderBy: { displayName: "asc" } })
   const accounts = users.map(({ id, displayName: name, role }) => ({ id, name, role }))

@@ -10,8 +10,8 @@ const id = z.string().min(1).max(MAX_ID_LENGTH)
 /** `subjectId`: a room (ROOM, DOOR), a person, an event. */
 export const feedSubject = z.object({ kind: z.enum(FEED_KINDS), subjectId: id })
 export type FeedSubject = z.output<typeof feedSubject>
-export const revokeFeedAsk = z.object({ linkId: id })
-export type RevokeFeed = z.output<typeof revokeFeedAsk>
+export const revokeFeedInput = z.object({ linkId: id })
+export type RevokeFeed = z.output<typeof revokeFeedInput>
 
 /** Limit for the links of one subject. */
 export const MOST_FEED_LINKS = 20

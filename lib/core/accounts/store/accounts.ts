@@ -29,18 +29,18 @@ const personExists = async (tx: Tx, personId: string | null): Promise<boolean> =
 /** Creates an account. Returns its first password, which is stored nowhere and must be changed at the first sign-in. */
 export async function createAccount(
   actor: Actor,
-  ask: CreateAccount,
+  input: CreateAccount,
 ): Promise<Outcome<FirstPassword, CreateAccountRefusal>> {
   const password = firstPassword()
   const passwordHash = await hashPassword(password)
   return manageAccounts(actor, async (tx): Promise<Outcome<FirstPassword, CreateAccountRefusal>> => {
-    const { loginName } = ask
+    const { loginName } = input
     if (await tx.user.findUnique({ where: { loginName } })) return refuse({ code: "login_name_taken", loginName })
-    if (!(await personExists(tx, ask.personId))) return refuse({ code: "no_such_person" })
-    if (await isTooMuch(tx, ask.role)) return refuse({ code: "administration_divided" })
-    const user = await tx.user.create({ data: { ...ask, passwordHash } })
+    if (!(await personExists(tx, input.personId))) return refuse({ code: "no_such_person" })
+    if (await isTooMuch(tx, input.role)) return refuse({ code: "administration_divided" })
+    const user = await tx.user.create({ data: { ...input, passwordHash } })
     const subject = { kind: "account", id: user.id, title: loginName }
-    await writeAudit(tx, actor, { action: "account.create", subject, after: ask })
+    await writeAudit(tx, actor, { action: "account.create", subject, after: input })
     return accept({ userId: user.id, loginName, password })
   })
 }
@@ -60,17 +60,17 @@ const lastAdministrator = async (tx: Tx, changed: { id: string; role: UpdateAcco
 /** Changes the name, the role and the linked person. A new role ends all sessions. */
 export function updateAccount(
   actor: Actor,
-  ask: UpdateAccount,
+  input: UpdateAccount,
 ): Promise<Outcome<{ userId: string }, UpdateAccountRefusal>> {
-  const { userId, ...after } = ask
+  const { userId, ...after } = input
   return changeAccount<UpdateAccountRefusal>(actor, userId, async (tx, user) => {
     const disabled = user.disabledAt !== null
-    if (user.role === "ADMINISTRATOR" && (await lastAdministrator(tx, { id: userId, role: ask.role, disabled })))
+    if (user.role === "ADMINISTRATOR" && (await lastAdministrator(tx, { id: userId, role: input.role, disabled })))
       return refuse({ code: "last_administrator" })
-    if (!(await personExists(tx, ask.personId))) return refuse({ code: "no_such_person" })
-    if (await isTooMuch(tx, ask.role)) return refuse({ code: "administration_divided" })
+    if (!(await personExists(tx, input.personId))) return refuse({ code: "no_such_person" })
+    if (await isTooMuch(tx, input.role)) return refuse({ code: "administration_divided" })
     const before = { displayName: user.displayName, role: user.role, personId: user.personId }
-    const data = ask.role === user.role ? after : { ...after, sessions: { deleteMany: {} } }
+    const data = input.role === user.role ? after : { ...after, sessions: { deleteMany: {} } }
     return accept({ action: "account.update", data, before, after })
   })
 }

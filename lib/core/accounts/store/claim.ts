@@ -43,20 +43,20 @@ export async function claimIsOpen(token: string): Promise<boolean> {
  * Creates the first account, an administrator with a password of their choice. Of several simultaneous claims one
  * succeeds.
  */
-export async function claimAdministrator(ask: Claim): Promise<Outcome<{ userId: string }, ClaimRefusal>> {
+export async function claimAdministrator(input: Claim): Promise<Outcome<{ userId: string }, ClaimRefusal>> {
   const { passwordLength } = await signInRulesOf()
-  const decision = decidePassword(ask.password, ask, passwordLength)
+  const decision = decidePassword(input.password, input, passwordLength)
   if (!decision.ok) return decision
-  const passwordHash = await hashPassword(ask.password)
+  const passwordHash = await hashPassword(input.password)
   return inTransaction(async (tx) => {
     await oneAtATime(tx)
     const now = clock.now()
     const taken = await tx.claimToken.updateMany({
-      where: { tokenHash: hashOf(ask.token), usedAt: null, expiresAt: { gt: now } },
+      where: { tokenHash: hashOf(input.token), usedAt: null, expiresAt: { gt: now } },
       data: { usedAt: now },
     })
     if (taken.count !== 1 || (await tx.user.count()) > 0) return refuse({ code: "claim_not_valid" })
-    const { loginName, displayName } = ask
+    const { loginName, displayName } = input
     const user = await tx.user.create({
       data: { loginName, displayName, role: "ADMINISTRATOR", passwordHash, mustChangePassword: false },
     })

@@ -24,19 +24,19 @@ async function giveRole(tx: Tx, user: User, role: Role): Promise<void> {
  * Divides the administration among three accounts, or hands parts of it over. An administrator begins it; afterwards the security
  * administrator decides who holds the parts. Whoever administered before and holds no part becomes an organiser.
  */
-export const setOfficers = (actor: Actor, ask: Officers): Promise<Outcome<null, OfficersRefusal>> =>
+export const setOfficers = (actor: Actor, input: Officers): Promise<Outcome<null, OfficersRefusal>> =>
   inTransaction(async (tx): Promise<Outcome<null, OfficersRefusal>> => {
     await oneAtATime(tx)
     const may = (await isAdministrationDivided(tx)) ? mayReplaceOfficers(actor) : mayDivideAdministration(actor)
     if (!may) return refuse({ code: "not_allowed" })
-    const ids = OFFICERS.map((officer) => ask[officer])
+    const ids = OFFICERS.map((officer) => input[officer])
     if (new Set(ids).size < ids.length) return refuse({ code: "officers_differ" })
     const users = await tx.user.findMany({
       where: { OR: [{ id: { in: ids }, disabledAt: null }, { role: { in: ["ADMINISTRATOR", ...OFFICERS] } }] },
     })
     if (ids.some((id) => !users.some((user) => user.id === id && !user.disabledAt)))
       return refuse({ code: "no_such_account" })
-    const roleOf = (user: User): Role => OFFICERS.find((officer) => ask[officer] === user.id) ?? "ORGANISER"
+    const roleOf = (user: User): Role => OFFICERS.find((officer) => input[officer] === user.id) ?? "ORGANISER"
     for (const user of users) {
       if (roleOf(user) === user.role) continue
       await giveRole(tx, user, roleOf(user))

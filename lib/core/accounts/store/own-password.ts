@@ -23,20 +23,20 @@ export type OwnPasswordRefusal =
 export async function changeOwnPassword(
   actor: UserActor,
   session: { readonly loginName: string; readonly sessionId: string },
-  ask: ChangePassword,
+  input: ChangePassword,
   from: Visitor,
 ): Promise<Outcome<{ loginName: string }, OwnPasswordRefusal>> {
   const { loginName, sessionId } = session
   const rules = await signInRulesOf()
-  const decision = decidePassword(ask.next, { loginName, displayName: actor.name }, rules.passwordLength)
+  const decision = decidePassword(input.next, { loginName, displayName: actor.name }, rules.passwordLength)
   if (!decision.ok) return decision
-  if (ask.next === ask.current) return refuse({ code: "password_unchanged" })
-  if (!(await confirmPassword(loginName, ask.current, from))) return refuse({ code: "current_password_wrong" })
+  if (input.next === input.current) return refuse({ code: "password_unchanged" })
+  if (!(await confirmPassword(loginName, input.current, from))) return refuse({ code: "current_password_wrong" })
   const { passwordHash: current, earlierPasswords } = await db().user.findUniqueOrThrow({ where: { id: actor.id } })
   const remembered = [current, ...earlierPasswords].slice(0, rules.passwordsRemembered)
   for (const earlier of remembered)
-    if (await passwordMatches(ask.next, earlier)) return refuse({ code: "password_used_before" })
-  const passwordHash = await hashPassword(ask.next)
+    if (await passwordMatches(input.next, earlier)) return refuse({ code: "password_used_before" })
+  const passwordHash = await hashPassword(input.next)
   const changed = { passwordHash, passwordSetAt: clock.now(), mustChangePassword: false, earlierPasswords: remembered }
   return inTransaction(async (tx) => {
     await tx.user.update({

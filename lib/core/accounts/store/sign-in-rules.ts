@@ -9,14 +9,14 @@ import type { SignInRules } from "../schema/sign-in-rules"
 /** Saves what the office asks of those who sign in. */
 export const updateSignInRules = (
   actor: Actor,
-  ask: SignInRules,
+  input: SignInRules,
 ): Promise<Outcome<null, { readonly code: "not_allowed" }>> =>
   inTransaction(async (tx): Promise<Outcome<null, { readonly code: "not_allowed" }>> => {
     if (!maySetSignInRules(actor)) return refuse({ code: "not_allowed" })
     const before = await signInRulesOf(tx)
     const where = { id: "sign-in" }
-    await tx.officeSettings.upsert({ where, create: { ...where, settings: ask }, update: { settings: ask } })
+    await tx.officeSettings.upsert({ where, create: { ...where, settings: input }, update: { settings: input } })
     const subject = { kind: "office", id: "sign-in", title: "" }
-    await writeAudit(tx, actor, { action: "office.sign_in_rules", subject, before, after: ask })
+    await writeAudit(tx, actor, { action: "office.sign_in_rules", subject, before, after: input })
     return accept(null)
   })

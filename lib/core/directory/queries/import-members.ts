@@ -100,15 +100,15 @@ export async function plannedMembers(
 }
 
 /** What importing a file into a body would do. Refusals: those of the file, no_such_body. */
-export async function previewMembers(actor: Actor, ask: MembersFile, now: Date): Promise<Outcome<MembersPreview>> {
-  const body = await bodyFor(actor, ask.bodyId)
+export async function previewMembers(actor: Actor, input: MembersFile, now: Date): Promise<Outcome<MembersPreview>> {
+  const body = await bodyFor(actor, input.bodyId)
   if (!body) return refuse({ code: "no_such_body" })
-  const planned = await plannedMembers(db(), actor, body, ask, now)
+  const planned = await plannedMembers(db(), actor, body, input, now)
   if (!planned.ok) return planned
   const { plan, ...rest } = planned.value
   return accept({ ...rest, rows: plan.rows, missing: plan.missing.map(({ name }) => name) })
 }
 
 /** previewMembers for the way to the browser. */
-export const encodedMembersPreview = async (...ask: Parameters<typeof previewMembers>) =>
-  encodeOutcome(await previewMembers(...ask))
+export const encodedMembersPreview = async (...input: Parameters<typeof previewMembers>) =>
+  encodeOutcome(await previewMembers(...input))

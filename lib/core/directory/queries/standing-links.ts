@@ -9,7 +9,7 @@ import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { derivedKey } from "@/lib/platform/secret"
 import { mayRunDirectory } from "../policy"
-import type { LinkHolder } from "../schema/asks"
+import type { LinkHolder } from "../schema/inputs"
 
 export const standingToken = (linkId: string): string => linkToken(linkId, derivedKey("standing-link"))
 

@@ -5,8 +5,8 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory } from "../policy"
 import { pageOf } from "../rules/paging"
-import type { DirectoryView, Paged } from "../schema/asks"
 import type { DirectoryPerson } from "../schema/body"
+import type { DirectoryView, Paged } from "../schema/inputs"
 
 export type UnitLine = { name: string; shortName: string; people: number; liaison: DirectoryPerson | null }
 type Counted = Omit<UnitLine, "liaison"> & { liaisonId: string | null }

@@ -1,4 +1,4 @@
-import { PAGE_SIZE } from "../schema/asks"
+import { PAGE_SIZE } from "../schema/inputs"
 
 /** Which rows a page of a list has. A page beyond the end is the last one. */
 export function pageOf(

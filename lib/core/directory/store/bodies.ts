@@ -7,11 +7,17 @@ import { pick } from "@/lib/kernel/pick"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { mayRunDirectory } from "../policy"
 import { bodiesOf, bodyFor, bodyHeadOf } from "../queries/bodies"
-import type { archiveBodyAsk, bodySettingsAsk, createBodyAsk, oneBodyAsk, updateBodyAsk } from "../schema/asks"
 import type { BodyHead, BodySettings } from "../schema/body"
+import type {
+  archiveBodyInput,
+  bodySettingsInput,
+  createBodyInput,
+  oneBodyInput,
+  updateBodyInput,
+} from "../schema/inputs"
 import { deleteUnusedPersons } from "./unused"
 
-type BodyDetails = z.output<typeof createBodyAsk>
+type BodyDetails = z.output<typeof createBodyInput>
 
 export const bodySubject = ({ id, name }: BodyHead): AuditRecord["subject"] => ({ kind: "body", id, title: name })
 
@@ -50,11 +56,11 @@ const isNameTaken = async (tx: Tx, actor: Actor, { name, term }: BodyDetails, ex
   (await bodiesOf(actor, tx)).some((body) => body.id !== except && body.name === name && body.term === term)
 
 /** Makes a body in the caller's transaction. Callers check the right. Refuses body_name_taken. */
-export async function insertBody(tx: Tx, actor: Actor, ask: BodyDetails): Promise<Outcome<BodyHead>> {
-  if (await isNameTaken(tx, actor, ask)) return refuse({ code: "body_name_taken", input: "name", name: ask.name })
-  const details = pick(ask, ["name", "kind", "term"])
+export async function insertBody(tx: Tx, actor: Actor, input: BodyDetails): Promise<Outcome<BodyHead>> {
+  if (await isNameTaken(tx, actor, input)) return refuse({ code: "body_name_taken", input: "name", name: input.name })
+  const details = pick(input, ["name", "kind", "term"])
   const body = bodyHeadOf(await tx.body.create({ data: details }))
-  const keepers = await writeKeepers(tx, actor, body.id, ask.keeperIds)
+  const keepers = await writeKeepers(tx, actor, body.id, input.keeperIds)
   await writeAudit(tx, actor, {
     action: "directory.body_create",
     subject: bodySubject(body),
@@ -64,22 +70,22 @@ export async function insertBody(tx: Tx, actor: Actor, ask: BodyDetails): Promis
 }
 
 /** Makes a body that the actor and the chosen accounts keep. Refusals: not_allowed, body_name_taken. */
-export const createBody = (actor: Actor, ask: BodyDetails) =>
+export const createBody = (actor: Actor, input: BodyDetails) =>
   inTransaction<Outcome<{ bodyId: string }>>(async (tx) => {
     if (!mayRunDirectory(actor)) return refuse({ code: "not_allowed" })
-    const made = await insertBody(tx, actor, ask)
+    const made = await insertBody(tx, actor, input)
     return made.ok ? accept({ bodyId: made.value.id }) : made
   })
 
-export const updateBody = (actor: Actor, ask: z.output<typeof updateBodyAsk>) =>
+export const updateBody = (actor: Actor, input: z.output<typeof updateBodyInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const body = await lockBody(tx, actor, ask.bodyId, "run")
+    const body = await lockBody(tx, actor, input.bodyId, "run")
     if (!body.ok) return body
-    if (await isNameTaken(tx, actor, ask, ask.bodyId))
-      return refuse({ code: "body_name_taken", input: "name", name: ask.name })
-    const details = pick(ask, ["name", "kind", "term"])
-    await tx.body.update({ where: { id: ask.bodyId }, data: details })
-    const keepers = await writeKeepers(tx, actor, ask.bodyId, ask.keeperIds)
+    if (await isNameTaken(tx, actor, input, input.bodyId))
+      return refuse({ code: "body_name_taken", input: "name", name: input.name })
+    const details = pick(input, ["name", "kind", "term"])
+    await tx.body.update({ where: { id: input.bodyId }, data: details })
+    const keepers = await writeKeepers(tx, actor, input.bodyId, input.keeperIds)
     const before = pick(body.value, ["name", "kind", "term"])
     await writeAudit(tx, actor, {
       action: "directory.body_update",
@@ -108,7 +114,7 @@ export async function writeBodySettings(
 }
 
 /** Sets what the body's next meetings start with. Refusals: as `lockBody`, no_such_room, no_such_account. */
-export const saveBodySettings = (actor: Actor, { bodyId, settings }: z.output<typeof bodySettingsAsk>) =>
+export const saveBodySettings = (actor: Actor, { bodyId, settings }: z.output<typeof bodySettingsInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body
@@ -120,7 +126,7 @@ export const saveBodySettings = (actor: Actor, { bodyId, settings }: z.output<ty
     return accept(null)
   })
 
-export const archiveBody = (actor: Actor, { bodyId, archived }: z.output<typeof archiveBodyAsk>, now: Date) =>
+export const archiveBody = (actor: Actor, { bodyId, archived }: z.output<typeof archiveBodyInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body
@@ -132,7 +138,7 @@ export const archiveBody = (actor: Actor, { bodyId, archived }: z.output<typeof 
   })
 
 /** Deletes a body that has held no meeting, and those of its members whom nothing else needs. Refusals: body_has_meetings, roll_has_rounds. */
-export const deleteBody = (actor: Actor, { bodyId }: z.output<typeof oneBodyAsk>) =>
+export const deleteBody = (actor: Actor, { bodyId }: z.output<typeof oneBodyInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body

@@ -7,7 +7,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { bodyFor, bodyOfEvent } from "../queries/bodies"
 import { withBodyRules } from "../rules/event-settings"
-import type { bodyFromEventAsk, eventBodyAsk, takeBodyAsk, takePersonsAsk } from "../schema/asks"
+import type { bodyFromEventInput, eventBodyInput, takeBodyInput, takePersonsInput } from "../schema/inputs"
 import { insertBody } from "./bodies"
 import { enlistBody, enlistPersons } from "./enlist"
 import { insertMembers } from "./members"
@@ -16,7 +16,7 @@ import { insertMembers } from "./members"
 async function writeEventBody(
   tx: Tx,
   actor: Actor,
-  { eventId, bodyId }: z.output<typeof eventBodyAsk>,
+  { eventId, bodyId }: z.output<typeof eventBodyInput>,
 ): Promise<Outcome<null>> {
   const opened = await openDraft(tx, actor, eventId, "run")
   if (!opened.ok) return opened
@@ -39,11 +39,11 @@ async function writeEventBody(
   return accept(null)
 }
 
-export const setEventBody = (actor: Actor, ask: z.output<typeof eventBodyAsk>) =>
-  inTransaction((tx) => writeEventBody(tx, actor, ask))
+export const setEventBody = (actor: Actor, input: z.output<typeof eventBodyInput>) =>
+  inTransaction((tx) => writeEventBody(tx, actor, input))
 
 /** Puts a body's members on an event's list. Returns how many were new to it. */
-export const takeBody = (actor: Actor, { eventId, bodyId, category, own }: z.output<typeof takeBodyAsk>) =>
+export const takeBody = (actor: Actor, { eventId, bodyId, category, own }: z.output<typeof takeBodyInput>) =>
   inTransaction<Outcome<{ added: number }>>(async (tx) => {
     const linked = own
       ? await writeEventBody(tx, actor, { eventId, bodyId })
@@ -54,7 +54,7 @@ export const takeBody = (actor: Actor, { eventId, bodyId, category, own }: z.out
   })
 
 /** Puts picked people of the directory on an event's list. Returns how many were new to it. */
-export const takePersons = (actor: Actor, { eventId, personIds, category }: z.output<typeof takePersonsAsk>) =>
+export const takePersons = (actor: Actor, { eventId, personIds, category }: z.output<typeof takePersonsInput>) =>
   inTransaction<Outcome<{ added: number }>>(async (tx) => {
     const enlisted = await enlistPersons(tx, actor, {
       eventId,
@@ -68,7 +68,7 @@ export const takePersons = (actor: Actor, { eventId, personIds, category }: z.ou
  * Makes a body of the people of one category on an event's list, without substitutes. If they are those who attend and the event
  * has no body yet, it becomes a meeting of the new one. Refusals: as `openDraft`, nobody_in_category, body_name_taken.
  */
-export const bodyFromEvent = (actor: Actor, { eventId, category, ...details }: z.output<typeof bodyFromEventAsk>) =>
+export const bodyFromEvent = (actor: Actor, { eventId, category, ...details }: z.output<typeof bodyFromEventInput>) =>
   inTransaction<Outcome<{ bodyId: string }>>(async (tx) => {
     const opened = await openDraft(tx, actor, eventId, "run")
     if (!opened.ok) return opened

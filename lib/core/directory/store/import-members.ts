@@ -46,14 +46,14 @@ export async function writeUpdates(
  * Imports what the preview showed into a body. Members who are missing in the file stay. Refusals: those of the file, no_such_body,
  * import_changed_meanwhile, nothing_to_import, member_already.
  */
-export const importMembers = (actor: Actor, ask: MembersFile & { digest: string }, now: Date) =>
+export const importMembers = (actor: Actor, input: MembersFile & { digest: string }, now: Date) =>
   inTransaction<Outcome<MembersImported>>(async (tx) => {
-    const body = await lockBody(tx, actor, ask.bodyId, "keep")
+    const body = await lockBody(tx, actor, input.bodyId, "keep")
     if (!body.ok) return body
-    const planned = await plannedMembers(tx, actor, body.value, ask, now)
+    const planned = await plannedMembers(tx, actor, body.value, input, now)
     if (!planned.ok) return planned
     const { plan, digest } = planned.value
-    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     const done = {
       created: plan.create.length,
       updated: plan.update.length,
@@ -64,10 +64,10 @@ export const importMembers = (actor: Actor, ask: MembersFile & { digest: string 
     const people = (await writePersons(tx, actor, "", plan.create)).map(({ personId, values }) => {
       return { ...placeOfValues(values), personId, name: values.name }
     })
-    const added = await insertMembers(tx, actor, body.value, people, { fromDay: ask.fromDay, untilDay: null })
+    const added = await insertMembers(tx, actor, body.value, people, { fromDay: input.fromDay, untilDay: null })
     const updated = added.ok ? await writeUpdates(tx, actor, body.value, plan) : added
     if (!updated.ok) return updated
-    const after = { ...done, file: ask.file.name }
+    const after = { ...done, file: input.file.name }
     await writeAudit(tx, actor, { action: "directory.member_import", subject: bodySubject(body.value), after })
     return accept(done)
   })

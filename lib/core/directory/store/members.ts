@@ -10,8 +10,14 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { memberRows } from "../queries/bodies"
 import { personFor } from "../queries/person"
-import type { addMembersAsk, endMemberAsk, oneMemberAsk, replaceMemberAsk, updateMemberAsk } from "../schema/asks"
 import type { BodyHead, BodyMemberRow, MemberPlace } from "../schema/body"
+import type {
+  addMembersInput,
+  endMemberInput,
+  oneMemberInput,
+  replaceMemberInput,
+  updateMemberInput,
+} from "../schema/inputs"
 import { lockBody } from "./bodies"
 import { insertPerson } from "./new-person"
 import { deleteUnusedPersons } from "./unused"
@@ -87,7 +93,7 @@ export async function insertMembers(
 }
 
 /** Adds picked people to a body. Refusals: as `lockBody`, no_person_picked, no_such_person, member_already. */
-export const addMembers = (actor: Actor, { bodyId, personIds, fromDay, ...place }: z.output<typeof addMembersAsk>) =>
+export const addMembers = (actor: Actor, { bodyId, personIds, fromDay, ...place }: z.output<typeof addMembersInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "keep")
     if (!body.ok) return body
@@ -131,19 +137,19 @@ export async function changeMember(
   return accept(null)
 }
 
-export const updateMember = (actor: Actor, { memberId, untilDay, ...change }: z.output<typeof updateMemberAsk>) =>
+export const updateMember = (actor: Actor, { memberId, untilDay, ...change }: z.output<typeof updateMemberInput>) =>
   onMember(actor, memberId, (tx, body, member) =>
     changeMember(tx, actor, body, member, { ...change, untilDay: untilDay || null }),
   )
 
 /** Ends a membership with its last day. The person and their records stay. */
-export const endMember = (actor: Actor, { memberId, untilDay }: z.output<typeof endMemberAsk>) =>
+export const endMember = (actor: Actor, { memberId, untilDay }: z.output<typeof endMemberInput>) =>
   onMember(actor, memberId, (tx, body, member) => changeMember(tx, actor, body, member, { untilDay }))
 
 /** The member's time ends on the day before `fromDay`, and the successor takes their role, rank, category and delegation. */
 export const replaceMember = (
   actor: Actor,
-  { memberId, fromDay, personIds: [picked], person }: z.output<typeof replaceMemberAsk>,
+  { memberId, fromDay, personIds: [picked], person }: z.output<typeof replaceMemberInput>,
 ) =>
   onMember(actor, memberId, async (tx, body, member) => {
     if ((picked === undefined) === (person.name === "")) return refuse({ code: "successor_unclear" })
@@ -171,5 +177,5 @@ export async function dropMember(tx: Tx, actor: Actor, body: BodyHead, member: B
 }
 
 /** Deletes a membership that was entered by mistake. */
-export const removeMember = (actor: Actor, { memberId }: z.output<typeof oneMemberAsk>) =>
+export const removeMember = (actor: Actor, { memberId }: z.output<typeof oneMemberInput>) =>
   onMember(actor, memberId, (tx, body, member) => dropMember(tx, actor, body, member))

@@ -10,7 +10,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { checkMerge } from "../queries/merge-clashes"
 import { answersFor, personFor } from "../queries/person"
 import { identifier, type PersonReference, personReferences } from "../queries/references"
-import type { mergeAsk, splitAsk } from "../schema/asks"
+import type { mergeInput, splitInput } from "../schema/inputs"
 import { type MergeRecord, mergeRecord } from "../schema/merge"
 import { writeDetails } from "./people"
 
@@ -46,7 +46,7 @@ export async function passOver(tx: Tx, reference: PersonReference, keptId: strin
  * Makes one record of two: everything that refers to the other passes to the kept person, who also takes the details they lack.
  * Refusals: no_such_person, no_person_picked, merge_same_person, merge_not_whole, merge_twice_in_meeting, merge_twice_in_body.
  */
-export const mergePersons = (actor: Actor, { keptId, goneIds: [goneId] }: z.output<typeof mergeAsk>, now: Date) =>
+export const mergePersons = (actor: Actor, { keptId, goneIds: [goneId] }: z.output<typeof mergeInput>, now: Date) =>
   inTransaction<Outcome<{ mergeId: string }>>(async (tx) => {
     if (goneId === undefined) return refuse({ code: "no_person_picked" })
     await lockPersons(tx, [keptId, goneId])
@@ -105,7 +105,7 @@ async function passBack(
  * Takes a merge back: the other record returns with all that it brought. What was entered since stays with the kept person.
  * Refusals: no_such_merge, merge_not_whole.
  */
-export const splitPersons = (actor: Actor, { mergeId }: z.output<typeof splitAsk>) =>
+export const splitPersons = (actor: Actor, { mergeId }: z.output<typeof splitInput>) =>
   inTransaction<Outcome<{ personId: string }>>(async (tx) => {
     const merge = await tx.personMerge.findUnique({ where: { id: mergeId } })
     if (merge) await lockPersons(tx, [merge.keptId])

@@ -10,7 +10,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { type EventOffer, openOffers } from "../queries/offers"
 import { placeInEvent } from "../rules/offers"
-import type { settleOffersAsk } from "../schema/asks"
+import type { settleOffersInput } from "../schema/inputs"
 import { enlistPersons, groupsFor } from "./enlist"
 
 const participationIds = async (tx: Tx, eventId: string, offers: readonly EventOffer[]): Promise<string[]> => {
@@ -62,7 +62,7 @@ async function takeOffers(
  * Takes the accepted changes of membership into an event's draft, and declines the others that were shown. Neither is offered again.
  * Refuses `offers_changed` when one that was shown is no longer open.
  */
-export const settleOffers = (actor: Actor, { eventId, shown, accepted }: z.output<typeof settleOffersAsk>) =>
+export const settleOffers = (actor: Actor, { eventId, shown, accepted }: z.output<typeof settleOffersInput>) =>
   inTransaction<Outcome<{ taken: number }>>(async (tx) => {
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened

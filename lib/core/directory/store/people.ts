@@ -12,8 +12,8 @@ import { wordsFor } from "@/lib/platform/messages"
 import { mayOpenDirectory } from "../policy"
 import { bodiesOf, memberRows } from "../queries/bodies"
 import { personFor, readOnlyPersons } from "../queries/person"
-import type { addPersonAsk, PersonDetails, updatePersonAsk } from "../schema/asks"
 import type { BodyHead } from "../schema/body"
+import type { addPersonInput, PersonDetails, updatePersonInput } from "../schema/inputs"
 import { insertBody, lockBody } from "./bodies"
 import { dropMember, insertMembers } from "./members"
 import { insertPerson } from "./new-person"
@@ -32,16 +32,16 @@ export const usualPlace = ({ kind }: BodyHead) =>
   ({ role: "", rank: null, category: kind === "staff" ? "STAFF" : "DEPUTY", delegation: "" }) as const
 
 /** Enters a person as a member of a body. Refusals: as `lockBody` and `insertPerson`. */
-export const addPerson = (actor: Actor, ask: z.output<typeof addPersonAsk>) =>
+export const addPerson = (actor: Actor, input: z.output<typeof addPersonInput>) =>
   inTransaction<Outcome<{ personId: string }>>(async (tx) => {
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
-    const body = ask.bodyId ? await lockBody(tx, actor, ask.bodyId, "keep") : await otherContacts(tx, actor)
+    const body = input.bodyId ? await lockBody(tx, actor, input.bodyId, "keep") : await otherContacts(tx, actor)
     if (!body.ok) return body
-    const person = await insertPerson(tx, actor, ask)
+    const person = await insertPerson(tx, actor, input)
     if (!person.ok) return person
     const { id: personId, name } = person.value
     const member = { personId, name, ...usualPlace(body.value) }
-    const added = await insertMembers(tx, actor, body.value, [member], { fromDay: ask.fromDay, untilDay: null })
+    const added = await insertMembers(tx, actor, body.value, [member], { fromDay: input.fromDay, untilDay: null })
     return added.ok ? accept({ personId }) : added
   })
 
@@ -82,13 +82,13 @@ export const writeDetails = (
 ): Promise<void> => writeDetailsOfAll(tx, actor, [{ personId, before, change }])
 
 /** Refusals: no_such_person, details_elsewhere, name_empty, phone_wrong, and person_known when another has this name and phone. */
-export const updatePerson = (actor: Actor, ask: z.output<typeof updatePersonAsk>) =>
+export const updatePerson = (actor: Actor, input: z.output<typeof updatePersonInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const person = await personFor(actor, ask.personId, tx)
+    const person = await personFor(actor, input.personId, tx)
     if (!person) return refuse({ code: "no_such_person" })
     if ((await readOnlyPersons(tx, actor, [person.id])).size > 0)
       return refuse({ code: "details_elsewhere", name: person.name })
-    const cleaned = cleanValues(personData(ask))
+    const cleaned = cleanValues(personData(input))
     if (!cleaned.ok) return cleaned
     const { name, phone } = cleaned.value
     const renamed = phone !== "" && (name !== person.name || phone !== person.phone)

@@ -13,7 +13,7 @@ import { answersFor, personFor } from "../queries/person"
 import { eventsOfLink, linksOf, mayKnowAddress, type OpenedLink, standingToken } from "../queries/standing-links"
 import { officeDay } from "../queries/today"
 import { unitFor } from "../queries/units"
-import type { LinkHolder, oneBodyAsk } from "../schema/asks"
+import type { LinkHolder, oneBodyInput } from "../schema/inputs"
 import { bodySubject, lockBody } from "./bodies"
 
 /** Those who make and revoke standing links take turns, so that nobody gets two. */
@@ -65,7 +65,7 @@ export const issueStandingLink = (actor: Actor, holder: LinkHolder, now: Date) =
   })
 
 /** Gives every member of a body who has none a standing link. Returns how many were made. */
-export const issueLinksToMembers = (actor: Actor, { bodyId }: z.output<typeof oneBodyAsk>, now: Date) =>
+export const issueLinksToMembers = (actor: Actor, { bodyId }: z.output<typeof oneBodyInput>, now: Date) =>
   inTransaction<Outcome<{ count: number }>>(async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body

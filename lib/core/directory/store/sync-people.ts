@@ -11,7 +11,7 @@ import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { mayOpenDirectory } from "../policy"
 import { readOnlyPersons } from "../queries/person"
-import type { PersonDetails } from "../schema/asks"
+import type { PersonDetails } from "../schema/inputs"
 import { lockBody } from "./bodies"
 import { insertMembers } from "./members"
 import { otherContacts, usualPlace, writeDetailsOfAll } from "./people"
@@ -19,7 +19,7 @@ import { otherContacts, usualPlace, writeDetailsOfAll } from "./people"
 /** What is left out stays as it is. */
 type Given = Partial<PersonDetails> & { name: string }
 
-type SyncAsk = {
+type SyncInput = {
   /** Whoever has never been its member joins it. Without one, new people go on the list of other contacts. */
   readonly bodyId?: string
   /** `personId`: whom the other system knows the row to be. */
@@ -41,7 +41,7 @@ function meantBy({ phone, unit }: Given, namesakes: readonly Person[]): Person |
   )
 }
 
-async function linesOf(tx: Tx, actor: Actor, { rows, spokenFor }: SyncAsk): Promise<Outcome<Line[]>> {
+async function linesOf(tx: Tx, actor: Actor, { rows, spokenFor }: SyncInput): Promise<Outcome<Line[]>> {
   const ids = rows.flatMap(({ personId }) => personId ?? [])
   const stored = await tx.person.findMany({ where: { id: { in: ids }, AND: await joinablePersons(tx, actor) } })
   const byId = new Map(stored.map((person) => [person.id, person]))
@@ -78,11 +78,11 @@ async function linesOf(tx: Tx, actor: Actor, { rows, spokenFor }: SyncAsk): Prom
  * entering and changing one. Refusals: not_allowed, no_such_body, and with the `row` no_such_person, person_known, details_elsewhere,
  * name_empty, phone_wrong.
  */
-export async function syncPersons(tx: Tx, actor: Actor, ask: SyncAsk): Promise<Outcome<SyncedPerson[]>> {
+export async function syncPersons(tx: Tx, actor: Actor, input: SyncInput): Promise<Outcome<SyncedPerson[]>> {
   if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
-  const chosen = ask.bodyId ? await lockBody(tx, actor, ask.bodyId, "keep") : null
+  const chosen = input.bodyId ? await lockBody(tx, actor, input.bodyId, "keep") : null
   if (chosen && !chosen.ok) return chosen
-  const planned = await linesOf(tx, actor, ask)
+  const planned = await linesOf(tx, actor, input)
   if (!planned.ok) return planned
   const lines = planned.value
   const changed = lines.flatMap(({ id, before, details, changes }) =>
@@ -102,7 +102,7 @@ export async function syncPersons(tx: Tx, actor: Actor, ask: SyncAsk): Promise<O
   })
   const members = chosen
     ? await tx.bodyMember.findMany({
-        where: { bodyId: ask.bodyId, personId: { in: lines.map(({ id }) => id) } },
+        where: { bodyId: input.bodyId, personId: { in: lines.map(({ id }) => id) } },
         select: { personId: true },
       })
     : []

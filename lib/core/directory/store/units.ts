@@ -9,7 +9,7 @@ import { mayOpenDirectory } from "../policy"
 import { personFor, readOnlyPersons } from "../queries/person"
 import { isUnitInUse, referencesTo } from "../queries/references"
 import { unitFor } from "../queries/units"
-import type { oneUnitAsk, unitAsk } from "../schema/asks"
+import type { oneUnitInput, unitInput } from "../schema/inputs"
 import { passOver } from "./merge"
 
 const takeTurn = (tx: Tx): Promise<number> => tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('units'))`
@@ -52,7 +52,7 @@ async function renameUnit(tx: Tx, actor: Actor, before: string, name: string): P
  */
 export const saveUnit = (
   actor: Actor,
-  { before, name, shortName, liaisonIds: [liaisonId] }: z.output<typeof unitAsk>,
+  { before, name, shortName, liaisonIds: [liaisonId] }: z.output<typeof unitInput>,
 ) =>
   inTransaction<Outcome<{ name: string }>>(async (tx) => {
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
@@ -87,7 +87,7 @@ export async function keepUnits(names: readonly string[]): Promise<void> {
 }
 
 /** Deletes a unit that has no people, with its standing link. Refusals: no_such_unit, unit_has_people, unit_in_use. */
-export const deleteUnit = (actor: Actor, { name }: z.output<typeof oneUnitAsk>) =>
+export const deleteUnit = (actor: Actor, { name }: z.output<typeof oneUnitInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     await takeTurn(tx)
     if (!(await unitFor(actor, name, tx))) return refuse({ code: "no_such_unit" })

@@ -1,7 +1,7 @@
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { toMinutes } from "@/lib/kernel/interval"
 import { db, type Tx } from "@/lib/platform/db"
-import type { LeadGround, MeetingTimes, TaskDeadline } from "../rules/lead-time"
+import type { LeadContext, MeetingTimes, TaskDeadline } from "../rules/lead-time"
 import type { EventHead } from "../schema"
 
 export type EventDays = Pick<EventHead, "id" | "startsOn" | "endsOn" | "zone">
@@ -20,11 +20,11 @@ async function meetingTimesOf(eventId: string, tx: Tx): Promise<MeetingTimes[]> 
 }
 
 /** What the deadlines of an event are counted from. `known`: its meetings, if they have been read already. Callers check permissions. */
-export async function leadGroundOf(
+export async function leadContextOf(
   { id: eventId, startsOn, endsOn, zone }: EventDays,
   tx: Tx = db(),
   known?: readonly MeetingTimes[],
-): Promise<LeadGround> {
+): Promise<LeadContext> {
   const meetings = known ?? (await meetingTimesOf(eventId, tx))
   return { event: { startsOn, endsOn, zone }, ownDays: (await officeSettingsOf(tx)).ownDays, meetings }
 }

@@ -22,7 +22,7 @@ export type MeetingTimes = {
   readonly cancelled: boolean
 }
 /** What deadlines are counted from. */
-export type LeadGround = {
+export type LeadContext = {
   readonly event: Days
   readonly ownDays: OfficeSettings["ownDays"]
   readonly meetings: readonly MeetingTimes[]
@@ -43,14 +43,14 @@ function anchorOf(stage: LeadTime["stage"], meetings: readonly MeetingTimes[]): 
 }
 
 /** One meeting, or for null all that take place. */
-export const meetingsMeant = (meetingId: string | null, { meetings }: LeadGround): MeetingTimes[] =>
+export const meetingsMeant = (meetingId: string | null, { meetings }: LeadContext): MeetingTimes[] =>
   meetings.filter(({ id, cancelled }) => (meetingId === null ? !cancelled : id === meetingId))
 
 /** The ISO day from which working days are counted. Null while the meeting has no time. */
-function dayCountedFrom({ meetingId, leadDays }: OfMeeting, ground: LeadGround): string | null {
-  const { startsOn, endsOn, zone } = ground.event
+function dayCountedFrom({ meetingId, leadDays }: OfMeeting, context: LeadContext): string | null {
+  const { startsOn, endsOn, zone } = context.event
   if (meetingId === null) return (leadDays ?? 0) < 0 ? endsOn : startsOn
-  const start = anchorOf("before", meetingsMeant(meetingId, ground))
+  const start = anchorOf("before", meetingsMeant(meetingId, context))
   return start === null ? null : dayOf(fromMinutes(start), zone)
 }
 
@@ -58,33 +58,33 @@ function dayCountedFrom({ meetingId, leadDays }: OfMeeting, ground: LeadGround):
  * 倒排: the deadline that a lead time gives. For the whole event, working days are counted from its first or last day, and minutes
  * from the first or last meeting that takes place. Null without a lead time, or without a time to count from.
  */
-export function leadDeadline(lead: OfMeeting, ground: LeadGround): Date | null {
+export function leadDeadline(lead: OfMeeting, context: LeadContext): Date | null {
   const { meetingId, stage, leadDays, leadMinutes } = lead
-  const { event, ownDays } = ground
+  const { event, ownDays } = context
   if (leadDays === null) {
-    const anchor = anchorOf(stage, meetingsMeant(meetingId, ground))
+    const anchor = anchorOf(stage, meetingsMeant(meetingId, context))
     if (anchor === null || leadMinutes === null) return null
     return fromMinutes(stage === "before" ? anchor - leadMinutes : anchor + leadMinutes)
   }
-  const day = dayCountedFrom(lead, ground)
+  const day = dayCountedFrom(lead, context)
   return day === null ? null : workingDaysBefore(day, leadDays, event.zone, worksFor(event, ownDays))
 }
 
 /** The years without a holiday notice through which a lead time counts working days. Its deadline is provisional while there are any. */
-export function leadYears(lead: OfMeeting, ground: LeadGround): number[] {
-  const day = lead.leadDays === null ? null : dayCountedFrom(lead, ground)
-  const due = day === null ? null : leadDeadline(lead, ground)
-  return day && due ? provisionalYears(day, dayOf(due, ground.event.zone), ground.ownDays) : []
+export function leadYears(lead: OfMeeting, context: LeadContext): number[] {
+  const day = lead.leadDays === null ? null : dayCountedFrom(lead, context)
+  const due = day === null ? null : leadDeadline(lead, context)
+  return day && due ? provisionalYears(day, dayOf(due, context.event.zone), context.ownDays) : []
 }
 
 /** `leadYears` of all unfinished tasks. */
 export function provisionalYearsOf(
   tasks: readonly (OfMeeting & { readonly status: string })[],
-  ground: LeadGround,
+  context: LeadContext,
 ): number[] {
   const counted = tasks.filter(({ status, leadDays }) => status !== "DONE" && leadDays !== null)
   const distinct = new Map(counted.map((task) => [`${task.meetingId} ${task.leadDays}`, task]))
-  return [...new Set([...distinct.values()].flatMap((task) => leadYears(task, ground)))].sort()
+  return [...new Set([...distinct.values()].flatMap((task) => leadYears(task, context)))].sort()
 }
 
 /** True when the deadline is counted, and not set by hand. */
@@ -107,13 +107,13 @@ function atSameDistance(
 export function movedDeadlines<Task extends TaskDeadline>(
   tasks: readonly Task[],
   earlier: readonly MeetingTimes[],
-  ground: LeadGround,
+  context: LeadContext,
 ): (Task & { dueAt: Date })[] {
   const then = groupedBy(earlier, ({ id }) => id)
-  const now = groupedBy(ground.meetings, ({ id }) => id)
+  const now = groupedBy(context.meetings, ({ id }) => id)
   return tasks.flatMap((task) => {
     const id = task.meetingId ?? ""
-    const dueAt = hasLeadTime(task) ? leadDeadline(task, ground) : atSameDistance(task, then.get(id), now.get(id))
+    const dueAt = hasLeadTime(task) ? leadDeadline(task, context) : atSameDistance(task, then.get(id), now.get(id))
     return dueAt && dueAt.getTime() !== task.dueAt?.getTime() ? { ...task, dueAt } : []
   })
 }

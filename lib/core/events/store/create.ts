@@ -40,15 +40,15 @@ export async function createEvent(
 /** Creates an event with the settings, groups and checkers of another one, without its people and meetings. */
 export async function copyEvent(
   actor: Actor,
-  ask: CopyEvent,
+  input: CopyEvent,
 ): Promise<Outcome<{ eventId: string }, CreateEventRefusal | RunRefusal>> {
-  const days = decideDays(ask.startsOn, ask.endsOn)
+  const days = decideDays(input.startsOn, input.endsOn)
   if (!days.ok) return days
   return inTransaction(async (tx) => {
-    const source = await eventFor(actor, ask.eventId, tx)
+    const source = await eventFor(actor, input.eventId, tx)
     if (!source) return refuse({ code: "no_such_event" })
     if (!mayCreateEvent(actor) || !mayRunEvent(actor, source.membership)) return refuse({ code: "not_allowed" })
-    const { title, startsOn, endsOn } = ask
+    const { title, startsOn, endsOn } = input
     const details = {
       title,
       shortTitle: nextShortTitle(source.event, title),
@@ -59,8 +59,8 @@ export async function copyEvent(
     // Spellings belong to the people of the old event, who are not copied.
     const settings = { ...nextSettings(source.event.settings, title), sortAs: {} }
     const event = await insertEvent(tx, actor, details, settings, source.event.title)
-    await keepCheckers(tx, actor, ask.eventId, event.id)
-    const groups = await tx.group.findMany({ where: { eventId: ask.eventId }, orderBy: { position: "asc" } })
+    await keepCheckers(tx, actor, input.eventId, event.id)
+    const groups = await tx.group.findMany({ where: { eventId: input.eventId }, orderBy: { position: "asc" } })
     await tx.group.createMany({ data: groups.map(({ id: _, ...group }) => ({ ...group, eventId: event.id })) })
     return accept({ eventId: event.id })
   })

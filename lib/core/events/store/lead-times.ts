@@ -1,5 +1,5 @@
 import type { Tx } from "@/lib/platform/db"
-import { type EventDays, leadGroundOf, openDeadlinesOf } from "../queries/deadlines"
+import { type EventDays, leadContextOf, openDeadlinesOf } from "../queries/deadlines"
 import { type MeetingTimes, movedDeadlines } from "../rules/lead-time"
 
 /**
@@ -17,7 +17,7 @@ export async function recountLeadTimes(
 ): Promise<void> {
   const tasks = (await openDeadlinesOf(event.id, tx)).filter(({ id }) => only?.has(id) ?? true)
   if (tasks.length === 0) return
-  await storeDeadlines(tx, movedDeadlines(tasks, earlier, await leadGroundOf(event, tx, now)))
+  await storeDeadlines(tx, movedDeadlines(tasks, earlier, await leadContextOf(event, tx, now)))
 }
 
 /** Gives these tasks their new deadlines, in one statement. */

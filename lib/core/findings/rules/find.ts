@@ -2,7 +2,7 @@ import { byGravity, isShown, milder, SEVERITY_CHOICES, type Severity, type Sever
 import { type Check, type CheckSet, type Finding, type Found, OFFICE_PRACTICE } from "../schema"
 
 /** Code of a check → the severity chosen by the office or an event. */
-export type Chosen = Readonly<Partial<Record<string, SeverityChoice>>>
+export type ChosenSeverities = Readonly<Partial<Record<string, SeverityChoice>>>
 
 /**
  * Declares the checks of a noun. Does not compile when a part is missing, or when the rule can find a code that no
@@ -19,7 +19,7 @@ export const defineChecks = <Snapshot extends object, const Code extends string>
 export function severityOf(
   found: Pick<Found, "code" | "severity" | "atMost">,
   check: Check,
-  chosen: Chosen,
+  chosen: ChosenSeverities,
 ): SeverityChoice {
   const choice = chosen[found.code] ?? found.severity ?? check.severity
   return found.atMost ? milder(choice, found.atMost) : choice
@@ -38,7 +38,7 @@ const byTime = (a: Finding, b: Finding): number =>
 export function findAll<Snapshot extends object>(
   sets: readonly CheckSet<Snapshot>[],
   snapshot: Partial<Snapshot>,
-  chosen: Chosen,
+  chosen: ChosenSeverities,
 ): Finding[] {
   const isWhole = (part: Partial<Snapshot>, needs: readonly (keyof Snapshot)[]): part is Snapshot =>
     needs.every((need) => part[need] !== undefined)
@@ -80,7 +80,7 @@ export type CheckLine = {
 /** All checks by noun, with their chosen or default severity. */
 export const checkLines = (
   sets: readonly Pick<CheckSet<never>, "noun" | "checks" | "judgeSaving">[],
-  chosen: Chosen = {},
+  chosen: ChosenSeverities = {},
 ): CheckLine[] =>
   sets.flatMap((set) => {
     const gravest = gravestOf(set)

@@ -39,7 +39,7 @@ export const HELD = Prisma.sql`held`
 /** The part that has a row when the rooms are as they were judged. */
 export const JUDGED = Prisma.sql`judged`
 
-export type TimeAsk = {
+export type TimeInput = {
   /** The new hold of the room. It replaces everything that is held for the same cause. */
   hold: Prisma.OccupancyCreateManyInput
   /** Room and time stay as they are, also when they are contested; only the title changes. */
@@ -63,10 +63,10 @@ export type TimeAsk = {
  * revision. Of two that want the same time, the second waits for the first and then inserts nothing; it has written
  * nothing the first could wait for, so they cannot deadlock.
  */
-export async function takeTime(tx: Tx, ask: TimeAsk): Promise<"taken" | NotTaken> {
-  const { hold, people, owner } = ask
-  const rooms = [...new Map(ask.rooms.map(({ id, revision }) => [id, { id, revision }])).values()]
-  const rows = [insertRows("Occupancy", people, HELD), ...ask.rows].filter((row) => row !== Prisma.empty)
+export async function takeTime(tx: Tx, input: TimeInput): Promise<"taken" | NotTaken> {
+  const { hold, people, owner } = input
+  const rooms = [...new Map(input.rooms.map(({ id, revision }) => [id, { id, revision }])).values()]
+  const rows = [insertRows("Occupancy", people, HELD), ...input.rows].filter((row) => row !== Prisma.empty)
   const own = Prisma.sql`o.cause = ${hold.cause} AND o."causeId" = ${hold.causeId}`
   const parts = [
     Prisma.sql`shared AS MATERIALIZED (${locksOf(rooms.map(({ id }) => id).sort(), "shared")})`,
@@ -76,7 +76,7 @@ export async function takeTime(tx: Tx, ask: TimeAsk): Promise<"taken" | NotTaken
       WHERE r.id = seen.id AND r.revision = seen.revision FOR SHARE OF r)`,
     Prisma.sql`judged AS (SELECT FROM (SELECT count(*) AS rooms FROM standing) n WHERE n.rooms = ${rooms.length})`,
     Prisma.sql`owner AS (${owner})`,
-    ...(ask.stays ? renamed(own, hold) : exchanged(own, hold)),
+    ...(input.stays ? renamed(own, hold) : exchanged(own, hold)),
     ...rows.map((row, n) => Prisma.sql`${Prisma.raw(`with${n}`)} AS (${row})`),
   ]
   const [done] = await tx.$queryRaw<{ result: "taken" | NotTaken }[]>`

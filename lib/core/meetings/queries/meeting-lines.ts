@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
@@ -7,7 +7,7 @@ import type { PlanPart } from "../checks"
 
 /** The room and the agenda. */
 export function meetingLines(
-  { actor, event, membership, meeting, locale }: MeetingAsk,
+  { actor, event, membership, meeting, locale }: MeetingInput,
   { plan }: PlanPart,
 ): MeetingLine[] {
   const t = wordsFor(locale, "meetings.onPage")

@@ -9,13 +9,13 @@ import { expectCurrent, openMeetings } from "./open"
 
 const setCancelled = (
   actor: Actor,
-  ask: CancelMeeting,
+  input: CancelMeeting,
   cancelledAt: Date | null,
 ): Promise<Outcome<{ revision: number }, MeetingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ revision: number }, MeetingRefusal>> => {
-    const opened = await openMeetings(tx, actor, ask.eventId)
+    const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
-    const found = await expectCurrent(opened.value, ask.meetingId, ask.revision)
+    const found = await expectCurrent(opened.value, input.meetingId, input.revision)
     if (!found.ok) return found
     const { id, title, revision, cancelled } = found.value
     if (cancelled === (cancelledAt !== null)) return accept({ revision })
@@ -24,7 +24,7 @@ const setCancelled = (
     const holds = await rewriteHolds(tx, opened.value, new Set(cancelledAt ? [] : [id]))
     if (!holds.ok) return holds
     await writeAudit(tx, actor, {
-      eventId: ask.eventId,
+      eventId: input.eventId,
       action: cancelledAt ? "meeting.cancel" : "meeting.restore",
       subject: { kind: "meeting", id, title },
       before: { cancelled },
@@ -35,7 +35,7 @@ const setCancelled = (
   })
 
 /** Cancels a meeting. It stays in the schedule, struck through, and its room becomes free. */
-export const cancelMeeting = (actor: Actor, ask: CancelMeeting, now: Date) => setCancelled(actor, ask, now)
+export const cancelMeeting = (actor: Actor, input: CancelMeeting, now: Date) => setCancelled(actor, input, now)
 
 /** Restores a cancelled meeting. Refuses `room_taken` when its room is no longer free. */
-export const restoreMeeting = (actor: Actor, ask: CancelMeeting) => setCancelled(actor, ask, null)
+export const restoreMeeting = (actor: Actor, input: CancelMeeting) => setCancelled(actor, input, null)

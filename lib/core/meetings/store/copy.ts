@@ -17,22 +17,22 @@ import { asDate, scopeRows } from "./write"
  * agenda, length, layout and equipment. Does not copy its code, seats, tasks, notices, allowed days, order and pin.
  * Refuses `room_taken` when it keeps its room and that is not free. Returns the id of the copy.
  */
-export const copyMeeting = (actor: Actor, ask: CopyMeeting): Promise<Outcome<{ id: string }, MeetingRefusal>> =>
+export const copyMeeting = (actor: Actor, input: CopyMeeting): Promise<Outcome<{ id: string }, MeetingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ id: string }, MeetingRefusal>> => {
-    const opened = await openMeetings(tx, actor, ask.eventId)
+    const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
     const { event, meetings } = opened.value
-    const found = await expectCurrent(opened.value, ask.meetingId, null)
+    const found = await expectCurrent(opened.value, input.meetingId, null)
     if (!found.ok) return found
     const source = found.value
     let slot: { from: number | null; to: number | null } = { from: null, to: null }
-    if (ask.day !== "" && source.from !== null && source.to !== null) {
+    if (input.day !== "" && source.from !== null && source.to !== null) {
       const start = fromMinutes(source.from)
       const end = fromMinutes(source.to)
       const nights = dayOf(start, event.zone) === dayOf(end, event.zone) ? 0 : 1
-      const endDay = dayOf(new Date(Date.parse(`${ask.day}T00:00:00Z`) + nights * 86_400_000), "UTC")
+      const endDay = dayOf(new Date(Date.parse(`${input.day}T00:00:00Z`) + nights * 86_400_000), "UTC")
       const made = slotOf(
-        { day: ask.day, from: timeOf(start, event.zone), to: timeOf(end, event.zone), endDay },
+        { day: input.day, from: timeOf(start, event.zone), to: timeOf(end, event.zone), endDay },
         event.zone,
       )
       if (!made.ok) return made
@@ -44,11 +44,11 @@ export const copyMeeting = (actor: Actor, ask: CopyMeeting): Promise<Outcome<{ i
       data: {
         eventId: event.id,
         parentId,
-        title: ask.title,
+        title: input.title,
         kind,
         startsAt: asDate(slot.from),
         endsAt: asDate(slot.to),
-        roomId: ask.keepRoom ? source.roomId : null,
+        roomId: input.keepRoom ? source.roomId : null,
         layout,
         scopeText,
         chairText,

@@ -13,12 +13,12 @@ import { checkFields, scopeRows } from "./write"
  * Creates a meeting at the end of the schedule and holds its room. Refuses `room_taken` (by whom, from, until) when the
  * room is not free, including set-up and clear-away. Returns the id.
  */
-export const createMeeting = (actor: Actor, ask: CreateMeeting): Promise<Outcome<{ id: string }, MeetingRefusal>> =>
+export const createMeeting = (actor: Actor, input: CreateMeeting): Promise<Outcome<{ id: string }, MeetingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ id: string }, MeetingRefusal>> => {
-    const opened = await openMeetings(tx, actor, ask.eventId)
+    const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
     const { event, meetings, summary, wrote } = opened.value
-    const checked = await checkFields(opened.value, ask, null)
+    const checked = await checkFields(opened.value, input, null)
     if (!checked.ok) return checked
     const position = meetings.reduce((last, meeting) => Math.max(last, meeting.position), -1) + 1
     const row = await tx.meeting.create({

@@ -9,7 +9,7 @@ import { resolveNumbers } from "../rules/resolve"
 import { indexRoster } from "../rules/roster-index"
 import { meetingTree } from "../rules/tree"
 import { keepDistance } from "./keep-distance"
-import type { Opened } from "./open"
+import type { OpenedMeetings } from "./open"
 import { dropPublishedHolds, writePublishedHolds } from "./published-holds"
 
 type Row = {
@@ -45,7 +45,7 @@ const rowOf = (row: Omit<Row, "from" | "to"> & { from: Date; to: Date }): Row =>
 /**
  * The people of a meeting matter only when it shares the room of an ancestor, so most changes never load the roster.
  */
-async function peopleLookup({ meetings, roster }: Opened): Promise<(id: string) => Int32Array> {
+async function peopleLookup({ meetings, roster }: OpenedMeetings): Promise<(id: string) => Int32Array> {
   const tree = meetingTree(meetings)
   const byId = new Map(meetings.map((meeting) => [meeting.id, meeting]))
   const shared = meetings.some(
@@ -61,7 +61,7 @@ const sameHold = (row: Row, hold: RoomHold): boolean =>
 /** In these rooms: stored holds that no meeting needs, those with a new title, and the holds that are missing. */
 async function outdatedHolds(
   tx: Tx,
-  opened: Opened,
+  opened: OpenedMeetings,
   rooms: readonly RoomMargins[],
 ): Promise<{ gone: Row[]; renamed: Row[]; fresh: RoomHold[] }> {
   const roomIds = new Set(rooms.map(({ id }) => id))
@@ -93,7 +93,8 @@ async function outdatedHolds(
   return { gone, renamed, fresh: [...missing.values()] }
 }
 
-const titlesOf = ({ meetings }: Opened): Map<string, string> => new Map(meetings.map(({ id, title }) => [id, title]))
+const titlesOf = ({ meetings }: OpenedMeetings): Map<string, string> =>
+  new Map(meetings.map(({ id, title }) => [id, title]))
 
 /**
  * Updates the room holds of an event to match its meetings, and the deadlines of their tasks. Call it at the end of every
@@ -103,7 +104,7 @@ const titlesOf = ({ meetings }: Opened): Map<string, string> => new Map(meetings
  */
 export async function rewriteHolds(
   tx: Tx,
-  opened: Opened,
+  opened: OpenedMeetings,
   strict: ReadonlySet<string>,
 ): Promise<Outcome<null, HoldRefusal>> {
   const { event } = opened

@@ -32,4 +32,5 @@ export const importAny = (
   (isProgramme(file) ? importProgramme : importSchedule)(actor, eventId, file, choices, digest)
 
 /** previewAny for the way to the browser. */
-export const encodedPreview = async (...ask: Parameters<typeof previewAny>) => encodeOutcome(await previewAny(...ask))
+export const encodedPreview = async (...input: Parameters<typeof previewAny>) =>
+  encodeOutcome(await previewAny(...input))

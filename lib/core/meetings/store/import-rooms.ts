@@ -24,8 +24,8 @@ export async function makeRooms(
   const opened = await openVenues(tx, actor)
   if (!opened.ok) return opened
   for (const { key, name, venueId, capacity } of wanted) {
-    const ask = roomInput.parse({ venueId, name: name.slice(0, 60), layouts: [{ layout: LAYOUT, capacity }] })
-    const room = await writeRoom(tx, actor, ask)
+    const input = roomInput.parse({ venueId, name: name.slice(0, 60), layouts: [{ layout: LAYOUT, capacity }] })
+    const room = await writeRoom(tx, actor, input)
     if (!room.ok) return room
     ids.set(key, room.value.id)
   }

@@ -1,12 +1,12 @@
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
 import type { Tx } from "@/lib/platform/db"
-import type { Opened } from "./open"
+import type { OpenedMeetings } from "./open"
 
 /**
  * Moves the deadlines of unfinished tasks with their meetings: what was due fourteen hours before one still is. Every change of a
  * meeting's time calls this, also an import and an undo.
  */
-export async function keepDistance(tx: Tx, { event, meetings, takeEarlier }: Opened): Promise<void> {
+export async function keepDistance(tx: Tx, { event, meetings, takeEarlier }: OpenedMeetings): Promise<void> {
   const earlier = new Map(takeEarlier().map((meeting) => [meeting.id, meeting]))
   // Calendars take a cancellation, and its end, only with a higher revision.
   const turned = meetings.flatMap(({ id, cancelled }) => (earlier.get(id)?.cancelled === !cancelled ? id : []))

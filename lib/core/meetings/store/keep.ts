@@ -1,9 +1,9 @@
 import type { MadeStep, StepWords } from "@/lib/core/undo-steps/schema"
-import { keepStep } from "@/lib/core/undo-steps/store/keep"
+import { recordUndoStep } from "@/lib/core/undo-steps/store/record"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { touchedBy } from "../rules/changes"
-import type { Opened } from "./open"
+import type { OpenedMeetings } from "./open"
 
 /**
  * Records how the changes made so far are taken back. `subject`: the id of the meeting that names the step. Call this at the
@@ -12,7 +12,7 @@ import type { Opened } from "./open"
 export async function keepMeetings(
   tx: Tx,
   actor: Actor,
-  opened: Opened,
+  opened: OpenedMeetings,
   code: StepWords["code"],
   subject: string,
 ): Promise<MadeStep> {
@@ -21,7 +21,7 @@ export async function keepMeetings(
   if (!main) return null
   const { from = null, to = null, roomId } = main.after ?? {}
   const room = roomId && code === "meeting_moved" ? ((await opened.roomName(roomId)) ?? "") : ""
-  return keepStep(tx, actor, {
+  return recordUndoStep(tx, actor, {
     eventId: opened.event.id,
     area: "meetings",
     words: { code, title: main.title, from, to, room, count: meetings.length },

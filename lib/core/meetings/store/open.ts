@@ -11,7 +11,7 @@ import type { MeetingPlan, MeetingRefusal } from "../schema"
 import type { MeetingChange } from "../schema/step"
 
 /** The draft, opened for a change of its meetings. `meetings` reflect the changes made so far. */
-export type Opened = KnownPlan & {
+export type OpenedMeetings = KnownPlan & {
   find(id: string): MeetingPlan | undefined
   /** The meeting as text, for the audit log. */
   summary(meeting: MeetingPlan): Promise<MeetingSummary>
@@ -27,14 +27,18 @@ export type Opened = KnownPlan & {
   takeEarlier(): readonly MeetingPlan[]
 }
 
-const openedIn = new WeakMap<Tx, Map<string, Opened>>()
+const openedIn = new WeakMap<Tx, Map<string, OpenedMeetings>>()
 
 /**
  * Locks the event's draft (area "meetings") and reads its meetings. A second call in the same transaction returns the
  * same plan. Refusals: no_such_event, not_allowed, event_archived.
  */
-export async function openMeetings(tx: Tx, actor: Actor, eventId: string): Promise<Outcome<Opened, MeetingRefusal>> {
-  const known = openedIn.get(tx) ?? new Map<string, Opened>()
+export async function openMeetings(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+): Promise<Outcome<OpenedMeetings, MeetingRefusal>> {
+  const known = openedIn.get(tx) ?? new Map<string, OpenedMeetings>()
   openedIn.set(tx, known)
   const before = known.get(eventId)
   if (before) return accept(before)
@@ -45,13 +49,13 @@ export async function openMeetings(tx: Tx, actor: Actor, eventId: string): Promi
   return accept(opened)
 }
 
-function openedPlan(tx: Tx, read: KnownPlan): Opened {
+function openedPlan(tx: Tx, read: KnownPlan): OpenedMeetings {
   let { meetings, rooms } = read
   let earlier = meetings
   let taken = meetings
   const { event, roster } = read
   const find = (id: string) => meetings.find((meeting) => meeting.id === id)
-  const opened: Opened = {
+  const opened: OpenedMeetings = {
     event,
     get meetings() {
       return meetings
@@ -99,7 +103,7 @@ function openedPlan(tx: Tx, read: KnownPlan): Opened {
  * has changed it.
  */
 export async function expectCurrent(
-  opened: Opened,
+  opened: OpenedMeetings,
   meetingId: string,
   revision: number | null,
 ): Promise<Outcome<MeetingPlan, MeetingRefusal>> {

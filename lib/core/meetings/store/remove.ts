@@ -14,18 +14,18 @@ import { expectCurrent, openMeetings } from "./open"
  * seats, tasks or notices. Once confirmed, its seats and tasks are deleted, its notices are kept, and the meetings
  * below it move up to its parent. Undo brings all of it back.
  */
-export const deleteMeeting = (actor: Actor, ask: DeleteMeeting): Promise<Outcome<null, MeetingRefusal>> =>
+export const deleteMeeting = (actor: Actor, input: DeleteMeeting): Promise<Outcome<null, MeetingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<null, MeetingRefusal>> => {
-    const opened = await openMeetings(tx, actor, ask.eventId)
+    const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
-    const found = await expectCurrent(opened.value, ask.meetingId, null)
+    const found = await expectCurrent(opened.value, input.meetingId, null)
     if (!found.ok) return found
-    if ((await tx.register.count({ where: { meetingId: ask.meetingId } })) > 0)
+    if ((await tx.register.count({ where: { meetingId: input.meetingId } })) > 0)
       return refuse({ code: "meeting_has_register" })
-    if ((await tx.minutes.count({ where: { meetingId: ask.meetingId } })) > 0)
+    if ((await tx.minutes.count({ where: { meetingId: input.meetingId } })) > 0)
       return refuse({ code: "meeting_has_minutes" })
-    const { children, seats, tasks, notices, sheets } = await meetingDependents(ask.meetingId, tx)
-    if (!ask.confirmed && children + seats + tasks + notices + sheets > 0)
+    const { children, seats, tasks, notices, sheets } = await meetingDependents(input.meetingId, tx)
+    if (!input.confirmed && children + seats + tasks + notices + sheets > 0)
       return refuse({ code: "meeting_has_more", children, seats, tasks, notices, sheets })
     const { id, title, parentId } = found.value
     const summary = await opened.value.summary(found.value)
@@ -39,7 +39,7 @@ export const deleteMeeting = (actor: Actor, ask: DeleteMeeting): Promise<Outcome
     const holds = await rewriteHolds(tx, opened.value, new Set())
     if (!holds.ok) return holds
     await writeAudit(tx, actor, {
-      eventId: ask.eventId,
+      eventId: input.eventId,
       action: "meeting.delete",
       subject: { kind: "meeting", id, title },
       before: { ...summary, children, seats, tasks, notices },

@@ -14,7 +14,7 @@ import { makesRing } from "../rules/tree"
 import type { MeetingPlan, MeetingRefusal, ScopeItem } from "../schema"
 import type { MeetingChange, MeetingState } from "../schema/step"
 import { rewriteHolds } from "./holds"
-import type { Opened } from "./open"
+import type { OpenedMeetings } from "./open"
 import { asDate, scopeRows } from "./write"
 
 type InUse = { readonly code: "meeting_in_use"; readonly title: string }
@@ -27,7 +27,7 @@ type InUse = { readonly code: "meeting_in_use"; readonly title: string }
 export async function turnMeetings(
   tx: Tx,
   actor: Actor,
-  opened: Opened,
+  opened: OpenedMeetings,
   changes: readonly MeetingChange[],
   removed: RemovedRows,
   action: "meeting.undo" | "meeting.redo",
@@ -74,7 +74,7 @@ const OWN_PARTS: readonly string[] = ["MeetingScope", "AgendaItem"]
 /** A deletion that is made `again` can be taken back once more, so it may take along whatever refers to the meeting. */
 async function remove(
   tx: Tx,
-  opened: Opened,
+  opened: OpenedMeetings,
   { id, title }: MeetingChange,
   again: boolean,
 ): Promise<Outcome<null, MeetingRefusal | InUse>> {
@@ -91,7 +91,7 @@ async function remove(
 /** Puts values into a meeting, or brings it back: with the rows that were `removed`, else from its whole state. */
 async function write(
   tx: Tx,
-  opened: Opened,
+  opened: OpenedMeetings,
   id: string,
   values: Partial<MeetingState>,
   before: MeetingPlan | undefined,
@@ -138,7 +138,7 @@ async function write(
   return accept(await noted(tx, opened, row))
 }
 
-async function noted(tx: Tx, opened: Opened, row: Parameters<typeof writtenMeeting>[1]): Promise<MeetingPlan> {
+async function noted(tx: Tx, opened: OpenedMeetings, row: Parameters<typeof writtenMeeting>[1]): Promise<MeetingPlan> {
   const written = await writtenMeeting(tx, row)
   opened.wrote([written])
   return written

@@ -16,16 +16,16 @@ import { checkFields, scopeRows } from "./write"
  */
 export const updateMeeting = (
   actor: Actor,
-  ask: UpdateMeeting,
+  input: UpdateMeeting,
 ): Promise<Outcome<{ revision: number }, MeetingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ revision: number }, MeetingRefusal>> => {
-    const opened = await openMeetings(tx, actor, ask.eventId)
+    const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
     const { event, summary, wrote } = opened.value
-    const found = await expectCurrent(opened.value, ask.meetingId, ask.revision)
+    const found = await expectCurrent(opened.value, input.meetingId, input.revision)
     if (!found.ok) return found
     const before = found.value
-    const checked = await checkFields(opened.value, ask, before.id)
+    const checked = await checkFields(opened.value, input, before.id)
     if (!checked.ok) return checked
     const { data, from, to, items } = checked.value
     await tx.meetingScope.deleteMany({ where: { meetingId: before.id } })

@@ -6,7 +6,7 @@ import { checkSlot } from "../rules/meeting-time"
 import { summaryChanges } from "../rules/summary"
 import type { MeetingPlan, MeetingRefusal } from "../schema"
 import { rewriteHolds } from "./holds"
-import { expectCurrent, type Opened } from "./open"
+import { expectCurrent, type OpenedMeetings } from "./open"
 import { asDate } from "./write"
 
 /** The new place of a meeting, and the revision the user saw. */
@@ -20,7 +20,7 @@ export type Standing = {
 
 /** The meetings at their new places. Refuses outdated revisions, invalid times and unknown rooms. */
 export async function checkStandings(
-  opened: Opened,
+  opened: OpenedMeetings,
   asked: readonly Standing[],
 ): Promise<Outcome<MeetingPlan[], MeetingRefusal>> {
   const moved: MeetingPlan[] = []
@@ -42,7 +42,7 @@ export async function checkStandings(
 export async function writeMoved(
   tx: Tx,
   actor: Actor,
-  opened: Opened,
+  opened: OpenedMeetings,
   moved: readonly MeetingPlan[],
   contested = false,
 ): Promise<Outcome<null, MeetingRefusal>> {

@@ -5,7 +5,7 @@ import { slotOf } from "../rules/meeting-time"
 import { makesRing } from "../rules/tree"
 import { waitsInRing } from "../rules/waits"
 import type { MeetingFields, MeetingRefusal, ScopeItem, WaitsFor } from "../schema"
-import type { Opened } from "./open"
+import type { OpenedMeetings } from "./open"
 
 export const asDate = (minutes: number | null): Date | null => (minutes === null ? null : fromMinutes(minutes))
 
@@ -42,7 +42,7 @@ export type Checked = {
  * event.
  */
 export async function checkFields(
-  opened: Opened,
+  opened: OpenedMeetings,
   fields: MeetingFields,
   ownId: string | null,
 ): Promise<Outcome<Checked, MeetingRefusal>> {

@@ -1,4 +1,4 @@
-import type { Cover, CoverageAsk, CoverageColumn, Covered } from "@/lib/core/contracts/coverage"
+import type { Cover, CoverageColumn, CoverageInput, Covered } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { Participant } from "@/lib/core/people/schema"
 import { wordsFor } from "@/lib/platform/messages"
@@ -15,7 +15,7 @@ const COVER = {
   staff: "none",
 } as const
 
-function read({ event, locale }: CoverageAsk, { notices, participants }: Facts): Covered {
+function read({ event, locale }: CoverageInput, { notices, participants }: Facts): Covered {
   const states = new Map<string, keyof typeof COVER>()
   for (const { id, category } of participants)
     states.set(id, category === "STAFF" ? "staff" : notices.firstSentAt === null ? "unsent" : "told")

@@ -67,7 +67,7 @@ export async function roundSummary(tx: Tx, round: string, name = "") {
 export type RoundSummary = Awaited<ReturnType<typeof roundSummary>>
 
 /** The latest rounds of an event, and of the one asked for its messages, failures first. Null unless the actor sends notices. */
-export async function deliveriesFor(actor: Actor, eventId: string, ask: { round: string; search: string }) {
+export async function deliveriesFor(actor: Actor, eventId: string, input: { round: string; search: string }) {
   const access = await eventFor(actor, eventId)
   if (!access || !maySendNotices(actor, access.membership)) return null
   const rounds = await db().$queryRaw<
@@ -85,14 +85,14 @@ export async function deliveriesFor(actor: Actor, eventId: string, ask: { round:
       min("nextTryAt") FILTER (WHERE "sentAt" IS NULL AND "failedAt" IS NULL) AS "nextAt"
     FROM "OutboxMessage" WHERE payload->>'eventId' = ${eventId} AND round <> '' GROUP BY round
     ORDER BY bool_or("sentAt" IS NULL AND "failedAt" IS NULL AND paused) DESC, at DESC, round DESC LIMIT ${ROUNDS}`
-  const shown = rounds.find(({ round }) => round === ask.round) ?? rounds[0]
+  const shown = rounds.find(({ round }) => round === input.round) ?? rounds[0]
   const own = Prisma.sql`FROM "OutboxMessage" WHERE round = ${shown?.round ?? "-"} AND payload->>'eventId' = ${eventId}`
   const [counts, messages, channels] = await Promise.all([
     db().$queryRaw<
       { channel: SendingChannel; state: State; count: number }[]
     >`SELECT channel, ${STATE} AS state, count(*)::int ${own} GROUP BY 1, 2 ORDER BY 1`,
     db().$queryRaw<{ id: string; name: string; channel: SendingChannel; state: State; lastError: string | null }[]>`
-      SELECT id, payload->>'name' AS name, channel, ${STATE} AS state, "lastError" ${own} AND position(${ask.search} IN payload->>'name') > 0
+      SELECT id, payload->>'name' AS name, channel, ${STATE} AS state, "lastError" ${own} AND position(${input.search} IN payload->>'name') > 0
       ORDER BY "lastError" IS NULL, fallback <> '{}', number LIMIT ${SHOWN}`,
     storedChannels(),
   ])

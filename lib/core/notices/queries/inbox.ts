@@ -1,4 +1,4 @@
-import { type Standing, standingOf } from "@/lib/core/presence/rules/answer"
+import { receiptStateOf, type Standing } from "@/lib/core/presence/rules/answer"
 import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -44,7 +44,7 @@ export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<
   const t = wordsFor(locale, "notices")
   return rows.map(({ ofSmallMeeting, ...row }) => {
     const words = row.versionNumber === null || ofSmallMeeting ? {} : publishedWords(row.versionNumber, t)
-    return { ...row, ...words, standing: standingOf(row) }
+    return { ...row, ...words, standing: receiptStateOf(row) }
   })
 }
 

@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
@@ -14,7 +14,7 @@ const NAMED = 3
 
 /** How far the notice has got among the people of this meeting. It is done when all have answered. */
 export async function meetingLines(
-  { actor, event, membership, meeting, locale }: MeetingAsk,
+  { actor, event, membership, meeting, locale }: MeetingInput,
   { plan }: PlanPart,
 ): Promise<MeetingLine[]> {
   const t = wordsFor(locale, "notices.onPage")

@@ -2,7 +2,7 @@ import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { mayReadPresence, withheldReasons } from "@/lib/core/presence/policy"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
-import { isOpen, mayBeRepresented, type Standing, standingOf } from "@/lib/core/presence/rules/answer"
+import { isOpen, mayBeRepresented, receiptStateOf, type Standing } from "@/lib/core/presence/rules/answer"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
 import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
 import { Prisma } from "@/lib/generated/prisma/client"
@@ -143,11 +143,11 @@ type Answered = { participationId: string; answer: AnswerState; decision: Decisi
 
 /** How people stand to a notice. Who is away from its meeting for another reason is not asked about it again. */
 async function standings(tx: Tx, eventId: string, meetingId: string | null): Promise<(row: Answered) => Standing> {
-  if (meetingId === null) return standingOf
+  if (meetingId === null) return receiptStateOf
   const meeting = await tx.meeting.findUnique({ where: { id: meetingId }, select: { startsAt: true } })
   const occasion = { meetingId, startsAt: meeting?.startsAt ?? null }
   const presence = await presenceOf(eventId, tx)
-  return (row) => awayFrom(presence, row.participationId, occasion)?.standing ?? standingOf(row)
+  return (row) => awayFrom(presence, row.participationId, occasion)?.standing ?? receiptStateOf(row)
 }
 
 /** Tells of a recipient whether a notice is settled by what they have said before. `meetingId`: the meeting it asks about. */
@@ -175,7 +175,7 @@ export async function receiptTallies(eventId: string): Promise<(GroupTally & { n
     GROUP BY pa."groupId", g.id, said.answer, said.decision
     ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa."groupId"`
   const names = new Map(rows.map(({ groupId, name }) => [groupId, name]))
-  const tallies = tallyByGroup(rows.map((row) => ({ ...row, standing: standingOf(row) })))
+  const tallies = tallyByGroup(rows.map((row) => ({ ...row, standing: receiptStateOf(row) })))
   return tallies.map((tally) => ({ ...tally, name: names.get(tally.groupId) ?? "" }))
 }
 

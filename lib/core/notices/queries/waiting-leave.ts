@@ -1,4 +1,4 @@
-import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
@@ -27,8 +27,8 @@ type Request = {
 }
 
 /** Requests for leave or a substitute that this user can approve as they stand. */
-export const waitingLeave: Waiting = async (ask) => {
-  const eventIds = idsWhere(ask.events, ({ membership }) => mayDecidePresence(ask.actor, membership))
+export const waitingLeave: Waiting = async (input) => {
+  const eventIds = idsWhere(input.events, ({ membership }) => mayDecidePresence(input.actor, membership))
   if (eventIds.length === 0) return []
   const requests = await db().$queryRaw<Request[]>`
     SELECT p.id, pa."eventId", person.name, p.answer::text, p.reason, p."substituteName", p."saidById", p."meetingId",
@@ -38,11 +38,11 @@ export const waitingLeave: Waiting = async (ask) => {
     WHERE p.decision = 'PENDING' AND p."endedAt" IS NULL AND pa."eventId" = ANY(${eventIds})
     ORDER BY p."saidAt", p.id`
   const byEvent = [...groupedBy(requests, ({ eventId }) => eventId)]
-  return (await Promise.all(byEvent.map(([eventId, rows]) => itemsOf(ask, eventId, rows)))).flat()
+  return (await Promise.all(byEvent.map(([eventId, rows]) => itemsOf(input, eventId, rows)))).flat()
 }
 
-async function itemsOf(ask: WaitingAsk, eventId: string, requests: readonly Request[]): Promise<WaitingItem[]> {
-  const { actor, now, locale } = ask
+async function itemsOf(input: WaitingInput, eventId: string, requests: readonly Request[]): Promise<WaitingItem[]> {
+  const { actor, now, locale } = input
   const event = (await eventFor(actor, eventId))?.event
   if (!event) return []
   const marks = await leaveMarks(event)
@@ -60,7 +60,7 @@ async function itemsOf(ask: WaitingAsk, eventId: string, requests: readonly Requ
     return {
       code: "leave_to_decide",
       id,
-      due: request.startsAt ?? request.from ?? eventIn(ask.events, eventId).due,
+      due: request.startsAt ?? request.from ?? eventIn(input.events, eventId).due,
       kind: t("toDo.leave"),
       sentence:
         request.answer === "SUBSTITUTE"

@@ -77,5 +77,5 @@ const failedDeliveries: Waiting = async ({ actor, now, locale, zone, events }) =
   }))
 }
 
-export const waiting: Waiting = async (ask) =>
-  (await Promise.all([waitingLeave(ask), noticesDue(ask), failedDeliveries(ask)])).flat()
+export const waiting: Waiting = async (input) =>
+  (await Promise.all([waitingLeave(input), noticesDue(input), failedDeliveries(input)])).flat()

@@ -2,7 +2,7 @@ import type { Translator } from "next-intl"
 import type { MailPayload } from "../schema"
 import { ownPageMark } from "./own-page"
 
-export type MailAsk = {
+export type MailInput = {
   eventId: string
   eventTitle: string
   to: string
@@ -22,26 +22,26 @@ export type MailAsk = {
 const oneLine = (text: string): string => text.replace(/[\r\n\t]+/g, " ").trim()
 
 /** The text of one mail. `t` translates the namespace `notices`, key `mail`. */
-export function composeMail(ask: MailAsk, t: Translator<"notices">): MailPayload {
+export function composeMail(input: MailInput, t: Translator<"notices">): MailPayload {
   const paragraphs = [
-    t("mail.greeting", { name: ask.name }),
-    ask.body,
-    ask.lines.map((line) => `· ${line}`).join("\n"),
-    ask.pageOf ? t("mail.link", { link: ownPageMark(ask.pageOf) }) : "",
-    answerLine(ask, t),
-    t("mail.signature", { event: ask.eventTitle }),
+    t("mail.greeting", { name: input.name }),
+    input.body,
+    input.lines.map((line) => `· ${line}`).join("\n"),
+    input.pageOf ? t("mail.link", { link: ownPageMark(input.pageOf) }) : "",
+    answerLine(input, t),
+    t("mail.signature", { event: input.eventTitle }),
   ]
   return {
-    to: oneLine(ask.to),
-    subject: oneLine(t("mail.subject", { event: ask.eventTitle, title: ask.title })).slice(0, 300),
+    to: oneLine(input.to),
+    subject: oneLine(t("mail.subject", { event: input.eventTitle, title: input.title })).slice(0, 300),
     text: paragraphs.filter((paragraph) => paragraph !== "").join("\n\n"),
-    eventId: ask.eventId,
-    name: ask.name,
-    ...(ask.pageOf ? { pageOf: ask.pageOf } : {}),
+    eventId: input.eventId,
+    name: input.name,
+    ...(input.pageOf ? { pageOf: input.pageOf } : {}),
   }
 }
 
-function answerLine(ask: MailAsk, t: Translator<"notices">): string {
-  if (!ask.wantsAnswer) return ""
-  return ask.answerBy ? t("mail.answerBy", { time: ask.answerBy }) : t("mail.answer")
+function answerLine(input: MailInput, t: Translator<"notices">): string {
+  if (!input.wantsAnswer) return ""
+  return input.answerBy ? t("mail.answerBy", { time: input.answerBy }) : t("mail.answer")
 }

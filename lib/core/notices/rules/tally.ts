@@ -1,7 +1,7 @@
 import type { Standing } from "@/lib/core/presence/rules/answer"
 
 /** One receipt, or `count` equal ones. */
-export type StandingOf = { groupId: string | null; standing: Standing; count?: number }
+export type TalliedReceipt = { groupId: string | null; standing: Standing; count?: number }
 export type Tally = { total: number; attends: number; away: number; asked: number; open: number }
 export type GroupTally = Tally & { groupId: string | null }
 
@@ -23,7 +23,7 @@ const emptyTally = (): Tally => ({ total: 0, attends: 0, away: 0, asked: 0, open
  * Receipts by group, in the order of the people: total = attends + away + asked + open. An approved substitute counts
  * as attending, a requested one as asked.
  */
-export function tallyByGroup(people: readonly StandingOf[]): GroupTally[] {
+export function tallyByGroup(people: readonly TalliedReceipt[]): GroupTally[] {
   const groups = new Map<string | null, GroupTally>()
   for (const { groupId, standing, count = 1 } of people) {
     const tally = groups.get(groupId) ?? { groupId, ...emptyTally() }

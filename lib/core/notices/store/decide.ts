@@ -6,7 +6,7 @@ import type { ValueRefusal } from "@/lib/core/people/rules/clean"
 import { putSubstitute, removeSubstitute } from "@/lib/core/people/store/substitute"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
 import { leaveMarks } from "@/lib/core/presence/queries/leave-rules"
-import { isAway, standingOf } from "@/lib/core/presence/rules/answer"
+import { isAway, receiptStateOf } from "@/lib/core/presence/rules/answer"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import type { DecisionFields } from "@/lib/core/presence/schema"
 import { lockPresence } from "@/lib/core/presence/store/say"
@@ -84,7 +84,7 @@ export async function writeDecision(
   const substituteId = substitute.value
   await tx.presence.update({ where: { id: row.id }, data: { decision, decisionNote: note, substituteId, ...by } })
   if (row.substituteId !== null && substituteId === null) await removeSubstitute(tx, row.substituteId)
-  if (isAway(standingOf(row)) !== isAway(standingOf({ ...row, decision }))) await raiseDraft(tx, event.id)
+  if (isAway(receiptStateOf(row)) !== isAway(receiptStateOf({ ...row, decision }))) await raiseDraft(tx, event.id)
   const { participationId, participation } = row
   const about = { participationId, note, requestId: row.id }
   await tellDecision(tx, event, { ...about, body: wordsOf(row, decision, event.zone) }, now)

@@ -18,7 +18,7 @@ import { roundSummary } from "../queries/deliveries"
 import { noticeRound } from "../rules/mail-key"
 import { UNDO_SECONDS } from "../rules/retry"
 import { unknownField } from "../rules/short"
-import type { noticeSettingsAsk, steerRoundAsk } from "../schema"
+import type { noticeSettingsInput, steerRoundInput } from "../schema"
 import type { SentNotice } from "./create"
 import { takeEarlierAlong } from "./outbox"
 
@@ -26,7 +26,7 @@ import { takeEarlierAlong } from "./outbox"
  * Steers the messages of a round that have not left. `urgent` sends them now, in quiet hours too, in the actor's name. `undo` also
  * removes their notice, within UNDO_SECONDS and while nobody has read it. Refusals: no_such_message, too_late_to_undo.
  */
-export const steerRound = (actor: Actor, { eventId, round, how }: z.output<typeof steerRoundAsk>, now: Date) =>
+export const steerRound = (actor: Actor, { eventId, round, how }: z.output<typeof steerRoundInput>, now: Date) =>
   inEventAs(actor, eventId, maySendNotices, async (tx, event) => {
     const all = { round, payload: { path: ["eventId"], equals: eventId } }
     const stop = { failedAt: now, lastError: "stopped", fallback: [], paused: false }
@@ -82,7 +82,7 @@ export async function dryRun(
 }
 
 /** Saves how an event tells people. Refuses short_field_unknown for a text with a field that its messages do not have. */
-export const saveNoticeSettings = (actor: Actor, { eventId, ...asked }: z.output<typeof noticeSettingsAsk>) =>
+export const saveNoticeSettings = (actor: Actor, { eventId, ...asked }: z.output<typeof noticeSettingsInput>) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
     const texts = SHORT_KINDS.flatMap((kind) =>
       LOCALES.map((locale) => ({

@@ -10,7 +10,7 @@ import { dayAndTime, shortDay, timeOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { inChunks } from "@/lib/platform/in-chunks"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
-import type { MailAsk } from "../rules/compose"
+import type { MailInput } from "../rules/compose"
 import { composeMail } from "../rules/compose"
 import { ownPageMark } from "../rules/own-page"
 import { UNDO_SECONDS } from "../rules/retry"
@@ -22,8 +22,8 @@ import { enqueue } from "./outbox"
 const MASS = 20
 
 /** What one person is told. `short`: the kind of its short text, with what only that kind has. */
-export type ToldWords = Pick<MailAsk, "title" | "body" | "lines"> &
-  Partial<Pick<MailAsk, "answerBy" | "wantsAnswer">> & {
+export type ToldWords = Pick<MailInput, "title" | "body" | "lines"> &
+  Partial<Pick<MailInput, "answerBy" | "wantsAnswer">> & {
     /** Lines before `lines` that only a mail has room for. */
     essentials?: readonly string[]
     short?: { kind: ShortKind; gist?: string; at?: Date; where?: string }

@@ -37,18 +37,18 @@ export const updateOfficeSettings = (actor: Actor, asked: OfficeSettings): Promi
     const before = await lockOfficeSettings(tx)
     // Notices have a page of their own, and stay as they are.
     const ownDays = { ...chosenDays(asked.ownDays), ...enteredNotices(before.ownDays) }
-    const ask = {
+    const input = {
       ...asked,
       ownDays,
       meetingCheckerId: before.meetingCheckerId,
       eraseSince: eraseSince(before, asked, clock.now()),
     }
-    await storeOfficeSettings(tx, ask)
+    await storeOfficeSettings(tx, input)
     await writeAudit(tx, actor, {
       action: "office.update",
-      subject: { kind: "office", id: "office", title: ask.name },
+      subject: { kind: "office", id: "office", title: input.name },
       before: { ...before, ownDays: chosenDays(before.ownDays) },
-      after: { ...ask, ownDays: chosenDays(ownDays) },
+      after: { ...input, ownDays: chosenDays(ownDays) },
     })
     return accept(null)
   })

@@ -72,5 +72,5 @@ export async function previewImport(
 }
 
 /** previewImport for the way to the browser. */
-export const encodedPreview = async (...ask: Parameters<typeof previewImport>) =>
-  encodeOutcome(await previewImport(...ask))
+export const encodedPreview = async (...input: Parameters<typeof previewImport>) =>
+  encodeOutcome(await previewImport(...input))

@@ -18,21 +18,21 @@ import { participationData } from "./person-data"
  * Copies people from another event the actor may see, with category, duty and needs. They keep their group if this
  * event has one of the same kind and name. People already on the list are not changed.
  */
-export const copyParticipants = (actor: Actor, ask: { eventId: string; fromEventId: string; ids: string[] }) =>
+export const copyParticipants = (actor: Actor, input: { eventId: string; fromEventId: string; ids: string[] }) =>
   inTransaction<Outcome<{ copied: number; already: number }, EditRefusal>>(async (tx) => {
-    const opened = await openDraft(tx, actor, ask.eventId, "people")
+    const opened = await openDraft(tx, actor, input.eventId, "people")
     if (!opened.ok) return opened
-    const from = await eventFor(actor, ask.fromEventId, tx)
+    const from = await eventFor(actor, input.fromEventId, tx)
     if (!from || !maySeePersonalData(actor, from.membership)) return refuse({ code: "no_such_event" })
-    const people = await listedPeople(ask.fromEventId, tx, ask.ids)
-    if (people.length === 0 || people.length !== new Set(ask.ids).size) return refuse({ code: "no_such_person" })
+    const people = await listedPeople(input.fromEventId, tx, input.ids)
+    if (people.length === 0 || people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
     const existing = await tx.participation.findMany({
-      where: { eventId: ask.eventId },
+      where: { eventId: input.eventId },
       select: { personId: true, listNumber: true },
     })
     const listed = new Set(existing.map(({ personId }) => personId))
     const groups = await tx.group.findMany({
-      where: { eventId: ask.eventId },
+      where: { eventId: input.eventId },
       select: { id: true, kind: true, name: true },
     })
     let listNumber = Math.max(0, ...existing.map((row) => row.listNumber))
@@ -43,16 +43,16 @@ export const copyParticipants = (actor: Actor, ask: { eventId: string; fromEvent
         // Nobody entered it by hand: a new list may change it.
         imported: saidBy(person, new Set(FIELD_NAMES)),
         id: newId(),
-        eventId: ask.eventId,
+        eventId: input.eventId,
         personId: person.personId,
         groupId: groups.find((g) => g.kind === groupKindOf(person.category) && g.name === person.groupName)?.id ?? null,
         listNumber: ++listNumber,
       }))
     for (const part of inParts(rows)) await tx.participation.createMany({ data: part })
     await writeAudit(tx, actor, {
-      eventId: ask.eventId,
+      eventId: input.eventId,
       action: "people.copy",
-      subject: { kind: "event", id: ask.fromEventId, title: from.event.title },
+      subject: { kind: "event", id: input.fromEventId, title: from.event.title },
       after: { names: rows.map(({ personId }) => people.find((p) => p.personId === personId)?.name ?? "") },
     })
     return accept({ copied: rows.length, already: people.length - rows.length })

@@ -37,21 +37,21 @@ async function groupNameOf(tx: Tx, eventId: string, groupId: string): Promise<st
  * stay as they are. Refuses somebody who is already in the event. Refusals: no_such_event, not_allowed, no_such_group,
  * already_listed, name_empty, phone_wrong.
  */
-export const createParticipant = (actor: Actor, ask: ParticipantInput & { eventId: string }) =>
-  inTransaction((tx) => addParticipant(tx, actor, ask))
+export const createParticipant = (actor: Actor, input: ParticipantInput & { eventId: string }) =>
+  inTransaction((tx) => addParticipant(tx, actor, input))
 
 /** createParticipant as part of a larger change, in the caller's transaction. */
 export async function addParticipant(
   tx: Tx,
   actor: Actor,
-  ask: ParticipantInput & { eventId: string },
+  input: ParticipantInput & { eventId: string },
 ): Promise<Outcome<{ id: string; kept: boolean }, EditRefusal>> {
-  const opened = await openDraft(tx, actor, ask.eventId, "people")
+  const opened = await openDraft(tx, actor, input.eventId, "people")
   if (!opened.ok) return opened
-  const cleaned = cleanValues(ask)
+  const cleaned = cleanValues(input)
   if (!cleaned.ok) return cleaned
   const values = cleaned.value
-  const { eventId } = ask
+  const { eventId } = input
   if ((await groupNameOf(tx, eventId, values.groupId)) === null) return refuse({ code: "no_such_group" })
   const known = await knownPerson(tx, actor, eventId, values)
   if (known && (await tx.participation.findFirst({ where: { eventId, personId: known.id }, select: { id: true } })))
@@ -163,37 +163,37 @@ export async function patchPeople(
  * createParticipant, no_such_person, and details_elsewhere: the person's own details belong to another event too, whose
  * people the actor may not edit.
  */
-export const updateParticipant = (actor: Actor, ask: PatchAsk) =>
-  inTransaction((tx) => patchParticipant(tx, actor, ask))
+export const updateParticipant = (actor: Actor, input: PatchInput) =>
+  inTransaction((tx) => patchParticipant(tx, actor, input))
 
-type PatchAsk = { eventId: string; id: string; patch: ParticipantPatch }
+type PatchInput = { eventId: string; id: string; patch: ParticipantPatch }
 
 /** updateParticipant as part of a larger change, in the caller's transaction. */
 export async function patchParticipant(
   tx: Tx,
   actor: Actor,
-  ask: PatchAsk,
+  input: PatchInput,
 ): Promise<Outcome<{ changed: number; made: MadeStep; patch: ParticipantPatch }, EditRefusal>> {
-  const opened = await openDraft(tx, actor, ask.eventId, "people")
+  const opened = await openDraft(tx, actor, input.eventId, "people")
   if (!opened.ok) return opened
-  const [person] = await groupedPeople(ask.eventId, tx, [ask.id])
+  const [person] = await groupedPeople(input.eventId, tx, [input.id])
   if (!person) return refuse({ code: "no_such_person" })
-  const cleaned = cleanValues(ask.patch)
+  const cleaned = cleanValues(input.patch)
   if (!cleaned.ok) return cleaned
-  if (await twinOf(tx, ask.eventId, person, cleaned.value))
+  if (await twinOf(tx, input.eventId, person, cleaned.value))
     return refuse({ code: "already_listed", name: cleaned.value.name ?? person.name })
-  const written = await patchPeople(tx, actor, ask.eventId, [person], cleaned.value)
+  const written = await patchPeople(tx, actor, input.eventId, [person], cleaned.value)
   return written.ok ? accept({ ...written.value, patch: cleaned.value }) : written
 }
 
 /**
  * Sets the same category, group, duty, diet … for several people. `changed` = the number of people whose data changed.
  */
-export const bulkUpdate = (actor: Actor, ask: { eventId: string; ids: string[]; patch: ParticipantPatch }) =>
+export const bulkUpdate = (actor: Actor, input: { eventId: string; ids: string[]; patch: ParticipantPatch }) =>
   inTransaction<Outcome<{ changed: number; made: MadeStep }, EditRefusal>>(async (tx) => {
-    const opened = await openDraft(tx, actor, ask.eventId, "people")
+    const opened = await openDraft(tx, actor, input.eventId, "people")
     if (!opened.ok) return opened
-    const people = await groupedPeople(ask.eventId, tx, ask.ids)
-    if (people.length !== new Set(ask.ids).size) return refuse({ code: "no_such_person" })
-    return patchPeople(tx, actor, ask.eventId, people, ask.patch)
+    const people = await groupedPeople(input.eventId, tx, input.ids)
+    if (people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
+    return patchPeople(tx, actor, input.eventId, people, input.patch)
   })

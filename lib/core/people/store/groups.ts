@@ -29,12 +29,12 @@ const sameNamed = (tx: Tx, eventId: string, group: GroupInput, notId: string) =>
 /**
  * Adds a delegation or work group after the others of its kind. Refusals: no_such_event, not_allowed, group_name_taken.
  */
-export const createGroup = (actor: Actor, ask: GroupInput & { eventId: string }) =>
+export const createGroup = (actor: Actor, input: GroupInput & { eventId: string }) =>
   inTransaction<Outcome<{ id: string }, GroupRefusal>>(async (tx) => {
-    const { eventId } = ask
+    const { eventId } = input
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
-    const data = cleaned(ask)
+    const data = cleaned(input)
     if (await sameNamed(tx, eventId, data, "")) return refuse({ code: "group_name_taken", name: data.name })
     const last = await tx.group.aggregate({ where: { eventId }, _max: { position: true } })
     const group = await tx.group.create({ data: { eventId, ...data, position: (last._max.position ?? 0) + 1 } })
@@ -44,14 +44,14 @@ export const createGroup = (actor: Actor, ask: GroupInput & { eventId: string })
   })
 
 /** Renames a group, also in the scopes of meetings that name it. Refusals as in createGroup, and no_such_group. */
-export const updateGroup = (actor: Actor, ask: GroupInput & { eventId: string; id: string }) =>
+export const updateGroup = (actor: Actor, input: GroupInput & { eventId: string; id: string }) =>
   inTransaction<Outcome<{ id: string }, GroupRefusal>>(async (tx) => {
-    const { eventId, id } = ask
+    const { eventId, id } = input
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
     const before = await tx.group.findFirst({ where: { id, eventId }, select: ENTERED })
     if (!before) return refuse({ code: "no_such_group" })
-    const after = cleaned({ ...ask, kind: before.kind })
+    const after = cleaned({ ...input, kind: before.kind })
     if (await sameNamed(tx, eventId, after, id)) return refuse({ code: "group_name_taken", name: after.name })
     await tx.group.update({ where: { id }, data: after })
     if (after.name !== before.name)
@@ -70,9 +70,9 @@ export const updateGroup = (actor: Actor, ask: GroupInput & { eventId: string; i
   })
 
 /** Sets the order of the event's groups (all ids of one kind). Refusals: no_such_event, not_allowed, no_such_group. */
-export const orderGroups = (actor: Actor, ask: { eventId: string; ids: string[] }) =>
+export const orderGroups = (actor: Actor, input: { eventId: string; ids: string[] }) =>
   inTransaction<Outcome<{ count: number }, GroupRefusal>>(async (tx) => {
-    const { eventId, ids } = ask
+    const { eventId, ids } = input
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
     const groups = await tx.group.findMany({
@@ -93,9 +93,9 @@ export const orderGroups = (actor: Actor, ask: { eventId: string; ids: string[] 
 /**
  * Deletes a group. Its people stay on the list without a group. Refusals: no_such_event, not_allowed, no_such_group.
  */
-export const deleteGroup = (actor: Actor, ask: { eventId: string; id: string }) =>
+export const deleteGroup = (actor: Actor, input: { eventId: string; id: string }) =>
   inTransaction<Outcome<{ people: number }, GroupRefusal>>(async (tx) => {
-    const { eventId, id } = ask
+    const { eventId, id } = input
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
     const group = await tx.group.findFirst({ where: { id, eventId }, select: ENTERED })

@@ -48,23 +48,23 @@ const doneOf = (plan: ImportPlan): ImportDone => ({
  * `import_changed_meanwhile` when the result differs from the preview. Rows with errors are left out; everything else
  * is written together or not at all. Other refusals: those of the file, no_such_event, not_allowed, nothing_to_import.
  */
-export const confirmImport = (actor: Actor, ask: ConfirmImport): Promise<Outcome<ImportDone, ImportRefusal>> =>
+export const confirmImport = (actor: Actor, input: ConfirmImport): Promise<Outcome<ImportDone, ImportRefusal>> =>
   inTransaction<Outcome<ImportDone, ImportRefusal>>(async (tx) => {
-    const opened = await openDraft(tx, actor, ask.eventId, "people")
+    const opened = await openDraft(tx, actor, input.eventId, "people")
     if (!opened.ok) return opened
-    const planned = await plannedImport(tx, actor, ask.eventId, ask.file, ask.choices, ask.digest === null)
+    const planned = await plannedImport(tx, actor, input.eventId, input.file, input.choices, input.digest === null)
     if (!planned.ok) return planned
     const { plan, digest } = planned.value
-    if (ask.digest !== null && ask.digest !== digest) return refuse({ code: "import_changed_meanwhile" })
+    if (input.digest !== null && input.digest !== digest) return refuse({ code: "import_changed_meanwhile" })
     const done = doneOf(plan)
     if (done.created + done.updated + done.renumbered === 0) {
       return refuse({ code: "nothing_to_import" })
     }
-    await writeImport(tx, actor, ask.eventId, plan)
+    await writeImport(tx, actor, input.eventId, plan)
     await writeAudit(tx, actor, {
-      eventId: ask.eventId,
+      eventId: input.eventId,
       action: "people.import",
-      subject: { kind: "event", id: ask.eventId, title: ask.file.name.slice(0, 200) },
+      subject: { kind: "event", id: input.eventId, title: input.file.name.slice(0, 200) },
       after: { ...done, newGroups: plan.newGroups.map(({ name }) => name) },
     })
     return accept(done)

@@ -1,5 +1,5 @@
 import type { MadeStep, StepWords } from "@/lib/core/undo-steps/schema"
-import { keepStep } from "@/lib/core/undo-steps/store/keep"
+import { recordUndoStep } from "@/lib/core/undo-steps/store/record"
 import type { Actor } from "@/lib/kernel/actor"
 import { enumerated } from "@/lib/kernel/listed"
 import type { Tx } from "@/lib/platform/db"
@@ -69,7 +69,7 @@ function keepPeople(
 ): Promise<MadeStep> {
   const parts = ({ before, after }: PersonChange): string[] => (before && after ? Object.keys(after) : [])
   const fields = [...new Set(people.flatMap(parts))]
-  return keepStep(tx, actor, {
+  return recordUndoStep(tx, actor, {
     eventId,
     area: "people",
     words: {

@@ -5,7 +5,7 @@ import { normaliseName } from "@/lib/core/names/rules/normalise"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import type { SortAsAsk, StrokesAsk } from "../schema/name-order"
+import type { SortAsInput, StrokesInput } from "../schema/name-order"
 
 type Statement = { subject: { kind: string; id: string; title: string }; action: string; before: string; after: string }
 
@@ -33,7 +33,7 @@ const without = <V>(record: Readonly<Record<string, V>>, key: string): Record<st
  */
 export const setStrokes = (
   actor: Actor,
-  { eventId, character, strokes }: StrokesAsk,
+  { eventId, character, strokes }: StrokesInput,
 ): Promise<Outcome<{ character: string }, DraftRefusal>> =>
   inTransaction<Outcome<{ character: string }, DraftRefusal>>(async (tx) => {
     const draft = await openDraft(tx, actor, eventId, "people")
@@ -65,7 +65,7 @@ export type SortAsRefusal = DraftRefusal | { readonly code: "no_such_person" }
  */
 export const setSortAs = (
   actor: Actor,
-  { eventId, participationId, spelling }: SortAsAsk,
+  { eventId, participationId, spelling }: SortAsInput,
 ): Promise<Outcome<{ spelling: string }, SortAsRefusal>> =>
   inTransaction<Outcome<{ spelling: string }, SortAsRefusal>>(async (tx) => {
     const draft = await openDraft(tx, actor, eventId, "people")

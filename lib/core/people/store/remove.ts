@@ -15,32 +15,32 @@ import { keepListed } from "./keep"
  * owner. A person whom nothing else needs is deleted completely. Undo brings all of it back. Refusals:
  * no_such_event, not_allowed, no_such_person, person_in_register.
  */
-export const deleteParticipants = (actor: Actor, ask: { eventId: string; ids: string[] }) =>
-  inTransaction((tx) => removeParticipants(tx, actor, ask))
+export const deleteParticipants = (actor: Actor, input: { eventId: string; ids: string[] }) =>
+  inTransaction((tx) => removeParticipants(tx, actor, input))
 
 /** deleteParticipants as part of a larger change, in the caller's transaction. */
 export async function removeParticipants(
   tx: Tx,
   actor: Actor,
-  ask: { eventId: string; ids: readonly string[] },
+  input: { eventId: string; ids: readonly string[] },
   action = "people.delete",
 ): Promise<Outcome<{ removed: number }, EditRefusal>> {
-  const opened = await openDraft(tx, actor, ask.eventId, "people")
+  const opened = await openDraft(tx, actor, input.eventId, "people")
   if (!opened.ok) return opened
-  const people = await groupedPeople(ask.eventId, tx, ask.ids)
-  if (people.length === 0 || people.length !== new Set(ask.ids).size) return refuse({ code: "no_such_person" })
-  if ((await tx.register.count({ where: { eventId: ask.eventId, memberIds: { hasSome: [...ask.ids] } } })) > 0)
+  const people = await groupedPeople(input.eventId, tx, input.ids)
+  if (people.length === 0 || people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
+  if ((await tx.register.count({ where: { eventId: input.eventId, memberIds: { hasSome: [...input.ids] } } })) > 0)
     return refuse({ code: "person_in_register" })
-  await removeRows(tx, "Participation", ask.ids)
+  await removeRows(tx, "Participation", input.ids)
   const personIds = people.map(({ personId }) => personId)
   const unused = (await unusedPersons(tx, personIds)).map(({ id }) => id)
   await removeRows(tx, "Person", unused)
   const records = people.map((person): AuditRecord => {
     const { id, personId: _, groupId: _g, groupShortName: _s, groupPosition: _p, standsForId: _f, ...before } = person
     const subject = { kind: "participation", id, title: before.name }
-    return { eventId: ask.eventId, action, subject, before }
+    return { eventId: input.eventId, action, subject, before }
   })
   for (const part of inParts(records)) await writeAudits(tx, actor, part)
-  await keepListed(tx, actor, ask.eventId, people, "people_removed")
+  await keepListed(tx, actor, input.eventId, people, "people_removed")
   return accept({ removed: people.length })
 }

@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { PlanPart } from "@/lib/core/meetings/checks"
@@ -12,7 +12,7 @@ import { comingTo } from "../rules/meeting-lists"
 
 /** Who comes, by category, and how many are away. */
 export function meetingLines(
-  { actor, event, membership, meeting, locale }: MeetingAsk,
+  { actor, event, membership, meeting, locale }: MeetingInput,
   { plan: { participants }, presence }: PlanPart & PresenceFacts,
 ): MeetingLine[] {
   const t = wordsFor(locale, "presence.onPage")

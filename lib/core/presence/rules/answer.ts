@@ -44,26 +44,26 @@ export const mayBeRepresented = (category: string, event?: Gathering): boolean =
  */
 export function decideAnswer(
   now: Receipt | null,
-  ask: AnswerFields,
+  input: AnswerFields,
   category: string,
   event?: Gathering,
 ): Outcome<{ receipt: GivenReceipt; changed: boolean }, AnswerRefusal> {
-  if (ask.answer === "LEAVE" && ask.reason === "") return refuse({ code: "leave_needs_reason" })
-  if (ask.answer === "SUBSTITUTE" && (ask.substituteName === "" || ask.substitutePost === ""))
+  if (input.answer === "LEAVE" && input.reason === "") return refuse({ code: "leave_needs_reason" })
+  if (input.answer === "SUBSTITUTE" && (input.substituteName === "" || input.substitutePost === ""))
     return refuse({ code: "substitute_needs_name" })
-  if (ask.answer === "SUBSTITUTE" && !mayBeRepresented(category, event))
+  if (input.answer === "SUBSTITUTE" && !mayBeRepresented(category, event))
     return refuse({ code: "deputies_attend_in_person" })
   const before = now ?? NO_ANSWER
   // The form was filled with the masked number.
   const phone =
-    ask.substitutePhone === maskedPhone(before.substitutePhone) ? before.substitutePhone : ask.substitutePhone
-  const attends = ask.answer === "ATTEND"
-  const stands = ask.answer === "SUBSTITUTE"
+    input.substitutePhone === maskedPhone(before.substitutePhone) ? before.substitutePhone : input.substitutePhone
+  const attends = input.answer === "ATTEND"
+  const stands = input.answer === "SUBSTITUTE"
   const receipt: GivenReceipt = {
-    answer: ask.answer,
-    reason: attends ? "" : ask.reason,
-    substituteName: stands ? ask.substituteName : "",
-    substitutePost: stands ? ask.substitutePost : "",
+    answer: input.answer,
+    reason: attends ? "" : input.reason,
+    substituteName: stands ? input.substituteName : "",
+    substitutePost: stands ? input.substitutePost : "",
     substitutePhone: stands ? phone : "",
     decision: attends ? null : "PENDING",
   }
@@ -77,7 +77,7 @@ export function decideAnswer(
 /** The state of a receipt for counting. A refused request counts as unanswered. */
 export type Standing = "unanswered" | "attends" | "asksLeave" | "onLeave" | "asksSubstitute" | "substituted" | "refused"
 
-export function standingOf(receipt: Pick<Receipt, "answer" | "decision">): Standing {
+export function receiptStateOf(receipt: Pick<Receipt, "answer" | "decision">): Standing {
   if (receipt.answer === "NONE") return "unanswered"
   if (receipt.answer === "ATTEND") return "attends"
   if (receipt.decision === "REFUSED") return "refused"

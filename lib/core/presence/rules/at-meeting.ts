@@ -1,5 +1,5 @@
 import type { DecisionState, GivenAnswer } from "../schema"
-import { isAway, type Standing, standingOf } from "./answer"
+import { isAway, receiptStateOf, type Standing } from "./answer"
 import { type Held, type PresenceScope, partOf, scopeCovers } from "./scope"
 
 /** What holds of somebody's coming to the event or a part of it. */
@@ -44,7 +44,7 @@ export function awayFrom(presence: Presence, participationId: string, meeting: H
   const receipts = presence.get(participationId)?.filter((receipt) => scopeCovers(receipt.scope, meeting)) ?? []
   const attends = receipts.filter((receipt) => receipt.answer === "ATTEND")
   const absences = receipts.flatMap((receipt): Away[] => {
-    const standing = standingOf(receipt)
+    const standing = receiptStateOf(receipt)
     if (standing === "unanswered" || standing === "attends" || standing === "refused") return []
     const comes = attends.some((other) => narrowness(other) > narrowness(receipt) && other.saidAt > receipt.saidAt)
     return comes ? [] : [{ ...receipt, standing }]

@@ -29,9 +29,9 @@ export const askLeave = (
     if (!person) return refuse({ code: "no_such_event" })
     const scope = await scopeIn(tx, eventId, part)
     if (!scope.ok) return scope
-    const ask = { about: { ...scope.value, noticeId: null }, seenVersion: version }
+    const input = { about: { ...scope.value, noticeId: null }, seenVersion: version }
     const fields = answerFields.parse({ answer: "LEAVE", reason })
-    const receipt = await sayPresence(tx, delegate, person, { ...ask, fields }, now)
+    const receipt = await sayPresence(tx, delegate, person, { ...input, fields }, now)
     if (!receipt.ok || part.part === "event") return receipt
     const about = { ...WHOLE_EVENT, noticeId: null }
     const known = await tx.presence.findFirst({ where: { participationId, ...about, endedAt: null } })

@@ -5,7 +5,7 @@ import type { Presence } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { type AnswerRefusal, decideAnswer, isAway, standingOf } from "../rules/answer"
+import { type AnswerRefusal, decideAnswer, isAway, receiptStateOf } from "../rules/answer"
 import type { PresenceScope } from "../rules/scope"
 import type { AnswerFields } from "../schema"
 
@@ -44,17 +44,17 @@ export async function sayPresence(
   tx: Tx,
   actor: Actor,
   person: LockedPerson,
-  ask: { about: About; fields: AnswerFields; seenVersion: number | null },
+  input: { about: About; fields: AnswerFields; seenVersion: number | null },
   now: Date,
 ): Promise<Outcome<Answered, AnswerRefusal>> {
   const { id: participationId, eventId } = person
-  const about = columnsOf(ask.about)
+  const about = columnsOf(input.about)
   const before = await tx.presence.findFirst({ where: { participationId, ...about, endedAt: null } })
-  const decided = decideAnswer(before, ask.fields, person.category, person.event)
+  const decided = decideAnswer(before, input.fields, person.category, person.event)
   if (!decided.ok) return decided
   const { receipt, changed } = decided.value
   if (before && !changed) {
-    await tx.presence.update({ where: { id: before.id }, data: { seenVersion: ask.seenVersion } })
+    await tx.presence.update({ where: { id: before.id }, data: { seenVersion: input.seenVersion } })
     // Said again, it is no longer only their unit's word, which the unit could change.
     await tx.unitReply.updateMany({ where: { participationId, presenceId: before.id }, data: { presenceId: "" } })
     return accept({ eventId, presenceId: before.id, changed })
@@ -62,7 +62,7 @@ export async function sayPresence(
   if (before) await end(tx, eventId, before, now)
   const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
   const { id: presenceId } = await tx.presence.create({
-    data: { participationId, ...about, ...receipt, ...by, seenVersion: ask.seenVersion },
+    data: { participationId, ...about, ...receipt, ...by, seenVersion: input.seenVersion },
     select: { id: true },
   })
   await writeAudit(tx, actor, {
@@ -103,6 +103,6 @@ export async function endPresence(
  */
 async function end(tx: Tx, eventId: string, row: Row, now: Date): Promise<void> {
   await tx.presence.update({ where: { id: row.id }, data: { endedAt: now } })
-  if (isAway(standingOf(row))) await raiseDraft(tx, eventId)
+  if (isAway(receiptStateOf(row))) await raiseDraft(tx, eventId)
   if (row.substituteId !== null) await removeSubstitute(tx, row.substituteId)
 }

@@ -41,7 +41,7 @@ async function readRows(
 }
 
 /**
- * Deletes rows by their ids, and remembers them with all that the database deletes or empties with them. The next `keepStep` of the
+ * Deletes rows by their ids, and remembers them with all that the database deletes or empties with them. The next `recordUndoStep` of the
  * transaction stores that in its step, and `restoreRows` brings it back.
  */
 export async function removeRows(tx: Tx, table: string, ids: readonly string[]): Promise<void> {

@@ -4,11 +4,11 @@ export type View = { width: number; x: number; y: number }
 export type Frame = { width: number; height: number }
 /** A point or a part of the drawing, in fractions of its width and height. */
 export type Spot = { x: number; y: number }
-export type Part = { left: number; top: number; right: number; bottom: number }
+export type ViewBounds = { left: number; top: number; right: number; bottom: number }
 /** `ratio` = height / width; `natural` = its width in pixels at 100 %. */
 export type Drawing = { ratio: number; natural: number }
 
-export const WHOLE: Part = { left: 0, top: 0, right: 1, bottom: 1 }
+export const WHOLE: ViewBounds = { left: 0, top: 0, right: 1, bottom: 1 }
 
 const LEAST = 160
 const MOST = 3
@@ -22,7 +22,7 @@ const EDGE = 40
 const PACE = 9
 
 /** The view in which this part of the drawing fills the frame. */
-export function fitted({ left, top, right, bottom }: Part, frame: Frame, { ratio }: Drawing): View {
+export function fitted({ left, top, right, bottom }: ViewBounds, frame: Frame, { ratio }: Drawing): View {
   const room = Math.min(frame.width / (right - left), frame.height / ((bottom - top) * ratio))
   const width = Math.max(LEAST_FITTED, room)
   const y = frame.width < NARROW ? 8 - top * width * ratio : frame.height / 2 - ((top + bottom) / 2) * width * ratio

@@ -85,12 +85,12 @@ export const saveHall = (
  * Deletes the hall of a room. Refusals: not_allowed, no_such_hall, hall_in_use with the meetings that have a seating
  * plan in it.
  */
-export const deleteHall = (actor: Actor, ask: { roomId: string }): Promise<Outcome<null, HallRefusal>> =>
+export const deleteHall = (actor: Actor, input: { roomId: string }): Promise<Outcome<null, HallRefusal>> =>
   inTransaction<Outcome<null, HallRefusal>>(async (tx) => {
     const opened = await openVenues(tx, actor)
     if (!opened.ok) return opened
     const hall = await tx.hall.findUnique({
-      where: { roomId: ask.roomId },
+      where: { roomId: input.roomId },
       include: { room: { include: { venue: true } }, plans: { include: { meeting: { select: { title: true } } } } },
     })
     if (!hall) return refuse({ code: "no_such_hall" })
@@ -99,7 +99,7 @@ export const deleteHall = (actor: Actor, ask: { roomId: string }): Promise<Outco
     await tx.hall.delete({ where: { id: hall.id } })
     await writeAudit(tx, actor, {
       action: "hall.delete",
-      subject: { kind: "hall", id: ask.roomId, title: `${hall.room.venue.name} ${hall.room.name}` },
+      subject: { kind: "hall", id: input.roomId, title: `${hall.room.venue.name} ${hall.room.name}` },
       before: { description: storedHall(hall.description) },
     })
     return accept(null)

@@ -20,14 +20,14 @@ export type RoomLifeRefusal =
 /** Copies a room within its venue, including its hall. Refusals: not_allowed, no_such_room, room_name_taken. */
 export const copyRoom = (
   actor: Actor,
-  ask: { roomId: string; name: string },
+  input: { roomId: string; name: string },
 ): Promise<Outcome<{ id: string }, RoomLifeRefusal>> =>
   inTransaction<Outcome<{ id: string }, RoomLifeRefusal>>(async (tx) => {
     const opened = await openVenues(tx, actor)
     if (!opened.ok) return opened
-    const room = await tx.room.findUnique({ where: { id: ask.roomId }, include: { hall: true, venue: true } })
+    const room = await tx.room.findUnique({ where: { id: input.roomId }, include: { hall: true, venue: true } })
     if (!room) return refuse({ code: "no_such_room" })
-    const { name } = ask
+    const { name } = input
     if (await tx.room.findUnique({ where: { venueId_name: { venueId: room.venueId, name } } }))
       return refuse({ code: "room_name_taken", name })
     const last = await tx.room.aggregate({ where: { venueId: room.venueId }, _max: { position: true } })
@@ -53,13 +53,13 @@ export const copyRoom = (
  * Deletes a room and its hall. Refusals: not_allowed, no_such_room, room_in_use with the numbers of meetings, holds and
  * seating plans, and the titles the actor may see.
  */
-export const deleteRoom = (actor: Actor, ask: { roomId: string }): Promise<Outcome<null, RoomLifeRefusal>> =>
+export const deleteRoom = (actor: Actor, input: { roomId: string }): Promise<Outcome<null, RoomLifeRefusal>> =>
   inTransaction<Outcome<null, RoomLifeRefusal>>(async (tx) => {
     const opened = await openVenues(tx, actor)
     if (!opened.ok) return opened
     // Locks the room, so that no meeting can use it between counting and deleting.
-    await tx.$queryRaw`SELECT 1 FROM "Room" WHERE id = ${ask.roomId} FOR UPDATE`
-    const room = await tx.room.findUnique({ where: { id: ask.roomId }, include: { venue: true } })
+    await tx.$queryRaw`SELECT 1 FROM "Room" WHERE id = ${input.roomId} FOR UPDATE`
+    const room = await tx.room.findUnique({ where: { id: input.roomId }, include: { venue: true } })
     if (!room) return refuse({ code: "no_such_room" })
     const { meetings, otherHolds, plans, titles } = await plainUsage(tx, actor, room.id)
     const count = Math.max(meetings, plans) + otherHolds

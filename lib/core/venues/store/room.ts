@@ -22,21 +22,21 @@ export type RoomRefusal =
   | { readonly code: "margins_clash"; readonly room: string }
 
 /** The columns of a room that are written and audited. */
-const roomData = (ask: RoomInput) => ({
-  venueId: ask.venueId,
-  name: ask.name,
-  floor: ask.floor,
-  layouts: ask.layouts,
-  equipment: ask.equipment,
-  opensAt: ask.opensAt,
-  closesAt: ask.closesAt,
-  setUpMinutes: ask.setUpMinutes,
-  clearAwayMinutes: ask.clearAwayMinutes,
-  openDays: ask.openDays,
-  bookable: ask.bookable,
-  needsApproval: ask.needsApproval,
-  keeperId: ask.keeperId,
-  freeAfterMinutes: ask.freeAfterMinutes,
+const roomData = (input: RoomInput) => ({
+  venueId: input.venueId,
+  name: input.name,
+  floor: input.floor,
+  layouts: input.layouts,
+  equipment: input.equipment,
+  opensAt: input.opensAt,
+  closesAt: input.closesAt,
+  setUpMinutes: input.setUpMinutes,
+  clearAwayMinutes: input.clearAwayMinutes,
+  openDays: input.openDays,
+  bookable: input.bookable,
+  needsApproval: input.needsApproval,
+  keeperId: input.keeperId,
+  freeAfterMinutes: input.freeAfterMinutes,
 })
 
 /** Fields that are not part of any event's plan: equipment and booking settings. */
@@ -47,10 +47,10 @@ const IN_NOBODYS_PLAN: ReadonlySet<string> = new Set(["equipment", ...BOOKING_FA
  * not_allowed, no_such_venue, no_such_room, no_such_account (the keeper), room_hours_wrong, room_name_taken,
  * margins_clash (two holds would overlap; nothing was changed).
  */
-export const saveRoom = (actor: Actor, ask: RoomInput): Promise<Outcome<{ id: string }, RoomRefusal>> =>
+export const saveRoom = (actor: Actor, input: RoomInput): Promise<Outcome<{ id: string }, RoomRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ id: string }, RoomRefusal>> => {
     const opened = await openVenues(tx, actor)
-    return opened.ok ? writeRoom(tx, actor, ask) : opened
+    return opened.ok ? writeRoom(tx, actor, input) : opened
   })
 
 /**
@@ -60,11 +60,11 @@ export const saveRoom = (actor: Actor, ask: RoomInput): Promise<Outcome<{ id: st
 export async function writeRoom(
   tx: Tx,
   actor: Actor,
-  ask: RoomInput,
+  input: RoomInput,
   { draftsTouched = false } = {},
 ): Promise<Outcome<{ id: string }, RoomRefusal>> {
-  if (!hoursAreRight(ask)) return refuse({ code: "room_hours_wrong" })
-  const { id, venueId, name } = ask
+  if (!hoursAreRight(input)) return refuse({ code: "room_hours_wrong" })
+  const { id, venueId, name } = input
   const venue = await tx.venue.findUnique({ where: { id: venueId } })
   const before = id === undefined ? null : await tx.room.findUnique({ where: { id } })
   const same = await tx.room.findUnique({ where: { venueId_name: { venueId, name } } })
@@ -72,21 +72,21 @@ export async function writeRoom(
   if (id !== undefined && !before) return refuse({ code: "no_such_room" })
   if (same && same.id !== id) return refuse({ code: "room_name_taken", name })
   // A keeper whose account has been disabled can stay, but a new keeper needs an active account.
-  if (ask.keeperId !== null && ask.keeperId !== before?.keeperId && !(await isAccount(tx, ask.keeperId)))
+  if (input.keeperId !== null && input.keeperId !== before?.keeperId && !(await isAccount(tx, input.keeperId)))
     return refuse({ code: "no_such_account" })
-  const data = roomData(ask)
+  const data = roomData(input)
   const title = `${venue.name} ${name}`
   if (before) {
     const openDays = z.enum(OPEN_DAYS).catch("ALL").parse(before.openDays)
     const known = { ...before, openDays, layouts: z.array(roomLayout).catch([]).parse(before.layouts) }
-    const fields = roomChanges(known, ask).map((change) => change.field)
+    const fields = roomChanges(known, input).map((change) => change.field)
     const moved = before.name !== name || before.venueId !== venueId
     if (fields.length === 0 && !moved) return accept({ id: before.id })
     const changesPlans = moved || fields.some((field) => !IN_NOBODYS_PLAN.has(field))
     if (changesPlans && !draftsTouched) await touchDrafts(tx, [before.id])
     // Bookings are judged by the hours, margins and approval of the room.
     await lockRooms(tx, [before.id])
-    if (!(await changeMargins(tx, before, ask))) return refuse({ code: "margins_clash", room: name })
+    if (!(await changeMargins(tx, before, input))) return refuse({ code: "margins_clash", room: name })
     await tx.room.update({ where: { id: before.id }, data })
     const { id: _id, position: _position, revision: _revision, layouts, ...rest } = before
     await writeAudit(tx, actor, {

@@ -8,22 +8,22 @@ import { openVenues, touchDrafts, type VenuesRefusal } from "./open"
 export type TravelRefusal = VenuesRefusal | { readonly code: "no_such_venue" } | { readonly code: "same_venue" }
 
 /** Sets the minutes between two venues, or deletes them with null. Refusals: not_allowed, no_such_venue, same_venue. */
-export const setTravel = (actor: Actor, ask: TravelInput): Promise<Outcome<null, TravelRefusal>> =>
+export const setTravel = (actor: Actor, input: TravelInput): Promise<Outcome<null, TravelRefusal>> =>
   inTransaction<Outcome<null, TravelRefusal>>(async (tx) => {
     const opened = await openVenues(tx, actor)
     if (!opened.ok) return opened
-    if (ask.fromVenueId === ask.toVenueId) return refuse({ code: "same_venue" })
-    const ends = { in: [ask.fromVenueId, ask.toVenueId] }
+    if (input.fromVenueId === input.toVenueId) return refuse({ code: "same_venue" })
+    const ends = { in: [input.fromVenueId, input.toVenueId] }
     const venues = await tx.venue.findMany({ where: { id: ends }, include: { rooms: { select: { id: true } } } })
-    const from = venues.find((venue) => venue.id === ask.fromVenueId)
-    const to = venues.find((venue) => venue.id === ask.toVenueId)
+    const from = venues.find((venue) => venue.id === input.fromVenueId)
+    const to = venues.find((venue) => venue.id === input.toVenueId)
     if (!from || !to) return refuse({ code: "no_such_venue" })
     await touchDrafts(
       tx,
       venues.flatMap((venue) => venue.rooms.map((room) => room.id)),
     )
-    await writeTravel(tx, actor, from, to, ask.minutes)
-    if (ask.both) await writeTravel(tx, actor, to, from, ask.minutes)
+    await writeTravel(tx, actor, from, to, input.minutes)
+    if (input.both) await writeTravel(tx, actor, to, from, input.minutes)
     return accept(null)
   })
 

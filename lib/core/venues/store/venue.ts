@@ -12,11 +12,11 @@ export type VenueRefusal =
   | { readonly code: "venue_has_rooms"; readonly venue: string; readonly count: number }
 
 /** Creates a venue, or changes the one with `id`. Refusals: not_allowed, no_such_venue, venue_name_taken. */
-export const saveVenue = (actor: Actor, ask: VenueInput): Promise<Outcome<{ id: string }, VenueRefusal>> =>
+export const saveVenue = (actor: Actor, input: VenueInput): Promise<Outcome<{ id: string }, VenueRefusal>> =>
   inTransaction<Outcome<{ id: string }, VenueRefusal>>(async (tx) => {
     const opened = await openVenues(tx, actor)
     if (!opened.ok) return opened
-    const { id, name, address } = ask
+    const { id, name, address } = input
     const before = id === undefined ? null : await tx.venue.findUnique({ where: { id }, include: { rooms: true } })
     if (id !== undefined && !before) return refuse({ code: "no_such_venue" })
     const same = await tx.venue.findUnique({ where: { name } })
@@ -51,11 +51,11 @@ export async function venueNamed(tx: Tx, actor: Actor, name: string, address = "
 }
 
 /** Deletes a venue without rooms, and its travel times. Refusals: not_allowed, no_such_venue, venue_has_rooms. */
-export const deleteVenue = (actor: Actor, ask: { venueId: string }): Promise<Outcome<null, VenueRefusal>> =>
+export const deleteVenue = (actor: Actor, input: { venueId: string }): Promise<Outcome<null, VenueRefusal>> =>
   inTransaction<Outcome<null, VenueRefusal>>(async (tx) => {
     const opened = await openVenues(tx, actor)
     if (!opened.ok) return opened
-    const venue = await tx.venue.findUnique({ where: { id: ask.venueId } })
+    const venue = await tx.venue.findUnique({ where: { id: input.venueId } })
     if (!venue) return refuse({ code: "no_such_venue" })
     const rooms = await tx.room.count({ where: { venueId: venue.id } })
     if (rooms > 0) return refuse({ code: "venue_has_rooms", venue: venue.name, count: rooms })

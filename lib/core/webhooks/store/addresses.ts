@@ -13,13 +13,13 @@ import { seal } from "@/lib/platform/sealed"
 import { SEALED_AS, secretOf } from "../queries"
 import { SECRET_PREFIX } from "../rules/signature"
 import {
-  type changeWebhookAsk,
+  type changeWebhookInput,
   MOST_WEBHOOKS,
-  type registerWebhookAsk,
-  type sendAgainAsk,
-  type switchWebhookAsk,
-  type webhookAsk,
-} from "../schema/asks"
+  type registerWebhookInput,
+  type sendAgainInput,
+  type switchWebhookInput,
+  type webhookInput,
+} from "../schema/inputs"
 
 const newSecret = (): string => SECRET_PREFIX + randomBytes(32).toString("base64")
 const takeTurn = (tx: Tx): Promise<number> => tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('webhooks'))`
@@ -53,13 +53,13 @@ const withWebhook = <T>(actor: Actor, id: string, work: (tx: Tx, hook: Webhook) 
  * Adds an address, and returns the secret with which its messages are signed. The same request again returns the same.
  * Refusals: not_allowed, webhook_exists, too_many_webhooks, and those of `outgoingAddress`.
  */
-export const registerWebhook = (actor: Actor, ask: z.output<typeof registerWebhookAsk>, now: Date) =>
+export const registerWebhook = (actor: Actor, input: z.output<typeof registerWebhookInput>, now: Date) =>
   inTransaction<Outcome<{ id: string; secret: string }>>(async (tx) => {
     if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
-    const url = outgoingAddress(ask.url)
+    const url = outgoingAddress(input.url)
     if (!url.ok) return url
     await takeTurn(tx)
-    const fields = { url: url.value, name: ask.name, kinds: inOrder(ask.kinds) }
+    const fields = { url: url.value, name: input.name, kinds: inOrder(input.kinds) }
     const twin = await tx.webhook.findUnique({ where: { url: url.value } })
     if (twin) {
       const isRepeat = twin.name === fields.name && isSame(twin.kinds, fields.kinds) && !twin.disabledAt
@@ -74,13 +74,13 @@ export const registerWebhook = (actor: Actor, ask: z.output<typeof registerWebho
   })
 
 /** Corrects an address. It keeps its secret, and what waits goes to the new address at once. */
-export const changeWebhook = (actor: Actor, ask: z.output<typeof changeWebhookAsk>, now: Date) =>
-  withWebhook<null>(actor, ask.webhookId, async (tx, before) => {
-    const url = outgoingAddress(ask.url)
+export const changeWebhook = (actor: Actor, input: z.output<typeof changeWebhookInput>, now: Date) =>
+  withWebhook<null>(actor, input.webhookId, async (tx, before) => {
+    const url = outgoingAddress(input.url)
     if (!url.ok) return url
     if ((await tx.webhook.count({ where: { url: url.value, id: { not: before.id } } })) > 0)
       return refuse({ code: "webhook_exists", input: "url" })
-    const data = { url: url.value, name: ask.name, kinds: inOrder(ask.kinds) }
+    const data = { url: url.value, name: input.name, kinds: inOrder(input.kinds) }
     const after = await tx.webhook.update({ where: { id: before.id }, data })
     if (after.url !== before.url)
       await tx.webhookDelivery.updateMany({
@@ -92,7 +92,7 @@ export const changeWebhook = (actor: Actor, ask: z.output<typeof changeWebhookAs
     return accept(null)
   })
 
-export const switchWebhook = (actor: Actor, { webhookId, on }: z.output<typeof switchWebhookAsk>, now: Date) =>
+export const switchWebhook = (actor: Actor, { webhookId, on }: z.output<typeof switchWebhookInput>, now: Date) =>
   withWebhook<null>(actor, webhookId, async (tx, hook) => {
     if (on === (hook.disabledAt === null)) return accept(null)
     await tx.webhook.update({ where: { id: hook.id }, data: { disabledAt: on ? null : now, gone: false } })
@@ -101,7 +101,7 @@ export const switchWebhook = (actor: Actor, { webhookId, on }: z.output<typeof s
   })
 
 /** Replaces the secret. Every later attempt is signed with the new one. */
-export const renewWebhookSecret = (actor: Actor, { webhookId }: z.output<typeof webhookAsk>) =>
+export const renewWebhookSecret = (actor: Actor, { webhookId }: z.output<typeof webhookInput>) =>
   withWebhook<null>(actor, webhookId, async (tx, hook) => {
     await tx.webhook.update({ where: { id: hook.id }, data: { sealedSecret: seal(newSecret(), SEALED_AS) } })
     await audit(tx, actor, "webhook.renew", hook)
@@ -109,7 +109,7 @@ export const renewWebhookSecret = (actor: Actor, { webhookId }: z.output<typeof 
   })
 
 /** Removes an address with its log. */
-export const removeWebhook = (actor: Actor, { webhookId }: z.output<typeof webhookAsk>) =>
+export const removeWebhook = (actor: Actor, { webhookId }: z.output<typeof webhookInput>) =>
   withWebhook<null>(actor, webhookId, async (tx, hook) => {
     await tx.webhook.delete({ where: { id: hook.id } })
     await audit(tx, actor, "webhook.delete", hook, { before: factsOf(hook) })
@@ -117,7 +117,7 @@ export const removeWebhook = (actor: Actor, { webhookId }: z.output<typeof webho
   })
 
 /** Sends `webhook.test` to one address, unless a test has not been tried yet. Refuses webhook_off. */
-export const testWebhook = (actor: Actor, { webhookId }: z.output<typeof webhookAsk>, now: Date) =>
+export const testWebhook = (actor: Actor, { webhookId }: z.output<typeof webhookInput>, now: Date) =>
   withWebhook<null>(actor, webhookId, async (tx, hook) => {
     if (hook.disabledAt) return refuse({ code: "webhook_off" })
     const test = { webhookId, kind: "webhook.test" }
@@ -130,7 +130,7 @@ export const testWebhook = (actor: Actor, { webhookId }: z.output<typeof webhook
   })
 
 /** 重新发送: begins a new series of attempts at once, under the same id. Refusals: webhook_off, no_such_delivery. */
-export const sendWebhookAgain = (actor: Actor, { webhookId, deliveryId }: z.output<typeof sendAgainAsk>, now: Date) =>
+export const sendWebhookAgain = (actor: Actor, { webhookId, deliveryId }: z.output<typeof sendAgainInput>, now: Date) =>
   withWebhook<{ count: number }>(actor, webhookId, async (tx, hook) => {
     if (hook.disabledAt) return refuse({ code: "webhook_off" })
     const { count } = await tx.webhookDelivery.updateMany({

@@ -7,7 +7,7 @@ import { type CallAnswer, callOut } from "@/lib/platform/call-out"
 import { db, transaction } from "@/lib/platform/db"
 import { secretOf } from "../queries"
 import { signedHeaders } from "../rules/signature"
-import { ANSWER_SECONDS, KEPT_DAYS } from "../schema/asks"
+import { ANSWER_SECONDS, KEPT_DAYS } from "../schema/inputs"
 
 /** After this time a message that a dead process was sending is sent by another one. */
 const LOCK_MINUTES = 2

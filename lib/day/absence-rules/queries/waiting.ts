@@ -1,4 +1,4 @@
-import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { idsWhere } from "@/lib/core/events/queries/current"
 import { UnreadableRecord } from "@/lib/kernel/frozen"
 import { Recent } from "@/lib/kernel/recent"
@@ -6,15 +6,15 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayKeepRecords } from "../policy"
-import { absencesFor } from "./desk"
+import { absencesFor } from "./page-data"
 
 /** Proposals are worked out from the records of a whole term, so their number is kept until a record of the event changes. */
 const counted = new Recent<number>(500)
 
-async function undecidedIn({ actor, now }: WaitingAsk, eventId: string): Promise<number> {
+async function undecidedIn({ actor, now }: WaitingInput, eventId: string): Promise<number> {
   try {
-    const desk = await absencesFor(actor, eventId, now)
-    return desk?.proposals.filter(({ decision }) => !decision).length ?? 0
+    const pageData = await absencesFor(actor, eventId, now)
+    return pageData?.proposals.filter(({ decision }) => !decision).length ?? 0
   } catch (error) {
     // Every page asks. Damaged rules are reported by the page of absences alone.
     if (error instanceof UnreadableRecord) return 0
@@ -23,8 +23,8 @@ async function undecidedIn({ actor, now }: WaitingAsk, eventId: string): Promise
 }
 
 /** What the absence rules propose and nobody has decided. Of a body's meetings only the latest is asked, which counts them all. */
-export const waiting: Waiting = async (ask) => {
-  const { actor, now, locale, zone, events } = ask
+export const waiting: Waiting = async (input) => {
+  const { actor, now, locale, zone, events } = input
   const eventIds = idsWhere(events, ({ membership }) => mayKeepRecords(actor, membership))
   if (eventIds.length === 0) return []
   const recorded = await db().$queryRaw<{ eventId: string; stamp: string }[]>`
@@ -47,7 +47,7 @@ export const waiting: Waiting = async (ask) => {
   const items: WaitingItem[] = []
   for (const { eventId, stamp } of recorded) {
     const key = `${actor.id} ${eventId} ${dayOf(now, zone)} ${stamp}`
-    const count = counted.get(key) ?? counted.set(key, await undecidedIn(ask, eventId))
+    const count = counted.get(key) ?? counted.set(key, await undecidedIn(input, eventId))
     if (count > 0)
       items.push({
         code: "absences_to_decide",

@@ -52,11 +52,11 @@ export function seriesIn(records: readonly AttendanceRecord[], period: string): 
 export function chosenSeries(
   all: readonly Series[],
   key: string,
-  desk: { event: { id: string }; body: { id: string } | null },
+  pageData: { event: { id: string }; body: { id: string } | null },
 ): Series | null {
-  const isOfBody = ({ bodyId }: Series): number => Number(bodyId === desk.body?.id)
+  const isOfBody = ({ bodyId }: Series): number => Number(bodyId === pageData.body?.id)
   const ofEvent = ({ records }: Series): number =>
-    records.filter(({ origin }) => origin?.eventId === desk.event.id).length
+    records.filter(({ origin }) => origin?.eventId === pageData.event.id).length
   const [likeliest = null] = [...all].sort(
     (a, b) => isOfBody(b) - isOfBody(a) || ofEvent(b) - ofEvent(a) || b.records.length - a.records.length,
   )

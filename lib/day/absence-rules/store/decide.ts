@@ -7,12 +7,12 @@ import { writeSettingsPart } from "@/lib/core/events/store/update"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
-import { absencesFor } from "../queries/desk"
+import { absencesFor } from "../queries/page-data"
 import { chosenRuleSets } from "../rules/shipped"
-import type { absenceDecisionAsk, absenceSettingsAsk, bodyRulesAsk } from "../schema/asks"
+import type { absenceDecisionInput, absenceSettingsInput, bodyRulesInput } from "../schema/inputs"
 
 /** Chooses the event's absence rules. Refuses absence_rules_wrong, and as `lockForDay`. */
-export const saveAbsenceSettings = (actor: Actor, { eventId, settings }: z.output<typeof absenceSettingsAsk>) =>
+export const saveAbsenceSettings = (actor: Actor, { eventId, settings }: z.output<typeof absenceSettingsInput>) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
     const sets = chosenRuleSets(settings, "typed")
     if (!sets.ok) return sets
@@ -21,7 +21,7 @@ export const saveAbsenceSettings = (actor: Actor, { eventId, settings }: z.outpu
   })
 
 /** Chooses the absence rules that hold in every meeting of a body. Refuses absence_rules_wrong, and as `lockBody`. */
-export const saveBodyRules = (actor: Actor, { bodyId, settings }: z.output<typeof bodyRulesAsk>) =>
+export const saveBodyRules = (actor: Actor, { bodyId, settings }: z.output<typeof bodyRulesInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body
@@ -37,13 +37,13 @@ export const saveBodyRules = (actor: Actor, { bodyId, settings }: z.output<typeo
  */
 export async function decideAbsence(
   actor: Actor,
-  { eventId, participationId, ...decision }: z.output<typeof absenceDecisionAsk>,
+  { eventId, participationId, ...decision }: z.output<typeof absenceDecisionInput>,
   now: Date,
 ): Promise<Outcome<null>> {
-  const desk = await absencesFor(actor, eventId, now, participationId)
-  const [person] = desk?.people ?? []
-  if (!desk || !person) return refuse({ code: "no_such_person" })
-  if (!desk.proposals.some(({ key }) => key === decision.proposalKey)) return refuse({ code: "no_such_finding" })
+  const pageData = await absencesFor(actor, eventId, now, participationId)
+  const [person] = pageData?.people ?? []
+  if (!pageData || !person) return refuse({ code: "no_such_person" })
+  if (!pageData.proposals.some(({ key }) => key === decision.proposalKey)) return refuse({ code: "no_such_finding" })
   if (decision.outcome !== "pending" && decision.deciders === "") return refuse({ code: "decision_needs_names" })
   return inEventAs(actor, eventId, mayRunEvent, async (tx) => {
     await tx.absenceDecision.create({

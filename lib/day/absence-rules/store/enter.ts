@@ -5,7 +5,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
-import { namedPeople } from "@/lib/day/attendance/queries/desk"
+import { namedPeople } from "@/lib/day/attendance/queries/page-data"
 import type { Actor } from "@/lib/kernel/actor"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -18,7 +18,7 @@ import { readableRecords } from "../queries/readable"
 import { matchedTo } from "../rules/namesakes"
 import { readingNotes } from "../rules/notes"
 import { readAttendance } from "../rules/read-records"
-import type { enterRecordsAsk, removeRecordAsk } from "../schema/asks"
+import type { enterRecordsInput, removeRecordInput } from "../schema/inputs"
 import type { AttendanceRecord, RegisterNote } from "../schema/record"
 
 /** Writes records by person id. They replace those that this event entered for the same day and meeting. Returns how many. */
@@ -57,7 +57,7 @@ async function writeRecords(
 /** Enters a meeting or an activity for some people. Refusals: nobody_ticked, no_such_person, attendance_in_future, attendance_elsewhere. */
 export const enterRecords = (
   actor: Actor,
-  { eventId, participationIds, ...fields }: z.output<typeof enterRecordsAsk>,
+  { eventId, participationIds, ...fields }: z.output<typeof enterRecordsInput>,
   now: Date,
 ) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
@@ -132,7 +132,7 @@ export async function importRecords(
 }
 
 /** Removes an entered record that the actor may read. The audit log keeps it. Refuses no_such_entry. */
-export const removeRecord = (actor: Actor, { eventId, recordId: id }: z.output<typeof removeRecordAsk>) =>
+export const removeRecord = (actor: Actor, { eventId, recordId: id }: z.output<typeof removeRecordInput>) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx) => {
     const row = await tx.enteredAttendance.findFirst({
       where: { id, OR: [{ eventId }, { person: { participations: { some: { eventId } } } }] },

@@ -9,16 +9,16 @@ import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
-import { type AbsenceDesk, absencesFor } from "../queries/desk"
+import { type AbsencePageData, absencesFor } from "../queries/page-data"
 import { proposalTexts } from "../rules/notes"
 import { chosenSeries, seriesIn, seriesName } from "../rules/series"
 import { attendanceStatistics } from "../rules/statistics"
 import { absenceRuleText, conversionTexts, periodText, recordTable } from "../rules/words"
-import type { absencePaperAsk } from "../schema/asks"
+import type { absencePaperInput } from "../schema/inputs"
 
 /** 情况说明: for each proposal the rule, every date with its evidence, the person's words and the decision. */
 function statementOfFacts(
-  { people: [person], proposals, withheld }: AbsenceDesk,
+  { people: [person], proposals, withheld }: AbsencePageData,
   t: Say<"absenceRules">,
   locale: Locale,
 ): ReportPaper | null {
@@ -65,26 +65,36 @@ function statementOfFacts(
 /** A statement of facts, or the statistics of a period. Refusals: no_such_event, nothing_to_print. */
 export async function printAbsences(
   actor: UserActor,
-  ask: z.output<typeof absencePaperAsk>,
+  input: z.output<typeof absencePaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await absencesFor(actor, ask.eventId, when.now, ask.paper === "statement" ? ask.person : undefined)
-  if (!desk) return refuse({ code: "no_such_event" })
+  const pageData = await absencesFor(
+    actor,
+    input.eventId,
+    when.now,
+    input.paper === "statement" ? input.person : undefined,
+  )
+  if (!pageData) return refuse({ code: "no_such_event" })
   const t = wordsFor(when.locale, "absenceRules")
-  if (ask.paper === "statement") {
-    const report = statementOfFacts(desk, t, when.locale)
+  if (input.paper === "statement") {
+    const report = statementOfFacts(pageData, t, when.locale)
     return report
-      ? handOutReport(actor, desk.event, { report, people: [ask.person] }, when)
+      ? handOutReport(actor, pageData.event, { report, people: [input.person] }, when)
       : refuse({ code: "nothing_to_print" })
   }
-  const period = ask.period ?? desk.today.slice(0, 4)
-  const series = chosenSeries(seriesIn(desk.records, period), ask.series, desk)
-  const { people, byGroup, byPerson } = attendanceStatistics(desk.people, series?.records ?? [], period, t)
+  const period = input.period ?? pageData.today.slice(0, 4)
+  const series = chosenSeries(seriesIn(pageData.records, period), input.series, pageData)
+  const { people, byGroup, byPerson } = attendanceStatistics(pageData.people, series?.records ?? [], period, t)
   if (!series || people.length === 0) return refuse({ code: "nothing_to_print" })
   const report = {
     title: t("paper.statistics", { period: periodText(period, t) }),
     subtitle: [(await officeSettingsOf()).name, seriesName(series, t)].filter(Boolean).join(" · "),
     blocks: [byGroup, byPerson],
   }
-  return handOutReport(actor, desk.event, { report, format: ask.format, people: people.map(({ id }) => id) }, when)
+  return handOutReport(
+    actor,
+    pageData.event,
+    { report, format: input.format, people: people.map(({ id }) => id) },
+    when,
+  )
 }

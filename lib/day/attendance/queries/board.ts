@@ -2,7 +2,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { MeetingState } from "@/lib/core/meeting-state/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
-import type { MeetingInEvent } from "../schema/asks"
+import type { MeetingInEvent } from "../schema/inputs"
 import type { FeedCursor, RegisterFeed } from "../schema/register"
 import { feedAfter } from "./log"
 import { currentRoll } from "./roll"
@@ -32,12 +32,12 @@ export type BoardNews = {
 /** What is new for a board. Null when the actor may not see the event, or the meeting is not published. */
 export async function boardNews(
   actor: Actor,
-  ask: MeetingInEvent,
+  input: MeetingInEvent,
   cursor: FeedCursor,
   now: Date,
 ): Promise<BoardNews | null> {
-  const shared = (await eventFor(actor, ask.eventId)) && (await currentRoll(ask, now))
+  const shared = (await eventFor(actor, input.eventId)) && (await currentRoll(input, now))
   if (!shared) return null
-  const [{ index: _, ...feed }, silent] = await Promise.all([feedAfter(shared, cursor), silentDoors(ask, now)])
+  const [{ index: _, ...feed }, silent] = await Promise.all([feedAfter(shared, cursor), silentDoors(input, now)])
   return { now: now.getTime(), feed, state: shared.state, silent: shared.roll.endedAt === null ? silent : [] }
 }

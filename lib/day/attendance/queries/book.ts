@@ -1,7 +1,7 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import { mayReadPresence, withheldReasons } from "@/lib/core/presence/policy"
 import { answersIn } from "@/lib/core/presence/queries/presence"
-import { standingOf } from "@/lib/core/presence/rules/answer"
+import { receiptStateOf } from "@/lib/core/presence/rules/answer"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
 import { scopeCovers } from "@/lib/core/presence/rules/scope"
 import type { Actor } from "@/lib/kernel/actor"
@@ -11,16 +11,16 @@ import { wordsFor } from "@/lib/platform/messages"
 import type { BookLine, FrozenCount, RegisterWords } from "../rules/papers"
 import { type MeetingReceipt, NO_RECEIPT } from "../rules/reconcile"
 import { rollLines } from "../rules/tally"
-import type { MeetingInEvent } from "../schema/asks"
 import { headCountFormat } from "../schema/head-count"
+import type { MeetingInEvent } from "../schema/inputs"
 import type { Roll } from "../schema/register"
 import { readLog } from "./log"
 import { currentRoll } from "./roll"
 
 /** The event and the roll of one of its meetings. Null when the actor may not see the event, or the meeting is not published. */
-export async function rollFor(actor: Actor, ask: MeetingInEvent, now: Date) {
-  const access = await eventFor(actor, ask.eventId)
-  const shared = access && (await currentRoll(ask, now))
+export async function rollFor(actor: Actor, input: MeetingInEvent, now: Date) {
+  const access = await eventFor(actor, input.eventId)
+  const shared = access && (await currentRoll(input, now))
   return access && shared && { ...access, roll: shared.roll, index: shared.index }
 }
 
@@ -38,7 +38,7 @@ async function receiptsAt(eventId: string, { meetingId, startsAt }: Roll): Promi
       awayFrom(presence, id, occasion) ??
       presence.get(id)?.findLast((candidate) => scopeCovers(candidate.scope, occasion))
     return receipt
-      ? { standing: standingOf(receipt), reason: receipt.reason, approvedBy: receipt.decidedBy ?? "" }
+      ? { standing: receiptStateOf(receipt), reason: receipt.reason, approvedBy: receipt.decidedBy ?? "" }
       : NO_RECEIPT
   }
 }
@@ -47,13 +47,13 @@ async function receiptsAt(eventId: string, { meetingId, startsAt }: Roll): Promi
  * The register of a meeting for the office: everybody who is expected or has an entry, and who wrote each entry. Null as for
  * `rollFor`, and for door staff.
  */
-export async function bookFor(actor: Actor, ask: MeetingInEvent, now: Date) {
-  const found = mayReadPresence(actor) ? await rollFor(actor, ask, now) : null
+export async function bookFor(actor: Actor, input: MeetingInEvent, now: Date) {
+  const found = mayReadPresence(actor) ? await rollFor(actor, input, now) : null
   if (!found) return null
-  const { meetingId } = ask
+  const { meetingId } = input
   const [{ entries }, receiptOf, written] = await Promise.all([
     readLog(meetingId),
-    receiptsAt(ask.eventId, found.roll),
+    receiptsAt(input.eventId, found.roll),
     db().registerEntry.findMany({
       where: { meetingId },
       select: { nonce: true, byName: true, note: true, receivedAt: true },

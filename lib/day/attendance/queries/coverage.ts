@@ -1,4 +1,4 @@
-import type { Cover, CoverageAsk, CoverageColumn, Covered } from "@/lib/core/contracts/coverage"
+import type { Cover, CoverageColumn, CoverageInput, Covered } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { ListFacts } from "@/lib/core/people/checks"
 import type { Participant } from "@/lib/core/people/schema"
@@ -10,7 +10,7 @@ const say = wordsOf("coverage")
 type Facts = { readonly list: ListFacts; readonly participants: readonly Participant[] }
 
 /** An event of which no badge was printed uses none. */
-function read({ event, locale }: CoverageAsk, { list: { badges }, participants }: Facts): Covered {
+function read({ event, locale }: CoverageInput, { list: { badges }, participants }: Facts): Covered {
   const people = byId(Object.keys(badges).length > 0 ? participants : [])
   const coverOf = (id: string): Cover => {
     const person = people.get(id)

@@ -15,7 +15,7 @@ type Log = { entries: LogEntry[]; last: number }
 /** Doors of one meeting ask for nearly the same entries, which are read once. */
 const logAfter = readTogether<{ meetingId: string; after: number }, Log>(async (tx, asks) => {
   const byMeeting = groupedBy(
-    asks.map((ask, at) => ({ ...ask, nth: at + 1 })),
+    asks.map((input, at) => ({ ...input, nth: at + 1 })),
     ({ meetingId }) => meetingId,
   )
   const logs = [...byMeeting].map(async ([meetingId, own]) => {

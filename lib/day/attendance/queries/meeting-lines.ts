@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayReadPresence } from "@/lib/core/presence/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -12,7 +12,7 @@ export async function meetingLines({
   meeting,
   phase,
   locale,
-}: MeetingAsk): Promise<MeetingLine[]> {
+}: MeetingInput): Promise<MeetingLine[]> {
   const t = wordsFor(locale, "attendance.onPage")
   const href = `/events/${event.id}/attendance/${meeting.id}`
   const [registers, versions] = await Promise.all([

@@ -3,7 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { mayReadPresence } from "@/lib/core/presence/policy"
 import { answersIn } from "@/lib/core/presence/queries/presence"
-import { isAway, standingOf } from "@/lib/core/presence/rules/answer"
+import { isAway, receiptStateOf } from "@/lib/core/presence/rules/answer"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
 import { partOf, scopeCovers, scopeOf } from "@/lib/core/presence/rules/scope"
@@ -75,7 +75,7 @@ export async function outlookFor(actor: Actor, eventId: string, now: Date) {
     coming.slice(0, FORECASTS).map(({ id }) => currentRoll({ eventId, meetingId: id }, now)),
   )
   const changes = changed.map((row) => {
-    const standing = row.endedAt ? ("withdrawn" as const) : standingOf(row)
+    const standing = row.endedAt ? ("withdrawn" as const) : receiptStateOf(row)
     const away = standing !== "withdrawn" && isAway(standing)
     const reply = maySeePersonalData(actor, access.membership) ? row.participation.unitReply : null
     const seats = row.participation.seats.filter(({ plan: { meeting } }) =>

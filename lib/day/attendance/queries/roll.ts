@@ -13,7 +13,7 @@ import { latestPublished, publishedPlan } from "@/lib/session/itineraries/querie
 import { checkInCode, codeDigest } from "../rules/codes"
 import { placesInRoll } from "../rules/feed"
 import { buildRoll } from "../rules/roll"
-import type { MeetingInEvent } from "../schema/asks"
+import type { MeetingInEvent } from "../schema/inputs"
 import type { DoorIndex, Roll } from "../schema/register"
 
 /** The dated changes of an event's deputies, oldest first. Callers check permissions. */
@@ -83,14 +83,14 @@ export type SharedRoll = {
   readonly state: MeetingState
 }
 
-async function readShared(ask: MeetingInEvent, now: Date): Promise<SharedRoll | null> {
-  const roll = await readRoll(ask, now)
+async function readShared(input: MeetingInEvent, now: Date): Promise<SharedRoll | null> {
+  const roll = await readRoll(input, now)
   if (!roll) return null
-  const index = await doorIndex(ask.eventId, roll)
+  const index = await doorIndex(input.eventId, roll)
   return {
     roll,
     index,
-    state: await stateOfMeeting(ask.meetingId),
+    state: await stateOfMeeting(input.meetingId),
     stamp: createHash("sha1")
       .update(JSON.stringify([roll, index]))
       .digest("base64url"),
@@ -107,20 +107,20 @@ const FRESH = 60_000
 const kept = new Recent<{ state: string; at: number; shared: Promise<SharedRoll | null> }>(48)
 
 /** The roll for doors and boards, which ask every second. `state`: see EVENT_STATE. Callers check permissions. */
-export function sharedRoll(ask: MeetingInEvent, state: string, now: Date): Promise<SharedRoll | null> {
-  const key = `${ask.eventId} ${ask.meetingId}`
+export function sharedRoll(input: MeetingInEvent, state: string, now: Date): Promise<SharedRoll | null> {
+  const key = `${input.eventId} ${input.meetingId}`
   const known = kept.get(key)
   if (known?.state === state && Math.abs(now.getTime() - known.at) < FRESH) return known.shared
-  const shared = readShared(ask, now)
+  const shared = readShared(input, now)
   kept.set(key, { state, at: now.getTime(), shared })
   shared.then((found) => found ?? kept.delete(key)).catch(() => kept.delete(key))
   return shared
 }
 
 /** The same for callers that have not read the event's state. */
-export async function currentRoll(ask: MeetingInEvent, now: Date): Promise<SharedRoll | null> {
+export async function currentRoll(input: MeetingInEvent, now: Date): Promise<SharedRoll | null> {
   const [row] = await db().$queryRaw<
     { state: string }[]
-  >`${PREPARED} SELECT ${EVENT_STATE} AS state FROM "Event" e WHERE e.id = ${ask.eventId}`
-  return row ? sharedRoll(ask, row.state, now) : null
+  >`${PREPARED} SELECT ${EVENT_STATE} AS state FROM "Event" e WHERE e.id = ${input.eventId}`
+  return row ? sharedRoll(input, row.state, now) : null
 }

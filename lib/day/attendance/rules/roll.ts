@@ -72,7 +72,7 @@ function otherMeetings(plan: PlanSnapshot, meeting: HeldMeeting): Map<string, st
   return found
 }
 
-export type RollGround = Pick<Roll, "version" | "endedAt" | "counted" | "lastCount"> & {
+export type RollContext = Pick<Roll, "version" | "endedAt" | "counted" | "lastCount"> & {
   readonly plan: PlanSnapshot
   readonly settings: EventSettings
   readonly presence: Presence
@@ -86,7 +86,7 @@ export type RollGround = Pick<Roll, "version" | "endedAt" | "counted" | "lastCou
  */
 export function buildRoll(
   meetingId: string,
-  { plan, settings, presence, mandates, now, ...state }: RollGround,
+  { plan, settings, presence, mandates, now, ...state }: RollContext,
 ): Roll | null {
   const meeting = heldMeetings(plan).find(({ id }) => id === meetingId)
   if (!meeting) return null

@@ -1,6 +1,6 @@
 import { PREPARED, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
-import type { MeetingInEvent } from "../schema/asks"
+import type { MeetingInEvent } from "../schema/inputs"
 import type { LogEntry } from "../schema/register"
 
 export type NewEntry = Omit<LogEntry, "door" | "voids" | "nonce"> &

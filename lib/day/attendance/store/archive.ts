@@ -1,14 +1,14 @@
-import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { attendancePaperAsk } from "../schema/asks"
+import { attendancePaperInput } from "../schema/inputs"
 import { printAttendance } from "./papers"
 
 /** Who came to each meeting whose register was kept. A meeting that needs a quorum and has no register is missing. */
-export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
-  const { actor, event, locale } = ask
+export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
+  const { actor, event, locale } = input
   const eventId = event.id
   const t = wordsFor(locale, "archive")
   const [meetings, registers] = await Promise.all([
@@ -27,7 +27,7 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
         title: t("named", { of: title, paper: t("papers.attendance") }),
         day: startsAt ? dayOf(startsAt, event.zone) : undefined,
         file: () =>
-          printAttendance(actor, attendancePaperAsk.parse({ eventId, meeting: id, paper: "statistics" }), ask),
+          printAttendance(actor, attendancePaperInput.parse({ eventId, meeting: id, paper: "statistics" }), input),
       }),
     ),
     missing: meetings

@@ -15,14 +15,14 @@ import { mayKeepDoor, mayKeepRegister } from "../policy"
 import { codeDigest, plainCode } from "../rules/codes"
 import { deviceExpiry, pairableSince } from "../rules/devices"
 import { heldMeetings } from "../rules/roll"
-import type { addDeviceAsk, cardAsk, endDeviceAsk, ownDeviceAsk } from "../schema/asks"
+import type { addDeviceInput, cardInput, endDeviceInput, ownDeviceInput } from "../schema/inputs"
 
 /** Without the characters that are misread. */
 const LETTERS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"
 /** Wrong pairing codes from one network before it has to wait. */
 const GUESSES = 20
 
-type Wanted = z.output<typeof addDeviceAsk> & { readonly userId?: string; readonly sessionId?: string }
+type Wanted = z.output<typeof addDeviceInput> & { readonly userId?: string; readonly sessionId?: string }
 
 async function insertDevice(
   tx: Tx,
@@ -54,13 +54,13 @@ async function insertDevice(
  * Adds a device for a door and named meetings. Returns its pairing code, which works once. Refusals: device_without_meeting,
  * meeting_not_published, event_over, and those of `lockForDay`.
  */
-export const addDevice = (actor: Actor, ask: z.output<typeof addDeviceAsk>, now: Date) =>
-  inEventAs(actor, ask.eventId, mayKeepRegister, (tx, event) => insertDevice(tx, actor, event, ask, now))
+export const addDevice = (actor: Actor, input: z.output<typeof addDeviceInput>, now: Date) =>
+  inEventAs(actor, input.eventId, mayKeepRegister, (tx, event) => insertDevice(tx, actor, event, input, now))
 
 /** The same for the user's own browser, also for door staff. It writes in their name and ends with their session or their access. */
 export const addOwnDevice = (
   actor: UserActor,
-  { eventId, meetingId, door, sessionId }: z.output<typeof ownDeviceAsk> & { readonly sessionId: string },
+  { eventId, meetingId, door, sessionId }: z.output<typeof ownDeviceInput> & { readonly sessionId: string },
   now: Date,
 ) =>
   inEventAs(actor, eventId, mayKeepDoor, async (tx, event) => {
@@ -86,7 +86,7 @@ export const addOwnDevice = (
   })
 
 /** Ends a device at once. What it has sent stays; what it still holds is refused. Refuses no_such_device. */
-export const endDevice = (actor: Actor, { eventId, deviceId: id }: z.output<typeof endDeviceAsk>, now: Date) =>
+export const endDevice = (actor: Actor, { eventId, deviceId: id }: z.output<typeof endDeviceInput>, now: Date) =>
   inEventAs(actor, eventId, mayKeepRegister, async (tx) => {
     const [device] = await tx.doorDevice.updateManyAndReturn({
       where: { id, eventId, endedAt: null },
@@ -132,7 +132,7 @@ export async function pairDevice(code: string, formerToken: string, now: Date): 
 }
 
 /** Gives a person a card in place of their former one, or takes it away. Refuses no_such_person, card_taken. */
-export const bindCard = (actor: Actor, { eventId, participationId, card }: z.output<typeof cardAsk>) =>
+export const bindCard = (actor: Actor, { eventId, participationId, card }: z.output<typeof cardInput>) =>
   inEventAs(actor, eventId, mayKeepRegister, async (tx) => {
     const select = { person: { select: { name: true } } }
     const digest = codeDigest(card)

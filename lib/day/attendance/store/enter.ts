@@ -6,7 +6,7 @@ import { readLog } from "../queries/log"
 import { placesInRoll } from "../rules/feed"
 import { takesBack } from "../rules/fold"
 import { timeAtMeeting } from "../rules/roll"
-import type { callAsk, enterAsk, voidAsk } from "../schema/asks"
+import type { callInput, enterInput, voidInput } from "../schema/inputs"
 import type { Roll } from "../schema/register"
 import { appendEntries, type NewEntry } from "./append"
 import { settleRegister } from "./meeting-state"
@@ -22,16 +22,16 @@ const namesIn = (roll: Roll, ids: readonly string[]): string[] =>
  * it would undo what happens until then. `at` is the exact instant, where a program knows it.
  * Refuses nobody_ticked, no_such_person, and as `inRegister`.
  */
-export const enterAttendance = (actor: Actor, ask: z.output<typeof enterAsk> & { at?: number }, now: Date) =>
-  inRegister(actor, ask, now, async ({ tx, roll, audit }) => {
-    const { participationIds, kind, way, time, reason } = ask
+export const enterAttendance = (actor: Actor, input: z.output<typeof enterInput> & { at?: number }, now: Date) =>
+  inRegister(actor, input, now, async ({ tx, roll, audit }) => {
+    const { participationIds, kind, way, time, reason } = input
     const names = namesIn(roll, participationIds)
     if (names.length < participationIds.length) return refuse({ code: "no_such_person" })
     if (names.length === 0) return refuse({ code: "nobody_ticked" })
-    const at = Math.min(ask.at ?? timeAtMeeting(roll, time), now.getTime())
+    const at = Math.min(input.at ?? timeAtMeeting(roll, time), now.getTime())
     await appendEntries(
       tx,
-      ask,
+      input,
       participationIds.map((participationId) => ({ participationId, kind, way, at, note: reason })),
       writer(actor),
       now,
@@ -42,13 +42,13 @@ export const enterAttendance = (actor: Actor, ask: z.output<typeof enterAsk> & {
   })
 
 /** Takes back one entry, or all, by further entries with a reason. Refuses no_such_entry, register_closed, and as `inRegister`. */
-export const voidEntries = (actor: Actor, ask: z.output<typeof voidAsk>, now: Date) =>
-  inRegister(actor, ask, now, async ({ tx, roll, audit }) => {
-    if (ask.nonce === null && roll.endedAt !== null) return refuse({ code: "register_closed" })
-    const { entries } = await readLog(ask.meetingId, 0, tx)
+export const voidEntries = (actor: Actor, input: z.output<typeof voidInput>, now: Date) =>
+  inRegister(actor, input, now, async ({ tx, roll, audit }) => {
+    if (input.nonce === null && roll.endedAt !== null) return refuse({ code: "register_closed" })
+    const { entries } = await readLog(input.meetingId, 0, tx)
     const gone = new Set(entries.map(({ voids }) => voids))
     const wrong = entries.filter(
-      (entry) => !takesBack(entry) && !gone.has(entry.nonce) && (ask.nonce ?? entry.nonce) === entry.nonce,
+      (entry) => !takesBack(entry) && !gone.has(entry.nonce) && (input.nonce ?? entry.nonce) === entry.nonce,
     )
     if (wrong.length === 0) return refuse({ code: "no_such_entry" })
     const voids = wrong.map(
@@ -58,23 +58,23 @@ export const voidEntries = (actor: Actor, ask: z.output<typeof voidAsk>, now: Da
         kind: "VOID",
         way: "correction",
         at: now.getTime(),
-        note: ask.reason,
+        note: input.reason,
       }),
     )
-    await appendEntries(tx, ask, voids, writer(actor), now)
+    await appendEntries(tx, input, voids, writer(actor), now)
     if (roll.endedAt !== null) await settleRegister(tx, roll)
     await audit("register.void", {
       names: namesIn(
         roll,
         wrong.map((entry) => entry.participationId),
       ),
-      reason: ask.reason,
+      reason: input.reason,
     })
     return accept(null)
   })
 
 /** Notes what came of calling somebody. Asking for leave on the phone is not leave. Refuses no_such_person, and as `inRegister`. */
-export const noteCall = (actor: Actor, { participationId, kind, ...ask }: z.output<typeof callAsk>, now: Date) =>
+export const noteCall = (actor: Actor, { participationId, kind, ...ask }: z.output<typeof callInput>, now: Date) =>
   inRegister(
     actor,
     ask,

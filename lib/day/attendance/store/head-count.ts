@@ -5,8 +5,8 @@ import { silentDoors } from "../queries/board"
 import { readLog } from "../queries/log"
 import type { FrozenCount } from "../rules/papers"
 import { headFigures, rollLines } from "../rules/tally"
-import type { headCountAsk } from "../schema/asks"
 import { type HeadFigures, headCountFormat } from "../schema/head-count"
+import type { headCountInput } from "../schema/inputs"
 import { inRegister, type OpenRegister } from "./open"
 
 /** Counts heads now and keeps the figures under the event's next number, in the caller's transaction. */
@@ -38,7 +38,7 @@ export async function writeHeadCount(
 }
 
 /** 定格: freezes the figures of this moment. Returns the number of the report. Refusals: see `inRegister`. */
-export const countHeads = (actor: Actor, ask: z.output<typeof headCountAsk>, now: Date) =>
-  inRegister(actor, ask, now, async (open) =>
-    accept({ number: (await writeHeadCount(open, actor, ask.purpose, now)).number }),
+export const countHeads = (actor: Actor, input: z.output<typeof headCountInput>, now: Date) =>
+  inRegister(actor, input, now, async (open) =>
+    accept({ number: (await writeHeadCount(open, actor, input.purpose, now)).number }),
   )

@@ -30,11 +30,11 @@ export async function settleRegister(tx: Tx, roll: Roll): Promise<void> {
 }
 
 export const stillOpen: MeetingStateAnswers["stillOpen"] = async ({ event, meeting, now }) => {
-  const ask = { eventId: event.id, meetingId: meeting.id }
+  const input = { eventId: event.id, meetingId: meeting.id }
   const [roll, { entries }, silent] = await Promise.all([
-    readRoll(ask, now),
+    readRoll(input, now),
     readLog(meeting.id),
-    silentDoors(ask, now),
+    silentDoors(input, now),
   ])
   if (!roll) return []
   const lines = rollLines(roll, entries)

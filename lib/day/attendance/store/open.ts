@@ -7,7 +7,7 @@ import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { mayKeepRegister } from "../policy"
 import { readRoll } from "../queries/roll"
-import type { MeetingInEvent } from "../schema/asks"
+import type { MeetingInEvent } from "../schema/inputs"
 import type { Roll } from "../schema/register"
 
 export type OpenRegister = EventAccess & {
@@ -23,21 +23,21 @@ export type OpenRegister = EventAccess & {
  */
 export const inRegister = <T>(
   actor: Actor,
-  ask: MeetingInEvent,
+  input: MeetingInEvent,
   now: Date,
   work: (open: OpenRegister) => Promise<Outcome<T>>,
   may = mayKeepRegister,
 ): Promise<Outcome<T>> =>
   inTransaction<Outcome<T>>(async (tx) => {
-    const access = await lockForDay(tx, actor, ask.eventId, may)
+    const access = await lockForDay(tx, actor, input.eventId, may)
     if (!access.ok) return access
-    const roll = await readRoll(ask, now, tx)
+    const roll = await readRoll(input, now, tx)
     if (!roll) return refuse({ code: "meeting_not_published" })
-    const subject = { kind: "meeting", id: ask.meetingId, title: roll.title }
+    const subject = { kind: "meeting", id: input.meetingId, title: roll.title }
     return work({
       ...access.value,
       tx,
       roll,
-      audit: (action, after) => writeAudit(tx, actor, { eventId: ask.eventId, action, subject, after }),
+      audit: (action, after) => writeAudit(tx, actor, { eventId: input.eventId, action, subject, after }),
     })
   })

@@ -18,7 +18,7 @@ import { readLog } from "../queries/log"
 import { badgeFace, badgeMark } from "../rules/badges"
 import { checkInCode } from "../rules/codes"
 import { headCountPaper, reconciliationTables, rollSubtitle, statisticsPaper } from "../rules/papers"
-import type { attendancePaperAsk } from "../schema/asks"
+import type { attendancePaperInput } from "../schema/inputs"
 
 type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 
@@ -61,17 +61,17 @@ async function printBadges(actor: UserActor, eventId: string, only: string, when
 /** A paper of the register. Refusals: no_such_event, nothing_to_print, and those of `handOutReport`. */
 export async function printAttendance(
   actor: UserActor,
-  { eventId, meeting, paper, person, number, format }: z.output<typeof attendancePaperAsk>,
+  { eventId, meeting, paper, person, number, format }: z.output<typeof attendancePaperInput>,
   when: PrintMoment,
 ): Printed {
   if (paper === "badges") return printBadges(actor, eventId, person, when)
-  const ask = { eventId, meetingId: meeting }
-  const book = await bookFor(actor, ask, when.now)
+  const input = { eventId, meetingId: meeting }
+  const book = await bookFor(actor, input, when.now)
   if (!book) return refuse({ code: "no_such_event" })
   const { event, roll, lines } = book
   const words = registerWords(when.locale)
   if (paper === "count") {
-    const frozen = (await headCountsOf(ask)).find((count) => count.number === number)
+    const frozen = (await headCountsOf(input)).find((count) => count.number === number)
     const plan = frozen && (await publishedPlan(db(), eventId, frozen.versionNumber))
     if (!frozen || !plan) return refuse({ code: "nothing_to_print" })
     const { excused, missing, out } = frozen.figures

@@ -7,10 +7,10 @@ import { leaveApprovers } from "@/lib/core/presence/queries/leave-rules"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { instantOf } from "@/lib/kernel/zoned"
-import type { attendanceSettingsAsk, mandateAsk, removeMandateAsk } from "../schema/asks"
+import type { attendanceSettingsInput, mandateInput, removeMandateInput } from "../schema/inputs"
 
 /** Saves how the event counts and grants leave. Refuses local_rule_needs_source, no_such_account, and as `lockForDay`. */
-export const saveAttendanceSettings = (actor: Actor, { eventId, settings }: z.output<typeof attendanceSettingsAsk>) =>
+export const saveAttendanceSettings = (actor: Actor, { eventId, settings }: z.output<typeof attendanceSettingsInput>) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
     if (Object.values(settings.localQuorum).some(Boolean) && settings.localSource === "")
       return refuse({ code: "local_rule_needs_source" })
@@ -23,7 +23,7 @@ export const saveAttendanceSettings = (actor: Actor, { eventId, settings }: z.ou
 /** Notes that a listed deputy takes or leaves office at a local time. Refuses no_such_person, and as `lockForDay`. */
 export const addMandateChange = (
   actor: Actor,
-  { eventId, participationId, cause, day, time, basis }: z.output<typeof mandateAsk>,
+  { eventId, participationId, cause, day, time, basis }: z.output<typeof mandateInput>,
 ) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
     const deputy = await tx.participation.findFirst({
@@ -44,7 +44,7 @@ export const addMandateChange = (
   })
 
 /** Removes a change that was entered by mistake. Counts that were frozen meanwhile stay. Refuses no_such_entry. */
-export const removeMandateChange = (actor: Actor, { eventId, changeId: id }: z.output<typeof removeMandateAsk>) =>
+export const removeMandateChange = (actor: Actor, { eventId, changeId: id }: z.output<typeof removeMandateInput>) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx) => {
     const change = await tx.mandateChange.findFirst({
       where: { id, participation: { eventId } },

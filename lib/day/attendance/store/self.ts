@@ -26,12 +26,12 @@ export async function checkInSelf(delegate: DelegateActor, typed: string, now: D
     [0, SELF_CODE_STEP].some((ago) => selfCodeAt(key, id, openMeetingId, now.getTime() - ago) === plainCode(typed)),
   )
   if (!device) return refuse({ code: "door_code_wrong" })
-  const ask = { eventId, meetingId: device.openMeetingId }
-  const shared = await currentRoll(ask, now)
+  const input = { eventId, meetingId: device.openMeetingId }
+  const shared = await currentRoll(input, now)
   if (shared?.state.phase === "closed") return refuse({ code: "meeting_closed" })
   if (!shared?.roll.people.some(({ id, expected }) => id === participationId && expected))
     return refuse({ code: "not_expected_here" })
   const entry: NewEntry = { participationId, kind: "IN", way: "self", at: now.getTime(), door: device.door }
-  await appendEntries(db(), ask, [entry], { id: actorId(delegate), name: "" }, now)
+  await appendEntries(db(), input, [entry], { id: actorId(delegate), name: "" }, now)
   return accept(null)
 }

@@ -19,7 +19,7 @@ import { EARLIEST_ARRIVAL } from "../rules/door"
 import { placesInRoll } from "../rules/feed"
 import { takesBack } from "../rules/fold"
 import { heldMeetings } from "../rules/roll"
-import type { SentEntry, SyncAsk } from "../schema/asks"
+import type { SentEntry, SyncInput } from "../schema/inputs"
 import type { DeviceCard, SyncAnswer } from "../schema/register"
 import { appendEntries, type NewEntry } from "./append"
 import { settleRegister } from "./meeting-state"
@@ -70,22 +70,22 @@ async function writtenByOthers(device: Device, meetingId: string, entries: reado
 
 /** The first arrival opens the doors, and scans that reach a closed meeting may be the first of its register. */
 async function followScans(device: Device, { roll, state }: SharedRoll, saved: readonly NewEntry[], now: Date) {
-  const ask = { eventId: device.eventId, meetingId: roll.meetingId }
+  const input = { eventId: device.eventId, meetingId: roll.meetingId }
   const timely = ({ kind, at }: NewEntry): boolean => kind === "IN" && at >= roll.startsAt - EARLIEST_ARRIVAL
   if (state.phase === "notBegun" && saved.some(timely))
     await inTransaction(async (tx) =>
-      accept(await openDoors(tx, { kind: "system", name: device.door }, { ...ask, title: roll.title }, now)),
+      accept(await openDoors(tx, { kind: "system", name: device.door }, { ...input, title: roll.title }, now)),
     )
   if (state.phase === "closed" && saved.length > 0)
     await inTransaction(async (tx) => {
       await lockForDay(tx, THE_PROGRAM, device.eventId, mayKeepDoor)
-      const current = await readRoll(ask, now, tx)
+      const current = await readRoll(input, now, tx)
       return accept(current && (await settleRegister(tx, current)))
     })
 }
 
 /** Saves what can be saved, and returns the nonces of the rest. */
-async function saveEntries(device: Device, { entries, sentAt }: SyncAsk, now: Date): Promise<string[]> {
+async function saveEntries(device: Device, { entries, sentAt }: SyncInput, now: Date): Promise<string[]> {
   const refused: string[] = []
   for (const [meetingId, sent] of groupedBy(entries, (entry) => entry.meetingId)) {
     const shared = await rollOf(device, meetingId, now)
@@ -125,15 +125,15 @@ async function cardOf(device: Device): Promise<DeviceCard> {
  * Takes a device's entries and tells it what is new. The entries are on disk when this resolves, and sending them again
  * changes nothing. Refusals: device_unpaired, device_ended.
  */
-export async function syncDevice(token: string, ask: SyncAsk, now: Date): Promise<Outcome<SyncAnswer>> {
+export async function syncDevice(token: string, input: SyncInput, now: Date): Promise<Outcome<SyncAnswer>> {
   const found = await deviceByToken(token, now)
   if (!found.ok) return found
   const device = found.value
-  const refused = await saveEntries(device, ask, now)
-  const shared = await rollOf(device, ask.meetingId, now)
-  const feed = shared && (await feedAfter(shared, ask))
-  const openMeetingId = shared ? ask.meetingId : ""
-  const showsCode = ask.showsCode && shared?.roll.endedAt === null
+  const refused = await saveEntries(device, input, now)
+  const shared = await rollOf(device, input.meetingId, now)
+  const feed = shared && (await feedAfter(shared, input))
+  const openMeetingId = shared ? input.meetingId : ""
+  const showsCode = input.showsCode && shared?.roll.endedAt === null
   const due = Math.abs(now.getTime() - (device.seenAt?.getTime() ?? 0)) > HEARTBEAT
   if (due || openMeetingId !== device.openMeetingId || showsCode !== device.showsCode)
     await db().doorDevice.updateMany({ where: { id: device.id }, data: { seenAt: now, openMeetingId, showsCode } })

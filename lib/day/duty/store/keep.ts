@@ -17,7 +17,7 @@ import { openIncidentsOf, shiftsOf } from "../queries"
 import { openSwaps, swappedShifts } from "../rules/fit"
 import { dutyNow, dutyPeople, handOverSeen, RINGS_AFTER } from "../rules/on-duty"
 import type { Shift } from "../schema"
-import { type answerSwapAsk, type askSwapAsk, DUTY_ROLES, type shiftNoteAsk, type takeOverAsk } from "../schema"
+import { type answerSwapInput, type askSwapInput, DUTY_ROLES, type shiftNoteInput, type takeOverInput } from "../schema"
 import type { OpenDuty } from "./write"
 import { dutyRecord, inRoster, shiftLine, writeShifts } from "./write"
 
@@ -30,7 +30,7 @@ const asHolder = <T>(
 ) =>
   inRoster("holders", actor, eventId, now, async (open) => {
     const shift = open.facts.shifts.find(({ id }) => id === shiftId)
-    return shift?.holderId && (open.plans || shift.holderId === open.id)
+    return shift?.holderId && (open.mayPlan || shift.holderId === open.id)
       ? work(open, shift)
       : refuse({ code: "no_such_shift" })
   })
@@ -55,9 +55,9 @@ async function setSwap(open: OpenDuty, step: "asked" | "declined", shift: Shift,
 }
 
 /** Asks the holder of another shift to swap. Nothing changes until they agree. Refuses as `swappedShifts`. */
-export const askSwap = (actor: Actor, ask: z.output<typeof askSwapAsk>, now: Date) =>
-  asHolder(actor, ask, now, async (open, shift) => {
-    const other = open.facts.shifts.find(({ id }) => id === ask.otherId)
+export const askSwap = (actor: Actor, input: z.output<typeof askSwapInput>, now: Date) =>
+  asHolder(actor, input, now, async (open, shift) => {
+    const other = open.facts.shifts.find(({ id }) => id === input.otherId)
     if (!other) return refuse({ code: "no_such_shift" })
     const possible = swappedShifts(open.facts, shift, other, toMinutes(now))
     return possible.ok ? setSwap(open, "asked", shift, other) : possible
@@ -69,13 +69,13 @@ export const askSwap = (actor: Actor, ask: z.output<typeof askSwapAsk>, now: Dat
  */
 export const answerSwap = (
   actor: Actor,
-  { eventId, shiftId, otherId, answer }: z.output<typeof answerSwapAsk>,
+  { eventId, shiftId, otherId, answer }: z.output<typeof answerSwapInput>,
   now: Date,
 ) =>
   inRoster("holders", actor, eventId, now, async (open) => {
     const { shift, other } =
       openSwaps(open.facts, toMinutes(now)).find((swap) => swap.shift.id === shiftId && swap.other.id === otherId) ?? {}
-    if (!shift || !other || !(open.plans || [shift.holderId, other.holderId].includes(open.id)))
+    if (!shift || !other || !(open.mayPlan || [shift.holderId, other.holderId].includes(open.id)))
       return refuse({ code: "swap_not_open" })
     if (answer === "no") return setSwap(open, "declined", shift, other)
     if (shift.holderId === open.id) return refuse({ code: "not_allowed" })
@@ -86,26 +86,26 @@ export const answerSwap = (
   })
 
 /** Writes the note for the next shift. Refuses shift_not_held once that has taken over. */
-export const writeShiftNote = (actor: Actor, ask: z.output<typeof shiftNoteAsk>, now: Date) =>
-  asHolder(actor, ask, now, async (open, shift) => {
+export const writeShiftNote = (actor: Actor, input: z.output<typeof shiftNoteInput>, now: Date) =>
+  asHolder(actor, input, now, async (open, shift) => {
     if (dutyNow(open.facts.shifts, shift.role, toMinutes(now)).held !== shift) return refuse({ code: "shift_not_held" })
-    await open.tx.dutyShift.update({ where: { id: shift.id }, data: { note: ask.note } })
+    await open.tx.dutyShift.update({ where: { id: shift.id }, data: { note: input.note } })
     await writeAudit(open.tx, actor, {
       ...dutyRecord(open, "duty.note", shift),
       before: { note: shift.note },
-      after: { note: ask.note },
+      after: { note: input.note },
     })
     return accept(null)
   })
 
 /** 接班: ends the shift before, with its note and the open incidents as they were shown. Refusals: shift_not_due, hand_over_changed. */
-export const takeOverShift = (actor: Actor, ask: z.output<typeof takeOverAsk>, now: Date) =>
-  asHolder(actor, ask, now, async (open, shift) => {
+export const takeOverShift = (actor: Actor, input: z.output<typeof takeOverInput>, now: Date) =>
+  asHolder(actor, input, now, async (open, shift) => {
     if (shift.takenAt !== null) return accept(null)
     const { held, due } = dutyNow(open.facts.shifts, shift.role, toMinutes(now))
     if (!due.includes(shift)) return refuse({ code: "shift_not_due" })
-    const incidents = await openIncidentsOf(ask.eventId, open.tx)
-    if (handOverSeen(held, incidents) !== ask.seen) return refuse({ code: "hand_over_changed" })
+    const incidents = await openIncidentsOf(input.eventId, open.tx)
+    if (handOverSeen(held, incidents) !== input.seen) return refuse({ code: "hand_over_changed" })
     await open.tx.dutyShift.update({
       where: { id: shift.id },
       data: { takenAt: now, incidentIds: incidents.map(({ id }) => id) },

@@ -10,7 +10,7 @@ import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { dutyFor, rosterProposal } from "../queries"
-import { MOST_MEMBERS, type officePeopleAsk, type RosterWish } from "../schema"
+import { MOST_MEMBERS, type officePeopleInput, type RosterWish } from "../schema"
 import { adoptRoster } from "./plan"
 import { dutyRecord, inRoster } from "./write"
 
@@ -20,7 +20,7 @@ import { dutyRecord, inRoster } from "./write"
  */
 export async function addOfficePeople(
   actor: Actor,
-  { personIds, bodyId, role }: z.output<typeof officePeopleAsk>,
+  { personIds, bodyId, role }: z.output<typeof officePeopleInput>,
   now: Date,
 ): Promise<Outcome<{ ids: Record<string, string> }>> {
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
@@ -59,8 +59,8 @@ export async function addOfficePeople(
 
 /** Proposes the office's roster for some days and adopts it unseen. Refuses not_allowed, and as `adoptRoster`. */
 export async function makeOfficeRoster(actor: Actor, wish: RosterWish, now: Date) {
-  const desk = await dutyFor(actor, await openOffice(), now)
-  if (!desk?.plans) return refuse({ code: "not_allowed" })
-  const proposal = await rosterProposal(desk.event, wish, now)
+  const pageData = await dutyFor(actor, await openOffice(), now)
+  if (!pageData?.mayPlan) return refuse({ code: "not_allowed" })
+  const proposal = await rosterProposal(pageData.event, wish, now)
   return proposal.ok ? adoptRoster(actor, { ...wish, eventId: OFFICE_ID, seen: proposal.value.seen }, now) : proposal
 }

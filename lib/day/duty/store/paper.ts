@@ -13,14 +13,14 @@ import { reportTable } from "@/lib/session/documents/rules/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { handOutReport } from "@/lib/session/documents/store/report"
-import { type DutyDesk, dutyFor } from "../queries"
+import { type DutyPageData, dutyFor } from "../queries"
 import { monthOfShift, rosterLines, shiftHours } from "../rules/slots"
-import { DUTY_ROLES, type dutyPaperAsk } from "../schema"
+import { DUTY_ROLES, type dutyPaperInput } from "../schema"
 
 /** In the office's roster, only the phones of those whom the actor finds in the directory. */
 async function phonesOf(
   actor: UserActor,
-  { event, membership }: DutyDesk,
+  { event, membership }: DutyPageData,
   ids: string[],
 ): Promise<Map<string, string>> {
   if (event.kind === "office") {
@@ -37,17 +37,17 @@ async function phonesOf(
 /** 值班表, with phones for those who may see them. Refusals: no_such_event, nothing_to_print. */
 export async function printDuty(
   actor: UserActor,
-  { eventId, month, format }: z.output<typeof dutyPaperAsk>,
+  { eventId, month, format }: z.output<typeof dutyPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await dutyFor(actor, eventId, when.now)
-  if (!desk) return refuse({ code: "no_such_event" })
-  const { event, facts, nameOf } = desk
+  const pageData = await dutyFor(actor, eventId, when.now)
+  if (!pageData) return refuse({ code: "no_such_event" })
+  const { event, facts, nameOf } = pageData
   const lines = rosterLines(facts.shifts).filter((line) => monthOfShift(line, event.zone).startsWith(month))
   if (lines.length === 0) return refuse({ code: "nothing_to_print" })
   const t = wordsFor(when.locale, "duty")
   const people = [...new Set(lines.flatMap(({ shifts }) => shifts.flatMap((shift) => shift?.holderId ?? [])))]
-  const phones = await phonesOf(actor, desk, people)
+  const phones = await phonesOf(actor, pageData, people)
   const table = reportTable(
     "",
     [

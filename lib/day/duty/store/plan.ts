@@ -11,28 +11,28 @@ import { dutyCalendar } from "../queries"
 import { NEW_SHIFT, proposeRoster, repairRoster } from "../rules/propose"
 import { blankShift, slotOf } from "../rules/slots"
 import {
-  type adoptRosterAsk,
+  type adoptRosterInput,
   DUTY_ROLES,
-  type dutyLeaveAsk,
-  type dutyMembersAsk,
-  type endDutyLeaveAsk,
-  type saveShiftAsk,
+  type dutyLeaveInput,
+  type dutyMembersInput,
+  type endDutyLeaveInput,
+  type saveShiftInput,
 } from "../schema"
 import { dutyRecord, inRoster, writeShifts } from "./write"
 /** Sets who takes turns in which role. Shifts stay as they are. Refusals: duty_in_both_roles, no_such_person. */
-export const setDutyMembers = (actor: Actor, ask: z.output<typeof dutyMembersAsk>, now: Date) =>
-  inRoster("planners", actor, ask.eventId, now, async (open) => {
+export const setDutyMembers = (actor: Actor, input: z.output<typeof dutyMembersInput>, now: Date) =>
+  inRoster("planners", actor, input.eventId, now, async (open) => {
     const { tx } = open
-    if (ask.leader.some((id) => ask.staff.includes(id))) return refuse({ code: "duty_in_both_roles" })
-    const known = await checkTaskPeople(tx, ask.eventId, [], [...ask.leader, ...ask.staff])
+    if (input.leader.some((id) => input.staff.includes(id))) return refuse({ code: "duty_in_both_roles" })
+    const known = await checkTaskPeople(tx, input.eventId, [], [...input.leader, ...input.staff])
     if (!known.ok) return known
     await tx.dutyMember.deleteMany({
       where: {
-        participation: { eventId: ask.eventId },
-        OR: DUTY_ROLES.map((role) => ({ role, participationId: { notIn: ask[role] } })),
+        participation: { eventId: input.eventId },
+        OR: DUTY_ROLES.map((role) => ({ role, participationId: { notIn: input[role] } })),
       },
     })
-    const data = DUTY_ROLES.flatMap((role) => ask[role].map((participationId) => ({ role, participationId })))
+    const data = DUTY_ROLES.flatMap((role) => input[role].map((participationId) => ({ role, participationId })))
     await tx.dutyMember.createMany({ data, skipDuplicates: true })
     await writeAudit(tx, actor, {
       ...dutyRecord(open, "duty.members"),
@@ -43,11 +43,11 @@ export const setDutyMembers = (actor: Actor, ask: z.output<typeof dutyMembersAsk
   })
 
 /** Makes the proposal that was seen the roster. Refuses changed_meanwhile, and as `proposeRoster`. */
-export const adoptRoster = (actor: Actor, ask: z.output<typeof adoptRosterAsk>, now: Date) =>
-  inRoster("planners", actor, ask.eventId, now, async (open) => {
-    const proposal = proposeRoster(open.facts, ask, await dutyCalendar(open.event, open.tx), toMinutes(now))
+export const adoptRoster = (actor: Actor, input: z.output<typeof adoptRosterInput>, now: Date) =>
+  inRoster("planners", actor, input.eventId, now, async (open) => {
+    const proposal = proposeRoster(open.facts, input, await dutyCalendar(open.event, open.tx), toMinutes(now))
     if (!proposal.ok) return proposal
-    if (proposal.value.seen !== ask.seen) return refuse({ code: "changed_meanwhile" })
+    if (proposal.value.seen !== input.seen) return refuse({ code: "changed_meanwhile" })
     for (const [since, members] of groupedBy(proposal.value.after.members, (member) => member.since))
       await open.tx.dutyMember.updateMany({
         where: { participationId: { in: members.map(({ id }) => id) } },
@@ -55,7 +55,7 @@ export const adoptRoster = (actor: Actor, ask: z.output<typeof adoptRosterAsk>, 
       })
     await writeAudit(open.tx, actor, {
       ...dutyRecord(open, "duty.arrange"),
-      after: { startsOn: ask.from, endsOn: ask.to },
+      after: { startsOn: input.from, endsOn: input.to },
     })
     return writeShifts(open, "duty.assign", proposal.value)
   })
@@ -66,7 +66,7 @@ export const adoptRoster = (actor: Actor, ask: z.output<typeof adoptRosterAsk>, 
  */
 export const saveShift = (
   actor: Actor,
-  { eventId, shiftId, role, holderId, ...ask }: z.output<typeof saveShiftAsk>,
+  { eventId, shiftId, role, holderId, ...ask }: z.output<typeof saveShiftInput>,
   now: Date,
 ) =>
   inRoster("planners", actor, eventId, now, async (open) => {
@@ -101,7 +101,7 @@ export const saveShift = (
 /** Enters leave or illness for whole days, and repairs the roster (`repairRoster`). Refusals: ends_before_start, no_such_person. */
 export const enterDutyLeave = (
   actor: Actor,
-  { eventId, participationId, from, to }: z.output<typeof dutyLeaveAsk>,
+  { eventId, participationId, from, to }: z.output<typeof dutyLeaveInput>,
   now: Date,
 ) =>
   inRoster("planners", actor, eventId, now, async (open) => {
@@ -121,7 +121,7 @@ export const enterDutyLeave = (
   })
 
 /** Withdraws leave. Shifts that were given to others stay with them. Refuses changed_meanwhile. */
-export const endDutyLeave = (actor: Actor, { eventId, leaveId }: z.output<typeof endDutyLeaveAsk>, now: Date) =>
+export const endDutyLeave = (actor: Actor, { eventId, leaveId }: z.output<typeof endDutyLeaveInput>, now: Date) =>
   inRoster("planners", actor, eventId, now, async (open) => {
     const leave = open.facts.leave.find(({ id }) => id === leaveId)
     if (!leave) return refuse({ code: "changed_meanwhile" })

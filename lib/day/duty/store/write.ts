@@ -40,7 +40,7 @@ export const inRoster = <T>(
   inTransaction<Outcome<T>>(async (tx) => {
     const worker = await workerIn(tx, actor, eventId)
     if (!worker.ok) return worker
-    if (!worker.value.plans && (who === "planners" || worker.value.id === "")) return refuse({ code: "not_allowed" })
+    if (!worker.value.mayPlan && (who === "planners" || worker.value.id === "")) return refuse({ code: "not_allowed" })
     return work({ ...worker.value, tx, actor, now, facts: await dutyFactsOf(worker.value.event, tx) })
   })
 

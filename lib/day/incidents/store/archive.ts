@@ -1,12 +1,12 @@
-import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { printTrouble } from "./papers"
+import { printIncidents } from "./papers"
 
 /** The record of each incident. */
-export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
-  const { actor, event, locale } = ask
+export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
+  const { actor, event, locale } = input
   const incidents = await db().incident.findMany({
     where: { eventId: event.id },
     select: { id: true, title: true, entries: { select: { at: true }, orderBy: { at: "asc" }, take: 1 } },
@@ -18,7 +18,7 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
       kind: "preparation",
       title: wordsFor(locale, "archive")("named", { of: title, paper: wordsFor(locale, "incidents")("record") }),
       day: first && dayOf(first.at, event.zone),
-      file: () => printTrouble(actor, { eventId: event.id, incident: id }, ask),
+      file: () => printIncidents(actor, { eventId: event.id, incident: id }, input),
     }),
   )
   return { papers, missing: [] }

@@ -30,11 +30,11 @@ import type { TaskRecord } from "@/lib/session/tasks/schema"
 import { finishTasksIn } from "@/lib/session/tasks/store/work"
 import { workerIn } from "@/lib/session/tasks/store/worker"
 import { writeTasks } from "@/lib/session/tasks/store/write"
-import { handledIncidents, troubleOf } from "../queries"
+import { handledIncidents, incidentFactsOf } from "../queries"
 import { officePlansIn, ownersIn } from "../queries/office-plans"
 import { incidentCourse, standingLines } from "../rules"
 import type { Contingency } from "../schema"
-import { type incidentEntryAsk, type reportIncidentAsk, USUAL_REPORT_MINUTES } from "../schema"
+import { type incidentEntryInput, type reportIncidentInput, USUAL_REPORT_MINUTES } from "../schema"
 
 export const MOST_INCIDENTS = 500
 export const MOST_LINES = 100
@@ -88,7 +88,7 @@ async function startPlan(
  */
 export const reportIncident = (
   actor: Actor,
-  { eventId, place, ...ask }: z.output<typeof reportIncidentAsk>,
+  { eventId, place, ...ask }: z.output<typeof reportIncidentInput>,
   { now, locale }: PrintMoment,
 ) =>
   inTransaction<Outcome<{ incidentId: string; toCall: string[] }>>(async (tx) => {
@@ -96,7 +96,7 @@ export const reportIncident = (
     if (!worker.ok) return worker
     if (actor.kind === "delegate" && !(await eventOfHelper(actor, tx))) return refuse({ code: "not_allowed" })
     const { event } = worker.value
-    const { plans, incidents } = await troubleOf(eventId, tx)
+    const { plans, incidents } = await incidentFactsOf(eventId, tx)
     const plan = [...plans, ...(await officePlansIn(eventId, plans, tx))].find(({ id }) => id === ask.planId)
     if (ask.planId && !plan) return refuse({ code: "no_such_contingency" })
     if (incidents.length >= MOST_INCIDENTS) return refuse({ code: "too_many_records", most: MOST_INCIDENTS })
@@ -163,12 +163,12 @@ export const reportIncident = (
  */
 export async function addIncidentEntry(
   actor: Actor,
-  { eventId, incidentId, photo: file, openTasks, ...line }: z.output<typeof incidentEntryAsk>,
+  { eventId, incidentId, photo: file, openTasks, ...line }: z.output<typeof incidentEntryInput>,
   now: Date,
 ): Promise<Outcome<null>> {
   const photo = file && new Uint8Array(await file.arrayBuffer())
   return inEventOrOfficeAs(actor, eventId, mayReadTasks, async (tx, event) => {
-    const facts = await troubleOf(eventId, tx)
+    const facts = await incidentFactsOf(eventId, tx)
     const incident = facts.incidents.find(({ id }) => id === incidentId)
     const access = await eventOrOfficeFor(actor, eventId, tx)
     if (!incident || !access) return refuse({ code: "no_such_incident" })

@@ -4,7 +4,7 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept } from "@/lib/kernel/outcome"
 import { type Post, postOfKey, postsHeld, postsPassed } from "@/lib/session/tasks/store/posts"
-import { troubleOf } from "../queries"
+import { incidentFactsOf } from "../queries"
 import { contingencyFields } from "../schema"
 import { writeVersion } from "./plans"
 
@@ -15,12 +15,12 @@ const plans = passingRoles({
   title: () => say((t) => t("onChange.title")),
   page: "incidents",
   held: async (absence, { event }, tx) =>
-    (await troubleOf(event.id, tx)).plans.flatMap((plan) => {
+    (await incidentFactsOf(event.id, tx)).plans.flatMap((plan) => {
       const name = (post: Post) => say((t) => t("onChange.role", { title: plan.title, post }))
       return postsHeld(absence, plan, { when: null, name })
     }),
   async pass({ tx, actor, event, now }, passing) {
-    const before = (await troubleOf(event.id, tx)).plans.find(({ id }) => id === postOfKey(passing.key).id)
+    const before = (await incidentFactsOf(event.id, tx)).plans.find(({ id }) => id === postOfKey(passing.key).id)
     const after = before && postsPassed(before, passing)
     if (!after) return accept(false)
     const when = { now, locale: DEFAULT_LOCALE }

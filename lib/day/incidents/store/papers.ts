@@ -11,9 +11,9 @@ import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { handOutReport } from "@/lib/session/documents/store/report"
-import { troubleFor } from "../queries"
+import { incidentsPageData } from "../queries"
 import { contingencyRows, courseRows, lineLabel } from "../rules"
-import type { IncidentRecord, troublePaperAsk } from "../schema"
+import type { IncidentRecord, incidentPaperInput } from "../schema"
 
 /** Participation ids of those whose name stands in the record, namesakes too. */
 async function namedIn(eventId: string, { title, place, entries }: IncidentRecord): Promise<string[]> {
@@ -22,17 +22,17 @@ async function namedIn(eventId: string, { title, place, entries }: IncidentRecor
 }
 
 /** The plans, which are needed most when the screens are dark, or the record of one incident. Refusals: no_such_event, nothing_to_print. */
-export async function printTrouble(
+export async function printIncidents(
   actor: UserActor,
-  ask: z.output<typeof troublePaperAsk>,
+  input: z.output<typeof incidentPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await troubleFor(actor, ask.eventId, when.now)
-  if (!desk) return refuse({ code: "no_such_event" })
-  const { event, nameOf } = desk
-  const plans = [...desk.plans, ...desk.officePlans]
-  const incident = desk.incidents.find(({ id }) => id === ask.incident && desk.handled.has(id))
-  if (ask.incident ? !incident : plans.length === 0) return refuse({ code: "nothing_to_print" })
+  const pageData = await incidentsPageData(actor, input.eventId, when.now)
+  if (!pageData) return refuse({ code: "no_such_event" })
+  const { event, nameOf } = pageData
+  const plans = [...pageData.plans, ...pageData.officePlans]
+  const incident = pageData.incidents.find(({ id }) => id === input.incident && pageData.handled.has(id))
+  if (input.incident ? !incident : plans.length === 0) return refuse({ code: "nothing_to_print" })
   const t = wordsFor(when.locale, "incidents")
   const blocks: ReportBlock[] = incident
     ? [
@@ -40,7 +40,7 @@ export async function printTrouble(
         {
           kind: "facts",
           rows: [
-            ...courseRows(incident, desk.now, event.zone, t),
+            ...courseRows(incident, pageData.now, event.zone, t),
             [t("limit"), t("minutes", { count: incident.reportMinutes })],
           ],
         },
@@ -69,7 +69,7 @@ export async function printTrouble(
       ])
   const people = incident
     ? await namedIn(event.id, incident)
-    : [...new Set(desk.plans.flatMap(({ ownerId, backupId }) => [ownerId ?? [], backupId ?? []].flat()))]
+    : [...new Set(pageData.plans.flatMap(({ ownerId, backupId }) => [ownerId ?? [], backupId ?? []].flat()))]
   return handOutReport(
     actor,
     event,

@@ -15,15 +15,15 @@ import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { mayPlanTasks, mayReadTasks } from "@/lib/session/tasks/policy"
 import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { checkTaskPeople } from "@/lib/session/tasks/store/write"
-import { troubleOf } from "../queries"
+import { incidentFactsOf } from "../queries"
 import { contingencyRows } from "../rules"
 import type { Contingency } from "../schema"
 import {
   type contingencyFields,
-  type planNoteAsk,
-  type saveContingencyAsk,
+  type planNoteInput,
+  type saveContingencyInput,
   USUAL_PLANS,
-  type usualPlansAsk,
+  type usualPlansInput,
 } from "../schema"
 
 export const MOST_PLANS = 50
@@ -69,11 +69,11 @@ export async function writeVersion(
 /** Adds those of the eight usual plans that the event lacks, in the user's language. Refusals: no_such_person, owner_not_staff. */
 export const addUsualPlans = (
   actor: Actor,
-  { eventId, ...people }: z.output<typeof usualPlansAsk>,
+  { eventId, ...people }: z.output<typeof usualPlansInput>,
   when: PrintMoment,
 ) =>
   inEventOrOfficeAs(actor, eventId, mayPlanTasks, async (tx) => {
-    const { plans } = await troubleOf(eventId, tx)
+    const { plans } = await incidentFactsOf(eventId, tx)
     for (const [kind, reportMinutes] of Object.entries(USUAL_PLANS)) {
       const [title = "", trigger = "", ...steps] = messageOfData(
         wordsFor(when.locale, "incidents"),
@@ -95,11 +95,11 @@ export const addUsualPlans = (
 /** Saves a plan as its next version, or removes it. Refusals: changed_meanwhile, contingency_exists, too_many_records, no_such_person, owner_not_staff. */
 export const saveContingency = (
   actor: Actor,
-  { eventId, planId, version, remove, ...fields }: z.output<typeof saveContingencyAsk>,
+  { eventId, planId, version, remove, ...fields }: z.output<typeof saveContingencyInput>,
   when: PrintMoment,
 ) =>
   inEventOrOfficeAs(actor, eventId, mayPlanTasks, async (tx) => {
-    const { plans } = await troubleOf(eventId, tx)
+    const { plans } = await incidentFactsOf(eventId, tx)
     const before = plans.find(({ id }) => id === planId)
     if (planId && before?.version !== version) return refuse({ code: "changed_meanwhile" })
     if (before && remove) {
@@ -124,7 +124,7 @@ export const MOST_NOTES = 200
 /** Adds a comment, which is open to the whole office (集思广益), or a planner's record of a drill. Refusals: no_such_contingency, time_in_future, too_many_records. */
 export const addPlanNote = (
   actor: Actor,
-  { eventId, planId, text, drilledOn }: z.output<typeof planNoteAsk>,
+  { eventId, planId, text, drilledOn }: z.output<typeof planNoteInput>,
   now: Date,
 ) =>
   inEventOrOfficeAs(actor, eventId, drilledOn ? mayPlanTasks : mayReadTasks, async (tx, event) => {

@@ -49,8 +49,8 @@ export async function numberedFor(
 const FEW_ENOUGH_TO_CALL = 10
 
 /** What the page at a door shows. Null as `numberedFor`. */
-export async function copyDeskFor(actor: Actor, ask: OneMaterial): Promise<CopyDeskView | null> {
-  const found = await numberedFor(actor, ask)
+export async function copyDeskFor(actor: Actor, input: OneMaterial): Promise<CopyDeskView | null> {
+  const found = await numberedFor(actor, input)
   if (!found) return null
   const { material, event, membership } = found
   const copies = await locatedCopies(material, await stateOfEvent(event.id))

@@ -27,10 +27,10 @@ export async function materialsOf(
 }
 
 /** What the office's pages and prints are made of. Null when the actor may not see the papers. */
-export async function materialDeskFor(actor: Actor, eventId: string) {
+export async function materialPageData(actor: Actor, eventId: string) {
   const access = await eventFor(actor, eventId)
   if (!access || !maySeeMaterials(actor, access.membership)) return null
   const [materials, state] = await Promise.all([materialsOf(eventId), stateOfEvent(eventId)])
   return { ...access, ...state, materials, mayEdit: mayEditMaterials(actor, access.membership) }
 }
-export type MaterialDesk = NonNullable<Awaited<ReturnType<typeof materialDeskFor>>>
+export type MaterialPageData = NonNullable<Awaited<ReturnType<typeof materialPageData>>>

@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { wordsFor } from "@/lib/platform/messages"
 import type { MaterialPart } from "../checks"
 import { mayKeepCopies, maySeeMaterials } from "../policy"
@@ -8,7 +8,7 @@ import { labelOf, materialPath } from "../rules/words"
 
 /** The papers of the meeting, and afterwards each paper whose numbered copies come back at it. */
 export function meetingLines(
-  { actor, membership, event, meeting, locale, phase }: MeetingAsk,
+  { actor, membership, event, meeting, locale, phase }: MeetingInput,
   { materials, plan }: MaterialPart,
 ): MeetingLine[] {
   const t = wordsFor(locale, "materials")

@@ -8,7 +8,7 @@ import { readLog } from "@/lib/day/attendance/queries/log"
 import { replay } from "@/lib/day/attendance/rules/fold"
 import { db, type Tx } from "@/lib/platform/db"
 import { storedSeats } from "@/lib/seating/queries/stored-seats"
-import type { Placed } from "../rules/bags"
+import type { PlacedReader } from "../rules/bags"
 
 /** The seats of a meeting by participation id, in walking order. For the whole event, those of its first meeting with the most seats. */
 async function seatsAt(eventId: string, meetingId: string | null, tx: Tx) {
@@ -35,7 +35,7 @@ export async function placedPeople(
   { eventId, meetingId }: { readonly eventId: string; readonly meetingId: string | null },
   participants: readonly Participant[],
   tx: Tx = db(),
-): Promise<Placed[]> {
+): Promise<PlacedReader[]> {
   const seats = new Map((await seatsAt(eventId, meetingId, tx)).map((seat, at) => [seat.id, { ...seat, at }]))
   const movements = replay(meetingId ? (await readLog(meetingId, 0, tx)).entries : [])
   const names = displayNames(participants)

@@ -1,4 +1,4 @@
-import type { CurrentEvent, Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { CurrentEvent, Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
@@ -13,7 +13,7 @@ import { materialsOf } from "./materials"
 /** A paper appears so many minutes before its deadline. */
 const AHEAD = 3 * 24 * 60
 
-async function waitingIn(event: CurrentEvent, { now, locale }: WaitingAsk): Promise<WaitingItem[]> {
+async function waitingIn(event: CurrentEvent, { now, locale }: WaitingInput): Promise<WaitingItem[]> {
   const t = wordsFor(locale, "materials")
   const calendar = { event, meetings: await meetingPlansOf(event.id) }
   return (await materialsOf(event.id)).flatMap((material): WaitingItem[] => {
@@ -43,8 +43,8 @@ async function waitingIn(event: CurrentEvent, { now, locale }: WaitingAsk): Prom
 }
 
 /** Papers whose deadline is near, and numbered copies that are overdue. */
-export const waiting: Waiting = async (ask) => {
-  const events = [...ask.events.values()].filter(({ membership }) => mayEditMaterials(ask.actor, membership))
+export const waiting: Waiting = async (input) => {
+  const events = [...input.events.values()].filter(({ membership }) => mayEditMaterials(input.actor, membership))
   if (events.length === 0) return []
   const open = await db().material.findMany({
     where: {
@@ -54,5 +54,5 @@ export const waiting: Waiting = async (ask) => {
     select: { eventId: true },
   })
   const busy = events.filter(({ id }) => open.some(({ eventId }) => eventId === id))
-  return (await Promise.all(busy.map((event) => waitingIn(event, ask)))).flat()
+  return (await Promise.all(busy.map((event) => waitingIn(event, input)))).flat()
 }

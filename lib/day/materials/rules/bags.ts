@@ -4,12 +4,12 @@ import type { Material } from "../schema"
 import type { Whereabouts } from "../schema/desk"
 import { audienceOf } from "./audience"
 
-export type Placed = Whereabouts & { readonly id: string; readonly name: string }
+export type PlacedReader = Whereabouts & { readonly id: string; readonly name: string }
 /** One person's papers, by number. */
-export type Bag = { readonly person: Placed; readonly materials: readonly Material[] }
+export type Bag = { readonly person: PlacedReader; readonly materials: readonly Material[] }
 
 /** A bag for everybody who gets one of these papers in print, in the order of `people`. A secret paper goes into no bag. */
-export function bagsOf(materials: readonly Material[], state: EventState, people: readonly Placed[]): Bag[] {
+export function bagsOf(materials: readonly Material[], state: EventState, people: readonly PlacedReader[]): Bag[] {
   const printed = materials
     .filter(({ form, secrecy }) => form !== "screen" && secrecy !== "secret")
     .map((material) => ({ material, due: new Set(audienceOf(material, state).due) }))

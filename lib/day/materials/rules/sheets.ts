@@ -9,9 +9,9 @@ import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import type { Material } from "../schema"
 import { meetingOf } from "./audience"
-import { type Bag, bagsOf, kindsOf, loadsOf, type Placed } from "./bags"
+import { type Bag, bagsOf, kindsOf, loadsOf, type PlacedReader } from "./bags"
 import { copyCode, copyNumberText } from "./copies"
-import { standingOf } from "./standing"
+import { materialStateOf } from "./standing"
 import { type Calendar, deadlineOf } from "./times"
 import { labelOf, type PlaceWords } from "./words"
 
@@ -22,12 +22,12 @@ type SheetContext = EventState &
     readonly locale: Locale
     readonly heading: string
     readonly materials: readonly Material[]
-    readonly people: readonly Placed[]
+    readonly people: readonly PlacedReader[]
   }
 /** `people`: the ids of those whom it names. The `qr` of a badge holds the text of its code. */
 type Sheet = { readonly blocks: readonly ReportBlock[]; readonly people: readonly string[] }
 
-const seatOf = (person: Placed | undefined, { changes }: SheetContext): string =>
+const seatOf = (person: PlacedReader | undefined, { changes }: SheetContext): string =>
   person?.seat ? seatWords(person.seat, changes) : ""
 const idsOf = (bags: readonly Bag[]): string[] => bags.map(({ person }) => person.id)
 
@@ -49,7 +49,7 @@ function bagged(context: SheetContext) {
 function list(context: SheetContext): Sheet {
   const { t, materials, zone } = context
   const rows = materials.map((material) => {
-    const { due, reserve, needed } = standingOf(material, context)
+    const { due, reserve, needed } = materialStateOf(material, context)
     const deadline = deadlineOf(material, context)
     const meeting = meetingOf(material, context)?.title ?? t("wholeEvent")
     const words = [labelOf(material), [meeting, material.agendaItem].filter(Boolean).join(" · "), material.author]
@@ -172,7 +172,7 @@ function packing(context: SheetContext): Sheet {
 function replace(context: SheetContext): Sheet {
   const { t, materials, people } = context
   const papers = materials.map((material) => {
-    const { outdated, holdings } = standingOf(material, context)
+    const { outdated, holdings } = materialStateOf(material, context)
     const ids = new Set(outdated)
     const numbers = new Map(material.copies.map(({ holderId, number }) => [holderId, copyNumberText(number)]))
     const rows = people
@@ -202,7 +202,7 @@ const ofCopies =
   (
     blockOf: (
       material: Material,
-      holderOf: (id: string | null) => Placed | undefined,
+      holderOf: (id: string | null) => PlacedReader | undefined,
       context: SheetContext,
     ) => ReportBlock,
   ) =>

@@ -49,7 +49,7 @@ export type Standing = Audience & {
   readonly leftOver: readonly string[]
 }
 
-export function standingOf(material: Material, state: EventState): Standing {
+export function materialStateOf(material: Material, state: EventState): Standing {
   const { form, copies, version } = material
   const { listed, due } = audienceOf(material, state)
   const holdings = holdingsOf(material)

@@ -1,6 +1,6 @@
 import { z } from "zod"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
-import { MATERIAL_LIMITS } from "."
+import { MATERIAL_LIMITS } from "../schema"
 
 /** One entry at a door. Phones keep entries across releases: add fields, and remove none. */
 export const copyDeed = z.object({

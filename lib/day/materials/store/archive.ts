@@ -1,14 +1,14 @@
-import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { wordsFor } from "@/lib/platform/messages"
 import type { Material, MaterialFacts } from "../schema"
-import { materialPaperAsk } from "../schema/asks"
+import { materialPaperInput } from "../schema/inputs"
 import { printMaterials } from "./print"
 
 const fileOf = ({ versions, version }: Material) => versions.find(({ number }) => number === version)?.file
 
 /** The last version of each paper. A secret one is only listed by its number, and one without a file is missing. */
-export function archivePart(ask: ArchiveAsk, { materials }: MaterialFacts): ArchivePart {
-  const { actor, event, locale } = ask
+export function archivePart(input: ArchiveInput, { materials }: MaterialFacts): ArchivePart {
+  const { actor, event, locale } = input
   const eventId = event.id
   const t = wordsFor(locale, "archive")
   const papers = materials.flatMap((material): ArchivePaper[] => {
@@ -20,7 +20,8 @@ export function archivePart(ask: ArchiveAsk, { materials }: MaterialFacts): Arch
       ]
     const stored = fileOf(material)
     if (!stored) return []
-    const file = () => printMaterials(actor, materialPaperAsk.parse({ eventId, kind: "file", file: stored.id }), ask)
+    const file = () =>
+      printMaterials(actor, materialPaperInput.parse({ eventId, kind: "file", file: stored.id }), input)
     return [{ key, kind, title, author, secrecy: secrecy === "internal" ? t("internal") : "", file }]
   })
   const missing = materials

@@ -7,8 +7,8 @@ import { inTransaction } from "@/lib/platform/db"
 import { numberedFor, type OneMaterial } from "../queries/copy-desk"
 import { isBroughtByOther, judgeDeed } from "../rules/copies"
 import { givenTo } from "../schema"
-import type { signMissingAsk } from "../schema/asks"
 import type { CopyDeed } from "../schema/desk"
+import type { signMissingInput } from "../schema/inputs"
 import { auditMaterial, type OpenMaterial, withMaterial } from "./open"
 
 const NOT_BACK = { backAt: null, backNonce: "", broughtBy: "", backDoor: "" } as const
@@ -54,10 +54,10 @@ async function writeDeed(open: OpenMaterial, { nonce, at, deed }: Received<CopyD
 }
 
 /** Takes one entry of a door. An entry that was taken before changes nothing. Refusals: no_such_material, event_archived, `judgeDeed`. */
-export const takeCopyDeed = (actor: Actor, ask: OneMaterial, entry: Received<CopyDeed>): Promise<Outcome<null>> =>
+export const takeCopyDeed = (actor: Actor, input: OneMaterial, entry: Received<CopyDeed>): Promise<Outcome<null>> =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const locked = await lockForDay(tx, THE_PROGRAM, ask.eventId, () => true)
-    const found = await numberedFor(actor, ask, tx)
+    const locked = await lockForDay(tx, THE_PROGRAM, input.eventId, () => true)
+    const found = await numberedFor(actor, input, tx)
     if (!found) return refuse({ code: "no_such_material" })
     return locked.ok ? writeDeed({ tx, actor, material: found.material }, entry) : locked
   })
@@ -66,9 +66,9 @@ export const takeCopyDeed = (actor: Actor, ask: OneMaterial, entry: Received<Cop
  * The user answers by name for these missing copies, so that their meeting can be closed. They stay missing until they come back,
  * and one that is signed for already keeps its signature.
  */
-export const signForMissing = (actor: Actor, ask: z.output<typeof signMissingAsk>) =>
-  withMaterial(actor, ask, async (open) => {
-    const { materialId, numbers, reason } = ask
+export const signForMissing = (actor: Actor, input: z.output<typeof signMissingInput>) =>
+  withMaterial(actor, input, async (open) => {
+    const { materialId, numbers, reason } = input
     await open.tx.materialCopy.updateMany({
       where: { materialId, number: { in: numbers }, outAt: { not: null }, backAt: null, signedBy: "" },
       data: { signedBy: actor.name, signedReason: reason },

@@ -8,7 +8,7 @@ import { accept, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import type { MaterialPart } from "../checks"
 import { materialsOf } from "../queries/materials"
-import { hasReached, standingOf } from "../rules/standing"
+import { hasReached, materialStateOf } from "../rules/standing"
 import { type Calendar, isPast, timeInUse } from "../rules/times"
 import { labelOf } from "../rules/words"
 import type { Material } from "../schema"
@@ -17,10 +17,10 @@ import { release, supply } from "./holders"
 const say = wordsOf("materials")
 
 /** For each paper: who needs it, who has it, and whom the office can give it at once. Nobody is owed the paper of a past meeting. */
-function papersOf(materials: readonly Material[], ground: EventState & Calendar, now: Date) {
+function papersOf(materials: readonly Material[], context: EventState & Calendar, now: Date) {
   return materials.map((material) => {
-    const { due, holdings, lacking, outdated, leftOver } = standingOf(material, ground)
-    const isOver = isPast(material, ground, toMinutes(now))
+    const { due, holdings, lacking, outdated, leftOver } = materialStateOf(material, context)
+    const isOver = isPast(material, context, toMinutes(now))
     const unsent = new Set(material.copies.filter(({ outAt }) => outAt === null).map(({ holderId }) => holderId))
     const has = (id: string): boolean =>
       material.form === "screen" ? material.state === "handedOut" : holdings.get(id) === material.version
@@ -31,7 +31,7 @@ function papersOf(materials: readonly Material[], ground: EventState & Calendar,
       has: (id: string): boolean => has(id) && (isBehind || !unsent.has(id)),
       owed: new Set(isOver ? [] : [...lacking, ...(isBehind ? outdated : [])]),
       leftOver:
-        (timeInUse(material, ground)?.[material.meetingId ? "from" : "to"] ?? Infinity) > toMinutes(now)
+        (timeInUse(material, context)?.[material.meetingId ? "from" : "to"] ?? Infinity) > toMinutes(now)
           ? leftOver
           : [],
     }
@@ -49,10 +49,10 @@ const column: CoverageColumn = {
   label: (locale) => wordsFor(locale, "materials")("title"),
   read({ event, locale, now, day }, { materials, plan, presence }: MaterialPart) {
     const t = wordsFor(locale, "materials")
-    const ground = { ...plan, presence, event }
-    const all = papersOf(materials, ground, now)
+    const context = { ...plan, presence, event }
+    const all = papersOf(materials, context, now)
     const shown = all.filter(({ material }) => {
-      const time = timeInUse(material, ground)
+      const time = timeInUse(material, context)
       return day === null || (time !== null && overlaps(time, day))
     })
     const ownOf = (id: string) => shown.filter(({ due }) => due.has(id))

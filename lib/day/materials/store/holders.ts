@@ -5,9 +5,9 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { materialsOf } from "../queries/materials"
 import { placedPeople } from "../queries/places"
-import { currentVersion, hasReached, isMissing, standingOf } from "../rules/standing"
+import { currentVersion, hasReached, isMissing, materialStateOf } from "../rules/standing"
 import { MATERIAL_LIMITS } from "../schema"
-import type { holdersAsk, materialStateAsk } from "../schema/asks"
+import type { holdersInput, materialStateInput } from "../schema/inputs"
 import { auditMaterial, type OpenMaterial, withMaterial, writeVersion } from "./open"
 
 /** Stands for the entry of copies that were handed out all at once, from the office. */
@@ -65,24 +65,27 @@ export async function release(open: OpenMaterial, ids: readonly string[]): Promi
 }
 
 /** `supply` from the office's page. Refusals: material_not_printed, no_such_person. */
-export const supplyPeople = (actor: Actor, ask: z.output<typeof holdersAsk>) =>
-  withMaterial(actor, ask, async (open) => {
-    const ids = [...new Set(ask.ids)]
+export const supplyPeople = (actor: Actor, input: z.output<typeof holdersInput>) =>
+  withMaterial(actor, input, async (open) => {
+    const ids = [...new Set(input.ids)]
     if (open.material.form === "screen" || !hasReached(open.material, "printed"))
       return refuse({ code: "material_not_printed" })
     if (ids.length === 0) return refuse({ code: "material_nobody_ticked" })
-    if ((await participantsOf(ask.eventId, open.tx, ids)).length < ids.length) return refuse({ code: "no_such_person" })
+    if ((await participantsOf(input.eventId, open.tx, ids)).length < ids.length)
+      return refuse({ code: "no_such_person" })
     await supply(open, ids)
     return accept(null)
   })
 
 /** `release` from the office's page. Refuses copies_still_out. */
-export const releasePeople = (actor: Actor, ask: z.output<typeof holdersAsk>) =>
-  withMaterial(actor, ask, async (open) => {
-    const count = open.material.copies.filter((copy) => isMissing(copy) && ask.ids.includes(copy.holderId ?? "")).length
-    if (ask.ids.length === 0) return refuse({ code: "material_nobody_ticked" })
+export const releasePeople = (actor: Actor, input: z.output<typeof holdersInput>) =>
+  withMaterial(actor, input, async (open) => {
+    const count = open.material.copies.filter(
+      (copy) => isMissing(copy) && input.ids.includes(copy.holderId ?? ""),
+    ).length
+    if (input.ids.length === 0) return refuse({ code: "material_nobody_ticked" })
     if (count > 0) return refuse({ code: "copies_still_out", count })
-    await release(open, ask.ids)
+    await release(open, input.ids)
     return accept(null)
   })
 
@@ -109,11 +112,11 @@ async function stepBack(open: OpenMaterial, state: "printed" | "earlier"): Promi
 }
 
 /** Records the print run, numbers the copies in the walking order of the seats, and with `handOut` gives everybody theirs. */
-async function stepOn(open: OpenMaterial, ask: z.output<typeof materialStateAsk>, now: Date): Promise<void> {
+async function stepOn(open: OpenMaterial, input: z.output<typeof materialStateInput>, now: Date): Promise<void> {
   const { tx, material } = open
   const state = await stateOfEvent(material.eventId, tx)
-  const { due, needed, outdated } = standingOf(material, state)
-  const printed = Math.min(ask.printed ?? (currentVersion(material).printed || needed), MATERIAL_LIMITS.copies)
+  const { due, needed, outdated } = materialStateOf(material, state)
+  const printed = Math.min(input.printed ?? (currentVersion(material).printed || needed), MATERIAL_LIMITS.copies)
   const coming = new Set(due)
   await writeVersion(open, { printed })
   if (material.form === "numbered") {
@@ -128,7 +131,7 @@ async function stepOn(open: OpenMaterial, ask: z.output<typeof materialStateAsk>
       data: { version: material.version },
     })
   }
-  if (ask.state !== "handedOut") return
+  if (input.state !== "handedOut") return
   await supply(await reopened(open), [...new Set([...due, ...(material.form === "numbered" ? outdated : [])])])
   await tx.materialCopy.updateMany({
     where: { materialId: material.id, holderId: { in: [...due] }, outAt: null },
@@ -137,18 +140,18 @@ async function stepOn(open: OpenMaterial, ask: z.output<typeof materialStateAsk>
 }
 
 /** Sets the state of a paper, forwards or back, with all that the state means for its copies. Refuses copies_still_out. */
-export const setMaterialState = (actor: Actor, ask: z.output<typeof materialStateAsk>, now: Date) =>
-  withMaterial(actor, ask, async (open) => {
+export const setMaterialState = (actor: Actor, input: z.output<typeof materialStateInput>, now: Date) =>
+  withMaterial(actor, input, async (open) => {
     const { tx, material } = open
-    const { state } = ask
+    const { state } = input
     if (material.form !== "screen") {
-      if (hasReached(material, "printed") && !hasReached(ask, material.state)) {
+      if (hasReached(material, "printed") && !hasReached(input, material.state)) {
         const taken = await stepBack(open, state === "printed" ? state : "earlier")
         if (!taken.ok) return taken
       }
       // A further print run does not say that those who came later have their copy.
-      if (state === "handedOut" && material.state === state) await stepOn(open, { ...ask, state: "printed" }, now)
-      else if (hasReached(ask, "printed")) await stepOn(await reopened(open), ask, now)
+      if (state === "handedOut" && material.state === state) await stepOn(open, { ...input, state: "printed" }, now)
+      else if (hasReached(input, "printed")) await stepOn(await reopened(open), input, now)
     }
     await tx.material.update({ where: { id: material.id }, data: { state } })
     await auditMaterial(open, `material.${state === "handedOut" ? "handed_out" : state}`, { version: material.version })

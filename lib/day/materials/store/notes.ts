@@ -3,7 +3,7 @@ import type { DelegateActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { readingOf } from "../queries/reading"
-import type { noteAsk } from "../schema/asks"
+import type { noteInput } from "../schema/inputs"
 
 /**
  * Writes the reader's note on a page. An empty one removes it, also after the paper has closed. There is no audit row: that
@@ -11,7 +11,7 @@ import type { noteAsk } from "../schema/asks"
  */
 export async function saveNote(
   reader: DelegateActor,
-  { text, ...page }: z.output<typeof noteAsk>,
+  { text, ...page }: z.output<typeof noteInput>,
   now: Date,
 ): Promise<Outcome<null>> {
   const key = { ...page, participationId: reader.participationId }

@@ -5,7 +5,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { accept } from "@/lib/kernel/outcome"
 import { materialsOf } from "../queries/materials"
-import { hasReached, isMissing, standingOf } from "../rules/standing"
+import { hasReached, isMissing, materialStateOf } from "../rules/standing"
 import { isPast } from "../rules/times"
 import { labelOf } from "../rules/words"
 import type { Material } from "../schema"
@@ -17,8 +17,8 @@ const say = wordsOf("materials")
 const moves = z.array(z.object({ materialId: z.string(), given: z.array(z.string()), freed: z.array(z.string()) }))
 
 function effectOn(material: Material, { before, after }: Change) {
-  const was = standingOf(material, before)
-  const is = standingOf(material, after)
+  const was = materialStateOf(material, before)
+  const is = materialStateOf(material, after)
   const earlier = new Set(was.due)
   const later = new Set(is.due)
   const joined = is.due.filter((id) => !earlier.has(id))

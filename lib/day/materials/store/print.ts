@@ -9,15 +9,15 @@ import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { mayTakeOriginal } from "../policy"
-import { type MaterialDesk, materialDeskFor } from "../queries/materials"
+import { type MaterialPageData, materialPageData } from "../queries/materials"
 import { placedPeople } from "../queries/places"
 import { meetingOf } from "../rules/audience"
 import { SHEETS } from "../rules/sheets"
-import type { materialPaperAsk } from "../schema/asks"
+import type { materialPaperInput } from "../schema/inputs"
 
 type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 
-async function original(actor: UserActor, { event, membership }: MaterialDesk, id: string): Printed {
+async function original(actor: UserActor, { event, membership }: MaterialPageData, id: string): Printed {
   if (!mayTakeOriginal(actor, membership)) return refuse({ code: "not_allowed" })
   const where = { id, version: { material: { eventId: event.id } } }
   const file = await db().materialFile.findFirst({ where, select: { name: true, bytes: true } })
@@ -39,26 +39,26 @@ async function withCodes(block: ReportBlock): Promise<ReportBlock> {
 /** A sheet for one paper, for the papers of one meeting, or the list of all; or an uploaded file. Refusals: no_such_event, nothing_to_print. */
 export async function printMaterials(
   actor: UserActor,
-  ask: z.output<typeof materialPaperAsk>,
+  input: z.output<typeof materialPaperInput>,
   when: PrintMoment,
 ): Printed {
-  const desk = await materialDeskFor(actor, ask.eventId)
-  if (!desk) return refuse({ code: "no_such_event" })
-  const { kind, format } = ask
-  if (kind === "file") return original(actor, desk, ask.file)
-  const { event } = desk
-  const isAll = kind === "list" && ask.meeting === ""
-  const materials = desk.materials.filter(({ id, meetingId }) =>
-    ask.material ? id === ask.material : isAll || (meetingId ?? "") === ask.meeting,
+  const pageData = await materialPageData(actor, input.eventId)
+  if (!pageData) return refuse({ code: "no_such_event" })
+  const { kind, format } = input
+  if (kind === "file") return original(actor, pageData, input.file)
+  const { event } = pageData
+  const isAll = kind === "list" && input.meeting === ""
+  const materials = pageData.materials.filter(({ id, meetingId }) =>
+    input.material ? id === input.material : isAll || (meetingId ?? "") === input.meeting,
   )
   const [first] = materials
   if (!first) return refuse({ code: "nothing_to_print" })
   const { locale } = when
   const t = wordsFor(locale, "materials")
-  const heading = (!isAll && meetingOf(first, desk)?.title) || event.shortTitle
-  const people = await placedPeople(first, desk.participants)
+  const heading = (!isAll && meetingOf(first, pageData)?.title) || event.shortTitle
+  const people = await placedPeople(first, pageData.participants)
   const words = { t, changes: wordsFor(locale, "changes"), zone: event.zone, locale }
-  const sheet = SHEETS[kind]({ ...desk, ...words, heading, materials, people })
+  const sheet = SHEETS[kind]({ ...pageData, ...words, heading, materials, people })
   if (sheet.blocks.length === 0) return refuse({ code: "nothing_to_print" })
   const blocks = await Promise.all(sheet.blocks.map(withCodes))
   const report = { title: t(`sheets.${kind}`), subtitle: heading, blocks, landscape: kind === "list" }

@@ -11,7 +11,7 @@ import { materialsOf } from "../queries/materials"
 import { markInName, secretMarkOf } from "../rules/secret-marks"
 import { hasReached } from "../rules/standing"
 import { MATERIAL_LIMITS } from "../schema"
-import type { attachFileAsk, newVersionAsk, ofVersionAsk } from "../schema/asks"
+import type { attachFileInput, newVersionInput, ofVersionInput } from "../schema/inputs"
 import { auditMaterial, type OpenMaterial, withMaterial, writeVersion } from "./open"
 
 type Upload = { name: string; pages: number; bytes: Uint8Array<ArrayBuffer>; texts: string[] }
@@ -64,20 +64,20 @@ const revise = ({ tx, material }: OpenMaterial, data: { version?: number; state?
   tx.material.update({ where: { id: material.id }, data: { ...data, revision: { increment: 1 } } })
 
 /** Gives the current version its file. Once it is printed, another file needs another version. Refuses also printed_needs_version. */
-export async function attachFile(actor: Actor, ask: z.output<typeof attachFileAsk>): Promise<Outcome<null>> {
-  const upload = await readUpload(actor, ask, ask.file)
+export async function attachFile(actor: Actor, input: z.output<typeof attachFileInput>): Promise<Outcome<null>> {
+  const upload = await readUpload(actor, input, input.file)
   if (!upload.ok) return upload
-  return withMaterial(actor, ask, async (open) => {
-    const hasFile = open.material.versions.some(({ number, file }) => number === ask.version && file)
+  return withMaterial(actor, input, async (open) => {
+    const hasFile = open.material.versions.some(({ number, file }) => number === input.version && file)
     if (hasFile && hasReached(open.material, "printed")) return refuse({ code: "printed_needs_version" })
     await revise(open)
-    await auditMaterial(open, "material.attach", { version: ask.version })
+    await auditMaterial(open, "material.attach", { version: input.version })
     return writeFile(open, await writeVersion(open, {}), upload.value)
   })
 }
 
 /** Removes the file of any version. */
-export const removeFile = (actor: Actor, { version, ...ask }: z.output<typeof ofVersionAsk>) =>
+export const removeFile = (actor: Actor, { version, ...ask }: z.output<typeof ofVersionInput>) =>
   withMaterial(actor, ask, async (open) => {
     await open.tx.materialFile.deleteMany({ where: { version: { materialId: ask.materialId, number: version } } })
     await revise(open)
@@ -86,18 +86,18 @@ export const removeFile = (actor: Actor, { version, ...ask }: z.output<typeof of
   })
 
 /** Begins the next version. What was printed or handed out has to be printed again, and its holders then hold an earlier version. */
-export async function addVersion(actor: Actor, ask: z.output<typeof newVersionAsk>): Promise<Outcome<null>> {
-  const upload = ask.file && (await readUpload(actor, ask, ask.file))
+export async function addVersion(actor: Actor, input: z.output<typeof newVersionInput>): Promise<Outcome<null>> {
+  const upload = input.file && (await readUpload(actor, input, input.file))
   if (upload && !upload.ok) return upload
-  return withMaterial(actor, ask, async (open) => {
+  return withMaterial(actor, input, async (open) => {
     const { material } = open
-    const mark = markInName(ask.note)
+    const mark = markInName(input.note)
     if (material.secrecy === "secret") return refuse({ code: "secret_has_no_words" })
     if (mark) return refuse({ code: "words_marked_secret", mark, input: "note" })
     if (material.version >= MATERIAL_LIMITS.versions)
       return refuse({ code: "too_many_records", most: MATERIAL_LIMITS.versions })
     const version = material.version + 1
-    const versionId = await writeVersion(open, { note: ask.note }, version)
+    const versionId = await writeVersion(open, { note: input.note }, version)
     await revise(open, { version, state: hasReached(material, "final") ? "final" : material.state })
     await auditMaterial(open, "material.new_version", { version })
     return upload ? writeFile(open, versionId, upload.value) : accept(null)
@@ -105,8 +105,8 @@ export async function addVersion(actor: Actor, ask: z.output<typeof newVersionAs
 }
 
 /** Takes the newest version back, so that the one before it holds again. Refuses version_in_print. */
-export const withdrawVersion = (actor: Actor, ask: z.output<typeof ofVersionAsk>) =>
-  withMaterial(actor, ask, async (open) => {
+export const withdrawVersion = (actor: Actor, input: z.output<typeof ofVersionInput>) =>
+  withMaterial(actor, input, async (open) => {
     const { tx, material } = open
     if (material.version === 1 || hasReached(material, "printed")) return refuse({ code: "version_in_print" })
     const version = material.version - 1

@@ -3,7 +3,7 @@ import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { shiftsOf } from "@/lib/day/duty/queries"
 import { dutyNow } from "@/lib/day/duty/rules/on-duty"
 import { DUTY_ROLES } from "@/lib/day/duty/schema"
@@ -23,7 +23,7 @@ import { chairOfSheet, roomOfMeeting, shownSteps } from "../rules/fields"
 import { followersOf } from "../rules/followers"
 import type { LiveNews, LiveSheet, RunPress } from "../schema"
 import { runPress } from "../schema"
-import { sheetWithGround } from "./sheets"
+import { sheetWithContext } from "./sheets"
 /** The marks of a meeting since its last rehearsal, and the number of the newest. Callers check permissions. */
 export async function marksOf(meetingId: string, tx: Tx = db()): Promise<{ turn: number; marks: RunPress[] }> {
   const rows = await tx.$queryRaw<Prisma.RunMarkModel[]>`
@@ -50,10 +50,10 @@ function asPublished(meetings: readonly MeetingPlan[], plan: PlanSnapshot | unde
 
 async function readLive({ eventId, meetingId }: MeetingInEvent, now: Date) {
   const event = (await eventFor(THE_PROGRAM, eventId, db()))?.event
-  const found = event && (await sheetWithGround(event, meetingId))
-  const meeting = found && scheduledOf(found.ground.plan.meetings).find(({ id }) => id === meetingId)
+  const found = event && (await sheetWithContext(event, meetingId))
+  const meeting = found && scheduledOf(found.context.plan.meetings).find(({ id }) => id === meetingId)
   if (!event || !found?.sheet || !meeting) return null
-  const { sheet: stored, ground, unpublished } = found
+  const { sheet: stored, context, unpublished } = found
   const [shifts, owners] = await Promise.all([
     shiftsOf(event),
     db().task.groupBy({
@@ -70,12 +70,12 @@ async function readLive({ eventId, meetingId }: MeetingInEvent, now: Date) {
     ...pick(meeting, ["title", "from", "to"]),
     unpublished,
     zone: event.zone,
-    room: roomOfMeeting(ground, meeting)?.name ?? "",
-    chair: chairOfSheet(stored, ground)?.name ?? "",
-    steps: shownSteps(stored, ground),
+    room: roomOfMeeting(context, meeting)?.name ?? "",
+    chair: chairOfSheet(stored, context)?.name ?? "",
+    steps: shownSteps(stored, context),
     followers: followersOf(
       meeting,
-      { ...ground.plan, meetings: asPublished(ground.plan.meetings, found.published) },
+      { ...context.plan, meetings: asPublished(context.plan.meetings, found.published) },
       stored.waiting,
       owners,
       found.buses,
@@ -84,11 +84,11 @@ async function readLive({ eventId, meetingId }: MeetingInEvent, now: Date) {
       .map(({ post, personId, awaited }) => ({
         post,
         awaited,
-        name: listedAs(ground.plan.participants, personId)?.name ?? "",
+        name: listedAs(context.plan.participants, personId)?.name ?? "",
       }))
       .filter(({ name }) => name !== ""),
   }
-  const staff = ground.plan.participants.flatMap(({ id, category }) => (category === "STAFF" ? id : []))
+  const staff = context.plan.participants.flatMap(({ id, category }) => (category === "STAFF" ? id : []))
   const readers = new Set([
     ...staff,
     ...shifts.map(({ holderId }) => holderId),
@@ -104,8 +104,8 @@ const FRESH = 60_000
 const kept = new Recent<{ state: string; at: number; live: ReturnType<typeof readLive> }>(48)
 
 /** A meeting's sheet for those who follow it, read once for all. Null without a sheet or a time. Callers check permissions. */
-export async function liveSheetOf(ask: MeetingInEvent, now: Date) {
-  const { eventId, meetingId } = ask
+export async function liveSheetOf(input: MeetingInEvent, now: Date) {
+  const { eventId, meetingId } = input
   const [row] = await db().$queryRaw<{ state: string; turn: number }[]>`
     ${PREPARED} SELECT concat_ws(' ', e."draftRevision", s.revision, (SELECT max(number) FROM "PlanVersion" WHERE "eventId" = e.id),
       (SELECT max("takenAt") FROM "DutyShift" WHERE "eventId" = e.id),
@@ -118,7 +118,7 @@ export async function liveSheetOf(ask: MeetingInEvent, now: Date) {
   if (!row) return null
   let known = kept.get(meetingId)
   if (known?.state !== row.state || Math.abs(now.getTime() - known.at) >= FRESH) {
-    known = kept.set(meetingId, { state: row.state, at: now.getTime(), live: readLive(ask, now) })
+    known = kept.set(meetingId, { state: row.state, at: now.getTime(), live: readLive(input, now) })
     known.live.catch(() => kept.delete(meetingId))
   }
   const live = await known.live
@@ -131,14 +131,14 @@ export async function liveSheetOf(ask: MeetingInEvent, now: Date) {
  */
 export async function liveNews(
   actor: Actor,
-  ask: MeetingInEvent,
+  input: MeetingInEvent,
   has: URLSearchParams = new URLSearchParams(),
 ): Promise<LiveNews | null> {
   const live =
-    (actor.kind === "delegate" || (await eventFor(actor, ask.eventId))) && (await liveSheetOf(ask, clock.now()))
+    (actor.kind === "delegate" || (await eventFor(actor, input.eventId))) && (await liveSheetOf(input, clock.now()))
   if (!live || (actor.kind === "delegate" && !live.readers.has(actor.participationId))) return null
   const { stamp, turn, sheet } = live
-  const marks = has.get("turn") === String(turn) ? { turn } : await marksOf(ask.meetingId)
-  const state = await stateOfMeeting(ask.meetingId)
+  const marks = has.get("turn") === String(turn) ? { turn } : await marksOf(input.meetingId)
+  const state = await stateOfMeeting(input.meetingId)
   return { ...marks, state, stamp, sheet: has.get("stamp") === stamp ? undefined : sheet, now: clock.now().getTime() }
 }

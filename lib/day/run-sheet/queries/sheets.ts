@@ -3,7 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { headCountsOf, registerWords } from "@/lib/day/attendance/queries/book"
 import { scriptSentence } from "@/lib/day/attendance/rules/papers"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { spokenVotingOf } from "@/lib/day/votes/queries"
 import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -30,14 +30,14 @@ export const runSheetsOf = async (eventId: string, tx: Tx = db(), only?: string)
 const AS_PUBLISHED = ["title", "roomId", "cancelled", "agenda"] as const
 
 /** A meeting's sheet, if it has one, and what that refers to. Null when the event has no such meeting. Callers check permissions. */
-export async function sheetWithGround(event: EventHead, meetingId: string, tx: Tx = db()) {
-  const ask = { eventId: event.id, meetingId }
+export async function sheetWithContext(event: EventHead, meetingId: string, tx: Tx = db()) {
+  const input = { eventId: event.id, meetingId }
   const [{ plan }, [sheet], counts, latest, voting] = await Promise.all([
     judgedFindings(event, tx),
     runSheetsOf(event.id, tx, meetingId),
-    headCountsOf(ask, tx),
+    headCountsOf(input, tx),
     latestPublished(tx, event.id),
-    spokenVotingOf(ask, tx),
+    spokenVotingOf(input, tx),
   ])
   const meeting = plan.meetings.find(({ id }) => id === meetingId)
   if (!meeting) return null
@@ -57,7 +57,7 @@ export async function sheetWithGround(event: EventHead, meetingId: string, tx: T
     unpublished,
     buses: await busesAfter(meetingId, tx),
     published: latest?.snapshot,
-    ground: {
+    context: {
       event,
       plan,
       meeting,
@@ -71,12 +71,12 @@ export async function sheetWithGround(event: EventHead, meetingId: string, tx: T
 /** The same for a user. Null when they may not see it. */
 export async function runSheetFor(actor: Actor, { eventId, meetingId }: MeetingInEvent) {
   const access = await eventFor(actor, eventId)
-  const found = access && mayReadTasks(actor) && (await sheetWithGround(access.event, meetingId))
+  const found = access && mayReadTasks(actor) && (await sheetWithContext(access.event, meetingId))
   return found
     ? {
         ...found,
         mayEditAgenda: mayEditArea(actor, access.membership, "meetings"),
-        edits: mayCallSteps(actor, access.membership),
+        mayEdit: mayCallSteps(actor, access.membership),
       }
     : null
 }

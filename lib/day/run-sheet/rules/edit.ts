@@ -9,7 +9,7 @@ import type { AwardLine, RunContent, RunStep, SheetEdit } from "../schema"
 import { awardLine, runStep } from "../schema"
 import type { ScriptTemplate } from "../schema/choices"
 import { isSaidElsewhere, templateForMeeting, usualSteps } from "./drafting"
-import type { SheetGround } from "./fields"
+import type { SheetContext } from "./fields"
 import { agendaKeys, rostrumMark } from "./fields"
 
 const made = (steps: readonly CustomStep[], item: string, makeId: () => string): RunStep[] =>
@@ -40,7 +40,7 @@ export const followsAgenda = (steps: readonly RunStep[], meeting: MeetingPlan): 
  * own moves with the item before it, and the steps of an item that has gone stay, with 0 minutes, which leaves them out. So
  * does a usual step, such as the anthem, that has become an item.
  */
-function afterAgenda(sheet: RunContent, { meeting, event }: SheetGround, makeId: () => string): RunStep[] {
+function afterAgenda(sheet: RunContent, { meeting, event }: SheetContext, makeId: () => string): RunStep[] {
   const keys = agendaKeys(meeting)
   const template = sheet.template ?? templateForMeeting(meeting, event.settings.attendance.body)
   const steps = sheet.steps.map((step) => (isSaidElsewhere(step, step.item, keys) ? { ...step, minutes: 0 } : step))
@@ -85,30 +85,30 @@ function readAwards(text: string): Outcome<AwardLine[]> {
 /** What an edit changes of a sheet. Refusals: changed_meanwhile, award_line_wrong. */
 export function sheetChange(
   sheet: RunContent,
-  ask: SheetEdit,
-  ground: SheetGround,
+  input: SheetEdit,
+  context: SheetContext,
   makeId: () => string,
 ): Outcome<Partial<RunContent>> {
-  if (ask.edit === "people")
-    return accept({ chairId: ask.chairId, crew: ask.crew.filter(({ personId, backupId }) => personId || backupId) })
-  if (ask.edit === "waiting") return accept({ waiting: ask.waiting.filter(({ title }) => title !== "") })
-  if (ask.edit === "follow")
-    return accept({ steps: afterAgenda(sheet, ground, makeId), rostrumSeen: rostrumMark(ground) })
-  if (ask.edit === "awards") {
-    const awards = readAwards(ask.lines)
+  if (input.edit === "people")
+    return accept({ chairId: input.chairId, crew: input.crew.filter(({ personId, backupId }) => personId || backupId) })
+  if (input.edit === "waiting") return accept({ waiting: input.waiting.filter(({ title }) => title !== "") })
+  if (input.edit === "follow")
+    return accept({ steps: afterAgenda(sheet, context, makeId), rostrumSeen: rostrumMark(context) })
+  if (input.edit === "awards") {
+    const awards = readAwards(input.lines)
     return awards.ok ? accept({ awards: awards.value }) : awards
   }
-  const before = sheet.steps.find(({ id }) => id === ask.stepId)
+  const before = sheet.steps.find(({ id }) => id === input.stepId)
   const steps = sheet.steps.filter((step) => step !== before)
-  const at = steps.findIndex(({ id }) => id === ask.afterId) + 1
-  if ((ask.stepId && !before) || (ask.afterId && at === 0)) return refuse({ code: "changed_meanwhile" })
-  if (!ask.remove)
+  const at = steps.findIndex(({ id }) => id === input.afterId) + 1
+  if ((input.stepId && !before) || (input.afterId && at === 0)) return refuse({ code: "changed_meanwhile" })
+  if (!input.remove)
     steps.splice(at, 0, {
-      ...ask.step,
+      ...input.step,
       id: before?.id ?? makeId(),
       item: before?.item ?? "",
       leastMinutes: before?.leastMinutes,
-      cues: ask.step.cues.filter(({ text }) => text !== ""),
+      cues: input.step.cues.filter(({ text }) => text !== ""),
     })
   return accept({ steps })
 }

@@ -26,7 +26,7 @@ import { calledAs, chairCalledAs, isOfficeOnly, onlyHolderOf } from "./calling"
 import { VOTING_FIELDS } from "./voting-fields"
 
 /** What a sheet refers to. `counted`: the figures of the head count, once there is one. The checks read neither that nor `voting`. */
-export type SheetGround = PlanPart &
+export type SheetContext = PlanPart &
   SaidPart &
   EventPart & {
     readonly meeting: MeetingPlan
@@ -43,7 +43,7 @@ export const agendaKeys = ({ agenda }: MeetingPlan): string[] =>
   })
 
 /** Who chairs: whoever the sheet names, else the first by rank of the meeting's chairs who comes. */
-export function chairOfSheet({ chairId }: RunContent, { plan, meeting }: SheetGround): Participant | undefined {
+export function chairOfSheet({ chairId }: RunContent, { plan, meeting }: SheetContext): Participant | undefined {
   const ids = chairId
     ? [chairId]
     : comingTo(meeting, indexRoster(plan.participants), presenceOfPlain(plan.said ?? []), ["CHAIR"])
@@ -72,7 +72,7 @@ export function awardRounds(awards: readonly AwardLine[]): AwardLine[][] {
   return rounds
 }
 
-type Scene = SheetGround & {
+type Scene = SheetContext & {
   readonly sheet: RunContent
   readonly at: number
   readonly speakers: string
@@ -151,32 +151,32 @@ const MOST_FILLED = 100_000
 const NAME_MISSING = "报告人姓名"
 
 /** Somebody whom an agenda gives by name or by office, and the words in which they are called. */
-function speakerWritten(written: string, ground: SheetGround, subject: string) {
-  const named = onlyOneCalled(ground, written)
-  if (named) return { name: written, person: named, called: calledAs(named, ground, subject) }
+function speakerWritten(written: string, context: SheetContext, subject: string) {
+  const named = onlyOneCalled(context, written)
+  if (named) return { name: written, person: named, called: calledAs(named, context, subject) }
   if (!isOfficeOnly(written)) return { name: written, person: undefined, called: written }
-  const person = onlyHolderOf(ground.plan.participants, written)
+  const person = onlyHolderOf(context.plan.participants, written)
   return { name: person?.name ?? written, person, called: written + (person?.name ?? `【${NAME_MISSING}】`) }
 }
 
 /** The steps as they are read and run, with names, posts, ordinals and minutes as the plan has them now. */
-export function shownSteps(sheet: RunContent, ground: SheetGround): ShownStep[] {
-  const keys = agendaKeys(ground.meeting)
-  const chair = chairOfSheet(sheet, ground)
-  const person = (id: string | null) => listedAs(ground.plan.participants, id)
+export function shownSteps(sheet: RunContent, context: SheetContext): ShownStep[] {
+  const keys = agendaKeys(context.meeting)
+  const chair = chairOfSheet(sheet, context)
+  const person = (id: string | null) => listedAs(context.plan.participants, id)
   let filled = 0
   return sheet.steps.map((step) => {
     const at = keys.indexOf(step.item)
-    const item = ground.meeting.agenda[at]
+    const item = context.meeting.agenda[at]
     const named = person(step.whoId)
     const subject = item?.title ?? ""
     const speakers = named
-      ? [{ name: named.name, person: named, called: calledAs(named, ground, subject) }]
+      ? [{ name: named.name, person: named, called: calledAs(named, context, subject) }]
       : itemsOf(item?.speaker ?? "")
           .filter(Boolean)
-          .map((written) => speakerWritten(written, ground, subject))
+          .map((written) => speakerWritten(written, context, subject))
     const scene = {
-      ...ground,
+      ...context,
       sheet,
       at,
       speakers: enumerated(speakers.map(({ called }) => called)),
@@ -185,8 +185,8 @@ export function shownSteps(sheet: RunContent, ground: SheetGround): ShownStep[] 
     const open = new Set<string>()
     const valueFor = (name: string): string | undefined => {
       if (!name.startsWith("@")) return Object.hasOwn(FIELDS, name) ? FIELDS[name]?.(scene) : undefined
-      const meant = onlyOneCalled(ground, name.slice(1))
-      return meant && calledAs(meant, ground, subject)
+      const meant = onlyOneCalled(context, name.slice(1))
+      return meant && calledAs(meant, context, subject)
     }
     const fill = (text: string) =>
       text.replace(SCRIPT_FIELD, (_, name: string) => {
@@ -214,19 +214,19 @@ export function shownSteps(sheet: RunContent, ground: SheetGround): ShownStep[] 
 /** Whether the chair asks staff to do it: then it needs a name and something in the hand. */
 export const callsOnStaff = ({ script }: Pick<RunStep, "script">): boolean => script.includes("请工作人员")
 
-export const rostrumMark = ({ rostrum }: SheetGround): string => fingerprint(rostrum.map(({ name }) => name).join())
+export const rostrumMark = ({ rostrum }: SheetContext): string => fingerprint(rostrum.map(({ name }) => name).join())
 
 /** Identifies what stands on a paper, apart from the figures of the day. */
-export function paperMark(paper: RunPaper, sheet: RunContent, ground: SheetGround): string {
-  const steps = shownSteps(sheet, { ...ground, counted: undefined, voting: undefined }).filter(
+export function paperMark(paper: RunPaper, sheet: RunContent, context: SheetContext): string {
+  const steps = shownSteps(sheet, { ...context, counted: undefined, voting: undefined }).filter(
     ({ minutes }) => minutes > 0,
   )
-  const nameOf = (id: string | null) => listedAs(ground.plan.participants, id)?.name
+  const nameOf = (id: string | null) => listedAs(context.plan.participants, id)?.name
   const head = [
-    ground.meeting.title,
-    ground.meeting.from,
-    roomOfMeeting(ground, ground.meeting)?.name,
-    chairOfSheet(sheet, ground)?.name,
+    context.meeting.title,
+    context.meeting.from,
+    roomOfMeeting(context, context.meeting)?.name,
+    chairOfSheet(sheet, context)?.name,
   ]
   const printed = {
     script: [head, steps.map(({ title, script }) => [title, script])],

@@ -2,7 +2,7 @@ import type { Sentence } from "@/lib/kernel/sentence"
 import type { RunContent } from "../schema"
 import { isElectionItem } from "./drafting"
 import { followsAgenda } from "./edit"
-import { type SheetGround, shownSteps } from "./fields"
+import { type SheetContext, shownSteps } from "./fields"
 import { ballotsInOrder, roundsAt } from "./voting-fields"
 
 /** What keeps a script from being handed to the chair, and where it is mended. */
@@ -18,23 +18,23 @@ const gap = (key: string, mendedAt: ScriptGap["mendedAt"], values: Sentence["val
   values,
 })
 
-function electionGaps(ground: SheetGround): ScriptGap[] {
-  const rounds = roundsAt(ground)
-  const items = ground.meeting.agenda
+function electionGaps(context: SheetContext): ScriptGap[] {
+  const rounds = roundsAt(context)
+  const items = context.meeting.agenda
     .map(({ title }, at) => ({ title, at }))
     .filter(({ title }) => isElectionItem(title))
   return [
     ...(rounds.length > 0 && items.length === 0 ? [gap("electionNotOnAgenda", "agenda")] : []),
     ...items
-      .filter(({ at }) => ballotsInOrder({ ...ground, at }).length === 0)
+      .filter(({ at }) => ballotsInOrder({ ...context, at }).length === 0)
       .map(({ title }) => gap("noElection", "elections", { title })),
     ...rounds.filter(({ isDraft }) => isDraft).map(({ title }) => gap("electionDraft", "elections", { title })),
   ]
 }
 
 /** The gaps of a script. Figures of the day are none: they are blanks until they are known. */
-export function scriptGaps(sheet: RunContent, ground: SheetGround): ScriptGap[] {
-  const steps = shownSteps(sheet, ground).filter(({ minutes }) => minutes > 0)
+export function scriptGaps(sheet: RunContent, context: SheetContext): ScriptGap[] {
+  const steps = shownSteps(sheet, context).filter(({ minutes }) => minutes > 0)
   const lacksAgenda = steps.some(({ open }) => open.some((field) => AGENDA_FIELDS.includes(field)))
   const openFields = steps
     .map(({ id, title, open }) => ({ id, title, list: open.filter((field) => !AGENDA_FIELDS.includes(field)) }))
@@ -42,8 +42,8 @@ export function scriptGaps(sheet: RunContent, ground: SheetGround): ScriptGap[] 
     .map(({ id, title, list }) => ({ ...gap("open", "step", { title, fields: { list } }), stepId: id }))
   return [
     ...(lacksAgenda ? [gap("noAgenda", "agenda")] : []),
-    ...(followsAgenda(sheet.steps, ground.meeting) ? [] : [gap("behind", "follow")]),
+    ...(followsAgenda(sheet.steps, context.meeting) ? [] : [gap("behind", "follow")]),
     ...openFields,
-    ...electionGaps(ground),
+    ...electionGaps(context),
   ]
 }

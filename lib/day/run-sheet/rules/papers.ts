@@ -8,13 +8,13 @@ import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import type { RunContent, ShownStep } from "../schema"
 import type { RunPaper } from "../schema/choices"
 import { STAGE_NOTES } from "../schema/choices"
-import type { SheetGround } from "./fields"
+import type { SheetContext } from "./fields"
 import { awardRounds, chairOfSheet, roomOfMeeting, shownSteps } from "./fields"
 import { runClock } from "./run"
 /** The clock time of each step as planned, by id; "" for all while the meeting has no time. */
 export function plannedTimes(
   steps: readonly ShownStep[],
-  { meeting: { from }, event }: SheetGround,
+  { meeting: { from }, event }: SheetContext,
 ): Map<string, string> {
   const { coming } = runClock({ steps, from: from ?? 0, to: 0 }, [], 0)
   return new Map(
@@ -27,9 +27,14 @@ export const cueText = ({ name, text, before }: ShownStep["cues"][number], t: Sa
   t("cue", { name: name || t("nobody"), text, before })
 
 /** The blocks of the chair's script, of the control room's sheet, or of the order of awards with their certificates. */
-export function runPaperBlocks(paper: RunPaper, sheet: RunContent, ground: SheetGround, t: Say<"live">): ReportBlock[] {
-  const { meeting, event, plan } = ground
-  const steps = shownSteps(sheet, ground).filter(({ minutes }) => minutes > 0)
+export function runPaperBlocks(
+  paper: RunPaper,
+  sheet: RunContent,
+  context: SheetContext,
+  t: Say<"live">,
+): ReportBlock[] {
+  const { meeting, event, plan } = context
+  const steps = shownSteps(sheet, context).filter(({ minutes }) => minutes > 0)
   if (paper === "script")
     return steps.flatMap(({ title, script }): ReportBlock[] =>
       script === "" ? [] : [{ kind: "script", title, text: script }],
@@ -63,7 +68,7 @@ export function runPaperBlocks(paper: RunPaper, sheet: RunContent, ground: Sheet
     )
     return lines.length === 0 ? [] : [order, ...certificates]
   }
-  const times = plannedTimes(steps, ground)
+  const times = plannedTimes(steps, context)
   const nameOf = (id: string | null): string => listedAs(plan.participants, id)?.name ?? ""
   const table = reportTable(
     "",
@@ -103,12 +108,17 @@ export function runPaperBlocks(paper: RunPaper, sheet: RunContent, ground: Sheet
 }
 
 /** When and where the meeting is, and who chairs it. */
-export function sheetLead(sheet: RunContent | undefined, ground: SheetGround, t: Say<"live">, locale: Locale): string {
-  const { meeting, event } = ground
-  const name = sheet && chairOfSheet(sheet, ground)?.name
+export function sheetLead(
+  sheet: RunContent | undefined,
+  context: SheetContext,
+  t: Say<"live">,
+  locale: Locale,
+): string {
+  const { meeting, event } = context
+  const name = sheet && chairOfSheet(sheet, context)?.name
   return [
     meeting.from && dayAndTime(fromMinutes(meeting.from), event.zone, locale),
-    roomOfMeeting(ground, meeting)?.name,
+    roomOfMeeting(context, meeting)?.name,
     name && t("chairedBy", { name }),
   ]
     .filter(Boolean)

@@ -1,12 +1,12 @@
-import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { printRunSheet } from "./papers"
 
 /** The run sheet of each meeting that has one. */
-export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
-  const { actor, event, locale } = ask
+export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
+  const { actor, event, locale } = input
   const eventId = event.id
   const sheets = await db().runSheet.findMany({
     where: { meeting: { eventId, cancelledAt: null } },
@@ -19,7 +19,7 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
       kind: "preparation",
       title: wordsFor(locale, "archive")("named", { of: title, paper: wordsFor(locale, "live")("papers.sheet") }),
       day: startsAt ? dayOf(startsAt, event.zone) : undefined,
-      file: () => printRunSheet(actor, { eventId, meetingId: id, paper: "sheet", format: "pdf" }, ask),
+      file: () => printRunSheet(actor, { eventId, meetingId: id, paper: "sheet", format: "pdf" }, input),
     }),
   )
   return { papers, missing: [] }

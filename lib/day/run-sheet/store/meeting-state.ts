@@ -2,7 +2,7 @@ import type { MeetingStateAnswers } from "@/lib/core/contracts/meeting-state"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { newId } from "@/lib/platform/new-id"
 import { liveSheetOf, marksOf } from "../queries/live"
-import { sheetWithGround } from "../queries/sheets"
+import { sheetWithContext } from "../queries/sheets"
 import { shownSteps } from "../rules/fields"
 import { phaseOfRun } from "../rules/phase"
 import { FINISHED, NOT_BEGUN, runClock, runState, withPresses } from "../rules/run"
@@ -26,7 +26,7 @@ export const onStateChange: MeetingStateAnswers["onStateChange"] = async (change
   const { tx, actor, event, meeting, before, after, now } = change
   if (after.phase === "closed") return accept(null)
   const locked = await tx.$queryRaw<unknown[]>`SELECT 1 FROM "RunSheet" WHERE "meetingId" = ${meeting.id} FOR UPDATE`
-  const found = locked.length > 0 ? await sheetWithGround(event, meeting.id, tx) : null
+  const found = locked.length > 0 ? await sheetWithContext(event, meeting.id, tx) : null
   if (!found?.sheet) return accept(null)
   const { turn, marks } = await marksOf(meeting.id, tx)
   const { begun, currentId } = runState(marks)
@@ -43,7 +43,7 @@ export const onStateChange: MeetingStateAnswers["onStateChange"] = async (change
   if (after.phase === "reopened" && currentId === FINISHED) presses.push(press("back", currentId))
   if (before.phase === "inSession" && begun.length === 1) presses.push(press("back", currentId))
   else if (before.phase === "inSession" && runs) return refuse({ code: "meeting_under_way" })
-  const all = withPresses(shownSteps(found.sheet, found.ground), marks, presses)
+  const all = withPresses(shownSteps(found.sheet, found.context), marks, presses)
   await appendMarks(tx, actor, meeting.id, turn, all.slice(marks.length))
   return accept(null)
 }

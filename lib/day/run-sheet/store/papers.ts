@@ -13,7 +13,7 @@ import { peopleOfSheet } from "../rules/edit"
 import { paperMark, shownSteps } from "../rules/fields"
 import { scriptGaps } from "../rules/gaps"
 import { runPaperBlocks, sheetLead } from "../rules/papers"
-import type { runPaperAsk } from "../schema"
+import type { runPaperInput } from "../schema"
 
 /**
  * A paper of a run sheet, marked as a draft unless the meeting is published as it stands. A script with gaps is a draft too, and
@@ -21,29 +21,29 @@ import type { runPaperAsk } from "../schema"
  */
 export async function printRunSheet(
   actor: UserActor,
-  { paper, format, ...ask }: z.output<typeof runPaperAsk>,
+  { paper, format, ...ask }: z.output<typeof runPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const found = await runSheetFor(actor, ask)
   if (!found?.sheet) return refuse({ code: "nothing_to_print" })
-  const { sheet, ground } = found
+  const { sheet, context } = found
   const t = wordsFor(when.locale, "live")
-  const blocks = runPaperBlocks(paper, sheet, ground, t)
+  const blocks = runPaperBlocks(paper, sheet, context, t)
   if (blocks.length === 0) return refuse({ code: "nothing_to_print" })
-  const gaps = (paper === "script" ? scriptGaps(sheet, ground) : []).map((gap) => ({
+  const gaps = (paper === "script" ? scriptGaps(sheet, context) : []).map((gap) => ({
     kind: "text" as const,
-    text: sentenceText(wordsFor(when.locale, "runSheet"), gap, { locale: when.locale, zone: ground.event.zone }),
+    text: sentenceText(wordsFor(when.locale, "runSheet"), gap, { locale: when.locale, zone: context.event.zone }),
   }))
   const report = {
     blocks: [...gaps, ...blocks],
-    title: `${ground.meeting.title} ${t(`papers.${paper}`)}`,
-    subtitle: sheetLead(sheet, ground, t, when.locale),
+    title: `${context.meeting.title} ${t(`papers.${paper}`)}`,
+    subtitle: sheetLead(sheet, context, t, when.locale),
     landscape: paper === "sheet",
     mark: found.unpublished || gaps.length > 0 ? t("draft") : "",
   }
-  const people = [...new Set([...peopleOfSheet(sheet), ...shownSteps(sheet, ground).flatMap(({ whoIds }) => whoIds)])]
-  const mark = JSON.stringify({ [paper]: paperMark(paper, sheet, ground) })
+  const people = [...new Set([...peopleOfSheet(sheet), ...shownSteps(sheet, context).flatMap(({ whoIds }) => whoIds)])]
+  const mark = JSON.stringify({ [paper]: paperMark(paper, sheet, context) })
   const onceMade = () =>
     db().$executeRaw`UPDATE "RunSheet" SET printed = printed || ${mark}::jsonb WHERE "meetingId" = ${ask.meetingId}`
-  return handOutReport(actor, ground.event, { report, format, people, onceMade }, when)
+  return handOutReport(actor, context.event, { report, format, people, onceMade }, when)
 }

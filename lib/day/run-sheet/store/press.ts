@@ -5,7 +5,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { shiftsOf } from "@/lib/day/duty/queries"
 import { dutyPeople } from "@/lib/day/duty/rules/on-duty"
 import type { Actor } from "@/lib/kernel/actor"
@@ -65,13 +65,13 @@ type Pressing = MeetingInEvent & {
  */
 export async function takePresses(
   actor: Actor,
-  ask: Pressing,
+  input: Pressing,
   now: Date,
-  locksEvent = ask.presses.some(({ kind }) => kind === "told"),
+  locksEvent = input.presses.some(({ kind }) => kind === "told"),
 ): Promise<Outcome<{ toCall?: string[] }>> {
-  const { eventId, meetingId, presses } = ask
+  const { eventId, meetingId, presses } = input
   const access = await eventFor(actor, eventId)
-  const live = access && (await liveSheetOf(ask, now))
+  const live = access && (await liveSheetOf(input, now))
   if (!access || !live) return refuse({ code: "no_such_meeting" })
   if (!mayCallSteps(actor, access.membership)) return refuse({ code: "not_allowed" })
   const outcome = await inTransaction<Outcome<{ toCall?: string[] }>>(async (tx) => {
@@ -102,7 +102,7 @@ export async function takePresses(
     if (after) {
       const { title, from, to } = live.sheet
       const meeting = { id: meetingId, title, from, to }
-      const changed = await ask.applyState({ tx, actor, event: access.event, meeting, now, before, after })
+      const changed = await input.applyState({ tx, actor, event: access.event, meeting, now, before, after })
       if (!changed.ok) return changed
     }
     const subject = { kind: "meeting", id: meetingId, title: live.sheet.title }
@@ -115,5 +115,5 @@ export async function takePresses(
         : {},
     )
   })
-  return !outcome.ok && outcome.refusal.code === "changed_meanwhile" ? takePresses(actor, ask, now, true) : outcome
+  return !outcome.ok && outcome.refusal.code === "changed_meanwhile" ? takePresses(actor, input, now, true) : outcome
 }

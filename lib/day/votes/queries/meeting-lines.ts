@@ -1,11 +1,17 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 
 /** Votes and elections, at a meeting that can decide. */
-export async function meetingLines({ actor, event, membership, meeting, locale }: MeetingAsk): Promise<MeetingLine[]> {
+export async function meetingLines({
+  actor,
+  event,
+  membership,
+  meeting,
+  locale,
+}: MeetingInput): Promise<MeetingLine[]> {
   if (kindRules(meeting.kind).quorum === "none") return []
   const t = wordsFor(locale, "votes.onPage")
   const ofMeeting = { eventId: event.id, meetingId: meeting.id }

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import { meetingInEvent } from "@/lib/day/attendance/schema/asks"
 import type { HeadFigures } from "@/lib/day/attendance/schema/head-count"
+import { meetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import type { BoxCount } from "./count"
 import { voteCount } from "./vote"
 
@@ -91,26 +91,26 @@ export type ElectionSetup = z.output<typeof electionSetup>
 export const oneElection = meetingInEvent.extend({ electionId: idInput })
 export type OneElection = z.output<typeof oneElection>
 
-export const saveElectionAsk = meetingInEvent.extend({
+export const saveElectionInput = meetingInEvent.extend({
   electionId: idInput.nullable(),
   title: z.string().trim().min(1).max(100),
   colour: z.enum(BALLOT_COLOURS),
   setup: electionSetup.omit({ received: true, returned: true, rehearsed: true }),
 })
-export const issueAsk = oneElection.extend({
+export const issueInput = oneElection.extend({
   issued: voteCount,
   received: voteCount.optional(),
   headCountId: z.string().max(64).default(""),
 })
 /** `returned`: the ballots found in each box, in the order of the boxes. */
-export const returnAsk = oneElection.extend({ returned: z.array(voteCount).max(40) })
+export const returnInput = oneElection.extend({ returned: z.array(voteCount).max(40) })
 /** `inMeetingId`: the meeting in which the next round is held, if it is another. */
-export const followAsk = oneElection.extend({ inMeetingId: idInput.optional() })
-export const annulElectionAsk = oneElection.extend({ reason: z.string().trim().min(2).max(200) })
-export const boxAsk = oneElection.extend({ boxId: z.string().max(4) })
+export const followInput = oneElection.extend({ inMeetingId: idInput.optional() })
+export const annulElectionInput = oneElection.extend({ reason: z.string().trim().min(2).max(200) })
+export const boxInput = oneElection.extend({ boxId: z.string().max(4) })
 
 /** A count sheet as it is typed: posts and candidates in the order of the ballot, write-ins as lines of a name and a number. */
-export const sheetAsk = boxAsk.extend({
+export const sheetInput = boxInput.extend({
   returned: voteCount,
   posts: z
     .array(
@@ -123,7 +123,7 @@ export const sheetAsk = boxAsk.extend({
     )
     .max(12),
 })
-export type TypedSheet = z.output<typeof sheetAsk>
+export type TypedSheet = z.output<typeof sheetInput>
 
 type KeptSheet = { readonly typistId: string; readonly typistName: string; readonly figures: BoxCount }
 export type KeptElection = {

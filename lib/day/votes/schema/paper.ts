@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { ELECTION_PAPERS } from "./election"
 
-export const votePaperAsk = z.object({
+export const votePaperInput = z.object({
   eventId: z.string(),
   meeting: z.string().default(""),
   paper: z.enum(["vote", ...ELECTION_PAPERS]),

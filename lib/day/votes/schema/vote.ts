@@ -1,12 +1,12 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 import { SHARES } from "@/lib/core/events/schema/shares"
-import { meetingInEvent } from "@/lib/day/attendance/schema/asks"
+import { meetingInEvent } from "@/lib/day/attendance/schema/inputs"
 
 export const VOTE_METHODS = ["hands", "device", "ballot"] as const
 export const voteCount = z.number().int().min(0).max(100_000)
 
-export const voteAsk = meetingInEvent.extend({
+export const voteInput = meetingInEvent.extend({
   title: z.string().trim().min(1).max(200),
   method: z.enum(VOTE_METHODS),
   share: z.enum(SHARES),
@@ -18,7 +18,7 @@ export const voteAsk = meetingInEvent.extend({
   /** Present, but without a valid vote: 未按表决器, 无效票. */
   notVoting: voteCount.default(0),
 })
-export const voteFigures = voteAsk.pick({
+export const voteFigures = voteInput.pick({
   title: true,
   method: true,
   share: true,
@@ -29,4 +29,4 @@ export const voteFigures = voteAsk.pick({
 })
 export type VoteFigures = z.output<typeof voteFigures>
 
-export const annulVoteAsk = meetingInEvent.extend({ voteId: idInput, reason: z.string().trim().min(2).max(200) })
+export const annulVoteInput = meetingInEvent.extend({ voteId: idInput, reason: z.string().trim().min(2).max(200) })

@@ -1,4 +1,4 @@
-import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -14,8 +14,8 @@ const OF_ELECTION = [
 ] as const
 
 /** The result of each vote and election that stands, and the tellers' papers. An election that was never announced is missing. */
-export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
-  const { actor, event, locale } = ask
+export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
+  const { actor, event, locale } = input
   const eventId = event.id
   const t = wordsFor(locale, "archive")
   const names = wordsFor(locale, "votes")
@@ -40,7 +40,7 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
       kind: "result",
       title: t("named", { of: title, paper: names("paper.vote") }),
       day: dayOf(at, event.zone),
-      file: () => printVoting(actor, { eventId, meeting, paper: "vote", id }, ask),
+      file: () => printVoting(actor, { eventId, meeting, paper: "vote", id }, input),
     }),
   )
   const ofElections = elections
@@ -52,7 +52,7 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
           kind,
           title: `${titles.get(id) ?? title} · ${names(`paper.${paper}`)}`,
           day: counted ? dayOf(counted.at, event.zone) : undefined,
-          file: () => printVoting(actor, { eventId, meeting, paper, id }, ask),
+          file: () => printVoting(actor, { eventId, meeting, paper, id }, input),
         }),
       ),
     )

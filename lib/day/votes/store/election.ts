@@ -21,13 +21,13 @@ import { rehearsedRounds } from "../rules/rehearsal"
 import { nextTitle } from "../rules/sentences"
 import { checkIssue, mayVote } from "../rules/vote"
 import {
-  type annulElectionAsk,
-  type boxAsk,
+  type annulElectionInput,
+  type boxInput,
   type ElectionSetup,
-  type followAsk,
-  type issueAsk,
-  type returnAsk,
-  type saveElectionAsk,
+  type followInput,
+  type issueInput,
+  type returnInput,
+  type saveElectionInput,
   type TypedSheet,
   USUAL_RULES,
 } from "../schema/election"
@@ -72,7 +72,7 @@ async function headsNow({ roll, tx }: OpenRegister): Promise<HeadFigures> {
  */
 export const saveElection = (
   actor: Actor,
-  { electionId: id, title, colour, setup: given, ...ask }: z.output<typeof saveElectionAsk>,
+  { electionId: id, title, colour, setup: given, ...ask }: z.output<typeof saveElectionInput>,
   now: Date,
 ) =>
   inRegister(actor, ask, now, async (open) => {
@@ -110,7 +110,7 @@ export const approveElection = electionStep(
  * Ballots are issued: as many as members are in the room. Refuses meeting_closed, quorum_not_met, tellers_not_present,
  * issued_not_present, issued_exceeds_received, election_has_problems.
  */
-export const issueBallots = electionStep<z.output<typeof issueAsk>>(
+export const issueBallots = electionStep<z.output<typeof issueInput>>(
   { action: "election.issue", from: ["approved"], to: "issued" },
   async (open, { issued, received, headCountId }, actor, now) => {
     if (open.roll.endedAt !== null) return refuse({ code: "meeting_closed" })
@@ -131,14 +131,14 @@ export const issueBallots = electionStep<z.output<typeof issueAsk>>(
  * Keeps how many ballots the tellers found in each box before the count (选举法 art. 43). More than were issued are kept too: the
  * report then says that the round is void. Refuses no_such_entry, and returned_differs where a typed sheet says otherwise.
  */
-export const returnBallots = electionStep<z.output<typeof returnAsk>>(
+export const returnBallots = electionStep<z.output<typeof returnInput>>(
   { action: "election.return", from: ["issued"] },
-  async ({ tx, election }, ask) => {
-    const returned = readReturned(ask.returned, election)
+  async ({ tx, election }, input) => {
+    const returned = readReturned(input.returned, election)
     if (!returned.ok) return returned
     const setup = { ...election.setup, returned: returned.value }
     await tx.election.update({ where: { id: election.id }, data: { setup } })
-    return accept({ count: sumOf(ask.returned) })
+    return accept({ count: sumOf(input.returned) })
   },
 )
 
@@ -148,9 +148,9 @@ export const returnBallots = electionStep<z.output<typeof returnAsk>>(
  */
 export const typeSheet = electionStep<TypedSheet>(
   { action: "election.type", from: ["issued"], may: mayTypeSheets },
-  async ({ tx, election }, ask, actor) => {
-    const key = { electionId: election.id, boxId: ask.boxId, typistId: actorId(actor) }
-    const read = readTyping(ask, election, key.typistId)
+  async ({ tx, election }, input, actor) => {
+    const key = { electionId: election.id, boxId: input.boxId, typistId: actorId(actor) }
+    const read = readTyping(input, election, key.typistId)
     if (!read.ok) return read
     const figures = read.value
     await tx.countSheet.upsert({
@@ -158,12 +158,12 @@ export const typeSheet = electionStep<TypedSheet>(
       create: { ...key, typistName: actor.name, figures },
       update: { figures },
     })
-    return accept({ box: ask.boxId, _figures: JSON.stringify(figures) })
+    return accept({ box: input.boxId, _figures: JSON.stringify(figures) })
   },
 )
 
 /** Drops both typings of a box, which is counted again. They stay in the audit log. */
-export const recountBox = electionStep<z.output<typeof boxAsk>>(
+export const recountBox = electionStep<z.output<typeof boxInput>>(
   { action: "election.recount", from: ["issued"] },
   async ({ tx }, { electionId, boxId }) => {
     await tx.countSheet.deleteMany({ where: { electionId, boxId } })
@@ -187,7 +187,7 @@ export const announceElection = electionStep(
  * Declares a round void, with a reason. All of it stays readable. A confirmed one is void only as a rehearsal, together with its
  * other rounds; a binding round before them can then be followed again. Refuses election_moved_on.
  */
-export const annulElection = electionStep<z.output<typeof annulElectionAsk>>(
+export const annulElection = electionStep<z.output<typeof annulElectionInput>>(
   { action: "election.annul", from: ["draft", "approved", "issued", "announced"], to: "annulled" },
   async ({ tx, election }, { eventId, electionId: id, reason }) => {
     if (election.state !== "announced") {
@@ -214,7 +214,7 @@ export const annulElection = electionStep<z.output<typeof annulElectionAsk>>(
  * Prepares the next round for what is not settled, with the same rules, tellers and boxes, on paper of another colour. It is
  * held in this meeting or in a later one of the same body. Refuses election_moved_on, no_such_meeting.
  */
-export const followElection = electionStep<z.output<typeof followAsk>>(
+export const followElection = electionStep<z.output<typeof followInput>>(
   { action: "election.follow", from: ["announced", "annulled"] },
   async (open, { eventId, meetingId: current, inMeetingId: meetingId = current }, _, now) => {
     const { election, tx } = open

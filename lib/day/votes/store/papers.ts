@@ -24,9 +24,9 @@ import {
 import { roundTitle, type VoteWords } from "../rules/sentences"
 import { voteSentence } from "../rules/vote"
 import type { ElectionPaper, KeptElection } from "../schema/election"
-import type { votePaperAsk } from "../schema/paper"
+import type { votePaperInput } from "../schema/paper"
 
-type Ask = z.output<typeof votePaperAsk>
+type Ask = z.output<typeof votePaperInput>
 type Content = Omit<ReportPaper, "subtitle">
 
 function votePaper({ votes, roll }: Voting, id: string, { t, locale }: VoteWords): Content | null {
@@ -84,17 +84,17 @@ function electionPaper(voting: Voting, id: string, paper: ElectionPaper, words: 
 /** A paper of a vote or an election. A result is printed only when it adds up. Refusals: no_such_event, nothing_to_print. */
 export async function printVoting(
   actor: UserActor,
-  ask: Ask,
+  input: Ask,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const voting = await votingFor(actor, { eventId: ask.eventId, meetingId: ask.meeting }, when.now)
+  const voting = await votingFor(actor, { eventId: input.eventId, meetingId: input.meeting }, when.now)
   if (!voting) return refuse({ code: "no_such_event" })
   const { event, roll } = voting
   const words = { t: wordsFor(when.locale, "votes"), locale: when.locale }
   const content =
-    ask.paper === "vote" ? votePaper(voting, ask.id, words) : electionPaper(voting, ask.id, ask.paper, words)
+    input.paper === "vote" ? votePaper(voting, input.id, words) : electionPaper(voting, input.id, input.paper, words)
   if (!content) return refuse({ code: "nothing_to_print" })
-  const setup = voting.elections.find(({ id }) => id === ask.id)?.setup
+  const setup = voting.elections.find(({ id }) => id === input.id)?.setup
   const named = new Set(
     setup && [...setup.tellers, ...setup.counters, ...setup.posts.flatMap(({ candidates }) => candidates)],
   )

@@ -1,5 +1,5 @@
 import type { mayKeepRegister } from "@/lib/day/attendance/policy"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { inRegister, type OpenRegister } from "@/lib/day/attendance/store/open"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -12,7 +12,7 @@ import type { ElectionState, KeptElection, OneElection } from "../schema/electio
 type OpenRound<Round> = OpenRegister & { readonly election: Round; readonly all: readonly Round[] }
 /** Where rounds of ballots are kept, and how a step is refused that comes for none of them, or too late. */
 type Rounds<Round> = {
-  readonly read: (ask: MeetingInEvent, tx: Tx) => Promise<Round[]>
+  readonly read: (input: MeetingInEvent, tx: Tx) => Promise<Round[]>
   readonly setState: (tx: Tx, id: string, state: ElectionState) => Promise<unknown>
   readonly missing: Outcome<never>
   readonly movedOn: Outcome<never>
@@ -32,19 +32,19 @@ export const roundStep =
   <Round extends KeptElection>(rounds: Rounds<Round>) =>
   <Ask extends OneElection>(
     { action, from, to, may }: Step,
-    work: (open: OpenRound<Round>, ask: Ask, actor: Actor, now: Date) => Promise<Outcome<Prisma.InputJsonObject>>,
+    work: (open: OpenRound<Round>, input: Ask, actor: Actor, now: Date) => Promise<Outcome<Prisma.InputJsonObject>>,
   ) =>
-  (actor: Actor, ask: Ask, now: Date): Promise<Outcome<null>> =>
+  (actor: Actor, input: Ask, now: Date): Promise<Outcome<null>> =>
     inRegister(
       actor,
-      ask,
+      input,
       now,
       async (open) => {
-        const all = await rounds.read(ask, open.tx)
-        const election = all.find(({ id }) => id === ask.electionId)
+        const all = await rounds.read(input, open.tx)
+        const election = all.find(({ id }) => id === input.electionId)
         if (!election) return rounds.missing
         if (!from.includes(election.state)) return rounds.movedOn
-        const done = await work({ ...open, election, all }, ask, actor, now)
+        const done = await work({ ...open, election, all }, input, actor, now)
         if (!done.ok) return done
         if (to) await rounds.setState(open.tx, election.id, to)
         await open.audit(action, { title: election.title, ...done.value })

@@ -7,7 +7,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { checkVote } from "../rules/vote"
-import { type annulVoteAsk, type voteAsk, voteFigures } from "../schema/vote"
+import { type annulVoteInput, voteFigures, type voteInput } from "../schema/vote"
 
 /** The head count that was made for a vote of this meeting, or a new one for "". Undefined when there is no such count. */
 export async function countForVote(
@@ -22,13 +22,13 @@ export async function countForVote(
 }
 
 /** Keeps a vote with its head count. Refusals: no_such_entry, meeting_closed, and those of `checkVote` and `inRegister`. */
-export const recordVote = (actor: Actor, ask: z.output<typeof voteAsk>, now: Date) =>
-  inRegister(actor, ask, now, async (open) => {
+export const recordVote = (actor: Actor, input: z.output<typeof voteInput>, now: Date) =>
+  inRegister(actor, input, now, async (open) => {
     // A vote for which heads were counted in the meeting may be typed afterwards.
-    if (open.roll.endedAt !== null && ask.headCountId === "") return refuse({ code: "meeting_closed" })
-    const counted = await countForVote(open, actor, ask.headCountId, now)
+    if (open.roll.endedAt !== null && input.headCountId === "") return refuse({ code: "meeting_closed" })
+    const counted = await countForVote(open, actor, input.headCountId, now)
     if (!counted) return refuse({ code: "no_such_entry" })
-    const vote = voteFigures.parse(ask)
+    const vote = voteFigures.parse(input)
     const sound = checkVote(vote, counted.figures)
     if (!sound.ok) return sound
     await open.tx.vote.create({ data: { ...vote, headCountId: counted.id, at: now, byName: actor.name } })
@@ -37,7 +37,7 @@ export const recordVote = (actor: Actor, ask: z.output<typeof voteAsk>, now: Dat
   })
 
 /** Marks a vote as entered wrongly. It stays readable. Refuses no_such_entry, and as `inRegister`. */
-export const annulVote = (actor: Actor, { voteId: id, reason, ...ask }: z.output<typeof annulVoteAsk>, now: Date) =>
+export const annulVote = (actor: Actor, { voteId: id, reason, ...ask }: z.output<typeof annulVoteInput>, now: Date) =>
   inRegister(actor, ask, now, async ({ tx, audit }) => {
     const [vote] = await tx.vote.updateManyAndReturn({
       where: { id, annulledFor: "", headCount: ask },

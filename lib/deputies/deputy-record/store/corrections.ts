@@ -2,13 +2,13 @@ import type { z } from "zod"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
-import type { answerCorrectionAsk, oneLineAsk, strikeLineAsk } from "../schema/asks"
+import type { answerCorrectionInput, oneLineInput, strikeLineInput } from "../schema/inputs"
 import { inKeptRecord, tellDeputy } from "./open"
 
 /** Answers a deputy's request, or changes the answer, and tells them. Refusals: no_such_deputy, record_entry_changed, correction_needs_reason. */
 export async function answerCorrection(
   actor: Actor,
-  { correctionId: id, state, answer }: z.output<typeof answerCorrectionAsk>,
+  { correctionId: id, state, answer }: z.output<typeof answerCorrectionInput>,
   now: Date,
 ) {
   const owner = await db().deputyCorrection.findUnique({ where: { id }, select: { personId: true } })
@@ -28,7 +28,7 @@ export async function answerCorrection(
 }
 
 /** Strikes out a line that the record takes from elsewhere. Its source stays as it is. Refuses no_such_deputy. */
-export const strikeLine = (actor: Actor, { reason, ...line }: z.output<typeof strikeLineAsk>) =>
+export const strikeLine = (actor: Actor, { reason, ...line }: z.output<typeof strikeLineInput>) =>
   inKeptRecord(actor, line.personId, async ({ tx, audit }) => {
     const struck = { reason, byName: actor.name }
     await tx.deputyOmission.upsert({
@@ -40,7 +40,7 @@ export const strikeLine = (actor: Actor, { reason, ...line }: z.output<typeof st
     return accept(null)
   })
 
-export const restoreLine = (actor: Actor, line: z.output<typeof oneLineAsk>) =>
+export const restoreLine = (actor: Actor, line: z.output<typeof oneLineInput>) =>
   inKeptRecord(actor, line.personId, async ({ tx, audit }) => {
     const { count } = await tx.deputyOmission.deleteMany({ where: line })
     if (count > 0) await audit("record.restore", { _line: line.lineKey })

@@ -8,7 +8,13 @@ import { pick } from "@/lib/kernel/pick"
 import { db, inTransaction } from "@/lib/platform/db"
 import { mandatesWhere, sameActivity } from "../queries/deputies"
 import { entriesWhere } from "../queries/lines"
-import type { addEntriesAsk, changeEntryAsk, deleteEntryAsk, oneEntryAsk, returnEntryAsk } from "../schema/asks"
+import type {
+  addEntriesInput,
+  changeEntryInput,
+  deleteEntryInput,
+  oneEntryInput,
+  returnEntryInput,
+} from "../schema/inputs"
 import type { Entry } from "../schema/record"
 import { auditedEntry, checkDay, checkNotAhead, heldOn, inKeptRecord, type OpenRecord, tellDeputy } from "./open"
 
@@ -18,7 +24,7 @@ import { auditedEntry, checkDay, checkNotAhead, heldOn, inKeptRecord, type OpenR
  */
 export const addEntries = (
   actor: Actor,
-  { bodyId, personIds, delegations, ...fields }: z.output<typeof addEntriesAsk>,
+  { bodyId, personIds, delegations, ...fields }: z.output<typeof addEntriesInput>,
   now: Date,
 ) =>
   inTransaction<Outcome<{ count: number }>>(async (tx) => {
@@ -69,13 +75,16 @@ type OpenEntry = OpenRecord & {
 
 /** A step of the office on one entry, as its page showed it. Refusals: no_such_deputy, record_entry_changed. */
 const onEntry =
-  <Ask extends z.output<typeof oneEntryAsk>>(work: (open: OpenEntry, ask: Ask) => Promise<Outcome<null>>) =>
-  async (actor: Actor, ask: Ask, now: Date): Promise<Outcome<null>> => {
-    const owner = await db().deputyEntry.findUnique({ where: { id: ask.entryId }, select: { personId: true } })
+  <Ask extends z.output<typeof oneEntryInput>>(work: (open: OpenEntry, input: Ask) => Promise<Outcome<null>>) =>
+  async (actor: Actor, input: Ask, now: Date): Promise<Outcome<null>> => {
+    const owner = await db().deputyEntry.findUnique({ where: { id: input.entryId }, select: { personId: true } })
     return inKeptRecord(actor, owner?.personId ?? "", async (open) => {
-      const [entry] = await entriesWhere({ id: ask.entryId, personId: open.personId, revision: ask.revision }, open.tx)
+      const [entry] = await entriesWhere(
+        { id: input.entryId, personId: open.personId, revision: input.revision },
+        open.tx,
+      )
       const by = { decidedBy: actor.name, decidedAt: now }
-      return entry ? work({ ...open, actor, entry, by }, ask) : refuse({ code: "record_entry_changed" })
+      return entry ? work({ ...open, actor, entry, by }, input) : refuse({ code: "record_entry_changed" })
     })
   }
 
@@ -97,27 +106,27 @@ async function entriesMeant({ tx, actor, entry }: OpenEntry, forAll: boolean) {
  * Corrects an entry, which stays in its state. Another deputy's note changes only if it was the same. Refusals: record_day_ahead,
  * record_not_deputy, record_entry_twice.
  */
-export const changeEntry = onEntry<z.output<typeof changeEntryAsk>>(async (open, ask) => {
+export const changeEntry = onEntry<z.output<typeof changeEntryInput>>(async (open, input) => {
   const { tx, actor, entry, by } = open
-  const meant = await entriesMeant(open, ask.forAll)
+  const meant = await entriesMeant(open, input.forAll)
   const checked = await checkDay(
     tx,
     meant.map(({ personId, subject }) => ({ personId, name: subject.title })),
-    ask.day,
+    input.day,
     by.decidedAt,
   )
   if (!checked.ok) return checked
   const id = { in: meant.map((row) => row.id) }
-  const same = pick(ask, ["day", "kind", "title"])
+  const same = pick(input, ["day", "kind", "title"])
   const twins = { personId: { in: meant.map(({ personId }) => personId) }, ...same, NOT: { id } }
   if ((await tx.deputyEntry.count({ where: twins })) > 0) return refuse({ code: "record_entry_twice" })
-  await tx.deputyEntry.updateMany({ where: { id }, data: { ...same, withheld: ask.withheld, revision } })
-  await tx.deputyEntry.updateMany({ where: { id, note: entry.note }, data: { note: ask.note } })
+  await tx.deputyEntry.updateMany({ where: { id }, data: { ...same, withheld: input.withheld, revision } })
+  await tx.deputyEntry.updateMany({ where: { id, note: entry.note }, data: { note: input.note } })
   const audits = meant.map(({ subject, note }) => ({
     action: "record.update",
     subject,
     before: auditedEntry({ ...entry, note }),
-    after: auditedEntry(note === entry.note ? ask : { ...ask, note }),
+    after: auditedEntry(note === entry.note ? input : { ...input, note }),
   }))
   await writeAudits(tx, actor, audits)
   return accept(null)
@@ -130,7 +139,7 @@ export const confirmEntry = onEntry(async ({ tx, audit, entry, by }) => {
 })
 
 /** Gives an entry back to the deputy who reported it, also after it was confirmed. Refuses not_allowed for one of the office's own. */
-export const returnEntry = onEntry<z.output<typeof returnEntryAsk>>(async (open, { reason }) => {
+export const returnEntry = onEntry<z.output<typeof returnEntryInput>>(async (open, { reason }) => {
   const { entry, by } = open
   if (!entry.byDeputy) return refuse({ code: "not_allowed" })
   await open.tx.deputyEntry.update({ where: { id: entry.id }, data: { ...by, state: "returned", reason, revision } })
@@ -139,7 +148,7 @@ export const returnEntry = onEntry<z.output<typeof returnEntryAsk>>(async (open,
   return accept(null)
 })
 
-export const deleteEntry = onEntry<z.output<typeof deleteEntryAsk>>(async (open, { forAll }) => {
+export const deleteEntry = onEntry<z.output<typeof deleteEntryInput>>(async (open, { forAll }) => {
   const { tx, actor, entry } = open
   const meant = await entriesMeant(open, forAll)
   await tx.deputyEntry.deleteMany({ where: { id: { in: meant.map(({ id }) => id) } } })

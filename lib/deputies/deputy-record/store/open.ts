@@ -13,7 +13,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { keepsRecordOf, mandatesWhere } from "../queries/deputies"
 import type { RecordWords } from "../rules/words"
-import type { EntryFields } from "../schema/asks"
+import type { EntryFields } from "../schema/inputs"
 
 export type OpenRecord = {
   readonly tx: Tx

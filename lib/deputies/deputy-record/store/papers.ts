@@ -8,12 +8,12 @@ import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/pr
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { recordsFor } from "../queries/records"
 import { publicBlocks, sheetBlocks, tableBlocks } from "../rules/papers"
-import type { recordPaperAsk } from "../schema/asks"
+import type { recordPaperInput } from "../schema/inputs"
 
 /** A paper of the records as they are at this moment. Refusals: not_allowed, nothing_to_print, no_such_format. */
 export async function printRecords(
   actor: Actor,
-  { paper, person, format, ...view }: z.output<typeof recordPaperAsk>,
+  { paper, person, format, ...view }: z.output<typeof recordPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const records = await recordsFor(actor, view, when.now, person)

@@ -6,11 +6,11 @@ import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import type { pointsAsk } from "../schema/asks"
+import type { pointsInput } from "../schema/inputs"
 import { FIGURES } from "../schema/record"
 
 /** Sets a congress's table of points from a year on. An empty one switches points off. Refuses as `lockBody`. */
-export const savePoints = (actor: Actor, { points, ...key }: z.output<typeof pointsAsk>) =>
+export const savePoints = (actor: Actor, { points, ...key }: z.output<typeof pointsInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const body = await lockBody(tx, actor, key.bodyId, "run")
     if (!body.ok) return body

@@ -1,4 +1,4 @@
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { votingFor } from "@/lib/day/votes/queries"
 import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
 import type { Actor } from "@/lib/kernel/actor"
@@ -7,11 +7,11 @@ import { pollsWhere } from "./polls"
 import { earlierProjects, projectsOf, ratingsOf } from "./projects"
 
 /** The polls of a meeting, with what their forms offer. `unrated`: earlier projects that no rating of this event has. Null as for `votingFor`. */
-export async function pollingFor(actor: Actor, ask: MeetingInEvent, now: Date) {
-  const voting = await votingFor(actor, ask, now)
+export async function pollingFor(actor: Actor, input: MeetingInEvent, now: Date) {
+  const voting = await votingFor(actor, input, now)
   if (!voting) return null
-  const ofEvent = await pollsWhere({ eventId: ask.eventId })
-  const polls = ofEvent.filter(({ meetingId }) => meetingId === ask.meetingId)
+  const ofEvent = await pollsWhere({ eventId: input.eventId })
+  const polls = ofEvent.filter(({ meetingId }) => meetingId === input.meetingId)
   const [earlier, projects, ratings, supervisors] = await Promise.all([
     earlierProjects(actor, voting.event),
     projectsOf(polls),

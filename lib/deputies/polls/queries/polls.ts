@@ -1,6 +1,6 @@
 import { z } from "zod"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
 import { headCountFormat } from "@/lib/day/attendance/schema/head-count"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { BALLOT_COLOURS, ELECTION_STATES } from "@/lib/day/votes/schema/election"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Locale } from "@/lib/kernel/locale"

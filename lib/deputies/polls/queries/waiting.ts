@@ -1,4 +1,4 @@
-import type { Waiting, WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { idsWhere } from "@/lib/core/events/queries/current"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -12,7 +12,7 @@ import { projectsOf } from "./projects"
 type Matter = Pick<WaitingItem, "code" | "id" | "due" | "sentence" | "href" | "button" | "eventId">
 
 /** Polls that are being counted, and those whose chosen projects have no follow-up items. */
-async function ownPolls(eventIds: string[], { now, locale }: WaitingAsk): Promise<Matter[]> {
+async function ownPolls(eventIds: string[], { now, locale }: WaitingInput): Promise<Matter[]> {
   const t = wordsFor(locale, "polls.toDo")
   const polls = await pollsWhere({
     eventId: { in: eventIds },
@@ -44,7 +44,7 @@ async function ownPolls(eventIds: string[], { now, locale }: WaitingAsk): Promis
 }
 
 /** Published sessions without a rating, although the session before them chose projects. */
-async function ratingsToPrepare(eventIds: string[], { now, zone, locale, events }: WaitingAsk): Promise<Matter[]> {
+async function ratingsToPrepare(eventIds: string[], { now, zone, locale, events }: WaitingInput): Promise<Matter[]> {
   const t = wordsFor(locale, "polls.toDo")
   const rows = await db().$queryRaw<{ id: string; earlier: string }[]>`
     SELECT e.id, earlier."shortTitle" AS earlier FROM "Event" e, LATERAL (
@@ -67,10 +67,10 @@ async function ratingsToPrepare(eventIds: string[], { now, zone, locale, events 
   }))
 }
 
-export const waiting: Waiting = async (ask) => {
-  const eventIds = idsWhere(ask.events, ({ membership }) => mayKeepRegister(ask.actor, membership))
+export const waiting: Waiting = async (input) => {
+  const eventIds = idsWhere(input.events, ({ membership }) => mayKeepRegister(input.actor, membership))
   if (eventIds.length === 0 || !(await db().poll.findFirst({ select: { id: true } }))) return []
-  const matters = await Promise.all([ownPolls(eventIds, ask), ratingsToPrepare(eventIds, ask)])
-  const kind = wordsFor(ask.locale, "polls.toDo")("kind")
+  const matters = await Promise.all([ownPolls(eventIds, input), ratingsToPrepare(eventIds, input)])
+  const kind = wordsFor(input.locale, "polls.toDo")("kind")
   return matters.flat().map((matter) => ({ ...matter, kind, detail: "", marks: "attendance" }))
 }

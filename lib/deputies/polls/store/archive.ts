@@ -1,4 +1,4 @@
-import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { pollsWhere, pollWords } from "../queries/polls"
 import { pollsAddress } from "../rules/address"
 import { paperName } from "../rules/papers"
@@ -6,7 +6,7 @@ import { pollTitle } from "../rules/sentences"
 import { printPoll } from "./papers"
 
 /** The result of each confirmed poll. One that was neither confirmed nor annulled is missing. */
-export async function archivePart({ actor, event, now, locale }: ArchiveAsk): Promise<ArchivePart> {
+export async function archivePart({ actor, event, now, locale }: ArchiveInput): Promise<ArchivePart> {
   const polls = (await pollsWhere({ eventId: event.id })).filter(({ state }) => state !== "annulled")
   const words = pollWords(locale)
   return {

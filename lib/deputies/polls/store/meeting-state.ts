@@ -4,11 +4,11 @@ import { pollsAddress } from "../rules/address"
 
 /** Polls of the meeting whose result is not confirmed. */
 export const stillOpen: MeetingStateAnswers["stillOpen"] = async ({ event, meeting }) => {
-  const ask = { eventId: event.id, meetingId: meeting.id }
+  const input = { eventId: event.id, meetingId: meeting.id }
   const polls = await db().poll.findMany({
-    where: { ...ask, state: { notIn: ["announced", "annulled"] } },
+    where: { ...input, state: { notIn: ["announced", "annulled"] } },
     select: { title: true, state: true },
     orderBy: { id: "asc" },
   })
-  return polls.map((values) => ({ path: pollsAddress(ask), sentence: { key: "stillOpen.poll", values } }))
+  return polls.map((values) => ({ path: pollsAddress(input), sentence: { key: "stillOpen.poll", values } }))
 }

@@ -10,12 +10,12 @@ import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/r
 import { pollsOf, pollWords } from "../queries/polls"
 import { paperName, papersOfPoll, pollBlocks } from "../rules/papers"
 import { pollTitle } from "../rules/sentences"
-import type { pollPaperAsk } from "../schema/asks"
+import type { pollPaperInput } from "../schema/inputs"
 
 /** A paper of a poll. A result is printed only when it adds up. Refusals: no_such_event, nothing_to_print. */
 export async function printPoll(
   actor: UserActor,
-  { eventId, meeting: meetingId, paper, id }: z.output<typeof pollPaperAsk>,
+  { eventId, meeting: meetingId, paper, id }: z.output<typeof pollPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const found = await rollFor(actor, { eventId, meetingId }, when.now)

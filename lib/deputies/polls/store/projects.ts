@@ -9,7 +9,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { projectsOf } from "../queries/projects"
 import { pollsAddress } from "../rules/address"
-import type { followProjectsAsk } from "../schema/asks"
+import type { followProjectsInput } from "../schema/inputs"
 import type { KeptPoll } from "../schema/poll"
 import { pollStep } from "./step"
 
@@ -17,7 +17,7 @@ import { pollStep } from "./step"
  * Opens a follow-up item for each chosen project that is ticked and has none. Of several units the first is responsible, and the
  * others help. Refusals: not_allowed, no_project_ticked, project_without_unit, and those of `openItemIn`.
  */
-export const followProjects = pollStep<z.output<typeof followProjectsAsk>>(
+export const followProjects = pollStep<z.output<typeof followProjectsInput>>(
   { action: "poll.hand_over", from: ["announced"] },
   async ({ tx, event, election: poll }, { supervisorId, deadline, projects }, actor, now) => {
     if (!mayKeepFollowUp(actor)) return refuse({ code: "not_allowed" })

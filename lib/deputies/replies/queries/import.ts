@@ -74,8 +74,8 @@ export async function plannedLedger(
 }
 
 /** What importing a ledger would do. Refusals: as `plannedLedger`. */
-export async function previewLedger(actor: Actor, ask: LedgerFile, now: Date): Promise<Outcome<LedgerPreview>> {
-  const planned = await plannedLedger(db(), actor, ask, now)
+export async function previewLedger(actor: Actor, input: LedgerFile, now: Date): Promise<Outcome<LedgerPreview>> {
+  const planned = await plannedLedger(db(), actor, input, now)
   if (!planned.ok) return planned
   const { plan, ...rest } = planned.value
   const { rows, digest, unknownUnits } = plan
@@ -83,5 +83,5 @@ export async function previewLedger(actor: Actor, ask: LedgerFile, now: Date): P
 }
 
 /** previewLedger for the way to the browser. */
-export const encodedLedgerPreview = async (...ask: Parameters<typeof previewLedger>) =>
-  encodeOutcome(await previewLedger(...ask))
+export const encodedLedgerPreview = async (...input: Parameters<typeof previewLedger>) =>
+  encodeOutcome(await previewLedger(...input))

@@ -1,14 +1,14 @@
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { pageOf } from "@/lib/core/directory/rules/paging"
-import type { Paged } from "@/lib/core/directory/schema/asks"
+import type { Paged } from "@/lib/core/directory/schema/inputs"
 import { folded } from "@/lib/core/names/rules/folded"
 import { atDesk, suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
 import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { isOverdue, isReplying, owesReply, stateOf, waitingRequest } from "../rules/state"
-import { HANDLING_VIEWS, type HandlingView, type HandlingViewName } from "../schema/asks"
 import type { Handling } from "../schema/handling"
+import { HANDLING_VIEWS, type HandlingView, type HandlingViewName } from "../schema/inputs"
 import { handlingsOfYear, handlingsWhere } from "./handlings"
 
 /** What every page of the handling needs. */
@@ -64,11 +64,11 @@ export type HandlingList = Omit<HandlingYear, "handlings"> &
   Paged<Handling> & { counts: { view: HandlingViewName; count: number }[]; closable: number }
 
 /** One page of a year's ledger. Null for those who do not work at the desk. */
-export async function handlingList(actor: Actor, ask: HandlingView, now: Date): Promise<HandlingList | null> {
-  const found = await yearAtDesk(actor, ask.year, now)
+export async function handlingList(actor: Actor, input: HandlingView, now: Date): Promise<HandlingList | null> {
+  const found = await yearAtDesk(actor, input.year, now)
   if (!found) return null
   const { handlings, ...context } = found
-  const wanted = folded(ask.q)
+  const wanted = folded(input.q)
   const ofYear = handlings.filter(({ item }) => item.year === context.year)
   const matching = ofYear.filter(({ item, unitName }) =>
     [item.number, item.title, item.subject, unitName, ...item.signers.map(({ name }) => name)].some((text) =>
@@ -76,8 +76,8 @@ export async function handlingList(actor: Actor, ask: HandlingView, now: Date): 
     ),
   )
   const inView = (view: HandlingViewName): Handling[] => matching.filter((row) => IN_VIEW[view](row, context.today))
-  const rows = inView(ask.view)
-  const { skip, take, ...paging } = pageOf(rows.length, ask.page)
+  const rows = inView(input.view)
+  const { skip, take, ...paging } = pageOf(rows.length, input.page)
   return {
     ...context,
     ...paging,

@@ -1,6 +1,6 @@
 import { deskUserIds } from "@/lib/deputies/suggestions/queries/desk"
 import { CAN_SUPERVISE, wholeItem } from "@/lib/follow-up/follow-up/queries/items"
-import { ITEM_LIMITS, type ItemDraft, type MoveDraft } from "@/lib/follow-up/follow-up/schema/asks"
+import { ITEM_LIMITS, type ItemDraft, type MoveDraft } from "@/lib/follow-up/follow-up/schema/inputs"
 import { type Counting, isAtWork, isStillOpen, type WholeItem } from "@/lib/follow-up/follow-up/schema/item"
 import { appendStep, latest, openBooks } from "@/lib/follow-up/follow-up/store/books"
 import { openItemIn } from "@/lib/follow-up/follow-up/store/open-item"

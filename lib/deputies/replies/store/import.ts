@@ -105,13 +105,13 @@ async function enterReplies({ tx, actor }: HandlingWrite, additions: Additions, 
  * Imports what the preview showed. Whatever is still owed becomes a follow-up item under the importing user. Refusals: as
  * `plannedLedger`, import_changed_meanwhile, nothing_to_import.
  */
-export const importLedger = (actor: Actor, ask: LedgerFile & { digest: string }, now: Date) =>
+export const importLedger = (actor: Actor, input: LedgerFile & { digest: string }, now: Date) =>
   inTransaction<Outcome<LedgerImported>>(async (tx) => {
     const write = await beginWrite(tx, actor, now)
-    const planned = await plannedLedger(tx, actor, ask, now)
+    const planned = await plannedLedger(tx, actor, input, now)
     if (!planned.ok) return planned
     const { rows, creates, additions, digest } = planned.value.plan
-    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     if (creates.length + additions.length === 0) return refuse({ code: "nothing_to_import" })
     const { ownDays } = await openBooks(tx, actor, now)
     const made = await enterNew(write, creates)
@@ -132,7 +132,7 @@ export const importLedger = (actor: Actor, ask: LedgerFile & { digest: string },
       unchanged: count("unchanged"),
       errors: count("error"),
     }
-    const subject = { kind: "suggestion", id: DESK_ID, title: ask.file.name }
+    const subject = { kind: "suggestion", id: DESK_ID, title: input.file.name }
     await writeAudit(tx, actor, { action: "replies.import", subject, after: done })
     return accept({ ...done, year: handlings[0]?.item.year ?? null })
   })

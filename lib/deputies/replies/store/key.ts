@@ -7,14 +7,14 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { handlingsWhere } from "../queries/handlings"
 import { closableBy } from "../queries/pages"
-import type { keyAsk } from "../schema/asks"
+import type { keyInput } from "../schema/inputs"
 import { auditHandling, beginWrite, onHandling } from "./open"
 import { tellAbout } from "./tell"
 
 /** Makes an item a key suggestion under a leader, who is told, or an ordinary one again. Refusals: no_such_person, key_leader_dead. */
 export const setKeyLeader = (
   actor: Actor,
-  { assignmentId, leaderIds: [leaderId] }: z.output<typeof keyAsk>,
+  { assignmentId, leaderIds: [leaderId] }: z.output<typeof keyInput>,
   now: Date,
 ) =>
   onHandling<null>(actor, "nobody", assignmentId, now, async (open) => {

@@ -17,30 +17,30 @@ import { handlingsWhere } from "../queries/handlings"
 import { contextOf, type HandlingYear, yearAtDesk } from "../queries/pages"
 import { promisesInYear, yearFigures } from "../rules/figures"
 import type { ReplyWords } from "../rules/words"
-import type { letterAsk, yearPaperAsk } from "../schema/asks"
 import type { HandlingActor } from "../schema/handling"
+import type { letterInput, yearPaperInput } from "../schema/inputs"
 import { ledgerPaper, promisesPaper } from "../templates/ledgers"
 import { replyLetter } from "../templates/letter"
 import { reportPaper, reportSections } from "../templates/report"
 
 type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
-type YearPaperAsk = z.output<typeof yearPaperAsk>
+type YearPaperInput = z.output<typeof yearPaperInput>
 
 /** The 答复函 of a reply, always in Chinese, for whoever may open its part. Refusals: no_files, nothing_to_print. */
 export async function printReply(
   actor: HandlingActor,
-  ask: z.output<typeof letterAsk>,
+  input: z.output<typeof letterInput>,
   { now }: Pick<PrintMoment, "now">,
 ): Printed {
   if (actor.kind === "user" && !mayTakeFiles(actor)) return refuse({ code: "no_files" })
   const where = await openTo(actor)
-  const ofReply = { part: { not: "assisting" }, replies: { some: { id: ask.reply } } }
+  const ofReply = { part: { not: "assisting" }, replies: { some: { id: input.reply } } }
   const [handling] = where ? await handlingsWhere(db(), { AND: [where, ofReply] }) : []
-  const reply = handling?.replies.find(({ id }) => id === ask.reply)
+  const reply = handling?.replies.find(({ id }) => id === input.reply)
   if (!handling || !reply?.text) return refuse({ code: "nothing_to_print" })
   const words = { t: wordsFor(DEFAULT_LOCALE, "replies"), locale: DEFAULT_LOCALE, ...(await contextOf(now)) }
   const paper = replyLetter(handling, reply, (await officeSettingsOf()).name, words)
-  const file = await letterFile(reply.id, ask.format, paper)
+  const file = await letterFile(reply.id, input.format, paper)
   if (!file) return refuse({ code: "nothing_to_print" })
   const subject = { kind: "document", id: reply.id, title: paper.title.join("") }
   const handed = { action: "document.print", subject, people: [], version: null } as const
@@ -48,7 +48,12 @@ export async function printReply(
   return accept(file)
 }
 
-function yearPaper(paper: YearPaperAsk["paper"], found: HandlingYear, office: string, words: ReplyWords): ReportPaper {
+function yearPaper(
+  paper: YearPaperInput["paper"],
+  found: HandlingYear,
+  office: string,
+  words: ReplyWords,
+): ReportPaper {
   const { handlings, year, today } = found
   const { t } = words
   if (paper === "promises") return promisesPaper(promisesInYear(handlings, year, today), year, today, words)
@@ -63,7 +68,11 @@ function yearPaper(paper: YearPaperAsk["paper"], found: HandlingYear, office: st
 }
 
 /** A year's ledger, its promises or its report, as PDF or workbook. Refusals: not_allowed, and those of `handOutReport`. */
-export async function printYearPaper(actor: Actor, { paper, year, format }: YearPaperAsk, when: PrintMoment): Printed {
+export async function printYearPaper(
+  actor: Actor,
+  { paper, year, format }: YearPaperInput,
+  when: PrintMoment,
+): Printed {
   const found = await yearAtDesk(actor, year, when.now)
   if (!found) return refuse({ code: "not_allowed" })
   const { name, zone } = await officeSettingsOf()

@@ -1,8 +1,8 @@
 import type { z } from "zod"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { keptOn, promisesOf } from "../rules/state"
-import type { carryAsk, RowAsk, reportAsk } from "../schema/asks"
 import type { HandlingActor } from "../schema/handling"
+import type { carryInput, RowInput, reportInput } from "../schema/inputs"
 import { REPLY_LIMITS } from "../schema/kinds"
 import { correctDeadline, extendTo, followPromise } from "./follow"
 import { auditHandling, checkTexts, dayOfEntry, type OpenHandling, onHandling, reread } from "./open"
@@ -19,22 +19,22 @@ async function followChange(open: OpenHandling, promiseId: string, progress = fa
  * Takes a unit's report on a promise, or a correction of its latest while that is not rated, and tells every signer. Refusals:
  * reply_changed, reply_rated, promise_kept, and those of open.ts.
  */
-export const reportOnPromise = (actor: HandlingActor, ask: z.output<typeof reportAsk>, now: Date) =>
-  onHandling<"reported">(actor, "unit", ask.assignmentId, now, async (open) => {
+export const reportOnPromise = (actor: HandlingActor, input: z.output<typeof reportInput>, now: Date) =>
+  onHandling<"reported">(actor, "unit", input.assignmentId, now, async (open) => {
     const { tx, handling } = open
-    const { rowId: id, promiseId, text } = ask
+    const { rowId: id, promiseId, text } = input
     const reply = handling.replies.find(({ promise }) => promise?.id === promiseId)
     if (!reply?.promise) return refuse({ code: "reply_changed" })
     const { reports } = reply.promise
     const known = reports.find((report) => report.id === id)
-    const isKept = ask.progress === "kept"
+    const isKept = input.progress === "kept"
     const round = known?.round ?? reports.length + 1
-    const day = dayOfEntry(open, ask.day, reports[round - 2]?.reportedOn ?? reply.answeredOn, known?.reportedOn)
+    const day = dayOfEntry(open, input.day, reports[round - 2]?.reportedOn ?? reply.answeredOn, known?.reportedOn)
     if (!day.ok) return day
     if (known?.text === text && known.isKept === isKept && known.reportedOn === day.value)
       return accept("reported" as const)
     if (known?.result) return refuse({ code: "reply_rated" })
-    if (known?.revision !== ask.revision || round < reports.length) return refuse({ code: "reply_changed" })
+    if (known?.revision !== input.revision || round < reports.length) return refuse({ code: "reply_changed" })
     if (!known && keptOn(reply.promise)) return refuse({ code: "promise_kept" })
     const checked = checkTexts({ text: [text, REPLY_LIMITS.text] }, ["text"])
     if (!checked.ok) return checked
@@ -51,7 +51,7 @@ export const reportOnPromise = (actor: HandlingActor, ask: z.output<typeof repor
   })
 
 /** Removes the latest report on a promise, which was entered by mistake. Refusals: reply_changed, reply_rated. */
-export const removeReport = (actor: HandlingActor, { assignmentId, rowId }: RowAsk, now: Date) =>
+export const removeReport = (actor: HandlingActor, { assignmentId, rowId }: RowInput, now: Date) =>
   onHandling<null>(actor, "nobody", assignmentId, now, async (open) => {
     const promise = promisesOf(open.handling).find(({ reports }) => reports.at(-1)?.id === rowId)
     if (!promise) return refuse({ code: "reply_changed" })
@@ -67,21 +67,21 @@ export const removeReport = (actor: HandlingActor, { assignmentId, rowId }: RowA
  * 结转: carries an open promise into a later year, with a new deadline as an extension. The item's own year takes that back. Refusals:
  * reply_changed, promise_kept, carry_day_wrong, and those of `checkTexts`.
  */
-export const carryPromise = (actor: HandlingActor, ask: z.output<typeof carryAsk>, now: Date) =>
-  onHandling<null>(actor, "nobody", ask.assignmentId, now, async (open) => {
+export const carryPromise = (actor: HandlingActor, input: z.output<typeof carryInput>, now: Date) =>
+  onHandling<null>(actor, "nobody", input.assignmentId, now, async (open) => {
     const { tx, handling, words } = open
-    const promise = promisesOf(handling).find(({ id }) => id === ask.rowId)
+    const promise = promisesOf(handling).find(({ id }) => id === input.rowId)
     if (!promise) return refuse({ code: "reply_changed" })
-    const carriedTo = ask.year > handling.item.year ? ask.year : null
-    const dueOn = carriedTo ? ask.dueOn : promise.promisedBy
+    const carriedTo = input.year > handling.item.year ? input.year : null
+    const dueOn = carriedTo ? input.dueOn : promise.promisedBy
     if (promise.carriedTo === carriedTo && promise.dueOn === dueOn) return accept(null)
     if (keptOn(promise)) return refuse({ code: "promise_kept" })
     const earliest = [`${carriedTo}-01-01`, promise.promisedBy].sort().at(-1) ?? ""
     if (carriedTo && dueOn < earliest) return refuse({ code: "carry_day_wrong", input: "dueOn", earliest })
-    const checked = checkTexts({ reason: [ask.reason, REPLY_LIMITS.reason] }, carriedTo ? ["reason"] : [])
+    const checked = checkTexts({ reason: [input.reason, REPLY_LIMITS.reason] }, carriedTo ? ["reason"] : [])
     if (!checked.ok) return checked
     await tx.replyPromise.update({ where: { id: promise.id }, data: { carriedTo } })
-    const text = words.t("follow.carried", { year: String(ask.year), reason: ask.reason })
+    const text = words.t("follow.carried", { year: String(input.year), reason: input.reason })
     if (dueOn < promise.dueOn)
       await correctDeadline(open, promise.followUpId, dueOn, words.t("follow.promiseCorrected"))
     const extended = await extendTo(open, promise.followUpId, dueOn, text)

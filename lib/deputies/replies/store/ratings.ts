@@ -1,8 +1,8 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isSigner, speaksForUnit } from "../queries/access"
 import { ratingIn } from "../rules/state"
-import type { RatingAsk, RowAsk } from "../schema/asks"
 import type { Handling, HandlingActor, Rated } from "../schema/handling"
+import type { RatingInput, RowInput } from "../schema/inputs"
 import { REPLY_LIMITS } from "../schema/kinds"
 import { followPromise, followReply } from "./follow"
 import { auditHandling, checkTexts, dayOfEntry, type OpenHandling, onHandling, reread } from "./open"
@@ -50,19 +50,19 @@ async function writeRating(
  * Takes the first signer's rating of a reply or of a report on a promise, by their link or from paper. 不满意 puts the unit back to
  * work. Refusals: rating_by_first_signer, rating_by_unit, reply_changed, rating_attitude_missing, rating_reason_missing, and those of open.ts.
  */
-export const rate = (actor: HandlingActor, ask: RatingAsk, now: Date) =>
-  onHandling<"rated" | "ratedAgain">(actor, "signer", ask.assignmentId, now, async (open) => {
+export const rate = (actor: HandlingActor, input: RatingInput, now: Date) =>
+  onHandling<"rated" | "ratedAgain">(actor, "signer", input.assignmentId, now, async (open) => {
     const { tx, handling } = open
     const [first] = handling.item.signers
     if (isSigner(actor) && first?.personId !== actor.personId)
       return refuse({ code: "rating_by_first_signer", name: first?.name ?? "" })
     if (await speaksForUnit(actor, handling, tx)) return refuse({ code: "rating_by_unit", unit: handling.unitName })
-    const found = ratable(handling, ask.rowId)
-    if (!found || (ask.revision !== undefined && ask.revision !== found.rated.revision))
+    const found = ratable(handling, input.rowId)
+    if (!found || (input.revision !== undefined && input.revision !== found.rated.revision))
       return refuse({ code: "reply_changed" })
     const { rated, givenOn, promiseId } = found
-    const { result, reason } = ask
-    const attitude = promiseId ? null : (ask.attitude ?? null)
+    const { result, reason } = input
+    const attitude = promiseId ? null : (input.attitude ?? null)
     if (!promiseId && !attitude) return refuse({ code: "rating_attitude_missing", input: "attitude" })
     const isRejecting = ratingIn({ attitude, result }) === "dissatisfied"
     if (isRejecting && reason === "") return refuse({ code: "rating_reason_missing", input: "reason" })
@@ -71,7 +71,7 @@ export const rate = (actor: HandlingActor, ask: RatingAsk, now: Date) =>
     const done = accept(isRejecting ? ("ratedAgain" as const) : ("rated" as const))
     // The second handling runs from the first 不满意, however its reason is mended.
     const keepsDay = ratingIn(rated) === ratingIn({ attitude, result })
-    const day = dayOfEntry(open, ask.day, givenOn, keepsDay ? rated.ratedOn : undefined)
+    const day = dayOfEntry(open, input.day, givenOn, keepsDay ? rated.ratedOn : undefined)
     if (!day.ok) return day
     if (
       rated.attitude === attitude &&
@@ -92,7 +92,7 @@ export const rate = (actor: HandlingActor, ask: RatingAsk, now: Date) =>
   })
 
 /** Removes a rating that was entered by mistake. Refusals: reply_changed, rating_by_unit. */
-export const removeRating = (actor: HandlingActor, { assignmentId, rowId }: RowAsk, now: Date) =>
+export const removeRating = (actor: HandlingActor, { assignmentId, rowId }: RowInput, now: Date) =>
   onHandling<null>(actor, "nobody", assignmentId, now, async (open) => {
     const { tx, handling } = open
     if (await speaksForUnit(actor, handling, tx)) return refuse({ code: "rating_by_unit", unit: handling.unitName })

@@ -3,8 +3,8 @@ import { pick } from "@/lib/kernel/pick"
 import { handlingsWhere } from "../queries/handlings"
 import { owesReply, waitingRequest } from "../rules/state"
 import { classesOf } from "../rules/words"
-import type { ReplyAsk, RowAsk } from "../schema/asks"
 import type { HandlingActor, Reply } from "../schema/handling"
+import type { ReplyInput, RowInput } from "../schema/inputs"
 import { PROMISING_CLASS, REPLY_LIMITS } from "../schema/kinds"
 import { correctDeadline, dropPromise, followPromise, followReply } from "./follow"
 import { auditHandling, checkTexts, dayOfEntry, type OpenHandling, onHandling } from "./open"
@@ -13,57 +13,68 @@ import { tellAbout } from "./tell"
 const WRITTEN = ["replyClass", "text", "number", "signedBy", "contact"] as const
 
 /** An opinion has neither a class nor a promise, whatever its form has sent. */
-const forPart = ({ handling }: OpenHandling, ask: ReplyAsk): ReplyAsk =>
-  handling.part === "assisting" ? { ...ask, replyClass: "", promise: "", promisedBy: "" } : ask
+const forPart = ({ handling }: OpenHandling, input: ReplyInput): ReplyInput =>
+  handling.part === "assisting" ? { ...input, replyClass: "", promise: "", promisedBy: "" } : input
 
-const saysTheSame = (known: Reply, ask: ReplyAsk): boolean =>
-  WRITTEN.every((field) => (known[field] ?? "") === ask[field]) &&
-  (known.promise?.text ?? "") === ask.promise &&
-  (ask.promise === "" || known.promise?.promisedBy === ask.promisedBy) &&
-  (ask.day === "" || ask.day === known.answeredOn)
+const saysTheSame = (known: Reply, input: ReplyInput): boolean =>
+  WRITTEN.every((field) => (known[field] ?? "") === input[field]) &&
+  (known.promise?.text ?? "") === input.promise &&
+  (input.promise === "" || known.promise?.promisedBy === input.promisedBy) &&
+  (input.day === "" || input.day === known.answeredOn)
 
 /** Refusals: reply_class_missing, reply_signer_missing, reply_promise_missing, reply_promise_day, and those of `checkTexts`. */
-function checkReply({ handling, settings }: OpenHandling, ask: ReplyAsk, day: string, known?: Reply): Outcome<null> {
+function checkReply(
+  { handling, settings }: OpenHandling,
+  input: ReplyInput,
+  day: string,
+  known?: Reply,
+): Outcome<null> {
   // A reply that is known only from a ledger can be corrected without its text.
-  const isBare = known?.text === "" && ask.text === ""
+  const isBare = known?.text === "" && input.text === ""
   const texts = checkTexts(
-    { text: [ask.text, REPLY_LIMITS.text], promise: [ask.promise, REPLY_LIMITS.reason] },
+    { text: [input.text, REPLY_LIMITS.text], promise: [input.promise, REPLY_LIMITS.reason] },
     isBare ? [] : ["text"],
   )
   if (!texts.ok || handling.part === "assisting") return texts
   const offered = [...classesOf(settings.classes), known?.replyClass, isBare && ""]
-  if (!offered.includes(ask.replyClass)) return refuse({ code: "reply_class_missing", input: "replyClass" })
-  if (!isBare && ask.signedBy === "") return refuse({ code: "reply_signer_missing", input: "signedBy" })
-  if (ask.promise === "" && (ask.promisedBy !== "" || (!isBare && ask.replyClass === PROMISING_CLASS)))
+  if (!offered.includes(input.replyClass)) return refuse({ code: "reply_class_missing", input: "replyClass" })
+  if (!isBare && input.signedBy === "") return refuse({ code: "reply_signer_missing", input: "signedBy" })
+  if (input.promise === "" && (input.promisedBy !== "" || (!isBare && input.replyClass === PROMISING_CLASS)))
     return refuse({ code: "reply_promise_missing", input: "promise" })
-  if (ask.promise !== "" && ask.promisedBy < day) return refuse({ code: "reply_promise_day", input: "promisedBy", day })
+  if (input.promise !== "" && input.promisedBy < day)
+    return refuse({ code: "reply_promise_day", input: "promisedBy", day })
   return accept(null)
 }
 
 /** Whether a reply can be written now. Refusals: unit_merged, reply_rated, reply_changed, reply_given, give_back_waiting. */
-function checkMoment({ actor, handling }: OpenHandling, ask: ReplyAsk, known?: Reply): Outcome<null> {
-  if (ask.unit !== "" && ask.unit !== handling.unitName)
-    return refuse({ code: "unit_merged", was: ask.unit, unit: handling.unitName })
+function checkMoment({ actor, handling }: OpenHandling, input: ReplyInput, known?: Reply): Outcome<null> {
+  if (input.unit !== "" && input.unit !== handling.unitName)
+    return refuse({ code: "unit_merged", was: input.unit, unit: handling.unitName })
   if (!known) {
-    if (ask.revision !== undefined) return refuse({ code: "reply_changed" })
+    if (input.revision !== undefined) return refuse({ code: "reply_changed" })
     if (waitingRequest(handling)?.kind === "giveBack") return refuse({ code: "give_back_waiting" })
     const mayStillOpine = handling.part === "assisting" && handling.replies.length === 0
     return owesReply(handling) || mayStillOpine ? accept(null) : refuse({ code: "reply_given" })
   }
   if (known.result !== null && !(known.text === "" && actor.kind !== "delegate")) return refuse({ code: "reply_rated" })
-  return ask.revision === known.revision ? accept(null) : refuse({ code: "reply_changed" })
+  return input.revision === known.revision ? accept(null) : refuse({ code: "reply_changed" })
 }
 
 /** Makes, changes or removes the promise of a reply. Refuses promise_reported once it has a report or was carried. */
-async function writePromise(open: OpenHandling, ask: ReplyAsk, day: string, known?: Reply): Promise<Outcome<unknown>> {
+async function writePromise(
+  open: OpenHandling,
+  input: ReplyInput,
+  day: string,
+  known?: Reply,
+): Promise<Outcome<unknown>> {
   const before = known?.promise
-  const data = { text: ask.promise, promisedBy: ask.promisedBy }
-  if (before ? before.text === data.text && before.promisedBy === data.promisedBy : ask.promise === "")
+  const data = { text: input.promise, promisedBy: input.promisedBy }
+  if (before ? before.text === data.text && before.promisedBy === data.promisedBy : input.promise === "")
     return accept(null)
   if (before && (before.reports.length > 0 || before.carriedTo))
     return refuse({ code: "promise_reported", input: "promise" })
-  if (before && ask.promise === "") return dropPromise(open, before)
-  const { replyId } = ask
+  if (before && input.promise === "") return dropPromise(open, before)
+  const { replyId } = input
   const row = await open.tx.replyPromise.upsert({ where: { replyId }, create: { ...data, replyId }, update: data })
   await correctDeadline(open, row.followUpId, row.promisedBy, open.words.t("follow.promiseCorrected"))
   return followPromise(open, { ...row, dueOn: row.promisedBy, reports: [] }, day)
@@ -84,22 +95,27 @@ async function followParts(open: OpenHandling, due?: string): Promise<Outcome<un
  * Takes a unit's reply or opinion, or a correction of one that is not rated yet, and tells every signer of a reply. Sent twice, it is
  * taken once. Refusals: those of `onHandling`, `dayOfEntry` and the checks above.
  */
-export const saveReply = (actor: HandlingActor, given: ReplyAsk, now: Date) =>
+export const saveReply = (actor: HandlingActor, given: ReplyInput, now: Date) =>
   onHandling<"replied" | "opined">(actor, "unit", given.assignmentId, now, async (open) => {
     const { tx, handling, today, words } = open
-    const ask = forPart(open, given)
+    const input = forPart(open, given)
     const done = accept(handling.part === "assisting" ? ("opined" as const) : ("replied" as const))
-    const known = handling.replies.find(({ id }) => id === ask.replyId)
-    if (known && saysTheSame(known, ask)) return done
-    const possible = checkMoment(open, ask, known)
+    const known = handling.replies.find(({ id }) => id === input.replyId)
+    if (known && saysTheSame(known, input)) return done
+    const possible = checkMoment(open, input, known)
     if (!possible.ok) return possible
     const round = known?.round ?? handling.replies.length + 1
-    const day = dayOfEntry(open, ask.day, handling.replies[round - 2]?.ratedOn ?? handling.handedOn, known?.answeredOn)
-    const checked = day.ok ? checkReply(open, ask, day.value, known) : day
+    const day = dayOfEntry(
+      open,
+      input.day,
+      handling.replies[round - 2]?.ratedOn ?? handling.handedOn,
+      known?.answeredOn,
+    )
+    const checked = day.ok ? checkReply(open, input, day.value, known) : day
     if (!checked.ok) return checked
     const answeredOn = day.ok ? day.value : today
-    const data = { ...pick(ask, WRITTEN), answeredOn }
-    const id = ask.replyId
+    const data = { ...pick(input, WRITTEN), answeredOn }
+    const id = input.replyId
     if (known) await tx.suggestionReply.update({ where: { id }, data: { ...data, revision: { increment: 1 } } })
     else {
       const { unitName, dueOn } = handling
@@ -111,16 +127,16 @@ export const saveReply = (actor: HandlingActor, given: ReplyAsk, now: Date) =>
         data: { decision: "refused", decidedOn: today, remark: words.t("request.lapsed") },
       })
     }
-    const promised = await writePromise(open, ask, answeredOn, known)
+    const promised = await writePromise(open, input, answeredOn, known)
     const followed = promised.ok ? await followParts(open) : promised
     if (!followed.ok) return followed
     await auditHandling(open, known ? "replies.correct" : "replies.reply", { after: { unit: handling.unitName } })
-    if (handling.part !== "assisting" && ask.text !== "") await tellAbout(open, known ? "corrected" : "replied")
+    if (handling.part !== "assisting" && input.text !== "") await tellAbout(open, known ? "corrected" : "replied")
     return done
   })
 
 /** Removes the latest reply, which was entered by mistake; the unit owes it again. Refusals: reply_changed, reply_rated, promise_reported. */
-export const removeReply = (actor: HandlingActor, { assignmentId, rowId }: RowAsk, now: Date) =>
+export const removeReply = (actor: HandlingActor, { assignmentId, rowId }: RowInput, now: Date) =>
   onHandling<null>(actor, "nobody", assignmentId, now, async (open) => {
     const { tx, handling } = open
     const reply = handling.replies.at(-1)

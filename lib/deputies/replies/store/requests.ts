@@ -6,23 +6,23 @@ import { isUnit } from "../queries/access"
 import { handlingsWhere } from "../queries/handlings"
 import { unitNames } from "../queries/pages"
 import { isReplying, possibleRequests } from "../rules/state"
-import type { decisionAsk, RowAsk, requestAsk } from "../schema/asks"
 import type { HandlingActor, HandlingRequest } from "../schema/handling"
+import type { decisionInput, RowInput, requestInput } from "../schema/inputs"
 import { REPLY_LIMITS } from "../schema/kinds"
 import { correctDeadline, extendTo, supervisorFor } from "./follow"
 import { auditHandling, checkTexts, type OpenHandling, onHandling, reread } from "./open"
 import { tellAbout } from "./tell"
 
-type Decision = z.output<typeof decisionAsk>
+type Decision = z.output<typeof decisionInput>
 
 /**
  * Takes a unit's request to give an item back or to have it treated as hard. Sent twice, it is taken once. Refusals:
  * request_not_possible, give_back_late, and those of open.ts.
  */
-export const askOfDesk = (actor: HandlingActor, ask: z.output<typeof requestAsk>, now: Date) =>
-  onHandling<"asked">(actor, "unit", ask.assignmentId, now, async (open) => {
+export const askOfDesk = (actor: HandlingActor, input: z.output<typeof requestInput>, now: Date) =>
+  onHandling<"asked">(actor, "unit", input.assignmentId, now, async (open) => {
     const { tx, handling, today } = open
-    const { rowId: id, assignmentId, kind, reason } = ask
+    const { rowId: id, assignmentId, kind, reason } = input
     if (handling.requests.some((known) => known.id === id && known.kind === kind && known.reason === reason))
       return accept("asked" as const)
     if (!possibleRequests(handling).includes(kind)) return refuse({ code: "request_not_possible" })
@@ -36,7 +36,7 @@ export const askOfDesk = (actor: HandlingActor, ask: z.output<typeof requestAsk>
       kind,
       reason,
       askedOn: today,
-      proposedUnit: kind === "giveBack" ? ask.proposedUnit : "",
+      proposedUnit: kind === "giveBack" ? input.proposedUnit : "",
     }
     const { count } = await tx.handlingRequest.createMany({ data, skipDuplicates: true })
     if (count === 0) return refuse({ code: "reply_changed" })
@@ -56,9 +56,13 @@ async function meantUnit({ tx }: OpenHandling, { unit, addsUnit }: Decision): Pr
  * Takes the item from the unit and hands it to another, whose period begins today. An assisting unit may take over the reply.
  * Refusals: give_back_unit_needed, give_back_unit_has_it, and as `meantUnit`.
  */
-async function handToOther(open: OpenHandling, ask: Decision, { reason }: HandlingRequest): Promise<Outcome<unknown>> {
+async function handToOther(
+  open: OpenHandling,
+  input: Decision,
+  { reason }: HandlingRequest,
+): Promise<Outcome<unknown>> {
   const { tx, actor, now, today, handling } = open
-  const meant = await meantUnit(open, ask)
+  const meant = await meantUnit(open, input)
   if (!meant.ok) return meant
   const name = meant.value
   const parts = await handlingsWhere(tx, { suggestionId: handling.item.id, endedOn: "" })
@@ -89,11 +93,11 @@ async function treatAsHard(open: OpenHandling, { reason }: HandlingRequest): Pro
 }
 
 /** The desk grants a request, or refuses it with a reason. Refusals: request_decided, and those above. */
-export const decideRequest = (actor: HandlingActor, ask: Decision, now: Date) =>
-  onHandling<null>(actor, "nobody", ask.assignmentId, now, async (open) => {
+export const decideRequest = (actor: HandlingActor, input: Decision, now: Date) =>
+  onHandling<null>(actor, "nobody", input.assignmentId, now, async (open) => {
     const { tx, handling, today } = open
-    const { granted, remark } = ask
-    const request = handling.requests.find(({ id }) => id === ask.rowId)
+    const { granted, remark } = input
+    const request = handling.requests.find(({ id }) => id === input.rowId)
     if (request?.decision !== "waiting") return refuse({ code: "request_decided" })
     const checked = checkTexts({ remark: [remark, REPLY_LIMITS.reason] }, granted ? [] : ["remark"])
     if (!checked.ok) return checked
@@ -103,7 +107,7 @@ export const decideRequest = (actor: HandlingActor, ask: Decision, now: Date) =>
       ? checked
       : request.kind === "hard"
         ? await treatAsHard(open, request)
-        : await handToOther(open, ask, request)
+        : await handToOther(open, input, request)
     if (!carriedOut.ok) return carriedOut
     await auditHandling(open, granted ? "replies.grant" : "replies.refuse", {
       before: { unit: handling.unitName },
@@ -116,7 +120,7 @@ export const decideRequest = (actor: HandlingActor, ask: Decision, now: Date) =>
  * A unit withdraws a request that waits. The desk also removes a decided one while there is no reply; the item then has its usual
  * period again. Refuses request_decided.
  */
-export const removeRequest = (actor: HandlingActor, { assignmentId, rowId }: RowAsk, now: Date) =>
+export const removeRequest = (actor: HandlingActor, { assignmentId, rowId }: RowInput, now: Date) =>
   onHandling<"unasked">(actor, "unit", assignmentId, now, async (open) => {
     const { tx, handling, words } = open
     const request = handling.requests.find(({ id }) => id === rowId)

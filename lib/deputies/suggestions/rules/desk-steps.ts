@@ -1,4 +1,4 @@
-import type { UnitChoice } from "../schema/asks"
+import type { UnitChoice } from "../schema/inputs"
 import type { Item } from "../schema/item"
 import { choiceOfUnits } from "./units"
 

@@ -1,4 +1,4 @@
-import type { OwnStep } from "../schema/asks"
+import type { OwnStep } from "../schema/inputs"
 import type { Item } from "../schema/item"
 import { isOpenToSign, isPastDeadline, takesItems } from "./signers"
 

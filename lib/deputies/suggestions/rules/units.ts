@@ -1,5 +1,5 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { UnitChoice } from "../schema/asks"
+import type { UnitChoice } from "../schema/inputs"
 import type { ItemUnit } from "../schema/item"
 
 /** The units of a form with their parts; none for an empty form. Refusals: handling_needs_unit, handling_needs_others. */

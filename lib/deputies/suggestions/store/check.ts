@@ -5,7 +5,15 @@ import { motionCounts } from "../queries/deputies"
 import { suggestionSettingsOf } from "../queries/desk"
 import { lockItems } from "../queries/items"
 import { countFault, leadOf } from "../rules/signers"
-import type { itemsAsk, mergeAsk, numberAsk, openAsk, proposalAsk, reasonAsk, subjectAsk } from "../schema/asks"
+import type {
+  itemsInput,
+  mergeInput,
+  numberInput,
+  openInput,
+  proposalInput,
+  reasonInput,
+  subjectInput,
+} from "../schema/inputs"
 import { ITEM_STATES, type Item, STANDING_STATES } from "../schema/item"
 import { changeItems, leaveMerges, onItems, type Writing } from "./desk"
 import { serialOf } from "./enter"
@@ -46,7 +54,7 @@ async function acceptItem(writing: Writing, item: Item, subject: string): Promis
 const byArrival = (a: Item, b: Item): number => Number(a.handedInAt) - Number(b.handedInAt)
 
 /** 立案: numbers the items in the order in which they came. Those that are accepted already stay. Refusals: no_such_subject, and those of `countFault`. */
-export const acceptItems = (actor: Actor, { itemIds, subject }: Ask<typeof subjectAsk>, now: Date) =>
+export const acceptItems = (actor: Actor, { itemIds, subject }: Ask<typeof subjectInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: STANDING_STATES }, now, async (writing, items) => {
     const unchecked = items.filter(({ state }) => state === "handedIn").sort(byArrival)
     const fault = (await subjectFault(writing, subject)) ?? (await motionFault(writing, unchecked))
@@ -56,7 +64,7 @@ export const acceptItems = (actor: Actor, { itemIds, subject }: Ask<typeof subje
   })
 
 /** Sends items back to their first signers, who can mend them and hand them in again. An item keeps a number that it has. */
-export const sendBackItems = (actor: Actor, { itemIds, reason }: Ask<typeof reasonAsk>, now: Date) =>
+export const sendBackItems = (actor: Actor, { itemIds, reason }: Ask<typeof reasonInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["handedIn", "accepted", "sentBack"] }, now, async (writing, items) => {
     const changed = items.filter((item) => item.state !== "sentBack" || item.reason !== reason)
     await leaveMerges(writing.tx, changed)
@@ -67,7 +75,7 @@ export const sendBackItems = (actor: Actor, { itemIds, reason }: Ask<typeof reas
   })
 
 /** Records that items are withdrawn; for a motion, with the presidium's consent. */
-export const withdrawItems = (actor: Actor, { itemIds, reason }: Ask<typeof reasonAsk>, now: Date) =>
+export const withdrawItems = (actor: Actor, { itemIds, reason }: Ask<typeof reasonInput>, now: Date) =>
   onItems<number>(
     actor,
     { itemIds, states: [...STANDING_STATES, "sentBack", "withdrawn"] },
@@ -85,7 +93,7 @@ export const withdrawItems = (actor: Actor, { itemIds, reason }: Ask<typeof reas
  * Takes an acceptance, a sending back or a withdrawal back: the items are to be checked again, and keep their numbers. Refusals:
  * suggestion_being_rewritten, suggestion_sent_twice.
  */
-export const checkAgain = (actor: Actor, { itemIds }: Ask<typeof itemsAsk>, now: Date) =>
+export const checkAgain = (actor: Actor, { itemIds }: Ask<typeof itemsInput>, now: Date) =>
   onItems<number>(
     actor,
     { itemIds, states: ["handedIn", "accepted", "sentBack", "withdrawn"] },
@@ -111,7 +119,7 @@ export const checkAgain = (actor: Actor, { itemIds }: Ask<typeof itemsAsk>, now:
   )
 
 /** Makes motions suggestions, and accepts them as such. Refuses not_a_motion. */
-export const motionsToSuggestions = (actor: Actor, { itemIds, reason }: Ask<typeof reasonAsk>, now: Date) =>
+export const motionsToSuggestions = (actor: Actor, { itemIds, reason }: Ask<typeof reasonInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["handedIn", "accepted"] }, now, async (writing, items) => {
     const other = items.find(({ kind, wasMotion }) => kind !== "motion" && !wasMotion)
     if (other) return refuse({ code: "not_a_motion", title: other.text.title })
@@ -123,7 +131,7 @@ export const motionsToSuggestions = (actor: Actor, { itemIds, reason }: Ask<type
   })
 
 /** Takes that back: they are motions again, and are to be checked. Refuses not_a_motion. */
-export const restoreMotions = (actor: Actor, { itemIds }: Ask<typeof itemsAsk>, now: Date) =>
+export const restoreMotions = (actor: Actor, { itemIds }: Ask<typeof itemsInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["handedIn", "accepted"] }, now, async (writing, items) => {
     const other = items.find(({ kind, wasMotion }) => kind !== "motion" && !wasMotion)
     if (other) return refuse({ code: "not_a_motion", title: other.text.title })
@@ -135,7 +143,7 @@ export const restoreMotions = (actor: Actor, { itemIds }: Ask<typeof itemsAsk>, 
   })
 
 /** Notes what the committee proposes for accepted motions. Refuses not_a_motion. */
-export const proposeForMotions = (actor: Actor, { itemIds, proposal }: Ask<typeof proposalAsk>, now: Date) =>
+export const proposeForMotions = (actor: Actor, { itemIds, proposal }: Ask<typeof proposalInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["accepted", "handedOver"] }, now, async (writing, items) => {
     const other = items.find(({ kind }) => kind !== "motion")
     if (other) return refuse({ code: "not_a_motion", title: other.text.title })
@@ -144,7 +152,7 @@ export const proposeForMotions = (actor: Actor, { itemIds, proposal }: Ask<typeo
   })
 
 /** Refuses no_such_subject. */
-export const classItems = (actor: Actor, { itemIds, subject }: Ask<typeof subjectAsk>, now: Date) =>
+export const classItems = (actor: Actor, { itemIds, subject }: Ask<typeof subjectInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ITEM_STATES }, now, async (writing, items) => {
     const fault = await subjectFault(writing, subject)
     if (fault) return refuse(fault)
@@ -153,7 +161,7 @@ export const classItems = (actor: Actor, { itemIds, subject }: Ask<typeof subjec
   })
 
 /** Opens accepted items to all deputies, or closes them. */
-export const openItems = (actor: Actor, { itemIds, isOpen }: Ask<typeof openAsk>, now: Date) =>
+export const openItems = (actor: Actor, { itemIds, isOpen }: Ask<typeof openInput>, now: Date) =>
   onItems<number>(
     actor,
     { itemIds, states: isOpen ? ["accepted", "handedOver"] : ITEM_STATES },
@@ -165,21 +173,26 @@ export const openItems = (actor: Actor, { itemIds, isOpen }: Ask<typeof openAsk>
   )
 
 /** Corrects the number of an item. Refuses suggestion_number_taken. */
-export const renumberItem = (actor: Actor, ask: Ask<typeof numberAsk>, now: Date) =>
-  onItems<number>(actor, { itemIds: [ask.itemId], states: ["accepted", "handedOver"] }, now, async (writing, items) => {
-    const written = ask.number.normalize("NFKC")
-    const number = /^第?\d{1,9}号?$/.test(written) ? String(serialOf(written)) : written
-    for (const { id, kind, intake } of items) {
-      const where = { id: { not: id }, intakeId: intake.id, kind, number }
-      const other = await writing.tx.suggestion.findFirst({ where, select: { title: true } })
-      if (other) return refuse({ code: "suggestion_number_taken", input: "number", number, ...other })
-    }
-    await changeItems(writing, "number", items, { number, serial: serialOf(number) }, { code: number })
-    return accept(1)
-  })
+export const renumberItem = (actor: Actor, input: Ask<typeof numberInput>, now: Date) =>
+  onItems<number>(
+    actor,
+    { itemIds: [input.itemId], states: ["accepted", "handedOver"] },
+    now,
+    async (writing, items) => {
+      const written = input.number.normalize("NFKC")
+      const number = /^第?\d{1,9}号?$/.test(written) ? String(serialOf(written)) : written
+      for (const { id, kind, intake } of items) {
+        const where = { id: { not: id }, intakeId: intake.id, kind, number }
+        const other = await writing.tx.suggestion.findFirst({ where, select: { title: true } })
+        if (other) return refuse({ code: "suggestion_number_taken", input: "number", number, ...other })
+      }
+      await changeItems(writing, "number", items, { number, serial: serialOf(number) }, { code: number })
+      return accept(1)
+    },
+  )
 
 /** 并案: the chosen items, and those merged with them, go with one of them. Refusals: merge_needs_two, merge_across_kinds. */
-export const mergeItems = (actor: Actor, { itemIds, intoId }: Ask<typeof mergeAsk>, now: Date) =>
+export const mergeItems = (actor: Actor, { itemIds, intoId }: Ask<typeof mergeInput>, now: Date) =>
   onItems<number>(actor, { itemIds: [intoId, ...itemIds], states: ["accepted"] }, now, async (writing, chosen) => {
     const main = chosen.find(({ id }) => id === intoId)
     if (!main || chosen.length < 2) return refuse({ code: "merge_needs_two" })
@@ -194,7 +207,7 @@ export const mergeItems = (actor: Actor, { itemIds, intoId }: Ask<typeof mergeAs
   })
 
 /** Takes items out of their merges. */
-export const unmergeItems = (actor: Actor, { itemIds }: Ask<typeof itemsAsk>, now: Date) =>
+export const unmergeItems = (actor: Actor, { itemIds }: Ask<typeof itemsInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["accepted", "handedOver"] }, now, async (writing, items) => {
     await leaveMerges(writing.tx, items)
     await changeItems(writing, "unmerge", items, { mergedIntoId: null })

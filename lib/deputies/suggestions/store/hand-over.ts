@@ -11,7 +11,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { unitNames } from "../queries/pages"
 import { unitsOfChoice } from "../rules/units"
 import { unitWords } from "../rules/words"
-import type { handOverAsk, planAsk, planEachAsk, reasonAsk } from "../schema/asks"
+import type { handOverInput, planEachInput, planInput, reasonInput } from "../schema/inputs"
 import type { Item, ItemUnit } from "../schema/item"
 import { assignUnits, endAssignments } from "./assign"
 import { motionFault, withMerged } from "./check"
@@ -46,9 +46,9 @@ async function knownUnits(
 }
 
 /** The units of a form. Refusals: handling_unit_twice, and those of `unitsOfChoice` and `knownUnits`. */
-async function chosenUnits(writing: Writing, ask: z.output<typeof planAsk>): Promise<Outcome<KnownUnit[]>> {
-  const chosen = unitsOfChoice(ask)
-  const units = chosen.ok ? await knownUnits(writing, chosen.value, ask.addsUnits) : chosen
+async function chosenUnits(writing: Writing, input: z.output<typeof planInput>): Promise<Outcome<KnownUnit[]>> {
+  const chosen = unitsOfChoice(input)
+  const units = chosen.ok ? await knownUnits(writing, chosen.value, input.addsUnits) : chosen
   if (!units.ok) return units
   const twice = units.value.find(({ unitId }, at) => units.value.findIndex((unit) => unit.unitId === unitId) < at)
   return twice ? refuse({ code: "handling_unit_twice", input: "others", name: twice.name }) : units
@@ -72,16 +72,16 @@ async function writePlan({ tx, actor }: Writing, items: readonly Item[], units: 
 const BEFORE_HAND_OVER = ["handedIn", "accepted"] as const
 
 /** 拟办: notes the units that items are to go to. An empty form takes them away. Refusals: those of `onItems` and `chosenUnits`. */
-export const planUnits = (actor: Actor, ask: z.output<typeof planAsk>, now: Date) =>
-  onItems<number>(actor, { ...ask, states: BEFORE_HAND_OVER }, now, async (writing, items) => {
-    const units = await chosenUnits(writing, ask)
+export const planUnits = (actor: Actor, input: z.output<typeof planInput>, now: Date) =>
+  onItems<number>(actor, { ...input, states: BEFORE_HAND_OVER }, now, async (writing, items) => {
+    const units = await chosenUnits(writing, input)
     if (!units.ok) return units
     await writePlan(writing, items, units.value)
     return accept(items.length)
   })
 
 /** The same with one unit for each item, as a person has confirmed the proposals. An item without a unit is left as it is. */
-export function planEachUnit(actor: Actor, { plans, addsUnits }: z.output<typeof planEachAsk>, now: Date) {
+export function planEachUnit(actor: Actor, { plans, addsUnits }: z.output<typeof planEachInput>, now: Date) {
   const filled = plans.filter(({ unit }) => unit !== "")
   const itemIds = filled.map(({ itemId }) => itemId)
   return onItems<number>(actor, { itemIds, states: BEFORE_HAND_OVER }, now, async (writing, items) => {
@@ -104,13 +104,13 @@ export function planEachUnit(actor: Actor, { plans, addsUnits }: z.output<typeof
  * went. Refusals: hand_over_day_wrong, suggestion_without_unit, and
  * those of `onItems`, `chosenUnits`, `countFault` and `assignUnits`.
  */
-export const handOver = (actor: Actor, ask: z.output<typeof handOverAsk>, now: Date) =>
-  onItems<number>(actor, { ...ask, states: ["accepted", "handedOver"] }, now, async (writing, chosen) => {
+export const handOver = (actor: Actor, input: z.output<typeof handOverInput>, now: Date) =>
+  onItems<number>(actor, { ...input, states: ["accepted", "handedOver"] }, now, async (writing, chosen) => {
     const { tx } = writing
-    const { day, supervisorId } = ask
+    const { day, supervisorId } = input
     const all = await withMerged(writing, chosen)
     const items = all.filter(({ state }) => state === "accepted")
-    const given = await chosenUnits(writing, ask)
+    const given = await chosenUnits(writing, input)
     if (!given.ok) return given
     const planOf = (item: Item): readonly ItemUnit[] => (all.find(({ id }) => id === item.mergedIntoId) ?? item).units
     const replacesPlans = given.value.length > 0 && items.every((item) => planOf(item).length > 0)
@@ -138,7 +138,7 @@ export const handOver = (actor: Actor, ask: z.output<typeof handOverAsk>, now: D
   })
 
 /** Takes a hand-over back, while no unit has answered. The units stay as the plan, to be corrected. Refuses suggestion_is_answered. */
-export const takeBackHandOver = (actor: Actor, { itemIds, reason }: z.output<typeof reasonAsk>, now: Date) =>
+export const takeBackHandOver = (actor: Actor, { itemIds, reason }: z.output<typeof reasonInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["accepted", "handedOver"] }, now, async (writing, chosen) => {
     const { tx } = writing
     const items = (await withMerged(writing, chosen)).filter(({ state }) => state === "handedOver")

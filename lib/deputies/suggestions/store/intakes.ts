@@ -11,7 +11,7 @@ import { accept, refuse } from "@/lib/kernel/outcome"
 import { instantOfField } from "@/lib/kernel/zoned"
 import { mayRunDesk } from "../policy"
 import { deskUserIds, suggestionSettingsOf } from "../queries/desk"
-import type { deskSettingsAsk, intakeAsk, oneIntakeAsk } from "../schema/asks"
+import type { deskSettingsInput, intakeInput, oneIntakeInput } from "../schema/inputs"
 import type { Intake } from "../schema/intake"
 import { DESK_ID } from "../schema/settings"
 import { onDesk, type Writing } from "./desk"
@@ -38,22 +38,22 @@ async function staffDesk({ tx, actor }: Writing): Promise<void> {
  * Opens an intake, or changes one. Clerks of the desk may change its times. Refusals: intake_without_source, intake_exists,
  * intake_times_wrong.
  */
-export const saveIntake = (actor: Actor, ask: z.output<typeof intakeAsk>, now: Date) =>
+export const saveIntake = (actor: Actor, input: z.output<typeof intakeInput>, now: Date) =>
   onDesk<{ intakeId: string }>(actor, now, async (writing) => {
     const { tx } = writing
-    const { intakeId: id, title, year, signersNeeded } = ask
+    const { intakeId: id, title, year, signersNeeded } = input
     const before = await tx.suggestionIntake.findUnique({ where: { id } })
-    const source = ask.source === "" || !mayRunDesk(actor) ? null : await sourceOf(writing, ask.source)
+    const source = input.source === "" || !mayRunDesk(actor) ? null : await sourceOf(writing, input.source)
     const kind = source?.kind ?? before?.kind
-    if (!kind || (ask.source !== "" && !source)) return refuse({ code: "intake_without_source", input: "source" })
+    if (!kind || (input.source !== "" && !source)) return refuse({ code: "intake_without_source", input: "source" })
     const twins = [{ title, year }, ...(source?.eventId ? [{ eventId: source.eventId }] : [])]
     const twin = await tx.suggestionIntake.findFirst({ where: { id: { not: id }, OR: twins } })
     if (twin) return refuse({ code: "intake_exists", title: twin.title })
     const { zone } = await officeSettingsOf(tx)
-    const motionDeadline = kind === "session" ? instantOfField(ask.motionDeadline, zone) : null
-    const closesAt = instantOfField(ask.closesAt, zone)
+    const motionDeadline = kind === "session" ? instantOfField(input.motionDeadline, zone) : null
+    const closesAt = instantOfField(input.closesAt, zone)
     const isUnread =
-      (ask.closesAt !== "" && !closesAt) || (kind === "session" && ask.motionDeadline !== "" && !motionDeadline)
+      (input.closesAt !== "" && !closesAt) || (kind === "session" && input.motionDeadline !== "" && !motionDeadline)
     if (isUnread || (motionDeadline && closesAt && closesAt < motionDeadline))
       return refuse({ code: "intake_times_wrong", input: "closesAt" })
     const data = { ...source, kind, title, year, motionDeadline, closesAt, signersNeeded }
@@ -69,7 +69,7 @@ export const saveIntake = (actor: Actor, ask: z.output<typeof intakeAsk>, now: D
   })
 
 /** Deletes an intake that has no items, not even a deputy's draft. Refusals: not_allowed, no_such_intake, intake_has_items. */
-export const deleteIntake = (actor: Actor, { intakeId: id }: z.output<typeof oneIntakeAsk>, now: Date) =>
+export const deleteIntake = (actor: Actor, { intakeId: id }: z.output<typeof oneIntakeInput>, now: Date) =>
   onDesk<null>(actor, now, async ({ tx }) => {
     if (!mayRunDesk(actor)) return refuse({ code: "not_allowed" })
     const intake = await tx.suggestionIntake.findUnique({ where: { id } })
@@ -84,12 +84,12 @@ export const deleteIntake = (actor: Actor, { intakeId: id }: z.output<typeof one
   })
 
 /** Saves the office's rules, and who works at the desk. Whoever saves stays at it. Deadlines that are running stay as they are. */
-export const saveDeskSettings = (actor: Actor, ask: z.output<typeof deskSettingsAsk>, now: Date) =>
+export const saveDeskSettings = (actor: Actor, input: z.output<typeof deskSettingsInput>, now: Date) =>
   onDesk<null>(actor, now, async ({ tx }) => {
     if (!mayRunDesk(actor)) return refuse({ code: "not_allowed" })
     const before = await suggestionSettingsOf(tx)
-    const named = await tx.user.findMany({ where: { id: { in: ask.userIds }, role: { in: [...KEEPER_ROLES] } } })
-    const settings = { ...ask.settings, subjects: [...new Set(ask.settings.subjects)] }
+    const named = await tx.user.findMany({ where: { id: { in: input.userIds }, role: { in: [...KEEPER_ROLES] } } })
+    const settings = { ...input.settings, subjects: [...new Set(input.settings.subjects)] }
     const data = { settings, userIds: [...new Set([actorId(actor), ...named.map(({ id }) => id)])] }
     await tx.suggestionDesk.upsert({ where: { id: DESK_ID }, create: { ...data, id: DESK_ID }, update: data })
     await writeAudit(tx, actor, {

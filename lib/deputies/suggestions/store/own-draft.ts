@@ -7,7 +7,7 @@ import { intakeOf, lockItems } from "../queries/items"
 import { isWithAuthor } from "../rules/own-steps"
 import { coSignersOf, leadOf } from "../rules/signers"
 import { lengthFault, textMark, textOf } from "../rules/text"
-import type { LinkedAuthor, OwnDraftAsk } from "../schema/asks"
+import type { LinkedAuthor, OwnDraftInput } from "../schema/inputs"
 import type { ListedDeputy } from "../schema/intake"
 import type { Item } from "../schema/item"
 import { movedOn, type Writing } from "./desk"
@@ -57,30 +57,30 @@ async function writeInvited(
 }
 
 /** A signature is of one text, and of a suggestion or a motion. Only a motion may become a suggestion under its signers' names. */
-const voidsSignatures = (item: Item, ask: OwnDraftAsk): boolean =>
-  changesText(item, textOf(ask)) || (item.kind === "suggestion" && ask.kind === "motion")
+const voidsSignatures = (item: Item, input: OwnDraftInput): boolean =>
+  changesText(item, textOf(input)) || (item.kind === "suggestion" && input.kind === "motion")
 
 /** Why a form cannot be written over the draft that is stored; null when it can. */
-function draftFault(item: Item, author: LinkedAuthor, ask: OwnDraftAsk): Refusal | null {
+function draftFault(item: Item, author: LinkedAuthor, input: OwnDraftInput): Refusal | null {
   if (leadOf(item)?.personId !== author.personId) return { code: "no_such_suggestion" }
-  if (!isWithAuthor(item)) return changesText(item, textOf(ask)) ? movedOn(item).refusal : null
-  if (overwritesOthers(item, textOf(ask), ask.seen)) return { code: "suggestion_changed_meanwhile" }
+  if (!isWithAuthor(item)) return changesText(item, textOf(input)) ? movedOn(item).refusal : null
+  if (overwritesOthers(item, textOf(input), input.seen)) return { code: "suggestion_changed_meanwhile" }
   const isSigned = coSignersOf(item).some(({ answer }) => answer === "signed")
   // What the page saves by itself never costs a signature.
-  return isSigned && !ask.invited && voidsSignatures(item, ask) ? { code: "suggestion_is_signed" } : null
+  return isSigned && !input.invited && voidsSignatures(item, input) ? { code: "suggestion_is_signed" } : null
 }
 
-async function rewriteDraft(writing: Writing, item: Item, ask: OwnDraftAsk): Promise<void> {
-  if (changesText(item, textOf(ask))) await writeText(writing, item, textOf(ask))
-  if (!voidsSignatures(item, ask)) return
+async function rewriteDraft(writing: Writing, item: Item, input: OwnDraftInput): Promise<void> {
+  if (changesText(item, textOf(input))) await writeText(writing, item, textOf(input))
+  if (!voidsSignatures(item, input)) return
   await writing.tx.suggestionSigner.updateMany({
     where: { suggestionId: item.id, answer: "signed" },
     data: { answer: "invited" },
   })
   const lapsed = coSignersOf(item).filter(
-    ({ answer, personId }) => answer === "signed" && ask.invited?.includes(personId ?? ""),
+    ({ answer, personId }) => answer === "signed" && input.invited?.includes(personId ?? ""),
   )
-  await tellSigners(writing, { ...item, text: textOf(ask) }, lapsed, ({ t }) => t("mail.signAgain"))
+  await tellSigners(writing, { ...item, text: textOf(input) }, lapsed, ({ t }) => t("mail.signAgain"))
 }
 
 /**
@@ -88,28 +88,28 @@ async function rewriteDraft(writing: Writing, item: Item, ask: OwnDraftAsk): Pro
  * no_such_suggestion, no_such_intake, author_mandate_ended, too_many_suggestions, motion_needs_session, and those of the functions above
  * and of `lengthFault`.
  */
-export const saveOwnDraft = (author: LinkedAuthor, ask: OwnDraftAsk, now: Date) =>
+export const saveOwnDraft = (author: LinkedAuthor, input: OwnDraftInput, now: Date) =>
   inTransaction<Outcome<string>>(async (tx) => {
     const writing = { tx, actor: author, now }
-    const { itemId: id, intakeId, kind, contact } = ask
+    const { itemId: id, intakeId, kind, contact } = input
     const { personId } = author
-    const text = textOf(ask)
+    const text = textOf(input)
     await takeAuthorsTurn(tx, author)
     const [item] = await lockItems(tx, [id])
     const fault =
-      (item && draftFault(item, author, ask)) ?? lengthFault(text, (await suggestionSettingsOf(tx)).longestText)
+      (item && draftFault(item, author, input)) ?? lengthFault(text, (await suggestionSettingsOf(tx)).longestText)
     if (fault) return refuse(fault)
     // The form was sent twice, and the first has handed it in.
     if (item && !isWithAuthor(item)) return accept(textMark(text))
     const row = await tx.suggestionIntake.findUnique({ where: { id: intakeId } })
     const intake = row && intakeOf(row)
-    const invited = ask.invited && [...new Set(ask.invited)].filter((other) => other !== personId)
+    const invited = input.invited && [...new Set(input.invited)].filter((other) => other !== personId)
     const deputies = (intake && (await deputiesOf(tx, intake, now, [personId, ...(invited ?? [])]))) ?? []
     const lead = deputies.find((deputy) => deputy.personId === personId)
     if (!intake || !lead) return refuse({ code: "no_such_intake", input: "intakeId" })
     if (!lead.inOffice) return refuse({ code: "author_mandate_ended" })
     if (kind === "motion" && intake.kind !== "session") return refuse({ code: "motion_needs_session", input: "kind" })
-    if (item) await rewriteDraft(writing, item, ask)
+    if (item) await rewriteDraft(writing, item, input)
     else {
       const own = await tx.suggestionSigner.count({ where: { personId, position: 0, suggestion: { intakeId } } })
       if (own >= MOST_OWN_ITEMS) return refuse({ code: "too_many_suggestions", most: MOST_OWN_ITEMS })

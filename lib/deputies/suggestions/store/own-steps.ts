@@ -11,7 +11,7 @@ import { lockItems } from "../queries/items"
 import { ownSteps } from "../rules/own-steps"
 import { coSignersOf, countFault, countMotion, isPastDeadline, signedBy, takesItems } from "../rules/signers"
 import { partFault, textMark } from "../rules/text"
-import type { LinkedAuthor, OwnStep, ownStepAsk } from "../schema/asks"
+import type { LinkedAuthor, OwnStep, ownStepInput } from "../schema/inputs"
 import { type Item, type Signer, STANDING_STATES } from "../schema/item"
 import { endAssignments } from "./assign"
 import { changeItems, itemSubject, leaveMerges, movedOn, type Writing } from "./desk"
@@ -19,8 +19,8 @@ import { takeAuthorsTurn } from "./own-draft"
 import { tellSigners } from "./tell"
 import { twinFault } from "./texts"
 
-type Ask = z.output<typeof ownStepAsk>
-type Step = (writing: Writing, item: Item, signer: Signer, ask: Ask) => Promise<Outcome<null>>
+type Ask = z.output<typeof ownStepInput>
+type Step = (writing: Writing, item: Item, signer: Signer, input: Ask) => Promise<Outcome<null>>
 
 /** Refuses what comes after the deadline of motions, or after the end of the intake, with the time. */
 async function lateFault({ tx, now }: Writing, { kind, intake }: Item): Promise<Refusal | null> {
@@ -139,16 +139,17 @@ function isMade(step: OwnStep, { state, kind }: Item, { answer, position }: Sign
  * no_such_suggestion, suggestion_moved_on, motion_too_late, intake_closed, signed_text_changed, author_mandate_ended,
  * signer_mandate_ended, suggestion_sent_twice, and those of `partFault` and `countFault`.
  */
-export const takeOwnStep = (author: LinkedAuthor, ask: Ask, now: Date) =>
+export const takeOwnStep = (author: LinkedAuthor, input: Ask, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const writing = { tx, actor: author, now }
     await takeAuthorsTurn(tx, author)
-    const [item] = await lockItems(tx, [ask.itemId], { signers: { some: { personId: author.personId } } })
+    const [item] = await lockItems(tx, [input.itemId], { signers: { some: { personId: author.personId } } })
     const signer = item?.signers.find(({ personId }) => personId === author.personId)
-    if (!item || !signer) return ask.step === "delete" ? accept(null) : refuse({ code: "no_such_suggestion" })
-    if (isMade(ask.step, item, signer)) return accept(null)
+    if (!item || !signer) return input.step === "delete" ? accept(null) : refuse({ code: "no_such_suggestion" })
+    if (isMade(input.step, item, signer)) return accept(null)
     if (signer.answer === "declined") return refuse({ code: "no_such_suggestion" })
-    if (ownSteps(item, author.personId, now).includes(ask.step)) return STEPS[ask.step](writing, item, signer, ask)
+    if (ownSteps(item, author.personId, now).includes(input.step))
+      return STEPS[input.step](writing, item, signer, input)
     const late = item.kind === "motion" && (await lateFault(writing, item))
     return late ? refuse(late) : movedOn(item)
   })

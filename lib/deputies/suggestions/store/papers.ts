@@ -12,12 +12,12 @@ import { ACCEPTED, AT_DESK, HANDED_IN } from "../queries/filters"
 import { intakeOf, readItems } from "../queries/items"
 import { cataloguePaper, reportPaper, sheetsPaper } from "../rules/papers"
 import { signedBy } from "../rules/signers"
-import type { SuggestionPaperAsk } from "../schema/asks"
+import type { SuggestionPaperInput } from "../schema/inputs"
 
 /** The committee's report, the catalogue or the sheets, read at this moment. Refusals: not_allowed, nothing_to_print. */
 export async function printSuggestionPaper(
   actor: Actor,
-  { paper, intake: intakeId, item: itemId, format }: SuggestionPaperAsk,
+  { paper, intake: intakeId, item: itemId, format }: SuggestionPaperInput,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   if (!(await atDesk(actor))) return refuse({ code: "not_allowed" })

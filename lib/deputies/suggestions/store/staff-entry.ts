@@ -11,7 +11,7 @@ import { itemOfLines, type ReadItem } from "../rules/from-document"
 import { deputyNamed, splitNames } from "../rules/names"
 import { coSignersOf, leadOf, signedBy } from "../rules/signers"
 import { lengthFault, partFault, textOf } from "../rules/text"
-import type { DeskItemAsk } from "../schema/asks"
+import type { DeskItemInput } from "../schema/inputs"
 import type { ListedDeputy } from "../schema/intake"
 import { ITEM_LIMITS, ITEM_STATES, type Item } from "../schema/item"
 import { itemSubject, leaveMerges, movedOn, onDesk, onItems, type Writing } from "./desk"
@@ -33,7 +33,11 @@ export async function readItemFile(actor: Actor, file: SpreadsheetFile): Promise
  * The signers on the paper, the first signer first. Those whom the item has already are not judged again, and without a list of
  * deputies any name is taken. Refusals: suggestion_without_lead, signer_mandate_ended, too_many_signers, and those of `deputyNamed`.
  */
-function paperSigners(ask: DeskItemAsk, deputies: readonly ListedDeputy[] | null, item?: Item): Outcome<NamedSigner[]> {
+function paperSigners(
+  ask: DeskItemInput,
+  deputies: readonly ListedDeputy[] | null,
+  item?: Item,
+): Outcome<NamedSigner[]> {
   const known = item ? signedBy(item) : []
   const leads = splitNames(ask.lead)
   if (leads.length === 0) return refuse({ code: "suggestion_without_lead", input: "lead" })
@@ -86,21 +90,21 @@ async function writePaperSigners({ tx }: Writing, item: Item, [lead, ...others]:
 }
 
 /** Why a form cannot be written over the item that is stored; null when it can. */
-function correctionFault(item: Item, ask: DeskItemAsk): Refusal | null {
+function correctionFault(item: Item, input: DeskItemInput): Refusal | null {
   if (item.state === "draft" && item.enteredBy === "") return { code: "no_such_suggestion" }
   if (item.state === "withdrawn") return movedOn(item).refusal
-  if (overwritesOthers(item, textOf(ask), ask.seen)) return { code: "suggestion_changed_meanwhile" }
+  if (overwritesOthers(item, textOf(input), input.seen)) return { code: "suggestion_changed_meanwhile" }
   const isSettled = item.state === "accepted" || item.state === "handedOver"
   const byLink = signedBy(item).some(({ onPaper }) => !onPaper)
-  return isSettled && byLink && !ask.wordingOnly && changesText(item, textOf(ask))
+  return isSettled && byLink && !input.wordingOnly && changesText(item, textOf(input))
     ? { code: "suggestion_wording_only" }
     : null
 }
 
 /** A correction is a new version. Unless it only mends the wording, those who signed by link are asked again. */
-async function correctText(writing: Writing, item: Item, ask: DeskItemAsk): Promise<void> {
+async function correctText(writing: Writing, item: Item, input: DeskItemInput): Promise<void> {
   const { tx } = writing
-  const text = textOf(ask)
+  const text = textOf(input)
   const signedVersion = await writeText(writing, item, text)
   const ofItem = { suggestionId: item.id, answer: "signed" }
   await tx.suggestionSigner.updateMany({ where: { ...ofItem, onPaper: true }, data: { signedVersion } })
@@ -110,7 +114,7 @@ async function correctText(writing: Writing, item: Item, ask: DeskItemAsk): Prom
     data: { title: text.title, changedAt: writing.now },
   })
   const byLink = signedBy(item).filter(({ onPaper }) => !onPaper)
-  const lapsed = ask.wordingOnly ? [] : byLink.filter(({ position }) => position > 0)
+  const lapsed = input.wordingOnly ? [] : byLink.filter(({ position }) => position > 0)
   await tx.suggestionSigner.updateMany({
     where: { id: { in: lapsed.map(({ id }) => id) } },
     data: { answer: "invited" },
@@ -133,27 +137,29 @@ async function receivedAt({ tx, now }: Writing, item: Item | undefined, typed: s
  * Enters an item for a deputy, or corrects one. A motion is entered also when it is late or short, because the desk must decide on
  * it. Refusals: no_such_intake, motion_needs_session, suggestion_sent_twice, and those of the functions above, `lengthFault` and `partFault`.
  */
-export const saveAtDesk = (actor: Actor, ask: DeskItemAsk, now: Date) =>
+export const saveAtDesk = (actor: Actor, input: DeskItemInput, now: Date) =>
   onDesk<{ itemId: string; isDraft: boolean }>(actor, now, async (writing) => {
     const { tx } = writing
-    const { itemId: id, contact, delegation } = ask
-    const text = textOf(ask)
+    const { itemId: id, contact, delegation } = input
+    const text = textOf(input)
     const [before] = await lockItems(tx, [id])
-    const row = await tx.suggestionIntake.findUnique({ where: { id: before?.intake.id ?? ask.intakeId } })
+    const row = await tx.suggestionIntake.findUnique({ where: { id: before?.intake.id ?? input.intakeId } })
     if (!row) return refuse({ code: "no_such_intake" })
     const isOpen = !before || before.state === "draft"
-    const isDraft = isOpen && ask.asDraft
-    const kind = isOpen || (before.enteredBy !== "" && before.number === "") ? ask.kind : before.kind
+    const isDraft = isOpen && input.asDraft
+    const kind = isOpen || (before.enteredBy !== "" && before.number === "") ? input.kind : before.kind
     const isWhole = !isDraft && (row.kind !== "ledger" || text.title === "")
     const longest =
       before && !changesText(before, text) ? ITEM_LIMITS.text : (await suggestionSettingsOf(tx)).longestText
     const fault =
-      (before && correctionFault(before, ask)) ?? lengthFault(text, longest) ?? (isWhole ? partFault(kind, text) : null)
+      (before && correctionFault(before, input)) ??
+      lengthFault(text, longest) ??
+      (isWhole ? partFault(kind, text) : null)
     if (fault) return refuse(fault)
     if (kind === "motion" && row.kind === "between") return refuse({ code: "motion_needs_session", input: "kind" })
-    const at = await receivedAt(writing, before, ask.receivedAt)
+    const at = await receivedAt(writing, before, input.receivedAt)
     if (!at.ok) return at
-    const signers = paperSigners(ask, await deputiesOf(tx, intakeOf(row), at.value), before)
+    const signers = paperSigners(input, await deputiesOf(tx, intakeOf(row), at.value), before)
     if (!signers.ok) return signers
     const [lead] = signers.value
     if (!lead) throw new Error("A list of signers has no first one.")
@@ -162,7 +168,7 @@ export const saveAtDesk = (actor: Actor, ask: DeskItemAsk, now: Date) =>
       return refuse({ code: "lead_is_fixed", input: "lead", name: ownLead.name })
 
     if (!before) await insertDraft(writing, { id, intakeId: row.id, kind, enteredBy: actor.name }, text, lead)
-    else if (changesText(before, text)) await correctText(writing, before, ask)
+    else if (changesText(before, text)) await correctText(writing, before, input)
     const [item] = await lockItems(tx, [id])
     if (!item) throw new Error("The item that was just written is missing.")
     await writePaperSigners(writing, item, signers.value, at.value)

@@ -54,13 +54,13 @@ export async function plannedLedger(
 }
 
 /** What importing a file would do. Refuses as `plannedLedger`. */
-export async function previewLedger(actor: UserActor, ask: LedgerFile, now: Date): Promise<Outcome<ImportPreview>> {
-  const planned = await plannedLedger(db(), actor, ask, now)
+export async function previewLedger(actor: UserActor, input: LedgerFile, now: Date): Promise<Outcome<ImportPreview>> {
+  const planned = await plannedLedger(db(), actor, input, now)
   if (!planned.ok) return planned
   const { items: _, ...preview } = planned.value
   return accept(preview)
 }
 
 /** previewLedger for the way to the browser. */
-export const encodedLedgerPreview = async (...ask: Parameters<typeof previewLedger>) =>
-  encodeOutcome(await previewLedger(...ask))
+export const encodedLedgerPreview = async (...input: Parameters<typeof previewLedger>) =>
+  encodeOutcome(await previewLedger(...input))

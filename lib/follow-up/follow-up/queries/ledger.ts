@@ -5,7 +5,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { type Ledger, linesOf } from "../rules/figures"
-import { standingOf } from "../rules/standing"
+import { itemStateOf } from "../rules/standing"
 import { type Item, SOURCE_KINDS, type Step } from "../schema/item"
 import { stepKind } from "./items"
 
@@ -61,7 +61,9 @@ export async function ledgerOn(tx: Tx, { day: asked, scope = "year", where = {} 
   const helpers = groupedBy(helping, ({ itemId }) => itemId)
 
   const items = rows.map((row): Item => {
-    const standing = standingOf((steps.get(row.id) ?? []).map((step) => ({ ...step, kind: stepKind.parse(step.kind) })))
+    const standing = itemStateOf(
+      (steps.get(row.id) ?? []).map((step) => ({ ...step, kind: stepKind.parse(step.kind) })),
+    )
     return {
       ...row,
       ...standing,

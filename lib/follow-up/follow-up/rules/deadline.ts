@@ -4,7 +4,7 @@ import type { OwnDays } from "@/lib/core/office/schema"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { phraseOf } from "@/lib/kernel/when/find"
 import { readingsOf } from "@/lib/kernel/when/meaning"
-import type { WrittenDue } from "../schema/asks"
+import type { WrittenDue } from "../schema/inputs"
 import type { Counting } from "../schema/item"
 
 export type Due = { readonly due: string; readonly counting: Counting | null }

@@ -1,6 +1,6 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { mayKeepFollowUp, mayReadFollowUp, mayRunFollowUp } from "../policy"
-import type { Move } from "../schema/asks"
+import type { Move } from "../schema/inputs"
 import {
   AT_WORK,
   type Helper,

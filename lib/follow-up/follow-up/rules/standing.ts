@@ -54,7 +54,7 @@ function changeBy(before: Standing, step: Step): Partial<Standing> {
 }
 
 /** Where an item stands after these steps, the first of which opened it. */
-export function standingOf(steps: readonly Step[]): Standing {
+export function itemStateOf(steps: readonly Step[]): Standing {
   const [first] = steps
   if (!first?.unitId || !first.due) throw new Error("An item begins with a step that has a unit and a deadline.")
   const opened: Standing = {

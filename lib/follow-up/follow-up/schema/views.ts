@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import { reportFormat } from "@/lib/session/documents/schema/report"
-import { ITEM_LIMITS } from "./asks"
+import { ITEM_LIMITS } from "./inputs"
 
 /** 须关注, 在我手中, 在办, and those that have ended. */
 export const LEDGER_VIEWS = ["attention", "withMe", "open", "ended"] as const
@@ -27,10 +27,10 @@ export const ledgerView = z.object({
 export type LedgerView = z.output<typeof ledgerView>
 
 const isoMonth = z.string().regex(/^20\d\d-(?:0[1-9]|1[0-2])$/)
-export const oneCircularAsk = z.object({ month: isoMonth })
-export const circularRevisionAsk = oneCircularAsk.extend({ revision: z.int().min(0).max(1e9) })
+export const oneCircularInput = z.object({ month: isoMonth })
+export const circularRevisionInput = oneCircularInput.extend({ revision: z.int().min(0).max(1e9) })
 const paragraphs = z.string().trim().max(ITEM_LIMITS.text)
-export const circularAsk = circularRevisionAsk.extend({
+export const circularInput = circularRevisionInput.extend({
   day: calendarDay,
   title: z.string().trim().min(1).max(ITEM_LIMITS.name),
   addressee: z.string().trim().min(1).max(ITEM_LIMITS.short),
@@ -38,7 +38,7 @@ export const circularAsk = circularRevisionAsk.extend({
   remarks: paragraphs,
   demands: paragraphs,
 })
-export type Circular = z.output<typeof circularAsk> & {
+export type Circular = z.output<typeof circularInput> & {
   readonly number: number | null
   readonly issuedAt: Date | null
   readonly issuedBy: string
@@ -46,19 +46,19 @@ export type Circular = z.output<typeof circularAsk> & {
 
 const letterFormat = z.enum(["pdf", "docx"]).default("pdf")
 /** What a link may fetch too. `id`: the item of a notice, the step of a reminder slip, the month of a circular, or a file. */
-export const letterAsk = z.object({
+export const letterInput = z.object({
   paper: z.enum(["notice", "slip", "circular", "file"]),
   id: idInput,
   format: letterFormat,
 })
-export type LetterAsk = z.output<typeof letterAsk>
+export type LetterInput = z.output<typeof letterInput>
 /** `scope`: the items of the day's year with those still open, or those of all years. */
-const listAsk = z.object({
+const listInput = z.object({
   paper: z.enum(["ledger", "units", "digest"]),
   day: z.union([z.literal(""), calendarDay]).default(""),
   scope: z.enum(["year", "all"]).default("year"),
   leader: z.string().max(ITEM_LIMITS.name).default(""),
   format: reportFormat,
 })
-export type ListAsk = z.output<typeof listAsk>
-export const followUpPaperAsk = z.discriminatedUnion("paper", [letterAsk, listAsk])
+export type ListInput = z.output<typeof listInput>
+export const followUpPaperInput = z.discriminatedUnion("paper", [letterInput, listInput])

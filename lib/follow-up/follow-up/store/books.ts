@@ -7,7 +7,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { stepKind } from "../queries/items"
-import { standingOf } from "../rules/standing"
+import { itemStateOf } from "../rules/standing"
 import type { Item, Party, Standing } from "../schema/item"
 
 /** The ledger, locked for one write. */
@@ -45,7 +45,7 @@ export const auditItem = (
 /** Writes into an item's row where it stands after all its steps. */
 export async function settleItem({ tx, now }: Books, itemId: string): Promise<Standing> {
   const rows = await tx.followUpStep.findMany({ where: { itemId }, orderBy: { position: "asc" } })
-  const standing = standingOf(rows.map((row) => ({ ...row, kind: stepKind.parse(row.kind) })))
+  const standing = itemStateOf(rows.map((row) => ({ ...row, kind: stepKind.parse(row.kind) })))
   const closedById = standing.state === "closed" ? rows.findLast(({ kind }) => kind === "close")?.byUserId : null
   await tx.followUpItem.update({ where: { id: itemId }, data: { ...standing, closedById, changedAt: now } })
   return standing

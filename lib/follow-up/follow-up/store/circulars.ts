@@ -9,16 +9,16 @@ import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayKeepFollowUp, mayRunFollowUp } from "../policy"
 import { monthText } from "../rules/words"
-import type { Circular, circularAsk, circularRevisionAsk, oneCircularAsk } from "../schema/views"
+import type { Circular, circularInput, circularRevisionInput, oneCircularInput } from "../schema/views"
 import { type Books, openBooks } from "./books"
 import { tellPersons } from "./tell"
 
-type Seen = z.output<typeof circularRevisionAsk>
+type Seen = z.output<typeof circularRevisionInput>
 
 const subjectOf = ({ month, title }: Pick<Circular, "month" | "title">) => ({ kind: "circular", id: month, title })
 
 /** Begins the circular of a month, as of its last day or else of today. One that exists stays. Refusals: not_allowed, circular_month_ahead. */
-export const draftCircular = (actor: Actor, { month }: z.output<typeof oneCircularAsk>, now: Date) =>
+export const draftCircular = (actor: Actor, { month }: z.output<typeof oneCircularInput>, now: Date) =>
   inTransaction<Outcome<{ month: string }>>(async (tx) => {
     if (!mayKeepFollowUp(actor)) return refuse({ code: "not_allowed" })
     const { today } = await openBooks(tx, actor, now)
@@ -63,13 +63,13 @@ const onCircular = (
   })
 
 /** Changes the words and the day of a circular that has not gone out. Refusals: circular_issued, circular_day_outside. */
-export const saveCircular = (actor: Actor, ask: z.output<typeof circularAsk>, now: Date) =>
+export const saveCircular = (actor: Actor, input: z.output<typeof circularInput>, now: Date) =>
   onCircular(
     "follow_up.circular_save",
     { actor, may: mayKeepFollowUp, now },
-    ask,
+    input,
     async ({ tx, today }, { issuedAt }) => {
-      const { month, revision: _, ...data } = ask
+      const { month, revision: _, ...data } = input
       if (issuedAt) return refuse({ code: "circular_issued" })
       if (!data.day.startsWith(month) || data.day > today) return refuse({ code: "circular_day_outside", input: "day" })
       return accept(await tx.followUpCircular.update({ where: { month }, data }))
@@ -88,8 +88,8 @@ async function tellUnits(books: Books, { title, day }: Circular, what: "circular
 }
 
 /** 印发: the circular gets its number, and the ledger up to its day no longer changes. Refuses circular_issued. */
-export const issueCircular = (actor: Actor, ask: Seen, now: Date) =>
-  onCircular("follow_up.circular_issue", { actor, may: mayRunFollowUp, now }, ask, async (books, circular) => {
+export const issueCircular = (actor: Actor, input: Seen, now: Date) =>
+  onCircular("follow_up.circular_issue", { actor, may: mayRunFollowUp, now }, input, async (books, circular) => {
     const { month } = circular
     if (circular.issuedAt) return refuse({ code: "circular_issued" })
     const inYear = { month: { startsWith: month.slice(0, 4) } }
@@ -100,19 +100,19 @@ export const issueCircular = (actor: Actor, ask: Seen, now: Date) =>
   })
 
 /** Takes a circular back to correct it. It keeps its number. */
-export const recallCircular = (actor: Actor, ask: Seen, now: Date) =>
-  onCircular("follow_up.circular_recall", { actor, may: mayRunFollowUp, now }, ask, async (books, circular) => {
+export const recallCircular = (actor: Actor, input: Seen, now: Date) =>
+  onCircular("follow_up.circular_recall", { actor, may: mayRunFollowUp, now }, input, async (books, circular) => {
     if (!circular.issuedAt) return refuse({ code: "changed_meanwhile" })
-    await books.tx.followUpCircular.update({ where: { month: ask.month }, data: { issuedAt: null, issuedBy: "" } })
+    await books.tx.followUpCircular.update({ where: { month: input.month }, data: { issuedAt: null, issuedBy: "" } })
     return accept(await tellUnits(books, circular, "circularBack"))
   })
 
 /** Deletes a circular that has not gone out. Refuses circular_issued. */
-export const deleteCircular = (actor: Actor, ask: Seen, now: Date) =>
+export const deleteCircular = (actor: Actor, input: Seen, now: Date) =>
   onCircular(
     "follow_up.circular_delete",
     { actor, may: mayKeepFollowUp, now },
-    ask,
+    input,
     async ({ tx }, { month, issuedAt }) =>
       issuedAt ? refuse({ code: "circular_issued" }) : accept(await tx.followUpCircular.delete({ where: { month } })),
   )

@@ -9,7 +9,7 @@ import { readDue } from "../rules/deadline"
 import { checkWords, follows } from "../rules/moves"
 import { hearersOf } from "../rules/reminders"
 import { stepText } from "../rules/words"
-import type { changeItemAsk, correctStepAsk, oneItemAsk, oneStepAsk } from "../schema/asks"
+import type { changeItemInput, correctStepInput, oneItemInput, oneStepInput } from "../schema/inputs"
 import { MOVE_KINDS, type Party, type ShownStep, type Who, type WholeItem } from "../schema/item"
 import { appendStep, auditItem, type Books, latest, openBooks, settleItem } from "./books"
 import { keepEvidence } from "./evidence"
@@ -17,20 +17,20 @@ import { seesPersons } from "./items"
 import { checkSupervisor, writeCheckPoints, writeHelpers } from "./parts"
 import { audiencesOf, noticeAbout, remindOfItems, tellPersons } from "./tell"
 
-type Change = z.output<typeof changeItemAsk>
+type Change = z.output<typeof changeItemInput>
 
 /** Corrects the day of the hand-over and the deadline. The deadline that was typed stays in the item's history. */
 async function correctDates(
   books: Books,
   item: WholeItem,
-  ask: Change,
+  input: Change,
 ): Promise<Outcome<{ handedOn: string; due: string }>> {
   const { tx, today, openFrom, ownDays } = books
-  const handedOn = ask.handedOn || item.handedOn
+  const handedOn = input.handedOn || item.handedOn
   const [opened, next] = item.steps
   const counting = item.steps.findLast(({ kind }) => kind === "open" || kind === "correct")?.counting
   const isMoved = handedOn !== item.handedOn
-  const written = ask.deadline || (counting && isMoved ? { ...counting, from: handedOn } : null)
+  const written = input.deadline || (counting && isMoved ? { ...counting, from: handedOn } : null)
   if (!opened || (written === null && !isMoved)) return accept(item)
   if (!isDueCorrectable(item, today)) return refuse({ code: "item_due_fixed", input: "deadline" })
   if (isMoved) {
@@ -52,35 +52,37 @@ async function correctDates(
 }
 
 /** Changes the words, the people and the check points of an item. Refusals: no_such_item, not_allowed, changed_meanwhile, item_due_fixed. */
-export const changeItem = (actor: Actor, ask: Change, now: Date) =>
+export const changeItem = (actor: Actor, input: Change, now: Date) =>
   inTransaction<Outcome<{ id: string }>>(async (tx) => {
     const books = await openBooks(tx, actor, now)
-    const found = await itemFor(actor, ask.itemId, tx)
+    const found = await itemFor(actor, input.itemId, tx)
     if (!found) return refuse({ code: "no_such_item" })
     const { item, who } = found
-    const isPassedOn = ask.supervisorId !== item.supervisorId
-    const needsSupervisor = isPassedOn || ask.deadline !== "" || (ask.handedOn || item.handedOn) !== item.handedOn
+    const isPassedOn = input.supervisorId !== item.supervisorId
+    const needsSupervisor = isPassedOn || input.deadline !== "" || (input.handedOn || item.handedOn) !== item.handedOn
     if (!(needsSupervisor ? follows : mayChangeItem)(actor, who, item)) return refuse({ code: "not_allowed" })
-    if (ask.revision !== item.revision) return refuse({ code: "changed_meanwhile" })
+    if (input.revision !== item.revision) return refuse({ code: "changed_meanwhile" })
     if (isPassedOn && item.state === "closed") return refuse({ code: "item_moved_on", state: item.state })
-    if (isPassedOn && (await tx.user.count({ where: { id: ask.supervisorId } })) === 0)
+    if (isPassedOn && (await tx.user.count({ where: { id: input.supervisorId } })) === 0)
       return refuse({ code: "item_no_supervisor", input: "supervisorId" })
     const known = [item.askerId, ...item.helpers.map(({ personId }) => personId)]
-    const persons = [ask.askerId, ...ask.helpers.map(({ personId }) => personId)].filter((id) => !known.includes(id))
+    const persons = [input.askerId, ...input.helpers.map(({ personId }) => personId)].filter(
+      (id) => !known.includes(id),
+    )
     if (!(await seesPersons(tx, actor, persons))) return refuse({ code: "no_such_person" })
-    const dates = await correctDates(books, item, ask)
+    const dates = await correctDates(books, item, input)
     if (!dates.ok) return dates
     const fromOn = latest(books.today, books.openFrom)
-    const helped = await writeHelpers(books, item, ask.helpers, fromOn)
+    const helped = await writeHelpers(books, item, input.helpers, fromOn)
     if (!helped.ok) return helped
-    const pointed = await writeCheckPoints(books, { ...item, ...dates.value }, ask.checkPoints, fromOn)
+    const pointed = await writeCheckPoints(books, { ...item, ...dates.value }, input.checkPoints, fromOn)
     if (!pointed.ok) return pointed
     await tx.followUpItem.update({
       where: { id: item.id },
       data: {
-        ...pick(ask, ["title", "demand", "sourceText", "askerId", "supervisorId"]),
-        sourceKind: item.sourceId === "" ? ask.sourceKind : item.sourceKind,
-        askerName: ask.askerId ? "" : ask.askerName,
+        ...pick(input, ["title", "demand", "sourceText", "askerId", "supervisorId"]),
+        sourceKind: item.sourceId === "" ? input.sourceKind : item.sourceKind,
+        askerName: input.askerId ? "" : input.askerName,
         changedAt: now,
         revision: { increment: 1 },
       },
@@ -97,7 +99,7 @@ export const changeItem = (actor: Actor, ask: Change, now: Date) =>
   })
 
 /** Deletes an item that was opened by mistake. Refusals: no_such_item, not_allowed, item_has_work, item_in_circular. */
-export const deleteItem = (actor: Actor, { itemId }: z.output<typeof oneItemAsk>, now: Date) =>
+export const deleteItem = (actor: Actor, { itemId }: z.output<typeof oneItemInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const books = await openBooks(tx, actor, now)
     const found = await itemFor(actor, itemId, tx)
@@ -135,29 +137,29 @@ async function openStep(tx: Tx, party: Party, stepId: string, now: Date): Promis
 }
 
 /** Corrects the words and the files of a step. Its days stay. Refusals: as `openStep`, `checkWords` and `keepEvidence`. */
-export const correctStep = (party: Party, ask: z.output<typeof correctStepAsk>, now: Date) =>
+export const correctStep = (party: Party, input: z.output<typeof correctStepInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const opened = await openStep(tx, party, ask.stepId, now)
+    const opened = await openStep(tx, party, input.stepId, now)
     if (!opened.ok) return opened
     const { books, item, step } = opened.value
-    await tx.followUpFile.deleteMany({ where: { stepId: step.id, id: { in: ask.dropFileIds } } })
-    const kept = await keepEvidence(books, step.id, ask.files)
+    await tx.followUpFile.deleteMany({ where: { stepId: step.id, id: { in: input.dropFileIds } } })
+    const kept = await keepEvidence(books, step.id, input.files)
     if (!kept.ok) return kept
     const kind = MOVE_KINDS.find((each) => each === step.kind) ?? "urge"
-    const worded = checkWords(kind, { ...ask, files: await tx.followUpFile.count({ where: { stepId: step.id } }) })
-    if (!worded.ok && !(step.imported && ask.text !== "")) return worded
-    const approver = kind === "extend" ? ask.approver || step.approver : ""
+    const worded = checkWords(kind, { ...input, files: await tx.followUpFile.count({ where: { stepId: step.id } }) })
+    if (!worded.ok && !(step.imported && input.text !== "")) return worded
+    const approver = kind === "extend" ? input.approver || step.approver : ""
     await tx.followUpStep.update({
       where: { id: step.id },
-      data: { ...pick(ask, ["text", "evidence", "reply"]), approver },
+      data: { ...pick(input, ["text", "evidence", "reply"]), approver },
     })
     await settleItem(books, item.id)
-    await auditItem(books, "follow_up.step_correct", item, { before: { note: step.text }, after: { note: ask.text } })
+    await auditItem(books, "follow_up.step_correct", item, { before: { note: step.text }, after: { note: input.text } })
     return accept(null)
   })
 
 /** Takes a step out that was entered by mistake, and tells those who heard of it. Refusals: as `openStep`, item_step_stays, item_in_circular. */
-export const removeStep = (party: Party, { stepId }: z.output<typeof oneStepAsk>, now: Date) =>
+export const removeStep = (party: Party, { stepId }: z.output<typeof oneStepInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const opened = await openStep(tx, party, stepId, now)
     if (!opened.ok) return opened

@@ -9,7 +9,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { type LedgerFile, plannedLedger } from "../queries/import"
 import type { PlannedItem } from "../rules/import/plan"
-import { standingOf } from "../rules/standing"
+import { itemStateOf } from "../rules/standing"
 import type { Step, StepKind } from "../schema/item"
 import { type Books, latest, openBooks } from "./books"
 import { unitNamed } from "./parts"
@@ -75,7 +75,7 @@ async function writeImported(books: Books, planned: readonly PlannedItem[]): Pro
     const steps = stepsOf(books, id, unitId, row)
     const knownOn = latest(handedOn, openFrom)
     const item: Prisma.FollowUpItemCreateManyInput = {
-      ...standingOf(steps),
+      ...itemStateOf(steps),
       ...(kept[at] ?? take(year, (highest.get(year) ?? 0) + 1)),
       id,
       ledgerNumber: kept[at] ? "" : texts.number,
@@ -102,18 +102,18 @@ async function writeImported(books: Books, planned: readonly PlannedItem[]): Pro
 export type LedgerImported = Readonly<Record<"created" | "unchanged" | "errors", number>>
 
 /** Imports what the preview showed. Refusals: as `plannedLedger`, import_changed_meanwhile, nothing_to_import. */
-export const importLedger = (actor: UserActor, ask: LedgerFile & { digest: string }, now: Date) =>
+export const importLedger = (actor: UserActor, input: LedgerFile & { digest: string }, now: Date) =>
   inTransaction<Outcome<LedgerImported>>(async (tx) => {
     const books = await openBooks(tx, actor, now)
-    const planned = await plannedLedger(tx, actor, ask, now)
+    const planned = await plannedLedger(tx, actor, input, now)
     if (!planned.ok) return planned
     const { rows, items, digest } = planned.value
-    if (digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     if (items.length === 0) return refuse({ code: "nothing_to_import" })
     await writeImported(books, items)
     const count = (status: string): number => rows.filter((row) => row.status === status).length
     const done = { created: items.length, unchanged: count("unchanged"), errors: count("error") }
-    const subject = { kind: "file", id: digest, title: ask.file.name }
+    const subject = { kind: "file", id: digest, title: input.file.name }
     await writeAudit(tx, actor, { action: "follow_up.import", subject, after: done })
     return accept(done)
   })

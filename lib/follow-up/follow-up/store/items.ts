@@ -10,14 +10,14 @@ import { mayKeepFollowUp } from "../policy"
 import { itemFor } from "../queries/items"
 import { hasPartIn } from "../rules/doers"
 import { helpersThatAre, isMadeElsewhere, mayMove } from "../rules/moves"
-import type { ItemDraft, itemAsk, MoveAsk, typedItemAsk } from "../schema/asks"
+import type { ItemDraft, itemInput, MoveInput, typedItemInput } from "../schema/inputs"
 import { type Item, type Party, SUPERVISOR_MOVES, type WholeItem } from "../schema/item"
 import { actorOf, type Books, openBooks } from "./books"
 import { openItemIn } from "./open-item"
 import { stepIn } from "./step"
 import { remindOfItems } from "./tell"
 
-type TypedItem = z.output<typeof typedItemAsk>
+type TypedItem = z.output<typeof typedItemInput>
 
 /** Whether the actor may see all of these persons. */
 export async function seesPersons(tx: Tx, actor: Actor, ids: readonly (string | null | undefined)[]): Promise<boolean> {
@@ -44,25 +44,26 @@ export async function openItemAs(tx: Tx, actor: Actor, draft: ItemDraft, now: Da
  * Refusals: no_such_item,
  * not_allowed, item_answered_elsewhere, changed_meanwhile, no_such_person, and as that.
  */
-async function stepAs(tx: Tx, party: Party, ask: MoveAsk, now: Date): Promise<Outcome<WholeItem>> {
+async function stepAs(tx: Tx, party: Party, input: MoveInput, now: Date): Promise<Outcome<WholeItem>> {
   const books = await openBooks(tx, party, now)
-  const found = await itemFor(party, ask.itemId, tx)
+  const found = await itemFor(party, input.itemId, tx)
   if (!found) return refuse({ code: "no_such_item" })
   const { item, who } = found
-  if (item.steps.some(({ id }) => id === ask.stepId)) return accept(item)
-  if (!mayMove(party, who, item, ask.kind))
+  if (item.steps.some(({ id }) => id === input.stepId)) return accept(item)
+  if (!mayMove(party, who, item, input.kind))
     return refuse(
-      ask.kind === "close" ? { code: "item_supervisor_closes", name: item.supervisor } : { code: "not_allowed" },
+      input.kind === "close" ? { code: "item_supervisor_closes", name: item.supervisor } : { code: "not_allowed" },
     )
-  if (isMadeElsewhere(item, ask.kind)) return refuse({ code: "item_answered_elsewhere" })
-  const decides = SUPERVISOR_MOVES.some((kind) => kind === ask.kind)
-  if (decides && ask.seen !== undefined && ask.seen !== item.steps.length) return refuse({ code: "changed_meanwhile" })
-  if (ask.ownerId !== item.ownerId && !(await seesPersons(tx, actorOf(party), [ask.ownerId])))
+  if (isMadeElsewhere(item, input.kind)) return refuse({ code: "item_answered_elsewhere" })
+  const decides = SUPERVISOR_MOVES.some((kind) => kind === input.kind)
+  if (decides && input.seen !== undefined && input.seen !== item.steps.length)
+    return refuse({ code: "changed_meanwhile" })
+  if (input.ownerId !== item.ownerId && !(await seesPersons(tx, actorOf(party), [input.ownerId])))
     return refuse({ code: "no_such_person" })
   const isOwnWork = hasPartIn(who, item)
   const byLink = { helperId: helpersThatAre(who, item)[0]?.id ?? null, day: undefined, approver: "" }
   const entered =
-    party.kind === "link" ? { ...ask, ...byLink } : decides || isOwnWork ? { ...ask, day: undefined } : ask
+    party.kind === "link" ? { ...input, ...byLink } : decides || isOwnWork ? { ...input, day: undefined } : input
   return announced(books, await stepIn(tx, party, item.id, entered, now))
 }
 
@@ -85,12 +86,12 @@ async function sourceOf(
   return accept({ sourceId: meetingId, sourcePath: `/meetings/${meetingId}`, sourceText: sourceText || meeting.title })
 }
 
-export const openItem = (actor: Actor, ask: z.output<typeof itemAsk> & Partial<TypedItem>, now: Date) =>
+export const openItem = (actor: Actor, input: z.output<typeof itemInput> & Partial<TypedItem>, now: Date) =>
   inTransaction<Outcome<Item>>(async (tx) => {
     if (!mayKeepFollowUp(actor)) return refuse({ code: "not_allowed" })
-    const source = await sourceOf(tx, actor, ask)
-    return source.ok ? openItemAs(tx, actor, { ...ask, ...source.value }, now) : source
+    const source = await sourceOf(tx, actor, input)
+    return source.ok ? openItemAs(tx, actor, { ...input, ...source.value }, now) : source
   })
 
-export const moveItem = (party: Party, ask: MoveAsk, now: Date): Promise<Outcome<WholeItem>> =>
-  inTransaction((tx) => stepAs(tx, party, ask, now))
+export const moveItem = (party: Party, input: MoveInput, now: Date): Promise<Outcome<WholeItem>> =>
+  inTransaction((tx) => stepAs(tx, party, input, now))

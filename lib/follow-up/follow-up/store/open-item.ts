@@ -5,8 +5,8 @@ import { readInput } from "@/lib/platform/input"
 import { newId } from "@/lib/platform/new-id"
 import { itemsWhere, whoIs } from "../queries/items"
 import { readDue } from "../rules/deadline"
-import { standingOf } from "../rules/standing"
-import { type ItemDraft, itemDraft } from "../schema/asks"
+import { itemStateOf } from "../rules/standing"
+import { type ItemDraft, itemDraft } from "../schema/inputs"
 import type { Item } from "../schema/item"
 import { auditItem, latest, openBooks } from "./books"
 import { checkSupervisor, responsibleOf, writeCheckPoints, writeHelpers } from "./parts"
@@ -44,7 +44,7 @@ export async function openItemIn(tx: Tx, actor: Actor, draft: ItemDraft, now: Da
   const row = await tx.followUpItem.create({
     data: {
       ...details,
-      ...standingOf([step]),
+      ...itemStateOf([step]),
       id,
       year,
       number: (_max.number ?? 0) + 1,

@@ -2,7 +2,7 @@ import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { CAN_SUPERVISE } from "../queries/items"
 import { hasPartIn } from "../rules/doers"
-import type { ItemDetails, Move } from "../schema/asks"
+import type { ItemDetails, Move } from "../schema/inputs"
 import type { Item } from "../schema/item"
 import { actorOf, type Books } from "./books"
 

@@ -6,7 +6,7 @@ import { readInput } from "@/lib/platform/input"
 import { whoIs, wholeItem } from "../queries/items"
 import { type Due, readDue } from "../rules/deadline"
 import { checkMove, checkWords } from "../rules/moves"
-import { ITEM_LIMITS, type Move, type MoveDraft, move } from "../schema/asks"
+import { ITEM_LIMITS, type Move, type MoveDraft, move } from "../schema/inputs"
 import type { Party, Step, WholeItem } from "../schema/item"
 import { appendStep, auditItem, type Books, latest, openBooks } from "./books"
 import { keepEvidence } from "./evidence"
@@ -32,18 +32,18 @@ function dueOf({ ownDays }: Books, item: WholeItem, { kind, deadline }: Move, da
 type Answering = Pick<Step, "unitId" | "ownerId" | "ownerName">
 
 /** The unit and the person that a step is about. Refusals: item_no_helper, item_owner_needed, item_same_hands, and those of parts.ts. */
-async function answeringOf(books: Books, item: WholeItem, ask: Move, day: string): Promise<Outcome<Answering>> {
+async function answeringOf(books: Books, item: WholeItem, input: Move, day: string): Promise<Outcome<Answering>> {
   const { tx, party, openFrom } = books
   const present = pick(item, ["unitId", "ownerId", "ownerName"])
-  if (ask.kind === "assist") {
-    const helper = item.helpers.find(({ id }) => id === ask.helperId)
+  if (input.kind === "assist") {
+    const helper = item.helpers.find(({ id }) => id === input.helperId)
     if (!helper) return refuse({ code: "item_no_helper", input: "helperId" })
     const answeredOn = helper.answeredOn ?? latest(day, openFrom)
     await tx.followUpHelper.update({ where: { id: helper.id }, data: { answeredOn } })
     return accept({ unitId: helper.unitId, ownerId: helper.personId, ownerName: "" })
   }
-  if (ask.kind === "handOver") {
-    const next = await responsibleOf(books, ask)
+  if (input.kind === "handOver") {
+    const next = await responsibleOf(books, input)
     if (!next.ok) return next
     const { owner, ...answering } = next.value
     if (
@@ -59,9 +59,9 @@ async function answeringOf(books: Books, item: WholeItem, ask: Move, day: string
     return helped.ok ? accept(answering) : helped
   }
   if (item.owner !== "") return accept(present)
-  if (ask.kind === "accept" && ask.ownerName === "" && party.kind !== "system")
+  if (input.kind === "accept" && input.ownerName === "" && party.kind !== "system")
     return refuse({ code: "item_owner_needed", input: "ownerName" })
-  return accept({ ...present, ownerName: ask.ownerName })
+  return accept({ ...present, ownerName: input.ownerName })
 }
 
 /**
@@ -81,8 +81,8 @@ export async function stepIn(
   const books = await openBooks(tx, party, now)
   const item = await wholeItem(tx, itemId)
   if (!item) return refuse({ code: "no_such_item" })
-  const ask = read.value
-  const { kind, stepId, day = books.today, evidence, reply } = ask
+  const input = read.value
+  const { kind, stepId, day = books.today, evidence, reply } = input
   if (item.steps.some(({ id }) => id === stepId) || (kind === "accept" && item.state === "accepted"))
     return accept(item)
   if (stepId && (await tx.followUpStep.count({ where: { id: stepId } })) > 0)
@@ -95,13 +95,13 @@ export async function stepIn(
   if (day > books.today) return refuse({ code: "item_day_ahead", input: "day" })
   const returnedOn = item.steps.findLast((step) => step.kind === "sendBack" || step.kind === "reopen")?.day
   const earliest = latest(item.assignedOn, returnedOn ?? "", item.doneOn ?? "")
-  if (ask.day !== undefined && day < earliest) return refuse({ code: "item_day_early", input: "day", day: earliest })
-  const text = ask.text || (kind === "extend" && lastRequest(item)?.text) || ""
-  const worded = checkWords(kind, { text, evidence, reply, files: ask.files.filter(({ size }) => size > 0).length })
+  if (input.day !== undefined && day < earliest) return refuse({ code: "item_day_early", input: "day", day: earliest })
+  const text = input.text || (kind === "extend" && lastRequest(item)?.text) || ""
+  const worded = checkWords(kind, { text, evidence, reply, files: input.files.filter(({ size }) => size > 0).length })
   if (!worded.ok) return worded
-  const counted = dueOf(books, item, ask, day)
+  const counted = dueOf(books, item, input, day)
   if (!counted.ok) return counted
-  const answering = await answeringOf(books, item, ask, day)
+  const answering = await answeringOf(books, item, input, day)
   if (!answering.ok) return answering
 
   const id = await appendStep(books, {
@@ -113,13 +113,13 @@ export async function stepIn(
     text,
     evidence,
     reply,
-    approver: kind === "extend" ? ask.approver || party.name : "",
+    approver: kind === "extend" ? input.approver || party.name : "",
     due: counted.value?.due,
     counting: counted.value?.counting ?? undefined,
     byUserId: who.userId,
     byPersonId: who.personId,
   })
-  const kept = await keepEvidence(books, id, ask.files)
+  const kept = await keepEvidence(books, id, input.files)
   if (!kept.ok) return kept
   if (kind === "close") await recordWebhooks(tx, [{ kind: "item.closed", data: { followUpItemId: itemId } }], now)
   const after = await wholeItem(tx, itemId)

@@ -11,7 +11,7 @@ import { speakersIn } from "../rules/speakers"
 import { bulletinState } from "../schema/bulletin"
 
 /** The delegations of an event with their recorders and heads, and its bulletins by day. Callers check permissions. */
-export async function bulletinDesk(event: EventHead, tx: Tx = db()) {
+export async function bulletinPageData(event: EventHead, tx: Tx = db()) {
   const eventId = event.id
   const groups = await tx.group.findMany({
     where: { eventId, kind: "DELEGATION" },
@@ -50,19 +50,19 @@ export async function bulletinDesk(event: EventHead, tx: Tx = db()) {
     bulletins: rows.map((row) => ({ ...row, state: bulletinState.parse(row.state) })),
   }
 }
-export type BulletinDesk = Awaited<ReturnType<typeof bulletinDesk>>
-export type Delegation = BulletinDesk["delegations"][number]
-export type StoredBulletin = BulletinDesk["bulletins"][number]
+export type BulletinPageData = Awaited<ReturnType<typeof bulletinPageData>>
+export type Delegation = BulletinPageData["delegations"][number]
+export type StoredBulletin = BulletinPageData["bulletins"][number]
 
 /** Whom a bulletin names as speakers, and which names fit nobody or several. */
-export const speakersOfBulletin = ({ speakersOf }: BulletinDesk, { text, groupId }: StoredBulletin) =>
+export const speakersOfBulletin = ({ speakersOf }: BulletinPageData, { text, groupId }: StoredBulletin) =>
   speakersIn(paragraphsOf(text), speakersOf(groupId))
 
 /** The same for a user. Null when they may not read it. */
 export async function bulletinsFor(actor: Actor, eventId: string) {
   const access = await eventFor(actor, eventId)
   return access && mayReadMinutes(actor, access.membership)
-    ? { ...(await bulletinDesk(access.event)), membership: access.membership }
+    ? { ...(await bulletinPageData(access.event)), membership: access.membership }
     : null
 }
 
@@ -70,10 +70,10 @@ export async function bulletinsFor(actor: Actor, eventId: string) {
 export async function ownBulletins({ eventId, participationId }: Pick<DelegateActor, "eventId" | "participationId">) {
   const access = await eventFor(THE_PROGRAM, eventId)
   if (!access) return null
-  const desk = await bulletinDesk(access.event)
+  const pageData = await bulletinPageData(access.event)
   return {
-    desk,
-    recorded: desk.delegations.filter(({ recorder }) => recorder?.id === participationId),
-    headed: desk.delegations.filter(({ confirmers }) => confirmers.some(({ id }) => id === participationId)),
+    pageData,
+    recorded: pageData.delegations.filter(({ recorder }) => recorder?.id === participationId),
+    headed: pageData.delegations.filter(({ confirmers }) => confirmers.some(({ id }) => id === participationId)),
   }
 }

@@ -5,7 +5,7 @@ import type { CountStep } from "@/lib/core/office/schema/period"
 import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import type { Answering, MinutesDesk } from "./minutes"
+import type { Answering, MinutesPageData } from "./minutes"
 
 /** So many units are proposed. Any other can be typed. */
 const UNITS = 500
@@ -14,7 +14,7 @@ const UNITS = 500
 export type ShownDecision = Answering & { readonly steps: readonly CountStep[] }
 
 /** What the forms of the decisions offer, and what shows a decision with its counting. Callers check permissions. */
-export async function decisionChoices(actor: Actor, { speakers, day }: MinutesDesk) {
+export async function decisionChoices(actor: Actor, { speakers, day }: MinutesPageData) {
   const [supervisors, units, dead, { ownDays }] = await Promise.all([
     supervisorsFor(actor),
     db().unit.findMany({ select: { name: true }, orderBy: { name: "asc" }, take: UNITS }),

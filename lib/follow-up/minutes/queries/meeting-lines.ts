@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -8,7 +8,13 @@ import { stageOf } from "./minutes"
 import { openDecisionsBefore } from "./open-decisions"
 
 /** Before the meeting the open decisions of its series, during it the record, and after it the minutes. */
-export async function meetingLines({ actor, membership, meeting, phase, locale }: MeetingAsk): Promise<MeetingLine[]> {
+export async function meetingLines({
+  actor,
+  membership,
+  meeting,
+  phase,
+  locale,
+}: MeetingInput): Promise<MeetingLine[]> {
   if (!mayReadMinutes(actor, membership) || !beginsTogether(meeting.kind)) return []
   const t = wordsFor(locale, "minutes")
   const href = minutesPath(meeting.id)

@@ -15,7 +15,7 @@ import { enumerated } from "@/lib/kernel/listed"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { type LetterGround, placeOfMeeting } from "@/lib/session/letters/rules/draft"
+import { type LetterContext, placeOfMeeting } from "@/lib/session/letters/rules/draft"
 import { writtenDay } from "../rules/paper"
 import type { Speaker } from "../rules/speakers"
 import { type Attender, listsOf, openingOf } from "../rules/start"
@@ -28,7 +28,7 @@ export async function meetingInPlan(tx: Tx, event: EventHead, meetingId: string)
   const meeting = read.meetings.find(({ id }) => id === meetingId)
   if (!meeting) return null
   const { participants } = await read.roster()
-  const ground: LetterGround = { event, plan: { meetings: read.meetings, participants, rooms: await read.rooms() } }
+  const ground: LetterContext = { event, plan: { meetings: read.meetings, participants, rooms: await read.rooms() } }
   const called = resolveScope(meeting.scopes, participants, ROLES)
   const names = displayNames(participants)
   const speakers = participants.map(

@@ -66,7 +66,7 @@ export function stageOf(minutes: Staged | null): MinutesStage {
 }
 
 /** The minutes of a meeting as they stand, or as they would begin. Null when the event has no such meeting. Callers check permissions. */
-export async function minutesDesk(tx: Tx, access: EventAccess, meetingId: string, now: Date) {
+export async function minutesPageData(tx: Tx, access: EventAccess, meetingId: string, now: Date) {
   const inPlan = await meetingInPlan(tx, access.event, meetingId)
   if (!inPlan) return null
   const filled = await filledIn(tx, inPlan, now)
@@ -131,7 +131,7 @@ export async function minutesDesk(tx: Tx, access: EventAccess, meetingId: string
       .filter((title) => stored.every((part) => part.agendaTitle !== title && part.title !== title)),
   }
 }
-export type MinutesDesk = NonNullable<Awaited<ReturnType<typeof minutesDesk>>>
+export type MinutesPageData = NonNullable<Awaited<ReturnType<typeof minutesPageData>>>
 
 /** The event of a meeting, if the actor may read its minutes. */
 export async function minutesAccess(actor: Actor, meetingId: string, tx: Tx = db()): Promise<EventAccess | null> {
@@ -140,8 +140,8 @@ export async function minutesAccess(actor: Actor, meetingId: string, tx: Tx = db
   return access && mayReadMinutes(actor, access.membership) ? access : null
 }
 
-/** `minutesDesk` for a user. Null when they may not read it. */
-export async function minutesFor(actor: Actor, meetingId: string, now: Date): Promise<MinutesDesk | null> {
+/** `minutesPageData` for a user. Null when they may not read it. */
+export async function minutesFor(actor: Actor, meetingId: string, now: Date): Promise<MinutesPageData | null> {
   const access = await minutesAccess(actor, meetingId)
-  return access && minutesDesk(db(), access, meetingId, now)
+  return access && minutesPageData(db(), access, meetingId, now)
 }

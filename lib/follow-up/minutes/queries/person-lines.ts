@@ -16,7 +16,7 @@ export const lines: PersonLines["lines"] = async (found, person) => {
   const own = z.array(z.unknown()).parse(found).length > 0 ? await ownBulletins(person) : null
   if (!own) return []
   const line = (key: string, { id, name }: { id: string; name: string }, waitsIn: string): PersonLine => {
-    const count = own.desk.bulletins.filter(({ groupId, state }) => groupId === id && state === waitsIn).length
+    const count = own.pageData.bulletins.filter(({ groupId, state }) => groupId === id && state === waitsIn).length
     return {
       at: count > 0 ? person.now : null,
       urgency: count > 0 ? "late" : "planned",

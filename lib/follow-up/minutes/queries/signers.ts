@@ -1,7 +1,7 @@
 import { mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
-import type { MinutesDesk } from "./minutes"
+import type { MinutesPageData } from "./minutes"
 
 /** `isOutside`: they do not see the event yet, as is usual for a small meeting. */
 type Signer = { readonly id: string; readonly name: string; readonly isOutside: boolean }
@@ -9,7 +9,7 @@ type Signer = { readonly id: string; readonly name: string; readonly isOutside: 
 /** The accounts that the actor can ask to sign, the event's own first. Only whoever runs the event can bring in another. */
 export async function signersFor(
   actor: Actor,
-  { event, membership, row }: MinutesDesk,
+  { event, membership, row }: MinutesPageData,
   tx: Tx = db(),
 ): Promise<Signer[]> {
   const users = await tx.user.findMany({

@@ -19,15 +19,15 @@ const bulletinText = z
 
 const ofDelegation = z.object({ eventId: idInput, groupId: idInput })
 /** `participationId` "": the delegation has no recorder. */
-export const recorderAsk = ofDelegation.extend({ participationId: z.string().max(64) })
+export const recorderInput = ofDelegation.extend({ participationId: z.string().max(64) })
 /** An empty text withdraws the bulletin. */
-export const writeBulletinAsk = ofDelegation.extend({
+export const writeBulletinInput = ofDelegation.extend({
   day: calendarDay,
   revision,
   text: bulletinText,
   state: z.enum(["draft", "sent"]).default("sent"),
 })
-export const answerBulletinAsk = z.object({
+export const answerBulletinInput = z.object({
   eventId: idInput,
   bulletinId: idInput,
   revision,

@@ -39,24 +39,24 @@ export type DecisionGap = "owner" | "unit" | "supervisor" | "due"
 
 export const minutesPath = (meetingId: string): string => `/meetings/${meetingId}/minutes`
 
-export const minutesAsk = z.object({ meetingId: idInput })
-const ofItem = minutesAsk.extend({ partId: idInput })
+export const minutesInput = z.object({ meetingId: idInput })
+const ofItem = minutesInput.extend({ partId: idInput })
 const itemTitle = z.string().trim().min(1).max(LONGEST.item)
 
 /** `shown`: a fingerprint of each field as the form showed it. Only what differs from that is written. */
-export const headAsk = minutesAsk.extend({
+export const headInput = minutesInput.extend({
   head: minutesHead,
   shown: z.array(z.string().max(20)).max(HEAD_FIELDS.length),
 })
-export const outlineAsk = z.discriminatedUnion("edit", [
-  minutesAsk.extend({ edit: z.literal("add"), title: itemTitle }),
-  minutesAsk.extend({ edit: z.literal("takeAgenda") }),
+export const outlineInput = z.discriminatedUnion("edit", [
+  minutesInput.extend({ edit: z.literal("add"), title: itemTitle }),
+  minutesInput.extend({ edit: z.literal("takeAgenda") }),
   ofItem.extend({ edit: z.literal("rename"), title: itemTitle }),
   ofItem.extend({ edit: z.enum(["raise", "remove", "bringBack"]) }),
 ])
-export const restoreAsk = ofItem.extend({ number: z.int32().min(1) })
+export const restoreInput = ofItem.extend({ number: z.int32().min(1) })
 /** `due`: a day, or words such as 15个工作日, counted from the day of the meeting. Any field may stay empty for the time being. */
-export const decisionAsk = ofItem.extend({
+export const decisionInput = ofItem.extend({
   blockId,
   owner: line(100),
   unit: line(100),
@@ -65,17 +65,19 @@ export const decisionAsk = ofItem.extend({
 })
 
 /** `revision`: that of the text which the user has read. */
-export const issueAsk = minutesAsk.extend({ revision: z.int32() })
-export const signAsk = issueAsk.extend({ serial: z.int().min(1).max(99_999).optional() })
-export const stepAsk = z.discriminatedUnion("step", [
-  minutesAsk.extend({ step: z.enum(["reopen", "correct", "dropCorrection", "remove"]) }),
-  minutesAsk.extend({ step: z.literal("submit"), signerId: idInput }),
-  minutesAsk.extend({ step: z.literal("return"), note: z.string().trim().min(1).max(500) }),
+export const issueInput = minutesInput.extend({ revision: z.int32() })
+export const signInput = issueInput.extend({ serial: z.int().min(1).max(99_999).optional() })
+export const stepInput = z.discriminatedUnion("step", [
+  minutesInput.extend({ step: z.enum(["reopen", "correct", "dropCorrection", "remove"]) }),
+  minutesInput.extend({ step: z.literal("submit"), signerId: idInput }),
+  minutesInput.extend({ step: z.literal("return"), note: z.string().trim().min(1).max(500) }),
 ])
 
 /** `record`: all that was written, also what is not on the minutes. */
-export const minutesFileAsk = minutesAsk.extend({ file: z.enum(["pdf", "docx", "record", "corrected"]).default("pdf") })
-export const bulletinFileAsk = z.object({
+export const minutesFileInput = minutesInput.extend({
+  file: z.enum(["pdf", "docx", "record", "corrected"]).default("pdf"),
+})
+export const bulletinFileInput = z.object({
   eventId: idInput,
   bulletinId: idInput,
   file: z.enum(["pdf", "docx"]).default("pdf"),

@@ -40,12 +40,12 @@ export const textSave = z.object({
 export type TextSave = z.output<typeof textSave>
 
 /** `known`: the revision of each item that the page shows. */
-export const syncAsk = z.object({
+export const syncInput = z.object({
   minutesId: idInput,
   saves: z.array(textSave).max(4 * MINUTES_LIMITS.items),
   known: z.array(z.object({ id: idInput, revision: z.int32() })).max(MINUTES_LIMITS.items),
 })
-export type SyncAsk = z.output<typeof syncAsk>
+export type SyncInput = z.output<typeof syncInput>
 
 /** `parts`: the items of which the page has another revision. `outline` changes with everything else that the page shows. */
 export const syncAnswer = z.union([

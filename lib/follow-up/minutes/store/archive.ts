@@ -1,4 +1,4 @@
-import type { ArchiveAsk, ArchiveGap, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveGap, ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -10,7 +10,7 @@ import { minutesPath } from "../schema/minutes"
 import { printBulletin, printMinutes } from "./files"
 
 /** Issued minutes, the records of meetings and confirmed bulletins. A meeting that can decide should have a record. */
-export async function archivePart({ actor, event, now, locale }: ArchiveAsk): Promise<ArchivePart> {
+export async function archivePart({ actor, event, now, locale }: ArchiveInput): Promise<ArchivePart> {
   const t = wordsFor(locale, "minutes")
   const eventId = event.id
   const letter = { select: { number: true, signedAt: true, noticeId: true } }

@@ -8,12 +8,12 @@ import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { mayWriteMinutes } from "../policy"
-import { type BulletinDesk, bulletinDesk, type StoredBulletin } from "../queries/bulletins"
+import { type BulletinPageData, bulletinPageData, type StoredBulletin } from "../queries/bulletins"
 import { bulletinTitle, paragraphsOf } from "../rules/bulletin"
-import type { answerBulletinAsk, recorderAsk, writeBulletinAsk } from "../schema/bulletin"
+import type { answerBulletinInput, recorderInput, writeBulletinInput } from "../schema/bulletin"
 import { writeSpeeches } from "./speeches"
 
-type AtDesk = BulletinDesk & {
+type AtDesk = BulletinPageData & {
   readonly tx: Tx
   /** Tells these people in the words `bulletins.told.<what>`. */
   readonly tell: (what: "appointed" | "sent" | "returned", to: string[], values: Told) => Promise<unknown>
@@ -21,7 +21,7 @@ type AtDesk = BulletinDesk & {
 type Told = { delegation: string; day?: string; note?: string }
 
 /** Runs `work` for a user who writes minutes, or for the holder of a link of the event, whose part `work` has to check. */
-const atDesk = <T>(actor: Actor, eventId: string, now: Date, work: (desk: AtDesk) => Promise<Outcome<T>>) =>
+const atDesk = <T>(actor: Actor, eventId: string, now: Date, work: (pageData: AtDesk) => Promise<Outcome<T>>) =>
   inEventAs(
     actor.kind === "delegate" && actor.eventId === eventId ? THE_PROGRAM : actor,
     eventId,
@@ -45,7 +45,7 @@ const atDesk = <T>(actor: Actor, eventId: string, now: Date, work: (desk: AtDesk
           },
           now,
         )
-      return work({ ...(await bulletinDesk(event, tx)), tx, tell })
+      return work({ ...(await bulletinPageData(event, tx)), tx, tell })
     },
   )
 
@@ -58,7 +58,7 @@ const audited = (action: string, bulletin: Pick<StoredBulletin, "id" | "eventId"
 /** Names the recorder of a delegation, and sends them their link. Refusals: not_allowed, no_such_delegation, no_such_person. */
 export const appointRecorder = (
   actor: Actor,
-  { eventId, groupId, participationId }: z.output<typeof recorderAsk>,
+  { eventId, groupId, participationId }: z.output<typeof recorderInput>,
   now: Date,
 ) =>
   atDesk(actor, eventId, now, async ({ tx, delegations, living, tell }) => {
@@ -86,16 +86,16 @@ export const appointRecorder = (
  * number. Only the office withdraws one that has a number. Refusals: no_such_delegation, bulletin_day_outside, bulletin_changed,
  * bulletin_empty.
  */
-export const writeBulletin = (actor: Actor, ask: z.output<typeof writeBulletinAsk>, now: Date) =>
-  atDesk(actor, ask.eventId, now, async ({ tx, delegations, days, bulletins, speakersOf, tell }) => {
-    const { eventId, groupId, day, text, state } = ask
+export const writeBulletin = (actor: Actor, input: z.output<typeof writeBulletinInput>, now: Date) =>
+  atDesk(actor, input.eventId, now, async ({ tx, delegations, days, bulletins, speakersOf, tell }) => {
+    const { eventId, groupId, day, text, state } = input
     const delegation = delegations.find(({ id }) => id === groupId)
     if (!delegation || (actor.kind === "delegate" && delegation.recorder?.id !== actor.participationId))
       return refuse({ code: "no_such_delegation" })
     if (!days.includes(day)) return refuse({ code: "bulletin_day_outside" })
     const known = bulletins.find((bulletin) => bulletin.groupId === groupId && bulletin.day === day)
     if (known?.text === text && (known.state === state || known.state === "confirmed")) return accept(null)
-    if ((known?.revision ?? 0) !== ask.revision) return refuse({ code: "bulletin_changed" })
+    if ((known?.revision ?? 0) !== input.revision) return refuse({ code: "bulletin_changed" })
     if (text === "") {
       if (!known || (known.number !== null && actor.kind === "delegate")) return refuse({ code: "bulletin_empty" })
       await tx.bulletin.delete({ where: { id: known.id } })
@@ -106,7 +106,7 @@ export const writeBulletin = (actor: Actor, ask: z.output<typeof writeBulletinAs
       text,
       state,
       delegation: delegation.name,
-      revision: ask.revision + 1,
+      revision: input.revision + 1,
       writtenBy: actor.name,
       writerId: actorId(actor),
       writtenAt: now,
@@ -130,19 +130,19 @@ export const writeBulletin = (actor: Actor, ask: z.output<typeof writeBulletinAs
  * note, also after confirming it. The office enters what was signed on paper. Refusals: no_such_bulletin, bulletin_changed,
  * bulletin_own, bulletin_note_needed, bulletin_signer_needed.
  */
-export const answerBulletin = (actor: Actor, ask: z.output<typeof answerBulletinAsk>, now: Date) =>
-  atDesk(actor, ask.eventId, now, async ({ tx, delegations, bulletins, tell }) => {
-    const { answer, note } = ask
-    const bulletin = bulletins.find(({ id }) => id === ask.bulletinId)
+export const answerBulletin = (actor: Actor, input: z.output<typeof answerBulletinInput>, now: Date) =>
+  atDesk(actor, input.eventId, now, async ({ tx, delegations, bulletins, tell }) => {
+    const { answer, note } = input
+    const bulletin = bulletins.find(({ id }) => id === input.bulletinId)
     const delegation = delegations.find(({ id }) => id === bulletin?.groupId)
     const byLink = actor.kind === "delegate"
     if (!bulletin || (byLink && !delegation?.confirmers.some(({ id }) => id === actor.participationId)))
       return refuse({ code: "no_such_bulletin" })
-    if (bulletin.revision !== ask.revision || bulletin.state === "draft") return refuse({ code: "bulletin_changed" })
+    if (bulletin.revision !== input.revision || bulletin.state === "draft") return refuse({ code: "bulletin_changed" })
     if (bulletin.state === answer) return accept(null)
     if (byLink && bulletin.writerId === actorId(actor)) return refuse({ code: "bulletin_own" })
     if (answer === "returned" && !note) return refuse({ code: "bulletin_note_needed", input: "note" })
-    const signer = byLink ? actor.name : ask.signedBy
+    const signer = byLink ? actor.name : input.signedBy
     if (answer === "confirmed" && !signer) return refuse({ code: "bulletin_signer_needed", input: "signedBy" })
     const number = bulletin.number ?? Math.max(0, ...bulletins.map((other) => other.number ?? 0)) + 1
     const data =

@@ -5,17 +5,17 @@ import { personsNamed } from "@/lib/core/people/queries/joinable"
 import { CAN_SUPERVISE } from "@/lib/follow-up/follow-up/queries/items"
 import { readDue } from "@/lib/follow-up/follow-up/rules/deadline"
 import { isSamePerson } from "@/lib/follow-up/follow-up/rules/doers"
-import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/asks"
+import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
 import { openItemIn } from "@/lib/follow-up/follow-up/store/open-item"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { dayOf } from "@/lib/kernel/zoned"
-import { type decisionAsk, minutesPath } from "../schema/minutes"
+import { type decisionInput, minutesPath } from "../schema/minutes"
 import { changeMinutes, type InMinutes } from "./open"
 
-type Ask = z.output<typeof decisionAsk>
+type Ask = z.output<typeof decisionInput>
 
 /**
  * The person whom a name means: of the event's list, or else of the directory. Among namesakes the unit decides. Null: somebody who
@@ -45,20 +45,20 @@ async function ownerNamed(
  * Says who answers for a decision, and by when. Its paragraph may still be on its way. Refusals: decision_issued, decision_due_early,
  * item_no_supervisor, item_supervisor_does, and those of `ownerNamed` and `readDue`.
  */
-export const answerForDecision = (actor: Actor, ask: Ask, now: Date) =>
-  changeMinutes(actor, ask.meetingId, now, async (desk) => {
-    const { tx, written, day, audit } = desk
-    const { partId, blockId } = ask
+export const answerForDecision = (actor: Actor, input: Ask, now: Date) =>
+  changeMinutes(actor, input.meetingId, now, async (pageData) => {
+    const { tx, written, day, audit } = pageData
+    const { partId, blockId } = input
     if (written.items.every(({ id }) => id !== partId)) return refuse({ code: "no_such_minutes" })
     const where = { partId_blockId: { partId, blockId } }
     const known = await tx.minutesDecision.findUnique({ where })
     if (known?.itemId) return refuse({ code: "decision_issued" })
-    const owner = await ownerNamed(desk, actor, ask)
+    const owner = await ownerNamed(pageData, actor, input)
     if (!owner.ok) return owner
     const ownerId = owner.value?.id ?? null
-    const ownerName = owner.value?.name ?? ask.owner
-    const supervisor = await tx.user.findFirst({ where: { id: ask.supervisorId, ...CAN_SUPERVISE } })
-    if (ask.supervisorId && !supervisor) return refuse({ code: "item_no_supervisor", input: "supervisorId" })
+    const ownerName = owner.value?.name ?? input.owner
+    const supervisor = await tx.user.findFirst({ where: { id: input.supervisorId, ...CAN_SUPERVISE } })
+    if (input.supervisorId && !supervisor) return refuse({ code: "item_no_supervisor", input: "supervisorId" })
     if (
       supervisor &&
       isSamePerson(
@@ -67,8 +67,8 @@ export const answerForDecision = (actor: Actor, ask: Ask, now: Date) =>
       )
     )
       return refuse({ code: "item_supervisor_does", input: "supervisorId", name: supervisor.displayName })
-    const read = ask.due
-      ? readDue(ask.due, { saidOn: day, ownDays: (await officeSettingsOf(tx)).ownDays }, "due")
+    const read = input.due
+      ? readDue(input.due, { saidOn: day, ownDays: (await officeSettingsOf(tx)).ownDays }, "due")
       : accept({ due: "" })
     if (!read.ok) return read
     const { due } = read.value
@@ -76,11 +76,11 @@ export const answerForDecision = (actor: Actor, ask: Ask, now: Date) =>
     const data = {
       ownerId,
       ownerName,
-      unit: ask.unit || (owner.value?.unit ?? "").slice(0, ITEM_LIMITS.name),
+      unit: input.unit || (owner.value?.unit ?? "").slice(0, ITEM_LIMITS.name),
       supervisorId: supervisor?.id ?? null,
       supervisorName: supervisor?.displayName ?? "",
       due,
-      dueWords: ask.due,
+      dueWords: input.due,
     }
     if (known && isSame({ ...known, ...data }, known)) return accept(false)
     await tx.minutesDecision.upsert({ where, create: { ...data, partId, blockId }, update: data })

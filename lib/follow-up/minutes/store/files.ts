@@ -9,10 +9,10 @@ import { officialDate } from "@/lib/session/letters/rules/draft"
 import { anyPaper, type LetterPaper } from "@/lib/session/letters/schema/paper"
 import { letterFile } from "@/lib/session/letters/store/files"
 import { bulletinsFor, speakersOfBulletin } from "../queries/bulletins"
-import { type MinutesDesk, minutesFor } from "../queries/minutes"
+import { type MinutesPageData, minutesFor } from "../queries/minutes"
 import { bulletinPaper } from "../rules/bulletin"
 import { minutesBody, minutesPaper, nameLists } from "../rules/paper"
-import type { bulletinFileAsk, minutesFileAsk } from "../schema/minutes"
+import type { bulletinFileInput, minutesFileInput } from "../schema/minutes"
 
 type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 type About = { eventId: string; kind: string; id: string; people: readonly string[] }
@@ -37,7 +37,7 @@ async function handOut(
 }
 
 /** What was signed, or else what would be signed now. */
-export function paperOfMinutes({ paper, isStale, written, row, event }: MinutesDesk, now: Date): LetterPaper {
+export function paperOfMinutes({ paper, isStale, written, row, event }: MinutesPageData, now: Date): LetterPaper {
   if (paper && !isStale) return paper
   const number = row?.letter?.number || `${written.head.series}〔${dayOf(now, event.zone).slice(0, 4)}〕\u3000号`
   return minutesPaper(written, { number, signedBy: "", date: officialDate(now, event.zone) })
@@ -46,18 +46,18 @@ export function paperOfMinutes({ paper, isStale, written, row, event }: MinutesD
 /** Minutes as PDF or for a word processor, the whole record, or the paper that they correct. Refuses nothing_to_print. */
 export async function printMinutes(
   actor: Actor,
-  { meetingId, file }: z.output<typeof minutesFileAsk>,
+  { meetingId, file }: z.output<typeof minutesFileInput>,
   when: PrintMoment,
 ): Printed {
-  const desk = await minutesFor(actor, meetingId, when.now)
-  if (!desk?.row) return refuse({ code: "nothing_to_print" })
-  const { event, meeting, written, row } = desk
-  const about = { eventId: event.id, kind: "minutes", id: meetingId, people: [...desk.called] }
+  const pageData = await minutesFor(actor, meetingId, when.now)
+  if (!pageData?.row) return refuse({ code: "nothing_to_print" })
+  const { event, meeting, written, row } = pageData
+  const about = { eventId: event.id, kind: "minutes", id: meetingId, people: [...pageData.called] }
   if (file === "corrected")
     return row.corrects?.paper
       ? handOut(actor, anyPaper.open(row.corrects.paper), "pdf", about)
       : refuse({ code: "nothing_to_print" })
-  if (file !== "record") return handOut(actor, paperOfMinutes(desk, when.now), file, about)
+  if (file !== "record") return handOut(actor, paperOfMinutes(pageData, when.now), file, about)
   const opening = written.head.opening.replace("现将会议情况纪要如下：", "")
   const body = minutesBody({ ...written, head: { ...written.head, opening }, corrects: "" }, true)
   const blocks = [
@@ -76,13 +76,13 @@ export async function printMinutes(
 /** A bulletin as PDF or for a word processor. Refuses nothing_to_print. */
 export async function printBulletin(
   actor: Actor,
-  { eventId, bulletinId, file }: z.output<typeof bulletinFileAsk>,
+  { eventId, bulletinId, file }: z.output<typeof bulletinFileInput>,
 ): Printed {
-  const desk = await bulletinsFor(actor, eventId)
-  const bulletin = desk?.bulletins.find(({ id }) => id === bulletinId)
-  if (!desk || !bulletin) return refuse({ code: "nothing_to_print" })
-  const people = speakersOfBulletin(desk, bulletin).speakers.map(({ id }) => id)
-  return handOut(actor, bulletinPaper(bulletin, desk.event.title), file, {
+  const pageData = await bulletinsFor(actor, eventId)
+  const bulletin = pageData?.bulletins.find(({ id }) => id === bulletinId)
+  if (!pageData || !bulletin) return refuse({ code: "nothing_to_print" })
+  const people = speakersOfBulletin(pageData, bulletin).speakers.map(({ id }) => id)
+  return handOut(actor, bulletinPaper(bulletin, pageData.event.title), file, {
     eventId,
     kind: "bulletin",
     id: bulletinId,

@@ -14,11 +14,11 @@ import { letterContent } from "@/lib/session/letters/schema"
 import { anyPaper, minutesFormat } from "@/lib/session/letters/schema/paper"
 import { checkPrintable, takeNumber } from "@/lib/session/letters/store/signing"
 import { mayWriteMinutes } from "../policy"
-import type { MinutesDesk } from "../queries/minutes"
+import type { MinutesPageData } from "../queries/minutes"
 import { signersFor } from "../queries/signers"
 import { gapsOf } from "../rules/gaps"
 import { correctedBy, minutesPaper, saysTheSame } from "../rules/paper"
-import type { issueAsk, signAsk, stepAsk } from "../schema/minutes"
+import type { issueInput, signInput, stepInput } from "../schema/minutes"
 import { handOverDecisions } from "./decisions"
 import { type InMinutes, inMinutes, unsign } from "./open"
 import { writeSpeeches } from "./speeches"
@@ -28,7 +28,7 @@ const IN_MESSAGE = 3000
 
 const maySign = (actor: Actor, membership: Membership): boolean => mayCheckVersion(actor, membership, [])
 
-const contentOf = ({ written: { head }, meeting, ground }: MinutesDesk) =>
+const contentOf = ({ written: { head }, meeting, ground }: MinutesPageData) =>
   letterContent.parse({
     ...pick(head, ["title", "issuer", "series"]),
     kind: "minutes",
@@ -38,16 +38,16 @@ const contentOf = ({ written: { head }, meeting, ground }: MinutesDesk) =>
   })
 
 /** Those whom the meeting was for, whether they came or not, as participation ids. */
-export const readersOf = (desk: MinutesDesk): string[] => letterRecipients(contentOf(desk), desk.ground)
+export const readersOf = (pageData: MinutesPageData): string[] => letterRecipients(contentOf(pageData), pageData.ground)
 
 type Stage = Partial<Pick<InMinutes["row"], "submitted" | "returnedFor" | "letterId" | "correctsId">>
 const writeStage = ({ tx, row }: InMinutes, data: Stage) =>
   tx.minutes.update({ where: { id: row.id }, data: { ...data, outline: { increment: 1 } } })
 
 /** 签发, by somebody who wrote none of it, of the text that they have read. Refusals: letter_own, changed_meanwhile, `gapsOf`, and those of signing.ts. */
-export const signMinutes = (actor: Actor, { meetingId, revision, serial }: z.output<typeof signAsk>, now: Date) =>
-  inMinutes(actor, meetingId, now, maySign, async (desk) => {
-    const { tx, row, event, written, stage, isStale } = desk
+export const signMinutes = (actor: Actor, { meetingId, revision, serial }: z.output<typeof signInput>, now: Date) =>
+  inMinutes(actor, meetingId, now, maySign, async (pageData) => {
+    const { tx, row, event, written, stage, isStale } = pageData
     if (row.authorIds.includes(actorId(actor))) return refuse({ code: "letter_own" })
     if (stage === "issued") return refuse({ code: "minutes_issued" })
     if (row.revision !== revision || (stage === "signed" && !isStale)) return refuse({ code: "changed_meanwhile" })
@@ -64,12 +64,12 @@ export const signMinutes = (actor: Actor, { meetingId, revision, serial }: z.out
     const paper = minutesFormat.freeze(minutesPaper(written, { ...signature, date: officialDate(now, event.zone) }))
     const printable = checkPrintable(paper)
     if (!printable.ok) return printable
-    const data = { ...signature, signedAt: now, paper, content: contentOf(desk), authorIds: row.authorIds }
+    const data = { ...signature, signedAt: now, paper, content: contentOf(pageData), authorIds: row.authorIds }
     const letter = row.letter
       ? await tx.letter.update({ where: { id: row.letter.id }, data, select: { id: true } })
       : await tx.letter.create({ data: { ...data, eventId: event.id }, select: { id: true } })
-    await writeStage(desk, { letterId: letter.id, submitted: false, returnedFor: "" })
-    await desk.audit("sign", { after: { number: number.value } })
+    await writeStage(pageData, { letterId: letter.id, submitted: false, returnedFor: "" })
+    await pageData.audit("sign", { after: { number: number.value } })
     return accept(null)
   })
 
@@ -77,15 +77,15 @@ export const signMinutes = (actor: Actor, { meetingId, revision, serial }: z.out
  * Sends signed minutes with their PDF to those whom the meeting was for, and hands their decisions to the follow-up. Refusals:
  * minutes_issued, letter_unsigned, minutes_stale, `gapsOf`, and those of `writeNotice` and `handOverDecisions`.
  */
-export const issueMinutes = (actor: Actor, { meetingId, revision }: z.output<typeof issueAsk>, now: Date) =>
-  inMinutes(actor, meetingId, now, maySendNotices, async (desk) => {
-    const { tx, row, event, written, stage, paper } = desk
+export const issueMinutes = (actor: Actor, { meetingId, revision }: z.output<typeof issueInput>, now: Date) =>
+  inMinutes(actor, meetingId, now, maySendNotices, async (pageData) => {
+    const { tx, row, event, written, stage, paper } = pageData
     if (stage === "issued") return refuse({ code: "minutes_issued" })
     if (!row.letter || !paper) return refuse({ code: "letter_unsigned" })
     if (row.revision !== revision) return refuse({ code: "changed_meanwhile" })
     const [gap] = gapsOf(written)
-    if (gap || desk.isStale) return refuse(gap ?? { code: "minutes_stale" })
-    const handedOver = await handOverDecisions(desk, actor, paper.number, now)
+    if (gap || pageData.isStale) return refuse(gap ?? { code: "minutes_stale" })
+    const handedOver = await handOverDecisions(pageData, actor, paper.number, now)
     if (!handedOver.ok) return handedOver
     const text = [...paper.body.map((line) => line.text).join("\n")]
     const notice = {
@@ -97,7 +97,7 @@ export const issueMinutes = (actor: Actor, { meetingId, revision }: z.output<typ
       wantsAnswer: false,
       meetingId,
       asksAbout: "NOTICE" as const,
-      audience: { ...audience.parse({}), participationIds: readersOf(desk) },
+      audience: { ...audience.parse({}), participationIds: readersOf(pageData) },
       letterId: row.letter.id,
     }
     const sent = await writeNotice(tx, actor, notice, now)
@@ -113,17 +113,17 @@ export const issueMinutes = (actor: Actor, { meetingId, revision }: z.output<typ
         tx,
         { partId },
         blocks.map((block) => block.text),
-        desk.speakers,
+        pageData.speakers,
       )
-    await writeStage(desk, {})
-    await desk.audit("send", { after: { number: paper.number } })
+    await writeStage(pageData, {})
+    await pageData.audit("send", { after: { number: paper.number } })
     return accept(null)
   })
 
 /** Lets whoever is asked to sign see the event. Refuses minutes_no_signer. */
-async function admitSigner(desk: InMinutes, actor: Actor, userId: string): Promise<Outcome<null>> {
-  const { tx, event } = desk
-  const signer = (await signersFor(actor, desk, tx)).find(({ id }) => id === userId)
+async function admitSigner(pageData: InMinutes, actor: Actor, userId: string): Promise<Outcome<null>> {
+  const { tx, event } = pageData
+  const signer = (await signersFor(actor, pageData, tx)).find(({ id }) => id === userId)
   if (!signer) return refuse({ code: "minutes_no_signer" })
   if (!signer.isOutside) return accept(null)
   await tx.eventMember.create({ data: { eventId: event.id, userId } })
@@ -133,12 +133,12 @@ async function admitSigner(desk: InMinutes, actor: Actor, userId: string): Promi
 }
 
 /** What a step writes. Null: the minutes are there already. */
-function stageAfter({ row, stage, written }: InMinutes, ask: z.output<typeof stepAsk>): Outcome<Stage | null> {
-  if (ask.step === "correct") return accept(stage === "issued" ? { correctsId: row.letterId, letterId: null } : null)
-  if (stage === "issued") return ask.step === "dropCorrection" ? accept(null) : refuse({ code: "minutes_issued" })
-  if (ask.step === "return") return accept({ submitted: false, returnedFor: ask.note })
-  if (ask.step === "reopen") return accept(stage === "draft" ? null : { submitted: false })
-  if (ask.step === "dropCorrection") {
+function stageAfter({ row, stage, written }: InMinutes, input: z.output<typeof stepInput>): Outcome<Stage | null> {
+  if (input.step === "correct") return accept(stage === "issued" ? { correctsId: row.letterId, letterId: null } : null)
+  if (stage === "issued") return input.step === "dropCorrection" ? accept(null) : refuse({ code: "minutes_issued" })
+  if (input.step === "return") return accept({ submitted: false, returnedFor: input.note })
+  if (input.step === "reopen") return accept(stage === "draft" ? null : { submitted: false })
+  if (input.step === "dropCorrection") {
     const issued = row.corrects?.paper ? anyPaper.open(row.corrects.paper) : null
     const isAsIssued = issued && saysTheSame(issued, { ...written, corrects: correctedBy(issued) })
     return isAsIssued
@@ -155,25 +155,25 @@ function stageAfter({ row, stage, written }: InMinutes, ask: z.output<typeof ste
  * issued minutes for a paper that replaces them, and `dropCorrection` takes that back while nothing has changed. `remove` deletes
  * minutes that were never issued. Refusals: minutes_issued, minutes_corrected, minutes_no_signer, and `gapsOf`.
  */
-export const stepMinutes = (actor: Actor, ask: z.output<typeof stepAsk>, now: Date) =>
-  inMinutes(actor, ask.meetingId, now, ask.step === "return" ? maySign : mayWriteMinutes, async (desk) => {
-    const { tx, row, stage } = desk
+export const stepMinutes = (actor: Actor, input: z.output<typeof stepInput>, now: Date) =>
+  inMinutes(actor, input.meetingId, now, input.step === "return" ? maySign : mayWriteMinutes, async (pageData) => {
+    const { tx, row, stage } = pageData
     const dropUnsent = () => tx.letter.deleteMany({ where: { id: row.letterId ?? "", noticeId: null } })
-    if (ask.step === "remove") {
+    if (input.step === "remove") {
       if (stage === "issued" || row.correctsId) return refuse({ code: "minutes_issued" })
       await tx.minutes.delete({ where: { id: row.id } })
       await dropUnsent()
-      await desk.audit("delete")
+      await pageData.audit("delete")
       return accept(null)
     }
-    const next = stageAfter(desk, ask)
+    const next = stageAfter(pageData, input)
     if (!next.ok) return next
     if (!next.value) return accept(null)
-    const admitted = ask.step === "submit" ? await admitSigner(desk, actor, ask.signerId) : null
+    const admitted = input.step === "submit" ? await admitSigner(pageData, actor, input.signerId) : null
     if (admitted && !admitted.ok) return admitted
-    if (ask.step === "return" || ask.step === "reopen") await unsign(tx, row)
-    if (ask.step === "dropCorrection") await dropUnsent()
-    await writeStage(desk, next.value)
-    await desk.audit(ask.step === "dropCorrection" ? "drop_correction" : ask.step)
+    if (input.step === "return" || input.step === "reopen") await unsign(tx, row)
+    if (input.step === "dropCorrection") await dropUnsent()
+    await writeStage(pageData, next.value)
+    await pageData.audit(input.step === "dropCorrection" ? "drop_correction" : input.step)
     return accept(null)
   })

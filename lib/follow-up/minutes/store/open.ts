@@ -6,13 +6,13 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { mayWriteMinutes } from "../policy"
-import { type MinutesDesk, minutesAccess, minutesDesk } from "../queries/minutes"
+import { type MinutesPageData, minutesAccess, minutesPageData } from "../queries/minutes"
 
-export type AtMinutes = MinutesDesk & {
+export type AtMinutes = MinutesPageData & {
   readonly tx: Tx
   readonly audit: (action: string, change?: Pick<AuditRecord, "before" | "after">) => Promise<void>
 }
-export type InMinutes = AtMinutes & { readonly row: NonNullable<MinutesDesk["row"]> }
+export type InMinutes = AtMinutes & { readonly row: NonNullable<MinutesPageData["row"]> }
 type May = (actor: Actor, membership: Membership) => boolean
 
 export const minutesRecord = (
@@ -30,18 +30,18 @@ export const atMinutes = <T>(
   meetingId: string,
   now: Date,
   may: May,
-  work: (desk: AtMinutes) => Promise<Outcome<T>>,
+  work: (pageData: AtMinutes) => Promise<Outcome<T>>,
 ) =>
   inTransaction<Outcome<T>>(async (tx) => {
     const seen = await minutesAccess(actor, meetingId, tx)
     if (!seen) return refuse({ code: "no_such_meeting" })
     const access = await lockForDay(tx, actor, seen.event.id, may)
     if (!access.ok) return access
-    const desk = await minutesDesk(tx, access.value, meetingId, now)
-    if (!desk) return refuse({ code: "no_such_meeting" })
+    const pageData = await minutesPageData(tx, access.value, meetingId, now)
+    if (!pageData) return refuse({ code: "no_such_meeting" })
     const audit: AtMinutes["audit"] = (action, change) =>
-      writeAudit(tx, actor, { ...minutesRecord(action, desk.meeting), ...change })
-    return work({ ...desk, tx, audit })
+      writeAudit(tx, actor, { ...minutesRecord(action, pageData.meeting), ...change })
+    return work({ ...pageData, tx, audit })
   })
 
 /** The same for minutes that have been begun. Refuses no_such_minutes too. */
@@ -50,10 +50,10 @@ export const inMinutes = <T>(
   meetingId: string,
   now: Date,
   may: May,
-  work: (desk: InMinutes) => Promise<Outcome<T>>,
+  work: (pageData: InMinutes) => Promise<Outcome<T>>,
 ) =>
-  atMinutes<T>(actor, meetingId, now, may, async ({ row, ...desk }) =>
-    row ? work({ ...desk, row }) : refuse({ code: "no_such_minutes" }),
+  atMinutes<T>(actor, meetingId, now, may, async ({ row, ...pageData }) =>
+    row ? work({ ...pageData, row }) : refuse({ code: "no_such_minutes" }),
   )
 
 /** Takes the signature away. The number stays. */
@@ -78,11 +78,11 @@ export const changeMinutes = (
   actor: Actor,
   meetingId: string,
   now: Date,
-  work: (desk: InMinutes) => Promise<Outcome<boolean>>,
+  work: (pageData: InMinutes) => Promise<Outcome<boolean>>,
 ) =>
-  inMinutes(actor, meetingId, now, mayWriteMinutes, async (desk) => {
-    if (desk.stage === "issued") return refuse({ code: "minutes_issued" })
-    const changed = await work(desk)
-    if (changed.ok && changed.value) await noteChange(desk.tx, actor, desk.row)
+  inMinutes(actor, meetingId, now, mayWriteMinutes, async (pageData) => {
+    if (pageData.stage === "issued") return refuse({ code: "minutes_issued" })
+    const changed = await work(pageData)
+    if (changed.ok && changed.value) await noteChange(pageData.tx, actor, pageData.row)
     return changed
   })

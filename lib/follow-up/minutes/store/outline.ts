@@ -3,12 +3,12 @@ import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { HEAD_FIELDS, type headAsk, LONGEST, type outlineAsk } from "../schema/minutes"
+import { HEAD_FIELDS, type headInput, LONGEST, type outlineInput } from "../schema/minutes"
 import { MINUTES_LIMITS } from "../schema/text"
 import { changeMinutes, type InMinutes } from "./open"
 
 /** Changes the fields of the head that the user has changed. One that is emptied, or says what the plan says, follows the plan again. */
-export const editHead = (actor: Actor, { meetingId, head, shown }: z.output<typeof headAsk>, now: Date) =>
+export const editHead = (actor: Actor, { meetingId, head, shown }: z.output<typeof headInput>, now: Date) =>
   changeMinutes(actor, meetingId, now, async ({ tx, row, own, usual, audit }) => {
     const next = { ...own }
     for (const [at, field] of HEAD_FIELDS.entries())
@@ -32,42 +32,43 @@ async function addItems(
   return accept(items.length > 0)
 }
 
-async function writeOutline(desk: InMinutes, ask: z.output<typeof outlineAsk>): Promise<Outcome<boolean>> {
-  const { tx, row, written, newAgenda } = desk
-  if (ask.edit === "takeAgenda")
+async function writeOutline(pageData: InMinutes, input: z.output<typeof outlineInput>): Promise<Outcome<boolean>> {
+  const { tx, row, written, newAgenda } = pageData
+  if (input.edit === "takeAgenda")
     return addItems(
-      desk,
+      pageData,
       newAgenda.map((title) => ({ title: title.slice(0, LONGEST.item), agendaTitle: title })),
     )
-  if (ask.edit === "add")
-    return written.items.some(({ title }) => title === ask.title)
+  if (input.edit === "add")
+    return written.items.some(({ title }) => title === input.title)
       ? refuse({ code: "minutes_item_twice", input: "title" })
-      : addItems(desk, [{ title: ask.title }])
+      : addItems(pageData, [{ title: input.title }])
   const parts = await tx.minutesPart.findMany({
     where: { minutesId: row.id },
     select: { id: true, title: true, position: true, removed: true },
     orderBy: { position: "asc" },
   })
-  const part = parts.find(({ id }) => id === ask.partId)
+  const part = parts.find(({ id }) => id === input.partId)
   if (!part) return refuse({ code: "no_such_minutes" })
   const write = (id: string, data: Partial<typeof part>) =>
     tx.minutesPart.update({ where: { id }, data, select: { id: true } })
-  if (ask.edit === "raise") {
+  if (input.edit === "raise") {
     const above = parts.findLast(({ position, removed }) => position < part.position && !removed)
     if (!above) return accept(false)
     await write(above.id, { position: part.position })
     await write(part.id, { position: above.position })
     return accept(true)
   }
-  const next = ask.edit === "rename" ? { ...part, title: ask.title } : { ...part, removed: ask.edit === "remove" }
+  const next = input.edit === "rename" ? { ...part, title: input.title } : { ...part, removed: input.edit === "remove" }
   await write(part.id, next)
   return accept(next.title !== part.title || next.removed !== part.removed)
 }
 
 /** Adds, renames, moves, removes or brings back an item. Refusals: minutes_item_twice, too_many_records. */
-export const editOutline = (actor: Actor, ask: z.output<typeof outlineAsk>, now: Date) =>
-  changeMinutes(actor, ask.meetingId, now, async (desk) => {
-    const changed = await writeOutline(desk, ask)
-    if (changed.ok && changed.value) await desk.audit("outline", "title" in ask ? { after: { title: ask.title } } : {})
+export const editOutline = (actor: Actor, input: z.output<typeof outlineInput>, now: Date) =>
+  changeMinutes(actor, input.meetingId, now, async (pageData) => {
+    const changed = await writeOutline(pageData, input)
+    if (changed.ok && changed.value)
+      await pageData.audit("outline", "title" in input ? { after: { title: input.title } } : {})
     return changed
   })

@@ -8,7 +8,7 @@ import { usualLetterhead } from "@/lib/session/letters/queries"
 import { mayWriteMinutes } from "../policy"
 import { openDecisionsBefore } from "../queries/open-decisions"
 import { writtenDay } from "../rules/paper"
-import { LONGEST, type minutesAsk, minutesHead } from "../schema/minutes"
+import { LONGEST, minutesHead, type minutesInput } from "../schema/minutes"
 import { type Block, MINUTES_LIMITS } from "../schema/text"
 import { atMinutes } from "./open"
 import { writeText } from "./text"
@@ -40,7 +40,7 @@ function carriedOver({ title, unit, owner, due, state }: Item, at: number): Bloc
  * Begins the minutes of a meeting with the open decisions of its series and its agenda. A second press changes nothing. Refuses
  * minutes_meeting_off.
  */
-export const startMinutes = (actor: Actor, { meetingId }: z.output<typeof minutesAsk>, now: Date) =>
+export const startMinutes = (actor: Actor, { meetingId }: z.output<typeof minutesInput>, now: Date) =>
   atMinutes(actor, meetingId, now, mayWriteMinutes, async ({ tx, row, event, meeting, audit }) => {
     if (row) return accept(null)
     if (meeting.cancelled) return refuse({ code: "minutes_meeting_off" })

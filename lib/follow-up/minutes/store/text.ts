@@ -12,8 +12,8 @@ import { meetingInPlan } from "../queries/meeting"
 import { minutesAccess, stageOf } from "../queries/minutes"
 import { charactersLost, fitsItem, withChanges } from "../rules/merge"
 import { openingsOf } from "../rules/speakers"
-import type { restoreAsk } from "../schema/minutes"
-import { type Block, blockList, MINUTES_LIMITS, type SyncAsk, type Synced, type TextSave } from "../schema/text"
+import type { restoreInput } from "../schema/minutes"
+import { type Block, blockList, MINUTES_LIMITS, type Synced, type SyncInput, type TextSave } from "../schema/text"
 import { changeMinutes, minutesRecord, noteChange } from "./open"
 import { writeSpeeches } from "./speeches"
 
@@ -98,7 +98,7 @@ async function takeSaves(
  * Takes a page's saves, all or none, and answers with the items of which the page has another revision. Without saves it only reads.
  * Refusals: those of `takeSaves` and `lockForDay`.
  */
-export const syncMinutes = (actor: Actor, meetingId: string, { minutesId, saves, known }: SyncAsk, now: Date) =>
+export const syncMinutes = (actor: Actor, meetingId: string, { minutesId, saves, known }: SyncInput, now: Date) =>
   inTransaction<Outcome<Synced>>(async (tx) => {
     const access = await minutesAccess(actor, meetingId, tx)
     const where = { id: minutesId, meetingId }
@@ -121,7 +121,7 @@ export const syncMinutes = (actor: Actor, meetingId: string, { minutesId, saves,
   })
 
 /** Gives an item the text of an earlier version, as a new version. Refuses no_such_minutes_version. */
-export const restoreVersion = (actor: Actor, { meetingId, partId, number }: z.output<typeof restoreAsk>, now: Date) =>
+export const restoreVersion = (actor: Actor, { meetingId, partId, number }: z.output<typeof restoreInput>, now: Date) =>
   changeMinutes(actor, meetingId, now, async ({ tx, row, speakers, audit }) => {
     const version = await tx.minutesVersion.findFirst({
       where: { partId, number, part: { minutesId: row.id } },

@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { listed, phrases } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -7,7 +7,7 @@ import { liaisonsOf } from "./joint"
 import { requestsWhere } from "./requests"
 
 /** Where the office has neighbours: the units of a joint meeting, and how many leaders have agreed. */
-export async function meetingLines({ actor, meeting, locale }: MeetingAsk): Promise<MeetingLine[]> {
+export async function meetingLines({ actor, meeting, locale }: MeetingInput): Promise<MeetingLine[]> {
   if (meeting.from === null || (await db().neighbour.count()) === 0) return []
   const [liaisons, requests] = await Promise.all([
     liaisonsOf(meeting.id),

@@ -9,8 +9,8 @@ import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { storable } from "@/lib/kernel/storable"
 import type { Zone } from "@/lib/kernel/zoned"
-import { NEIGHBOUR_LIMITS as MOST } from "../schema/asks"
 import { BUSY_MARK, type BusyCalendar, type BusyTime } from "../schema/busy"
+import { NEIGHBOUR_LIMITS as MOST } from "../schema/inputs"
 
 export type BusyRefusal =
   | { readonly code: "busy_broken"; readonly line: number }

@@ -9,7 +9,7 @@ import { stampOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { mayKeepNeighbours } from "../policy"
 import { readBusyAside } from "../queries/read-aside"
-import { type feedAsk, type matchNameAsk, NEIGHBOUR_LIMITS, type subscribeAsk } from "../schema/asks"
+import { type feedInput, type matchNameInput, NEIGHBOUR_LIMITS, type subscribeInput } from "../schema/inputs"
 import { fetchFeed } from "./fetch"
 import { writeHolds } from "./holds"
 import { asKeeper, auditNeighbour, mayChoose, withNeighbour } from "./open"
@@ -23,7 +23,7 @@ const TOO_MANY = refuse({ code: "too_many_neighbour_feeds", most: NEIGHBOUR_LIMI
  */
 export async function subscribe(
   actor: Actor,
-  { neighbourId, feedId, url: typed }: z.output<typeof subscribeAsk>,
+  { neighbourId, feedId, url: typed }: z.output<typeof subscribeInput>,
   now: Date,
 ): Promise<Outcome<{ read: boolean }>> {
   const saved = await withNeighbour<NeighbourFeed>(actor, neighbourId, async (tx, neighbour) => {
@@ -50,7 +50,7 @@ export async function subscribe(
 /** 立即更新: fetches a feed without waiting for its turn. */
 export async function refreshFeed(
   actor: Actor,
-  { feedId }: z.output<typeof feedAsk>,
+  { feedId }: z.output<typeof feedInput>,
   now: Date,
 ): Promise<Outcome<{ read: boolean }>> {
   if (!mayKeepNeighbours(actor)) return refuse({ code: "not_allowed" })
@@ -90,7 +90,7 @@ export async function importBusyFile(
 }
 
 /** Removes a feed or a file, with the busy times that came from it. */
-export const removeFeed = (actor: Actor, { feedId }: z.output<typeof feedAsk>, now: Date) =>
+export const removeFeed = (actor: Actor, { feedId }: z.output<typeof feedInput>, now: Date) =>
   asKeeper<null>(actor, async (tx) => {
     const feed = await tx.neighbourFeed.findUnique({ where: { id: feedId }, include: { neighbour: true } })
     if (!feed) return refuse({ code: "no_such_neighbour_feed" })
@@ -101,7 +101,7 @@ export const removeFeed = (actor: Actor, { feedId }: z.output<typeof feedAsk>, n
   })
 
 /** Says who of ours a name in a feed is, or that it is nobody. Refusals: no_such_neighbour_feed, no_such_person. */
-export const matchName = (actor: Actor, { nameId, personIds }: z.output<typeof matchNameAsk>, now: Date) =>
+export const matchName = (actor: Actor, { nameId, personIds }: z.output<typeof matchNameInput>, now: Date) =>
   asKeeper<null>(actor, async (tx) => {
     const row = await tx.neighbourName.findUnique({
       where: { id: nameId },

@@ -5,7 +5,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isSame } from "@/lib/kernel/same"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { type JointHead, jointHeadFor, liaisonsOf } from "../queries/joint"
-import type { jointAsk } from "../schema/asks"
+import type { jointInput } from "../schema/inputs"
 import { takeTurn } from "./open"
 
 /** A meeting for one who plans it. Refusals: no_such_meeting, not_allowed. */
@@ -19,7 +19,7 @@ export async function openJoint(tx: Tx, actor: Actor, meetingId: string): Promis
  * Sets the units of a joint meeting, each with its one liaison. Without a unit it is an ordinary meeting again.
  * Refusals: joint_needs_liaison, no_such_neighbour, and those of `openJoint`.
  */
-export const saveJoint = (actor: Actor, { meetingId, units: offered, ...own }: z.output<typeof jointAsk>) =>
+export const saveJoint = (actor: Actor, { meetingId, units: offered, ...own }: z.output<typeof jointInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     await takeTurn(tx)
     const head = await openJoint(tx, actor, meetingId)

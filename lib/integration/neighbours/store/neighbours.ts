@@ -11,18 +11,18 @@ import { busyCalendar } from "../queries/busy-calendar"
 import { hashOfLink } from "../queries/links"
 import {
   NEIGHBOUR_LIMITS,
-  type neighbourAsk,
-  type saveNeighbourAsk,
-  type shareAsk,
-  type shareLinkAsk,
-} from "../schema/asks"
+  type neighbourInput,
+  type saveNeighbourInput,
+  type shareInput,
+  type shareLinkInput,
+} from "../schema/inputs"
 import { dropHolds, writeHolds } from "./holds"
 import { asKeeper, auditNeighbour, mayChoose, withNeighbour } from "./open"
 
 const FIELDS = ["name", "liaisonName", "liaisonPhone"] as const
 
 /** Adds or corrects a neighbour. The same form again adds none. Refusals: neighbour_exists, too_many_neighbours. */
-export const saveNeighbour = (actor: Actor, { neighbourId, ...data }: z.output<typeof saveNeighbourAsk>, now: Date) =>
+export const saveNeighbour = (actor: Actor, { neighbourId, ...data }: z.output<typeof saveNeighbourInput>, now: Date) =>
   asKeeper<{ id: string }>(actor, async (tx) => {
     const all = await tx.neighbour.findMany()
     const before = all.find(({ id }) => id === neighbourId)
@@ -45,7 +45,7 @@ export const saveNeighbour = (actor: Actor, { neighbourId, ...data }: z.output<t
   })
 
 /** Removes a neighbour with its link, its busy times, its requests and its part in joint meetings. */
-export const removeNeighbour = (actor: Actor, { neighbourId }: z.output<typeof neighbourAsk>) =>
+export const removeNeighbour = (actor: Actor, { neighbourId }: z.output<typeof neighbourInput>) =>
   withNeighbour<null>(actor, neighbourId, async (tx, neighbour) => {
     await dropHolds(tx, neighbourId)
     await tx.neighbour.delete({ where: { id: neighbourId } })
@@ -55,7 +55,7 @@ export const removeNeighbour = (actor: Actor, { neighbourId }: z.output<typeof n
   })
 
 /** Sets whose busy times a neighbour reads. Refuses no_such_person for a new one whom the actor may not see. */
-export const shareWith = (actor: Actor, { neighbourId, personIds }: z.output<typeof shareAsk>) =>
+export const shareWith = (actor: Actor, { neighbourId, personIds }: z.output<typeof shareInput>) =>
   withNeighbour<null>(actor, neighbourId, async (tx, neighbour) => {
     const before = await tx.neighbourShare.findMany({ where: { neighbourId } })
     const added = [...new Set(personIds)].filter((id) => !before.some(({ personId }) => personId === id))
@@ -70,7 +70,7 @@ export const shareWith = (actor: Actor, { neighbourId, personIds }: z.output<typ
   })
 
 /** Makes the neighbour's link, or ends it. A link that was ended never works again. */
-export const setShareLink = (actor: Actor, { neighbourId, open }: z.output<typeof shareLinkAsk>) =>
+export const setShareLink = (actor: Actor, { neighbourId, open }: z.output<typeof shareLinkInput>) =>
   withNeighbour<null>(actor, neighbourId, async (tx, neighbour) => {
     if (open === (neighbour.tokenHash !== null)) return accept(null)
     const linkId = open ? randomUUID() : null

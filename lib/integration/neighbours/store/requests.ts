@@ -13,7 +13,7 @@ import { mayAskForTime } from "../policy"
 import { hashOfLink } from "../queries/links"
 import { mayChangeRequest, requestByToken, requestsWhere, seenBy, type TimeRequestFacts } from "../queries/requests"
 import { isSameTime, requestStamp } from "../rules/request-state"
-import type { answerAsk, requestAsk, saveRequestAsk } from "../schema/asks"
+import type { answerInput, requestInput, saveRequestInput } from "../schema/inputs"
 import { writeHolds } from "./holds"
 import { openJoint } from "./joint"
 import { takeTurn } from "./open"
@@ -71,18 +71,18 @@ async function meetingTime(tx: Tx, actor: Actor, meetingId: string, now: Date): 
  * Asks a neighbour for a leader's time, or corrects a request; its link and its neighbour stay. Another leader voids the answer.
  * Refusals: not_allowed, no_such_neighbour, no_such_time_request, time_request_exists, and those of the meeting and the time.
  */
-export const saveRequest = (actor: Actor, ask: z.output<typeof saveRequestAsk>, now: Date) =>
+export const saveRequest = (actor: Actor, input: z.output<typeof saveRequestInput>, now: Date) =>
   inTransaction<Outcome<{ id: string }>>(async (tx) => {
     if (!mayAskForTime(actor)) return refuse({ code: "not_allowed" })
     await takeTurn(tx)
-    const opened = ask.requestId ? await openRequest(tx, actor, ask.requestId) : accept(null)
+    const opened = input.requestId ? await openRequest(tx, actor, input.requestId) : accept(null)
     if (!opened.ok) return opened
     const before = opened.value
-    const { neighbourId, meetingId = null } = before ?? ask
-    const time = await (meetingId ? meetingTime(tx, actor, meetingId, now) : typedTime(tx, ask, now))
+    const { neighbourId, meetingId = null } = before ?? input
+    const time = await (meetingId ? meetingTime(tx, actor, meetingId, now) : typedTime(tx, input, now))
     if (!time.ok) return time
     if ((await tx.neighbour.count({ where: { id: neighbourId } })) === 0) return refuse({ code: "no_such_neighbour" })
-    const { leaderName, matter } = ask
+    const { leaderName, matter } = input
     const own = meetingId ? {} : { startsAt: fromMinutes(time.value.from), endsAt: fromMinutes(time.value.to) }
     const alike = await requestsWhere(tx, { neighbourId, meetingId, ...own, ...seenBy(actor) })
     const twin = alike.find((other) => other.id !== before?.id && nameKey(other.leaderName) === nameKey(leaderName))
@@ -106,7 +106,7 @@ export const saveRequest = (actor: Actor, ask: z.output<typeof saveRequestAsk>, 
   })
 
 /** Takes a request back, which ends its link. */
-export const withdrawRequest = (actor: Actor, { requestId }: z.output<typeof requestAsk>, now: Date) =>
+export const withdrawRequest = (actor: Actor, { requestId }: z.output<typeof requestInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     await takeTurn(tx)
     const opened = await openRequest(tx, actor, requestId)
@@ -121,30 +121,30 @@ export const withdrawRequest = (actor: Actor, { requestId }: z.output<typeof req
  * The neighbour's answer, by the request's link. It can be changed until the time is over.
  * Refusals: no_such_time_request, time_request_closed, time_request_changed, time_request_same_time, and those of the proposed time.
  */
-export const answerRequest = (token: string, ask: z.output<typeof answerAsk>, now: Date) =>
+export const answerRequest = (token: string, input: z.output<typeof answerInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     await takeTurn(tx)
     const request = await requestByToken(token, tx)
     if (!request) return refuse({ code: "no_such_time_request" })
     const { id, time, neighbourId, neighbourName } = request
     if (!time || time.to <= toMinutes(now)) return refuse({ code: "time_request_closed" })
-    if (ask.seen !== requestStamp(request)) return refuse({ code: "time_request_changed" })
-    const proposed = ask.answer === "other" ? await typedTime(tx, ask, now) : accept(null)
+    if (input.seen !== requestStamp(request)) return refuse({ code: "time_request_changed" })
+    const proposed = input.answer === "other" ? await typedTime(tx, input, now) : accept(null)
     if (!proposed.ok) return proposed
     if (isSameTime(time, proposed.value)) return refuse({ code: "time_request_same_time" })
     const data = {
-      answer: ask.answer,
+      answer: input.answer,
       answeredFrom: fromMinutes(time.from),
       answeredTo: fromMinutes(time.to),
       proposedFrom: proposed.value && fromMinutes(proposed.value.from),
       proposedTo: proposed.value && fromMinutes(proposed.value.to),
-      answerNote: ask.note,
-      answeredBy: ask.answeredBy,
+      answerNote: input.note,
+      answeredBy: input.answeredBy,
     }
     if ((await tx.timeRequest.count({ where: { id, ...data } })) > 0) return accept(null)
     await tx.timeRequest.update({ where: { id }, data })
     await writeHolds(tx, neighbourId, now)
     const by: Actor = { kind: "system", name: neighbourName }
-    await audit(tx, by, `neighbour.answer_${ask.answer}`, request, { name: ask.answeredBy })
+    await audit(tx, by, `neighbour.answer_${input.answer}`, request, { name: input.answeredBy })
     return accept(null)
   })

@@ -1,4 +1,4 @@
-import type { HandbookAsk, HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
+import type { HandbookInput, HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { Participant } from "@/lib/core/people/schema"
@@ -11,7 +11,7 @@ import { departuresOf, partiesText } from "../rules/words"
 
 /** The buses, their timetable and who rides which. The press and the public get no names of riders, and only staff the drivers' phones. */
 export function handbookParts(
-  { event: { zone }, locale, readers }: HandbookAsk,
+  { event: { zone }, locale, readers }: HandbookInput,
   { buses: facts, participants }: BusPart & { readonly participants: readonly Participant[] },
 ): HandbookPart[] {
   const t = wordsFor(locale, "buses")

@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { clauses } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
 import type { BusPart } from "../facts"
@@ -9,7 +9,7 @@ import { marksOn } from "./boarding"
 
 /** The buses of a meeting that has some, and how many have boarded on the way to it. */
 export async function meetingLines(
-  { actor, event, meeting, locale }: MeetingAsk,
+  { actor, event, meeting, locale }: MeetingInput,
   { buses }: BusPart,
 ): Promise<MeetingLine[]> {
   const shuttle = buses.shuttles.find((other) => other.meeting.id === meeting.id)

@@ -1,6 +1,6 @@
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import type { BusContext, BusPlan, BusSeat, LoadedRun, Shuttle } from "../schema"
-import { OWN_WAY } from "../schema/asks"
+import { OWN_WAY } from "../schema/inputs"
 import { freeSeats, partyOf, runsFrom } from "./propose"
 import { seatIndex } from "./shuttles"
 

@@ -3,7 +3,7 @@ import type { Participant } from "@/lib/core/people/schema"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { BusContext, BusPlan, BusSeat, LoadedRun, Shuttle } from "../schema"
-import type { RidersWish } from "../schema/asks"
+import type { RidersWish } from "../schema/inputs"
 import { type Party, pack } from "./pack"
 import { loadOf, seatIndex, shuttlesOf, stillToCome, withSeats } from "./shuttles"
 

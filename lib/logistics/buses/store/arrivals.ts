@@ -8,11 +8,17 @@ import { refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { instantOfField, timeOf } from "@/lib/kernel/zoned"
 import { unitReply } from "@/lib/session/unit-receipts/schema"
-import { pickUpRequests } from "../queries/desk"
+import { pickUpRequests } from "../queries/page-data"
 import { onSameService, unsent, withoutLostKeys } from "../rules/pick-ups"
 import { DAYS_AHEAD, isAroundEvent, isAtNight } from "../rules/read-arrival"
 import type { Arrival } from "../schema/arrival"
-import type { delayArrivalAsk, removeArrivalAsk, saveArrivalAsk, sendPickUpsAsk, takeReceiptsAsk } from "../schema/asks"
+import type {
+  delayArrivalInput,
+  removeArrivalInput,
+  saveArrivalInput,
+  sendPickUpsInput,
+  takeReceiptsInput,
+} from "../schema/inputs"
 import { regroup, syncPickUps } from "./pick-ups"
 import { inBuses, type ToCall } from "./write"
 
@@ -42,7 +48,7 @@ const audit = (
  */
 export const saveArrival = (
   actor: UserActor,
-  { eventId, participationId, ...ask }: z.output<typeof saveArrivalAsk>,
+  { eventId, participationId, ...ask }: z.output<typeof saveArrivalInput>,
   now: Date,
 ) =>
   inBuses<ToCall>(actor, eventId, now, async (writing, { buses, context }) => {
@@ -79,7 +85,7 @@ export const saveArrival = (
 /** Refuses changed_meanwhile. */
 export const removeArrival = (
   actor: UserActor,
-  { eventId, participationId }: z.output<typeof removeArrivalAsk>,
+  { eventId, participationId }: z.output<typeof removeArrivalInput>,
   now: Date,
 ) =>
   inBuses<ToCall>(actor, eventId, now, async (writing, { buses, context }) => {
@@ -91,7 +97,7 @@ export const removeArrival = (
   })
 
 /** Enters the arrivals of all receipts that leave no doubt. The others stay on the page. Refuses no_receipt_readable. */
-export const takeReceipts = (actor: UserActor, { eventId, station }: z.output<typeof takeReceiptsAsk>, now: Date) =>
+export const takeReceipts = (actor: UserActor, { eventId, station }: z.output<typeof takeReceiptsInput>, now: Date) =>
   inBuses<ToCall>(actor, eventId, now, async (writing, { buses }) => {
     const taken = buses.receipts().flatMap(({ due, doubt, text, ...receipt }): Arrival[] => {
       const before = buses.arrivals.find(({ participationId }) => participationId === receipt.participationId)
@@ -125,7 +131,7 @@ export const takeReceipts = (actor: UserActor, { eventId, station }: z.output<ty
  * Groups the arrivals that the dispatcher does not have into pick-ups, and asks for a car for each. A pick-up whose request is gone, as
  * in an event that was read from a file, is asked for again. Refusals: nothing_to_send, pick_up_needs_destination, and those of the requests.
  */
-export const sendPickUps = (actor: UserActor, { eventId, destination }: z.output<typeof sendPickUpsAsk>, now: Date) =>
+export const sendPickUps = (actor: UserActor, { eventId, destination }: z.output<typeof sendPickUpsInput>, now: Date) =>
   inBuses<ToCall>(actor, eventId, now, async (writing, { buses, context }) => {
     const requests = await pickUpRequests(eventId, writing.tx)
     const arrivals = withoutLostKeys(buses.arrivals, requests, toMinutes(now))
@@ -143,7 +149,7 @@ export const sendPickUps = (actor: UserActor, { eventId, destination }: z.output
 /** 晚点: everybody on the train arrives so much later than its timetable says, and their pick-ups move. Refuses changed_meanwhile. */
 export const delayArrival = (
   actor: UserActor,
-  { eventId, participationId, lateMinutes }: z.output<typeof delayArrivalAsk>,
+  { eventId, participationId, lateMinutes }: z.output<typeof delayArrivalInput>,
   now: Date,
 ) =>
   inBuses<ToCall>(actor, eventId, now, async (writing, { buses }) => {

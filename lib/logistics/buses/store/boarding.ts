@@ -4,7 +4,7 @@ import { inEventAs } from "@/lib/core/events/store/lock"
 import { type DelegateActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Received } from "@/lib/kernel/offline"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { BoardingDeed } from "../schema/asks"
+import type { BoardingDeed } from "../schema/inputs"
 
 /**
  * Takes a leader's marks. Of two marks for one rider the later counts, in whatever order they arrive, so an entry that comes again

@@ -6,33 +6,39 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
-import { MOST_BUSES, type removeBusAsk, type removeRunsAsk, type saveBusAsk, type saveRunsAsk } from "../schema/asks"
+import {
+  MOST_BUSES,
+  type removeBusInput,
+  type removeRunsInput,
+  type saveBusInput,
+  type saveRunsInput,
+} from "../schema/inputs"
 import { holdBuses, releaseBus } from "./holds"
 import { changingRides } from "./write"
 
-type BusAsk = z.output<typeof saveBusAsk>
+type BusInput = z.output<typeof saveBusInput>
 
 /** What was typed, and for what was left empty that of the vehicle. */
 async function detailsOf(
   tx: Tx,
-  ask: BusAsk,
-): Promise<Outcome<Pick<BusAsk, "plate" | "driverName" | "driverPhone"> & { seats: number }>> {
-  const typed = pick(ask, ["plate", "driverName", "driverPhone"])
-  if (!ask.vehicleId)
-    return ask.seats ? accept({ ...typed, seats: ask.seats }) : refuse({ code: "bus_needs_seats", input: "seats" })
+  input: BusInput,
+): Promise<Outcome<Pick<BusInput, "plate" | "driverName" | "driverPhone"> & { seats: number }>> {
+  const typed = pick(input, ["plate", "driverName", "driverPhone"])
+  if (!input.vehicleId)
+    return input.seats ? accept({ ...typed, seats: input.seats }) : refuse({ code: "bus_needs_seats", input: "seats" })
   const vehicle = await tx.vehicle.findUnique({
-    where: { id: ask.vehicleId },
+    where: { id: input.vehicleId },
     select: { seats: true, plate: true, driver: { select: { person: { select: { name: true, phone: true } } } } },
   })
   if (!vehicle) return refuse({ code: "changed_meanwhile" })
-  const { seats = vehicle.seats } = ask
+  const { seats = vehicle.seats } = input
   if (seats > vehicle.seats) return refuse({ code: "bus_larger_than_vehicle", input: "seats", seats: vehicle.seats })
-  const driver = ask.driverName === "" ? vehicle.driver?.person : undefined
+  const driver = input.driverName === "" ? vehicle.driver?.person : undefined
   return accept({
     seats,
-    plate: vehicle.plate || ask.plate,
-    driverName: driver?.name ?? ask.driverName,
-    driverPhone: ask.driverPhone || (driver?.phone ?? ""),
+    plate: vehicle.plate || input.plate,
+    driverName: driver?.name ?? input.driverName,
+    driverPhone: input.driverPhone || (driver?.phone ?? ""),
   })
 }
 
@@ -40,24 +46,25 @@ async function detailsOf(
  * Adds or changes a bus. Fewer seats than it has riders become a finding. Refusals: changed_meanwhile, bus_name_taken, no_such_person,
  * leads_other_bus, bus_needs_seats, bus_larger_than_vehicle, too_many_records, and those of `holdBuses`.
  */
-export const saveBus = (actor: UserActor, ask: BusAsk, now: Date) =>
-  changingRides(actor, ask.eventId, now, async (writing, { buses: { buses }, context }) => {
+export const saveBus = (actor: UserActor, input: BusInput, now: Date) =>
+  changingRides(actor, input.eventId, now, async (writing, { buses: { buses }, context }) => {
     const { tx, event } = writing
-    const before = buses.find(({ id }) => id === ask.busId)
-    if (ask.busId && before?.revision !== ask.revision) return refuse({ code: "changed_meanwhile" })
+    const before = buses.find(({ id }) => id === input.busId)
+    if (input.busId && before?.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
     const others = buses.filter((bus) => bus !== before)
     if (others.length >= MOST_BUSES) return refuse({ code: "too_many_records", most: MOST_BUSES })
-    if (others.some(({ name }) => name === ask.name)) return refuse({ code: "bus_name_taken", input: "name" })
-    if (ask.leaderId && !listedAs(context.participants, ask.leaderId))
+    if (others.some(({ name }) => name === input.name)) return refuse({ code: "bus_name_taken", input: "name" })
+    if (input.leaderId && !listedAs(context.participants, input.leaderId))
       return refuse({ code: "no_such_person", input: "leaderId" })
-    const led = others.find(({ leaderId }) => leaderId !== null && leaderId === ask.leaderId)
+    const led = others.find(({ leaderId }) => leaderId !== null && leaderId === input.leaderId)
     if (led) return refuse({ code: "leads_other_bus", input: "leaderId", bus: led.name })
-    const details = await detailsOf(tx, ask)
+    const details = await detailsOf(tx, input)
     if (!details.ok) return details
-    const data = { ...pick(ask, ["name", "stop", "leaderId", "vehicleId"]), ...details.value }
+    const data = { ...pick(input, ["name", "stop", "leaderId", "vehicleId"]), ...details.value }
     const isSameVehicle =
-      (await tx.bus.count({ where: { id: before?.id ?? "", vehicleId: ask.vehicleId, driverName: data.driverName } })) >
-      0
+      (await tx.bus.count({
+        where: { id: before?.id ?? "", vehicleId: input.vehicleId, driverName: data.driverName },
+      })) > 0
     const { id } = before
       ? await tx.bus.update({ where: { id: before.id }, data: { ...data, revision: { increment: 1 } } })
       : await tx.bus.create({ data: { ...data, eventId: event.id } })
@@ -69,7 +76,7 @@ export const saveBus = (actor: UserActor, ask: BusAsk, now: Date) =>
     await writeAudit(tx, actor, {
       eventId: event.id,
       action: before ? "bus.update" : "bus.create",
-      subject: { kind: "bus", id, title: ask.name },
+      subject: { kind: "bus", id, title: input.name },
       before: before && audited(before),
       after: audited(data),
     })
@@ -77,7 +84,7 @@ export const saveBus = (actor: UserActor, ask: BusAsk, now: Date) =>
   })
 
 /** Its riders are left without a bus. Refuses changed_meanwhile. */
-export const removeBus = (actor: UserActor, { eventId, busId }: z.output<typeof removeBusAsk>, now: Date) =>
+export const removeBus = (actor: UserActor, { eventId, busId }: z.output<typeof removeBusInput>, now: Date) =>
   changingRides(actor, eventId, now, async ({ tx }, { buses: { buses } }) => {
     const bus = buses.find(({ id }) => id === busId)
     if (!bus) return refuse({ code: "changed_meanwhile" })
@@ -90,7 +97,7 @@ export const removeBus = (actor: UserActor, { eventId, busId }: z.output<typeof 
 /** Lets each of the buses run to each of the meetings. Refusals: run_incomplete, run_without_legs, changed_meanwhile, and those of `holdBuses`. */
 export const saveRuns = (
   actor: UserActor,
-  { eventId, meetingIds, busIds, ...ask }: z.output<typeof saveRunsAsk>,
+  { eventId, meetingIds, busIds, ...ask }: z.output<typeof saveRunsInput>,
   now: Date,
 ) =>
   changingRides(actor, eventId, now, async (writing, { buses: { buses }, context }) => {
@@ -120,7 +127,7 @@ export const saveRuns = (
 /** Those who had a seat on them for this meeting alone lose it. Refuses changed_meanwhile. */
 export const removeRuns = (
   actor: UserActor,
-  { eventId, meetingId, busIds }: z.output<typeof removeRunsAsk>,
+  { eventId, meetingId, busIds }: z.output<typeof removeRunsInput>,
   now: Date,
 ) =>
   changingRides(actor, eventId, now, async (writing, { buses: { runs }, context }) => {

@@ -1,4 +1,4 @@
-import type { CoverageAsk, CoverageColumn, Covered, Filling } from "@/lib/core/contracts/coverage"
+import type { CoverageColumn, CoverageInput, Covered, Filling } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { overlaps, toMinutes } from "@/lib/kernel/interval"
@@ -12,14 +12,14 @@ import { staysAway } from "../rules/pick-ups"
 import { absentRiders, stillToCome } from "../rules/shuttles"
 import { offerText } from "../rules/words"
 import type { BusContext } from "../schema"
-import { OWN_WAY } from "../schema/asks"
+import { OWN_WAY } from "../schema/inputs"
 import { withdrawArrivals } from "./pick-ups"
 import { writeSeats } from "./write"
 
 const say = wordsOf("buses")
 
 function read(
-  { event: { zone }, locale, now, day }: CoverageAsk,
+  { event: { zone }, locale, now, day }: CoverageInput,
   facts: BusPart & Omit<BusContext, "hotels">,
 ): Covered {
   const t = wordsFor(locale, "buses")

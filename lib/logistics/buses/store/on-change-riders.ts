@@ -10,7 +10,7 @@ import { type Offer, offersFor } from "../rules/offers"
 import { absentRiders, seatKey, shuttlesOf, stillToCome, withSeats } from "../rules/shuttles"
 import { offerText } from "../rules/words"
 import type { BusSeat, Shuttle } from "../schema"
-import { OWN_WAY } from "../schema/asks"
+import { OWN_WAY } from "../schema/inputs"
 import { writeSeats } from "./write"
 
 const say = wordsOf("buses")

@@ -10,21 +10,21 @@ import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
-import { type BusDesk, busesFor, pickUpRequests } from "../queries/desk"
+import { type BusPageData, busesFor, pickUpRequests } from "../queries/page-data"
 import { staysAway } from "../rules/pick-ups"
 import { usualRiders } from "../rules/shuttles"
 import { type BusWording, departuresOf, partiesText, partyName } from "../rules/words"
 import type { Bus } from "../schema"
-import type { busPaperAsk } from "../schema/asks"
+import type { busPaperInput } from "../schema/inputs"
 
 type Load = { readonly bus: Bus; readonly riders: readonly string[] }
 type Paper = Omit<ReportPaper, "subtitle"> & { readonly people: readonly string[] }
-type Printing = BusWording & { readonly desk: BusDesk; readonly phoneOf: (id: string | null) => string }
+type Printing = BusWording & { readonly desk: BusPageData; readonly phoneOf: (id: string | null) => string }
 
 /** The buses of a meeting with their riders, or with "" those of the whole event. */
-function loadsOf(desk: BusDesk, meetingId: string): readonly Load[] {
-  if (meetingId !== "") return desk.shuttles.find(({ meeting }) => meeting.id === meetingId)?.runs ?? []
-  return desk.buses.map((bus) => ({ bus, riders: usualRiders(desk, bus) }))
+function loadsOf(pageData: BusPageData, meetingId: string): readonly Load[] {
+  if (meetingId !== "") return pageData.shuttles.find(({ meeting }) => meeting.id === meetingId)?.runs ?? []
+  return pageData.buses.map((bus) => ({ bus, riders: usualRiders(pageData, bus) }))
 }
 
 /** 乘车安排表: the buses, their timetable, and a page for each with its riders to tick. */
@@ -174,7 +174,7 @@ async function pickUps({ desk, t, zone, locale, phoneOf }: Printing): Promise<Pa
 /** Phones are printed for those who may see them. Refusals: no_such_event, not_allowed, nothing_to_print. */
 export async function printBuses(
   actor: UserActor,
-  { eventId, paper, meetingId, format }: z.output<typeof busPaperAsk>,
+  { eventId, paper, meetingId, format }: z.output<typeof busPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const desk = await busesFor(actor, eventId, when.now)

@@ -6,7 +6,7 @@ import { listedAmong } from "../rules/listed"
 import { proposeRiders, takenSeats } from "../rules/propose"
 import { shuttlesOf, stillToCome, withSeats } from "../rules/shuttles"
 import type { BusPlan } from "../schema"
-import { type adoptRidersAsk, OWN_WAY, type seatRidersAsk } from "../schema/asks"
+import { type adoptRidersInput, OWN_WAY, type seatRidersInput } from "../schema/inputs"
 import { changingRides, writeSeats } from "./write"
 
 /**
@@ -15,7 +15,7 @@ import { changingRides, writeSeats } from "./write"
  */
 export const seatRiders = (
   actor: UserActor,
-  { eventId, meetingId, to, ...ask }: z.output<typeof seatRidersAsk>,
+  { eventId, meetingId, to, ...ask }: z.output<typeof seatRidersInput>,
   now: Date,
 ) =>
   changingRides(actor, eventId, now, async (writing, { buses: plan, context }) => {
@@ -45,8 +45,8 @@ export const seatRiders = (
   })
 
 /** Makes the proposal that was seen the plan. Refuses changed_meanwhile. */
-export const adoptRiders = (actor: UserActor, ask: z.output<typeof adoptRidersAsk>, now: Date) =>
-  changingRides(actor, ask.eventId, now, async (writing, { buses, context }) => {
-    const { put, drop, seen } = proposeRiders(buses, context, ask, toMinutes(now))
-    return seen === ask.seen ? accept(await writeSeats(writing, put, drop)) : refuse({ code: "changed_meanwhile" })
+export const adoptRiders = (actor: UserActor, input: z.output<typeof adoptRidersInput>, now: Date) =>
+  changingRides(actor, input.eventId, now, async (writing, { buses, context }) => {
+    const { put, drop, seen } = proposeRiders(buses, context, input, toMinutes(now))
+    return seen === input.seen ? accept(await writeSeats(writing, put, drop)) : refuse({ code: "changed_meanwhile" })
   })

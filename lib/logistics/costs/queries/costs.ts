@@ -79,4 +79,4 @@ export async function costsFor(actor: Actor, eventId: string) {
     maySetQuotas: maySetQuotas(actor),
   }
 }
-export type CostDesk = NonNullable<Awaited<ReturnType<typeof costsFor>>>
+export type CostPageData = NonNullable<Awaited<ReturnType<typeof costsFor>>>

@@ -9,7 +9,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { costsOf } from "../queries/costs"
 import { againstQuota, figuresMark } from "../rules/sums"
 import type { CostAccount } from "../schema"
-import type { costAccountAsk, signCostsAsk, subsidyClaimsAsk, subsidyDaysAsk } from "../schema/asks"
+import type { costAccountInput, signCostsInput, subsidyClaimsInput, subsidyDaysInput } from "../schema/inputs"
 import { inOpenAccount } from "./items"
 import { writeStatement } from "./statement"
 
@@ -20,14 +20,14 @@ const audited = ({ meetingClass, subsidyFen, personDays }: CostAccount) => ({
 })
 
 /** Opens the account of a meeting, or changes its class and rates. Refuses changed_meanwhile. */
-export const saveCostAccount = (actor: UserActor, ask: z.output<typeof costAccountAsk>): Promise<Outcome<null>> =>
-  inOpenAccount(actor, ask.eventId, async (tx, event) => {
-    const { eventId, meetingClass, personDays } = ask
+export const saveCostAccount = (actor: UserActor, input: z.output<typeof costAccountInput>): Promise<Outcome<null>> =>
+  inOpenAccount(actor, input.eventId, async (tx, event) => {
+    const { eventId, meetingClass, personDays } = input
     // What a reception costs may not be booked as the costs of a meeting.
     if (isVisit(event)) return refuse({ code: "not_allowed" })
     const before = await tx.costAccount.findUnique({ where: { eventId } })
-    if ((before?.revision ?? null) !== ask.revision) return refuse({ code: "changed_meanwhile" })
-    const data = { meetingClass, personDays, subsidyFen: ask.subsidy }
+    if ((before?.revision ?? null) !== input.revision) return refuse({ code: "changed_meanwhile" })
+    const data = { meetingClass, personDays, subsidyFen: input.subsidy }
     const update = { ...data, revision: { increment: 1 } }
     await tx.costAccount.upsert({ where: { eventId }, create: { ...data, eventId }, update })
     await writeAudit(tx, actor, {
@@ -41,15 +41,18 @@ export const saveCostAccount = (actor: UserActor, ask: z.output<typeof costAccou
   })
 
 /** Says which deputies have no fixed wage. The log keeps their number and not their names. Refuses no_such_person. */
-export const setSubsidyClaims = (actor: UserActor, ask: z.output<typeof subsidyClaimsAsk>): Promise<Outcome<null>> =>
-  inOpenAccount(actor, ask.eventId, async (tx, event) => {
-    const { eventId } = ask
-    const wanted = new Set(ask.participationIds)
-    const known = new Set(ask.known)
+export const setSubsidyClaims = (
+  actor: UserActor,
+  input: z.output<typeof subsidyClaimsInput>,
+): Promise<Outcome<null>> =>
+  inOpenAccount(actor, input.eventId, async (tx, event) => {
+    const { eventId } = input
+    const wanted = new Set(input.participationIds)
+    const known = new Set(input.known)
     const added = [...wanted].filter((id) => !known.has(id))
     const found = await tx.participation.count({ where: { id: { in: added }, eventId, category: "DEPUTY" } })
     if (found !== added.length) return refuse({ code: "no_such_person" })
-    const dropped = ask.known.filter((id) => !wanted.has(id))
+    const dropped = input.known.filter((id) => !wanted.has(id))
     await tx.subsidyClaim.deleteMany({ where: { participationId: { in: dropped }, participation: { eventId } } })
     const data = added.map((participationId) => ({ participationId }))
     await tx.subsidyClaim.createMany({ data, skipDuplicates: true })
@@ -66,7 +69,7 @@ export const setSubsidyClaims = (actor: UserActor, ask: z.output<typeof subsidyC
 /** Enters the days of one deputy from a paper register; null counts them from the check-ins. Refuses no_such_person. */
 export const setSubsidyDays = (
   actor: UserActor,
-  { eventId, participationId, days }: z.output<typeof subsidyDaysAsk>,
+  { eventId, participationId, days }: z.output<typeof subsidyDaysInput>,
 ): Promise<Outcome<null>> =>
   inOpenAccount(actor, eventId, async (tx, event) => {
     const claim = await tx.subsidyClaim.findFirst({ where: { participationId, participation: { eventId } } })
@@ -86,9 +89,13 @@ export const setSubsidyDays = (
  * 核定预算, or 办理决算: signs the figures as they stand. Above the quota that takes a reason. Refusals: costs_settled, costs_too_early,
  * costs_changed, costs_over_quota, cost_too_large.
  */
-export const signCosts = (actor: UserActor, ask: z.output<typeof signCostsAsk>, now: Date): Promise<Outcome<null>> =>
-  inEventAs(actor, ask.eventId, mayRunEvent, async (tx, event) => {
-    const { stage, seen, note } = ask
+export const signCosts = (
+  actor: UserActor,
+  input: z.output<typeof signCostsInput>,
+  now: Date,
+): Promise<Outcome<null>> =>
+  inEventAs(actor, input.eventId, mayRunEvent, async (tx, event) => {
+    const { stage, seen, note } = input
     const costs = await costsOf(event, tx)
     if (!costs) return refuse({ code: "costs_changed" })
     if (costs.signed.settlement) return refuse({ code: "costs_settled" })

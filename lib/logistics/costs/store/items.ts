@@ -8,7 +8,7 @@ import type { Tx } from "@/lib/platform/db"
 import { mayKeepCosts } from "../policy"
 import { isSettled } from "../queries/statements"
 import { COST_PARTS, type CostPart, MEETING_PARTS, MOST_COST_ITEMS } from "../schema"
-import type { costItemAsk, removeCostItemAsk } from "../schema/asks"
+import type { costItemInput, removeCostItemInput } from "../schema/inputs"
 
 /** Only a visit has guests who pay, and only a meeting has subsidies. */
 export const partsOf = (event: EventHead): readonly CostPart[] =>
@@ -31,15 +31,15 @@ const audited = ({ title, budgetFen, actualFen }: { title: string; budgetFen: nu
 })
 
 /** Adds or changes an item of a meeting or a visit. Refusals: changed_meanwhile, too_many_records. */
-export const saveCostItem = (actor: UserActor, ask: z.output<typeof costItemAsk>): Promise<Outcome<null>> =>
-  inOpenAccount(actor, ask.eventId, async (tx, event) => {
-    const { eventId, itemId, part, title } = ask
+export const saveCostItem = (actor: UserActor, input: z.output<typeof costItemInput>): Promise<Outcome<null>> =>
+  inOpenAccount(actor, input.eventId, async (tx, event) => {
+    const { eventId, itemId, part, title } = input
     if (!partsOf(event).includes(part)) return refuse({ code: "bad_input", fields: ["part"] })
     const before = itemId ? await tx.costItem.findFirst({ where: { id: itemId, eventId } }) : null
-    if (itemId && before?.revision !== ask.revision) return refuse({ code: "changed_meanwhile" })
+    if (itemId && before?.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
     if (!before && (await tx.costItem.count({ where: { eventId } })) >= MOST_COST_ITEMS)
       return refuse({ code: "too_many_records", most: MOST_COST_ITEMS })
-    const data = { part, title, budgetFen: ask.budget, actualFen: ask.actual }
+    const data = { part, title, budgetFen: input.budget, actualFen: input.actual }
     const { id } = before
       ? await tx.costItem.update({ where: { id: before.id }, data: { ...data, revision: { increment: 1 } } })
       : await tx.costItem.create({ data: { ...data, eventId } })
@@ -55,7 +55,7 @@ export const saveCostItem = (actor: UserActor, ask: z.output<typeof costItemAsk>
 
 export const removeCostItem = (
   actor: UserActor,
-  { eventId, itemId }: z.output<typeof removeCostItemAsk>,
+  { eventId, itemId }: z.output<typeof removeCostItemInput>,
 ): Promise<Outcome<null>> =>
   inOpenAccount(actor, eventId, async (tx) => {
     const item = await tx.costItem.findFirst({ where: { id: itemId, eventId } })

@@ -16,7 +16,7 @@ import { dailyFen } from "../rules/quotas"
 import { fenIn } from "../rules/sums"
 import { lineWords, shownLines, subsidyRows, sumRows } from "../rules/words"
 import { type CostLine, type CostPart, MEETING_PARTS, type Stage } from "../schema"
-import type { costPaperAsk } from "../schema/asks"
+import type { costPaperInput } from "../schema/inputs"
 
 /** `money`: an amount as a cell. */
 export type CostWriter = { t: Say<"costs">; locale: Locale; money: (fen: number) => string | number }
@@ -111,12 +111,12 @@ function subsidyBlocks(lines: readonly CostLine[], costs: EventCosts, { t, money
 /** 预算表, 决算表 or 补贴发放表. What is not signed yet says so across its pages. Refusals: no_such_event, nothing_to_print. */
 export async function printCosts(
   actor: UserActor,
-  { eventId, paper, format }: z.output<typeof costPaperAsk>,
+  { eventId, paper, format }: z.output<typeof costPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await costsFor(actor, eventId)
-  if (!desk || (paper === "subsidies" && !desk.mayKeep)) return refuse({ code: "no_such_event" })
-  const { event, costs } = desk
+  const pageData = await costsFor(actor, eventId)
+  if (!pageData || (paper === "subsidies" && !pageData.mayKeep)) return refuse({ code: "no_such_event" })
+  const { event, costs } = pageData
   if (!costs) return refuse({ code: "nothing_to_print" })
   const writer = costWriter(when.locale, format)
   const { t } = writer

@@ -6,7 +6,7 @@ import { inTransaction } from "@/lib/platform/db"
 import { maySetQuotas } from "../policy"
 import { dailyFen } from "../rules/quotas"
 import { MOST_QUOTAS, type Quota } from "../schema"
-import type { quotaAsk, quotaKey } from "../schema/asks"
+import type { quotaInput, quotaKey } from "../schema/inputs"
 
 const audited = (quota: Quota) => ({
   meetingClass: quota.meetingClass,
@@ -15,10 +15,10 @@ const audited = (quota: Quota) => ({
 })
 
 /** Enters the quota of a class from a day on, in the place of one with the same day. What is signed keeps its own. */
-export const saveQuota = (actor: UserActor, ask: z.output<typeof quotaAsk>): Promise<Outcome<null>> =>
+export const saveQuota = (actor: UserActor, input: z.output<typeof quotaInput>): Promise<Outcome<null>> =>
   inTransaction<Outcome<null>>(async (tx) => {
     if (!maySetQuotas(actor)) return refuse({ code: "not_allowed" })
-    const { meetingClass, validFrom, lodging, meals, other, mostPeople, mostDays } = ask
+    const { meetingClass, validFrom, lodging, meals, other, mostPeople, mostDays } = input
     const where = { meetingClass_validFrom: { meetingClass, validFrom } }
     const before = await tx.costQuota.findUnique({ where })
     if (!before && (await tx.costQuota.count()) >= MOST_QUOTAS)

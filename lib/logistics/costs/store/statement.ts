@@ -10,7 +10,7 @@ import { pick } from "@/lib/kernel/pick"
 import { statementOf } from "../queries/statements"
 import { officeFenOf } from "../rules/sums"
 import { type CostFigures, MOST_CORRECTIONS, type Stage } from "../schema"
-import type { correctCostsAsk } from "../schema/asks"
+import type { correctCostsInput } from "../schema/inputs"
 import { partsOf } from "./items"
 
 /** Signs figures. A budget takes the place of the one before. The caller has locked the event and checked the right. */
@@ -43,23 +43,23 @@ export async function writeStatement(
 /** 更正: adds an entry to a settled account, of a meeting or of a visit. Refusals: costs_not_settled, changed_meanwhile, bad_input. */
 export const correctCosts = (
   actor: UserActor,
-  ask: z.output<typeof correctCostsAsk>,
+  input: z.output<typeof correctCostsInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
-  inEventAs(actor, ask.eventId, mayRunEvent, async (tx, event) => {
-    const { eventId, part, amount: fen, reason } = ask
+  inEventAs(actor, input.eventId, mayRunEvent, async (tx, event) => {
+    const { eventId, part, amount: fen, reason } = input
     const settled = await statementOf(eventId, "settlement", tx)
     if (!settled) return refuse({ code: "costs_not_settled" })
-    if (settled.lines.length !== ask.after) return refuse({ code: "changed_meanwhile" })
+    if (settled.lines.length !== input.after) return refuse({ code: "changed_meanwhile" })
     if (!partsOf(event).includes(part)) return refuse({ code: "bad_input", fields: ["part"] })
     if (settled.lines.filter(({ kind }) => kind === "correction").length >= MOST_CORRECTIONS)
       return refuse({ code: "too_many_records", most: MOST_CORRECTIONS })
-    const participationId = part === "subsidy" ? ask.participationId : null
+    const participationId = part === "subsidy" ? input.participationId : null
     if (participationId !== null && (await tx.participation.count({ where: { id: participationId, eventId } })) === 0)
       return refuse({ code: "subsidy_needs_person", input: "participationId" })
     const line = { part, kind: "correction", title: reason, quantity: 0, fen, participationId }
     const { id } = await tx.costLine.create({
-      data: { ...line, statementId: settled.id, number: ask.after + 1, at: now, byName: actor.name },
+      data: { ...line, statementId: settled.id, number: input.after + 1, at: now, byName: actor.name },
     })
     await writeAudit(tx, actor, {
       eventId,

@@ -19,8 +19,8 @@ import { type ImportWrites, planGuests, planRooms } from "../rules/import/plan"
 import { readRooms } from "../rules/import/rooms"
 import { usualNights } from "../rules/needs"
 import { MOST_GUESTS, MOST_ROOMS } from "../schema"
-import type { LodgingImport } from "../schema/asks"
-import { type LodgingState, lodgingState } from "./desk"
+import type { LodgingImport } from "../schema/inputs"
+import { type LodgingState, lodgingState } from "./page-data"
 
 export type LodgingFile = {
   readonly eventId: string
@@ -62,16 +62,16 @@ export function plannedImport(
 }
 
 /** Writes and keeps nothing. Refusals: no_such_event, not_allowed, and those of the file. */
-export async function previewLodgingFile(actor: Actor, ask: LodgingFile, now: Date): Promise<Outcome<ImportPreview>> {
-  const access = await eventFor(actor, ask.eventId)
+export async function previewLodgingFile(actor: Actor, input: LodgingFile, now: Date): Promise<Outcome<ImportPreview>> {
+  const access = await eventFor(actor, input.eventId)
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayLodge(actor, access.membership)) return refuse({ code: "not_allowed" })
-  const tables = await aside("readTables", ask.file)
+  const tables = await aside("readTables", input.file)
   if (!tables.ok) return tables
-  const planned = plannedImport(access.event, await lodgingState(access.event, now), tables.value, ask)
+  const planned = plannedImport(access.event, await lodgingState(access.event, now), tables.value, input)
   return planned.ok ? accept(planned.value.preview) : planned
 }
 
 /** The preview for the way to the browser. */
-export const encodedPreview = async (...ask: Parameters<typeof previewLodgingFile>) =>
-  encodeOutcome(await previewLodgingFile(...ask))
+export const encodedPreview = async (...input: Parameters<typeof previewLodgingFile>) =>
+  encodeOutcome(await previewLodgingFile(...input))

@@ -7,7 +7,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayLodge } from "../policy"
 import { lacking, tonightOf } from "../rules/situation"
-import { lodgingState } from "./desk"
+import { lodgingState } from "./page-data"
 
 const DAYS_AHEAD = 14
 

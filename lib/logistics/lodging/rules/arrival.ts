@@ -1,5 +1,5 @@
 import { hourOf } from "@/lib/kernel/when/clock"
-import { type DayAsk, dayAfter, daysOf } from "@/lib/kernel/when/days"
+import { type DayInput, dayAfter, daysOf } from "@/lib/kernel/when/days"
 import { timesIn } from "@/lib/kernel/when/find"
 import { readWritten, type Written } from "@/lib/kernel/when/written"
 
@@ -22,7 +22,7 @@ export function isInTheNight({ spans, half }: Written): boolean {
  * The one day of a cell. A day without a year is that nearest to `near`, and one without a month the first from ten days before
  * it. Null when the cell names no day, or several.
  */
-export function arrivalOf(written: Written, near: string, first: DayAsk["first"] = null): Arrival | null {
+export function arrivalOf(written: Written, near: string, first: DayInput["first"] = null): Arrival | null {
   const read = daysOf(written.days, { near, last: null, first })
   const part = written.days.length === 1 ? written.days[0]?.part : undefined
   const around = (date: number): string[] =>

@@ -1,5 +1,5 @@
 import type { Translator } from "next-intl"
-import type { HandbookAsk, HandbookTable } from "@/lib/core/contracts/handbook"
+import type { HandbookInput, HandbookTable } from "@/lib/core/contracts/handbook"
 import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
@@ -11,7 +11,7 @@ import { lodgedOf } from "./nights"
  * the public and the press nothing.
  */
 export function lodgingTablesFor(
-  { readers, locale }: Omit<HandbookAsk, "event">,
+  { readers, locale }: Omit<HandbookInput, "event">,
   beds: Beds,
   people: readonly Participant[],
   groupOf: (person: Participant) => string,

@@ -3,7 +3,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { HotelRoom, Lodging, Need, Nights, Stay } from "../schema"
 import type { Guest, GuestRoom } from "../schema/allocation"
-import type { Placement } from "../schema/asks"
+import type { Placement } from "../schema/inputs"
 import { NIGHT_ENDS } from "./arrival"
 import { nightCount, shareNight } from "./nights"
 

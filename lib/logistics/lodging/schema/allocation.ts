@@ -1,4 +1,4 @@
-import type { Nights, Sex } from "."
+import type { Nights, Sex } from "../schema"
 
 /** Somebody to be lodged. Without a sex they can only have a room alone. */
 export type Guest = Nights & {

@@ -3,7 +3,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { fenOf } from "@/lib/kernel/money"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import type { BillLine } from "../schema"
-import type { saveBillAsk } from "../schema/asks"
+import type { saveBillInput } from "../schema/inputs"
 import { auditLodging, inLodging } from "./open"
 
 const totalsOf = (lines: readonly BillLine[]) => ({
@@ -12,7 +12,7 @@ const totalsOf = (lines: readonly BillLine[]) => ({
 })
 
 /** Enters a hotel's whole bill. Refusals: no_such_hotel, room_price_wrong, bill_line_incomplete, bill_night_twice. */
-export const saveBill = (actor: Actor, { eventId, hotelId, lines }: z.output<typeof saveBillAsk>, now: Date) =>
+export const saveBill = (actor: Actor, { eventId, hotelId, lines }: z.output<typeof saveBillInput>, now: Date) =>
   inLodging<null>(actor, eventId, now, async (open) => {
     const hotel = open.lodging.hotels.find(({ id }) => id === hotelId)
     if (!hotel) return refuse({ code: "no_such_hotel" })

@@ -1,4 +1,4 @@
-import type { CoverageAsk, CoverageColumn, Covered } from "@/lib/core/contracts/coverage"
+import type { CoverageColumn, CoverageInput, Covered } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { refuse } from "@/lib/kernel/outcome"
@@ -19,7 +19,10 @@ function choicesOf(situation: Situation, id: string): Choice[] {
   return Array.isArray(found) ? found : []
 }
 
-function read({ event, locale, now, day }: CoverageAsk, { lodging, participants }: LodgingPart & PeoplePart): Covered {
+function read(
+  { event, locale, now, day }: CoverageInput,
+  { lodging, participants }: LodgingPart & PeoplePart,
+): Covered {
   const t = wordsFor(locale, "lodging")
   const situation = situationOf(lodging, participants, tonightOf(now, event.zone))
   const { lodgers } = situation

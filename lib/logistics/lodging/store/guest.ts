@@ -7,7 +7,7 @@ import { checkNights } from "./needs"
 import { type LodgingWriting, openLodging } from "./open"
 import { writeStays } from "./write"
 
-export type GuestAsk = Nights & {
+export type GuestInput = Nights & {
   readonly participationId: string
   /** The name of the hotel and the number of the room. Both are added if the event lacks them. */
   readonly hotel: string
@@ -18,14 +18,14 @@ export type GuestAsk = Nights & {
 }
 
 /** Lodges one person in one room. The caller has locked the event. Refusals: those of `checkNights` and `writeLodging`. */
-export async function lodgeGuest(writing: LodgingWriting, ask: GuestAsk): Promise<Outcome<null>> {
-  const { participationId: id, hotel, beds, priceFen, single, arrivesOn, leavesOn } = ask
+export async function lodgeGuest(writing: LodgingWriting, input: GuestInput): Promise<Outcome<null>> {
+  const { participationId: id, hotel, beds, priceFen, single, arrivesOn, leavesOn } = input
   const nights = checkNights({ arrivesOn, leavesOn }, writing.event)
   if (!nights.ok) return nights
   const open = await openLodging(writing)
   const person = open.lodging.participants.find((listed) => listed.id === id)
   if (!person) return refuse({ code: "no_such_person" })
-  const number = roomNumberOf(ask.room)
+  const number = roomNumberOf(input.room)
   // Somebody whose sex is not known shares with nobody.
   const alone = single || person.sex === null
   return writeLodging(open, {

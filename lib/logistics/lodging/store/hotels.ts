@@ -8,7 +8,7 @@ import { type ReadRoom, roomKey } from "../rules/import/rooms"
 import { floorOf, labelKey, roomNumberOf, roomNumbersIn } from "../rules/labels"
 import { mostAtOnce } from "../rules/nights"
 import { type HotelRoom, LABEL_LIMIT, MOST_ROOMS } from "../schema"
-import type { hotelAsk, removeRoomAsk, saveHotelAsk, saveRoomsAsk } from "../schema/asks"
+import type { hotelInput, removeRoomInput, saveHotelInput, saveRoomsInput } from "../schema/inputs"
 import { auditLodging, inLodging, type OpenLodging, openLodging } from "./open"
 import { writeStays } from "./write"
 
@@ -52,7 +52,7 @@ export async function writeRooms(open: OpenLodging, rooms: readonly ReadRoom[]):
 }
 
 /** Adds or corrects a hotel. Refusals: no_such_hotel, hotel_name_taken. */
-export const saveHotel = (actor: Actor, { eventId, hotelId, ...data }: z.output<typeof saveHotelAsk>, now: Date) =>
+export const saveHotel = (actor: Actor, { eventId, hotelId, ...data }: z.output<typeof saveHotelInput>, now: Date) =>
   inLodging<{ id: string }>(actor, eventId, now, async (open) => {
     const { hotels, rooms } = open.lodging
     const old = hotels.find(({ id }) => id === hotelId)
@@ -73,7 +73,7 @@ export const saveHotel = (actor: Actor, { eventId, hotelId, ...data }: z.output<
   })
 
 /** Takes a hotel over from another event, with its rooms and prices. Refusals: no_such_hotel, hotel_name_taken. */
-export const copyHotel = (actor: Actor, { eventId, hotelId }: z.output<typeof hotelAsk>, now: Date) =>
+export const copyHotel = (actor: Actor, { eventId, hotelId }: z.output<typeof hotelInput>, now: Date) =>
   inLodging<null>(actor, eventId, now, async (open) => {
     const source = await open.tx.hotel.findUnique({ where: { id: hotelId }, include: { rooms: true } })
     if (!source || !(await eventFor(actor, source.eventId, open.tx))) return NO_HOTEL
@@ -89,29 +89,29 @@ export const copyHotel = (actor: Actor, { eventId, hotelId }: z.output<typeof ho
   })
 
 /** Refusals: no_such_hotel, no_such_hotel_room, room_numbers_wrong, hotel_room_taken, room_price_wrong, and those of `writeRooms`. */
-export const saveRooms = (actor: Actor, ask: z.output<typeof saveRoomsAsk>, now: Date) =>
-  inLodging<null>(actor, ask.eventId, now, async (open) => {
-    const hotel = open.lodging.hotels.find(({ id }) => id === ask.hotelId)
+export const saveRooms = (actor: Actor, input: z.output<typeof saveRoomsInput>, now: Date) =>
+  inLodging<null>(actor, input.eventId, now, async (open) => {
+    const hotel = open.lodging.hotels.find(({ id }) => id === input.hotelId)
     if (!hotel) return NO_HOTEL
     const own = open.lodging.rooms.filter(({ hotelId }) => hotelId === hotel.id)
-    const old = own.find(({ id }) => id === ask.roomId)
-    if (ask.roomId !== null && !old) return refuse({ code: "no_such_hotel_room" })
-    const numbers = old ? [roomNumberOf(ask.numbers)] : roomNumbersIn(ask.numbers)
+    const old = own.find(({ id }) => id === input.roomId)
+    if (input.roomId !== null && !old) return refuse({ code: "no_such_hotel_room" })
+    const numbers = old ? [roomNumberOf(input.numbers)] : roomNumbersIn(input.numbers)
     const [first] = numbers ?? []
     if (!numbers || !first || first.length > LABEL_LIMIT)
       return refuse({ code: "room_numbers_wrong", input: "numbers" })
-    const priceFen = ask.price === "" ? null : fenOf(ask.price)
-    if (ask.price !== "" && (priceFen === null || priceFen < 0))
+    const priceFen = input.price === "" ? null : fenOf(input.price)
+    if (input.price !== "" && (priceFen === null || priceFen < 0))
       return refuse({ code: "room_price_wrong", input: "price" })
     const renamed = old?.number === first ? undefined : old
     if (renamed && own.some(({ id, number }) => id !== renamed.id && labelKey(number) === labelKey(first)))
       return refuse({ code: "hotel_room_taken", room: first, input: "numbers" })
     if (renamed) await open.tx.hotelRoom.update({ where: { id: renamed.id }, data: { number: first } })
-    const { beds, stepFree } = ask
+    const { beds, stepFree } = input
     const rooms = numbers.map((number) => ({
       hotel: hotel.name,
       number,
-      floor: floorOf(ask.floor, number),
+      floor: floorOf(input.floor, number),
       beds,
       stepFree,
       priceFen,
@@ -132,7 +132,7 @@ async function vacate(open: OpenLodging, rooms: readonly HotelRoom[]): Promise<O
   return writeStays(open, new Map(stays.map(({ participationId }) => [participationId, null])))
 }
 
-export const removeRoom = (actor: Actor, { eventId, roomId }: z.output<typeof removeRoomAsk>, now: Date) =>
+export const removeRoom = (actor: Actor, { eventId, roomId }: z.output<typeof removeRoomInput>, now: Date) =>
   inLodging<null>(actor, eventId, now, async (open) => {
     const room = open.lodging.rooms.find(({ id }) => id === roomId)
     const hotel = open.lodging.hotels.find(({ id }) => id === room?.hotelId)
@@ -144,7 +144,7 @@ export const removeRoom = (actor: Actor, { eventId, roomId }: z.output<typeof re
     return accept(null)
   })
 
-export const removeHotel = (actor: Actor, { eventId, hotelId }: z.output<typeof hotelAsk>, now: Date) =>
+export const removeHotel = (actor: Actor, { eventId, hotelId }: z.output<typeof hotelInput>, now: Date) =>
   inLodging<null>(actor, eventId, now, async (open) => {
     const hotel = open.lodging.hotels.find(({ id }) => id === hotelId)
     if (!hotel) return NO_HOTEL

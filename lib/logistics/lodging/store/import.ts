@@ -34,19 +34,19 @@ export type LodgingImported = { readonly written: number; readonly errors: numbe
  * Imports a file as it was previewed, in one transaction. Rows with errors are left out. Refusals: those of the file,
  * import_changed_meanwhile, nothing_to_import.
  */
-export const importLodgingFile = (actor: Actor, ask: LodgingFile & { digest: string }, now: Date) =>
-  inLodging<LodgingImported>(actor, ask.eventId, now, async (open) => {
-    const tables = await aside("readTables", ask.file)
+export const importLodgingFile = (actor: Actor, input: LodgingFile & { digest: string }, now: Date) =>
+  inLodging<LodgingImported>(actor, input.eventId, now, async (open) => {
+    const tables = await aside("readTables", input.file)
     if (!tables.ok) return tables
-    const planned = plannedImport(open.event, open, tables.value, ask)
+    const planned = plannedImport(open.event, open, tables.value, input)
     if (!planned.ok) return planned
     const { preview, writes } = planned.value
-    if (preview.digest !== ask.digest) return refuse({ code: "import_changed_meanwhile" })
+    if (preview.digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     const count = (...states: string[]): number => preview.rows.filter(({ status }) => states.includes(status)).length
     const done = { written: count("create", "update"), errors: count("error") }
     if (done.written === 0) return refuse({ code: "nothing_to_import" })
     const written = await writeLodging(open, writes)
     if (!written.ok) return written
-    await auditLodging(open, "lodging.import", ask.file.name, { after: done })
+    await auditLodging(open, "lodging.import", input.file.name, { after: done })
     return accept(done)
   })

@@ -12,7 +12,7 @@ import { DAYS_AROUND, isNearEvent } from "../rules/needs"
 import { nightCount } from "../rules/nights"
 import { changedLodgers, heldGuests, placementOf } from "../rules/situation"
 import { type EnteredNeed, MOST_NIGHTS, type Nights } from "../schema"
-import type { endGroupNeedAsk, groupNeedAsk, Placement, saveNeedAsk, singleRuleAsk } from "../schema/asks"
+import type { endGroupNeedInput, groupNeedInput, Placement, saveNeedInput, singleRuleInput } from "../schema/inputs"
 import { auditLodging, inLodging, type LodgingWriting, type OpenLodging, openLodging } from "./open"
 import { writeSexes, writeStays } from "./write"
 
@@ -48,7 +48,7 @@ export async function followNeeds(before: OpenLodging): Promise<Outcome<null>> {
 }
 
 function nightsAsked(
-  { arrivesOn, arrivesAt, leavesOn }: z.output<typeof saveNeedAsk>,
+  { arrivesOn, arrivesAt, leavesOn }: z.output<typeof saveNeedInput>,
   event: EventHead,
 ): Outcome<Nights> {
   if (arrivesOn === "" || leavesOn === "")
@@ -58,20 +58,20 @@ function nightsAsked(
 }
 
 /** Enters what one person needs. Refusals: no_such_person, and those of `checkNights`. */
-export const saveNeed = (actor: Actor, ask: z.output<typeof saveNeedAsk>, now: Date) =>
-  inLodging<null>(actor, ask.eventId, now, async (open) => {
-    const { participationId, how } = ask
+export const saveNeed = (actor: Actor, input: z.output<typeof saveNeedInput>, now: Date) =>
+  inLodging<null>(actor, input.eventId, now, async (open) => {
+    const { participationId, how } = input
     const person = open.lodging.participants.find(({ id }) => id === participationId)
     if (!person) return refuse({ code: "no_such_person" })
-    const nights = how === "bed" ? nightsAsked(ask, open.event) : accept({ arrivesOn: null, leavesOn: null })
+    const nights = how === "bed" ? nightsAsked(input, open.event) : accept({ arrivesOn: null, leavesOn: null })
     if (!nights.ok) return nights
-    const single = ask.single === "" ? null : ask.single === "yes"
+    const single = input.single === "" ? null : input.single === "yes"
     if (how === "usual") await open.tx.bedNeed.deleteMany({ where: { participationId } })
-    else await writeNeeds(open, [{ participationId, ...nights.value, single, stepFree: ask.stepFree }])
-    if (ask.sex !== "") await writeSexes(open, [[participationId, ask.sex]])
+    else await writeNeeds(open, [{ participationId, ...nights.value, single, stepFree: input.stepFree }])
+    if (input.sex !== "") await writeSexes(open, [[participationId, input.sex]])
     const old = open.situation.lodgers.get(participationId)?.need
     await writeAudit(open.tx, actor, {
-      eventId: ask.eventId,
+      eventId: input.eventId,
       action: "lodging.need",
       subject: { kind: "participation", id: participationId, title: person.name },
       before: old && { startsOn: old.arrivesOn, endsOn: old.leavesOn },
@@ -89,7 +89,11 @@ async function groupNamed({ tx, event }: LodgingWriting, group: string) {
 }
 
 /** Enters the nights of whole delegations or categories. Refusals: no_such_group, and those of `checkNights`. */
-export const saveGroupNeed = (actor: Actor, { eventId, groups, ...asked }: z.output<typeof groupNeedAsk>, now: Date) =>
+export const saveGroupNeed = (
+  actor: Actor,
+  { eventId, groups, ...asked }: z.output<typeof groupNeedInput>,
+  now: Date,
+) =>
   inLodging<null>(actor, eventId, now, async (open) => {
     const nights = checkNights(asked, open.event)
     if (!nights.ok) return nights
@@ -104,9 +108,9 @@ export const saveGroupNeed = (actor: Actor, { eventId, groups, ...asked }: z.out
     return followNeeds(open)
   })
 
-export const endGroupNeed = (actor: Actor, ask: z.output<typeof endGroupNeedAsk>, now: Date) =>
-  inLodging<null>(actor, ask.eventId, now, async (open) => {
-    const group = await groupNamed(open, ask.group)
+export const endGroupNeed = (actor: Actor, input: z.output<typeof endGroupNeedInput>, now: Date) =>
+  inLodging<null>(actor, input.eventId, now, async (open) => {
+    const group = await groupNamed(open, input.group)
     if (!group) return refuse({ code: "no_such_group" })
     const { count } = await open.tx.groupBedNeed.deleteMany({ where: group.where })
     if (count > 0) await auditLodging(open, "lodging.end_group_need", open.event.title, { before: group.shown })
@@ -115,7 +119,7 @@ export const endGroupNeed = (actor: Actor, ask: z.output<typeof endGroupNeedAsk>
 
 export const saveSingleRule = (
   actor: Actor,
-  { eventId, upToRank, titles }: z.output<typeof singleRuleAsk>,
+  { eventId, upToRank, titles }: z.output<typeof singleRuleInput>,
   now: Date,
 ) =>
   inLodging<null>(actor, eventId, now, async (open) => {

@@ -5,7 +5,7 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { type LodgingState, lodgingState } from "../queries/desk"
+import { type LodgingState, lodgingState } from "../queries/page-data"
 
 /** A transaction in which the event is locked, and the actor's right has been checked. */
 export type LodgingWriting = { readonly tx: Tx; readonly actor: Actor; readonly event: EventHead; readonly now: Date }

@@ -4,26 +4,26 @@ import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
-import { lodgingFor } from "../queries/desk"
 import { groupNamer } from "../queries/group-name"
+import { lodgingFor } from "../queries/page-data"
 import { PAPER_BLOCKS } from "../rules/papers"
-import type { lodgingPaperAsk } from "../schema/asks"
+import type { lodgingPaperInput } from "../schema/inputs"
 
 /** One of the lists of lodging. Refusals: no_such_event, nothing_to_print, no_such_format. */
 export async function printLodging(
   actor: UserActor,
-  { eventId, list, hotel, person, format }: z.output<typeof lodgingPaperAsk>,
+  { eventId, list, hotel, person, format }: z.output<typeof lodgingPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await lodgingFor(actor, eventId, when.now)
-  if (!desk) return refuse({ code: "no_such_event" })
-  const { event } = desk
+  const pageData = await lodgingFor(actor, eventId, when.now)
+  if (!pageData) return refuse({ code: "no_such_event" })
+  const { event } = pageData
   const t = wordsFor(when.locale, "lodging")
-  const lodgers = new Map([...desk.situation.lodgers].filter(([id]) => person === "" || id === person))
+  const lodgers = new Map([...pageData.situation.lodgers].filter(([id]) => person === "" || id === person))
   const blocks = PAPER_BLOCKS[list]({
     title: event.shortTitle,
-    lodging: { ...desk.lodging, hotels: desk.lodging.hotels.filter(({ id }) => hotel === "" || id === hotel) },
-    situation: { ...desk.situation, lodgers },
+    lodging: { ...pageData.lodging, hotels: pageData.lodging.hotels.filter(({ id }) => hotel === "" || id === hotel) },
+    situation: { ...pageData.situation, lodgers },
     groupOf: groupNamer(when.locale),
     t,
     locale: when.locale,

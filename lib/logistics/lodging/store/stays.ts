@@ -5,7 +5,7 @@ import { hindranceOf } from "../rules/fit"
 import { proposeAllocation } from "../rules/propose"
 import { placementOf } from "../rules/situation"
 import { roomNamer } from "../rules/words"
-import type { adoptAllocationAsk, moveGuestsAsk, Placement, restoreStaysAsk } from "../schema/asks"
+import type { adoptAllocationInput, moveGuestsInput, Placement, restoreStaysInput } from "../schema/inputs"
 import { inLodging } from "./open"
 import { type StaysChanged, withGuestsTold } from "./tell"
 import { writeBack, writeStays } from "./write"
@@ -13,12 +13,12 @@ import { writeBack, writeStays } from "./write"
 /** Makes the proposal that was seen the allocation. Refuses changed_meanwhile. */
 export const adoptAllocation = (
   actor: Actor,
-  ask: z.output<typeof adoptAllocationAsk>,
+  input: z.output<typeof adoptAllocationInput>,
   now: Date,
 ): Promise<Outcome<StaysChanged>> =>
-  inLodging(actor, ask.eventId, now, async (open) => {
-    const { changes, seen } = proposeAllocation(open.situation, ask.scope)
-    if (seen !== ask.seen) return refuse({ code: "changed_meanwhile" })
+  inLodging(actor, input.eventId, now, async (open) => {
+    const { changes, seen } = proposeAllocation(open.situation, input.scope)
+    if (seen !== input.seen) return refuse({ code: "changed_meanwhile" })
     return withGuestsTold(open, await writeStays(open, changes))
   })
 
@@ -28,12 +28,12 @@ export const adoptAllocation = (
  */
 export const moveGuests = (
   actor: Actor,
-  ask: z.output<typeof moveGuestsAsk>,
+  input: z.output<typeof moveGuestsInput>,
   now: Date,
 ): Promise<Outcome<StaysChanged>> =>
-  inLodging(actor, ask.eventId, now, async (open) => {
+  inLodging(actor, input.eventId, now, async (open) => {
     const changes = new Map<string, Placement | null>()
-    for (const { participationId, was, roomId, pinned } of ask.moves) {
+    for (const { participationId, was, roomId, pinned } of input.moves) {
       const lodger = open.situation.lodgers.get(participationId)
       const guest = lodger?.wanted ?? lodger?.current
       if (!lodger || !guest || (lodger.stay?.roomId ?? null) !== was) return refuse({ code: "changed_meanwhile" })
@@ -51,7 +51,7 @@ export const moveGuests = (
 /** The way back from `moveGuests` and `adoptAllocation`. */
 export const restoreStays = (
   actor: Actor,
-  ask: z.output<typeof restoreStaysAsk>,
+  input: z.output<typeof restoreStaysInput>,
   now: Date,
 ): Promise<Outcome<StaysChanged>> =>
-  inLodging(actor, ask.eventId, now, async (open) => withGuestsTold(open, await writeBack(open, ask.back)))
+  inLodging(actor, input.eventId, now, async (open) => withGuestsTold(open, await writeBack(open, input.back)))

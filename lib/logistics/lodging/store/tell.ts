@@ -4,7 +4,7 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { roomNamer } from "../rules/words"
-import type { WayBack } from "../schema/asks"
+import type { WayBack } from "../schema/inputs"
 import type { OpenLodging } from "./open"
 
 /** What takes a change of stays back, and the names of those whom no message has reached. */

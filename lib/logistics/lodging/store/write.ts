@@ -9,7 +9,7 @@ import type { StayChanges } from "../rules/situation"
 import { roomNamer } from "../rules/words"
 import type { Sex } from "../schema"
 import type { Guest } from "../schema/allocation"
-import type { Placement, WayBack } from "../schema/asks"
+import type { Placement, WayBack } from "../schema/inputs"
 import type { LodgingWriting, OpenLodging } from "./open"
 
 type Placed = Placement & { readonly participationId: string }

@@ -1,4 +1,4 @@
-import type { HandbookAsk, HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
+import type { HandbookInput, HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
@@ -15,7 +15,7 @@ type Facts = MealPart & Pick<MealContext, "event" | "meetings" | "participants" 
 
 /** When and where its readers eat, in which wave and at which table. It names no diet. */
 export async function handbookParts(
-  { event: { zone }, locale, readers }: HandbookAsk,
+  { event: { zone }, locale, readers }: HandbookInput,
   facts: Facts,
 ): Promise<HandbookPart[]> {
   const t = wordsFor(locale, "meals")

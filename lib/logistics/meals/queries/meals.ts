@@ -44,8 +44,8 @@ export async function mealsFor(actor: Actor, eventId: string, now: Date) {
     event,
     now: toMinutes(now),
     nameOf: (id: string): string => names.get(id) ?? "",
-    plans: mayPlanLogistics(actor, membership),
+    mayPlan: mayPlanLogistics(actor, membership),
     seesNeeds: maySeeNeeds(actor, membership),
   }
 }
-export type MealDesk = NonNullable<Awaited<ReturnType<typeof mealsFor>>>
+export type MealPageData = NonNullable<Awaited<ReturnType<typeof mealsFor>>>

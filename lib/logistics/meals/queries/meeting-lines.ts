@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { mayReadLogistics } from "@/lib/logistics/buses/policy"
 import { wordsFor } from "@/lib/platform/messages"
@@ -6,7 +6,7 @@ import type { MealPart } from "../facts"
 import { orderState } from "../rules/orders"
 
 /** A meal of the schedule, with its counts and whether the kitchen has them. */
-export function meetingLines({ actor, event, meeting, locale }: MeetingAsk, { meals }: MealPart): MeetingLine[] {
+export function meetingLines({ actor, event, meeting, locale }: MeetingInput, { meals }: MealPart): MeetingLine[] {
   const sitting = meals.sittings.find(({ meetingId }) => meetingId === meeting.id)
   if (!sitting && kindRules(meeting.kind).meal !== "isMeal") return []
   const t = wordsFor(locale, "meals")

@@ -1,4 +1,4 @@
-import type { CoverageAsk, CoverageColumn, Covered } from "@/lib/core/contracts/coverage"
+import type { CoverageColumn, CoverageInput, Covered } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { fromMinutes, overlaps, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -23,7 +23,7 @@ const missedBy = (id: string, sittings: readonly CountedSitting[]): CountedSitti
     return ordered && serving && !sameServing(serving, servingsOf(ordered).get(id))
   })
 
-function read({ locale, now, day, event }: CoverageAsk, { meals, presence }: MealPart & PeoplePart): Covered {
+function read({ locale, now, day, event }: CoverageInput, { meals, presence }: MealPart & PeoplePart): Covered {
   const t = wordsFor(locale, "meals")
   const isToCome = ({ from }: CountedSitting): boolean => from > toMinutes(now)
   const shown = meals.sittings.filter((sitting) => !day || overlaps(sitting, day))

@@ -9,7 +9,7 @@ import { mealsOf } from "../queries/meals"
 import { countsOf, type Serving, sameServing, seenCounts, servingsOf, withServings } from "../rules/orders"
 import { storedWaves, wavesOf } from "../rules/waves"
 import type { CountedSitting, Diners } from "../schema"
-import type { orderMealAsk, servedAsk } from "../schema/asks"
+import type { orderMealInput, servedInput } from "../schema/inputs"
 import { inSitting } from "./sittings"
 import { sittingSubject } from "./write"
 
@@ -30,17 +30,17 @@ async function writeOrder(
 }
 
 /** 报餐: records that the kitchen has been told the counts that were shown. Refusals: meal_counts_changed, no_such_sitting. */
-export const orderMeal = (actor: UserActor, ask: z.output<typeof orderMealAsk>, now: Date) =>
-  inSitting<null>(actor, ask, now, async (writing, sitting, { context }) => {
-    if (!ask.withdraw && ask.seen !== seenCounts(sitting)) return refuse({ code: "meal_counts_changed" })
-    await writeOrder(writing, sitting, ask.withdraw ? null : sitting.diners, false)
+export const orderMeal = (actor: UserActor, input: z.output<typeof orderMealInput>, now: Date) =>
+  inSitting<null>(actor, input, now, async (writing, sitting, { context }) => {
+    if (!input.withdraw && input.seen !== seenCounts(sitting)) return refuse({ code: "meal_counts_changed" })
+    await writeOrder(writing, sitting, input.withdraw ? null : sitting.diners, false)
     const waves = storedWaves(wavesOf(sitting, context.participants))
     await writing.tx.sitting.update({ where: { id: sitting.id }, data: { waves } })
     return accept(null)
   })
 
 /** Enters how many ate. Refusals: meal_not_begun, no_such_sitting. */
-export const enterServed = (actor: UserActor, { served, ...ask }: z.output<typeof servedAsk>, now: Date) =>
+export const enterServed = (actor: UserActor, { served, ...ask }: z.output<typeof servedInput>, now: Date) =>
   inSitting<null>(actor, ask, now, async ({ tx, event }, sitting) => {
     if (served !== undefined && sitting.from > toMinutes(now))
       return refuse({ code: "meal_not_begun", input: "served" })

@@ -7,12 +7,12 @@ import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock } from "@/lib/session/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
-import { type MealDesk, mealsFor } from "../queries/meals"
+import { type MealPageData, mealsFor } from "../queries/meals"
 import { diningTablesOf } from "../queries/tables"
 import { countsOf, differenceOf, orderState, portionOf } from "../rules/orders"
 import { kitchenWaveRows, type MealWording, sittingHours, sittingTitle } from "../rules/words"
 import { type CountedSitting, type MealCounts, PORTIONS } from "../schema"
-import type { mealPaperAsk } from "../schema/asks"
+import type { mealPaperInput } from "../schema/inputs"
 
 const COUNTED = ["total", ...PORTIONS, "packed"] as const
 const numbers = (counts: MealCounts): number[] => COUNTED.map((key) => counts[key])
@@ -34,16 +34,20 @@ const overview = (sittings: readonly CountedSitting[], wording: MealWording): Re
 }
 
 /** The sheet of one sitting. It counts diets, and names nobody. */
-async function kitchenSheet(sitting: CountedSitting, desk: MealDesk, wording: MealWording): Promise<ReportBlock[]> {
+async function kitchenSheet(
+  sitting: CountedSitting,
+  pageData: MealPageData,
+  wording: MealWording,
+): Promise<ReportBlock[]> {
   const { t, zone, locale } = wording
   const { planned, ordered, diners } = sitting
-  const { participants } = desk.context
+  const { participants } = pageData.context
   const portions = (ids: readonly string[]): number[] =>
-    PORTIONS.map((portion) => ids.filter((id) => portionOf(desk.diets.get(id)) === portion).length)
+    PORTIONS.map((portion) => ids.filter((id) => portionOf(pageData.diets.get(id)) === portion).length)
   const portionHeadings = PORTIONS.map((portion) => [t(`portions.${portion}`), 5] as const)
   const [ordinary = 0, ...special] = portions(diners.packed)
-  const wishes = [...groupedBy(diners.other, (id) => desk.diets.get(id) ?? "")]
-  const tables = await diningTablesOf(sitting, desk.context)
+  const wishes = [...groupedBy(diners.other, (id) => pageData.diets.get(id) ?? "")]
+  const tables = await diningTablesOf(sitting, pageData.context)
   const seated = tables.reduce((sum, { people }) => sum + people.length, 0)
   const unseated = tables.length > 0 ? planned.total - planned.packed - seated : 0
   const before = ordered && orderState(sitting) === "changed" && !sitting.amended ? countsOf(ordered) : null
@@ -131,27 +135,27 @@ function differences(sittings: readonly CountedSitting[], { t, zone, locale }: M
 /** 报餐单 for one sitting, the table of all, or the differences afterwards. Refusals: no_such_event, nothing_to_print. */
 export async function printMeals(
   actor: UserActor,
-  { eventId, paper, sittingId, format }: z.output<typeof mealPaperAsk>,
+  { eventId, paper, sittingId, format }: z.output<typeof mealPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await mealsFor(actor, eventId, when.now)
-  if (!desk) return refuse({ code: "no_such_event" })
-  const sittings = desk.sittings.filter(({ id, cancelled }) => !cancelled && (sittingId === "" || id === sittingId))
+  const pageData = await mealsFor(actor, eventId, when.now)
+  if (!pageData) return refuse({ code: "no_such_event" })
+  const sittings = pageData.sittings.filter(({ id, cancelled }) => !cancelled && (sittingId === "" || id === sittingId))
   const [first] = sittings
   if (!first) return refuse({ code: "nothing_to_print" })
   const t = wordsFor(when.locale, "meals")
-  const wording = { t, zone: desk.event.zone, locale: when.locale }
+  const wording = { t, zone: pageData.event.zone, locale: when.locale }
   const { title, blocks } =
     paper === "difference"
       ? { title: t("paper.difference"), blocks: differences(sittings, wording) }
       : sittingId === ""
         ? { title: t("paper.all"), blocks: [overview(sittings, wording)] }
-        : { title: t("paper.sheet"), blocks: await kitchenSheet(first, desk, wording) }
+        : { title: t("paper.sheet"), blocks: await kitchenSheet(first, pageData, wording) }
   return handOutReport(
     actor,
-    desk.event,
+    pageData.event,
     {
-      report: { title, subtitle: desk.event.title, blocks, landscape: paper === "kitchen" && sittingId === "" },
+      report: { title, subtitle: pageData.event.title, blocks, landscape: paper === "kitchen" && sittingId === "" },
       format,
       people: [],
     },

@@ -10,7 +10,7 @@ import { listedAmong } from "@/lib/logistics/buses/rules/listed"
 import { unitReply } from "@/lib/session/unit-receipts/schema"
 import { dietOfWords } from "../rules/diet"
 import type { MealChoice, Sitting } from "../schema"
-import type { dietAsk, mealChoiceAsk } from "../schema/asks"
+import type { dietInput, mealChoiceInput } from "../schema/inputs"
 import { inMeals } from "./sittings"
 import { sittingSubject } from "./write"
 
@@ -38,7 +38,7 @@ export async function writeChoices(
 /** Sets, or takes back, an exception for these people at these sittings. Refusals: those of `listedAmong`, no_such_sitting. */
 export const chooseMeals = (
   actor: UserActor,
-  { eventId, sittingIds, choice, ...ask }: z.output<typeof mealChoiceAsk>,
+  { eventId, sittingIds, choice, ...ask }: z.output<typeof mealChoiceInput>,
   now: Date,
 ) =>
   inMeals<null>(actor, eventId, now, async (writing, { sittings, context }) => {
@@ -59,7 +59,7 @@ export const chooseMeals = (
  * Enters what people said of their diet, in the field that the list of people shows. Without a diet, one in their unit's receipt is
  * taken back too, because it would count in its place. Refusals: diet_needs_words, and those of `listedAmong`.
  */
-export const enterDiet = (actor: UserActor, { eventId, words, ...ask }: z.output<typeof dietAsk>, now: Date) =>
+export const enterDiet = (actor: UserActor, { eventId, words, ...ask }: z.output<typeof dietInput>, now: Date) =>
   inMeals<null>(actor, eventId, now, async ({ tx, event }, { context }) => {
     const people = listedAmong(context.participants, ask.participationIds)
     if (!people.ok) return people

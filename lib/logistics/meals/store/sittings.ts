@@ -17,7 +17,7 @@ import { isAroundEvent } from "@/lib/logistics/buses/rules/read-arrival"
 import { type EventMeals, mealsOf } from "../queries/meals"
 import { storedWaves, wavesOf } from "../rules/waves"
 import type { CountedSitting } from "../schema"
-import { MOST_SITTINGS, type oneSittingAsk, type planMealsAsk, type saveSittingAsk } from "../schema/asks"
+import { MOST_SITTINGS, type oneSittingInput, type planMealsInput, type saveSittingInput } from "../schema/inputs"
 import { sittingSubject, writeSitting } from "./write"
 
 /** Ten thousand yuan for one meal is a slip of the finger. */
@@ -37,7 +37,7 @@ export const inMeals = <T>(
 /** The same for one sitting. Refuses no_such_sitting. */
 export const inSitting = <T>(
   actor: UserActor,
-  { eventId, sittingId }: z.output<typeof oneSittingAsk>,
+  { eventId, sittingId }: z.output<typeof oneSittingInput>,
   now: Date,
   work: (writing: Writing, sitting: CountedSitting, meals: EventMeals) => Promise<Outcome<T>>,
 ) =>
@@ -83,30 +83,32 @@ async function keepWaves({ tx, event }: Writing, ids: readonly string[]): Promis
  * no_such_meeting, meeting_has_sitting, meal_needs_meeting, meal_needs_time, ends_before_start, meal_outside_event, meal_price_wrong,
  * sitting_twice, too_many_records.
  */
-export const saveSitting = (actor: UserActor, ask: z.output<typeof saveSittingAsk>, now: Date) =>
-  inMeals<{ id: string }>(actor, ask.eventId, now, async (writing, { sittings, context }) => {
-    const before = sittings.find(({ id }) => id === ask.sittingId)
-    if (ask.sittingId && before?.revision !== ask.revision) return refuse({ code: "changed_meanwhile" })
+export const saveSitting = (actor: UserActor, input: z.output<typeof saveSittingInput>, now: Date) =>
+  inMeals<{ id: string }>(actor, input.eventId, now, async (writing, { sittings, context }) => {
+    const before = sittings.find(({ id }) => id === input.sittingId)
+    if (input.sittingId && before?.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
     const others = sittings.filter((other) => other !== before)
     if (others.length >= MOST_SITTINGS) return refuse({ code: "too_many_records", most: MOST_SITTINGS })
-    const meeting = context.meetings.find(({ id }) => id === ask.meetingId)
-    if (ask.meetingId && !meeting) return refuse({ code: "no_such_meeting", input: "meetingId" })
+    const meeting = context.meetings.find(({ id }) => id === input.meetingId)
+    if (input.meetingId && !meeting) return refuse({ code: "no_such_meeting", input: "meetingId" })
     if (meeting && others.some(({ meetingId }) => meetingId === meeting.id))
       return refuse({ code: "meeting_has_sitting", input: "meetingId" })
-    if (ask.audience === "meeting" && !meeting) return refuse({ code: "meal_needs_meeting", input: "meetingId" })
+    if (input.audience === "meeting" && !meeting) return refuse({ code: "meal_needs_meeting", input: "meetingId" })
     const scheduled = meeting?.from != null && meeting.to !== null ? interval(meeting.from, meeting.to) : null
-    const hours = scheduled ? accept(scheduled) : hoursOf(writing.event, ask.day, ask, { day: "day", to: "to" })
+    const hours = scheduled ? accept(scheduled) : hoursOf(writing.event, input.day, input, { day: "day", to: "to" })
     if (!hours.ok) return hours
-    const price = priceOf(ask.price, "price")
+    const price = priceOf(input.price, "price")
     if (!price.ok) return price
-    if (others.some((other) => other.name === ask.name && other.place === ask.place && overlaps(other, hours.value)))
+    if (
+      others.some((other) => other.name === input.name && other.place === input.place && overlaps(other, hours.value))
+    )
       return refuse({ code: "sitting_twice", input: "name" })
     const keepsWaves =
-      before?.waveSize === ask.waveSize &&
-      before.audience === ask.audience &&
-      `${before.categories}` === `${ask.categories}`
-    const id = await writeSitting(writing, ask.sittingId, {
-      ...pick(ask, [
+      before?.waveSize === input.waveSize &&
+      before.audience === input.audience &&
+      `${before.categories}` === `${input.categories}`
+    const id = await writeSitting(writing, input.sittingId, {
+      ...pick(input, [
         "name",
         "place",
         "meetingId",
@@ -130,17 +132,17 @@ export const saveSitting = (actor: UserActor, ask: z.output<typeof saveSittingAs
  * Adds buffets for a span of days. A meal that a day has already is left out, and one that is in the schedule takes that meeting's time.
  * Refusals: meals_none_new, and those of a sitting's time and price.
  */
-export const planMeals = (actor: UserActor, ask: z.output<typeof planMealsAsk>, now: Date) =>
-  inMeals<{ count: number }>(actor, ask.eventId, now, async (writing, { sittings, context }) => {
-    if (ask.lastDay < ask.firstDay) return refuse({ code: "ends_before_start", input: "lastDay" })
+export const planMeals = (actor: UserActor, input: z.output<typeof planMealsInput>, now: Date) =>
+  inMeals<{ count: number }>(actor, input.eventId, now, async (writing, { sittings, context }) => {
+    if (input.lastDay < input.firstDay) return refuse({ code: "ends_before_start", input: "lastDay" })
     const linked = new Set(sittings.map(({ meetingId }) => meetingId))
     const inSchedule = scheduledOf(context.meetings).filter(({ kind }) => kindRules(kind).meal === "isMeal")
     const ids: string[] = []
-    for (let day = ask.firstDay; day <= ask.lastDay; day = dayAfter(day, 1))
-      for (const [at, meal] of ask.meals.entries()) {
+    for (let day = input.firstDay; day <= input.lastDay; day = dayAfter(day, 1))
+      for (const [at, meal] of input.meals.entries()) {
         if (!meal.wanted) continue
         const hours = hoursOf(writing.event, day, meal, {
-          day: day === ask.firstDay ? "firstDay" : "lastDay",
+          day: day === input.firstDay ? "firstDay" : "lastDay",
           to: `meals.${at}.to`,
         })
         if (!hours.ok) return hours
@@ -148,7 +150,7 @@ export const planMeals = (actor: UserActor, ask: z.output<typeof planMealsAsk>, 
         if (!price.ok) return price
         if (
           sittings.some(
-            (other) => other.name === meal.name && other.place === ask.place && overlaps(other, hours.value),
+            (other) => other.name === meal.name && other.place === input.place && overlaps(other, hours.value),
           )
         )
           continue
@@ -158,7 +160,7 @@ export const planMeals = (actor: UserActor, ask: z.output<typeof planMealsAsk>, 
         const meetingId = meeting && !second ? meeting.id : null
         linked.add(meetingId)
         const plan = {
-          ...pick(ask, ["place", "waveSize", "categories"]),
+          ...pick(input, ["place", "waveSize", "categories"]),
           ...pick(meal, ["name", "audience"]),
           meetingId,
         }
@@ -170,8 +172,8 @@ export const planMeals = (actor: UserActor, ask: z.output<typeof planMealsAsk>, 
   })
 
 /** Refuses sitting_served: the settlement of costs rests on that number. */
-export const removeSitting = (actor: UserActor, ask: z.output<typeof oneSittingAsk>, now: Date) =>
-  inSitting<null>(actor, ask, now, async ({ tx, event }, sitting) => {
+export const removeSitting = (actor: UserActor, input: z.output<typeof oneSittingInput>, now: Date) =>
+  inSitting<null>(actor, input, now, async ({ tx, event }, sitting) => {
     if (sitting.served !== null) return refuse({ code: "sitting_served" })
     await tx.sitting.delete({ where: { id: sitting.id } })
     await writeAudit(tx, actor, {

@@ -98,7 +98,7 @@ export async function visitFor(actor: UserActor, eventId: string, now: Date) {
     mayDecide: decides > 0 && visit.state === "asked",
   }
 }
-export type VisitDesk = NonNullable<Awaited<ReturnType<typeof visitFor>>>
+export type VisitPageData = NonNullable<Awaited<ReturnType<typeof visitFor>>>
 
 /** The scan of the letter. Callers check permissions. */
 export const letterFileOf = (eventId: string) =>

@@ -10,7 +10,7 @@ import { writeStatement } from "@/lib/logistics/costs/store/statement"
 import { APPROVER_ROLES } from "../policy"
 import { visitFindings } from "../queries/visit"
 import { approvedScope, outgrewApproval, visitMark } from "../rules/approval"
-import type { askApprovalAsk, decideVisitAsk, paperApprovalAsk, settleVisitAsk } from "../schema/asks"
+import type { askApprovalInput, decideVisitInput, paperApprovalInput, settleVisitInput } from "../schema/inputs"
 import { inVisit, type OpenVisit } from "./open"
 
 /** Refuses a visit without visitors, and one that breaks a rule for which nobody has signed a reason. */
@@ -23,7 +23,7 @@ async function keepsRules({ tx, event, visit, now }: OpenVisit): Promise<Outcome
 }
 
 /** 送审: puts the visit on the approver's list. Nobody approves their own. Refusals: those of the rules, no_such_account. */
-export const askApproval = (actor: UserActor, { eventId, approverId }: z.output<typeof askApprovalAsk>, now: Date) =>
+export const askApproval = (actor: UserActor, { eventId, approverId }: z.output<typeof askApprovalInput>, now: Date) =>
   inVisit(actor, eventId, now, async (open) => {
     const { tx, visit, audit } = open
     if (visit.state === "approved" && !outgrewApproval(visit)) return refuse({ code: "changed_meanwhile" })
@@ -41,17 +41,17 @@ export const askApproval = (actor: UserActor, { eventId, approverId }: z.output<
   })
 
 /** The approver who was asked approves the visit as they saw it, or sends it back. Refusals: visit_not_asked, costs_changed. */
-export const decideVisit = (actor: UserActor, ask: z.output<typeof decideVisitAsk>, now: Date) =>
+export const decideVisit = (actor: UserActor, input: z.output<typeof decideVisitInput>, now: Date) =>
   inVisit(
     actor,
-    ask.eventId,
+    input.eventId,
     now,
     async (open) => {
       const { tx, visit, audit } = open
-      const { eventId, approve, opinion } = ask
+      const { eventId, approve, opinion } = input
       if ((await tx.visitApproval.count({ where: { eventId, state: "asked", approverId: actor.id } })) === 0)
         return refuse({ code: "visit_not_asked" })
-      if (approve && visitMark(visit) !== ask.seen) return refuse({ code: "costs_changed" })
+      if (approve && visitMark(visit) !== input.seen) return refuse({ code: "costs_changed" })
       const sound = approve ? await keepsRules(open) : accept(null)
       if (!sound.ok) return sound
       const decision = approve ? { state: "approved", ...approvedScope(visit) } : { state: "returned" }
@@ -62,11 +62,11 @@ export const decideVisit = (actor: UserActor, ask: z.output<typeof decideVisitAs
   )
 
 /** Enters an approval that a leader has signed on the printed form. Refusals: those of the rules, costs_changed, time_in_future. */
-export const enterPaperApproval = (actor: UserActor, ask: z.output<typeof paperApprovalAsk>, now: Date) =>
-  inVisit(actor, ask.eventId, now, async (open) => {
+export const enterPaperApproval = (actor: UserActor, input: z.output<typeof paperApprovalInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, async (open) => {
     const { tx, event, visit, audit } = open
-    const { eventId, approverName, opinion, decidedOn } = ask
-    if (visitMark(visit) !== ask.seen) return refuse({ code: "costs_changed" })
+    const { eventId, approverName, opinion, decidedOn } = input
+    if (visitMark(visit) !== input.seen) return refuse({ code: "costs_changed" })
     if (decidedOn > dayOf(now, event.zone)) return refuse({ code: "time_in_future", input: "decidedOn" })
     const sound = await keepsRules(open)
     if (!sound.ok) return sound
@@ -88,7 +88,7 @@ export const withdrawApproval = (actor: UserActor, { eventId }: { eventId: strin
  * 结算: closes the visit's account. From then on it changes only by corrections. Refusals: those of the rules, costs_too_early,
  * costs_changed, visit_unapproved.
  */
-export const settleVisit = (actor: UserActor, { eventId, seen }: z.output<typeof settleVisitAsk>, now: Date) =>
+export const settleVisit = (actor: UserActor, { eventId, seen }: z.output<typeof settleVisitInput>, now: Date) =>
   inVisit(actor, eventId, now, async (open) => {
     const { event, visit } = open
     if (dayOf(now, event.zone) < event.endsOn) return refuse({ code: "costs_too_early", day: event.endsOn })

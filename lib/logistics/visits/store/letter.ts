@@ -3,7 +3,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { LARGEST_LETTER_MB, type VisitLetter } from "../schema"
-import type { letterAsk, visitAsk } from "../schema/asks"
+import type { letterInput, visitInput } from "../schema/inputs"
 import { inVisit } from "./open"
 
 const SCAN = /\.(?:pdf|ofd|jpe?g|png|docx?|wps)$/i
@@ -17,18 +17,18 @@ const audited = ({ number, guests, fileName }: Pick<VisitLetter, "number" | "gue
 })
 
 /** Enters the letter, with its scan if one is sent. Refusals: visit_scan_wrong, visit_scan_classified. */
-export const saveLetter = (actor: UserActor, ask: z.output<typeof letterAsk>, now: Date) =>
-  inVisit(actor, ask.eventId, now, async ({ tx, visit, audit }) => {
-    const { eventId, file } = ask
+export const saveLetter = (actor: UserActor, input: z.output<typeof letterInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, async ({ tx, visit, audit }) => {
+    const { eventId, file } = input
     if (file && (!SCAN.test(file.name) || file.size === 0 || file.size > LARGEST_LETTER_MB * 2 ** 20))
       return refuse({ code: "visit_scan_wrong", limitMb: LARGEST_LETTER_MB, input: "file" })
     if (file && CLASSIFIED.test(file.name)) return refuse({ code: "visit_scan_classified", input: "file" })
     const scan = file
       ? { fileName: [...file.name].slice(-LONGEST_NAME).join(""), file: new Uint8Array(await file.arrayBuffer()) }
-      : ask.dropFile
+      : input.dropFile
         ? { fileName: "", file: null }
         : {}
-    const data = { ...pick(ask, ["kind", "number", "datedOn", "guests"]), ...scan }
+    const data = { ...pick(input, ["kind", "number", "datedOn", "guests"]), ...scan }
     const stored = await tx.visitLetter.upsert({
       where: { eventId },
       create: { ...data, eventId },
@@ -39,7 +39,7 @@ export const saveLetter = (actor: UserActor, ask: z.output<typeof letterAsk>, no
     return accept(null)
   })
 
-export const removeLetter = (actor: UserActor, { eventId }: z.output<typeof visitAsk>, now: Date) =>
+export const removeLetter = (actor: UserActor, { eventId }: z.output<typeof visitInput>, now: Date) =>
   inVisit(actor, eventId, now, async ({ tx, visit, audit }) => {
     if (!visit.letter) return accept(null)
     await tx.visitLetter.deleteMany({ where: { eventId } })

@@ -9,7 +9,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { instantOf } from "@/lib/kernel/zoned"
 import { lodgeGuest, unlodgeGuest } from "@/lib/logistics/lodging/store/guest"
 import { MOST_VISIT_RIDES, RIDE_ORIGIN } from "../schema"
-import type { cancelRideAsk, visitPersonAsk, visitRideAsk, visitRoomAsk } from "../schema/asks"
+import type { cancelRideInput, visitPersonInput, visitRideInput, visitRoomInput } from "../schema/inputs"
 import { inVisit, type OpenVisit } from "./open"
 
 /** As long as the name of a group of riders may be. */
@@ -18,42 +18,42 @@ const GROUP_NAME = 40
 const ridesOf = ({ tx, event }: OpenVisit) => requestsOfOrigin(tx, RIDE_ORIGIN, [event.id])
 
 /** Gives a visitor a bed, or another one. They may come the evening before. Refusals: those of `lodgeGuest`, visit_day_outside. */
-export const saveVisitRoom = (actor: UserActor, ask: z.output<typeof visitRoomAsk>, now: Date) =>
-  inVisit(actor, ask.eventId, now, async (open) => {
-    const { participationId, hotel, room, beds, arrivesOn, leavesOn } = ask
+export const saveVisitRoom = (actor: UserActor, input: z.output<typeof visitRoomInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, async (open) => {
+    const { participationId, hotel, room, beds, arrivesOn, leavesOn } = input
     if (!open.visit.visitors.some(({ id }) => id === participationId)) return refuse({ code: "no_such_person" })
     const from = dayAfter(open.event.startsOn, -1)
     const to = dayAfter(open.event.endsOn, 1)
     if (arrivesOn < from || leavesOn > to)
       return refuse({ code: "visit_day_outside", from, to, input: arrivesOn < from ? "arrivesOn" : "leavesOn" })
-    const stay = { participationId, hotel, room, beds, priceFen: ask.price, single: beds === 1, arrivesOn, leavesOn }
+    const stay = { participationId, hotel, room, beds, priceFen: input.price, single: beds === 1, arrivesOn, leavesOn }
     return lodgeGuest(open, stay)
   })
 
-export const removeVisitRoom = (actor: UserActor, ask: z.output<typeof visitPersonAsk>, now: Date) =>
-  inVisit(actor, ask.eventId, now, async (open) =>
-    open.visit.stays.some(({ participationId }) => participationId === ask.participationId)
-      ? accept(await unlodgeGuest(open, ask.participationId))
+export const removeVisitRoom = (actor: UserActor, input: z.output<typeof visitPersonInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, async (open) =>
+    open.visit.stays.some(({ participationId }) => participationId === input.participationId)
+      ? accept(await unlodgeGuest(open, input.participationId))
       : refuse({ code: "changed_meanwhile" }),
   )
 
 /** Asks the dispatcher for a car for all guests, or changes that request. Refusals: those of `makeRequest`, visit_day_outside. */
-export const saveVisitRide = (actor: UserActor, ask: z.output<typeof visitRideAsk>, now: Date) =>
-  inVisit(actor, ask.eventId, now, async (open) => {
+export const saveVisitRide = (actor: UserActor, input: z.output<typeof visitRideInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, async (open) => {
     const { tx, event, visit } = open
-    const { requestId, day, attendeeIds } = ask
+    const { requestId, day, attendeeIds } = input
     const rides = await ridesOf(open)
     if (requestId && !rides.some(({ id }) => id === requestId)) return refuse({ code: "changed_meanwhile" })
     if (!requestId && rides.length >= MOST_VISIT_RIDES)
       return refuse({ code: "too_many_records", most: MOST_VISIT_RIDES })
-    const at = instantOf(day, ask.time, event.zone)
+    const at = instantOf(day, input.time, event.zone)
     if (!at || day < event.startsOn || day > event.endsOn)
       return refuse({ code: "visit_day_outside", from: event.startsOn, to: event.endsOn, input: "day" })
-    const from = await placeNamed(tx, actor, ask.fromId)
+    const from = await placeNamed(tx, actor, input.fromId)
     if (!from.ok) return from
-    const to = await placeNamed(tx, actor, ask.toId)
+    const to = await placeNamed(tx, actor, input.toId)
     if (!to.ok) return to
-    const back = instantOf(day, ask.backTime, event.zone)
+    const back = instantOf(day, input.backTime, event.zone)
     const guests = visit.kind === "reception" ? visit.visitors.length : 0
     const riders = [...visit.hosts, ...(guests > 0 ? [] : visit.visitors)].filter(({ id }) => attendeeIds.includes(id))
     const wish = {
@@ -82,7 +82,11 @@ export const saveVisitRide = (actor: UserActor, ask: z.output<typeof visitRideAs
       : makeRequest(tx, actor, { ...wish, originKind: RIDE_ORIGIN, originKey: event.id }, now)
   })
 
-export const cancelVisitRide = (actor: UserActor, { eventId, requestId }: z.output<typeof cancelRideAsk>, now: Date) =>
+export const cancelVisitRide = (
+  actor: UserActor,
+  { eventId, requestId }: z.output<typeof cancelRideInput>,
+  now: Date,
+) =>
   inVisit(actor, eventId, now, async (open) =>
     (await ridesOf(open)).some(({ id }) => id === requestId)
       ? cancelRequest(open.tx, actor, { requestId }, now)

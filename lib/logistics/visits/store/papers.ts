@@ -14,15 +14,15 @@ import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportTable } from "@/lib/session/documents/schema/report"
 import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
-import { letterFileOf, type VisitDesk, visitFor } from "../queries/visit"
+import { letterFileOf, type VisitPageData, visitFor } from "../queries/visit"
 import { findingText, letterText, rideWords } from "../queries/words"
 import { outgrewApproval } from "../rules/approval"
 import { headsAt, mealsAmong } from "../rules/meals"
 import { daysText, namesOf, stopTime } from "../rules/words"
 import type { VisitPerson } from "../schema"
-import type { visitPaperAsk } from "../schema/asks"
+import type { visitPaperInput } from "../schema/inputs"
 
-type Paper = VisitDesk & { t: Say<"visits">; locale: Locale; costs: CostWriter }
+type Paper = VisitPageData & { t: Say<"visits">; locale: Locale; costs: CostWriter }
 type Fact = readonly [label: string, value: string]
 
 const factsOf = (rows: readonly Fact[]): ReportBlock => ({
@@ -206,7 +206,7 @@ function blocksOf(which: "plan" | "approval" | "list", paper: Paper): ReportBloc
 
 async function handOutLetter(
   actor: UserActor,
-  { event, visit }: VisitDesk,
+  { event, visit }: VisitPageData,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const letter = await letterFileOf(event.id)
   if (!letter?.file) return refuse({ code: "nothing_to_print" })
@@ -220,13 +220,13 @@ async function handOutLetter(
 /** 接待方案, 审批单, 接待清单, or the scan of the letter. Refusals: no_such_event, nothing_to_print. */
 export async function printVisit(
   actor: UserActor,
-  { eventId, paper, format }: z.output<typeof visitPaperAsk>,
+  { eventId, paper, format }: z.output<typeof visitPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await visitFor(actor, eventId, when.now)
-  if (!desk) return refuse({ code: "no_such_event" })
-  if (paper === "letter") return handOutLetter(actor, desk)
-  const { event, visit } = desk
+  const pageData = await visitFor(actor, eventId, when.now)
+  if (!pageData) return refuse({ code: "no_such_event" })
+  if (paper === "letter") return handOutLetter(actor, pageData)
+  const { event, visit } = pageData
   const { locale } = when
   const t = wordsFor(locale, "visits")
   const isApproved = visit.approval?.state === "approved" && !outgrewApproval(visit)
@@ -238,7 +238,7 @@ export async function printVisit(
   const report = {
     title: t(`papers.${visit.kind}.${paper}`),
     subtitle: event.title,
-    blocks: blocksOf(paper, { ...desk, t, locale, costs: costWriter(locale, format) }),
+    blocks: blocksOf(paper, { ...pageData, t, locale, costs: costWriter(locale, format) }),
     mark: visit.state === "cancelled" ? t("states.cancelled") : marks[paper],
   }
   const people = [...visit.visitors, ...visit.hosts].map(({ id }) => id)

@@ -7,7 +7,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pastedPeople } from "../rules/pasted-people"
 import { MOST_VISIT_PEOPLE, SIDES, type Side } from "../schema"
-import type { addPeopleAsk, editGuestAsk, visitPersonAsk } from "../schema/asks"
+import type { addPeopleInput, editGuestInput, visitPersonInput } from "../schema/inputs"
 import { refitRides } from "./logistics"
 import { inVisit, type OpenVisit } from "./open"
 import { setAttendees } from "./programme"
@@ -33,14 +33,14 @@ async function enter(open: OpenVisit, side: Side, person: PersonValues): Promise
 }
 
 /** Adds people of the directory, or pasted ones. Refusals: visit_nobody_named, visit_line_unreadable, visit_person_listed. */
-export const addVisitPeople = (actor: UserActor, ask: z.output<typeof addPeopleAsk>, now: Date) =>
-  inVisit(actor, ask.eventId, now, async (open) => {
+export const addVisitPeople = (actor: UserActor, input: z.output<typeof addPeopleInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, async (open) => {
     const { tx, visit } = open
-    const { eventId, side, personIds } = ask
+    const { eventId, side, personIds } = input
     const visiting: Side = visit.kind === "reception" ? "guest" : "deputy"
     if ((side !== "host" && side !== visiting) || (side === "guest" && personIds.length > 0))
       return refuse({ code: "bad_input", fields: ["side"] })
-    const typed = pastedPeople(ask.names)
+    const typed = pastedPeople(input.names)
     if (!typed.ok) return typed
     const listed = [...visit.visitors, ...visit.hosts]
     const count = typed.value.length + personIds.length
@@ -59,21 +59,21 @@ export const addVisitPeople = (actor: UserActor, ask: z.output<typeof addPeopleA
     }
     // Only so many hosts may sit at table, so they are chosen there one by one.
     const joined =
-      side !== "guest" && ask.everywhere ? visit.stops.filter(({ meal }) => !meal || side === "deputy") : []
+      side !== "guest" && input.everywhere ? visit.stops.filter(({ meal }) => !meal || side === "deputy") : []
     for (const stop of joined) await setAttendees(tx, stop.id, [...stop.attendees.map(({ id }) => id), ...ids])
     return side === "guest" ? refitRides(open, visit.visitors.length + ids.length) : accept(null)
   })
 
-export const editGuest = (actor: UserActor, ask: z.output<typeof editGuestAsk>, now: Date) =>
-  inVisit(actor, ask.eventId, now, ({ tx }) => {
-    const { eventId, participationId: id, name, unit, post, sex } = ask
+export const editGuest = (actor: UserActor, input: z.output<typeof editGuestInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, ({ tx }) => {
+    const { eventId, participationId: id, name, unit, post, sex } = input
     return patchParticipant(tx, actor, { eventId, id, patch: { name, unit, post, sex: sex || null } })
   })
 
 /** Takes somebody off the visit, with their part in the programme, their seat in a car and their bed. A guest's details are deleted. */
 export const removeVisitPerson = (
   actor: UserActor,
-  { eventId, participationId }: z.output<typeof visitPersonAsk>,
+  { eventId, participationId }: z.output<typeof visitPersonInput>,
   now: Date,
 ) =>
   inVisit(actor, eventId, now, async (open) => {

@@ -6,7 +6,7 @@ import { instantOf } from "@/lib/kernel/zoned"
 import { writeSitting } from "@/lib/logistics/meals/store/write"
 import type { Tx } from "@/lib/platform/db"
 import { MOST_STOPS, SIDES, type VisitStop } from "../schema"
-import type { removeStopAsk, stopAsk } from "../schema/asks"
+import type { removeStopInput, stopInput } from "../schema/inputs"
 import { inVisit, type OpenVisit } from "./open"
 
 const timesOf = ({ from, to }: Interval) => ({ startsAt: fromMinutes(from), endsAt: fromMinutes(to) })
@@ -44,18 +44,18 @@ export async function moveStop(open: OpenVisit, stop: VisitStop, times: Interval
  * Adds or changes a row of the programme. A meal is also a sitting. Refusals: changed_meanwhile, visit_day_outside,
  * visit_stop_backwards, visit_stop_exists, no_such_person, too_many_records.
  */
-export const saveStop = (actor: UserActor, ask: z.output<typeof stopAsk>, now: Date) =>
-  inVisit(actor, ask.eventId, now, async (open) => {
+export const saveStop = (actor: UserActor, input: z.output<typeof stopInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, async (open) => {
     const { tx, event, visit, audit } = open
-    const { eventId, stopId, title, place, note, day, meal, attendeeIds } = ask
+    const { eventId, stopId, title, place, note, day, meal, attendeeIds } = input
     const before = visit.stops.find(({ id }) => id === stopId)
-    if (stopId && (before?.revision !== ask.revision || Boolean(before.meal) !== Boolean(meal)))
+    if (stopId && (before?.revision !== input.revision || Boolean(before.meal) !== Boolean(meal)))
       return refuse({ code: "changed_meanwhile" })
     if (!before && visit.stops.length >= MOST_STOPS) return refuse({ code: "too_many_records", most: MOST_STOPS })
     if (day < event.startsOn || day > event.endsOn)
       return refuse({ code: "visit_day_outside", from: event.startsOn, to: event.endsOn, input: "day" })
-    const start = instantOf(day, ask.from, event.zone)
-    const end = instantOf(day, ask.to, event.zone)
+    const start = instantOf(day, input.from, event.zone)
+    const end = instantOf(day, input.to, event.zone)
     if (!start || !end || end <= start) return refuse({ code: "visit_stop_backwards", input: "to" })
     const times = { from: toMinutes(start), to: toMinutes(end) }
     if (
@@ -92,7 +92,7 @@ export const saveStop = (actor: UserActor, ask: z.output<typeof stopAsk>, now: D
     return accept(null)
   })
 
-export const removeStop = (actor: UserActor, { eventId, stopId }: z.output<typeof removeStopAsk>, now: Date) =>
+export const removeStop = (actor: UserActor, { eventId, stopId }: z.output<typeof removeStopInput>, now: Date) =>
   inVisit(actor, eventId, now, async ({ tx, visit, audit }) => {
     const stop = visit.stops.find(({ id }) => id === stopId)
     if (!stop) return refuse({ code: "changed_meanwhile" })

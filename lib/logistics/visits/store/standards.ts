@@ -5,7 +5,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { maySetQuotas } from "@/lib/logistics/costs/policy"
 import { inTransaction } from "@/lib/platform/db"
 import { MOST_STANDARDS, type ReceptionStandard } from "../schema"
-import type { standardAsk, standardKey } from "../schema/asks"
+import type { standardInput, standardKey } from "../schema/inputs"
 
 const audited = ({ breakfastFen, lunchFen, dinnerFen, fewerHosts }: ReceptionStandard) => ({
   mealStandards: [breakfastFen, lunchFen, dinnerFen].map((fen) => fen / 100).join(" / "),
@@ -14,10 +14,10 @@ const audited = ({ breakfastFen, lunchFen, dinnerFen, fewerHosts }: ReceptionSta
 const subjectOf = (validFrom: string) => ({ kind: "reception_standard", id: validFrom, title: validFrom })
 
 /** Enters the office's standard from a day on, in the place of one with the same day. */
-export const saveStandard = (actor: UserActor, ask: z.output<typeof standardAsk>): Promise<Outcome<null>> =>
+export const saveStandard = (actor: UserActor, input: z.output<typeof standardInput>): Promise<Outcome<null>> =>
   inTransaction<Outcome<null>>(async (tx) => {
     if (!maySetQuotas(actor)) return refuse({ code: "not_allowed" })
-    const { validFrom, breakfast, lunch, dinner, fewerHosts } = ask
+    const { validFrom, breakfast, lunch, dinner, fewerHosts } = input
     const before = await tx.receptionStandard.findUnique({ where: { validFrom } })
     if (!before && (await tx.receptionStandard.count()) >= MOST_STANDARDS)
       return refuse({ code: "too_many_records", most: MOST_STANDARDS })

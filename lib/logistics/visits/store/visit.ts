@@ -16,13 +16,13 @@ import { wordsFor } from "@/lib/platform/messages"
 import { HELPER_ROLES, mayCreateVisits } from "../policy"
 import type { VisitKind } from "../schema"
 import type {
-  cancelVisitAsk,
-  createVisitAsk,
-  shareVisitAsk,
-  updateVisitAsk,
+  cancelVisitInput,
+  createVisitInput,
+  shareVisitInput,
+  updateVisitInput,
   VisitFields,
-  visitAsk,
-} from "../schema/asks"
+  visitInput,
+} from "../schema/inputs"
 import { releaseAll } from "./logistics"
 import { inVisit } from "./open"
 import { moveStop } from "./programme"
@@ -41,11 +41,11 @@ function eventColumns(kind: VisitKind, { title: given, unit, startsOn, endsOn: l
 }
 
 /** Makes a visit, which its maker and the administrators see. Refusals: not_allowed, visit_too_long, visit_ends_before_start. */
-export const createVisit = (actor: UserActor, ask: z.output<typeof createVisitAsk>, now: Date) =>
+export const createVisit = (actor: UserActor, input: z.output<typeof createVisitInput>, now: Date) =>
   inTransaction<Outcome<{ eventId: string }>>(async (tx) => {
     if (!mayCreateVisits(actor)) return refuse({ code: "not_allowed" })
-    const { kind, unit, purpose, contact } = ask
-    const columns = eventColumns(kind, ask)
+    const { kind, unit, purpose, contact } = input
+    const columns = eventColumns(kind, input)
     if (!columns.ok) return columns
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${`create visit ${actor.id}`}, 0))`
     const lately = { createdAt: { gt: new Date(now.getTime() - SENT_TWICE) }, members: { some: { userId: actor.id } } }
@@ -63,21 +63,21 @@ export const createVisit = (actor: UserActor, ask: z.output<typeof createVisitAs
   })
 
 /** Corrects who comes, why and when. Rooms and cars keep their days, and a check names those that no longer fit. */
-export const updateVisit = (actor: UserActor, ask: z.output<typeof updateVisitAsk>, now: Date) =>
-  inVisit(actor, ask.eventId, now, async (open) => {
+export const updateVisit = (actor: UserActor, input: z.output<typeof updateVisitInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, async (open) => {
     const { tx, event, visit, audit } = open
-    if (visit.revision !== ask.revision) return refuse({ code: "changed_meanwhile" })
-    const { eventId, unit, purpose, contact, handlerName } = ask
+    if (visit.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
+    const { eventId, unit, purpose, contact, handlerName } = input
     const usual = wordsFor(DEFAULT_LOCALE, "visits")(`titleOf.${visit.kind}`, { unit: visit.unit })
     // A title that was made of the unit's name follows it.
-    const columns = eventColumns(visit.kind, { ...ask, title: ask.title === usual ? "" : ask.title })
+    const columns = eventColumns(visit.kind, { ...input, title: input.title === usual ? "" : input.title })
     if (!columns.ok) return columns
     await tx.event.update({ where: { id: eventId }, data: columns.value })
     await tx.visit.update({
       where: { eventId },
       data: { unit, purpose, contact, handlerName, revision: { increment: 1 } },
     })
-    const days = ask.shift ? dayNumber(ask.startsOn) - dayNumber(event.startsOn) : 0
+    const days = input.shift ? dayNumber(input.startsOn) - dayNumber(event.startsOn) : 0
     const later = (at: number): number => toMinutes(daysLater(fromMinutes(at), days, event.zone))
     for (const stop of days === 0 ? [] : visit.stops)
       await moveStop(open, stop, { from: later(stop.from), to: later(stop.to) })
@@ -90,7 +90,7 @@ export const updateVisit = (actor: UserActor, ask: z.output<typeof updateVisitAs
   })
 
 /** Calls a visit off, which frees its hosts, cars and rooms; or takes that back, which holds only the hosts again. */
-export const cancelVisit = (actor: UserActor, { eventId, cancelled }: z.output<typeof cancelVisitAsk>, now: Date) =>
+export const cancelVisit = (actor: UserActor, { eventId, cancelled }: z.output<typeof cancelVisitInput>, now: Date) =>
   inVisit(
     actor,
     eventId,
@@ -105,7 +105,7 @@ export const cancelVisit = (actor: UserActor, { eventId, cancelled }: z.output<t
   )
 
 /** Deletes a cancelled visit with its guests. Refuses visit_not_cancelled. */
-export const deleteVisit = (actor: UserActor, { eventId }: z.output<typeof visitAsk>, now: Date) =>
+export const deleteVisit = (actor: UserActor, { eventId }: z.output<typeof visitInput>, now: Date) =>
   inVisit(
     actor,
     eventId,
@@ -116,7 +116,7 @@ export const deleteVisit = (actor: UserActor, { eventId }: z.output<typeof visit
   )
 
 /** Lets a colleague see the visit and work on it. Refuses no_such_account. */
-export const shareVisit = (actor: UserActor, { eventId, userId }: z.output<typeof shareVisitAsk>, now: Date) =>
+export const shareVisit = (actor: UserActor, { eventId, userId }: z.output<typeof shareVisitInput>, now: Date) =>
   inVisit(actor, eventId, now, async ({ tx }) => {
     const known = await tx.user.count({ where: { id: userId, disabledAt: null, role: { in: [...HELPER_ROLES] } } })
     return known > 0 ? accept(await admit(tx, actor, eventId, [userId])) : refuse({ code: "no_such_account" })

@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import type { Problem } from "."
+import type { Problem } from "../schema"
 
 /** How much of the published and current plan is kept: 尽量不动 … 可以大改. */
 export const KEEPING = ["much", "normal", "little"] as const
@@ -62,7 +62,7 @@ export type PlanProblem = {
 
 const minute = z.number().int().min(0).max(100_000_000)
 
-export const applyArrangementAsk = z.object({
+export const applyArrangementInput = z.object({
   eventId: idInput,
   moves: z
     .array(
@@ -83,8 +83,8 @@ export const applyArrangementAsk = z.object({
     .refine(({ from, to }) => from < to)
     .optional(),
 })
-export type ApplyArrangement = z.output<typeof applyArrangementAsk>
+export type ApplyArrangement = z.output<typeof applyArrangementInput>
 
 /** Undoes the last accepted arrangement, if none of its meetings has changed since. */
-export const undoArrangementAsk = z.object({ eventId: idInput })
-export type UndoArrangement = z.output<typeof undoArrangementAsk>
+export const undoArrangementInput = z.object({ eventId: idInput })
+export type UndoArrangement = z.output<typeof undoArrangementInput>

@@ -17,15 +17,15 @@ type Refused = MeetingRefusal | { readonly code: "not_allowed" }
  * `meeting_changed_meanwhile`, with the current state, for a meeting changed since the proposal. `closure`: also closes a
  * lost room, unless somebody stays in it. Returns the number of changed meetings, and whether the room was closed.
  */
-export const applyArrangement = (actor: Actor, ask: ApplyArrangement): Promise<Outcome<Applied, Refused>> =>
+export const applyArrangement = (actor: Actor, input: ApplyArrangement): Promise<Outcome<Applied, Refused>> =>
   ledgerTransaction(async (tx): Promise<Outcome<Applied, Refused>> => {
-    const opened = await openMeetings(tx, actor, ask.eventId)
+    const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
     const { event } = opened.value
-    const put = await putAll(tx, actor, opened.value, ask.moves)
+    const put = await putAll(tx, actor, opened.value, input.moves)
     if (!put.ok) return put
     const undo = put.value
-    const closure = ask.closure ? await closeLostRoom(tx, actor, ask.closure) : accept(null)
+    const closure = input.closure ? await closeLostRoom(tx, actor, input.closure) : accept(null)
     if (!closure.ok) return closure
     await writeAudit(tx, actor, {
       eventId: event.id,

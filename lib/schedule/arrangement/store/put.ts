@@ -1,6 +1,6 @@
 import { isSamePlace } from "@/lib/core/meetings/rules/steps"
 import type { MeetingRefusal } from "@/lib/core/meetings/schema"
-import type { Opened } from "@/lib/core/meetings/store/open"
+import type { OpenedMeetings } from "@/lib/core/meetings/store/open"
 import { checkStandings, type Standing, writeMoved } from "@/lib/core/meetings/store/write-moved"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -13,7 +13,7 @@ import type { Tx } from "@/lib/platform/db"
 export async function putAll(
   tx: Tx,
   actor: Actor,
-  opened: Opened,
+  opened: OpenedMeetings,
   asked: readonly Standing[],
   contested = false,
 ): Promise<Outcome<Standing[], MeetingRefusal>> {

@@ -16,9 +16,12 @@ type Refused = MeetingRefusal | { readonly code: "nothing_to_undo" }
  * and `meeting_changed_meanwhile` when one of them has changed since. Rooms that were contested before are contested
  * again.
  */
-export const undoArrangement = (actor: Actor, ask: UndoArrangement): Promise<Outcome<{ meetings: number }, Refused>> =>
+export const undoArrangement = (
+  actor: Actor,
+  input: UndoArrangement,
+): Promise<Outcome<{ meetings: number }, Refused>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ meetings: number }, Refused>> => {
-    const opened = await openMeetings(tx, actor, ask.eventId)
+    const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
     const { event } = opened.value
     const applied = await lastApplied(event.id, tx)

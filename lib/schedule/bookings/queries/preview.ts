@@ -10,7 +10,7 @@ import { outsideHolds } from "@/lib/schedule/conflicts/queries/outside"
 import { mayBook, mayDecide } from "../policy"
 import { clashOf } from "../rules/clash"
 import { offersFor } from "../rules/offers"
-import { seriesTimes } from "../rules/series-ask"
+import { seriesTimes } from "../rules/series-input"
 import { type BookingRefusal, HOLDING, type OccurrencePreview, type PreviewSeries } from "../schema"
 import { nameablePeople } from "./people"
 import { seriesWorld } from "./series-world"
@@ -18,16 +18,16 @@ import { seriesWorld } from "./series-world"
 /**
  * Rooms that could be used instead, smallest sufficient first: bookable by the actor and with the required equipment.
  */
-function rivals(actor: Actor, rooms: readonly RoomDto[], ask: PreviewSeries): RoomDto[] {
-  const needed = Math.max(ask.expected, ask.people.length)
+function rivals(actor: Actor, rooms: readonly RoomDto[], input: PreviewSeries): RoomDto[] {
+  const needed = Math.max(input.expected, input.people.length)
   const capacity = (room: RoomDto): number =>
-    room.layouts.find((setup) => setup.layout === ask.layout)?.capacity ?? room.capacity
+    room.layouts.find((setup) => setup.layout === input.layout)?.capacity ?? room.capacity
   return rooms
     .filter(
       (room) =>
         (room.bookable !== false || mayDecide(actor, room.keeperId ?? null)) &&
         capacity(room) >= needed &&
-        ask.equipment.every((item) => room.equipment.includes(item)),
+        input.equipment.every((item) => room.equipment.includes(item)),
     )
     .sort((a, b) => Number(a.needsApproval ?? false) - Number(b.needsApproval ?? false) || capacity(a) - capacity(b))
 }
@@ -43,8 +43,13 @@ async function ownBookings(bookingId: string): Promise<string[]> {
 type Busy = Interval & { name: string; title: string }
 
 /** When the required people of the booking are busy elsewhere. Confidential titles are withheld. */
-async function busyPeople(actor: Actor, ask: PreviewSeries, within: Interval, own: readonly string[]): Promise<Busy[]> {
-  const ids = ask.people.flatMap((person) => (person.required ? person.personId : []))
+async function busyPeople(
+  actor: Actor,
+  input: PreviewSeries,
+  within: Interval,
+  own: readonly string[],
+): Promise<Busy[]> {
+  const ids = input.people.flatMap((person) => (person.required ? person.personId : []))
   const nameable = [...(await nameablePeople(actor, ids))]
   if (nameable.length === 0) return []
   const people = await db().person.findMany({ where: { id: { in: nameable } }, select: { id: true, name: true } })
@@ -76,27 +81,27 @@ async function busyPeople(actor: Actor, ask: PreviewSeries, within: Interval, ow
  */
 export async function previewSeries(
   actor: Actor,
-  ask: PreviewSeries,
+  input: PreviewSeries,
   now: Date,
 ): Promise<Outcome<OccurrencePreview[], BookingRefusal>> {
   if (!mayBook(actor)) return refuse({ code: "not_allowed" })
   const settings = await officeSettingsOf()
   const minute = toMinutes(now)
-  const times = seriesTimes(ask, settings, minute)
+  const times = seriesTimes(input, settings, minute)
   if (!times.ok) return times
   const { occurrences } = times.value
-  const candidates = rivals(actor, await plainRooms(), ask).map((room) => room.id)
-  const without = await ownBookings(ask.bookingId)
-  const roomIds = [...new Set([ask.roomId, ...candidates])]
+  const candidates = rivals(actor, await plainRooms(), input).map((room) => room.id)
+  const without = await ownBookings(input.bookingId)
+  const roomIds = [...new Set([input.roomId, ...candidates])]
   const world = await seriesWorld({ roomIds, occurrences, without, settings, now: minute })
-  const room = world.rooms.get(ask.roomId)
+  const room = world.rooms.get(input.roomId)
   if (!room) return refuse({ code: "no_such_room" })
   const others = candidates.flatMap((id) => world.rooms.get(id) ?? [])
   const span = {
     from: Math.min(...occurrences.map(({ from }) => from)),
     to: Math.max(...occurrences.map(({ to }) => to)),
   }
-  const busy = await busyPeople(actor, ask, span, without)
+  const busy = await busyPeople(actor, input, span, without)
   return accept(
     occurrences.map(({ recurrenceId, from, to, gap }): OccurrencePreview => {
       const slot = { from, to }

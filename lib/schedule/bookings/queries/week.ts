@@ -105,18 +105,18 @@ export async function roomsWeek(
   return entriesOf(actor, await standingHolds({ roomIds: ids, from, to }))
 }
 
-export type HitsAsk = { roomId: string; from: number; to: number; bookingId?: string; margins?: boolean }
+export type HitsInput = { roomId: string; from: number; to: number; bookingId?: string; margins?: boolean }
 
 /**
  * What is in a room in this period, shown before a closure is saved or a booking is extended. `bookingId`: ignore this
  * booking. `margins`: include the room's set-up and clear-away time.
  */
-export async function hitsOf(actor: Actor, ask: HitsAsk): Promise<RoomEntry[]> {
+export async function hitsOf(actor: Actor, input: HitsInput): Promise<RoomEntry[]> {
   if (!mayReadBookings(actor)) return []
-  const room = (await roomFacts([ask.roomId])).get(ask.roomId)
+  const room = (await roomFacts([input.roomId])).get(input.roomId)
   if (!room) return []
-  const [before, after] = ask.margins ? [room.setUpMinutes, room.clearAwayMinutes] : [0, 0]
-  const within = { from: ask.from - before, to: ask.to + after }
-  const without = ask.bookingId ? [ask.bookingId] : []
+  const [before, after] = input.margins ? [room.setUpMinutes, room.clearAwayMinutes] : [0, 0]
+  const within = { from: input.from - before, to: input.to + after }
+  const without = input.bookingId ? [input.bookingId] : []
   return entriesOf(actor, await standingHolds({ roomIds: [room.id], ...within, without }))
 }

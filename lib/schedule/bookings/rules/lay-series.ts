@@ -38,18 +38,18 @@ const mayKeep = (clash: Clash): boolean => clash.code !== "room_closed" && clash
  */
 export function laySeries(
   world: SeriesWorld,
-  ask: Ask,
+  input: Ask,
   bookable: Bookable,
   taken: Taken,
 ): Outcome<LaidSeries, Refused> {
-  const choices = new Map(ask.choices.map((choice) => [choice.recurrenceId, choice]))
-  const known = new Set(ask.occurrences.map((occurrence) => occurrence.recurrenceId))
-  const stray = ask.choices.find((choice) => !known.has(choice.recurrenceId))
+  const choices = new Map(input.choices.map((choice) => [choice.recurrenceId, choice]))
+  const known = new Set(input.occurrences.map((occurrence) => occurrence.recurrenceId))
+  const stray = input.choices.find((choice) => !known.has(choice.recurrenceId))
   if (stray) return refuse({ code: "no_such_occurrence", when: spoken(stray.recurrenceId) })
   const laid: Laid[] = []
   const skipped: string[] = []
   const undecided: string[] = []
-  for (const { recurrenceId, from, to, gap } of ask.occurrences) {
+  for (const { recurrenceId, from, to, gap } of input.occurrences) {
     const choice = choices.get(recurrenceId)
     if (choice?.choice === "skip") {
       skipped.push(recurrenceId)
@@ -59,18 +59,18 @@ export function laySeries(
       const moved = moveTo(world, choice, bookable, taken)
       if (!moved.ok) return moved
       laid.push({ recurrenceId, ...moved.value, contested: false })
-      take(world, moved.value.room, moved.value, ask.title, ask.confidential)
+      take(world, moved.value.room, moved.value, input.title, input.confidential)
       continue
     }
     const slot = { from, to }
-    const clash = clashOf(world, ask.room, slot, gap)
+    const clash = clashOf(world, input.room, slot, gap)
     if (clash && !(choice?.choice === "keep" && mayKeep(clash))) {
       undecided.push(recurrenceId)
       continue
     }
-    const contested = clash !== null && holderIn(world, ask.room, slot) !== null
-    laid.push({ recurrenceId, room: ask.room, ...slot, contested })
-    if (!contested) take(world, ask.room, slot, ask.title, ask.confidential)
+    const contested = clash !== null && holderIn(world, input.room, slot) !== null
+    laid.push({ recurrenceId, room: input.room, ...slot, contested })
+    if (!contested) take(world, input.room, slot, input.title, input.confidential)
   }
   const first = undecided[0]
   if (first !== undefined)

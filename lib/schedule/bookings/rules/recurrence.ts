@@ -18,7 +18,7 @@ export type RuleRefusal =
   | { readonly code: "too_many_occurrences"; readonly count: number; readonly most: number }
   | { readonly code: "too_far_ahead"; readonly days: number }
 
-export type RuleAsk = {
+export type RuleInput = {
   rule: string
   /** The first possible start: "2027-01-12T09:00". It counts only if the rule includes this day. */
   startsLocal: string
@@ -57,7 +57,7 @@ function starts(rule: string, startsLocal: string, lastWall: string): { walls: s
  * COUNT nor UNTIL), too_many_occurrences, too_far_ahead (more than `days` after `now`), rule_never.
  */
 export function expandRule(
-  { rule, startsLocal, minutes, zone }: RuleAsk,
+  { rule, startsLocal, minutes, zone }: RuleInput,
   ahead: { now: number; days: number },
 ): Outcome<RuleOccurrence[], RuleRefusal> {
   const parts = ruleParts(rule)

@@ -19,19 +19,19 @@ type AppointmentRefusal = BookingRefusal | { readonly code: "no_such_venue" }
  */
 export const createAppointment = (
   actor: Actor,
-  ask: AppointmentFields,
+  input: AppointmentFields,
 ): Promise<Outcome<{ id: string }, AppointmentRefusal>> =>
   inTransaction(async (tx): Promise<Outcome<{ id: string }, AppointmentRefusal>> => {
-    const person = await tx.person.findUnique({ where: { id: ask.personId }, select: { name: true } })
-    if (!person || !(await mayKeepCalendarOf(actor, ask.personId, tx))) return refuse({ code: "no_such_person" })
+    const person = await tx.person.findUnique({ where: { id: input.personId }, select: { name: true } })
+    if (!person || !(await mayKeepCalendarOf(actor, input.personId, tx))) return refuse({ code: "no_such_person" })
     const { zone } = await officeSettingsOf(tx)
-    const slot = spokenSlot(ask, zone)
+    const slot = spokenSlot(input, zone)
     if (!slot.ok) return slot
-    if (ask.venueId !== null && !(await tx.venue.findUnique({ where: { id: ask.venueId } })))
+    if (input.venueId !== null && !(await tx.venue.findUnique({ where: { id: input.venueId } })))
       return refuse({ code: "no_such_venue" })
     const id = newId()
     const { from, to } = slot.value
-    const { title, note, venueId, tentative, confidential } = ask
+    const { title, note, venueId, tentative, confidential } = input
     await tx.occupancy.createMany({
       data: [
         {
@@ -39,7 +39,7 @@ export const createAppointment = (
           causeId: id,
           cause: "APPOINTMENT",
           subjectKind: "PERSON",
-          subjectId: ask.personId,
+          subjectId: input.personId,
           exclusive: false,
           from: fromMinutes(from),
           to: fromMinutes(to),
@@ -62,9 +62,9 @@ export const createAppointment = (
   })
 
 /** Deletes an appointment. Refuses no_such_hold, also when the actor may not edit this person. */
-export const removeAppointment = (actor: Actor, ask: { holdId: string }): Promise<Outcome<null, BookingRefusal>> =>
+export const removeAppointment = (actor: Actor, input: { holdId: string }): Promise<Outcome<null, BookingRefusal>> =>
   inTransaction(async (tx): Promise<Outcome<null, BookingRefusal>> => {
-    const found = await tx.occupancy.findFirst({ where: { id: ask.holdId, cause: "APPOINTMENT" } })
+    const found = await tx.occupancy.findFirst({ where: { id: input.holdId, cause: "APPOINTMENT" } })
     if (!found || !(await mayKeepCalendarOf(actor, found.subjectId, tx))) return refuse({ code: "no_such_hold" })
     const person = await tx.person.findUnique({ where: { id: found.subjectId }, select: { name: true } })
     const { count } = await tx.occupancy.deleteMany({ where: { id: found.id } })

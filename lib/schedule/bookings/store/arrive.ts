@@ -16,11 +16,11 @@ const EARLY_MINUTES = 60
  */
 export const arriveAtBooking = (
   actor: Actor,
-  ask: { bookingId: string },
+  input: { bookingId: string },
   now: Date,
 ): Promise<Outcome<{ revision: number }, BookingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ revision: number }, BookingRefusal>> => {
-    const opened = await openBooking(tx, actor, { ...ask, revision: null }, [], mayArrive)
+    const opened = await openBooking(tx, actor, { ...input, revision: null }, [], mayArrive)
     if (!opened.ok) return opened
     const { row, room } = opened.value
     const { from, to } = slotOfRow(row)

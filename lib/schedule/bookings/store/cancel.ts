@@ -22,11 +22,11 @@ export type Cancelled = { cancelled: number; endedEarly: boolean }
  */
 export const cancelBooking = (
   actor: Actor,
-  ask: CancelBooking,
+  input: CancelBooking,
   now: Date,
 ): Promise<Outcome<Cancelled, BookingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<Cancelled, BookingRefusal>> => {
-    const opened = await openOnwards(tx, actor, ask)
+    const opened = await openOnwards(tx, actor, input)
     if (!opened.ok) return opened
     const { row: first, all, allRooms, settings } = opened.value
     const minute = toMinutes(now)
@@ -42,7 +42,7 @@ export const cancelBooking = (
       data: { status: "CANCELLED", revision: { increment: 1 } },
     })
     await dropClaims(tx, ids)
-    if (ask.whole && first.seriesId) await endSeries(tx, first.seriesId, ahead[0] ?? first, now)
+    if (input.whole && first.seriesId) await endSeries(tx, first.seriesId, ahead[0] ?? first, now)
     else await skipInSeries(tx, ahead)
     for (const row of rows)
       await writeAudit(tx, actor, {

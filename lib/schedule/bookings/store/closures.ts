@@ -24,13 +24,13 @@ const TITLES = 8
  */
 export const createClosure = (
   actor: Actor,
-  ask: ClosureFields,
+  input: ClosureFields,
   now: Date,
 ): Promise<Outcome<{ id: string; displaced: number }, BookingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ id: string; displaced: number }, BookingRefusal>> => {
     const { zone } = await officeSettingsOf(tx)
-    const spoken = spokenSlot(ask, zone)
-    return spoken.ok ? closeRoom(actor, { ...ask, slot: spoken.value }, now) : spoken
+    const spoken = spokenSlot(input, zone)
+    return spoken.ok ? closeRoom(actor, { ...input, slot: spoken.value }, now) : spoken
   })
 
 type Closing = Pick<ClosureFields, "roomId" | "title" | "note" | "confirmed"> & { slot: Interval }
@@ -66,10 +66,10 @@ export const closeRoom = (
   })
 
 /** Removes a closure. Entries it made contested get their room back. Refusals: no_such_hold, not_allowed. */
-export const removeClosure = (actor: Actor, ask: { holdId: string }): Promise<Outcome<null, BookingRefusal>> =>
+export const removeClosure = (actor: Actor, input: { holdId: string }): Promise<Outcome<null, BookingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<null, BookingRefusal>> => {
     const editor = await canEditVenues(actor, tx)
-    const found = await tx.occupancy.findFirst({ where: { id: ask.holdId, cause: "CLOSURE" } })
+    const found = await tx.occupancy.findFirst({ where: { id: input.holdId, cause: "CLOSURE" } })
     const room = found ? (await roomFacts([found.subjectId], tx)).get(found.subjectId) : undefined
     if (!mayCloseRoom(actor, editor, room?.keeperId ?? null)) return refuse({ code: "not_allowed" })
     if (!found || !room) return refuse({ code: "no_such_hold" })

@@ -28,8 +28,8 @@ type Placed = {
  * A meeting with a room and a time; otherwise null. Needs no lock: an approval names its room and time, so it has no
  * effect on a meeting that is moved meanwhile.
  */
-async function placedMeeting(tx: Tx, ask: { eventId: string; meetingId: string }): Promise<Placed | null> {
-  const where = { id: ask.meetingId, eventId: ask.eventId, cancelledAt: null }
+async function placedMeeting(tx: Tx, input: { eventId: string; meetingId: string }): Promise<Placed | null> {
+  const where = { id: input.meetingId, eventId: input.eventId, cancelledAt: null }
   const row = await tx.meeting.findFirst({ where, include: { event: { select: { zone: true } } } })
   if (!row?.startsAt || !row.endsAt || row.roomId === null) return null
   const room = (await roomFacts([row.roomId], tx)).get(row.roomId)
@@ -46,22 +46,22 @@ const exactly = ({ room, startsAt, endsAt }: Placed) => ({ roomId: room.id, star
  */
 export const askForRoom = (
   actor: Actor,
-  ask: { eventId: string; meetingId: string },
+  input: { eventId: string; meetingId: string },
   now: Date,
 ): Promise<Outcome<null, BookingRefusal | { readonly code: "no_such_event" }>> =>
-  inTransaction((tx) => requestRoom(tx, actor, ask, now))
+  inTransaction((tx) => requestRoom(tx, actor, input, now))
 
 /** askForRoom as part of a larger change, in the caller's transaction. */
 export async function requestRoom(
   tx: Tx,
   actor: Actor,
-  ask: { eventId: string; meetingId: string },
+  input: { eventId: string; meetingId: string },
   now: Date,
 ): Promise<Outcome<null, BookingRefusal | { readonly code: "no_such_event" }>> {
-  const access = await eventFor(actor, ask.eventId, tx)
+  const access = await eventFor(actor, input.eventId, tx)
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayEditArea(actor, access.membership, "meetings")) return refuse({ code: "not_allowed" })
-  const meeting = await placedMeeting(tx, ask)
+  const meeting = await placedMeeting(tx, input)
   if (!meeting) return refuse({ code: "no_such_meeting" })
   const known = await tx.roomConfirmation.findUnique({ where: { meetingId: meeting.id } })
   const stands =
@@ -92,10 +92,10 @@ export async function requestRoom(
 export async function grantRoom(
   tx: Tx,
   actor: Actor,
-  ask: { eventId: string; meetingId: string },
+  input: { eventId: string; meetingId: string },
   by: Pick<RoomConfirmation, "decidedById" | "decidedByName" | "decidedAt">,
 ): Promise<void> {
-  const meeting = await placedMeeting(tx, ask)
+  const meeting = await placedMeeting(tx, input)
   if (!meeting) return
   const { id, title, eventId } = meeting
   const data = { ...exactly(meeting), ...by, status: "CONFIRMED" as const, note: "" }
@@ -109,27 +109,27 @@ export async function grantRoom(
  * approval invalid. For those who decide for this room; its keeper need not be a member of the event. Refusals:
  * no_such_meeting, not_allowed, booking_changed_meanwhile.
  */
-export const confirmRoom = (actor: Actor, ask: ConfirmRoom, now: Date): Promise<Outcome<null, BookingRefusal>> =>
+export const confirmRoom = (actor: Actor, input: ConfirmRoom, now: Date): Promise<Outcome<null, BookingRefusal>> =>
   inTransaction(async (tx): Promise<Outcome<null, BookingRefusal>> => {
-    const access = await eventFor(actor, ask.eventId, tx)
-    const meeting = await placedMeeting(tx, ask)
+    const access = await eventFor(actor, input.eventId, tx)
+    const meeting = await placedMeeting(tx, input)
     const keeper = actor.kind === "user" && meeting !== null && meeting.room.keeperId === actor.id
     const sees = access !== null && maySeeEvent(actor, access.membership)
     if (!meeting || !(sees || keeper)) return refuse({ code: "no_such_meeting" })
     if (!mayDecide(actor, meeting.room.keeperId)) return refuse({ code: "not_allowed" })
     const { id, title, eventId, zone, room } = meeting
     const time = timeWords(toMinutes(meeting.startsAt), toMinutes(meeting.endsAt), zone)
-    if (meeting.revision !== ask.revision)
+    if (meeting.revision !== input.revision)
       return refuse({ code: "booking_changed_meanwhile", title, now: `${time} ${room.title}` })
-    const decided = { decidedById: actorId(actor), decidedByName: actor.name, decidedAt: now, note: ask.note }
-    const status = ask.approve ? ("CONFIRMED" as const) : ("DECLINED" as const)
+    const decided = { decidedById: actorId(actor), decidedByName: actor.name, decidedAt: now, note: input.note }
+    const status = input.approve ? ("CONFIRMED" as const) : ("DECLINED" as const)
     const data = { ...exactly(meeting), ...decided, status }
     await tx.roomConfirmation.upsert({ where: { meetingId: id }, create: { meetingId: id, ...data }, update: data })
     await writeAudit(tx, actor, {
       eventId,
-      action: ask.approve ? "confirmation.approve" : "confirmation.decline",
+      action: input.approve ? "confirmation.approve" : "confirmation.decline",
       subject: { kind: "meeting", id, title },
-      after: { room: room.title, time, note: ask.note },
+      after: { room: room.title, time, note: input.note },
     })
     return accept(null)
   })

@@ -31,30 +31,30 @@ export type Booked = { id: string; status: BookingStatus }
  */
 export async function createBooking(
   actor: Actor,
-  ask: CreateBooking,
+  input: CreateBooking,
   now: Date,
 ): Promise<Outcome<Booked, BookingRefusal>> {
   if (!mayBook(actor)) return refuse({ code: "not_allowed" })
-  await freeBefore(ask.day, now)
+  await freeBefore(input.day, now)
   return judgeAndTake<Booked, BookingRefusal>(
     async (tx) => {
-      const judged = await judge(tx, actor, ask, now)
-      return judged.ok ? write(tx, actor, ask, judged.value, now) : judged
+      const judged = await judge(tx, actor, input, now)
+      return judged.ok ? write(tx, actor, input, judged.value, now) : judged
     },
-    (tx) => lockRooms(tx, [ask.roomId]),
+    (tx) => lockRooms(tx, [input.roomId]),
   )
 }
 
 type Judged = { zone: string; room: RoomFacts; slot: Interval; people: CreateBooking["people"] }
 
-async function judge(tx: Tx, actor: Actor, ask: CreateBooking, now: Date): Promise<Outcome<Judged, BookingRefusal>> {
-  const { settings, rooms } = await officeAndRoom(ask.roomId, tx)
+async function judge(tx: Tx, actor: Actor, input: CreateBooking, now: Date): Promise<Outcome<Judged, BookingRefusal>> {
+  const { settings, rooms } = await officeAndRoom(input.roomId, tx)
   const { zone, ownDays, bookAhead } = settings
-  const spoken = spokenSlot(ask, zone, MAX_BOOKING_MINUTES)
+  const spoken = spokenSlot(input, zone, MAX_BOOKING_MINUTES)
   if (!spoken.ok) return spoken
-  const people = await checkPeople(tx, actor, ask.people)
+  const people = await checkPeople(tx, actor, input.people)
   if (!people.ok) return people
-  const room = rooms.get(ask.roomId)
+  const room = rooms.get(input.roomId)
   if (!room) return refuse({ code: "no_such_room" })
   const chief = mayDecide(actor, room.keeperId)
   const slot = checkBookable(spoken.value, { room, zone, ownDays, bookAhead, now: toMinutes(now), chief })
@@ -67,14 +67,14 @@ async function judge(tx: Tx, actor: Actor, ask: CreateBooking, now: Date): Promi
 async function write(
   tx: Tx,
   actor: Actor,
-  ask: CreateBooking,
+  input: CreateBooking,
   { zone, room, slot, people }: Judged,
   now: Date,
 ): Promise<Outcome<Booked, BookingRefusal> | NotTaken> {
   const id = newId()
   const status: BookingStatus = room.needsApproval && !mayDecide(actor, room.keeperId) ? "REQUESTED" : "CONFIRMED"
   const owner = { bookedById: actorId(actor), bookedByName: actor.name }
-  const { title, confidential } = ask
+  const { title, confidential } = input
   const tentative = status === "REQUESTED"
   const claim = { ...slot, bookingId: id, room, title, confidential, tentative, requiredIds: requiredOf(people) }
   const booking = { id, revision: 0, title, confidential, ...slot }
@@ -89,7 +89,7 @@ async function write(
     rooms: [room],
     owner: Prisma.sql`SELECT FROM ${JUDGED}`,
     rows: [
-      insertRows("Booking", [{ id, ...columnsOf(ask, slot), ...owner, status, createdAt: now }], HELD),
+      insertRows("Booking", [{ id, ...columnsOf(input, slot), ...owner, status, createdAt: now }], HELD),
       insertRows(
         "BookingPerson",
         people.map((person) => ({ ...person, bookingId: id })),

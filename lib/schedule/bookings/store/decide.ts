@@ -17,11 +17,11 @@ import { openOnwards } from "./series-rows"
  */
 export const decideBooking = (
   actor: Actor,
-  ask: DecideBooking,
+  input: DecideBooking,
   now: Date,
 ): Promise<Outcome<{ decided: number }, BookingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ decided: number }, BookingRefusal>> => {
-    const opened = await openOnwards(tx, actor, ask, [], (who, { keeperId }) => mayDecide(who, keeperId))
+    const opened = await openOnwards(tx, actor, input, [], (who, { keeperId }) => mayDecide(who, keeperId))
     if (!opened.ok) return opened
     const { row: first, all, allRooms } = opened.value
     // Occurrences moved to another room may need the approval of somebody else.
@@ -30,13 +30,13 @@ export const decideBooking = (
     )
     if (first.status !== "REQUESTED" || rows.length === 0) return refuse({ code: "booking_over" })
     const ids = rows.map((row) => row.id)
-    const decided = { decidedById: actorId(actor), decidedByName: actor.name, decidedAt: now, decisionNote: ask.note }
-    const status = ask.approve ? "CONFIRMED" : "DECLINED"
+    const decided = { decidedById: actorId(actor), decidedByName: actor.name, decidedAt: now, decisionNote: input.note }
+    const status = input.approve ? "CONFIRMED" : "DECLINED"
     await tx.booking.updateMany({
       where: { id: { in: ids } },
       data: { ...decided, status, revision: { increment: 1 } },
     })
-    if (ask.approve)
+    if (input.approve)
       await tx.occupancy.updateMany({
         where: { cause: "BOOKING", causeId: { in: ids } },
         data: { tentative: false },
@@ -44,14 +44,14 @@ export const decideBooking = (
     else await dropClaims(tx, ids)
     for (const row of rows)
       await writeAudit(tx, actor, {
-        action: ask.approve ? "booking.approve" : "booking.decline",
+        action: input.approve ? "booking.approve" : "booking.decline",
         subject: { kind: "booking", id: row.id, title: row.title },
         before: { status: row.status },
-        after: { status, note: ask.note },
+        after: { status, note: input.note },
       })
     await recordWebhooks(tx, bookingNews("booking.decided", ids), now)
     const booking = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
-    const topic = ask.approve ? "approved" : "declined"
-    await notifyBooker(tx, actor, topic, booking, opened.value.room, { note: ask.note, now })
+    const topic = input.approve ? "approved" : "declined"
+    await notifyBooker(tx, actor, topic, booking, opened.value.room, { note: input.note, now })
     return accept({ decided: rows.length })
   })

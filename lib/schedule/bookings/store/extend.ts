@@ -23,24 +23,29 @@ export type Extended = { revision: number; to: number; displaced: number }
  */
 export const extendBooking = (
   actor: Actor,
-  ask: ExtendBooking,
+  input: ExtendBooking,
   now: Date,
 ): Promise<Outcome<Extended, BookingRefusal>> =>
-  ledgerTransaction((tx) => write(tx, actor, ask, now), { holder: () => whoFollows(actor, ask) })
+  ledgerTransaction((tx) => write(tx, actor, input, now), { holder: () => whoFollows(actor, input) })
 
-async function write(tx: Tx, actor: Actor, ask: ExtendBooking, now: Date): Promise<Outcome<Extended, BookingRefusal>> {
-  const opened = await openBooking(tx, actor, ask)
+async function write(
+  tx: Tx,
+  actor: Actor,
+  input: ExtendBooking,
+  now: Date,
+): Promise<Outcome<Extended, BookingRefusal>> {
+  const opened = await openBooking(tx, actor, input)
   if (!opened.ok) return opened
   const { row, room, settings } = opened.value
-  if (ask.force && !mayForce(actor)) return refuse({ code: "not_allowed" })
+  if (input.force && !mayForce(actor)) return refuse({ code: "not_allowed" })
   const before = slotOfRow(row)
   if (before.to <= toMinutes(now)) return refuse({ code: "booking_over" })
-  const slot = { from: before.from, to: before.to + ask.minutes }
+  const slot = { from: before.from, to: before.to + input.minutes }
   if (slot.to - slot.from > MAX_BOOKING_MINUTES)
     return refuse({ code: "meeting_too_long", hours: MAX_BOOKING_MINUTES / 60 })
   const added = { from: before.to, to: slot.to }
   const bookable = checkBookable(added, { room, ...settings, now: toMinutes(now), chief: true })
-  if (!bookable.ok && !ask.force) return bookable
+  if (!bookable.ok && !input.force) return bookable
   const own = await tx.occupancy.findFirst({ where: { cause: "BOOKING", causeId: row.id, subjectKind: "ROOM" } })
   const contested = own?.exclusive === false
   const inTheWay = (
@@ -49,7 +54,7 @@ async function write(tx: Tx, actor: Actor, ask: ExtendBooking, now: Date): Promi
   // A contested booking does not have the room, so extending it takes the room from nobody.
   const hits = contested ? [] : inTheWay
   const first = hits[0]
-  if (first && !ask.force) return refuse(takenBy(actor, first, added, room, settings.zone))
+  if (first && !input.force) return refuse(takenBy(actor, first, added, room, settings.zone))
   await displace(tx, actor, hits, room, now)
   const { revision } = await tx.booking.update({
     where: { id: row.id },
@@ -73,10 +78,10 @@ async function write(tx: Tx, actor: Actor, ask: ExtendBooking, now: Date): Promi
 }
 
 /** When all tries have failed: finds out who has the room next. */
-async function whoFollows(actor: Actor, ask: ExtendBooking): Promise<BookingRefusal | null> {
-  const opened = await readBooking(db(), actor, ask)
+async function whoFollows(actor: Actor, input: ExtendBooking): Promise<BookingRefusal | null> {
+  const opened = await readBooking(db(), actor, input)
   if (!opened.ok) return opened.refusal
   const { row, room, settings } = opened.value
   const { from, to } = slotOfRow(row)
-  return whoHas(actor, { room, slot: { from, to: to + ask.minutes }, zone: settings.zone, without: row.id })
+  return whoHas(actor, { room, slot: { from, to: to + input.minutes }, zone: settings.zone, without: row.id })
 }

@@ -50,7 +50,7 @@ export const requiredOf = (people: readonly { personId: string; required: boolea
 /** A booking opened for a change, with its room and the other requested rooms. */
 export type OpenBooking = { row: BookingRow; room: RoomFacts; rooms: Map<string, RoomFacts>; settings: OfficeSettings }
 
-export type OpenAsk = { bookingId: string; revision: number | null }
+export type OpenInput = { bookingId: string; revision: number | null }
 export type Right = (actor: Actor, standing: BookingStanding & { confidential: boolean }) => boolean
 
 /**
@@ -60,19 +60,19 @@ export type Right = (actor: Actor, standing: BookingStanding & { confidential: b
 export async function readBooking(
   tx: Tx,
   actor: Actor,
-  ask: OpenAsk,
+  input: OpenInput,
   others: readonly string[] = [],
   right: Right = mayChangeBooking,
 ): Promise<Outcome<OpenBooking, BookingRefusal>> {
   if (!mayReadBookings(actor)) return refuse({ code: "no_such_booking" })
-  const found = await rowOf(tx, ask.bookingId, others)
+  const found = await rowOf(tx, input.bookingId, others)
   if (!found) return refuse({ code: "no_such_booking" })
   const { row, rooms, settings } = found
   const room = rooms.get(row.roomId)
   if (!room) return refuse({ code: "no_such_booking" })
   const { bookedById, confidential } = row
   if (!right(actor, { bookedById, confidential, keeperId: room.keeperId })) return refuse({ code: "not_allowed" })
-  if (ask.revision !== null && row.revision !== ask.revision)
+  if (input.revision !== null && row.revision !== input.revision)
     return refuse(changedMeanwhile(actor, row, room, settings.zone))
   if (!HOLDING.includes(row.status)) return refuse({ code: "booking_over" })
   return accept({ row, room, rooms, settings })
@@ -101,14 +101,14 @@ export const titleFor = (
 export async function openBooking(
   tx: Tx,
   actor: Actor,
-  ask: OpenAsk,
+  input: OpenInput,
   others: readonly string[] = [],
   right: Right = mayChangeBooking,
 ): Promise<Outcome<OpenBooking, BookingRefusal>> {
-  const seen = await tx.booking.findUnique({ where: { id: ask.bookingId }, select: { roomId: true } })
+  const seen = await tx.booking.findUnique({ where: { id: input.bookingId }, select: { roomId: true } })
   if (!seen) return refuse({ code: "no_such_booking" })
   await lockRooms(tx, [seen.roomId, ...others])
-  const opened = await readBooking(tx, actor, ask, others, right)
+  const opened = await readBooking(tx, actor, input, others, right)
   if (!opened.ok) return opened
   const { row, room, settings } = opened.value
   // It moved to another room between the two reads, and that room is not locked.

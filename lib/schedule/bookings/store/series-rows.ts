@@ -5,7 +5,7 @@ import type { Tx } from "@/lib/platform/db"
 import { roomFacts } from "../queries/room-facts"
 import type { RoomFacts } from "../rules/facts"
 import { type BookingRefusal, HOLDING } from "../schema"
-import { type BookingRow, changedMeanwhile, type OpenAsk, type OpenBooking, openBooking, type Right } from "./open"
+import { type BookingRow, changedMeanwhile, type OpenBooking, type OpenInput, openBooking, type Right } from "./open"
 
 const holding = { status: { in: [...HOLDING] } }
 
@@ -18,23 +18,23 @@ export type OpenSeries = OpenBooking & { all: BookingRow[]; allRooms: Map<string
 export async function openOnwards(
   tx: Tx,
   actor: Actor,
-  ask: OpenAsk & { whole: boolean },
+  input: OpenInput & { whole: boolean },
   others: readonly string[] = [],
   right?: Right,
 ): Promise<Outcome<OpenSeries, BookingRefusal>> {
   const first = await tx.booking.findUnique({
-    where: { id: ask.bookingId },
+    where: { id: input.bookingId },
     select: { roomId: true, seriesId: true, recurrenceId: true },
   })
   if (!first) return refuse({ code: "no_such_booking" })
   const onwards =
-    ask.whole && first.seriesId !== null
+    input.whole && first.seriesId !== null
       ? { seriesId: first.seriesId, recurrenceId: { gte: first.recurrenceId }, ...holding }
-      : { id: ask.bookingId }
+      : { id: input.bookingId }
   const seen = await tx.booking.findMany({ where: onwards, select: { roomId: true }, distinct: ["roomId"] })
   const roomIds = [first.roomId, ...seen.map((row) => row.roomId), ...others]
   await lockRooms(tx, roomIds)
-  const opened = await openBooking(tx, actor, ask, others, right)
+  const opened = await openBooking(tx, actor, input, others, right)
   if (!opened.ok) return opened
   const all = await tx.booking.findMany({
     where: onwards,

@@ -13,7 +13,7 @@ import { seriesWorld } from "../queries/series-world"
 import { checkBookable } from "../rules/check-slot"
 import { holderIn } from "../rules/clash"
 import { type Laid, laySeries } from "../rules/lay-series"
-import { seriesTimes } from "../rules/series-ask"
+import { seriesTimes } from "../rules/series-input"
 import type { BookingRefusal, CreateSeries } from "../schema"
 import { type Owner, writeClaims } from "./ledger"
 import { notifyApprovers } from "./notify"
@@ -22,9 +22,9 @@ import { checkPeople, columnsOf, requiredOf, takenBy } from "./open"
 export type SeriesMade = { id: string; bookings: number; skipped: number; contested: number; requested: number }
 
 /** All rooms the occurrences of a series may use. */
-export const roomsOfSeries = (ask: CreateSeries): string[] => [
-  ask.roomId,
-  ...ask.choices.flatMap((choice) => (choice.choice === "move" ? choice.roomId : [])),
+export const roomsOfSeries = (input: CreateSeries): string[] => [
+  input.roomId,
+  ...input.choices.flatMap((choice) => (choice.choice === "move" ? choice.roomId : [])),
 ]
 
 /**
@@ -34,30 +34,30 @@ export const roomsOfSeries = (ask: CreateSeries): string[] => [
  */
 export const createSeries = (
   actor: Actor,
-  ask: CreateSeries,
+  input: CreateSeries,
   now: Date,
 ): Promise<Outcome<SeriesMade, BookingRefusal>> =>
   ledgerTransaction(
     async (tx): Promise<Outcome<SeriesMade, BookingRefusal>> => {
       if (!mayBook(actor)) return refuse({ code: "not_allowed" })
       const settings = await officeSettingsOf(tx)
-      const people = await checkPeople(tx, actor, ask.people)
+      const people = await checkPeople(tx, actor, input.people)
       if (!people.ok) return people
-      await lockRooms(tx, roomsOfSeries(ask))
-      return writeSeries(tx, actor, { ...ask, people: people.value }, settings, now)
+      await lockRooms(tx, roomsOfSeries(input))
+      return writeSeries(tx, actor, { ...input, people: people.value }, settings, now)
     },
-    { holder: () => firstTaken(actor, ask, now) },
+    { holder: () => firstTaken(actor, input, now) },
   )
 
 /** When all tries have failed: finds out who has the room at the first conflict. */
-async function firstTaken(actor: Actor, ask: CreateSeries, now: Date): Promise<BookingRefusal | null> {
+async function firstTaken(actor: Actor, input: CreateSeries, now: Date): Promise<BookingRefusal | null> {
   const settings = await officeSettingsOf()
   const minute = toMinutes(now)
-  const times = seriesTimes(ask, settings, minute)
+  const times = seriesTimes(input, settings, minute)
   if (!times.ok) return times.refusal
   const { occurrences } = times.value
-  const world = await seriesWorld({ roomIds: [ask.roomId], occurrences, settings, now: minute })
-  const room = world.rooms.get(ask.roomId)
+  const world = await seriesWorld({ roomIds: [input.roomId], occurrences, settings, now: minute })
+  const room = world.rooms.get(input.roomId)
   const by = room && occurrences.map((slot) => holderIn(world, room, slot)).find((hold) => hold !== null)
   return room && by ? takenBy(actor, by, null, room, settings.zone) : null
 }
@@ -69,21 +69,21 @@ async function firstTaken(actor: Actor, ask: CreateSeries, now: Date): Promise<B
 export async function writeSeries(
   tx: Tx,
   actor: Actor,
-  ask: CreateSeries,
+  input: CreateSeries,
   settings: OfficeSettings,
   now: Date,
   owner: Owner = { bookedById: actorId(actor), bookedByName: actor.name },
 ): Promise<Outcome<SeriesMade, BookingRefusal>> {
   const { zone, ownDays, bookAhead } = settings
   const minute = toMinutes(now)
-  const times = seriesTimes(ask, settings, minute)
+  const times = seriesTimes(input, settings, minute)
   if (!times.ok) return times
   const { occurrences, minutes } = times.value
-  const world = await seriesWorld({ roomIds: roomsOfSeries(ask), occurrences, settings, now: minute }, tx)
-  const room = world.rooms.get(ask.roomId)
+  const world = await seriesWorld({ roomIds: roomsOfSeries(input), occurrences, settings, now: minute }, tx)
+  const room = world.rooms.get(input.roomId)
   if (!room) return refuse({ code: "no_such_room" })
   if (!room.bookable && !mayDecide(actor, room.keeperId)) return refuse({ code: "room_not_bookable", room: room.title })
-  const { title, confidential, choices, people } = ask
+  const { title, confidential, choices, people } = input
   const series = laySeries(
     world,
     { room, title, confidential, occurrences, choices },
@@ -101,15 +101,15 @@ export async function writeSeries(
   if (!series.ok) return series
   const { laid, skipped } = series.value
   const [first] = laid
-  if (!first) return refuse({ code: "rule_never", rule: ask.rule })
+  if (!first) return refuse({ code: "rule_never", rule: input.rule })
   const id = newId()
   const startsLocal = occurrences[0]?.recurrenceId ?? ""
-  const own = { roomId: room.id, rule: ask.rule, zone, startsLocal, minutes, skipped, ...owner, createdAt: now }
+  const own = { roomId: room.id, rule: input.rule, zone, startsLocal, minutes, skipped, ...owner, createdAt: now }
   await tx.bookingSeries.createMany({ data: [{ id, ...own }] })
   const rows = laid.map((occurrence) => ({ ...occurrence, id: newId(), status: statusIn(actor, occurrence) }))
   await tx.booking.createMany({
     data: rows.map((row) => ({
-      ...columnsOf(ask, row),
+      ...columnsOf(input, row),
       id: row.id,
       roomId: row.room.id,
       seriesId: id,
@@ -142,7 +142,7 @@ export async function writeSeries(
   await writeAudit(tx, actor, {
     action: "series.create",
     subject: { kind: "series", id, title },
-    after: { rule: ask.rule, room: room.title, startsLocal, bookings: rows.length, skipped, contested },
+    after: { rule: input.rule, room: room.title, startsLocal, bookings: rows.length, skipped, contested },
   })
   const ids = rows.map((row) => row.id)
   await recordWebhooks(tx, bookingNews("booking.created", ids), now)

@@ -21,11 +21,11 @@ import { openOnwards } from "./series-rows"
  */
 export const updateSeries = (
   actor: Actor,
-  ask: UpdateSeries,
+  input: UpdateSeries,
   now: Date,
 ): Promise<Outcome<SeriesMade, BookingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<SeriesMade, BookingRefusal>> => {
-    const opened = await openOnwards(tx, actor, { ...ask, whole: true }, roomsOfSeries(ask), mayRewrite)
+    const opened = await openOnwards(tx, actor, { ...input, whole: true }, roomsOfSeries(input), mayRewrite)
     if (!opened.ok) return opened
     const { row: first, room, all, settings } = opened.value
     const { seriesId } = first
@@ -33,7 +33,7 @@ export const updateSeries = (
     const rows = all.filter((row) => slotOfRow(row).from >= toMinutes(now))
     if (rows.length === 0) return refuse({ code: "booking_over" })
     const known = first.people.map((person) => person.personId)
-    const people = await checkPeople(tx, actor, ask.people, known)
+    const people = await checkPeople(tx, actor, input.people, known)
     if (!people.ok) return people
     const ids = rows.map((row) => row.id)
     await tx.booking.updateMany({
@@ -44,7 +44,7 @@ export const updateSeries = (
     await recordWebhooks(tx, bookingNews("booking.replaced", ids), now)
     // The person who booked stays responsible, even when somebody else changes the series.
     const owner = { bookedById: first.bookedById, bookedByName: first.bookedByName }
-    const made = await writeSeries(tx, actor, { ...ask, people: people.value }, settings, now, owner)
+    const made = await writeSeries(tx, actor, { ...input, people: people.value }, settings, now, owner)
     if (!made.ok) return made
     const series = await tx.bookingSeries.findUniqueOrThrow({ where: { id: seriesId } })
     const rule = endedAt(series.rule, wallPlus(rows[0]?.recurrenceId ?? series.startsLocal, -1), series.zone)
@@ -56,7 +56,7 @@ export const updateSeries = (
       action: "series.update",
       subject: { kind: "series", id: seriesId, title: first.title },
       before: { rule: series.rule, bookings: rows.length },
-      after: { rule: ask.rule, bookings: made.value.bookings, skipped: made.value.skipped },
+      after: { rule: input.rule, bookings: made.value.bookings, skipped: made.value.skipped },
     })
     const booking = { ...first, ...slotOfRow(first), revision: first.revision + 1 }
     await notifyBooker(tx, actor, "changed", booking, room, { now })

@@ -35,13 +35,17 @@ export type Changed = { revision: number; status: BookingStatus }
  * unless the actor decides there. Time that is given up goes to whoever waits for it. Everything is judged without a
  * lock and written in one statement (docs/design/rooms.md).
  */
-export const updateBooking = (actor: Actor, ask: UpdateBooking, now: Date): Promise<Outcome<Changed, BookingRefusal>> =>
+export const updateBooking = (
+  actor: Actor,
+  input: UpdateBooking,
+  now: Date,
+): Promise<Outcome<Changed, BookingRefusal>> =>
   judgeAndTake<Changed, BookingRefusal>(
     async (tx) => {
-      const judged = await judge(tx, actor, ask, now)
-      return judged.ok ? write(tx, actor, ask, judged.value, now) : judged
+      const judged = await judge(tx, actor, input, now)
+      return judged.ok ? write(tx, actor, input, judged.value, now) : judged
     },
-    (tx) => openBooking(tx, actor, ask, [ask.roomId], mayRewrite),
+    (tx) => openBooking(tx, actor, input, [input.roomId], mayRewrite),
   )
 
 type Change = OpenBooking & {
@@ -55,18 +59,18 @@ type Change = OpenBooking & {
   status: BookingStatus
 }
 
-async function judge(tx: Tx, actor: Actor, ask: UpdateBooking, now: Date): Promise<Outcome<Change, BookingRefusal>> {
-  const opened = await readBooking(tx, actor, ask, [ask.roomId], mayRewrite)
+async function judge(tx: Tx, actor: Actor, input: UpdateBooking, now: Date): Promise<Outcome<Change, BookingRefusal>> {
+  const opened = await readBooking(tx, actor, input, [input.roomId], mayRewrite)
   if (!opened.ok) return opened
   const { row, rooms, settings } = opened.value
   const { zone, ownDays, bookAhead } = settings
-  const to = rooms.get(ask.roomId)
+  const to = rooms.get(input.roomId)
   if (!to) return refuse({ code: "no_such_room" })
-  const spoken = spokenSlot(ask, zone, MAX_BOOKING_MINUTES)
+  const spoken = spokenSlot(input, zone, MAX_BOOKING_MINUTES)
   if (!spoken.ok) return spoken
   const slot = spoken.value
   const known = row.people.map((person) => person.personId)
-  const people = await checkPeople(tx, actor, ask.people, known)
+  const people = await checkPeople(tx, actor, input.people, known)
   if (!people.ok) return people
   const before = slotOfRow(row)
   const minute = toMinutes(now)
@@ -91,11 +95,11 @@ async function judge(tx: Tx, actor: Actor, ask: UpdateBooking, now: Date): Promi
 async function write(
   tx: Tx,
   actor: Actor,
-  ask: UpdateBooking,
+  input: UpdateBooking,
   { row, room, to, slot, rebooked, people, lapses, status, settings }: Change,
   now: Date,
 ): Promise<Outcome<Changed, BookingRefusal> | NotTaken> {
-  const { title, confidential } = ask
+  const { title, confidential } = input
   const revision = row.revision + 1
   const tentative = status === "REQUESTED"
   const claim = {
@@ -128,7 +132,7 @@ async function write(
       SELECT b.id FROM "Booking" b, ${JUDGED}
       WHERE b.id = ${row.id} AND b.revision = ${row.revision} FOR NO KEY UPDATE OF b`,
     rows: [
-      updateRow("Booking", row.id, { ...columnsOf(ask, slot), ...decided, ...came, status, revision }, HELD),
+      updateRow("Booking", row.id, { ...columnsOf(input, slot), ...decided, ...came, status, revision }, HELD),
       ...(row.people.length + people.length > 0 ? peopleRows(row.id, people) : []),
       insertRows("AuditEntry", [await auditRow(actor, record)], HELD),
       enqueueWith(mails, now, HELD),

@@ -31,18 +31,19 @@ export type PreviewRefusal =
  */
 export async function previewMove(
   actor: Actor,
-  ask: Omit<MoveMeeting, "revision">,
+  input: Omit<MoveMeeting, "revision">,
 ): Promise<Outcome<MovePreview, PreviewRefusal>> {
-  const access = await eventFor(actor, ask.eventId)
+  const access = await eventFor(actor, input.eventId)
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayEditArea(actor, access.membership, "meetings")) return refuse({ code: "not_allowed" })
-  const slot = checkSlot(ask.from, ask.to)
+  const slot = checkSlot(input.from, input.to)
   if (!slot.ok) return slot
   const plan = await conflictPlanOf(access.event)
-  if (!plan.meetings.some((meeting) => meeting.id === ask.meetingId)) return refuse({ code: "no_such_meeting" })
-  if (ask.roomId !== null && !plan.rooms.some((room) => room.id === ask.roomId)) return refuse({ code: "no_such_room" })
-  const { bound, publishedVersion } = await dependentsOf(ask.eventId)
-  const effect = moveEffect(plan, ask)
+  if (!plan.meetings.some((meeting) => meeting.id === input.meetingId)) return refuse({ code: "no_such_meeting" })
+  if (input.roomId !== null && !plan.rooms.some((room) => room.id === input.roomId))
+    return refuse({ code: "no_such_room" })
+  const { bound, publishedVersion } = await dependentsOf(input.eventId)
+  const effect = moveEffect(plan, input)
   const touches = moveImpact(bound, (id) => plan.meetings.find((meeting) => meeting.id === id), effect.moved)
   return accept({ ...effect, plan, touches, publishedIn: touches.published > 0 ? publishedVersion : null })
 }

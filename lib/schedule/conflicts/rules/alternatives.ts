@@ -3,8 +3,8 @@ import { DAY } from "@/lib/kernel/day-minutes"
 import { oncePer, Recent } from "@/lib/kernel/recent"
 import type { Finding } from "../schema"
 import { isCrowd } from "./crowds"
-import { askOfMeeting } from "./finder/ask"
 import { type Finder, finderFor } from "./finder/finder"
+import { inputOfMeeting } from "./finder/input"
 import { momentOf } from "./finder/moment"
 import type { AgainstReason, RoomFit } from "./finder/reasons"
 import { roomFits } from "./finder/room-fits"
@@ -148,7 +148,7 @@ function finderOf(meeting: MeetingPlan, prepared: Prepared, otherRooms: boolean)
   const within = { from: (meeting.from ?? 0) - REACH, to: (meeting.to ?? 0) + REACH }
   const own = prepared.rooms.get(meeting.roomId ?? "")
   const rooms = otherRooms ? prepared.plan.rooms : own ? [own] : []
-  return known.get(key) ?? known.set(key, finderFor(askOfMeeting(meeting, prepared), prepared, { within, rooms }))
+  return known.get(key) ?? known.set(key, finderFor(inputOfMeeting(meeting, prepared), prepared, { within, rooms }))
 }
 
 /** Yields the alternatives for a finding as they are found, starting with the meeting that is easier to move. */

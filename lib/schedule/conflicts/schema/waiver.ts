@@ -14,5 +14,5 @@ const waiverWords = {
 }
 export type WaiverWords = { reason: string; until: string }
 
-export const waiveAsk = z.object({ eventId: idInput, findingKey, ...waiverWords })
-export const unwaiveAsk = z.object({ eventId: idInput, findingKey })
+export const waiveInput = z.object({ eventId: idInput, findingKey, ...waiverWords })
+export const unwaiveInput = z.object({ eventId: idInput, findingKey })

@@ -47,13 +47,13 @@ function refusalOf(found: readonly Finding[], first: Finding, plan: ConflictPlan
  * 014).
  */
 export const changePlan =
-  <A extends { eventId: string }, T, R extends Refusal>(save: (actor: UserActor, ask: A) => Promise<Outcome<T, R>>) =>
-  (actor: UserActor, ask: A): Promise<Outcome<T, R | RuleRefusal | MeetingRefusal>> =>
+  <A extends { eventId: string }, T, R extends Refusal>(save: (actor: UserActor, input: A) => Promise<Outcome<T, R>>) =>
+  (actor: UserActor, input: A): Promise<Outcome<T, R | RuleRefusal | MeetingRefusal>> =>
     ledgerTransaction(async (tx): Promise<Outcome<T, R | RuleRefusal | MeetingRefusal>> => {
-      const opened = await openMeetings(tx, actor, ask.eventId)
+      const opened = await openMeetings(tx, actor, input.eventId)
       if (!opened.ok) return opened
       const before = await conflictPlan(opened.value, tx)
-      const saved = await save(actor, ask)
+      const saved = await save(actor, input)
       if (!saved.ok) return saved
       const after = await planAfter(before, opened.value, tx)
       const found = refusingFindings(before, after)

@@ -1,6 +1,6 @@
 import type { Seat } from "@/lib/core/venues/schema"
 import { fillHoles } from "./close-up"
-import type { Line, Placed, RostrumRow } from "./line"
+import type { Line, LinePlacement, RostrumRow } from "./line"
 
 /** The seats of a row from the middle outwards on both sides, as seen from the hall, with the number of pinned ones. */
 type Arms = { centre: Seat; left: Seat[]; right: Seat[]; pinnedLeft: number; pinnedRight: number }
@@ -20,7 +20,7 @@ function armsOf({ seats, pinned }: RostrumRow, centre: Seat): Arms {
  * in order of precedence; (3) the two sides differ by at most one, or as little as pinned people and the seats allow.
  * Of all valid plans, takes one with the fewest moved cards. Null when there are not enough seats.
  */
-export function closeRostrum(line: Line): Placed | null {
+export function closeRostrum(line: Line): LinePlacement | null {
   const row = line.rostrum
   if (!row?.centre) return null
   const { centre } = row
@@ -35,7 +35,7 @@ export function closeRostrum(line: Line): Placed | null {
 }
 
 type Step = { moved: number; leftOf: boolean; back: Step | null }
-type Found = { placed: Placed; uneven: number; moved: number }
+type Found = { placed: LinePlacement; uneven: number; moved: number }
 
 /**
  * Dynamic programming: each person in order of precedence joins the left or the right side. State: people placed ×
@@ -76,7 +76,7 @@ function bestArms(line: Line, arms: Arms): Found | null {
   return best && { placed: placedOf(best.step, first, sides, arms), uneven: best.uneven, moved: best.step.moved }
 }
 
-function placedOf(last: Step, first: string | null | undefined, sides: readonly string[], arms: Arms): Placed {
+function placedOf(last: Step, first: string | null | undefined, sides: readonly string[], arms: Arms): LinePlacement {
   const onLeft: boolean[] = []
   for (let step = last; step.back; step = step.back) onLeft.push(step.leftOf)
   onLeft.reverse()
@@ -94,7 +94,7 @@ function placedOf(last: Step, first: string | null | undefined, sides: readonly 
  * 抽补 on the rostrum: the outermost person fills a gap, nobody else moves. The two sides differ by at most one if the
  * row allows it. The first in precedence always sits in the middle.
  */
-export function pullRostrum(line: Line): Placed | null {
+export function pullRostrum(line: Line): LinePlacement | null {
   const row = line.rostrum
   const centre = row?.seats.find((seat) => seat.id === row.centre?.id)
   if (!row || !centre) return null

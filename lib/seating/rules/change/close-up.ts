@@ -1,5 +1,5 @@
 import { bestRuns } from "./best-runs"
-import type { Line, Placed } from "./line"
+import type { Line, LinePlacement } from "./line"
 
 /**
  * 补位 of a block: everybody in list order, without gaps, with the fewest moved cards. A plan is valid if (1) people
@@ -9,7 +9,7 @@ import type { Line, Placed } from "./line"
  * that the block stays connected with those who do not move. Of all valid plans, takes one with the fewest moved cards
  * (tests compare with brute force). Null when there are fewer slots than people.
  */
-export function closeUp(line: Line): Placed | null {
+export function closeUp(line: Line): LinePlacement | null {
   const cost = (run: number, from: number, count: number, before: number): number => {
     const slots = line.runs[run]?.slots ?? []
     let moved = 0
@@ -36,7 +36,7 @@ export function closeUp(line: Line): Placed | null {
  * 抽补: people from the ends of the block fill the gaps, as few as possible; everybody else stays. Only those few are
  * out of order. Valid plans as in closeUp, without (1). Null when there are fewer slots than people.
  */
-export function pullReserve(line: Line): Placed | null {
+export function pullReserve(line: Line): LinePlacement | null {
   const sits = new Set(line.at.values())
   const stay = (run: number, from: number, count: number): number =>
     (line.runs[run]?.slots ?? []).slice(from, from + count).filter((seatId) => sits.has(seatId)).length
@@ -47,7 +47,7 @@ export function pullReserve(line: Line): Placed | null {
 }
 
 /** People on a wanted seat stay. The others take the remaining wanted seats in order. */
-export function fillHoles(line: Pick<Line, "order" | "at">, wanted: readonly string[]): Placed {
+export function fillHoles(line: Pick<Line, "order" | "at">, wanted: readonly string[]): LinePlacement {
   const seats = new Set(wanted)
   const placed = new Map<string, string>()
   for (const id of line.order) {
@@ -69,7 +69,7 @@ function windowsFor(line: Line, cost: Parameters<typeof bestRuns>[3]) {
 }
 
 /** 留空: nobody who has a seat moves. Newcomers and people whose seat is broken take the nearest free slot. */
-export function leaveGap(line: Line): Placed {
+export function leaveGap(line: Line): LinePlacement {
   const slots = line.runs.flatMap((run) => run.slots)
   const place = new Map(slots.map((seatId, index) => [seatId, index]))
   const stay = line.order.filter((id) => place.has(line.at.get(id) ?? ""))

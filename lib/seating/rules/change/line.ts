@@ -41,17 +41,17 @@ export type Line = {
 }
 
 /** Participation id → seat, for everybody of the line who gets one. */
-export type Placed = ReadonlyMap<string, string>
+export type LinePlacement = ReadonlyMap<string, string>
 
 /** The number of cards that move to another seat. New cards are not counted. */
-export const movedCards = (line: Pick<Line, "order" | "at">, placed: Placed): number =>
+export const movedCards = (line: Pick<Line, "order" | "at">, placed: LinePlacement): number =>
   line.order.filter((id) => line.at.has(id) && line.at.get(id) !== placed.get(id)).length
 
 /**
  * Empty seats that are not allowed: in front of somebody in a column, between two people in a row, and in runs that
  * must be full.
  */
-export function gapsOf(line: Line, placed: Placed): string[] {
+export function gapsOf(line: Line, placed: LinePlacement): string[] {
   const taken = new Set([...placed.values(), ...(line.rostrum?.pinned ?? [])])
   const row: Run[] | null = line.rostrum && [{ slots: line.rostrum.seats.map((seat) => seat.id), open: "both" }]
   return (row ?? line.runs).flatMap(({ slots, open }, index) => {
@@ -64,7 +64,7 @@ export function gapsOf(line: Line, placed: Placed): string[] {
 }
 
 /** The data for building lines. `takeSpare` returns each free seat only once. */
-export type LineGround = {
+export type LineContext = {
   plan: SortedOut
   slots: SlotMap
   person: ReadonlyMap<string, Participant>

@@ -4,7 +4,7 @@ import type { Seat } from "@/lib/core/venues/schema"
 import { excusedFromOrder } from "../check-constraints"
 import type { Asked } from "../constraints/asked"
 import { blockLine } from "./block-line"
-import type { Line, LineGround } from "./line"
+import type { Line, LineContext } from "./line"
 import { rostrumLine } from "./rostrum-line"
 import { slotMap } from "./slots"
 import type { SortedOut } from "./sort-out"
@@ -21,23 +21,23 @@ export type Lines = {
  * of different lines never swap places, so each line is solved separately. `asked`: the requirements before the change.
  */
 export function linesOf(plan: SortedOut, asked: Asked): Lines {
-  const ground = groundOf(plan, asked)
-  const { person, slots } = ground
+  const context = groundOf(plan, asked)
+  const { person, slots } = context
   const waiting = new Map<string, string[]>()
   const homeless: string[] = []
   for (const id of plan.waiting) {
-    const key = keyOfWaiting(ground, id)
+    const key = keyOfWaiting(context, id)
     if (key === null) homeless.push(id)
     else waiting.set(key, [...(waiting.get(key) ?? []), id])
   }
-  const touched = new Set([...ground.vacated.keys(), ...waiting.keys()])
+  const touched = new Set([...context.vacated.keys(), ...waiting.keys()])
   for (const [id, seatId] of plan.at) {
     if (!plan.broken.has(seatId) && !plan.reranked.has(id)) continue
     touched.add(keyOf(person.get(id), slots.seatOf.get(seatId)))
   }
   const lines = [...touched].sort().flatMap((key) => {
     const line = key.startsWith("stage/") ? rostrumLine : blockLine
-    return line(ground, key, waiting.get(key) ?? []) ?? []
+    return line(context, key, waiting.get(key) ?? []) ?? []
   })
   const seated = new Set(lines.flatMap((line) => line.order))
   return { lines, homeless: [...homeless, ...plan.waiting.filter((id) => !seated.has(id) && !homeless.includes(id))] }
@@ -50,14 +50,14 @@ function keyOf(person: Participant | undefined, seat: Seat | undefined): string 
   return `zone/${person?.category ?? ""}`
 }
 
-function keyOfWaiting({ person, members, vacated, plan }: LineGround, id: string): string | null {
+function keyOfWaiting({ person, members, vacated, plan }: LineContext, id: string): string | null {
   const row = plan.stageRows.get(id) ?? null
   if (row !== null) return `stage/${row}`
   const key = keyOf(person.get(id), undefined)
   return members.has(key) || vacated.has(key) ? key : null
 }
 
-function groundOf(plan: SortedOut, asked: Asked): LineGround {
+function groundOf(plan: SortedOut, asked: Asked): LineContext {
   const { input, at, was, broken } = plan
   const slots = slotMap(input.geometry)
   const person = new Map(input.participants.map((participant) => [participant.id, participant]))

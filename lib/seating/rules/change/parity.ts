@@ -1,19 +1,19 @@
 import type { ParityChange } from "../../schema/change"
 import { type ParityRule, rostrumOrder } from "../rostrum"
 import { rostrumWindows } from "../rostrum-seats"
-import { type Line, movedCards, type Placed } from "./line"
+import { type Line, type LinePlacement, movedCards } from "./line"
 
 /**
  * 重排 of one rostrum row: places its people around the middle line by the parity rule, as the engine does. If two
  * positions are equally centred (an even number of people in a row with an odd number of seats, or the reverse), takes
  * the one with fewer moved cards. Pinned people keep their seats. Null when the row is too short.
  */
-export function rearrangeRow(line: Line, axis: number, rule: ParityRule): Placed | null {
+export function rearrangeRow(line: Line, axis: number, rule: ParityRule): LinePlacement | null {
   const row = line.rostrum
   if (!row) return null
   const own = new Set(row.locked.values())
   const open = row.seats.filter((seat) => own.has(seat.id) || !row.pinned.has(seat.id))
-  let best: { placed: Placed; moved: number } | null = null
+  let best: { placed: LinePlacement; moved: number } | null = null
   for (const seats of rostrumWindows(open, row.members.length, axis, rule)) {
     const free = seats.filter((seat) => !own.has(seat.id))
     const placed = new Map(line.order.map((id, index) => [id, free[index]?.id ?? ""]))
@@ -24,7 +24,7 @@ export function rearrangeRow(line: Line, axis: number, rule: ParityRule): Placed
 }
 
 /** True when the people of a row follow the parity rule. A row with guests without a rank is not judged. */
-export function obeysParity({ rostrum }: Line, placed: Placed, rule: ParityRule): boolean {
+export function obeysParity({ rostrum }: Line, placed: LinePlacement, rule: ParityRule): boolean {
   if (!rostrum || rostrum.pinned.size > rostrum.locked.size) return true
   const seatOf = new Map([...placed, ...rostrum.locked])
   const place = new Map(rostrum.seats.map((seat, index) => [seat.id, index]))

@@ -1,15 +1,15 @@
 import type { Seat } from "@/lib/core/venues/schema"
-import type { Line, LineGround } from "./line"
+import type { Line, LineContext } from "./line"
 
 /** The line of one rostrum row; null when it has nobody with a rank. */
-export function rostrumLine(ground: LineGround, key: string, waiting: readonly string[]): Line | null {
-  const { plan, precedence, slots } = ground
+export function rostrumLine(context: LineContext, key: string, waiting: readonly string[]): Line | null {
+  const { plan, precedence, slots } = context
   const rowIndex = Number(key.slice("stage/".length))
   const row = plan.input.geometry.seats
     .filter((seat) => seat.area === "stage" && seat.rowIndex === rowIndex)
     .sort((a, b) => a.x - b.x)
   const place = (id: string): number => precedence.place.get(id) ?? -1
-  const sitting = ground.members.get(key) ?? []
+  const sitting = context.members.get(key) ?? []
   const lockedIds = new Set(plan.input.locked.map((lock) => lock.participationId))
   const ranked = sitting.filter((id) => place(id) >= 0)
   const members = [...ranked, ...waiting].sort((a, b) => place(a) - place(b))
@@ -31,13 +31,13 @@ export function rostrumLine(ground: LineGround, key: string, waiting: readonly s
     full: [],
     order,
     at,
-    rostrum: { row, seats, pinned, members, locked, centre: centreOf(ground, rowIndex, slots.seatOf) },
+    rostrum: { row, seats, pinned, members, locked, centre: centreOf(context, rowIndex, slots.seatOf) },
   }
 }
 
 /** Where the first in precedence sat before the change. */
 function centreOf(
-  { plan, precedenceBefore }: LineGround,
+  { plan, precedenceBefore }: LineContext,
   rowIndex: number,
   seatOf: ReadonlyMap<string, Seat>,
 ): Seat | null {

@@ -2,13 +2,13 @@ import type { SeatingCustoms } from "../../schema"
 import type { AreaMethod } from "../../schema/change"
 import { closeRostrum, pullRostrum } from "./close-rostrum"
 import { closeUp, leaveGap, pullReserve } from "./close-up"
-import { gapsOf, type Line, movedCards, type Placed } from "./line"
+import { gapsOf, type Line, type LinePlacement, movedCards } from "./line"
 import { obeysParity, rearrangeRow } from "./parity"
 
 /** One way to handle a row or block, with its effects. */
 export type Way = {
   method: AreaMethod
-  placed: Placed
+  placed: LinePlacement
   moved: number
   gaps: string[]
   outOfOrder: string[]
@@ -47,10 +47,10 @@ function wayOf(line: Line, method: AreaMethod, { axis, customs }: Hall): Way | n
 }
 
 /** Newcomers and people with a new seat, who are out of order when the method ignores the order. */
-const jumped = (line: Line, placed: Placed): string[] =>
+const jumped = (line: Line, placed: LinePlacement): string[] =>
   line.order.filter((id) => placed.has(id) && line.at.get(id) !== placed.get(id))
 
-function placedBy(line: Line, method: AreaMethod, axis: number, customs: SeatingCustoms): Placed | null {
+function placedBy(line: Line, method: AreaMethod, axis: number, customs: SeatingCustoms): LinePlacement | null {
   switch (method) {
     case "leaveGap":
       return leaveGap(line)

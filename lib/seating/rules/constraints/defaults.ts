@@ -3,7 +3,7 @@ import { type Constraint, constraint } from "../../schema/constraint"
 import { hallIndex } from "./hall-index"
 import { hasTarget } from "./near"
 
-export type DefaultsAsk = { geometry: HallGeometry; speakerIds?: readonly string[] }
+export type DefaultsInput = { geometry: HallGeometry; speakerIds?: readonly string[] }
 
 /** The distance within which a door counts as near, in seats, and an aisle for speakers (directly at it). */
 const DOOR_WITHIN = 14
@@ -14,7 +14,7 @@ const DOOR_WITHIN = 14
  * block, speakers at an aisle, people with a wheelchair or walking difficulties near a door and at an aisle.
  * Requirements the hall cannot fulfil are left out. The ids are fixed, so the same meeting gets the same list.
  */
-export function defaultConstraints({ geometry, speakerIds = [] }: DefaultsAsk): Constraint[] {
+export function defaultConstraints({ geometry, speakerIds = [] }: DefaultsInput): Constraint[] {
   const doors = hasTarget(geometry, "door")
   const aisles = hasTarget(geometry, "aisle")
   const needy = { traits: ["nearExit"] }

@@ -1,13 +1,13 @@
 import type { Constraint, ConstraintKind, ConstraintVerdict } from "../../schema/constraint"
 import { type Asked, askedOf } from "./asked"
 import { type Breach, closeTo, headsBehind, isLone, notTogether, splitBlock } from "./breaches"
-import { inBlock, membersOf, type Placed, type PlanToJudge, placedOf } from "./placed"
+import { inBlock, membersOf, type PlacedPeople, type PlanToJudge, placedOf } from "./placed"
 import { missingReserves } from "./reserves"
 import type { SeatRule } from "./seat-rules"
 
 type Judge<K extends ConstraintKind> = (
   constraint: Extract<Constraint, { kind: K }>,
-  placed: Placed,
+  placed: PlacedPeople,
   rules: readonly SeatRule[],
 ) => Breach
 
@@ -18,7 +18,7 @@ const sum = (breaches: readonly Breach[]): Breach => ({
 })
 
 /** People on a seat that their rule does not allow. */
-function bySeat(placed: Placed, rules: readonly SeatRule[]): Breach {
+function bySeat(placed: PlacedPeople, rules: readonly SeatRule[]): Breach {
   const people = [
     ...new Set(
       rules.flatMap((rule) =>
@@ -32,7 +32,7 @@ function bySeat(placed: Placed, rules: readonly SeatRule[]): Breach {
   return { cost: people.length, people, seats: people.map((id) => placed.seatOf.get(id) as number) }
 }
 
-const ruled = (_: Constraint, placed: Placed, rules: readonly SeatRule[]): Breach => bySeat(placed, rules)
+const ruled = (_: Constraint, placed: PlacedPeople, rules: readonly SeatRule[]): Breach => bySeat(placed, rules)
 
 const KINDS: { [K in ConstraintKind]: Judge<K> } = {
   zone: ruled,
@@ -85,7 +85,7 @@ export function judgeConstraints(
 
 /** The same for a plan by seat indexes and the seat rules of its requirements. */
 export function judgePlaced(
-  placed: Placed,
+  placed: PlacedPeople,
   constraints: readonly Constraint[],
   seatRules: readonly SeatRule[],
 ): ConstraintVerdict[] {

@@ -2,10 +2,10 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { Seat } from "@/lib/core/venues/schema"
 import type { SeatHold, SeatReserve, SeatTaken } from "../../schema"
 import { type HallIndex, hallIndex } from "./hall-index"
-import { type Company, type CompanyAsk, companyOf } from "./who-where"
+import { type Company, type CompanyInput, companyOf } from "./who-where"
 
 /** A plan by seat indexes. The improvement changes it in place; judging only reads it. */
-export type Placed = {
+export type PlacedPeople = {
   index: HallIndex
   company: Company
   seatOf: Map<string, number>
@@ -21,7 +21,7 @@ export type Placed = {
 /** The properties of a person that matter for placing. */
 export type Sitter = Pick<Participant, "id" | "category" | "groupId" | "duty" | "wheelchair">
 /** A plan by seat indexes, with only these properties of its people. */
-export type Sitting = Omit<Placed, "company"> & { company: { personOf: ReadonlyMap<string, Sitter> } }
+export type Sitting = Omit<PlacedPeople, "company"> & { company: { personOf: ReadonlyMap<string, Sitter> } }
 
 export type SeatsToJudge = {
   geometry: Parameters<typeof hallIndex>[0]
@@ -29,13 +29,13 @@ export type SeatsToJudge = {
   holds: readonly SeatHold[]
   reserves?: readonly SeatReserve[]
 }
-export type PlanToJudge = CompanyAsk & SeatsToJudge
+export type PlanToJudge = CompanyInput & SeatsToJudge
 
 /**
  * Converts a plan to seat indexes. Ignores people who do not take part and seats of another hall; other checks report
  * them. `company`: the participants, if known already.
  */
-export function placedOf(plan: PlanToJudge, company: Company = companyOf(plan)): Placed {
+export function placedOf(plan: PlanToJudge, company: Company = companyOf(plan)): PlacedPeople {
   return { ...sittingOf(plan, company.personOf), company }
 }
 

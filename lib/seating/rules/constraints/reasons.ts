@@ -1,12 +1,12 @@
 import { enumerated } from "@/lib/kernel/listed"
 import type { SeatGiven, SeatReason } from "../../schema"
 import type { Constraint } from "../../schema/constraint"
-import type { Placed } from "./placed"
+import type { PlacedPeople } from "./placed"
 
 const LONGEST = 120
 
 /** The reason for a move: the deciding requirement, the people to sit with or away from, and the office's own text. */
-function requiredReason(constraint: Constraint, id: string, { company }: Placed): SeatReason {
+function requiredReason(constraint: Constraint, id: string, { company }: PlacedPeople): SeatReason {
   const others = "people" in constraint && constraint.kind !== "tellers" ? constraint.people : []
   const names = others.flatMap((other) => (other === id ? [] : (company.personOf.get(other)?.name ?? [])))
   return {
@@ -44,7 +44,7 @@ const SEARCHED: SeatReason = {
  */
 export function withReasons(
   given: readonly SeatGiven[],
-  placed: Placed,
+  placed: PlacedPeople,
   decidedBy: ReadonlyMap<string, Constraint>,
   gaveWayTo: ReadonlyMap<string, string>,
   searched: boolean,

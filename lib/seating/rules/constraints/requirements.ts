@@ -7,7 +7,7 @@ import { packBits, unpackBits } from "./bits"
 import { hallIndex } from "./hall-index"
 import { membersOf, type Sitter } from "./placed"
 import { type SeatRule, seatRulesOf } from "./seat-rules"
-import { type CompanyAsk, companyOf } from "./who-where"
+import { type CompanyInput, companyOf } from "./who-where"
 
 /** Requirements prepared for judging single moves. */
 export type Requirements = {
@@ -21,13 +21,13 @@ export type Requirements = {
 
 /** The requirements of a plan as sent to the editor, with `people` in the editor's order. */
 export function requirementsDto(
-  ask: CompanyAsk & { geometry: HallGeometry },
+  input: CompanyInput & { geometry: HallGeometry },
   constraints: readonly Constraint[],
   people: readonly Pick<Participant, "id">[],
 ): RequirementsDto {
-  const company = companyOf(ask)
+  const company = companyOf(input)
   const active = constraints.filter((constraint) => constraint.active)
-  const rules = active.length === 0 ? [] : seatRulesOf(active, hallIndex(ask.geometry), company)
+  const rules = active.length === 0 ? [] : seatRulesOf(active, hallIndex(input.geometry), company)
   return {
     constraints: [...constraints],
     rules: rules.map((rule) => ({

@@ -1,5 +1,5 @@
 import type { Constraint } from "../../schema/constraint"
-import { inBlock, membersOf, type Placed } from "./placed"
+import { inBlock, membersOf, type PlacedPeople } from "./placed"
 import type { Company } from "./who-where"
 
 /** The number of seats to keep empty in each delegation's block: the highest number any requirement asks for. */
@@ -18,7 +18,7 @@ export function reservesWanted(constraints: readonly Constraint[], company: Comp
  * 预留: how many reserved seats each delegation lacks. A reserve is an empty seat in the delegation's block (kept for
  * it) or next to one of its members, and counts for one delegation only. Uses the assignment that serves the most.
  */
-export function missingReserves(placed: Placed, groups: readonly string[], seats: number): Map<string, number> {
+export function missingReserves(placed: PlacedPeople, groups: readonly string[], seats: number): Map<string, number> {
   const open = new Map<string, number[]>()
   for (const [group, members] of membersOf(groups, placed.company)) {
     const own = inBlock(placed, members)
@@ -40,7 +40,11 @@ export function missingReserves(placed: Placed, groups: readonly string[], seats
   return missing
 }
 
-function candidates({ index, takenBy, kept, reservesOf }: Placed, group: string, taken: readonly number[]): number[] {
+function candidates(
+  { index, takenBy, kept, reservesOf }: PlacedPeople,
+  group: string,
+  taken: readonly number[],
+): number[] {
   const own = new Set(reservesOf.get(group))
   const found = new Set<number>()
   const from = [...taken]

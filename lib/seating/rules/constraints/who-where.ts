@@ -16,21 +16,21 @@ export type Company = {
   onStage: ReadonlySet<string>
 }
 
-export type CompanyAsk = Pick<
+export type CompanyInput = Pick<
   SeatHallInput,
   "participants" | "attendIds" | "chairGroup" | "chairIds" | "speakerIds" | "kind" | "settings"
 >
 
 /** All participants, sorted by id, so that the order of the input does not matter. */
-export function companyOf(ask: CompanyAsk): Company {
-  const attending = attendingOf(ask.attendIds)
-  const people = byId(ask.participants).filter(({ id }) => attending.has(id))
-  const { front, behind } = stagePeople(ask, new Map())
+export function companyOf(input: CompanyInput): Company {
+  const attending = attendingOf(input.attendIds)
+  const people = byId(input.participants).filter(({ id }) => attending.has(id))
+  const { front, behind } = stagePeople(input, new Map())
   return {
     people,
     personOf: new Map(people.map((person) => [person.id, person])),
-    speakers: new Set(ask.speakerIds),
-    chairs: new Set(ask.chairIds),
+    speakers: new Set(input.speakerIds),
+    chairs: new Set(input.chairIds),
     onStage: new Set([...front, ...behind].map(({ person }) => person.id)),
   }
 }

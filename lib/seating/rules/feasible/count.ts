@@ -1,7 +1,7 @@
 import type { InfeasibleFact } from "../../schema/infeasible"
 import { membersOf } from "../constraints/placed"
 import { reservesWanted } from "../constraints/reserves"
-import type { Chosen, Ground } from "./ground"
+import type { ChosenSeats, SeatingContext } from "./context"
 import { maxFlow } from "./max-flow"
 
 type Kind = { ids: string[]; count: number; mayStage: boolean; rules: ReadonlySet<number> }
@@ -13,9 +13,9 @@ type Seats = { count: number; stage: boolean; allowedBy: ReadonlySet<number> }
  * excluded. Reserves count as people who may sit anywhere in the hall. Returns a group of people with too few seats;
  * null = the numbers are sufficient.
  */
-export function tooFewSeats(ground: Ground, chosen: Chosen): InfeasibleFact | null {
-  const kinds = kindsOf(ground, chosen)
-  const seats = seatsOf(ground, chosen)
+export function tooFewSeats(context: SeatingContext, chosen: ChosenSeats): InfeasibleFact | null {
+  const kinds = kindsOf(context, chosen)
+  const seats = seatsOf(context, chosen)
   const allowed = kinds.map((kind) =>
     seats.map((some) => (kind.mayStage || !some.stage) && [...kind.rules].every((rule) => some.allowedBy.has(rule))),
   )
@@ -34,7 +34,7 @@ export function tooFewSeats(ground: Ground, chosen: Chosen): InfeasibleFact | nu
   return { code, people, seats: room, ids }
 }
 
-function kindsOf({ people, company }: Ground, { rules, locked, constraints }: Chosen): Kind[] {
+function kindsOf({ people, company }: SeatingContext, { rules, locked, constraints }: ChosenSeats): Kind[] {
   const kinds = new Map<string, Kind>()
   for (const { id } of people) {
     if (locked.has(id)) continue
@@ -55,7 +55,7 @@ function kindsOf({ people, company }: Ground, { rules, locked, constraints }: Ch
   return [...kinds.values()]
 }
 
-function seatsOf({ index, usable }: Ground, { rules, locked }: Chosen): Seats[] {
+function seatsOf({ index, usable }: SeatingContext, { rules, locked }: ChosenSeats): Seats[] {
   const taken = new Set(locked.values())
   const sorts = new Map<string, Seats>()
   for (const [seat, { area }] of index.seats.entries()) {

@@ -1,6 +1,6 @@
 import type { SeatHallInput } from "../../schema"
 import type { Infeasible, InfeasibleFact } from "../../schema/infeasible"
-import { type Element, type Ground, groundOf } from "./ground"
+import { type Element, groundOf, type SeatingContext } from "./context"
 import { isSmall, refute } from "./refute"
 import type { Budget } from "./search"
 
@@ -16,16 +16,16 @@ const TRIES = { small: 6000, large: 250 }
  * halls, and in large ones only where proofs by shape or by small groups of people are possible.
  */
 export function explainInfeasible(input: SeatHallInput): Infeasible | null {
-  const ground = groundOf(input)
+  const context = groundOf(input)
   const budget = { steps: STEPS }
-  const bare = refute(ground, [], budget)
+  const bare = refute(context, [], budget)
   if (bare) return answer([], bare, true)
-  const all = ground.elements
-  if (!refute(ground, all, budget)) return null
-  const core = minimal(ground, [], all, budget)
-  const { found, smallest } = smaller(ground, core, budget)
+  const all = context.elements
+  if (!refute(context, all, budget)) return null
+  const core = minimal(context, [], all, budget)
+  const { found, smallest } = smaller(context, core, budget)
   const elements = found ?? core
-  return answer(elements, refute(ground, elements, { steps: STEPS }) as InfeasibleFact, smallest)
+  return answer(elements, refute(context, elements, { steps: STEPS }) as InfeasibleFact, smallest)
 }
 
 function answer(elements: readonly Element[], fact: InfeasibleFact, smallest: boolean): Infeasible {
@@ -38,28 +38,33 @@ function answer(elements: readonly Element[], fact: InfeasibleFact, smallest: bo
 }
 
 /** The smallest part of `some` that, together with `with_`, is impossible. Removes unneeded halves at once. */
-function minimal(ground: Ground, kept: readonly Element[], some: readonly Element[], budget: Budget): Element[] {
-  if (kept.length > 0 && refute(ground, kept, budget)) return []
+function minimal(
+  context: SeatingContext,
+  kept: readonly Element[],
+  some: readonly Element[],
+  budget: Budget,
+): Element[] {
+  if (kept.length > 0 && refute(context, kept, budget)) return []
   if (some.length === 1) return [...some]
   const middle = some.length >> 1
   const first = some.slice(0, middle)
   const second = some.slice(middle)
-  const ofSecond = minimal(ground, [...kept, ...first], second, budget)
-  const ofFirst = minimal(ground, [...kept, ...ofSecond], first, budget)
+  const ofSecond = minimal(context, [...kept, ...first], second, budget)
+  const ofFirst = minimal(context, [...kept, ...ofSecond], first, budget)
   return [...ofFirst, ...ofSecond]
 }
 
 /** Looks for a smaller contradicting set, beginning with size one. `smallest`: all of them were tried. */
 function smaller(
-  ground: Ground,
+  context: SeatingContext,
   core: readonly Element[],
   budget: Budget,
 ): { found: Element[] | null; smallest: boolean } {
-  let tries = isSmall(ground) ? TRIES.small : TRIES.large
+  let tries = isSmall(context) ? TRIES.small : TRIES.large
   for (let size = 1; size < core.length; size++) {
-    for (const some of choices(ground.elements, size)) {
+    for (const some of choices(context.elements, size)) {
       if (tries-- <= 0 || budget.steps <= 0) return { found: null, smallest: false }
-      if (refute(ground, some, budget)) return { found: some, smallest: true }
+      if (refute(context, some, budget)) return { found: some, smallest: true }
     }
   }
   return { found: null, smallest: true }

@@ -1,6 +1,6 @@
 import type { InfeasibleFact } from "../../schema/infeasible"
+import { type ChosenSeats, chosenOf, type Element, type SeatingContext } from "./context"
 import { tooFewSeats } from "./count"
-import { type Chosen, chosenOf, type Element, type Ground } from "./ground"
 import { type Budget, searchAll } from "./search"
 import { forbiddenByShape } from "./shapes"
 
@@ -14,21 +14,21 @@ const CIRCLE = 8
  * A proof that these elements cannot be fulfilled together; null when there is none. In small halls null means that
  * they can.
  */
-export function refute(ground: Ground, elements: readonly Element[], budget: Budget): InfeasibleFact | null {
-  const chosen = chosenOf(ground, elements)
+export function refute(context: SeatingContext, elements: readonly Element[], budget: Budget): InfeasibleFact | null {
+  const chosen = chosenOf(context, elements)
   return (
-    lockFacts(ground, chosen) ??
-    tooFewSeats(ground, chosen) ??
-    forbiddenByShape(ground, chosen) ??
-    tried(ground, chosen, budget)
+    lockFacts(context, chosen) ??
+    tooFewSeats(context, chosen) ??
+    forbiddenByShape(context, chosen) ??
+    tried(context, chosen, budget)
   )
 }
 
 /** True when an exhaustive search can decide everything. */
-export const isSmall = ({ people, index }: Ground): boolean =>
+export const isSmall = ({ people, index }: SeatingContext): boolean =>
   people.length <= SMALL_PEOPLE && index.seats.length <= SMALL_SEATS
 
-function lockFacts({ usable }: Ground, { locked, rules }: Chosen): InfeasibleFact | null {
+function lockFacts({ usable }: SeatingContext, { locked, rules }: ChosenSeats): InfeasibleFact | null {
   for (const [id, seat] of locked) {
     if (usable[seat] === 0) return { code: "lock_on_blocked", ids: [id] }
     const against = rules.some((rule) => rule.people.has(id) && rule.allowed[seat] === 0)
@@ -37,18 +37,18 @@ function lockFacts({ usable }: Ground, { locked, rules }: Chosen): InfeasibleFac
   return null
 }
 
-function tried(ground: Ground, chosen: Chosen, budget: Budget): InfeasibleFact | null {
+function tried(context: SeatingContext, chosen: ChosenSeats, budget: Budget): InfeasibleFact | null {
   const structural = chosen.constraints.some(({ kind }) => STRUCTURAL.has(kind))
   if (!structural) return null
-  if (isSmall(ground)) {
-    const { answer } = searchAll(ground, chosen, ground.people, budget)
-    return answer === "impossible" ? { code: "no_arrangement", people: ground.people.length, ids: [] } : null
+  if (isSmall(context)) {
+    const { answer } = searchAll(context, chosen, context.people, budget)
+    return answer === "impossible" ? { code: "no_arrangement", people: context.people.length, ids: [] } : null
   }
   for (const ids of circles(chosen)) {
-    const people = ground.people.filter(({ id }) => ids.has(id))
+    const people = context.people.filter(({ id }) => ids.has(id))
     const own = chosen.constraints.filter((constraint) => constraint.kind === "together" || constraint.kind === "apart")
     if (people.length < 2 || people.length > CIRCLE) continue
-    const { answer } = searchAll(ground, { ...chosen, constraints: own }, people, budget)
+    const { answer } = searchAll(context, { ...chosen, constraints: own }, people, budget)
     if (answer === "impossible") return { code: "no_arrangement", people: people.length, ids: [...ids] }
   }
   return null
@@ -64,7 +64,7 @@ const STRUCTURAL: ReadonlySet<string> = new Set([
 ])
 
 /** Groups of people linked by "side by side" and "keep apart". */
-function circles({ constraints }: Chosen): Set<string>[] {
+function circles({ constraints }: ChosenSeats): Set<string>[] {
   let found: Set<string>[] = []
   for (const constraint of constraints) {
     if (constraint.kind !== "together" && constraint.kind !== "apart") continue

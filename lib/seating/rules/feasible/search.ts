@@ -3,8 +3,8 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { SeatTaken } from "../../schema"
 import { headsBehind, notTogether, splitBlock, tooClose } from "../constraints/breaches"
 import { judgePlaced } from "../constraints/judge"
-import { membersOf, type Placed, placedOf } from "../constraints/placed"
-import { type Chosen, domainOf, type Ground } from "./ground"
+import { membersOf, type PlacedPeople, placedOf } from "../constraints/placed"
+import { type ChosenSeats, domainOf, type SeatingContext } from "./context"
 
 /** The remaining steps, shared by all searches for one answer. */
 export type Budget = { steps: number }
@@ -17,12 +17,17 @@ export type Searched = { answer: "possible"; seats: SeatTaken[] } | { answer: "i
  * are used up. Requirements between people are judged like those of plans. For some of a meeting's people, pass only
  * the requirements about them: what is impossible for them is impossible for all.
  */
-export function searchAll(ground: Ground, chosen: Chosen, people: readonly Participant[], budget: Budget): Searched {
-  const domains = new Map(people.map(({ id }) => [id, domainOf(ground, chosen, id)]))
+export function searchAll(
+  context: SeatingContext,
+  chosen: ChosenSeats,
+  people: readonly Participant[],
+  budget: Budget,
+): Searched {
+  const domains = new Map(people.map(({ id }) => [id, domainOf(context, chosen, id)]))
   const order = inOrder(people, chosen, domains)
-  const placed = placedOf({ ...ground.input, seats: [], holds: [], reserves: [] })
-  const checks = checksBy(order, chosen, ground)
-  const alike = likeBefore(order, chosen, ground)
+  const placed = placedOf({ ...context.input, seats: [], holds: [], reserves: [] })
+  const checks = checksBy(order, chosen, context)
+  const alike = likeBefore(order, chosen, context)
   const sit = (at: number): "possible" | "impossible" | "unknown" => {
     const id = order[at]
     if (id === undefined) return "possible"
@@ -45,7 +50,7 @@ export function searchAll(ground: Ground, chosen: Chosen, people: readonly Parti
   const answer = sit(0)
   if (answer !== "possible") return { answer }
   const seats = order.map((id) => {
-    return { participationId: id, seatId: ground.index.seats[placed.seatOf.get(id) as number]?.id ?? "" }
+    return { participationId: id, seatId: context.index.seats[placed.seatOf.get(id) as number]?.id ?? "" }
   })
   return { answer, seats }
 }
@@ -53,7 +58,7 @@ export function searchAll(ground: Ground, chosen: Chosen, people: readonly Parti
 /** People with the fewest seats first, linked people and delegations together, so that violations are found early. */
 function inOrder(
   people: readonly Participant[],
-  { constraints }: Chosen,
+  { constraints }: ChosenSeats,
   domains: ReadonlyMap<string, number[]>,
 ): string[] {
   const circle = new Map<string, string>()
@@ -77,13 +82,17 @@ function inOrder(
     .map(({ id }) => id)
 }
 
-type Check = (placed: Placed) => boolean
+type Check = (placed: PlacedPeople) => boolean
 
 /**
  * Checks that are possible as soon as somebody is placed: violations that later people cannot repair (too close, not
  * adjacent, a head behind), and whole blocks once they are complete. Seat rules are already applied to the domains.
  */
-function checksBy(order: readonly string[], { constraints }: Chosen, ground: Ground): Map<string, Check[]> {
+function checksBy(
+  order: readonly string[],
+  { constraints }: ChosenSeats,
+  context: SeatingContext,
+): Map<string, Check[]> {
   const at = new Map(order.map((id, index) => [id, index]))
   const checks = new Map<string, Check[]>(order.map((id) => [id, []]))
   const atLast = (ids: readonly string[], check: Check): void => {
@@ -97,11 +106,11 @@ function checksBy(order: readonly string[], { constraints }: Chosen, ground: Gro
       for (const id of constraint.people) checks.get(id)?.push(reachOf(constraint.people))
       atLast(constraint.people, (placed) => notTogether(placed, constraint.people).cost === 0)
     } else if (constraint.kind === "headsInFront") {
-      for (const members of membersOf(constraint.groups, ground.company).values()) {
+      for (const members of membersOf(constraint.groups, context.company).values()) {
         for (const { id } of members) checks.get(id)?.push((placed) => headsBehind(placed, members).cost === 0)
       }
     } else if (constraint.kind === "contiguous") {
-      for (const [group, members] of membersOf(constraint.groups, ground.company)) {
+      for (const [group, members] of membersOf(constraint.groups, context.company)) {
         const ids = members.map(({ id }) => id)
         atLast(ids, (placed) => splitBlock(placed, group, members).cost === 0)
       }
@@ -143,8 +152,8 @@ const apartOf =
  */
 function likeBefore(
   order: readonly string[],
-  { constraints, rules, locked }: Chosen,
-  { company }: Ground,
+  { constraints, rules, locked }: ChosenSeats,
+  { company }: SeatingContext,
 ): Map<string, string> {
   const circles = new Set(
     constraints.flatMap((constraint) =>

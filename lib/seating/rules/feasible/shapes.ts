@@ -4,26 +4,26 @@ import type { InfeasibleFact } from "../../schema/infeasible"
 import { partsOf } from "../constraints/hall-index"
 import { membersOf } from "../constraints/placed"
 import { reservesWanted } from "../constraints/reserves"
-import { type Chosen, domainOf, type Ground } from "./ground"
+import { type ChosenSeats, domainOf, type SeatingContext } from "./context"
 
 /**
  * Contradictions that follow from the shape of the hall, each proven: people who must sit side by side without enough
  * adjacent seats, a delegation without a large enough connected area, locked members too far apart for one block, a
  * locked head behind a locked member. Null = none of these.
  */
-export function forbiddenByShape(ground: Ground, chosen: Chosen): InfeasibleFact | null {
+export function forbiddenByShape(context: SeatingContext, chosen: ChosenSeats): InfeasibleFact | null {
   for (const constraint of chosen.constraints) {
     if (constraint.kind === "together") {
-      const found = noRun(ground, chosen, constraint.people)
+      const found = noRun(context, chosen, constraint.people)
       if (found) return found
     }
     if (constraint.kind === "contiguous") {
-      for (const [group, members] of membersOf(constraint.groups, ground.company)) {
-        const bound = inHall(ground, chosen, members)
-        const kept = reservesWanted(chosen.constraints, ground.company).get(group) ?? 0
+      for (const [group, members] of membersOf(constraint.groups, context.company)) {
+        const bound = inHall(context, chosen, members)
+        const kept = reservesWanted(chosen.constraints, context.company).get(group) ?? 0
         const spare = kept + members.reduce((sum, { companions }) => sum + companions, 0)
         const found = noBlock(
-          ground,
+          context,
           chosen,
           group,
           bound.map(({ id }) => id),
@@ -33,24 +33,24 @@ export function forbiddenByShape(ground: Ground, chosen: Chosen): InfeasibleFact
       }
     }
     if (constraint.kind === "headsInFront") {
-      for (const members of membersOf(constraint.groups, ground.company).values()) {
-        const found = headBehind(ground, chosen, members)
+      for (const members of membersOf(constraint.groups, context.company).values()) {
+        const found = headBehind(context, chosen, members)
         if (found) return found
       }
     }
     if (constraint.kind === "tellers") {
       const candidates = new Set(constraint.candidates)
-      const ids = constraint.people.filter((id) => candidates.has(id) && ground.company.personOf.has(id))
+      const ids = constraint.people.filter((id) => candidates.has(id) && context.company.personOf.has(id))
       if (ids.length > 0) return { code: "teller_is_candidate", ids }
     }
   }
   return null
 }
 
-function noRun(ground: Ground, chosen: Chosen, people: readonly string[]): InfeasibleFact | null {
-  const ids = people.filter((id) => ground.company.personOf.has(id))
-  const open = new Set(ids.flatMap((id) => domainOf(ground, chosen, id)))
-  const { left, right, seats } = ground.index
+function noRun(context: SeatingContext, chosen: ChosenSeats, people: readonly string[]): InfeasibleFact | null {
+  const ids = people.filter((id) => context.company.personOf.has(id))
+  const open = new Set(ids.flatMap((id) => domainOf(context, chosen, id)))
+  const { left, right, seats } = context.index
   let longest = 0
   const tables = new Map<string, number>()
   for (const seat of open) {
@@ -69,7 +69,11 @@ function noRun(ground: Ground, chosen: Chosen, people: readonly string[]): Infea
 }
 
 /** Members who certainly belong to the block: not on the stage, and not possibly on an accessible seat. */
-function inHall({ company, index }: Ground, { rules }: Chosen, members: readonly Participant[]): Participant[] {
+function inHall(
+  { company, index }: SeatingContext,
+  { rules }: ChosenSeats,
+  members: readonly Participant[],
+): Participant[] {
   const stage = rules.filter(({ constraint, allowed }) => {
     return constraint.kind === "zone" && index.seats.some((seat, at) => seat.area === "stage" && allowed[at] === 1)
   })
@@ -84,18 +88,18 @@ function inHall({ company, index }: Ground, { rules }: Chosen, members: readonly
  * kept for the block, which also connect it.
  */
 function noBlock(
-  ground: Ground,
-  chosen: Chosen,
+  context: SeatingContext,
+  chosen: ChosenSeats,
   group: string,
   ids: readonly string[],
   spare: number,
 ): InfeasibleFact | null {
-  const { around, seats } = ground.index
+  const { around, seats } = context.index
   const own = new Set(ids)
   const foreign = new Set([...chosen.locked].flatMap(([id, seat]) => (own.has(id) ? [] : [seat])))
   const bound = chosen.rules.some((rule) => ids.some((id) => rule.people.has(id))) || chosen.locked.size > 0
   const hall = seats.flatMap((seat, at) => (seat.area === "stage" || seat.blocked || foreign.has(at) ? [] : [at]))
-  const open = new Set(bound ? ids.flatMap((id) => domainOf(ground, chosen, id)) : hall)
+  const open = new Set(bound ? ids.flatMap((id) => domainOf(context, chosen, id)) : hall)
   const fixed = ids.filter((id) => chosen.locked.has(id))
   const free = new Set(hall)
   for (const [at, id] of fixed.entries()) {
@@ -115,7 +119,11 @@ function noBlock(
     : null
 }
 
-function stepsFrom(start: number, inside: ReadonlySet<number>, around: Ground["index"]["around"]): Map<number, number> {
+function stepsFrom(
+  start: number,
+  inside: ReadonlySet<number>,
+  around: SeatingContext["index"]["around"],
+): Map<number, number> {
   const steps = new Map([[start, 0]])
   const queue = [start]
   for (let at = 0; at < queue.length; at++) {
@@ -129,12 +137,16 @@ function stepsFrom(start: number, inside: ReadonlySet<number>, around: Ground["i
   return steps
 }
 
-function headBehind(ground: Ground, chosen: Chosen, members: readonly Participant[]): InfeasibleFact | null {
-  const row = (seat: number): number => ground.index.seats[seat]?.rowIndex ?? 0
-  const bound = inHall(ground, chosen, members).filter(
+function headBehind(
+  context: SeatingContext,
+  chosen: ChosenSeats,
+  members: readonly Participant[],
+): InfeasibleFact | null {
+  const row = (seat: number): number => context.index.seats[seat]?.rowIndex ?? 0
+  const bound = inHall(context, chosen, members).filter(
     ({ id }) => chosen.locked.has(id) || chosen.rules.some((rule) => rule.people.has(id)),
   )
-  const rows = new Map(bound.map(({ id }) => [id, domainOf(ground, chosen, id).map(row)]))
+  const rows = new Map(bound.map(({ id }) => [id, domainOf(context, chosen, id).map(row)]))
   for (const head of bound.filter(isHead)) {
     const foremost = Math.min(...(rows.get(head.id) ?? []))
     const before = bound.find(({ id }) => id !== head.id && Math.max(...(rows.get(id) ?? [0])) < foremost)

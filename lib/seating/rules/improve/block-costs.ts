@@ -1,6 +1,6 @@
 import type { Participant } from "@/lib/core/people/schema"
 import { headsBehind, splitBlock } from "../constraints/breaches"
-import type { Placed } from "../constraints/placed"
+import type { PlacedPeople } from "../constraints/placed"
 
 /** A delegation, with the cost of each separate part and of each head behind its first row. */
 export type Block = { members: readonly Participant[]; split: number; heads: number }
@@ -12,7 +12,7 @@ export type Touched = { split: ReadonlySet<string>; heads: ReadonlySet<string> }
  * The costs of whole delegations, which must be traversed. `before`: for the current plan, cached until `forget` is
  * called. `after`: for a plan that is only tried.
  */
-export function blockCosts(placed: Placed, blocks: ReadonlyMap<string, Block>) {
+export function blockCosts(placed: PlacedPeople, blocks: ReadonlyMap<string, Block>) {
   const heads = (group: string): number => {
     const block = blocks.get(group)
     return block && block.heads > 0 ? block.heads * headsBehind(placed, block.members).cost : 0

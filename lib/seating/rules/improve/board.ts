@@ -1,7 +1,7 @@
 import type { Participant } from "@/lib/core/people/schema"
 import { oncePer } from "@/lib/kernel/recent"
 import { blockOf } from "../constraints/breaches"
-import type { Placed } from "../constraints/placed"
+import type { PlacedPeople } from "../constraints/placed"
 import { type Change, HARD, type Score } from "./score"
 
 /** `applied`: the number of changes at which it was made. */
@@ -9,7 +9,7 @@ type Outline = { applied: number; seats: readonly number[]; edge?: readonly numb
 
 /** A plan during improvement: who can move, and which seats are usable. */
 export type Board = {
-  placed: Placed
+  placed: PlacedPeople
   score: Score
   fixed: ReadonlySet<string>
   /** The ids of everybody in a person's block (delegation, or other category). */
@@ -22,7 +22,7 @@ export type Board = {
   outlines: Map<readonly string[], Outline>
 }
 
-export function boardOf(placed: Placed, score: Score, fixed: ReadonlySet<string>): Board {
+export function boardOf(placed: PlacedPeople, score: Score, fixed: ReadonlySet<string>): Board {
   const units = new Map<string, string[]>()
   const unitById = new Map<string, readonly string[]>()
   for (const person of placed.company.people) {
@@ -63,7 +63,7 @@ function stepTo({ placed, fixed }: Board, id: string, seat: number): Change[] | 
 }
 
 /** The distance of two seats. A row counts as three seats, another floor as very far. */
-export function wayBetween({ index }: Placed, a: number, b: number): number {
+export function wayBetween({ index }: PlacedPeople, a: number, b: number): number {
   const from = index.seats[a]
   const to = index.seats[b]
   if (!from || !to) return Number.MAX_SAFE_INTEGER

@@ -1,7 +1,7 @@
 import type { SeatGiven } from "../../schema"
 import type { Constraint, ConstraintVerdict } from "../../schema/constraint"
 import { judgePlaced } from "../constraints/judge"
-import type { Placed } from "../constraints/placed"
+import type { PlacedPeople } from "../constraints/placed"
 import type { SeatRule } from "../constraints/seat-rules"
 import { boardOf } from "./board"
 import { redeal, walksOf } from "./redeal"
@@ -16,9 +16,9 @@ export type Improved = {
   gaveWayTo: ReadonlyMap<string, string>
 }
 
-export type ImproveAsk = {
+export type ImproveInput = {
   /** Changed in place. */
-  placed: Placed
+  placed: PlacedPeople
   constraints: readonly Constraint[]
   rules: readonly SeatRule[]
   given: readonly SeatGiven[]
@@ -33,11 +33,11 @@ const ROUNDS = 4
  * requirement is never sacrificed for a weighed one. Deterministic. Ends when no step helps, after a few rounds at
  * most.
  */
-export function improve(ask: ImproveAsk): Improved {
-  const { placed, constraints } = ask
-  const score = scoreOf(placed, constraints, ask.rules)
-  const board = boardOf(placed, score, ask.fixed)
-  const walks = walksOf(ask.given, board)
+export function improve(input: ImproveInput): Improved {
+  const { placed, constraints } = input
+  const score = scoreOf(placed, constraints, input.rules)
+  const board = boardOf(placed, score, input.fixed)
+  const walks = walksOf(input.given, board)
   const decidedBy = new Map<string, Constraint>()
   const gaveWayTo = new Map<string, string>()
   const heaviest = [...constraints].sort((a, b) => weightOf(b) - weightOf(a))
@@ -55,13 +55,13 @@ export function improve(ask: ImproveAsk): Improved {
       return true
     }
     for (const constraint of heaviest) {
-      const verdict = judgePlaced(placed, [constraint], ask.rules)[0]
+      const verdict = judgePlaced(placed, [constraint], input.rules)[0]
       if (!verdict || verdict.holds) continue
-      const own = ask.rules.filter((rule) => rule.constraint === constraint)
+      const own = input.rules.filter((rule) => rule.constraint === constraint)
       const step = STEPS[constraint.kind] as (typeof STEPS)["together"]
       step?.(board, constraint as never, verdict, (changes, who) => carryOut(constraint, changes, who), own)
       if (constraint.weight !== "hard" || own.length === 0) continue
-      for (const id of judgePlaced(placed, [constraint], ask.rules)[0]?.participationIds ?? []) {
+      for (const id of judgePlaced(placed, [constraint], input.rules)[0]?.participationIds ?? []) {
         const chain = chainFor(board, id)
         if (chain && score.gain(chain) > 0) carryOut(constraint, chain, [id])
       }
@@ -69,5 +69,5 @@ export function improve(ask: ImproveAsk): Improved {
     if (!moved) break
     for (const walk of walks) redeal(board, walk, new Set(decidedBy.keys()))
   }
-  return { verdicts: judgePlaced(placed, constraints, ask.rules), decidedBy, gaveWayTo }
+  return { verdicts: judgePlaced(placed, constraints, input.rules), decidedBy, gaveWayTo }
 }

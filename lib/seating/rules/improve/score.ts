@@ -2,7 +2,7 @@ import { isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Constraint } from "../../schema/constraint"
 import { isLone, notTogether, tooClose } from "../constraints/breaches"
-import { membersOf, type Placed } from "../constraints/placed"
+import { membersOf, type PlacedPeople } from "../constraints/placed"
 import type { SeatRule } from "../constraints/seat-rules"
 import { type Block, blockCosts, type Touched } from "./block-costs"
 
@@ -17,7 +17,7 @@ type Circle = { ids: readonly string[]; weight: number; distance: number }
 
 /** Computes the cost of changes, looking only at what they affect. */
 export type Score = {
-  placed: Placed
+  placed: PlacedPeople
   /**
    * How much the changes would improve the plan, without applying them. `above`: smaller gains are not needed. If the
    * gain is not above it, the result may be too high, but never above it, and delegations are not evaluated.
@@ -32,7 +32,7 @@ export type Score = {
   rulesOf: (id: string) => readonly { rule: SeatRule; weight: number }[]
 }
 
-export function scoreOf(placed: Placed, constraints: readonly Constraint[], rules: readonly SeatRule[]): Score {
+export function scoreOf(placed: PlacedPeople, constraints: readonly Constraint[], rules: readonly SeatRule[]): Score {
   const { seatOf, takenBy, index, company } = placed
   const ruled = new Map<string, { rule: SeatRule; weight: number }[]>()
   for (const rule of [...rules].sort((a, b) => weightOf(b.constraint) - weightOf(a.constraint))) {

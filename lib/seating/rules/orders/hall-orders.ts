@@ -11,7 +11,7 @@ import { type Grid, type GridSeat, sectionGrids } from "../grid"
 import { rostrumOrder } from "../rostrum"
 import { inBands } from "../rotation/bands"
 import { blockOrder, memberShift, movedOn, type Turn } from "../rotation/turn"
-import { columnStrips, type StripAsk, type Strips } from "../strips"
+import { columnStrips, type StripInput, type Strips } from "../strips"
 import { zoneSeats } from "../zone"
 import { fillingSequence, middleOf } from "./filling"
 import { type BarePlace, defineOrder, type Order } from "./order"
@@ -85,7 +85,7 @@ function delegationSizes(count: number): number[] {
   return sizes.map((size, index) => size + (index === 0 ? rest : 0))
 }
 
-type Laying = (grid: Grid, asks: readonly StripAsk[]) => Strips | null
+type Laying = (grid: Grid, asks: readonly StripInput[]) => Strips | null
 
 const delegations = (key: OrderKey, lay: Laying, inside: FillingOrder): Order =>
   defineOrder({

@@ -1,4 +1,4 @@
-import type { Cover, CoverageAsk, CoverageColumn, Covered } from "@/lib/core/contracts/coverage"
+import type { Cover, CoverageColumn, CoverageInput, Covered } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { meetingsOnDay } from "@/lib/core/meetings/rules/on-day"
@@ -15,7 +15,7 @@ const say = wordsOf("coverage")
 type Facts = PlanPart & SeatingFacts & { readonly papers: PaperFacts }
 
 /** Those on a rostrum need a name card, and so does everybody in a part of a hall whose cards were printed. */
-async function read({ event, locale, day, now }: CoverageAsk, { plan, stages, papers }: Facts): Promise<Covered> {
+async function read({ event, locale, day, now }: CoverageInput, { plan, stages, papers }: Facts): Promise<Covered> {
   const meetings = meetingsOnDay(plan.meetings, day)
   const shown = new Set(meetings.map(({ id }) => id))
   const toCome = new Set(meetings.flatMap(({ id, to }) => (to > toMinutes(now) ? id : [])))

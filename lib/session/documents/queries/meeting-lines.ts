@@ -1,4 +1,4 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { wordsFor } from "@/lib/platform/messages"
 import type { SeatingFacts } from "@/lib/seating/facts"
 import type { PaperFacts } from "../checks"
@@ -8,7 +8,7 @@ type Printed = SeatingFacts & { readonly papers: PaperFacts; readonly prints: re
 
 /** Name cards and the other papers of the meeting. */
 export function meetingLines(
-  { event, meeting, locale }: MeetingAsk,
+  { event, meeting, locale }: MeetingInput,
   { stages, papers, prints }: Printed,
 ): MeetingLine[] {
   const t = wordsFor(locale, "documents.onPage")

@@ -7,7 +7,7 @@ import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planOfRelease } from "../rules/release-plan"
-import type { DocumentAsk } from "../schema"
+import type { DocumentInput } from "../schema"
 
 export type PlanToPrint = {
   access: EventAccess
@@ -24,7 +24,7 @@ export type PlanRefusal = { readonly code: "no_such_event" } | { readonly code: 
 export async function planToPrint(
   actor: Actor,
   eventId: string,
-  wanted: DocumentAsk["version"],
+  wanted: DocumentInput["version"],
   meetingId?: string,
 ): Promise<Outcome<PlanToPrint, PlanRefusal>> {
   const access = await eventFor(actor, eventId)

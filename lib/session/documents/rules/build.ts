@@ -1,4 +1,4 @@
-import { type DocumentAsk, type DocumentHead, MEETING_KINDS_OF_PAPER } from "../schema"
+import { type DocumentHead, type DocumentInput, MEETING_KINDS_OF_PAPER } from "../schema"
 import type { StaleCards } from "../schema/cards"
 import { cardChangesDocument } from "./cards/changes"
 import { cardPieces, nameCardsDocument } from "./cards/name-cards"
@@ -27,38 +27,40 @@ export type BuiltDocument = {
  */
 export function buildDocument(
   paper: Paper,
-  ask: DocumentAsk,
+  input: DocumentInput,
   codes: ReadonlyMap<string, string>,
   stale: StaleCards = { print: [], remove: [] },
   people?: ReadonlySet<string>,
 ): BuiltDocument | null {
-  const meetingId = ask.meeting ?? ""
+  const meetingId = input.meeting ?? ""
   // A release contains one meeting, so a schedule or slips made from it would be incomplete.
-  if (paper.release && !MEETING_KINDS_OF_PAPER.includes(ask.kind)) return null
+  if (paper.release && !MEETING_KINDS_OF_PAPER.includes(input.kind)) return null
   const built = (data: BuiltDocument["data"] | null, tags = false): BuiltDocument | null =>
-    data && { template: ask.kind, data, tags }
-  switch (ask.kind) {
+    data && { template: input.kind, data, tags }
+  switch (input.kind) {
     case "schedule":
       return built(scheduleDocument(paper), true)
     case "seat-chart":
-      return built(seatChartDocument(paper, meetingId, ask.format === "pdf" ? ask : { ...ask, tiles: "1x1" }))
+      return built(seatChartDocument(paper, meetingId, input.format === "pdf" ? input : { ...input, tiles: "1x1" }))
     case "index":
-      return built(indexDocument(paper, meetingId, ask.order, ask.size))
+      return built(indexDocument(paper, meetingId, input.order, input.size))
     case "name-cards": {
-      const facts = ask.only === "changed" ? stale.print.map((task) => task.card) : undefined
-      const data = nameCardsDocument(paper, meetingId, ask, facts)
-      return data && data.cards.length > 0 ? { template: ask.kind, data, tags: false, pieces: cardPieces(data) } : null
+      const facts = input.only === "changed" ? stale.print.map((task) => task.card) : undefined
+      const data = nameCardsDocument(paper, meetingId, input, facts)
+      return data && data.cards.length > 0
+        ? { template: input.kind, data, tags: false, pieces: cardPieces(data) }
+        : null
     }
     case "card-changes":
       return built(cardChangesDocument(paper, meetingId, stale))
     case "read-aloud":
-      return built(readAloudDocument(paper, meetingId, ask.reading))
+      return built(readAloudDocument(paper, meetingId, input.reading))
     case "table-plan":
       return built(tablePlanDocument(paper, meetingId))
     case "photo":
-      return built(photoDocument(paper, meetingId, ask.rows))
+      return built(photoDocument(paper, meetingId, input.rows))
     case "sign-in":
-      return built(signInDocument(paper, meetingId, ask.turn))
+      return built(signInDocument(paper, meetingId, input.turn))
     case "slips": {
       const data = slipsDocument(paper, codes, people)
       return data.slips.length > 0 ? built(data) : null

@@ -1,17 +1,17 @@
-import type { DocumentAsk } from "../schema"
+import type { DocumentInput } from "../schema"
 import { type Paper, sourceWords } from "./paper"
 
 /**
  * The choices that make another document of a kind, as words: "台上看", "A4", "红底黑字". Those of the paper come last.
  * `section`: the name of the section on a chart.
  */
-export function variantWords({ t }: Pick<Paper, "t">, ask: DocumentAsk, section = ""): string[] {
-  const { kind, format, size, tiles, view, cards, ground, posts, part, only, reading, turn } = ask
+export function variantWords({ t }: Pick<Paper, "t">, input: DocumentInput, section = ""): string[] {
+  const { kind, format, size, tiles, view, cards, ground, posts, part, only, reading, turn } = input
   const paper = { a3: t("choice.size.a3"), a4: t("choice.size.a4") }[size]
   const [columns = 1, rows = 1] = tiles.split("x").map(Number)
   if (kind === "seat-chart")
     return [
-      ask.section === "stage" ? t("choice.part.stage") : section,
+      input.section === "stage" ? t("choice.part.stage") : section,
       view === "stage" ? t("choice.view.stage") : "",
       format === "pdf" && tiles !== "1x1" ? t("choice.tiles.many", { columns, rows }) : "",
       paper,
@@ -37,10 +37,10 @@ export function variantWords({ t }: Pick<Paper, "t">, ask: DocumentAsk, section 
 }
 
 /** "第一次全体会议座次图 台上看 A3 第3版.pdf": what it is, which variant, on which paper, from which version. */
-export const fileNameOf = (paper: Paper, ask: DocumentAsk, title: string): string =>
-  `${[title, ...variantWords(paper, ask, sectionName(paper, ask)), paper.small ? "" : sourceWords(paper) || paper.t("draft")].filter(Boolean).join(" ")}.${ask.format}`
+export const fileNameOf = (paper: Paper, input: DocumentInput, title: string): string =>
+  `${[title, ...variantWords(paper, input, sectionName(paper, input)), paper.small ? "" : sourceWords(paper) || paper.t("draft")].filter(Boolean).join(" ")}.${input.format}`
 
-function sectionName({ plan }: Paper, { meeting, section }: DocumentAsk): string {
+function sectionName({ plan }: Paper, { meeting, section }: DocumentInput): string {
   if (section === "") return ""
   const hallId = plan.seating.find((seating) => seating.meetingId === meeting)?.hallId
   const hall = plan.halls.find((candidate) => candidate.id === hallId)

@@ -1,4 +1,4 @@
-import type { DocumentAsk } from "../schema"
+import type { DocumentInput } from "../schema"
 import type { IndexColumn, IndexDocument, IndexEntry } from "../schema/lists"
 import { POINTS_PER_MM } from "./fit"
 
@@ -19,7 +19,7 @@ const MOST_COLUMNS = 4
 const NAME = 4.6
 
 /** As many columns as the text of the widest seat (in ems) allows. */
-export function indexLayout(size: DocumentAsk["size"], widestSeat: number): IndexLayout {
+export function indexLayout(size: DocumentInput["size"], widestSeat: number): IndexLayout {
   const { width, height, gutter, slot, size: points } = PAPERS[size]
   const least = ((widestSeat + NAME) * points) / POINTS_PER_MM
   const columns = Math.max(1, Math.min(MOST_COLUMNS, Math.floor((width + gutter) / (least + gutter))))

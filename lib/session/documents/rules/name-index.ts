@@ -5,7 +5,7 @@ import { firstStrokes, strokeOrder } from "@/lib/core/people/rules/name-order"
 import type { Participant } from "@/lib/core/people/schema"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { wayTo } from "@/lib/core/venues/rules/seat-name"
-import type { DocumentAsk } from "../schema"
+import type { DocumentInput } from "../schema"
 import type { IndexDocument } from "../schema/lists"
 import { ems, nameLines, POINTS_PER_MM } from "./fit"
 import { type IndexLayout, indexLayout, indexPages } from "./index-pages"
@@ -31,8 +31,8 @@ type Group = { title: string; entries: IndexDocument["groups"][number]["entries"
 export function indexDocument(
   paper: Paper,
   meetingId: string,
-  order: DocumentAsk["order"] = "strokes",
-  size: DocumentAsk["size"] = "a4",
+  order: DocumentInput["order"] = "strokes",
+  size: DocumentInput["size"] = "a4",
 ): IndexDocument | null {
   const meeting = meetingOf(paper, meetingId)
   const seats = seatsOf(paper, meetingId)

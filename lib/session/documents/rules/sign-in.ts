@@ -1,7 +1,7 @@
 import { namesBeside } from "@/lib/core/people/rules/display-names"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import type { Participant } from "@/lib/core/people/schema"
-import type { DocumentAsk, SignInColumn, SignInDocument, SignInSheet } from "../schema"
+import type { DocumentInput, SignInColumn, SignInDocument, SignInSheet } from "../schema"
 import { columnSize } from "./fit"
 import {
   absencesOf,
@@ -36,7 +36,7 @@ const LONG_POST = 30
 export function signInDocument(
   paper: Paper,
   meetingId: string,
-  turn: DocumentAsk["turn"] = "portrait",
+  turn: DocumentInput["turn"] = "portrait",
 ): SignInDocument | null {
   const meeting = meetingOf(paper, meetingId)
   if (!meeting) return null
@@ -118,7 +118,7 @@ function totalWords(
 
 const postWords = ({ unit, post }: Participant): string => [unit, post].filter((text) => text !== "").join(" ")
 
-function widthsOf(columns: readonly SignInColumn[], turn: DocumentAsk["turn"]): number[] {
+function widthsOf(columns: readonly SignInColumn[], turn: DocumentInput["turn"]): number[] {
   const { width, ...own } = SHEETS[turn]
   const fixed = columns.map(({ kind }) => (kind in own ? own[kind as keyof typeof own] : 0))
   const left = width - fixed.reduce<number>((sum, column) => sum + column, 0)

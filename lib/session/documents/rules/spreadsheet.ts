@@ -1,6 +1,6 @@
 import type { MessageKey } from "next-intl"
 import { spacedName } from "@/lib/core/names/rules/normalise"
-import type { DocumentAsk } from "../schema"
+import type { DocumentInput } from "../schema"
 import { cardFacts } from "./cards/facts"
 import { indexDocument } from "./name-index"
 import { headOf, meetingOf, type Paper } from "./paper"
@@ -24,10 +24,10 @@ const SIGNATURE_ROW = 30
  * The printed lists as a spreadsheet. Null when there is nothing to list or the document is a drawing. The last sheet
  * names the version.
  */
-export function buildSpreadsheet(paper: Paper, ask: DocumentAsk): PlainBook | null {
+export function buildSpreadsheet(paper: Paper, input: DocumentInput): PlainBook | null {
   const { t } = paper
   const column = (key: MessageKey<"documents.column">, width: number) => ({ header: t(`column.${key}`), width })
-  const meetingId = ask.meeting ?? ""
+  const meetingId = input.meeting ?? ""
   const book = (
     head: { title: string; subtitle: string; stamp: string; draft: string },
     sheets: PlainSheet[],
@@ -42,7 +42,7 @@ export function buildSpreadsheet(paper: Paper, ask: DocumentAsk): PlainBook | nu
       },
     ],
   })
-  if (ask.kind === "schedule") {
+  if (input.kind === "schedule") {
     const data = scheduleDocument(paper, { fold: false })
     const columns = [
       column("day", 14),
@@ -66,11 +66,11 @@ export function buildSpreadsheet(paper: Paper, ask: DocumentAsk): PlainBook | nu
     )
     return book(data.head, [{ name: t("sheet.schedule"), columns, rows }])
   }
-  if (ask.kind === "index") {
-    const data = indexDocument(paper, meetingId, ask.order)
+  if (input.kind === "index") {
+    const data = indexDocument(paper, meetingId, input.order)
     if (!data) return null
     const columns = [
-      column(ask.order, 10),
+      column(input.order, 10),
       column("name", 16),
       column("group", 20),
       column("seat", 18),
@@ -81,8 +81,8 @@ export function buildSpreadsheet(paper: Paper, ask: DocumentAsk): PlainBook | nu
     )
     return book(data.head, [{ name: t("sheet.index"), columns, rows }])
   }
-  if (ask.kind === "name-cards") {
-    const facts = cardFacts(paper, meetingId, ask)
+  if (input.kind === "name-cards") {
+    const facts = cardFacts(paper, meetingId, input)
     const meeting = meetingOf(paper, meetingId)
     if (!facts || !meeting) return null
     const columns = [
@@ -96,7 +96,7 @@ export function buildSpreadsheet(paper: Paper, ask: DocumentAsk): PlainBook | nu
     const head = headOf(paper, t("title.nameCards", { meeting: meeting.title }), "")
     return book(head, [{ name: t("sheet.cards"), columns, rows }])
   }
-  if (ask.kind === "sign-in") {
+  if (input.kind === "sign-in") {
     const data = signInDocument(paper, meetingId)
     if (!data) return null
     const widths = { number: 6, name: 16, duty: 10, post: 24, seat: 14, signature: 30, time: 9, remark: 12 }

@@ -1,4 +1,4 @@
-import type { DocumentAsk, DocumentHead } from "."
+import type { DocumentHead, DocumentInput } from "../schema"
 
 /** The contents and seat of a card. Compared with the printed ones. */
 export type CardFact = {
@@ -72,4 +72,4 @@ export type CardChangesDocument = {
   total: string
 }
 
-export type CardChoice = Pick<DocumentAsk, "part" | "posts">
+export type CardChoice = Pick<DocumentInput, "part" | "posts">

@@ -1,4 +1,4 @@
-import type { DocumentHead, PaperSize } from "."
+import type { DocumentHead, PaperSize } from "../schema"
 
 export const PATTERNS = ["plain", "hatch", "dots", "cross", "bars", "back", "open", "check", "posts"] as const
 type Pattern = (typeof PATTERNS)[number]

@@ -1,15 +1,15 @@
 import { z } from "zod"
-import type { DocumentHead } from "."
+import type { DocumentHead } from "../schema"
 
 /** The request for personal links to hand out: GET /api/events/<eventId>/documents/links?… */
-export const linksAsk = z.object({
+export const linksInput = z.object({
   /** Those who got this notice; "" = those who got the published plan. */
   notice: z.string().max(64).default(""),
   /** Only people whom nothing has reached yet, or everybody. */
   who: z.enum(["unreached", "all"]).default("unreached"),
   format: z.enum(["pdf", "xlsx"]).default("pdf"),
 })
-export type LinksAsk = z.output<typeof linksAsk>
+export type LinksInput = z.output<typeof linksInput>
 
 /** 专属链接: slips to cut apart, by delegation. */
 export type LinksDocument = {

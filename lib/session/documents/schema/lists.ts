@@ -1,4 +1,4 @@
-import type { DocumentHead, PaperSize } from "."
+import type { DocumentHead, PaperSize } from "../schema"
 
 /** 唱读单: a box to tick, the seat and the name, row by row. */
 export type ReadAloudDocument = {

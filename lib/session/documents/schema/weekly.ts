@@ -1,20 +1,20 @@
 import { z } from "zod"
 import { calendarDay } from "@/lib/core/events/schema"
-import type { DocumentHead } from "."
+import type { DocumentHead } from "../schema"
 
 /** How to list confidential entries: not at all, or with time and place under “保密事项”. */
 export const CONFIDENTIAL_CHOICES = ["mark", "omit"] as const
 export type ConfidentialChoice = (typeof CONFIDENTIAL_CHOICES)[number]
 
 /** GET /rooms/week-list/file?day=…: the week that contains the day. */
-export const weeklyAsk = z.object({
+export const weeklyInput = z.object({
   day: calendarDay,
   confidential: z.enum(CONFIDENTIAL_CHOICES).default("mark"),
   /** Include meetings of sessions. */
   sessions: z.enum(["1", "0"]).default("1"),
   format: z.enum(["pdf", "xlsx"]).default("pdf"),
 })
-export type WeeklyAsk = z.output<typeof weeklyAsk>
+export type WeeklyInput = z.output<typeof weeklyInput>
 
 /** An entry of the office's week, as its reader may see it. Minutes since the epoch. */
 export type WeeklyItem = {

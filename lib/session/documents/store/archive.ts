@@ -1,4 +1,4 @@
-import type { ArchiveAsk, ArchiveGap, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveGap, ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { isVisit } from "@/lib/core/events/schema"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { dayOf, momentLabel } from "@/lib/kernel/zoned"
@@ -6,14 +6,14 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { planToPrint } from "../queries/plan"
 import { agendaBlocks, listedForGood, nameListBlocks } from "../rules/kept-papers"
-import { documentAsk } from "../schema"
+import { documentInput } from "../schema"
 import type { ReportBlock } from "../schema/report"
 import { printDocument } from "./print"
 import { handOutReport } from "./report"
 
 /** The notices as they were sent, the list, the agenda, the schedule and the seats of plenaries, from the last published version. */
-export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
-  const { actor, event, now, locale } = ask
+export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
+  const { actor, event, now, locale } = input
   if (isVisit(event)) return { papers: [], missing: [] }
   const eventId = event.id
   const t = wordsFor(locale, "archive")
@@ -29,12 +29,12 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
 
   const reported = (key: "notice" | "list" | "agenda", blocks: readonly ReportBlock[]): ArchivePaper[] => {
     const report = { title: t(`papers.${key}`), subtitle: event.title, blocks, mark }
-    const file = () => handOutReport(actor, event, { report, people, version: version ?? undefined }, ask)
+    const file = () => handOutReport(actor, event, { report, people, version: version ?? undefined }, input)
     const title = t("named", { of: event.title, paper: report.title })
     return blocks.length > 0 ? [{ key, kind: key, title, day: event.startsOn, file }] : []
   }
   const printed = (choices: object) => () =>
-    printDocument(actor, eventId, documentAsk.parse({ version: version ?? "draft", ...choices }), { now, locale })
+    printDocument(actor, eventId, documentInput.parse({ version: version ?? "draft", ...choices }), { now, locale })
   const sent = notices.flatMap(({ title, body, createdAt, authorName }): ReportBlock[] => [
     { kind: "heading", text: title },
     { kind: "text", text: [`${momentLabel(createdAt, event.zone, locale)} · ${authorName}`, body].join("\n") },

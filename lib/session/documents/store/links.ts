@@ -14,7 +14,7 @@ import { aside } from "@/lib/platform/aside"
 import { baseUrl } from "@/lib/platform/base-url"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Linked, linkSheets, linksDocument } from "../rules/links"
-import type { LinksAsk } from "../schema/links"
+import type { LinksInput } from "../schema/links"
 import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "./print"
 
 /**
@@ -24,7 +24,7 @@ import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "./print"
 export async function handOutLinks(
   actor: UserActor,
   eventId: string,
-  { notice, who, format }: LinksAsk,
+  { notice, who, format }: LinksInput,
   { now, locale }: { now: Date; locale: Locale },
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const access = await eventFor(actor, eventId)

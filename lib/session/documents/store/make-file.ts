@@ -3,7 +3,7 @@ import { buildDocument } from "../rules/build"
 import { chartSheet } from "../rules/chart/sheet"
 import type { Paper } from "../rules/paper"
 import { buildSpreadsheet } from "../rules/spreadsheet"
-import type { DocumentAsk } from "../schema"
+import type { DocumentInput } from "../schema"
 import type { StaleCards } from "../schema/cards"
 
 export type Made = { bytes: Buffer; title: string }
@@ -14,13 +14,13 @@ export type Made = { bytes: Buffer; title: string }
  */
 export async function makeFile(
   paper: Paper,
-  ask: DocumentAsk,
+  input: DocumentInput,
   codes: ReadonlyMap<string, string>,
   stale?: StaleCards,
   people?: ReadonlySet<string>,
 ): Promise<Made | null> {
-  if (ask.format === "xlsx" && ask.kind === "seat-chart") {
-    const chart = chartSheet(paper, ask.meeting ?? "", ask)
+  if (input.format === "xlsx" && input.kind === "seat-chart") {
+    const chart = chartSheet(paper, input.meeting ?? "", input)
     return (
       chart && {
         bytes: await aside("writeLayout", { ...chart.sheet, title: chart.title, author: paper.author }),
@@ -28,17 +28,17 @@ export async function makeFile(
       }
     )
   }
-  if (ask.format === "xlsx") {
-    const book = buildSpreadsheet(paper, ask)
+  if (input.format === "xlsx") {
+    const book = buildSpreadsheet(paper, input)
     return book && { bytes: await aside("writeWorkbook", book.sheets, book.about), title: book.about.title }
   }
-  const built = buildDocument(paper, ask, codes, stale, people)
+  const built = buildDocument(paper, input, codes, stale, people)
   if (!built) return null
   const { title } = built.data.head
   const { template, data, tags, pieces } = built
-  if (ask.format === "pdf" && pieces && pieces.length > 1)
+  if (input.format === "pdf" && pieces && pieces.length > 1)
     return { bytes: await aside("renderInPieces", template, pieces), title }
-  if (ask.format === "pdf") return { bytes: await aside("renderPdf", template, data, { tags }), title }
-  if (ask.format === "png") return { bytes: await aside("renderPng", template, data), title }
+  if (input.format === "pdf") return { bytes: await aside("renderPdf", template, data, { tags }), title }
+  if (input.format === "png") return { bytes: await aside("renderPng", template, data), title }
   return { bytes: Buffer.from(await aside("renderSvg", template, data)), title }
 }

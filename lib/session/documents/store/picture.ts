@@ -3,7 +3,7 @@ import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { aside } from "@/lib/platform/aside"
 import { buildDocument } from "../rules/build"
 import { openingOf } from "../rules/opening"
-import type { DocumentAsk } from "../schema"
+import type { DocumentInput } from "../schema"
 import { type PrintRefusal, prepare } from "./print"
 import type { PrintMoment } from "./report"
 
@@ -14,7 +14,7 @@ import type { PrintMoment } from "./report"
 export async function pictureOfDocument(
   actor: UserActor,
   eventId: string,
-  asked: DocumentAsk,
+  asked: DocumentInput,
   when: PrintMoment,
 ): Promise<Outcome<Buffer | null, PrintRefusal>> {
   const prepared = await prepare(actor, eventId, { ...asked, format: "pdf" }, when, undefined, false)

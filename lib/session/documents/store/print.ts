@@ -25,7 +25,7 @@ import { peopleOn } from "../rules/printed/people-on"
 import { changesToList, postsPrinted, staleCards } from "../rules/printed/stale-cards"
 import { translateCards } from "../rules/printed/worded"
 import { withoutPeople } from "../rules/without-people"
-import { type DocumentAsk, hasFormat } from "../schema"
+import { type DocumentInput, hasFormat } from "../schema"
 import type { CardFact, StaleCards } from "../schema/cards"
 import { makeFile } from "./make-file"
 import { recordPrint } from "./print-record"
@@ -42,7 +42,7 @@ export type PrintRefusal =
   | { readonly code: "no_files" }
   | { readonly code: "no_such_person" }
 
-export const CONTENT_TYPES: Record<DocumentAsk["format"], string> = {
+export const CONTENT_TYPES: Record<DocumentInput["format"], string> = {
   pdf: "application/pdf",
   xlsx: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
   svg: "image/svg+xml",
@@ -59,7 +59,7 @@ type Prepared = Cards & {
   readonly people: ReadonlySet<string> | undefined
 }
 type When = { readonly now: Date; readonly locale: Locale }
-type FindPlan = (version: DocumentAsk["version"], meeting?: string) => ReturnType<typeof planToPrint>
+type FindPlan = (version: DocumentInput["version"], meeting?: string) => ReturnType<typeof planToPrint>
 
 const paperOf = (
   { plan, version, release, access }: PlanToPrint,
@@ -79,7 +79,7 @@ const paperOf = (
 export async function prepare(
   actor: UserActor,
   eventId: string,
-  asked: DocumentAsk,
+  asked: DocumentInput,
   when: When,
   findPlan: FindPlan = (version, meeting) => planToPrint(actor, eventId, version, meeting),
   withCodes = asked.kind === "slips",
@@ -137,7 +137,7 @@ async function recordHandedOut(
 export async function printDocument(
   actor: UserActor,
   eventId: string,
-  asked: DocumentAsk,
+  asked: DocumentInput,
   when: When,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const prepared = await prepare(actor, eventId, asked, when)
@@ -157,13 +157,13 @@ export async function printDocument(
 type Together = {
   /** What the audit log says it was printed for. */
   readonly subjectId: string
-  readonly version: DocumentAsk["version"]
+  readonly version: DocumentInput["version"]
   /** Pages of the caller's own, from that version. */
   readonly first?: (paper: Paper) => DocumentPart
   /** Participation ids of those named there. */
   readonly people: readonly string[]
   /** `since`, for a sign-in list or an index: only the pages that differ from its print of that version. */
-  readonly asks: readonly (DocumentAsk & { readonly since?: DocumentAsk["version"] })[]
+  readonly asks: readonly (DocumentInput & { readonly since?: DocumentInput["version"] })[]
   readonly title: (paper: Paper) => string
 }
 
@@ -224,16 +224,16 @@ const withoutMoved = (stale: StaleCards | undefined): StaleCards | undefined =>
   stale && { ...stale, print: stale.print.filter(({ why }) => why.some((reason) => reason !== "seat")) }
 
 /** Only changed cards were wanted, and there are none. */
-const isUpToDate = ({ kind, only }: DocumentAsk, stale: StaleCards | undefined): boolean =>
+const isUpToDate = ({ kind, only }: DocumentInput, stale: StaleCards | undefined): boolean =>
   stale !== undefined && (kind === "card-changes" || only === "changed") && stale.print.length === 0
 
-type Cards = { ask: DocumentAsk; stale: StaleCards | undefined; facts: readonly CardFact[] }
+type Cards = { ask: DocumentInput; stale: StaleCards | undefined; facts: readonly CardFact[] }
 
 /**
  * The cards to print, and which printed ones are outdated. Changed cards use the same choice of posts as the first
  * ones. Stored contents are in the office's language, printed text is in the reader's.
  */
-async function cardsToPrint(paper: Paper, kept: Paper, asked: DocumentAsk): Promise<Cards> {
+async function cardsToPrint(paper: Paper, kept: Paper, asked: DocumentInput): Promise<Cards> {
   if (asked.kind !== "name-cards" && asked.kind !== "card-changes") return { ask: asked, stale: undefined, facts: [] }
   const meetingId = asked.meeting ?? ""
   if (asked.kind === "name-cards" && asked.only === "all")

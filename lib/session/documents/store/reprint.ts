@@ -9,7 +9,7 @@ import { staleMeetings } from "../queries/stale-prints"
 import { staleWhole } from "../queries/stale-whole"
 import type { StaleMeeting } from "../rules/printed/outdated"
 import { cardChoices } from "../rules/printed/stale-cards"
-import { documentAsk } from "../schema"
+import { documentInput } from "../schema"
 import { type PrintedFile, type PrintRefusal, printDocument } from "./print"
 
 /** What this user may not print, or what is empty by now, does not stop the rest. */
@@ -17,7 +17,10 @@ const SKIPPED: readonly PrintRefusal["code"][] = ["nothing_to_print", "nothing_c
 
 /** The documents to print again for one meeting, with the choices of the earlier prints: first the list of cards. */
 export function asksOf({ meetingId: meeting, version, cards, sheets, records }: StaleMeeting) {
-  const of = (kind: string, choices: object = {}) => ({ ...documentAsk.parse({ kind, meeting, ...choices }), version })
+  const of = (kind: string, choices: object = {}) => ({
+    ...documentInput.parse({ kind, meeting, ...choices }),
+    version,
+  })
   return [
     ...(cards.print.length + cards.remove.length > 0 ? [of("card-changes")] : []),
     ...(cards.print.length > 0 ? [of("name-cards", { ...cardChoices(records), only: "changed" })] : []),
@@ -42,12 +45,12 @@ export async function reprintStale(
   const files: PrintedFile[] = []
   const whole = await staleWhole(eventId)
   const asks = [
-    ...(whole.schedule ? [documentAsk.parse({ kind: "schedule" })] : []),
-    ...(whole.slips.size > 0 ? [documentAsk.parse({ kind: "slips", only: "changed" })] : []),
+    ...(whole.schedule ? [documentInput.parse({ kind: "schedule" })] : []),
+    ...(whole.slips.size > 0 ? [documentInput.parse({ kind: "slips", only: "changed" })] : []),
     ...(await staleMeetings(access.event)).flatMap(asksOf),
   ]
-  for (const ask of asks) {
-    const printed = await printDocument(actor, eventId, ask, when)
+  for (const input of asks) {
+    const printed = await printDocument(actor, eventId, input, when)
     if (printed.ok) files.push(printed.value)
     else if (!SKIPPED.includes(printed.refusal.code)) return printed
   }

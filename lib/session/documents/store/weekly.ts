@@ -11,7 +11,7 @@ import { weeklyItemOf, weeklyItems } from "../queries/weekly"
 import { minutesOfDay, weekOf } from "../rules/weekly/week-days"
 import { weeklyDocument } from "../rules/weekly/weekly-list"
 import { weeklySheet } from "../rules/weekly/weekly-sheet"
-import type { WeeklyAsk, WeeklyDocument } from "../schema/weekly"
+import type { WeeklyDocument, WeeklyInput } from "../schema/weekly"
 
 /** The week that holds a day, from Monday to Sunday in the office's zone. */
 export async function weekAround(day: string): Promise<Interval> {
@@ -23,20 +23,20 @@ export async function weekAround(day: string): Promise<Interval> {
 /** 一周会议安排 as this reader may see it. `others`: what later nouns have in that week (`officeEntries`). */
 export async function weeklyListFor(
   actor: UserActor,
-  ask: WeeklyAsk,
+  input: WeeklyInput,
   { now, locale }: { now: Date; locale: Locale },
   others: readonly OfficeEntry[] = [],
 ): Promise<WeeklyDocument> {
   const { zone, name, ownDays } = await officeSettingsOf()
   const t = wordsFor(locale, "bookings")
-  const days = weekOf(ask.day)
+  const days = weekOf(input.day)
   const items = [
-    ...(await weeklyItems(actor, { ...(await weekAround(ask.day)), sessions: ask.sessions === "1" }, t)),
+    ...(await weeklyItems(actor, { ...(await weekAround(input.day)), sessions: input.sessions === "1" }, t)),
     ...others.filter(({ isMeal }) => !isMeal).map((entry) => weeklyItemOf(entry, t)),
   ]
   const workdays = Object.fromEntries(days.map((day) => [day, workingDay(day, ownDays).works]))
-  const list = weeklyDocument(items, { ...ask, office: name, zone, locale, now, t, workdays })
-  const years = provisionalYears(days[0] ?? ask.day, days[6] ?? ask.day, ownDays)
+  const list = weeklyDocument(items, { ...input, office: name, zone, locale, now, t, workdays })
+  const years = provisionalYears(days[0] ?? input.day, days[6] ?? input.day, ownDays)
   if (years.length === 0) return list
   return {
     ...list,
@@ -49,14 +49,14 @@ export type WeeklyFile = { bytes: Buffer; fileName: string; contentType: string 
 /** The same list as a file: one A4 page as PDF, or a spreadsheet. */
 export async function weeklyFile(
   actor: UserActor,
-  ask: WeeklyAsk,
+  input: WeeklyInput,
   when: { now: Date; locale: Locale },
   others: readonly OfficeEntry[] = [],
 ): Promise<WeeklyFile> {
-  const data = await weeklyListFor(actor, ask, when, others)
+  const data = await weeklyListFor(actor, input, when, others)
   const name = [data.head.title, data.head.subtitle.split(" · ")[0], data.head.draft].filter(Boolean).join(" ")
-  const fileName = `${name}.${ask.format}`
-  if (ask.format === "pdf")
+  const fileName = `${name}.${input.format}`
+  if (input.format === "pdf")
     return {
       bytes: await aside("renderPdf", "weekly-list", data, { tags: true }),
       fileName,

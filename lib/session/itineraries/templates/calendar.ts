@@ -15,7 +15,7 @@ type CalendarWords = {
 /** The words of single entries. */
 export type EntryWords = Omit<CalendarWords, "calendarName">
 
-export type CalendarAsk = {
+export type CalendarInput = {
   participationId: string
   entries: readonly ItineraryEntry[]
   publishedAt: Date
@@ -63,7 +63,7 @@ export const calendarOf = ({
   words,
   url,
   alarmMinutes = ALARM_MINUTES,
-}: CalendarAsk): string =>
+}: CalendarInput): string =>
   writeIcs(
     words.calendarName,
     entries.map((entry) => ({

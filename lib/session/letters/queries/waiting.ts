@@ -8,7 +8,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { lettersOf } from "."
+import { lettersOf } from "../queries"
 
 /** Papers that this user can sign, and signed ones that they can send, until their event is over. */
 export const waiting: Waiting = async ({ actor, now, locale, events }) => {

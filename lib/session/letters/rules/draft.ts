@@ -17,7 +17,7 @@ import { type letterContent, PLANNED_PARTS } from "../schema"
 import { noticePeriod } from "./notice-period"
 // Official papers are written in Chinese, whatever the user's language.
 
-export type LetterGround = PlanPart & EventPart
+export type LetterContext = PlanPart & EventPart
 
 /** "2027年1月13日": no leading zeros (GB/T 9704 §7.3.5.4). */
 export function officialDate(at: Date, zone: Zone): string {
@@ -47,9 +47,9 @@ const numbered = (lines: readonly string[]): string =>
 const ROLES = { DEPUTY: "出席：全体代表", OBSERVER: "列席：有关单位负责同志", INVITED: "特邀：有关人员" }
 
 /** What the plan says for each part of a notice about a meeting, or about the event. */
-export function plannedParts(ground: LetterGround, meetingId: string | null): LetterContent["planned"] {
-  const { event, plan } = ground
-  const all = meetingsOfLetter(ground, meetingId)
+export function plannedParts(context: LetterContext, meetingId: string | null): LetterContent["planned"] {
+  const { event, plan } = context
+  const all = meetingsOfLetter(context, meetingId)
   const main = all.some(isPlenary) ? all.filter(isPlenary) : all
   const at = (minutes: number): string => officialTime(fromMinutes(minutes), event.zone)
   const [first] = main
@@ -59,7 +59,7 @@ export function plannedParts(ground: LetterGround, meetingId: string | null): Le
   )
   return {
     time: first ? sentence(at(first.from) + (at(first.from).startsWith(lastDay) ? "" : `开始，${lastDay}结束`)) : "",
-    place: sentence(enumerated([...new Set(main.map((meeting) => placeOfMeeting(ground, meeting)))].filter(Boolean))),
+    place: sentence(enumerated([...new Set(main.map((meeting) => placeOfMeeting(context, meeting)))].filter(Boolean))),
     agenda: numbered([...new Set(main.flatMap(({ agenda }) => agenda.map(({ title }) => title)))]),
     people: meetingId ? sentence(first?.scopeText ?? "") : numbered(roles),
     registration: numbered(
@@ -67,23 +67,23 @@ export function plannedParts(ground: LetterGround, meetingId: string | null): Le
         .filter(({ kind }) => kind === "REGISTRATION")
         .map(
           (meeting) =>
-            `请于${at(meeting.from)}至${timeOf(fromMinutes(meeting.to), event.zone)}到${placeOfMeeting(ground, meeting)}报到`,
+            `请于${at(meeting.from)}至${timeOf(fromMinutes(meeting.to), event.zone)}到${placeOfMeeting(context, meeting)}报到`,
         ),
     ),
   }
 }
 
 /** The parts about which the plan now says something else. */
-export function staleParts({ planned, meetingId }: LetterContent, ground: LetterGround) {
-  const now = plannedParts(ground, meetingId)
+export function staleParts({ planned, meetingId }: LetterContent, context: LetterContext) {
+  const now = plannedParts(context, meetingId)
   return PLANNED_PARTS.filter((part) => planned[part] !== now[part])
 }
 
 /** Changes when a meeting of the annex with the schedule gets another time, title or room. */
-export const scheduleMark = (ground: LetterGround, meetingId: string | null): string =>
+export const scheduleMark = (context: LetterContext, meetingId: string | null): string =>
   fingerprint(
-    meetingsOfLetter(ground, meetingId)
-      .map((meeting) => [meeting.from, meeting.to, meeting.title, placeOfMeeting(ground, meeting)].join())
+    meetingsOfLetter(context, meetingId)
+      .map((meeting) => [meeting.from, meeting.to, meeting.title, placeOfMeeting(context, meeting)].join())
       .sort()
       .join(),
   )
@@ -145,12 +145,12 @@ export const callsMeeting = (kind: LetterContent["kind"]): boolean => !tellsOfCh
 export function draftedLetter(
   kind: LetterKind,
   meetingId: string | null,
-  ground: LetterGround,
+  context: LetterContext,
 ): z.input<typeof letterContent> {
-  const { title: whole, settings } = ground.event
-  const name = ground.plan.meetings.find(({ id }) => id === meetingId)?.title ?? whole
+  const { title: whole, settings } = context.event
+  const name = context.plan.meetings.find(({ id }) => id === meetingId)?.title ?? whole
   const [title = "", basis] = OPENINGS[kind].map((text) => text.replace("～", () => name))
-  const planned = plannedParts(ground, meetingId)
+  const planned = plannedParts(context, meetingId)
   const requirements = numbered([
     settings.arriveEarlyMinutes > 0 ? `请提前${settings.arriveEarlyMinutes}分钟入场` : "请准时参加",
     "因故不能参加的，请事先履行请假手续",
@@ -163,7 +163,7 @@ export function draftedLetter(
     ...(callsMeeting(kind) && {
       ...planned,
       requirements,
-      ...noticePeriod(kind, meetingId, ground),
+      ...noticePeriod(kind, meetingId, context),
       annexes: meetingId ? ["receipt"] : ["schedule", "receipt"],
     }),
     title: title.slice(0, 120),

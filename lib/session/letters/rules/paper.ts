@@ -9,7 +9,7 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import type { LetterContent } from "../schema"
 import { LETTER_ANNEXES, LETTER_PARTS } from "../schema"
 import type { LetterPaper } from "../schema/paper"
-import type { LetterGround } from "./draft"
+import type { LetterContext } from "./draft"
 import { letterRecipients, meetingsOfLetter, officialTime, placeOfMeeting } from "./draft"
 
 const HEADINGS = {
@@ -78,14 +78,14 @@ const table = (title: string, landscape: boolean, columns: Record<string, number
 /** The annexes that are made from the plan. Seats are those of the published version; an annex may come out without rows. */
 export function annexTables(
   letter: LetterContent,
-  ground: LetterGround,
+  context: LetterContext,
   published: PlanSnapshot | undefined,
   seatText: (seat: SeatName) => string,
 ): LetterPaper["tables"] {
-  const { zone } = ground.event
-  const meetings = meetingsOfLetter(ground, letter.meetingId)
-  const people = letterRecipients(letter, ground)
-    .flatMap((id) => listedAs(ground.plan.participants, id) ?? [])
+  const { zone } = context.event
+  const meetings = meetingsOfLetter(context, letter.meetingId)
+  const people = letterRecipients(letter, context)
+    .flatMap((id) => listedAs(context.plan.participants, id) ?? [])
     .filter(({ category }) => category !== "STAFF")
   const [seated] = meetings.flatMap(
     ({ id, title }) =>
@@ -107,7 +107,7 @@ export function annexTables(
           dayLabel(fromMinutes(meeting.from), zone, "zh-CN"),
           spanLabel(fromMinutes(meeting.from), fromMinutes(meeting.to), zone, "zh-CN"),
           meeting.title,
-          placeOfMeeting(ground, meeting),
+          placeOfMeeting(context, meeting),
           meeting.scopeText,
         ]),
       ),

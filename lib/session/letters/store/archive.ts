@@ -1,4 +1,4 @@
-import type { ArchiveAsk, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
@@ -12,7 +12,7 @@ const fileOf = (letterId: string, file: string) => async () => {
 }
 
 /** Signed letters with their uploads, but for minutes, which declare their own. A letter that is not signed is missing, and so is a session's official notice. */
-export async function archivePart({ event, locale }: ArchiveAsk): Promise<ArchivePart> {
+export async function archivePart({ event, locale }: ArchiveInput): Promise<ArchivePart> {
   const t = wordsFor(locale, "archive")
   const rows = await db().letter.findMany({
     where: { eventId: event.id },

@@ -10,7 +10,7 @@ import { CONTENT_TYPES } from "@/lib/session/documents/store/print"
 import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { lettersFor, ownLetter, paperOfLetter } from "../queries"
 import { letterRecipients, listsPeople } from "../rules/draft"
-import { letterContent, type letterFileAsk } from "../schema"
+import { letterContent, type letterFileInput } from "../schema"
 import type { LetterPaper } from "../schema/paper"
 import { letterDocx } from "../templates/docx"
 import { pdfOfLetter, signedPaper } from "./pdf"
@@ -35,17 +35,17 @@ export async function letterFile(letterId: string, file: string, given?: LetterP
 /** The same for a user, recorded as handed out. Refuses nothing_to_print. */
 export async function printLetter(
   actor: UserActor,
-  { eventId, letterId, file }: z.output<typeof letterFileAsk>,
+  { eventId, letterId, file }: z.output<typeof letterFileInput>,
   { now }: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await lettersFor(actor, eventId)
-  const letter = desk?.letters.find(({ id }) => id === letterId)
+  const pageData = await lettersFor(actor, eventId)
+  const letter = pageData?.letters.find(({ id }) => id === letterId)
   const made =
-    desk &&
+    pageData &&
     letter &&
-    (await letterFile(letterId, file, letter.signed ? undefined : await paperOfLetter(letter, desk.ground, now)))
-  if (!desk || !letter || !made) return refuse({ code: "nothing_to_print" })
-  const people = listsPeople(letter) ? letterRecipients(letter, desk.ground) : []
+    (await letterFile(letterId, file, letter.signed ? undefined : await paperOfLetter(letter, pageData.ground, now)))
+  if (!pageData || !letter || !made) return refuse({ code: "nothing_to_print" })
+  const people = listsPeople(letter) ? letterRecipients(letter, pageData.ground) : []
   await recordHandOut(actor, {
     eventId,
     action: "document.print",

@@ -24,7 +24,7 @@ import { inTransaction } from "@/lib/platform/db"
 import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { unitAgentsOf } from "@/lib/session/unit-receipts/queries/units"
 import { unitsOfPerson } from "@/lib/session/unit-receipts/rules/replies"
-import { letterDesk, paperOfLetter, usualLetterhead } from "../queries"
+import { letterPageData, paperOfLetter, usualLetterhead } from "../queries"
 import {
   callsMeeting,
   changesBetween,
@@ -37,14 +37,20 @@ import {
   tellsOfChange,
 } from "../rules/draft"
 import { isAnnexFile, letterBody } from "../rules/paper"
-import { type draftLetterAsk, type editLetterAsk, type letterAsk, letterContent, type signLetterAsk } from "../schema"
+import {
+  type draftLetterInput,
+  type editLetterInput,
+  letterContent,
+  type letterInput,
+  type signLetterInput,
+} from "../schema"
 import { checkPrintable, takeNumber } from "./signing"
 
 export const MOST_LETTERS = 100
 export const MOST_FILES = 6
 export const LARGEST_FILE_MB = 8
 
-type Ask = z.output<typeof letterAsk>
+type Ask = z.output<typeof letterInput>
 export const letterRecord = (
   eventId: string,
   action: string,
@@ -59,17 +65,17 @@ export const letterRecord = (
 async function openLetter(tx: Tx, actor: Actor, { eventId, letterId, revision }: Ask, may = maySendNotices) {
   const access = await lockForDay(tx, actor, eventId, may)
   if (!access.ok) return access
-  const { letters, ground } = await letterDesk(access.value.event, tx)
+  const { letters, ground } = await letterPageData(access.value.event, tx)
   const letter = letters.find(({ id }) => id === letterId)
   if (letter?.revision !== revision) return refuse({ code: "changed_meanwhile" })
   return letter.noticeId ? refuse({ code: "letter_sent" }) : accept({ letter, letters, ground })
 }
 
 /** Writes a letter from the plan, or one of change from two published versions. Refusals: no_such_meeting, no_change_published, letter_too_long, too_many_records. */
-export const draftLetter = (actor: Actor, { eventId, kind, meetingId, since }: z.output<typeof draftLetterAsk>) =>
+export const draftLetter = (actor: Actor, { eventId, kind, meetingId, since }: z.output<typeof draftLetterInput>) =>
   inEventAs(actor, eventId, maySendNotices, async (tx, event) => {
-    const desk = await letterDesk(event, tx)
-    if (meetingId && desk.ground.plan.meetings.every(({ id }) => id !== meetingId))
+    const pageData = await letterPageData(event, tx)
+    if (meetingId && pageData.ground.plan.meetings.every(({ id }) => id !== meetingId))
       return refuse({ code: "no_such_meeting" })
     const latest = tellsOfChange(kind) && (await latestPublished(tx, eventId))
     const before = latest && (await publishedPlan(tx, eventId, since ?? latest.number - 1))
@@ -77,14 +83,14 @@ export const draftLetter = (actor: Actor, { eventId, kind, meetingId, since }: z
     if (kind === "change" && !changed?.changes) return refuse({ code: "no_change_published" })
     // Putting off or calling off a whole event concerns everybody, whatever the last version changed.
     const differences = kind === "change" || meetingId ? changed : undefined
-    return writeDraft(tx, actor, desk, { ...draftedLetter(kind, meetingId, desk.ground), ...differences })
+    return writeDraft(tx, actor, pageData, { ...draftedLetter(kind, meetingId, pageData.ground), ...differences })
   })
 
 /** Adds a letter from the issuer of the last one, in the caller's transaction. Refusals: letter_too_long, too_many_records. */
 export async function writeDraft(
   tx: Tx,
   actor: Actor,
-  { ground, letters }: Awaited<ReturnType<typeof letterDesk>>,
+  { ground, letters }: Awaited<ReturnType<typeof letterPageData>>,
   drafted: z.input<typeof letterContent>,
 ): Promise<Outcome<{ letterId: string }>> {
   if (letters.length >= MOST_LETTERS) return refuse({ code: "too_many_records", most: MOST_LETTERS })
@@ -98,13 +104,13 @@ export async function writeDraft(
 }
 
 /** Changes a letter, which takes its signature away; its number stays. `refill` replaces the parts that the plan has changed. Refuses annex_refused, letter_too_long. */
-export async function editLetter(actor: Actor, ask: z.output<typeof editLetterAsk>): Promise<Outcome<null>> {
-  const upload = ask.edit === "attach" && {
-    name: storable(ask.file.name.slice(-100)),
-    bytes: new Uint8Array(await ask.file.arrayBuffer()),
+export async function editLetter(actor: Actor, input: z.output<typeof editLetterInput>): Promise<Outcome<null>> {
+  const upload = input.edit === "attach" && {
+    name: storable(input.file.name.slice(-100)),
+    bytes: new Uint8Array(await input.file.arrayBuffer()),
   }
   return inTransaction<Outcome<null>>(async (tx) => {
-    const open = await openLetter(tx, actor, ask)
+    const open = await openLetter(tx, actor, input)
     if (!open.ok) return open
     const { letter, ground } = open.value
     const { id } = letter
@@ -116,27 +122,27 @@ export async function editLetter(actor: Actor, ask: z.output<typeof editLetterAs
     )
       return refuse({ code: "annex_refused", limitMb: LARGEST_FILE_MB, most: MOST_FILES })
     if (upload) await tx.letterFile.create({ data: { ...upload, letterId: id }, select: { id: true } })
-    if (ask.edit === "detach") await tx.letterFile.deleteMany({ where: { id: ask.fileId, letterId: id } })
+    if (input.edit === "detach") await tx.letterFile.deleteMany({ where: { id: input.fileId, letterId: id } })
     const planned = plannedParts(ground, letter.meetingId)
-    const refilled = ask.edit === "refill" && { planned, ...pick(planned, staleParts(letter, ground)) }
+    const refilled = input.edit === "refill" && { planned, ...pick(planned, staleParts(letter, ground)) }
     const { data: content } = letterContent.safeParse({
       ...letter,
       ...refilled,
-      ...(ask.edit === "fields" && ask.fields),
+      ...(input.edit === "fields" && input.fields),
     })
     if (!content) return refuse({ code: "letter_too_long" })
-    if (ask.edit === "fields" && isSame(content, letterContent.parse(letter))) return accept(null)
+    if (input.edit === "fields" && isSame(content, letterContent.parse(letter))) return accept(null)
     const data = {
       content,
-      revision: ask.revision + 1,
+      revision: input.revision + 1,
       authorIds: [...new Set([...letter.authorIds, actorId(actor)])],
       signedBy: "",
       signedAt: null,
       paper: Prisma.DbNull,
     }
-    await (ask.edit === "remove" ? tx.letter.delete({ where: { id } }) : tx.letter.update({ where: { id }, data }))
+    await (input.edit === "remove" ? tx.letter.delete({ where: { id } }) : tx.letter.update({ where: { id }, data }))
     await writeAudit(tx, actor, {
-      ...letterRecord(ask.eventId, ask.edit === "remove" ? "letter.delete" : "letter.update", letter),
+      ...letterRecord(input.eventId, input.edit === "remove" ? "letter.delete" : "letter.update", letter),
       before: { number: letter.number },
     })
     return accept(null)
@@ -147,15 +153,15 @@ export async function editLetter(actor: Actor, ask: z.output<typeof editLetterAs
  * 签发, by somebody who wrote none of it: gives it the next number of its series and year, and freezes it. Refusals: letter_own,
  * letter_lacks, letter_stale, letter_number_used, letter_unprintable.
  */
-export const signLetter = (actor: Actor, ask: z.output<typeof signLetterAsk>, now: Date) =>
+export const signLetter = (actor: Actor, input: z.output<typeof signLetterInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const open = await openLetter(tx, actor, ask, (user, membership) => mayCheckVersion(user, membership, []))
+    const open = await openLetter(tx, actor, input, (user, membership) => mayCheckVersion(user, membership, []))
     if (!open.ok) return open
     const { letter, letters, ground } = open.value
     if (letter.signed) return refuse({ code: "changed_meanwhile" })
     if (letter.authorIds.includes(actorId(actor))) return refuse({ code: "letter_own" })
     if (staleParts(letter, ground).length > 0) return refuse({ code: "letter_stale" })
-    const numbered = await takeNumber(tx, letter, ask.serial, dayOf(now, ground.event.zone))
+    const numbered = await takeNumber(tx, letter, input.serial, dayOf(now, ground.event.zone))
     if (!numbered.ok) return numbered
     const number = numbered.value
     const signature = { number, signedBy: actor.name, signedAt: now }
@@ -174,7 +180,7 @@ export const signLetter = (actor: Actor, ask: z.output<typeof signLetterAsk>, no
     const schedule = hasSchedule ? scheduleMark(ground, letter.meetingId) : undefined
     const content = letterContent.parse({ ...letter, schedule })
     await tx.letter.update({ where: { id: letter.id }, data: { ...signature, paper, content }, select: { id: true } })
-    await writeAudit(tx, actor, { ...letterRecord(ask.eventId, "letter.sign", letter), after: { number } })
+    await writeAudit(tx, actor, { ...letterRecord(input.eventId, "letter.sign", letter), after: { number } })
     return accept(null)
   })
 
@@ -230,5 +236,5 @@ export async function writeLetterNotice(tx: Tx, actor: Actor, ask: Ask, now: Dat
   return sent
 }
 
-export const sendLetter = (actor: Actor, ask: Ask, now: Date) =>
-  inTransaction((tx) => writeLetterNotice(tx, actor, ask, now))
+export const sendLetter = (actor: Actor, input: Ask, now: Date) =>
+  inTransaction((tx) => writeLetterNotice(tx, actor, input, now))

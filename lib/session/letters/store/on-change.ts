@@ -6,7 +6,7 @@ import { readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { listed } from "@/lib/kernel/listed"
 import { accept } from "@/lib/kernel/outcome"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
-import { letterDesk, lettersOf } from "../queries"
+import { letterPageData, lettersOf } from "../queries"
 import { changesBetween, draftedLetter } from "../rules/draft"
 import { letterContent } from "../schema"
 import { letterRecord, writeDraft } from "./letters"
@@ -26,7 +26,7 @@ const keptDraft = z.object({ letterId: z.string(), was: z.array(place) }).nullab
 /** Drafts the 变更通知 for meetings that go from some places to others. Meetings that a list lacks are as stored. */
 async function draftChange({ tx, actor, event }: Writing, was: readonly Place[], is: readonly Place[]) {
   const read = await readPlan(event, tx)
-  const { ground, letters } = await letterDesk(event, tx)
+  const { ground, letters } = await letterPageData(event, tx)
   const placed = (places: readonly Place[]) =>
     read.meetings.map((meeting) => ({ ...meeting, ...places.find(({ id }) => id === meeting.id) }))
   const rooms = ground.plan.rooms.map((room) => ({ ...room, address: "" }))

@@ -4,7 +4,7 @@ import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { numberOf } from "@/lib/kernel/chinese-number"
 import { isAboutOther, sentencesOf } from "./announcements"
 import type { TextSlip } from "./names"
-import type { TextGround } from "./text-ground"
+import type { TextContext } from "./text-context"
 
 // Each comparison is returned, with `right` equal to `wrong` where the text agrees with the plan.
 
@@ -18,8 +18,8 @@ function figureOf(words: string): number {
 }
 
 /** 应到245人, compared with the members whom the meeting is for. A figure that counts everybody who attends is right too. */
-export function comparedHeadcounts(ground: TextGround): TextSlip[] {
-  const { text, kind, meeting, plan } = ground
+export function comparedHeadcounts(context: TextContext): TextSlip[] {
+  const { text, kind, meeting, plan } = context
   if (kind === "agenda" || kind === "sent" || !text.includes("应")) return []
   const roster = indexRoster(plan.participants)
   const attending = meeting
@@ -32,7 +32,7 @@ export function comparedHeadcounts(ground: TextGround): TextSlip[] {
   return sentencesOf(text).flatMap(({ words, at }) =>
     [...words.matchAll(EXPECTED)]
       .filter(
-        ({ index }) => !isAboutOther(words, ground) && !others.some((word) => words.slice(0, index).includes(word)),
+        ({ index }) => !isAboutOther(words, context) && !others.some((word) => words.slice(0, index).includes(word)),
       )
       .map(({ 0: wrong, index }) => ({
         at: at + index,
@@ -45,7 +45,7 @@ export function comparedHeadcounts(ground: TextGround): TextSlip[] {
 const ADDRESS = /(?<=^\s*(?:尊敬的)?|、)各位(代表|委员)(?=[：:，,、]|\s*$)/gu
 
 /** 各位代表 or 各位委员, compared with the body that meets. A sentence that addresses both is right. */
-export function comparedSalutations({ text, kind, meeting, event }: TextGround): TextSlip[] {
+export function comparedSalutations({ text, kind, meeting, event }: TextContext): TextSlip[] {
   if (kind === "agenda" || kind === "sent" || kind === "banner") return []
   const quorum = meeting ? kindRules(meeting.kind).quorum : "event"
   const body =

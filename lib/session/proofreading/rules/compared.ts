@@ -1,7 +1,7 @@
 import { comparedHeadcounts, comparedSalutations } from "./audience"
 import { comparedPlaces, comparedSessions } from "./facts"
 import { namesIn, type TextSlip } from "./names"
-import type { TextGround } from "./text-ground"
+import type { TextContext } from "./text-context"
 import { comparedDates, comparedTimes, comparedWeekdays } from "./times"
 
 const COMPARISONS = [
@@ -10,7 +10,7 @@ const COMPARISONS = [
   ["weekday", comparedWeekdays],
   ["time", comparedTimes],
   ["place", comparedPlaces],
-  ["name", ({ text, plan }: TextGround): TextSlip[] => namesIn(text, plan.participants)],
+  ["name", ({ text, plan }: TextContext): TextSlip[] => namesIn(text, plan.participants)],
   ["headcount", comparedHeadcounts],
   ["salutation", comparedSalutations],
 ] as const
@@ -20,8 +20,8 @@ type Fact = (typeof COMPARISONS)[number][0]
 export type Compared = { readonly counts: readonly (readonly [Fact, number])[]; readonly missing: readonly Fact[] }
 
 /** What proofreading compared in a text, so that finding no mistake is not taken for having checked it. */
-export function comparedIn(ground: TextGround): Compared {
-  const all = COMPARISONS.map(([fact, compare]) => [fact, compare(ground).length] as const)
+export function comparedIn(context: TextContext): Compared {
+  const all = COMPARISONS.map(([fact, compare]) => [fact, compare(context).length] as const)
   const expected: readonly Fact[] = ["date", "time", "place"]
   return {
     counts: all.filter(([, count]) => count > 0),

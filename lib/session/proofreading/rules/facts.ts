@@ -4,7 +4,7 @@ import { folded } from "@/lib/core/names/rules/folded"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { announcements, sentencesOf } from "./announcements"
 import { mistakes, type TextSlip } from "./names"
-import type { TextGround } from "./text-ground"
+import type { TextContext } from "./text-context"
 
 const SESSION = new RegExp(
   `(?:第?(?<term>${NUMERAL})届)?(?<body>人民代表大会|人大|大会)(?<committee>常务委员会|常委会)?第?(?<session>${NUMERAL})次会议`,
@@ -19,7 +19,7 @@ const LEVEL = /[国省市州县区旗镇乡]/u
  * The level, 届 and 次 of a session, compared with the event's. Sessions that are looked back on are left alone, and so are those
  * of other levels, unless both numbers are the event's own.
  */
-export function comparedSessions({ text, event: { title } }: TextGround): TextSlip[] {
+export function comparedSessions({ text, event: { title } }: TextContext): TextSlip[] {
   const [own] = title.matchAll(SESSION)
   if (!own?.groups) return []
   const { term = "", session = "", committee } = own.groups
@@ -51,12 +51,12 @@ export function comparedSessions({ text, event: { title } }: TextGround): TextSl
 }
 
 /** Wrong ordinals of the session, and of the meeting where a text names it as the present one. */
-export function ordinalSlips(ground: TextGround): TextSlip[] {
-  const [own] = numberedMeetings(ground.meeting?.title ?? "")
+export function ordinalSlips(context: TextContext): TextSlip[] {
+  const [own] = numberedMeetings(context.meeting?.title ?? "")
   const isPresent = (words: string): boolean =>
     /现在|今天|本次|主持词|通知|定于|到此/u.test(words) && !OTHER_TIME.test(words) && !/今天[下晚]/u.test(words)
-  const present = sentencesOf(ground.text).filter(
-    ({ words }) => own && (ground.kind === "banner" || (ground.kind !== "agenda" && isPresent(words))),
+  const present = sentencesOf(context.text).filter(
+    ({ words }) => own && (context.kind === "banner" || (context.kind !== "agenda" && isPresent(words))),
   )
   const ofMeeting = present.flatMap((sentence) => {
     const named = numberedMeetings(sentence.words).filter(({ series }) => series === own?.series)
@@ -64,15 +64,15 @@ export function ordinalSlips(ground: TextGround): TextSlip[] {
       ? []
       : named.map(({ at, words }) => ({ at: sentence.at + at, wrong: words, right: own?.words ?? "" }))
   })
-  return [...mistakes(comparedSessions)(ground), ...ofMeeting]
+  return [...mistakes(comparedSessions)(context), ...ofMeeting]
 }
 
 /** Announced rooms of the office, compared with the meeting's. */
-export function comparedPlaces(ground: TextGround): TextSlip[] {
-  const { rooms } = ground.plan
-  const own = rooms.find(({ id }) => id === ground.meeting?.roomId)
+export function comparedPlaces(context: TextContext): TextSlip[] {
+  const { rooms } = context.plan
+  const own = rooms.find(({ id }) => id === context.meeting?.roomId)
   if (!own) return []
-  return announcements(ground).flatMap(({ words, at }) => {
+  return announcements(context).flatMap(({ words, at }) => {
     const named = rooms.flatMap((room) =>
       [room.venueName + room.name, room.name].filter((name) => words.includes(name)).map((name) => ({ room, name })),
     )
@@ -86,9 +86,9 @@ export function comparedPlaces(ground: TextGround): TextSlip[] {
 }
 
 /** A banner that names neither the event nor its meeting letter by letter. */
-export function bannerSlips(ground: TextGround): TextSlip[] {
-  const { kind, text, event, meeting } = ground
-  if (kind !== "banner" || ordinalSlips(ground).length > 0) return []
+export function bannerSlips(context: TextContext): TextSlip[] {
+  const { kind, text, event, meeting } = context
+  if (kind !== "banner" || ordinalSlips(context).length > 0) return []
   const own = meeting && !isPlenary(meeting) ? [splitAnnotation(meeting.title).name] : []
   return [event.title, event.shortTitle, ...own].some((title) => folded(text).includes(folded(title)))
     ? []
@@ -96,7 +96,7 @@ export function bannerSlips(ground: TextGround): TextSlip[] {
 }
 
 /** Places left open for a name or a date. Those for figures that are only known on the day are meant to be open. */
-export const blankSlips = ({ text }: TextGround): TextSlip[] =>
+export const blankSlips = ({ text }: TextContext): TextSlip[] =>
   [...text.matchAll(/(?<![×Xx_A-Za-z])[×Xx_]{2,12}(?![×Xx_A-Za-z人名票张])|某某/gu)].map(({ 0: wrong, index: at }) => ({
     at,
     wrong,

@@ -8,9 +8,9 @@ export type TextSlip = { readonly at: number; readonly wrong: string; readonly r
 
 /** Of everything that `compare` compares in a text, what is not as it should be. */
 export const mistakes =
-  <Ground>(compare: (ground: Ground) => TextSlip[]) =>
-  (ground: Ground): TextSlip[] =>
-    compare(ground).filter(({ wrong, right }) => wrong !== right)
+  <Ground>(compare: (context: Ground) => TextSlip[]) =>
+  (context: Ground): TextSlip[] =>
+    compare(context).filter(({ wrong, right }) => wrong !== right)
 
 const nameIndex = oncePer((people: readonly Participant[]) => {
   const byName = groupedBy(people, ({ name }) => name)

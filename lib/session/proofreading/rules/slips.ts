@@ -4,7 +4,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { comparedHeadcounts } from "./audience"
 import { blankSlips, comparedPlaces, ordinalSlips } from "./facts"
 import { mistakes, nameSlips, type TextSlip } from "./names"
-import type { TextGround } from "./text-ground"
+import type { TextContext } from "./text-context"
 import { comparedDates, comparedTimes, comparedWeekdays } from "./times"
 
 /** A part of a text that is stored by itself. `field`: where; null when it cannot be mended. `lead` is read before it. */
@@ -65,12 +65,12 @@ export function slipCases(pieces: readonly TextPiece[], slips: readonly TextSlip
 
 /** Every kind of mistake in a text, each once, with the values `wrong`, `right` and `known`. For texts that are written on a page of their own. */
 export function slipHits(
-  about: Omit<TextGround, "text">,
+  about: Omit<TextContext, "text">,
   pieces: readonly TextPiece[],
   kind: TextMend["kind"],
 ): DetailHit[] {
-  const ground = { ...about, text: textOfPieces(pieces) }
-  const { names, posts } = nameSlips(ground.text, ground.plan.participants)
+  const context = { ...about, text: textOfPieces(pieces) }
+  const { names, posts } = nameSlips(context.text, context.plan.participants)
   const slips = [
     ...[
       ordinalSlips,
@@ -80,7 +80,7 @@ export function slipHits(
       comparedPlaces,
       comparedHeadcounts,
       blankSlips,
-    ].flatMap((compare) => mistakes(compare)(ground)),
+    ].flatMap((compare) => mistakes(compare)(context)),
     ...names,
     ...posts,
   ]

@@ -10,13 +10,13 @@ import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { announcements, type Passage, sentencesOf } from "./announcements"
 import { clockLike, halfWord } from "./clock-like"
 import type { TextSlip } from "./names"
-import type { TextGround } from "./text-ground"
+import type { TextContext } from "./text-context"
 
 // Each comparison is returned, with `right` equal to `wrong` where the text agrees with the plan.
 
 const phrasesIn = ({ words }: Passage) => timesIn(words, { listed: true }).flatMap(({ phrase }) => phrase ?? [])
-const announced = oncePer((ground: TextGround) =>
-  announcements(ground).map((passage) => ({ passage, phrases: phrasesIn(passage) })),
+const announced = oncePer((context: TextContext) =>
+  announcements(context).map((passage) => ({ passage, phrases: phrasesIn(passage) })),
 )
 
 /** `right`: null where the words are right. */
@@ -38,11 +38,11 @@ function dateOf({ origin, again, shift, places }: Point, near: string) {
 }
 
 /** Announced days, compared with the meeting's, or with the days of the event. */
-export function comparedDates(ground: TextGround): TextSlip[] {
-  const { meeting, event } = ground
+export function comparedDates(context: TextContext): TextSlip[] {
+  const { meeting, event } = context
   const own = meeting?.from ? dayOf(fromMinutes(meeting.from), event.zone) : null
   const [year, month, date] = (own ?? event.startsOn).split("-").map(Number)
-  return announced(ground).flatMap(({ passage, phrases }) => {
+  return announced(context).flatMap(({ passage, phrases }) => {
     const [first] = phrases.flatMap(({ from }) => dateOf(from, own ?? event.startsOn) ?? [])
     if (!first) return []
     const { day, part, place } = first
@@ -52,14 +52,14 @@ export function comparedDates(ground: TextGround): TextSlip[] {
 }
 
 /** Weekdays, compared with the dates beside them. Where the date itself is wrong, that is the cause. */
-export function comparedWeekdays(ground: TextGround): TextSlip[] {
-  const wrongDates = new Set(comparedDates(ground).flatMap(({ at, wrong, right }) => (wrong === right ? [] : at)))
-  const passages = sentencesOf(ground.text).filter(({ words }) => /(?:周|星期|礼拜)[一二三四五六日天]/u.test(words))
+export function comparedWeekdays(context: TextContext): TextSlip[] {
+  const wrongDates = new Set(comparedDates(context).flatMap(({ at, wrong, right }) => (wrong === right ? [] : at)))
+  const passages = sentencesOf(context.text).filter(({ words }) => /(?:周|星期|礼拜)[一二三四五六日天]/u.test(words))
   return passages.flatMap((passage) =>
     phrasesIn(passage).flatMap(({ from, to }) => {
-      const start = dateOf(from, ground.event.startsOn)
+      const start = dateOf(from, context.event.startsOn)
       return [from, ...(to ? [to] : [])].flatMap((point) => {
-        const date = point === from ? start : dateOf(point, start?.day ?? ground.event.startsOn)
+        const date = point === from ? start : dateOf(point, start?.day ?? context.event.startsOn)
         const [words, place] =
           point.origin?.kind === "weekday" ? [point.origin, point.places.origin] : [point.again, point.places.again]
         // A date without its month is sure only at the end of a span.
@@ -88,12 +88,12 @@ function comparedTime(passage: Passage, { time, places }: Point, planned: number
 }
 
 /** Announced times, compared with the start of the meeting, and the end of a span with its end. */
-export function comparedTimes(ground: TextGround): TextSlip[] {
-  const { meeting, event } = ground
+export function comparedTimes(context: TextContext): TextSlip[] {
+  const { meeting, event } = context
   if (!meeting?.from) return []
   const start = minuteOfDay(fromMinutes(meeting.from), event.zone)
   const end = meeting.to ? minuteOfDay(fromMinutes(meeting.to), event.zone) : null
-  return announced(ground).flatMap(({ passage, phrases }) => {
+  return announced(context).flatMap(({ passage, phrases }) => {
     const first = phrases.find(({ from }) => from.time?.clock) ?? phrases.find(({ from }) => from.time)
     if (!first) return []
     const ends = first.to?.time?.clock && end !== null ? comparedTime(passage, first.to, end) : []

@@ -1,6 +1,6 @@
 import { mayReadOfficeDuty } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { leadGroundOf } from "@/lib/core/events/queries/deadlines"
+import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { provisionalYearsOf } from "@/lib/core/events/rules/lead-time"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
@@ -46,7 +46,7 @@ export const areaLeadsOf = async (eventId: string, tx: Tx = db()): Promise<AreaL
  * The tasks of an event with names, and what their forms offer. Those that are called off with their meeting are not among
  * `tasks`, but in `calledOff`. Callers check permissions.
  */
-export async function taskDesk(eventId: string) {
+export async function taskPageData(eventId: string) {
   const [records, rows, files] = await Promise.all([
     taskRecords(eventId),
     db().meeting.findMany({
@@ -86,10 +86,10 @@ export async function taskDesk(eventId: string) {
   }
 }
 
-/** `taskDesk` for a user. Null when they may not see the event's tasks. */
+/** `taskPageData` for a user. Null when they may not see the event's tasks. */
 export async function tasksFor(actor: Actor, eventId: string) {
   const access = await eventFor(actor, eventId)
-  return access && mayReadTasks(actor) ? { ...access, ...(await taskDesk(eventId)) } : null
+  return access && mayReadTasks(actor) ? { ...access, ...(await taskPageData(eventId)) } : null
 }
 
 /** The tasks of one staff member in one event, for the printed list. Null when not found. */
@@ -122,12 +122,12 @@ export async function placesWithTasks(actor: UserActor) {
 
 /** The tasks that somebody owns, helps with or stands by for. Callers check permissions. */
 export const ownTasks = async (eventId: string, participationId: string): Promise<TaskDto[]> =>
-  (await taskDesk(eventId)).tasks.filter((task) => worksOn(task, participationId))
+  (await taskPageData(eventId)).tasks.filter((task) => worksOn(task, participationId))
 
 /** `provisionalYearsOf` some tasks of an event. Callers check permissions. */
 export async function provisionalYearsIn(eventId: string, tasks: readonly TaskRecord[]): Promise<number[]> {
   const access = tasks.some(({ leadDays }) => leadDays !== null) ? await eventFor(THE_PROGRAM, eventId) : null
-  return access ? provisionalYearsOf(tasks, await leadGroundOf(access.event)) : []
+  return access ? provisionalYearsOf(tasks, await leadContextOf(access.event)) : []
 }
 
 /** The user's own tasks in all their events. */

@@ -41,12 +41,12 @@ function meetingsOfScope(scope: string, { meetings, only, kindNames = {} }: Grou
 }
 
 /** The deadline of an item for each meeting, read as the task line reads it. Undefined while there is no time to count from. */
-function deadlineOf({ due: words }: TemplateItem, anchors: readonly MeetingAnchor[], ground: Ground) {
+function deadlineOf({ due: words }: TemplateItem, anchors: readonly MeetingAnchor[], context: Ground) {
   const phrase = phraseOf(words, { anchors })
   const [named] = phrase ? meetingsNamedBy(phrase, anchors) : []
   return (meetingId: string | null): Deadline | undefined =>
     phrase
-      ? deadlinesOf({ phrase, words }, { meetingId, countedFrom: named ?? meetingId, now: ground.now }, ground).find(
+      ? deadlinesOf({ phrase, words }, { meetingId, countedFrom: named ?? meetingId, now: context.now }, context).find(
           ({ dueAt }) => dueAt,
         )
       : undefined
@@ -59,33 +59,33 @@ function deadlineOf({ due: words }: TemplateItem, anchors: readonly MeetingAncho
  */
 export function tasksOfTemplate(
   items: readonly TemplateItem[],
-  ground: Ground,
+  context: Ground,
 ): { tasks: TaskRecord[]; notes: Sentence[] } {
   const identity = (meetingId: string | null, { kind, title }: Pick<TaskRecord, "kind" | "title">) =>
     `${meetingId} ${kind === "OTHER" ? title : kind}`
-  const known = new Map(ground.existing.map((task) => [identity(task.meetingId, task), task]))
+  const known = new Map(context.existing.map((task) => [identity(task.meetingId, task), task]))
   const fresh = new Map<TaskRecord, TemplateItem>()
   const untimed = new Set<string>()
   const unused = new Set<string>()
   const years = new Set<number>()
-  const anchors = meetingAnchors(ground.meetings)
+  const anchors = meetingAnchors(context.meetings)
   for (const [position, item] of items.entries()) {
-    const found = item.scopes.map((scope) => meetingsOfScope(scope, ground))
+    const found = item.scopes.map((scope) => meetingsOfScope(scope, context))
     const lacking = item.scopes.filter(
       (scope, at) => found[at]?.length === 0 && !(isMeetingKind(scope) && found.flat().length > 0),
     )
-    if (lacking.length > 0 && !ground.only)
+    if (lacking.length > 0 && !context.only)
       unused.add(
         `${item.title}（${enumerated(lacking.map((scope) => (scope === "meeting" ? "会议" : usualWord(scope))))}）`,
       )
-    const deadlineFor = deadlineOf(item, anchors, ground)
+    const deadlineFor = deadlineOf(item, anchors, context)
     for (const meeting of found.flat()) {
       const meetingId = meeting?.id ?? null
       const deadline = deadlineFor(meetingId)
       if (!deadline) untimed.add((meeting ?? item).title)
       if (!deadline || known.has(identity(meetingId, item))) continue
       const task = {
-        ...blankTask(ground.makeId(), item.kind),
+        ...blankTask(context.makeId(), item.kind),
         ...pick(item, ["area", "title", "standard", "proof", "priority"]),
         ...pick(deadline, ["stage", "leadDays", "leadMinutes", "dueAt"]),
         meetingId,
@@ -107,7 +107,7 @@ export function tasksOfTemplate(
     untimed: [...untimed],
     unused: [...unused],
     provisional: [...years].sort().map(String),
-    passed: [...new Set(tasks.filter((task) => isOverdue(task, ground.now)).map(({ title }) => title))],
+    passed: [...new Set(tasks.filter((task) => isOverdue(task, context.now)).map(({ title }) => title))],
   }
   return {
     tasks,

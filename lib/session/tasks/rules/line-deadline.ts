@@ -1,4 +1,4 @@
-import type { LeadGround } from "@/lib/core/events/rules/lead-time"
+import type { LeadContext } from "@/lib/core/events/rules/lead-time"
 import { type MeetingAnchor, meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
 import { type FoundTime, timesIn } from "@/lib/kernel/when/find"
 import type { Phrase, Place } from "@/lib/kernel/when/phrase"
@@ -59,11 +59,11 @@ export function timesOfLine(
 export type LineDeadline = Deadline & { readonly meetingId: string | null; readonly time: LineTime }
 
 /** The deadlines that a time can mean. A task without a meeting gets the one that its time names. */
-export function deadlinesOfTime(time: LineTime, given: string | null, now: Date, ground: LeadGround): LineDeadline[] {
+export function deadlinesOfTime(time: LineTime, given: string | null, now: Date, context: LeadContext): LineDeadline[] {
   const named = time.meetingIds.length === 0 || (given && time.meetingIds.includes(given)) ? [given] : time.meetingIds
   return named.flatMap((countedFrom) => {
     const meetingId = given ?? countedFrom
-    return deadlinesOf(time, { meetingId, countedFrom, now }, ground).map((deadline) => ({
+    return deadlinesOf(time, { meetingId, countedFrom, now }, context).map((deadline) => ({
       ...deadline,
       meetingId,
       time,
@@ -76,9 +76,9 @@ export function typedDeadlines(
   { words, at }: TypedDue,
   meetingId: string | null,
   meetings: Parameters<typeof meetingAnchors>[0],
-  ground: LeadGround,
+  context: LeadContext,
 ): string[] {
   return timesOfLine(words, meetings, [])
-    .times.flatMap((time) => deadlinesOfTime(time, meetingId, new Date(at), ground))
+    .times.flatMap((time) => deadlinesOfTime(time, meetingId, new Date(at), context))
     .flatMap(({ dueAt }) => dueAt ?? [])
 }

@@ -1,4 +1,4 @@
-import type { LeadGround, LeadTime } from "@/lib/core/events/rules/lead-time"
+import type { LeadContext, LeadTime } from "@/lib/core/events/rules/lead-time"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import type { CountStep } from "@/lib/core/office/schema/period"
 import { pick } from "@/lib/kernel/pick"
@@ -8,7 +8,7 @@ import { deadlinesOfTime, timesOfLine } from "./line-deadline"
 
 type Ground = {
   readonly now: Date
-  readonly leadGround: LeadGround
+  readonly leadGround: LeadContext
   readonly staff: readonly { readonly id: string; readonly name: string }[]
   readonly meetings: readonly {
     readonly id: string
@@ -44,8 +44,8 @@ const NO_LEAD: LeadTime = { stage: "before", leadDays: null, leadMinutes: null }
 const plainSigns = (line: string): string =>
   line.replace(/[０-９＠＃！]|(?<=[\d０-９])：/g, (sign) => sign.normalize("NFKC"))
 
-function meetingsCalled(words: string, ground: Ground): string[] {
-  const meetings = ground.meetings.filter(({ cancelled }) => !cancelled)
+function meetingsCalled(words: string, context: Ground): string[] {
+  const meetings = context.meetings.filter(({ cancelled }) => !cancelled)
   const exact = meetings.filter(({ title }) => title === words)
   return (exact.length > 0 ? exact : meetings.filter(({ title }) => title.includes(words))).map(({ id }) => id)
 }
@@ -60,9 +60,9 @@ const staffWritten = (line: string, { staff }: Ground) =>
  * The staff named in a line. `alone`: the name stands by itself, or begins the line; otherwise it may be the object of the task
  * (提醒苏波).
  */
-function staffIn(line: string, ground: Ground) {
+function staffIn(line: string, context: Ground) {
   const words = line.split(/[\s、,，]+/).filter(Boolean)
-  const named = staffWritten(line, ground)
+  const named = staffWritten(line, context)
   const whole = named.filter(
     ({ name }) => words.includes(name) || !named.some((other) => other.name !== name && other.name.includes(name)),
   )
@@ -74,8 +74,8 @@ const JOINED_BY = /^\s*(?:会同|以及|[和与及跟同、])\s*/
 const TOGETHER = /^\s*(?:一起|一同|共同)/
 
 /** 苏波和陆翔: the names that are joined to the first doer's, and the line without them. A name that two of the staff share stays. */
-function takeHelpers(line: string, ground: Ground): { line: string; ids: string[] } {
-  const named = staffIn(line, ground).sort((a, b) => line.indexOf(a.name) - line.indexOf(b.name))
+function takeHelpers(line: string, context: Ground): { line: string; ids: string[] } {
+  const named = staffIn(line, context).sort((a, b) => line.indexOf(a.name) - line.indexOf(b.name))
   const first = named.find(({ alone }) => alone)
   if (!first) return { line, ids: [] }
   const end = line.indexOf(first.name) + first.name.length
@@ -98,7 +98,7 @@ const CUT = "\n"
  * Reads a task from one line: 明天下午3点前 苏波 摆好桌牌 @第一次全体会议 #桌牌 !. It never guesses between two readings: it asks, and
  * takes the answers in `chosen`.
  */
-export function readTaskLine(typed: string, ground: Ground, chosen: LineChoices = {}): ReadLine {
+export function readTaskLine(typed: string, context: Ground, chosen: LineChoices = {}): ReadLine {
   let line = plainSigns(typed)
   const questions: ReadLine["questions"][number][] = []
   const unknown: string[] = []
@@ -120,7 +120,7 @@ export function readTaskLine(typed: string, ground: Ground, chosen: LineChoices 
 
   const tagged = settle(
     "meeting",
-    take(/(?<![\w.])@([^\s@#!]+)/g).flatMap((words) => known(words, meetingsCalled(words, ground))),
+    take(/(?<![\w.])@([^\s@#!]+)/g).flatMap((words) => known(words, meetingsCalled(words, context))),
   )
   const [area] = take(/(?<!\d)#([^\s@#!]+)/g).flatMap((words) =>
     known(
@@ -129,13 +129,13 @@ export function readTaskLine(typed: string, ground: Ground, chosen: LineChoices 
     ),
   )
   const urgent = take(/(!+|(?<!\S)紧急(?!\S))/g).length > 0
-  const people = staffWritten(line, ground).map(({ name }) => name)
-  const { times, sure, unread } = timesOfLine(line, ground.meetings, people)
+  const people = staffWritten(line, context).map(({ name }) => name)
+  const { times, sure, unread } = timesOfLine(line, context.meetings, people)
   const [only] = sure && times.length === 1 && questions.length === 0 ? times : []
   const given = tagged ?? (only ? settle("meeting", only.meetingIds) : null)
   const readings = times.map((time) => ({
     time,
-    deadlines: deadlinesOfTime(time, given, ground.now, ground.leadGround),
+    deadlines: deadlinesOfTime(time, given, context.now, context.leadGround),
   }))
   const impossible = readings.filter(({ deadlines }) => deadlines.length === 0).map(({ time }) => time.words)
   const unreadTimes = chosen.keepUnread ? [] : [...unread, ...impossible]
@@ -147,9 +147,9 @@ export function readTaskLine(typed: string, ground: Ground, chosen: LineChoices 
   const cut = (due ?? (sure ? deadlines[0] : undefined))?.time.places ?? []
   for (const { at, end } of [...cut].sort((a, b) => b.at - a.at)) line = line.slice(0, at) + CUT + line.slice(end)
 
-  const joined = takeHelpers(line, ground)
+  const joined = takeHelpers(line, context)
   line = joined.line
-  const named = staffIn(line, ground)
+  const named = staffIn(line, context)
   const doers = named.filter(({ alone }) => alone)
   const ownerId = settle("owner", doers.length > 0 ? doers.map(({ id }) => id) : [...named.map(({ id }) => id), ""])
   const once = doers.filter(({ name }) => doers.filter((other) => other.name === name).length === 1)

@@ -1,5 +1,5 @@
 import {
-  type LeadGround,
+  type LeadContext,
   type LeadTime,
   leadDeadline,
   leadYears,
@@ -71,8 +71,8 @@ export function leadOfPhrase(phrase: Phrase): LeadTime | null | undefined {
 }
 
 /** From the start of a meeting to its end; for null, from the first meeting that takes place to the last. */
-function spanOf(meetingId: string | null, ground: LeadGround): { start: Date; end: Date } | null {
-  const times = meetingsMeant(meetingId, ground).flatMap(({ from, to }) =>
+function spanOf(meetingId: string | null, context: LeadContext): { start: Date; end: Date } | null {
+  const times = meetingsMeant(meetingId, context).flatMap(({ from, to }) =>
     from === null || to === null ? [] : [from, to],
   )
   return times.length === 0 ? null : { start: fromMinutes(Math.min(...times)), end: fromMinutes(Math.max(...times)) }
@@ -88,16 +88,16 @@ type Ask = { readonly meetingId: string | null; readonly countedFrom: string | n
 export function deadlinesOf(
   written: WrittenDeadline,
   { meetingId, countedFrom, now }: Ask,
-  ground: LeadGround,
+  context: LeadContext,
 ): Deadline[] {
-  const { event, ownDays } = ground
+  const { event, ownDays } = context
   const lead = leadOfPhrase(written.phrase)
   if (lead === null || written.phrase.bound === "earliest") return []
   const fixed = { stage: stageOf(written.phrase), leadDays: null, leadMinutes: null }
   if (lead) {
     const counted = { ...lead, meetingId: countedFrom }
-    const dueAt = leadDeadline(counted, ground)?.toISOString() ?? null
-    const provisionalYears = leadYears(counted, ground)
+    const dueAt = leadDeadline(counted, context)?.toISOString() ?? null
+    const provisionalYears = leadYears(counted, context)
     if (countedFrom === meetingId) return [{ ...lead, dueAt, provisionalYears }]
     return dueAt ? [{ ...fixed, dueAt, provisionalYears }] : []
   }
@@ -113,7 +113,7 @@ export function deadlinesOf(
     asked.add(day)
     return worksFor(event, ownDays)(day)
   }
-  const readings = readingsOf(written, { now, zone: event.zone, works, anchor: spanOf(countedFrom, ground) })
+  const readings = readingsOf(written, { now, zone: event.zone, works, anchor: spanOf(countedFrom, context) })
   const years = [...new Set([...asked].flatMap((day) => provisionalYears(day, day, ownDays)))].sort()
   return readings
     .flatMap(({ from, to }) => instantOfMoment(to ?? from, event.zone) ?? [])

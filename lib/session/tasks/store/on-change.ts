@@ -1,7 +1,7 @@
 import { z } from "zod"
 import type { OnChange, Responder, Told } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { leadGroundOf, openDeadlinesOf } from "@/lib/core/events/queries/deadlines"
+import { leadContextOf, openDeadlinesOf } from "@/lib/core/events/queries/deadlines"
 import { movedDeadlines } from "@/lib/core/events/rules/lead-time"
 import { listed } from "@/lib/kernel/listed"
 import { accept } from "@/lib/kernel/outcome"
@@ -18,12 +18,13 @@ const deadlines: Responder = {
   title: () => say((t) => t("title")),
   async answer({ event, moved, before }, tx) {
     if (moved.length === 0) return { lines: [] }
-    const ground = await leadGroundOf(event, tx)
-    const meetings = ground.meetings.map((meeting) => moved.find(({ id }) => id === meeting.id) ?? meeting)
+    const context = await leadContextOf(event, tx)
+    const meetings = context.meetings.map((meeting) => moved.find(({ id }) => id === meeting.id) ?? meeting)
     const meetingOf = new Map(meetings.map((meeting) => [meeting.id, meeting]))
-    const moving = movedDeadlines(await openDeadlinesOf(event.id, tx), ground.meetings, { ...ground, meetings }).filter(
-      ({ meetingId }) => !isCalledOff({ status: "OPEN" }, meetingOf.get(meetingId ?? "")),
-    )
+    const moving = movedDeadlines(await openDeadlinesOf(event.id, tx), context.meetings, {
+      ...context,
+      meetings,
+    }).filter(({ meetingId }) => !isCalledOff({ status: "OPEN" }, meetingOf.get(meetingId ?? "")))
     const owners = before.participants.filter(({ id }) => moving.some(({ ownerId }) => ownerId === id))
     const ids = owners.map(({ id }) => id)
     const names = owners.map(({ name }) => name)

@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import { leadGroundOf } from "@/lib/core/events/queries/deadlines"
+import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { provisionalYearsOf } from "@/lib/core/events/rules/lead-time"
 import type { UserActor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
@@ -13,12 +13,12 @@ import { taskTemplates } from "../queries/templates"
 import { assignmentBlocks, breakdownBlocks, notebookBlocks } from "../rules/papers"
 import { peopleOfTask } from "../rules/task"
 import { TEMPLATE_COLUMNS } from "../rules/template-table"
-import type { taskPaperAsk } from "../schema"
+import type { taskPaperInput } from "../schema"
 
 /** The papers of tasks, and a template as a workbook to edit. Refusals: no_such_event, nothing_to_print. */
 export async function printTasks(
   actor: UserActor,
-  { eventId, paper, of, format }: z.output<typeof taskPaperAsk>,
+  { eventId, paper, of, format }: z.output<typeof taskPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const found = await tasksFor(actor, eventId)
@@ -52,7 +52,7 @@ export async function printTasks(
         } as const)
       : { landscape: true, blocks: (paper === "breakdown" ? breakdownBlocks : assignmentBlocks)(tasks, words) }
   if (layout.blocks.length === 0) return refuse({ code: "nothing_to_print" })
-  const years = provisionalYearsOf(tasks, await leadGroundOf(event))
+  const years = provisionalYearsOf(tasks, await leadContextOf(event))
   const text = wordsFor(when.locale, "holidays")("provisional", { years: listed(years, when.locale) })
   const blocks = years.length > 0 ? [{ kind: "text", text } as const, ...layout.blocks] : layout.blocks
   const report = { ...layout, blocks, title: words.t(`paper.${paper}`), subtitle: event.title }

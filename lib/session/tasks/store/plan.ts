@@ -1,6 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
-import { leadGroundOf } from "@/lib/core/events/queries/deadlines"
+import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { hasLeadTime, leadDeadline, worksFor } from "@/lib/core/events/rules/lead-time"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -13,15 +13,15 @@ import { areaLeadsOf } from "../queries/tasks"
 import { missingKeyTasks } from "../rules/key-tasks"
 import { blankTask, changedTask, withAreaLead, workersOf, worksOn } from "../rules/task"
 import {
-  type AssignOwnerAsk,
-  type areaLeadsAsk,
-  type CreateTaskAsk,
-  editTasksAsk,
-  type handOverAsk,
-  type TaskAsk,
+  type AssignOwnerInput,
+  type areaLeadsInput,
+  type CreateTaskInput,
+  editTasksInput,
+  type handOverInput,
+  type TaskInput,
   type TaskRecord,
-  type TemplateAsk,
-  type UpdateTaskAsk,
+  type TemplateInput,
+  type UpdateTaskInput,
 } from "../schema"
 import { checkTaskPeople, type OpenTasks, planTasks } from "./write"
 
@@ -37,11 +37,11 @@ function tasksAmong({ tasks }: OpenTasks, ids: readonly string[]) {
 /** An unfinished task with the deadline that its lead time gives: none while its meeting has no time. */
 async function counted({ tx, event }: OpenTasks, task: TaskRecord): Promise<TaskRecord> {
   if (task.status === "DONE" || !hasLeadTime(task)) return task
-  return { ...task, dueAt: leadDeadline(task, await leadGroundOf(event, tx))?.toISOString() ?? null }
+  return { ...task, dueAt: leadDeadline(task, await leadContextOf(event, tx))?.toISOString() ?? null }
 }
 
 /** Creates a task. Refusals of all these: those of `openTasks`, and TaskRefusal. */
-export const createTask = (actor: Actor, { eventId, dueWords = "", ...fields }: CreateTaskAsk) =>
+export const createTask = (actor: Actor, { eventId, dueWords = "", ...fields }: CreateTaskInput) =>
   planTasks(actor, eventId, "task.create", async (open) => {
     const task = await counted(open, changedTask(blankTask(newId(), fields.kind), fields, open.now))
     const typed = { words: dueWords, at: open.now.toISOString() }
@@ -49,7 +49,7 @@ export const createTask = (actor: Actor, { eventId, dueWords = "", ...fields }: 
   })
 
 /** Changes a task. Refuses `changed_meanwhile` when somebody else has changed it since `revision`. */
-export const updateTask = (actor: Actor, { eventId, taskId, revision, ...fields }: UpdateTaskAsk) =>
+export const updateTask = (actor: Actor, { eventId, taskId, revision, ...fields }: UpdateTaskInput) =>
   planTasks(actor, eventId, "task.update", async (open) => {
     const [task] = tasksAmong(open, [taskId]) ?? []
     if (!task || !tasksAmong(open, fields.afterIds ?? [])) return NO_SUCH_TASK
@@ -59,14 +59,17 @@ export const updateTask = (actor: Actor, { eventId, taskId, revision, ...fields 
   })
 
 /** Assigns tasks to one owner, or removes the owner with null. */
-export const assignOwner = (actor: Actor, { eventId, taskIds, ownerId }: AssignOwnerAsk) =>
+export const assignOwner = (actor: Actor, { eventId, taskIds, ownerId }: AssignOwnerInput) =>
   planTasks(actor, eventId, "task.assign", async (open) => {
     const put = tasksAmong(open, taskIds)?.map((task) => changedTask(task, { ownerId }, open.now))
     return put ? accept({ put }) : NO_SUCH_TASK
   })
 
 /** Changes or deletes several tasks. */
-export const editTasks = (actor: Actor, { eventId, taskIds, remove, days, ...given }: z.output<typeof editTasksAsk>) =>
+export const editTasks = (
+  actor: Actor,
+  { eventId, taskIds, remove, days, ...given }: z.output<typeof editTasksInput>,
+) =>
   planTasks(actor, eventId, remove ? "task.delete" : "task.update", async (open) => {
     const tasks = tasksAmong(open, taskIds)
     if (!tasks) return NO_SUCH_TASK
@@ -81,14 +84,14 @@ export const editTasks = (actor: Actor, { eventId, taskIds, remove, days, ...giv
     return accept({ put: tasks.map((task) => changedTask(task, { ...change, dueAt: moved(task) }, open.now)) })
   })
 
-export const deleteTask = (actor: Actor, { eventId, taskId }: TaskAsk) =>
-  editTasks(actor, editTasksAsk.parse({ eventId, taskIds: [taskId], remove: true }))
+export const deleteTask = (actor: Actor, { eventId, taskId }: TaskInput) =>
+  editTasks(actor, editTasksInput.parse({ eventId, taskIds: [taskId], remove: true }))
 
 /**
  * 移交: takes somebody off all their unfinished tasks and areas. What they own goes to `toId`, or else to each task's backup. Refuses
  * tasks_without_backup with their titles, and nothing_to_hand_over.
  */
-export const handOverTasks = (actor: Actor, { eventId, fromId, toId, reason }: z.output<typeof handOverAsk>) =>
+export const handOverTasks = (actor: Actor, { eventId, fromId, toId, reason }: z.output<typeof handOverInput>) =>
   planTasks(actor, eventId, "task.hand_over", async ({ tx, tasks, now }) => {
     const theirs = tasks.filter((task) => task.status !== "DONE" && worksOn(task, fromId))
     if (theirs.length === 0 || toId === fromId) return refuse({ code: "nothing_to_hand_over" })
@@ -124,7 +127,7 @@ export const handOverTasks = (actor: Actor, { eventId, fromId, toId, reason }: z
   })
 
 /** 板块分工: names who answers for each area, and gives them the empty places of its unfinished tasks. */
-export const saveAreaLeads = (actor: Actor, { eventId, leads }: z.output<typeof areaLeadsAsk>) =>
+export const saveAreaLeads = (actor: Actor, { eventId, leads }: z.output<typeof areaLeadsInput>) =>
   planTasks(actor, eventId, "task.assign", async ({ tx, event, tasks, now }) => {
     const known = await checkTaskPeople(
       tx,
@@ -145,7 +148,7 @@ export const saveAreaLeads = (actor: Actor, { eventId, leads }: z.output<typeof 
   })
 
 /** Adds the missing key tasks of all plenaries. `titles`: their titles in the office's language. */
-export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateAsk & { titles: Record<string, string> }) =>
+export const applyKeyTasks = (actor: Actor, { eventId, titles }: TemplateInput & { titles: Record<string, string> }) =>
   planTasks(actor, eventId, "task.template", async ({ tx, event, tasks, now }) => {
     const meetings = (await meetingPlansOf(eventId, tx)).map((meeting) => ({ ...meeting, ...heldOf(meeting) }))
     const leads = await areaLeadsOf(eventId, tx)

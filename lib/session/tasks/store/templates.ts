@@ -16,11 +16,11 @@ import { taskTemplates } from "../queries/templates"
 import { tasksOfTemplate } from "../rules/apply-template"
 import { withAreaLead } from "../rules/task"
 import { templateItems, templateRows } from "../rules/template-table"
-import type { applyTemplateAsk, saveTemplateAsk } from "../schema"
+import type { applyTemplateInput, saveTemplateInput } from "../schema"
 import { planTasks } from "./write"
 
 /** Adds what a template has and the event lacks, for the people of each area. `notes`: what could not be done as written. Refuses no_such_template. */
-export const applyTemplate = (actor: Actor, { eventId, name, meetingId }: z.output<typeof applyTemplateAsk>) =>
+export const applyTemplate = (actor: Actor, { eventId, name, meetingId }: z.output<typeof applyTemplateInput>) =>
   planTasks<{ notes: Sentence[] }>(actor, eventId, "task.template", async ({ tx, event, tasks: existing, now }) => {
     const template = (await taskTemplates(tx)).get(name)
     if (!template) return refuse({ code: "no_such_template" })
@@ -43,7 +43,7 @@ export const applyTemplate = (actor: Actor, { eventId, name, meetingId }: z.outp
  */
 export async function saveTemplate(
   actor: Actor,
-  { eventId, name, file }: z.output<typeof saveTemplateAsk>,
+  { eventId, name, file }: z.output<typeof saveTemplateInput>,
 ): Promise<Outcome<{ tasks: number; notes: Sentence[]; fileNotes?: FileNote[] }>> {
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
   const tables =

@@ -9,7 +9,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
 import { checkEvidence, evidenceName } from "../rules/evidence"
 import { checkResult, pictureType, worksOn } from "../rules/task"
-import type { FinishTaskAsk, TaskAsk, TemplateAsk } from "../schema"
+import type { FinishTaskInput, TaskInput, TemplateInput } from "../schema"
 import { workerIn } from "./worker"
 
 type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
@@ -18,7 +18,7 @@ type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "accepte
 const step = (
   action: string,
   actor: Actor,
-  { eventId, taskId: id }: TaskAsk,
+  { eventId, taskId: id }: TaskInput,
   decide: (task: Prisma.TaskModel, tx: Tx) => Promise<Outcome<Next | null>>,
 ) =>
   inTransaction<Outcome<null>>(async (tx) => {
@@ -30,7 +30,7 @@ const step = (
       { ...task, helperIds: task.helpers.map((helper) => helper.participationId) },
       worker.value.id,
     )
-    if (!theirs && !worker.value.plans)
+    if (!theirs && !worker.value.mayPlan)
       return refuse({ code: actor.kind === "delegate" ? "no_such_task" : "not_allowed" })
     if (!task.ownerId) return refuse({ code: "task_without_owner", title: task.title })
     const next = await decide(task, tx)
@@ -51,13 +51,13 @@ const step = (
   })
 
 /** 接收: the owner confirms that they have received the task (即交即办). Refuses task_without_owner. */
-export const acceptTask = (actor: Actor, ask: TaskAsk, now: Date) =>
-  step("task.accept", actor, ask, async ({ status }) =>
+export const acceptTask = (actor: Actor, input: TaskInput, now: Date) =>
+  step("task.accept", actor, input, async ({ status }) =>
     accept(status === "OPEN" ? { status: "ACCEPTED", acceptedAt: now } : null),
   )
 
 /** Accepts all tasks of an event that the actor owns and still has to do. */
-export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateAsk, now: Date) =>
+export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateInput, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const worker = await workerIn(tx, actor, eventId)
     if (!worker.ok) return worker
@@ -83,7 +83,7 @@ export const acceptOwnTasks = (actor: Actor, { eventId }: TemplateAsk, now: Date
 async function keepFile(
   tx: Tx,
   actor: Actor,
-  { eventId, taskId }: TaskAsk,
+  { eventId, taskId }: TaskInput,
   name: string,
   bytes: Uint8Array<ArrayBuffer>,
 ): Promise<Outcome<null>> {
@@ -103,7 +103,7 @@ async function keepFile(
 /** 办结, with what the task asks for. Refuses task_file_too_big, link_files_full, changed_meanwhile, and as `checkResult`. */
 export async function finishTask(
   actor: Actor,
-  { result, file, ...ask }: FinishTaskAsk,
+  { result, file, ...ask }: FinishTaskInput,
   now: Date,
 ): Promise<Outcome<null>> {
   const bytes = file && new Uint8Array(await file.arrayBuffer())
@@ -142,11 +142,11 @@ export async function finishTasksIn(
 }
 
 /** Reopens a finished task. A lead time is counted anew. Its result stays in the audit log. */
-export const reopenTask = (actor: Actor, ask: TaskAsk) =>
-  step("task.reopen", actor, ask, async () => accept({ status: "OPEN", doneAt: null, doneBy: "", acceptedAt: null }))
+export const reopenTask = (actor: Actor, input: TaskInput) =>
+  step("task.reopen", actor, input, async () => accept({ status: "OPEN", doneAt: null, doneBy: "", acceptedAt: null }))
 
 /** The path of the user's own page of tasks in an event, which has their calendar. Refuses no_such_task when they have none there. */
-export async function ownTaskPage(actor: UserActor, { eventId }: TemplateAsk): Promise<Outcome<{ path: string }>> {
+export async function ownTaskPage(actor: UserActor, { eventId }: TemplateInput): Promise<Outcome<{ path: string }>> {
   const place = (await placesWithTasks(actor))?.find((candidate) => candidate.eventId === eventId)
   if (!place) return refuse({ code: "no_such_task" })
   const links = await linkTokensFor({ kind: "system", name: actor.name }, eventId, [place.id])

@@ -10,7 +10,7 @@ import type { Tx } from "@/lib/platform/db"
 import { mayPlanTasks } from "../policy"
 import { ownPlaceIn } from "../queries/staff"
 /** Who somebody is in an event: `id` is their own place on the list or "", `plans` whether they plan the work of others. */
-export type EventWorker = { readonly event: EventHead; readonly id: string; readonly plans: boolean }
+export type EventWorker = { readonly event: EventHead; readonly id: string; readonly mayPlan: boolean }
 
 /** Locks the event for work that people do themselves, with an account or a personal link. Refuses as `lockForDay`. */
 export async function workerIn(tx: Tx, actor: Actor, eventId: string): Promise<Outcome<EventWorker>> {
@@ -18,5 +18,5 @@ export async function workerIn(tx: Tx, actor: Actor, eventId: string): Promise<O
   const access = await lockForDay(tx, byLink ? THE_PROGRAM : actor, eventId, maySeeEvent, eventOrOfficeFor)
   if (!access.ok) return access
   const { event, membership } = access.value
-  return accept({ event, id: await ownPlaceIn(actor, eventId, tx), plans: mayPlanTasks(actor, membership) })
+  return accept({ event, id: await ownPlaceIn(actor, eventId, tx), mayPlan: mayPlanTasks(actor, membership) })
 }

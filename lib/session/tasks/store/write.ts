@@ -1,7 +1,7 @@
 import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
 import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
-import { keepStep } from "@/lib/core/undo-steps/store/keep"
+import { recordUndoStep } from "@/lib/core/undo-steps/store/record"
 import { removeRows } from "@/lib/core/undo-steps/store/remove-rows"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -132,7 +132,7 @@ export async function writeTasks(
   const before = ids.flatMap((id) => old.get(id) ?? [])
   const code = after.length === 0 ? "tasks_deleted" : before.length === 0 ? "tasks_added" : "tasks_changed"
   const words = { code, title: records[0]?.subject.title, count: ids.length } as const
-  await keepStep(tx, actor, {
+  await recordUndoStep(tx, actor, {
     eventId,
     area: "tasks",
     words,

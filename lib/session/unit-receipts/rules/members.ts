@@ -1,5 +1,5 @@
 import type { Participant } from "@/lib/core/people/schema"
-import { standingOf } from "@/lib/core/presence/rules/answer"
+import { receiptStateOf } from "@/lib/core/presence/rules/answer"
 import type { Said } from "@/lib/core/presence/rules/at-meeting"
 import { pick } from "@/lib/kernel/pick"
 import { type UnitMember, unitReply } from "../schema"
@@ -34,7 +34,7 @@ export function unitMembers(
         disputed,
         units: unitsOfPerson(person),
         presenceId: own?.id ?? "",
-        standing: own ? standingOf(own) : "unanswered",
+        standing: own ? receiptStateOf(own) : "unanswered",
       }
     })
 }

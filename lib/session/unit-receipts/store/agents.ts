@@ -18,7 +18,7 @@ import { accept, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import type { endorseAsk, unitAgentAsk } from "../schema"
+import type { endorseInput, unitAgentInput } from "../schema"
 
 /** Locks the event for the office, if `may` allows it, or for somebody with a personal link, whose right `work` has to check. */
 const officeOrLink = <T>(
@@ -32,7 +32,7 @@ const officeOrLink = <T>(
  * Names the liaison of a unit, or who decides on leave for its head, and tells them. A head may name the latter from their own
  * delegation. Refusals: not_allowed, no_such_person, no_such_group.
  */
-export const setUnitAgent = (actor: Actor, { participationId, ...place }: z.output<typeof unitAgentAsk>, now: Date) =>
+export const setUnitAgent = (actor: Actor, { participationId, ...place }: z.output<typeof unitAgentInput>, now: Date) =>
   officeOrLink(actor, place.eventId, place.role === "liaison" ? maySendNotices : mayRunEvent, async (tx, event) => {
     const { eventId, unit, role } = place
     const people = await participantsOf(eventId, tx)
@@ -67,7 +67,7 @@ export const setUnitAgent = (actor: Actor, { participationId, ...place }: z.outp
  */
 export const endorseLeave = (
   actor: Actor,
-  { eventId, presenceId, ...endorsement }: z.output<typeof endorseAsk>,
+  { eventId, presenceId, ...endorsement }: z.output<typeof endorseInput>,
   now: Date,
 ) =>
   officeOrLink<unknown>(actor, eventId, mayRunEvent, async (tx, event) => {

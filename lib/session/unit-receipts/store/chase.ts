@@ -26,7 +26,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { callerOf } from "../queries/calls"
 import { SILENT, unitAgentsOf, unitMembersOf } from "../queries/units"
-import type { callAsk } from "../schema"
+import type { callInput } from "../schema"
 
 const HOUR = 3_600_000
 
@@ -117,7 +117,7 @@ export async function chaseTheSilent(now: Date): Promise<void> {
 /** Begins a call, which shows the number and is recorded as a look at it, or records what came of it, with the answer it brought. Refusals: no_such_notice, being_called, and as `decideAnswer`. */
 export const recordCall = (
   actor: Actor,
-  { eventId, recipientId, result, note, minutes }: z.output<typeof callAsk>,
+  { eventId, recipientId, result, note, minutes }: z.output<typeof callInput>,
   now: Date,
 ) =>
   inEventAs(actor, eventId, maySendNotices, async (tx): Promise<Outcome<null>> => {

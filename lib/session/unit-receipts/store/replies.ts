@@ -27,7 +27,13 @@ import { openNoticesOf } from "../queries/open-notices"
 import { answerableBy, unitMembersOf } from "../queries/units"
 import { memberSeen, needsOfReply } from "../rules/replies"
 import { replyTable } from "../rules/sheet"
-import { type noticeReplyAsk, type repliesAsk, type settleReplyAsk, type unitPaperAsk, unitReply } from "../schema"
+import {
+  type noticeReplyInput,
+  type repliesInput,
+  type settleReplyInput,
+  type unitPaperInput,
+  unitReply,
+} from "../schema"
 
 const aboutEvent = { ...WHOLE_EVENT, noticeId: null }
 
@@ -49,7 +55,7 @@ async function sayForMember(
  * Takes a unit's receipt, all lines or none. It becomes the answer of those who have given none themselves; an answer of their own
  * is never overwritten. Refusals: not_allowed, no_such_person, and those of `decideAnswer` and `lockForDay`.
  */
-export const takeReplies = (actor: Actor, { eventId, lines }: z.output<typeof repliesAsk>, now: Date) =>
+export const takeReplies = (actor: Actor, { eventId, lines }: z.output<typeof repliesInput>, now: Date) =>
   inTransaction<Outcome<number>>(async (tx) => {
     const worker = await workerIn(tx, actor, eventId)
     if (!worker.ok) return worker
@@ -94,7 +100,7 @@ export const takeReplies = (actor: Actor, { eventId, lines }: z.output<typeof re
  */
 export const settleReply = (
   actor: Actor,
-  { eventId, participationId, how, seen }: z.output<typeof settleReplyAsk>,
+  { eventId, participationId, how, seen }: z.output<typeof settleReplyInput>,
   now: Date,
 ) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx): Promise<Outcome<null>> => {
@@ -131,7 +137,7 @@ export const settleReply = (
 /** The receipt of a unit ("" for all), to fill in. Refuses nothing_to_print. */
 export async function printReceipt(
   actor: Actor,
-  { eventId, unit, format }: z.output<typeof unitPaperAsk>,
+  { eventId, unit, format }: z.output<typeof unitPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const found = await answerableBy(actor, eventId)
@@ -157,7 +163,7 @@ export async function printReceipt(
  */
 export const replyToNotice = (
   actor: Actor,
-  { eventId, noticeId, participationId, ...fields }: z.output<typeof noticeReplyAsk>,
+  { eventId, noticeId, participationId, ...fields }: z.output<typeof noticeReplyInput>,
   now: Date,
 ) =>
   inTransaction<Outcome<number>>(async (tx) => {

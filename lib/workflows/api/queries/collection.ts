@@ -123,20 +123,20 @@ async function allEntries(of: Collection, caller: Caller, { after, take, only, f
 export async function readList(
   of: Collection,
   caller: Caller,
-  ask: Listing,
+  input: Listing,
   filter: unknown,
 ): Promise<Outcome<unknown>> {
   if (of.may?.(caller.actor) === false) return refuse({ code: "not_allowed" })
-  const cursor = readCursor(ask.cursor)
+  const cursor = readCursor(input.cursor)
   if (!cursor.ok) return cursor
   const asOf = cursor.value?.asOf ?? caller.asOf.getTime()
-  const only = ask.externalId ? [...(await rowIdsOf(caller.actor, of.table, [ask.externalId])).values()] : null
-  const wanted = { after: cursor.value?.after ?? "", take: ask.limit + 1, only, filter }
-  const entries = await (ask.changedSince
-    ? changedEntries(of, caller, ask.changedSince, wanted)
+  const only = input.externalId ? [...(await rowIdsOf(caller.actor, of.table, [input.externalId])).values()] : null
+  const wanted = { after: cursor.value?.after ?? "", take: input.limit + 1, only, filter }
+  const entries = await (input.changedSince
+    ? changedEntries(of, caller, input.changedSince, wanted)
     : allEntries(of, caller, wanted))
-  const page = entries.slice(0, ask.limit)
-  const last = entries.length > ask.limit ? page.at(-1) : undefined
+  const page = entries.slice(0, input.limit)
+  const last = entries.length > input.limit ? page.at(-1) : undefined
   return accept({
     data: await withExternalIds(
       of,

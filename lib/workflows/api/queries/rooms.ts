@@ -14,7 +14,14 @@ import { roomFacts } from "@/lib/schedule/bookings/queries/room-facts"
 import { standingHolds } from "@/lib/schedule/bookings/queries/standing"
 import { freeTimesOf } from "../rules/times"
 import { during } from "../schema/common"
-import { bookingFilter, bookingRow, type freeTimesAsk, MOST_FREE_DAYS, roomRow, USUAL_FREE_DAYS } from "../schema/rooms"
+import {
+  bookingFilter,
+  bookingRow,
+  type freeTimesInput,
+  MOST_FREE_DAYS,
+  roomRow,
+  USUAL_FREE_DAYS,
+} from "../schema/rooms"
 import { among, collection, inOrderOf } from "./collection"
 
 const timesOf = ({ from, to }: Interval) => ({
@@ -46,14 +53,14 @@ export const rooms = collection({
 /** When the actor can book which room, earliest first. Refusals: no_such_room, and bad_input for a period that is none or too long. */
 export async function freeTimesFor(
   actor: Actor,
-  ask: z.output<typeof freeTimesAsk>,
+  input: z.output<typeof freeTimesInput>,
   now: Date,
 ): Promise<Outcome<unknown>> {
-  const start = Math.ceil(Number(ask.from ?? now) / 60_000)
-  const end = ask.to ? toMinutes(ask.to) : start + USUAL_FREE_DAYS * DAY
+  const start = Math.ceil(Number(input.from ?? now) / 60_000)
+  const end = input.to ? toMinutes(input.to) : start + USUAL_FREE_DAYS * DAY
   if (end < start || end - start > MOST_FREE_DAYS * DAY) return refuse({ code: "bad_input", fields: ["to"] })
-  const roomIds = (await roomsFor(actor)).map(({ id }) => id).filter((id) => id === (ask.roomId ?? id))
-  if (ask.roomId && roomIds.length === 0) return refuse({ code: "no_such_room" })
+  const roomIds = (await roomsFor(actor)).map(({ id }) => id).filter((id) => id === (input.roomId ?? id))
+  if (input.roomId && roomIds.length === 0) return refuse({ code: "no_such_room" })
   const whole = { from: Math.max(start, toMinutes(now) + 1), to: end }
   // A day on either side is more than any set-up or clear-away.
   const holds = groupedBy(await standingHolds({ roomIds, from: start - DAY, to: end + DAY }), ({ roomId }) => roomId)
@@ -63,7 +70,7 @@ export async function freeTimesFor(
     .flatMap((room) =>
       freeTimesOf(room, holds.get(room.id) ?? [], whole, office).map((time) => ({ ...time, roomId: room.id })),
     )
-    .filter(({ from, to }) => to - from >= ask.minutes)
+    .filter(({ from, to }) => to - from >= input.minutes)
     .sort((a, b) => a.from - b.from || roomIds.indexOf(a.roomId) - roomIds.indexOf(b.roomId))
   return accept({ data: free.map((time) => ({ roomId: time.roomId, ...timesOf(time) })) })
 }

@@ -66,4 +66,4 @@ export const newCheckIn = z.strictObject({
   at: instantInput.optional().describe("Now, if it is left out or lies ahead."),
   reason,
 })
-export const voidCheckInAsk = z.strictObject({ reason })
+export const voidCheckInInput = z.strictObject({ reason })

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import { COLOURS } from "@/lib/follow-up/follow-up/rules/lamp"
-import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/asks"
+import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
 import { ITEM_STATES, MOVE_KINDS, SOURCE_KINDS, STEP_KINDS } from "@/lib/follow-up/follow-up/schema/item"
 import { isoDate, text, withExternalId, withRevision } from "./common"
 

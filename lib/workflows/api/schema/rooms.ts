@@ -23,7 +23,7 @@ export const roomRow = z.object({
   needsApproval: z.boolean(),
 })
 
-export const freeTimesAsk = z.strictObject({
+export const freeTimesInput = z.strictObject({
   roomId: idInput.optional().describe("Only this room."),
   from: instantInput.optional().describe("Now, if it is left out or has passed."),
   to: instantInput

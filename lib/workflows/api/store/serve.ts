@@ -32,7 +32,7 @@ function inTurnOf<T>(userId: string, work: () => Promise<T>): Promise<T> {
 }
 
 /** The refusal of a request at the door of the route. */
-export const refuseAtDoor = (request: Request, status: number, refusal: Refusal): Response =>
+export const refuseOverLimits = (request: Request, status: number, refusal: Refusal): Response =>
   responseOf(problemOf(request, refusal, { status }))
 
 /** The parameters of an address. A plus sign that was not escaped arrives as a space, and is put back in the offset of an instant. */

@@ -1,10 +1,10 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 
 /** Once a meeting is over: whether the papers of its event have been gathered. */
-export async function meetingLines({ actor, event, membership, phase, locale }: MeetingAsk): Promise<MeetingLine[]> {
+export async function meetingLines({ actor, event, membership, phase, locale }: MeetingInput): Promise<MeetingLine[]> {
   if (phase !== "closed") return []
   const t = wordsFor(locale, "archive")
   const count = await db().archiveItem.count({ where: { eventId: event.id } })

@@ -10,11 +10,11 @@ import { asPdfA } from "@/lib/platform/pdf/archival"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
 import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
-import { archiveAccess } from "../queries/desk"
+import { archiveAccess } from "../queries/page-data"
 import { archiveRulesOf, itemsOfArchive } from "../queries/stored"
 import { cataloguePaper } from "../rules/catalogue"
 import { archiveNumber } from "../rules/numbers"
-import type { archiveFileAsk, CatalogueItem } from "../schema"
+import type { archiveFileInput, CatalogueItem } from "../schema"
 
 type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 
@@ -30,7 +30,7 @@ async function recordTaken(actor: UserActor, { id: eventId }: EventHead, title: 
  */
 export async function archiveFile(
   actor: UserActor,
-  { eventId, what, format }: z.output<typeof archiveFileAsk>,
+  { eventId, what, format }: z.output<typeof archiveFileInput>,
   when: PrintMoment,
   eventFile: () => Printed,
 ): Printed {

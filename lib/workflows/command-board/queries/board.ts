@@ -52,7 +52,7 @@ async function readBoard(event: EventHead, now: Date): Promise<CommandNews> {
         late: late !== undefined,
       }
     }),
-    incidents: snapshot.trouble.incidents.flatMap((incident) => {
+    incidents: snapshot.contingencies.incidents.flatMap((incident) => {
       const { began, ended, handled, reported, reportBy } = incidentCourse(incident, minute)
       return ended
         ? []

@@ -26,5 +26,5 @@ export const nextTime = z.object({
   title: z.string().trim().max(120).default(""),
 })
 export type NextTime = z.output<typeof nextTime>
-export const importEventAsk = nextTime.extend({ file: z.file() })
-export const exportEventAsk = z.object({ eventId: z.string(), personal: z.enum(["yes", "no"]).default("yes") })
+export const importEventInput = nextTime.extend({ file: z.file() })
+export const exportEventInput = z.object({ eventId: z.string(), personal: z.enum(["yes", "no"]).default("yes") })

@@ -18,7 +18,7 @@ import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { withoutPersonalData } from "../rules/anonymous"
 import { COMMAND_LIMITS } from "../rules/bulk"
 import { signedInFile } from "../rules/signed"
-import { type EventFile, type exportEventAsk, FILE_VERSION, LARGEST_FILE_MB, PACKED_NAME } from "../schema/file"
+import { type EventFile, type exportEventInput, FILE_VERSION, LARGEST_FILE_MB, PACKED_NAME } from "../schema/file"
 import type { FileTables } from "../schema/tables"
 
 /** The waivers and gate closings as a file names them. The members that they cover are stored, but are no columns of the file. */
@@ -76,7 +76,7 @@ export async function exportEvent(
 /** The packed file for a browser. Refuses no_such_event, and too_large_to_read_back. */
 export async function downloadEvent(
   actor: UserActor,
-  { eventId, personal }: z.output<typeof exportEventAsk>,
+  { eventId, personal }: z.output<typeof exportEventInput>,
   { now }: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const made = await exportEvent(actor, eventId, { personalData: personal === "yes", packed: true }, now)

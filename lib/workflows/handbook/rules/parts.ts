@@ -170,7 +170,7 @@ export function planParts(paper: Paper, t: Say<"handbook">, readers: Category, n
   const place = ({ category, groupId, groupPosition }: Participant): number =>
     CATEGORIES.indexOf(category) * 1e6 + (groupId ? groupPosition : 1e5)
   const people = byGroup.sort((a, b) => place(a) - place(b))
-  const ground = { paper, t, meetings: meetingsFor(paper, readers), people }
+  const context = { paper, t, meetings: meetingsFor(paper, readers), people }
   const paragraphs = [...new Set(notes.split("\n").flatMap((line) => line.trim() || []))]
   const parts = {
     notes: [
@@ -183,21 +183,21 @@ export function planParts(paper: Paper, t: Say<"handbook">, readers: Category, n
         },
       ],
     ],
-    agenda: [20, agenda(ground)],
-    schedule: [30, schedule(ground)],
+    agenda: [20, agenda(context)],
+    schedule: [30, schedule(context)],
     lists: [
       40,
       lists(
-        ground,
+        context,
         people.filter(({ category }) => getsLists(category) && category !== "STAFF"),
       ),
     ],
-    seats: [50, seats(ground)],
-    discussionRooms: [60, discussionRooms(ground)],
+    seats: [50, seats(context)],
+    discussionRooms: [60, discussionRooms(context)],
     staff: [
       100,
       lists(
-        ground,
+        context,
         people.filter(({ category }) => category === "STAFF"),
       ),
     ],

@@ -13,7 +13,7 @@ import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/r
 import { type Edition, editionFor, printsOf } from "../queries/edition"
 import { imposed, withFrontPages } from "../rules/booklet"
 import { AREA } from "../rules/layout"
-import { type HandbookPaperAsk, KEPT_PRINTS } from "../schema"
+import { type HandbookPaperInput, KEPT_PRINTS } from "../schema"
 
 type Printed = Promise<Outcome<PrintedFile, PrintRefusal>>
 
@@ -29,7 +29,7 @@ function peopleIn({ paper }: Edition, rows: readonly { readonly key: string }[])
 async function printErratum(
   actor: UserActor,
   edition: Edition,
-  { readers, since }: HandbookPaperAsk,
+  { readers, since }: HandbookPaperInput,
   when: PrintMoment,
 ): Printed {
   const { event, paper } = edition
@@ -104,17 +104,17 @@ async function recordPrint(actor: UserActor, edition: Edition, readers: Category
 }
 
 /** 会议手册 as a PDF, or its erratum slip. Refusals: no_such_event, nothing_to_print, no_such_version, nothing_changed. */
-export async function printHandbook(actor: UserActor, ask: HandbookPaperAsk, when: PrintMoment): Printed {
-  const edition = await editionFor(actor, ask.eventId, ask.readers, when)
+export async function printHandbook(actor: UserActor, input: HandbookPaperInput, when: PrintMoment): Printed {
+  const edition = await editionFor(actor, input.eventId, input.readers, when)
   if (!edition) return refuse({ code: "no_such_event" })
-  if (ask.form === "erratum") return printErratum(actor, edition, ask, when)
+  if (input.form === "erratum") return printErratum(actor, edition, input, when)
   const { event, paper, laidOut } = edition
   if (laidOut.pages.length === 0) return refuse({ code: "nothing_to_print" })
   const t = wordsFor(when.locale, "handbook")
   const days = [...new Set([event.startsOn, event.endsOn])].map((day) =>
     fullDayLabel(instantOf(day, "12:00", event.zone) ?? new Date(day), event.zone, when.locale),
   )
-  const readers = t("edition", { readers: categoryWords(paper, ask.readers) })
+  const readers = t("edition", { readers: categoryWords(paper, input.readers) })
   const cover = {
     event: event.title,
     title: t("title"),
@@ -123,15 +123,15 @@ export async function printHandbook(actor: UserActor, ask: HandbookPaperAsk, whe
     contents: t("contents"),
   }
   const pages = withFrontPages(cover, laidOut)
-  const sides = ask.form === "booklet" ? imposed(pages) : pages.map((page) => [page])
+  const sides = input.form === "booklet" ? imposed(pages) : pages.map((page) => [page])
   const title = t("fileName", { event: event.shortTitle, edition: readers })
-  const data = { head: headOf(paper, title, ""), pitch: AREA.pitch, abreast: ask.form === "booklet" ? 2 : 1 }
+  const data = { head: headOf(paper, title, ""), pitch: AREA.pitch, abreast: input.form === "booklet" ? 2 : 1 }
   const step = PIECE / data.abreast
   const pieces = Array.from({ length: Math.ceil(sides.length / step) }, (_, at) => ({
     ...data,
     sides: sides.slice(at * step, (at + 1) * step),
   }))
   const bytes = await aside("renderInPieces", "handbook", pieces)
-  await recordPrint(actor, edition, ask.readers, title)
+  await recordPrint(actor, edition, input.readers, title)
   return accept({ bytes, fileName: `${title}.pdf`, contentType: CONTENT_TYPES.pdf })
 }

@@ -1,4 +1,4 @@
-import type { WaitingAsk, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { currentEvents } from "@/lib/core/events/queries/current"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
@@ -29,11 +29,11 @@ async function load(actor: UserActor, now: Date, locale: Locale): Promise<Listed
     db().user.findUnique({ where: { id: actor.id }, select: { personId: true } }),
   ])
   const personId = user?.personId ?? null
-  const ask: WaitingAsk = { actor, now, locale, zone, personId, events: new Map(events.map((e) => [e.id, e])) }
+  const input: WaitingInput = { actor, now, locale, zone, personId, events: new Map(events.map((e) => [e.id, e])) }
   // Retention erases from all nouns, so it is not in their list.
-  const lists = await Promise.all([...Object.values(WAITING), erasure].map((waiting) => waiting(ask)))
+  const lists = await Promise.all([...Object.values(WAITING), erasure].map((waiting) => waiting(input)))
   return lists
     .flat()
-    .map((item) => ({ ...item, event: (item.eventId && ask.events.get(item.eventId)?.shortTitle) || "" }))
+    .map((item) => ({ ...item, event: (item.eventId && input.events.get(item.eventId)?.shortTitle) || "" }))
     .sort((a, b) => deadlineOf(a) - deadlineOf(b))
 }

@@ -1,7 +1,7 @@
 import type { Answer, Change, Responder } from "@/lib/core/contracts/change"
 import type { Tx } from "@/lib/platform/db"
 import { ON_CHANGE } from "@/lib/workflows/nouns/answers/on-change"
-import type { ChangeAsk } from "../schema"
+import type { ChangeInput } from "../schema"
 import type { AnswerPart } from "../schema/lines"
 
 export type GivenAnswer = AnswerPart & Answer
@@ -16,7 +16,7 @@ export const RESPONDERS: ReadonlyMap<string, Responder & { readonly noun: string
 /** The answers of those who have something to say of a change: either those that come before the seats, or the others. */
 export async function askNouns(
   change: Omit<Change, "chosen">,
-  { beforeSeats, chosen }: { beforeSeats: boolean; chosen: ChangeAsk["answers"] },
+  { beforeSeats, chosen }: { beforeSeats: boolean; chosen: ChangeInput["answers"] },
   tx: Tx,
 ): Promise<GivenAnswer[]> {
   const given: GivenAnswer[] = []

@@ -18,7 +18,7 @@ import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { withFollowers } from "../rules/followers"
 import type { Before } from "../rules/suppose"
 import { touchedOf } from "../rules/touched"
-import type { ChangeAsk, WhatHappened } from "../schema"
+import type { ChangeInput, WhatHappened } from "../schema"
 import type { MeetingTouched, PlaceLine, PlacesLines } from "../schema/lines"
 import { hallLines } from "./hall-lines"
 
@@ -50,11 +50,11 @@ const LISTED = 5
  * Where meetings go when one gets another time or a room is lost, with their seats, and conflicts
  * that would be new. Null when there is no such meeting, room or day.
  */
-export async function newPlaces(before: Before, ask: ChangeAsk, now: Date, tx: Tx): Promise<Found | null> {
+export async function newPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Found | null> {
   const { event, meetings: plans } = before
   const plan = await conflictPlanOf(event, tx)
-  const subject = subjectOf(ask.happened, plan)
-  const moved = subject && (await movedBy(before, ask, now))
+  const subject = subjectOf(input.happened, plan)
+  const moved = subject && (await movedBy(before, input, now))
   if (!subject || !moved) return null
   const roomOf = new Map(plan.rooms.map((room) => [room.id, roomTitle(room)]))
   const placeOf = ({ from, to, roomId }: MeetingPlan) => ({ from, to, roomId, room: roomOf.get(roomId ?? "") ?? "" })
@@ -89,9 +89,9 @@ function subjectOf(happened: WhatHappened, { meetings, rooms }: ConflictPlan): F
   return room ? { id: room.id, name: roomTitle(room) } : null
 }
 
-async function movedBy(before: Before, ask: ChangeAsk, now: Date): Promise<Moved | null> {
+async function movedBy(before: Before, input: ChangeInput, now: Date): Promise<Moved | null> {
   const { event, meetings: plans } = before
-  const { happened, places, prefer } = ask
+  const { happened, places, prefer } = input
   if (happened.what === "time") {
     const meeting = plans.find(({ id }) => id === happened.meetingId)
     const start = instantOf(happened.day, happened.from, event.zone)
@@ -99,7 +99,7 @@ async function movedBy(before: Before, ask: ChangeAsk, now: Date): Promise<Moved
     const from = toMinutes(start)
     const roomId = happened.roomId || meeting.roomId
     const move = { meetingId: meeting.id, from, to: from + meeting.to - meeting.from, roomId, family: true }
-    const wanted = (id: string): boolean => ask.answers[`${FOLLOWERS.noun}:${id}`] !== ""
+    const wanted = (id: string): boolean => input.answers[`${FOLLOWERS.noun}:${id}`] !== ""
     const { moved, offered } = withFollowers(before, move, wanted)
     const offers = offered.map(({ id, title }) => ({
       key: id,

@@ -11,7 +11,7 @@ import type { ProgressLine } from "../schema/progress"
 import type { Answered, ChangeRecord } from "../schema/record"
 import { RESPONDERS } from "./answers"
 import { checkersOf } from "./checkers"
-import type { ChangeHead } from "./desk"
+import type { ChangeHead } from "./page-data"
 import { stateOf } from "./work-out"
 
 /**

@@ -13,7 +13,7 @@ import type { SeatingSituation } from "@/lib/seating/rules/situation"
 import { CHANGE_METHODS, type ChangeMethod, type SeatChange } from "@/lib/seating/schema/change"
 import { cardLines, nameIn, rowStrip } from "../rules/seat-lines"
 import { touchedOf } from "../rules/touched"
-import type { ChangeAsk } from "../schema"
+import type { ChangeInput } from "../schema"
 import type { SeatsLine } from "../schema/lines"
 
 /** The meetings concerned, with people and presence as they would be. */
@@ -22,7 +22,7 @@ type Ground = {
   readonly participants: readonly Participant[]
   readonly presence: Presence
 }
-type Seats = ChangeAsk["seats"]
+type Seats = ChangeInput["seats"]
 
 /** How the seats of each meeting change. `chosen`: the solution by meeting id; `compared`: where all are worked out. */
 export async function seatsLines(
@@ -97,12 +97,12 @@ function solutions(
 /** The cards of somebody who keeps their seats but is called otherwise. */
 export async function reprintLines(
   event: EventHead,
-  ground: Ground,
+  context: Ground,
   participationId: string,
   tx: Tx,
 ): Promise<SeatsLine[]> {
-  const nameOf = nameIn(ground.participants)
-  const situations = await situationsIn({ eventId: event.id, ...ground }, null, tx)
+  const nameOf = nameIn(context.participants)
+  const situations = await situationsIn({ eventId: event.id, ...context }, null, tx)
   return situations.flatMap(({ meeting, hall, plan }) => {
     const seat = plan?.seats.find((candidate) => candidate.participationId === participationId)
     if (!hall || !plan || !seat) return []

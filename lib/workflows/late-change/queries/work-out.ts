@@ -10,7 +10,7 @@ import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
 import type { SeatChange } from "@/lib/seating/schema/change"
 import { type Before, NEWCOMER, NO_SEATS, suppose, type ToPerson } from "../rules/suppose"
 import { absenceOf, cardsToMove, meetingsOf, newChairs, stillToCome, touchedOf, withMeetings } from "../rules/touched"
-import type { ChangeAsk, WhatHappened } from "../schema"
+import type { ChangeInput, WhatHappened } from "../schema"
 import type { AnswerPart, ChangeLines, PlacesLines } from "../schema/lines"
 import { askNouns, type GivenAnswer } from "./answers"
 import { brokenSeat } from "./broken-seat"
@@ -63,33 +63,33 @@ export async function stateOf(
  */
 export async function workOut(
   event: EventHead,
-  ask: ChangeAsk,
+  input: ChangeInput,
   now: Date,
   compared: string | null = null,
   tx: Tx = db(),
   known?: KnownPlan,
 ): Promise<WorkedOut | null> {
   const { read, state: before } = await stateOf(event, tx, known)
-  const found = await happeningOf({ ...before, event }, ask, now, tx)
+  const found = await happeningOf({ ...before, event }, input, now, tx)
   if (!found) return null
   const { seats: seatChange, places, offers, ...happening } = found
-  const { what } = ask.happened
+  const { what } = input.happened
   const usual = { after: before, moved: [], absence: null, renaming: null, lostRoom: null, cards: [] }
   const asked = { what, event, now, before, ...usual, ...happening }
-  const beforeSeats = await askNouns(asked, { beforeSeats: true, chosen: ask.answers }, tx)
+  const beforeSeats = await askNouns(asked, { beforeSeats: true, chosen: input.answers }, tx)
   const recast = beforeSeats.flatMap((answer) => answer.recast ?? [])
   const after = { ...asked.after, meetings: withMeetings(asked.after.meetings, recast) }
   const touched = new Set([...found.meetings, ...recast].map(({ id }) => id))
-  const ground = { ...after, meetings: after.meetings.filter(({ id }) => touched.has(id)) }
+  const context = { ...after, meetings: after.meetings.filter(({ id }) => touched.has(id)) }
   const change = { ...(seatChange ?? NO_SEATS), chairs: newChairs(recast, before) }
   const { seats, solved } = seatChange
-    ? await seatsLines(event, ground, change, { chosen: ask.seats, compared }, tx)
-    : { seats: what === "details" ? await reprintLines(event, ground, found.subject.id, tx) : [], solved: undefined }
-  const seated = { ...asked, after, meetings: ground.meetings, cards: cardsToMove(seats) }
-  const afterSeats = await askNouns(seated, { beforeSeats: false, chosen: ask.answers }, tx)
+    ? await seatsLines(event, context, change, { chosen: input.seats, compared }, tx)
+    : { seats: what === "details" ? await reprintLines(event, context, found.subject.id, tx) : [], solved: undefined }
+  const seated = { ...asked, after, meetings: context.meetings, cards: cardsToMove(seats) }
+  const afterSeats = await askNouns(seated, { beforeSeats: false, chosen: input.answers }, tx)
   const lines: ChangeLines = {
     ...(places ?? { places: [], halls: [], conflicts: [], nowhere: [] }),
-    meetings: ground.meetings.map(touchedOf),
+    meetings: context.meetings.map(touchedOf),
     seats,
     answers: [...(offers ? [offers] : []), ...beforeSeats, ...afterSeats].map(({ by, title, lines }) => ({
       by,
@@ -113,9 +113,14 @@ export async function workOut(
   }
 }
 
-function happeningOf(before: Before, ask: ChangeAsk, now: Date, tx: Tx): Promise<Happening | null> | Happening | null {
-  const { happened } = ask
-  if (happened.what === "time" || happened.what === "hall") return ofPlaces(before, ask, now, tx)
+function happeningOf(
+  before: Before,
+  input: ChangeInput,
+  now: Date,
+  tx: Tx,
+): Promise<Happening | null> | Happening | null {
+  const { happened } = input
+  if (happened.what === "time" || happened.what === "hall") return ofPlaces(before, input, now, tx)
   return happened.what === "seat" ? ofSeat(before, happened, now, tx) : ofPerson(before, happened, now)
 }
 
@@ -152,11 +157,11 @@ async function ofSeat(
   }
 }
 
-async function ofPlaces(before: Before, ask: ChangeAsk, now: Date, tx: Tx): Promise<Happening | null> {
-  const found = await newPlaces(before, ask, now, tx)
+async function ofPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Happening | null> {
+  const found = await newPlaces(before, input, now, tx)
   if (!found) return null
   const { subject, meetings, lines, offers } = found
-  const slot = ask.happened.what === "hall" ? lostTime(before, ask.happened, now) : null
+  const slot = input.happened.what === "hall" ? lostTime(before, input.happened, now) : null
   return {
     subject: { ...subject, group: "" },
     after: { ...before, meetings: withMeetings(before.meetings, meetings) },

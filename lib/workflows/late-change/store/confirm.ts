@@ -25,17 +25,17 @@ export type Confirmed = { eventId: string; changeId: string; versionId: string |
  */
 export async function confirmChange(
   actor: UserActor,
-  ask: ConfirmChange,
+  input: ConfirmChange,
   now: Date,
   locale: Locale = DEFAULT_LOCALE,
 ): Promise<Outcome<Confirmed>> {
-  return changeTransaction<Confirmed>(actor, ask.eventId, async (tx, opened) => {
+  return changeTransaction<Confirmed>(actor, input.eventId, async (tx, opened) => {
     const { event } = opened
-    if (ask.ahead !== "" && !event.settings.checkAfterwards) return refuse({ code: "check_comes_first" })
-    const worked = await workOut(event, ask, now, null, tx, opened.read)
+    if (input.ahead !== "" && !event.settings.checkAfterwards) return refuse({ code: "check_comes_first" })
+    const worked = await workOut(event, input, now, null, tx, opened.read)
     if (!worked) return refuse({ code: "nothing_known" })
-    if (worked.shown !== ask.shown) return refuse({ code: "change_looks_different" })
-    const { happened } = ask
+    if (worked.shown !== input.shown) return refuse({ code: "change_looks_different" })
+    const { happened } = input
     const people = isToPerson(happened) ? await writePeople(tx, actor, opened, happened, worked, now) : accept(NOTHING)
     if (!people.ok) return people
     const places = await writePlaces(tx, actor, event, worked)
@@ -70,10 +70,10 @@ export async function confirmChange(
       subject: { kind: "change", id: change.id, title: worked.subject.name },
       after: { what: happened.what, meetings: worked.lines.meetings.map(({ title }) => title) },
     })
-    const proposal = { changeId: change.id, goesOut: true, note: ask.ahead, locale }
-    const proposed = ask.publish ? await proposeChanges(tx, actor, opened, proposal, now) : accept(null)
+    const proposal = { changeId: change.id, goesOut: true, note: input.ahead, locale }
+    const proposed = input.publish ? await proposeChanges(tx, actor, opened, proposal, now) : accept(null)
     if (!proposed.ok) return proposed
-    if (ask.ahead !== "" && proposed.value) await publish(tx, actor, event, proposed.value, now, null)
+    if (input.ahead !== "" && proposed.value) await publish(tx, actor, event, proposed.value, now, null)
     return accept({ eventId: event.id, changeId: change.id, versionId: proposed.value })
   })
 }

@@ -3,20 +3,20 @@ import type { Locale } from "@/lib/kernel/locale"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { printedRecords } from "@/lib/session/documents/queries/prints"
 import { staleMeetings } from "@/lib/session/documents/queries/stale-prints"
-import { type DocumentAsk, documentAsk } from "@/lib/session/documents/schema"
+import { type DocumentInput, documentInput } from "@/lib/session/documents/schema"
 import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
 import { asksOf } from "@/lib/session/documents/store/reprint"
-import { changesOf } from "../queries/desk"
+import { changesOf } from "../queries/page-data"
 import { peopleNamed } from "../rules/record"
 import { changeSheet } from "../rules/sheet"
 
 /** What the newest print of a document was made from, before version `number`. Undefined when there is none. */
 function printedFrom(
   records: readonly PrintedRecord[],
-  { kind, meeting }: Pick<DocumentAsk, "kind" | "meeting">,
+  { kind, meeting }: Pick<DocumentInput, "kind" | "meeting">,
   number: number,
-): { since: DocumentAsk["version"]; choices: object } | undefined {
+): { since: DocumentInput["version"]; choices: object } | undefined {
   const print = records.find(
     (record) => record.kind === kind && record.meetingId === meeting && (record.versionNumber ?? 0) < number,
   )
@@ -42,7 +42,7 @@ export async function printChange(
   const [change] = found?.changes ?? []
   if (!found || !change) return refuse({ code: "no_such_event" })
   const { record, version } = change
-  const source: DocumentAsk["version"] = version?.number ?? "draft"
+  const source: DocumentInput["version"] = version?.number ?? "draft"
   const ids = new Set(record.meetings.map(({ meetingId }) => meetingId))
   const stale =
     source === "draft" ? [] : (await staleMeetings(found.event)).filter((meeting) => ids.has(meeting.meetingId))
@@ -58,8 +58,10 @@ export async function printChange(
         print.kind === "index" && print.meetingId === meeting ? JSON.stringify(print.contents?.choices) : [],
       ),
     )
-    const sheets = known.map((ask) =>
-      ask.kind === "index" && index && !another ? { ...ask, since: printedFrom(records, ask, number)?.since } : ask,
+    const sheets = known.map((input) =>
+      input.kind === "index" && index && !another
+        ? { ...input, since: printedFrom(records, input, number)?.since }
+        : input,
     )
     // Leave shows on a sign-in list as a remark, by which no print counts as outdated.
     const signIn = printedFrom(records, { kind: "sign-in", meeting }, number)
@@ -67,7 +69,7 @@ export async function printChange(
       ? [
           ...sheets,
           {
-            ...documentAsk.parse({ ...signIn.choices, kind: "sign-in", meeting }),
+            ...documentInput.parse({ ...signIn.choices, kind: "sign-in", meeting }),
             version: source,
             since: signIn.since,
           },

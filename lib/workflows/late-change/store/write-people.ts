@@ -68,8 +68,8 @@ export async function writePeople(
     substitutePhone: substitute?.phone,
   })
   const needsApprover = event.settings.leaveNeedsSecondPerson
-  const ask = { eventId, participationId, scope, fields, approvedBy, needsApprover }
-  const recorded = await recordAbsence(tx, actor, ask, now)
+  const input = { eventId, participationId, scope, fields, approvedBy, needsApprover }
+  const recorded = await recordAbsence(tx, actor, input, now)
   if (!recorded.ok) return recorded
   const { presenceId } = recorded.value
   if (!substitute) return accept({ ...NOTHING, presenceId })

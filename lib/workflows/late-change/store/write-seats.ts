@@ -28,10 +28,10 @@ export async function writeSeats(
       from: from?.seatId ?? null,
       to: to?.seatId ?? null,
     }))
-    const ask = { eventId, planId, change: known, method, shown }
+    const input = { eventId, planId, change: known, method, shown }
     // A newcomer had no id yet when it was solved.
     const solution = newcomerId === null ? solved?.get(planId) : undefined
-    const done = await (solution ? changeSeatsAsSolved(tx, actor, ask, solution) : changeSeats(tx, actor, ask))
+    const done = await (solution ? changeSeatsAsSolved(tx, actor, input, solution) : changeSeats(tx, actor, input))
     if (!done.ok) return done
   }
   return accept(null)

@@ -1,11 +1,11 @@
-import type { MeetingAsk, MeetingLine } from "@/lib/core/contracts/meeting-lines"
+import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { lessonsOf } from "./lessons"
 
 /** Once a meeting is over, for those who run its event: the lessons that are still to be decided. */
-export async function meetingLines({ actor, event, membership, phase, locale }: MeetingAsk): Promise<MeetingLine[]> {
+export async function meetingLines({ actor, event, membership, phase, locale }: MeetingInput): Promise<MeetingLine[]> {
   if (phase !== "closed" || !mayRunEvent(actor, membership)) return []
   const t = wordsFor(locale, "lessons")
   const lessons = await lessonsOf(event, { now: clock.now(), locale })

@@ -1,4 +1,4 @@
-import type { ArchiveAsk, ArchivePart } from "@/lib/core/contracts/archive"
+import type { ArchiveInput, ArchivePart } from "@/lib/core/contracts/archive"
 import { wordsFor } from "@/lib/platform/messages"
 import { eventPaper } from "@/lib/session/documents/rules/event-paper"
 import { reportTable } from "@/lib/session/documents/rules/report"
@@ -6,10 +6,10 @@ import { handOutReport } from "@/lib/session/documents/store/report"
 import { lessonsOf } from "../queries/lessons"
 
 /** The lessons that were kept. Those that nobody has decided on are missing, so that whoever closes an event is led to them. */
-export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
-  const { actor, event, locale } = ask
+export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
+  const { actor, event, locale } = input
   const t = wordsFor(locale, "lessons")
-  const lessons = await lessonsOf(event, ask)
+  const lessons = await lessonsOf(event, input)
   const kept = lessons.filter(({ state }) => state === "kept")
   const count = lessons.filter(({ state }) => state === "open").length
   const table = reportTable(
@@ -22,7 +22,7 @@ export async function archivePart(ask: ArchiveAsk): Promise<ArchivePart> {
     kept.map(({ source, cause, text }) => [t(`sources.${source}`), cause, text]),
   )
   const report = { title: t("title"), subtitle: event.title, blocks: [table] }
-  const file = () => handOutReport(actor, event, { report, people: [] }, ask)
+  const file = () => handOutReport(actor, event, { report, people: [] }, input)
   return {
     ...eventPaper(kept.length > 0, event.title, wordsFor(locale, "archive"), {
       key: "lessons",

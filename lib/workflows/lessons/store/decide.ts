@@ -7,17 +7,17 @@ import { pick } from "@/lib/kernel/pick"
 import { inTransaction } from "@/lib/platform/db"
 import { isSameLesson, lessonsOf, type Moment } from "../queries/lessons"
 import { waivedFindings } from "../queries/waived"
-import { type decideLessonAsk, type keepLessonAsk, LESSON_LIMITS } from "../schema"
+import { type decideLessonInput, type keepLessonInput, LESSON_LIMITS } from "../schema"
 
-type Ask = z.output<typeof decideLessonAsk> | z.output<typeof keepLessonAsk>
+type Ask = z.output<typeof decideLessonInput> | z.output<typeof keepLessonInput>
 
 /**
  * Keeps a lesson, as it is worded or in new words, or drops it. One's own lesson is deleted when it is dropped. It also works after the
  * event has been put away. Refusals: no_such_lesson, lesson_carried, too_many_lessons, and those of `lockToRun`.
  */
-export const decideLesson = (actor: Actor, ask: Ask, when: Moment) =>
+export const decideLesson = (actor: Actor, input: Ask, when: Moment) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const { eventId, source, key } = ask
+    const { eventId, source, key } = input
     const access = await lockToRun(tx, actor, eventId)
     if (!access.ok) return access
     const { event } = access.value
@@ -27,13 +27,13 @@ export const decideLesson = (actor: Actor, ask: Ask, when: Moment) =>
       source === "waived" ? await waivedFindings(event, when.locale, tx) : [],
       tx,
     )
-    const known = lessons.find((lesson) => isSameLesson(lesson, ask))
-    const worded = "text" in ask ? ask : known
+    const known = lessons.find((lesson) => isSameLesson(lesson, input))
+    const worded = "text" in input ? input : known
     if (!worded || (!known && source !== "own")) return refuse({ code: "no_such_lesson" })
     if (known?.carriedTo) return refuse({ code: "lesson_carried" })
     if (!known && lessons.filter((lesson) => lesson.source === "own").length >= LESSON_LIMITS.own)
       return refuse({ code: "too_many_lessons", most: LESSON_LIMITS.own })
-    const kept = "text" in ask || ask.kept
+    const kept = "text" in input || input.kept
     const name = { eventId, source, key }
     const data = { ...pick(worded, ["text", "area", "form", "leadDays"]), kept, cause: known?.cause ?? "", taskId: "" }
     if (source === "own" && !kept) await tx.lesson.deleteMany({ where: name })

@@ -50,10 +50,10 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   if (!meeting) return null
   const { from, to } = meeting
   const { phase } = from === null || to === null ? state : phaseAt(state, { from, to }, now.getTime())
-  const ask = { ...access, actor, meeting, phase, locale }
+  const input = { ...access, actor, meeting, phase, locale }
   const answering = meeting.cancelled ? [] : Object.values(MEETING_LINES)
-  const answers = await Promise.all(answering.map((linesOf) => linesOf(ask, snapshot)))
-  const plans = mayReadFindings(actor) && !meeting.cancelled
+  const answers = await Promise.all(answering.map((linesOf) => linesOf(input, snapshot)))
+  const mayPlan = mayReadFindings(actor) && !meeting.cancelled
   const t = wordsFor(locale, "meetingPage")
   const areaLine = ({ area, tasks }: AreaWork): MeetingLine => ({
     stage: tasks.length > 0 && tasks.every(({ stage }) => stage === "after") ? "after" : "before",
@@ -66,8 +66,8 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   })
   const words = findingWords(locale, event.zone)
   const lines = pageLines(
-    answers.flat().filter(({ stage }) => plans || stage === "during"),
-    plans ? workOf(rows, snapshot.work, meetingId, isSmallMeeting(event)) : [],
+    answers.flat().filter(({ stage }) => mayPlan || stage === "during"),
+    mayPlan ? workOf(rows, snapshot.work, meetingId, isSmallMeeting(event)) : [],
     areaLine,
   )
     .map((line) => (phase === "closed" && line.stage === "before" ? overtaken(line) : line))

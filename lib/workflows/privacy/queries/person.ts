@@ -4,7 +4,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayAnswerForPerson } from "../policy"
-import type { PersonAsk } from "../schema"
+import type { PersonInput } from "../schema"
 
 export type WholePerson = {
   readonly personId: string
@@ -24,7 +24,7 @@ export type PersonRefusal =
  */
 export async function wholePersonFor(
   actor: Actor,
-  { eventId, participationId }: PersonAsk,
+  { eventId, participationId }: PersonInput,
   tx: Tx = db(),
 ): Promise<Outcome<WholePerson, PersonRefusal>> {
   const access = await eventFor(actor, eventId, tx)

@@ -14,7 +14,7 @@ import { sealArchives } from "@/lib/workflows/archive/store/archive"
 import { formerPlaces } from "../queries/former-places"
 import { handOutsAbout } from "../queries/hand-outs"
 import { type PersonRefusal, type WholePerson, wholePersonFor } from "../queries/person"
-import type { ErasedPerson, PersonAsk } from "../schema"
+import type { ErasedPerson, PersonInput } from "../schema"
 import { eraseFromAudit, mentions } from "./erase-audit"
 import { eraseFromRecords } from "./erase-records"
 
@@ -28,12 +28,12 @@ const SHORTEST_DETAIL = 6
  * known of prints name a pseudonym instead, and the audit log keeps what happened without the values. Returns the files and
  * prints that are outside and have to be destroyed by hand. An account of the person stays, and so do archives. Refusals: see wholePersonFor.
  */
-export const erasePerson = (actor: Actor, ask: PersonAsk): Promise<Outcome<ErasedPerson, PersonRefusal>> =>
+export const erasePerson = (actor: Actor, input: PersonInput): Promise<Outcome<ErasedPerson, PersonRefusal>> =>
   inTransaction<Outcome<ErasedPerson, PersonRefusal>>(async (tx) => {
-    const place = await tx.participation.findUnique({ where: { id: ask.participationId } })
+    const place = await tx.participation.findUnique({ where: { id: input.participationId } })
     if (place) await lockEvents(tx, await placesOf(tx, place.personId))
-    const found = await wholePersonFor(actor, ask, tx)
-    return found.ok ? accept(await erase(tx, actor, ask, found.value)) : found
+    const found = await wholePersonFor(actor, input, tx)
+    return found.ok ? accept(await erase(tx, actor, input, found.value)) : found
   })
 
 /** The same from the directory, for somebody who is on no event's list. Refusals: no_such_person, not_allowed, person_on_lists. */

@@ -1,7 +1,7 @@
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import type { DecideReleaseAsk, ReleaseRefusal } from "@/lib/seating/schema/release"
+import type { DecideReleaseInput, ReleaseRefusal } from "@/lib/seating/schema/release"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
 import { approveSeats } from "@/lib/seating/store/release"
 import { planOfRelease } from "@/lib/session/documents/rules/release-plan"
@@ -22,11 +22,11 @@ export type SeatsApproved = { number: number; version: number | null; affected: 
  */
 export const approveRelease = (
   actor: Actor,
-  ask: DecideReleaseAsk,
+  input: DecideReleaseInput,
   now: Date,
 ): Promise<Outcome<SeatsApproved, ReleaseRefusal>> =>
   inTransaction<Outcome<SeatsApproved, ReleaseRefusal>>(async (tx) => {
-    const approved = await approveSeats(tx, actor, ask, now)
+    const approved = await approveSeats(tx, actor, input, now)
     if (!approved.ok) return approved
     const { event, release, meetingId } = approved.value
     const { number } = release

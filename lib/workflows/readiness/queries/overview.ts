@@ -57,8 +57,8 @@ export async function overviewFor(
     db().printRecord.findFirst({ where: { eventId }, select: { id: true } }),
     eventStage(event, now),
   ])
-  const reads = mayReadFindings(actor)
-  const open = reads ? stream.findings.filter((finding) => finding.waived === null) : []
+  const mayRead = mayReadFindings(actor)
+  const open = mayRead ? stream.findings.filter((finding) => finding.waived === null) : []
   const inTheWay = open.filter((finding) => finding.mendedAt === "schedule" && blocksPublishing(finding))
   const blocked = new Set(inTheWay.flatMap(({ meetingIds }) => meetingIds))
   const { meetings } = stream.snapshot.plan
@@ -73,7 +73,7 @@ export async function overviewFor(
   const published = versions
     .filter((version) => version.status === "PUBLISHED")
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0))[0]
-  const since = published && reads ? await draftSince(event, published) : null
+  const since = published && mayRead ? await draftSince(event, published) : null
   const receipts = sumOf(tallies)
   const tasksOpen = (tasks?.tasks ?? []).filter((task) => task.status !== "DONE")
   const preparation = {
@@ -104,7 +104,7 @@ export async function overviewFor(
         cure: place < WITH_CURE ? (finding.cures?.()[0] ?? null) : null,
       }),
     ),
-    waived: reads ? stream.findings.length - open.length : 0,
+    waived: mayRead ? stream.findings.length - open.length : 0,
     byCategory,
     quorum: quorumOf(deputies, event.settings.attendance),
     majority: majorityOf(deputies),
@@ -122,7 +122,7 @@ export async function overviewFor(
       : null,
     pending: versions.find((version) => version.status !== "PUBLISHED")?.status ?? null,
     /** For those who keep the doors instead of the plan: whom to expect where. */
-    doors: reads ? [] : doorsOf(stream.snapshot, now),
+    doors: mayRead ? [] : doorsOf(stream.snapshot, now),
     hasPeople: counts.length > 0,
     mayRun: mayRunEvent(actor, membership),
     mayEditMeetings: mayEditArea(actor, membership, "meetings"),

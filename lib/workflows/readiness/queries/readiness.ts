@@ -23,8 +23,8 @@ export async function readinessIn(event: EventHead, tx?: Tx) {
   ])
   const rows = readinessRows(snapshot, findings, leads, reached)
   const { now, work, office } = snapshot
-  const ground = { zone: event.zone, now, work, works: worksFor(event, office.ownDays), published: versions > 0 }
-  return { snapshot, findings, rows, gates: gatesOf(rows, closings, ground) }
+  const context = { zone: event.zone, now, work, works: worksFor(event, office.ownDays), published: versions > 0 }
+  return { snapshot, findings, rows, gates: gatesOf(rows, closings, context) }
 }
 
 /** The same for a user, with names, and the waivers that cover nothing any more. Null when they may not read findings. */
@@ -44,4 +44,4 @@ export async function readinessFor(actor: Actor, eventId: string) {
     unusedWaivers: waivers.filter(({ findingKey }) => !covered.has(findingKey)),
   }
 }
-export type ReadinessDesk = NonNullable<Awaited<ReturnType<typeof readinessFor>>>
+export type ReadinessPageData = NonNullable<Awaited<ReturnType<typeof readinessFor>>>

@@ -9,7 +9,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { readinessIn } from "../queries/readiness"
 import { forgetFindings } from "../queries/stream"
 import { signedFor } from "../rules/gates"
-import type { closeGateAsk, limitsAsk } from "../schema/asks"
+import type { closeGateInput, limitsInput } from "../schema/inputs"
 
 /**
  * Closes a gate in the actor's name. Unless it is ready, that takes a reason. Refusals: no_such_meeting, gate_looks_different
@@ -17,7 +17,7 @@ import type { closeGateAsk, limitsAsk } from "../schema/asks"
  */
 export const closeGate = (
   actor: Actor,
-  { eventId, meetingId, gate, seen, reason }: z.output<typeof closeGateAsk>,
+  { eventId, meetingId, gate, seen, reason }: z.output<typeof closeGateInput>,
   at: Date,
 ) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
@@ -55,7 +55,7 @@ export const closeGate = (
   })
 
 /** Saves the local figures that checks go by. Refusals: see `lockForDay`. */
-export const saveLimits = (actor: Actor, { eventId, limits }: z.output<typeof limitsAsk>) =>
+export const saveLimits = (actor: Actor, { eventId, limits }: z.output<typeof limitsInput>) =>
   inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
     await writeSettingsPart(tx, actor, event, "limits", limits)
     return accept(null)

@@ -1,16 +1,16 @@
 import type { z } from "zod"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import type { Evidence, TextMend } from "@/lib/core/findings/schema"
-import { setAgendaAsk } from "@/lib/core/meetings/schema"
+import { setAgendaInput } from "@/lib/core/meetings/schema"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
 import { rewordScripts } from "@/lib/day/run-sheet/store/edit"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
-import type { unwaiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
+import type { unwaiveInput } from "@/lib/schedule/conflicts/schema/waiver"
 import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
-import { letterDesk } from "@/lib/session/letters/queries"
-import { editLetterAsk, LETTER_TEXTS } from "@/lib/session/letters/schema"
+import { letterPageData } from "@/lib/session/letters/queries"
+import { editLetterInput, LETTER_TEXTS } from "@/lib/session/letters/schema"
 import { editLetter } from "@/lib/session/letters/store/letters"
 import { mendedText } from "@/lib/session/proofreading/rules/slips"
 import { mendWording } from "@/lib/session/proofreading/store"
@@ -35,24 +35,24 @@ async function mendText(
       return mendWording(actor, eventId, mend, evidence)
     case "script": {
       const sheet = sheets.find(({ meetingId }) => meetingId === mend.id)
-      const ask = sheet && { eventId, meetingId: mend.id, revision: sheet.revision }
-      return ask ? rewordScripts(actor, ask, ({ id, script }) => mended(id, script) ?? script) : GONE
+      const input = sheet && { eventId, meetingId: mend.id, revision: sheet.revision }
+      return input ? rewordScripts(actor, input, ({ id, script }) => mended(id, script) ?? script) : GONE
     }
     case "letter": {
-      const letter = (await letterDesk(event, db())).letters.find(({ id, signed }) => id === mend.id && !signed)
+      const letter = (await letterPageData(event, db())).letters.find(({ id, signed }) => id === mend.id && !signed)
       if (!letter) return GONE
       const fields = {
         ...letter,
         ...Object.fromEntries(LETTER_TEXTS.map((part) => [part, mended(part, letter[part])])),
       }
-      const ask = editLetterAsk.safeParse({
+      const input = editLetterInput.safeParse({
         eventId,
         letterId: mend.id,
         revision: letter.revision,
         edit: "fields",
         fields,
       })
-      return ask.success ? editLetter(actor, ask.data) : GONE
+      return input.success ? editLetter(actor, input.data) : GONE
     }
     case "agenda": {
       const { revision, agenda } = plan.meetings.find(({ id }) => id === mend.id) ?? {}
@@ -61,8 +61,8 @@ async function mendText(
         speaker: mended(`speaker ${at}`, speaker),
         minutes,
       }))
-      const ask = setAgendaAsk.safeParse({ eventId, meetingId: mend.id, revision, items })
-      return ask.success ? changePlan(setAgenda)(actor, ask.data) : GONE
+      const input = setAgendaInput.safeParse({ eventId, meetingId: mend.id, revision, items })
+      return input.success ? changePlan(setAgenda)(actor, input.data) : GONE
     }
   }
 }
@@ -73,7 +73,7 @@ async function mendText(
  */
 export async function mendFinding(
   actor: UserActor,
-  { eventId, findingKey }: z.output<typeof unwaiveAsk>,
+  { eventId, findingKey }: z.output<typeof unwaiveInput>,
 ): Promise<Outcome<null>> {
   const stream = await inEventAs(actor, eventId, mayMendAny, async (tx, event) =>
     accept(await findingStream(event, tx)),

@@ -20,9 +20,9 @@ export async function printReadiness(
   { eventId }: { eventId: string },
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const desk = await readinessFor(actor, eventId)
-  if (!desk) return refuse({ code: "no_such_event" })
-  const { event, rows, gates, nameOf } = desk
+  const pageData = await readinessFor(actor, eventId)
+  if (!pageData) return refuse({ code: "no_such_event" })
+  const { event, rows, gates, nameOf } = pageData
   const { locale } = when
   const t = wordsFor(locale, "readiness")
   const area = wordsFor(locale, "tasks.areas")
@@ -40,7 +40,7 @@ export async function printReadiness(
     ),
   ])
   // A line has one light, one area and one name.
-  const shares = groupedBy(desk.findings, (finding) => `${isRed(finding)} ${finding.area} ${owners.get(finding)}`)
+  const shares = groupedBy(pageData.findings, (finding) => `${isRed(finding)} ${finding.area} ${owners.get(finding)}`)
   const found = [...shares.values()]
     .flatMap(linesByCause)
     .map(({ finding, others }) => [
@@ -89,7 +89,7 @@ export async function printReadiness(
     ...lists.filter((table) => table.rows.length > 0),
   ]
   // Findings may name anybody.
-  const people = desk.snapshot.plan.participants.map(({ id }) => id)
+  const people = pageData.snapshot.plan.participants.map(({ id }) => id)
   return handOutReport(
     actor,
     event,

@@ -6,7 +6,7 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { inForce, waiverEnd } from "@/lib/schedule/conflicts/rules/waiver"
-import type { unwaiveAsk, waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
+import type { unwaiveInput, waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
 import { findingStream } from "../queries/stream"
 
 export type WaiverRefusal = DraftRefusal | { readonly code: "no_such_finding" } | { readonly code: "waiver_end_passed" }
@@ -18,7 +18,7 @@ export type WaiverRefusal = DraftRefusal | { readonly code: "no_such_finding" } 
  */
 export const waiveFinding = (
   actor: Actor,
-  { eventId, findingKey, reason, until: day }: z.output<typeof waiveAsk>,
+  { eventId, findingKey, reason, until: day }: z.output<typeof waiveInput>,
   now: Date,
 ): Promise<Outcome<null, WaiverRefusal>> =>
   inTransaction(async (tx): Promise<Outcome<null, WaiverRefusal>> => {
@@ -45,7 +45,7 @@ export const waiveFinding = (
 /** Revokes a waiver. */
 export const unwaiveFinding = (
   actor: Actor,
-  { eventId, findingKey }: z.output<typeof unwaiveAsk>,
+  { eventId, findingKey }: z.output<typeof unwaiveInput>,
 ): Promise<Outcome<null, WaiverRefusal>> =>
   inTransaction(async (tx): Promise<Outcome<null, WaiverRefusal>> => {
     const locked = await lockDraft(tx, actor, eventId, "run")

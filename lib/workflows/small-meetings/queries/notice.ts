@@ -25,7 +25,7 @@ type NoticeText = { occasion: NoticeOccasion; title: string; body: string; names
 /** Somebody whom no message reaches, with what there is to find them by. */
 export type Unreached = { id: string; name: string; unit: string; phone: string; hasMail: boolean }
 
-export type NoticeDesk = {
+export type NoticePageData = {
   /** unsent: nothing has gone out yet. changed: something has, and is out of date. */
   state: "unsent" | "changed" | "checking" | "sent"
   /** What goes out next, or what went out last. */
@@ -80,7 +80,7 @@ async function unreachedOf(
 }
 
 /** Where the notice of a small meeting stands, with whom it tells and in which words. `small` comes from `smallMeetingFor`. */
-export async function noticeDeskOf(actor: UserActor, small: SmallMeeting): Promise<NoticeDesk> {
+export async function noticePageData(actor: UserActor, small: SmallMeeting): Promise<NoticePageData> {
   const { event, meeting, membership } = small
   const [current, last, heads, sender, checker, room] = await Promise.all([
     draftPlan(db(), event),

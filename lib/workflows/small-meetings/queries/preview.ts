@@ -20,7 +20,7 @@ import { type Offer, offersFor } from "@/lib/schedule/bookings/rules/offers"
 import { isOpen, onDayOff } from "@/lib/schedule/bookings/rules/opening"
 import { outsideHolds } from "@/lib/schedule/conflicts/queries/outside"
 import { mayHoldMeetings } from "../policy"
-import type { PreviewAsk } from "../schema"
+import type { PreviewInput } from "../schema"
 import type { Invited } from "../schema/people"
 import { invitedBy } from "./invited"
 import { smallMeetingFor } from "./meeting"
@@ -99,27 +99,27 @@ async function busyAt(
 /** What the form shows while it is typed in. Writes nothing; everything is checked again on saving. */
 export async function previewMeeting(
   actor: UserActor,
-  ask: PreviewAsk,
+  input: PreviewInput,
   now: Date,
   locale: Locale = DEFAULT_LOCALE,
 ): Promise<Outcome<MeetingPreview>> {
   if (!mayHoldMeetings(actor)) return refuse({ code: "not_allowed" })
   const settings = await officeSettingsOf()
-  const own = ask.meetingId === "" ? null : await smallMeetingFor(actor, ask.meetingId)
-  const day = calendarDay.safeParse(ask.day).data ?? dayOf(now, settings.zone)
+  const own = input.meetingId === "" ? null : await smallMeetingFor(actor, input.meetingId)
+  const day = calendarDay.safeParse(input.day).data ?? dayOf(now, settings.zone)
   const listed = own?.mayRun
     ? await db().participation.findMany({ where: { eventId: own.event.id }, select: { personId: true } })
     : []
-  const invited = await invitedBy(actor, ask, { day, alsoIds: listed.map(({ personId }) => personId) }, db())
+  const invited = await invitedBy(actor, input, { day, alsoIds: listed.map(({ personId }) => personId) }, db())
   if (!invited.ok) return invited
-  const typed = slotOf(ask, settings.zone)
+  const typed = slotOf(input, settings.zone)
   if (!typed.ok || typed.value.from === null || typed.value.to === null)
     return accept({ ...invited.value, slot: null, dayOff: false, clashes: {}, offers: [], busy: {} })
   const slot = { from: typed.value.from, to: typed.value.to }
-  const without = [own?.meeting.id ?? "", ask.bookingId].filter((id) => id !== "")
+  const without = [own?.meeting.id ?? "", input.bookingId].filter((id) => id !== "")
   const count = invited.value.people.length
   const [rooms, busy] = await Promise.all([
-    roomsAt(actor, { slot, count, roomId: ask.roomId, without, settings, now }),
+    roomsAt(actor, { slot, count, roomId: input.roomId, without, settings, now }),
     busyAt(slot, invited.value, without, { zone: settings.zone, locale }),
   ])
   return accept({ ...invited.value, ...rooms, slot, busy, dayOff: onDayOff(slot, settings.zone, settings.ownDays) })

@@ -1,5 +1,5 @@
 import type { DirectoryPerson } from "@/lib/core/directory/schema/body"
-import type { PartTaken } from "."
+import type { PartTaken } from "../schema"
 
 /** One person of a pasted list. `key` stays the same while other lines are typed. */
 export type PastedName = {

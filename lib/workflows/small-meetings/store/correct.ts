@@ -2,14 +2,14 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
-import { keepNoSteps } from "@/lib/core/undo-steps/store/keep"
+import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
 import { hasGoneOut } from "../queries/meeting"
-import type { CorrectAsk } from "../schema"
+import type { CorrectInput } from "../schema"
 import { type Announced, announce, NOBODY_TOLD, openMeeting } from "./announce"
 import { eventColumns, numberFor, settledPeople } from "./read-form"
 import { writeMeeting } from "./write-meeting"
@@ -32,9 +32,9 @@ async function passOn(tx: Tx, actor: UserActor, meetingId: string, now: Date): P
 }
 
 /** 更正: saves the form of a small meeting again. Seats are given anew only when people, chair or room have changed. */
-export const correctMeeting = (actor: UserActor, ask: CorrectAsk, now: Date): Promise<Outcome<Announced>> =>
+export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date): Promise<Outcome<Announced>> =>
   ledgerTransaction(async (tx): Promise<Outcome<Announced>> => {
-    const opened = await openMeeting(tx, actor, ask.meetingId)
+    const opened = await openMeeting(tx, actor, input.meetingId)
     if (!opened.ok) return opened
     const { event, meeting: before, bodyId } = opened.value
     if (before.cancelledAt) return refuse({ code: "meeting_called_off" })
@@ -42,27 +42,27 @@ export const correctMeeting = (actor: UserActor, ask: CorrectAsk, now: Date): Pr
     const eventId = event.id
     const listed = await groupedPeople(eventId, tx)
     // Whoever has joined since the form was opened stays: only `without` takes people off.
-    const personIds = [...new Set([...ask.personIds, ...listed.filter(takesPart).map(({ personId }) => personId)])]
+    const personIds = [...new Set([...input.personIds, ...listed.filter(takesPart).map(({ personId }) => personId)])]
     const people = await settledPeople(
       tx,
       actor,
-      { ...ask, personIds },
+      { ...input, personIds },
       { alsoIds: listed.map(({ personId }) => personId) },
     )
     if (!people.ok) return people
-    const number = await numberFor(tx, bodyId, ask, eventId)
+    const number = await numberFor(tx, bodyId, input, eventId)
     if (!number.ok) return number
-    const contact = { before: pick(event.settings, CONTACT), after: pick(ask, CONTACT) }
-    const subject = { kind: "event", id: eventId, title: ask.title }
+    const contact = { before: pick(event.settings, CONTACT), after: pick(input, CONTACT) }
+    const subject = { kind: "event", id: eventId, title: input.title }
     if (!isSame(contact.before, contact.after))
       await writeAudit(tx, actor, { eventId, action: "event.settings", subject, ...contact })
     const settings = { ...event.settings, ...contact.after }
-    await tx.event.update({ where: { id: eventId }, data: { ...eventColumns(ask), settings, number: number.value } })
-    const seen = { ...before, revision: ask.revision }
+    await tx.event.update({ where: { id: eventId }, data: { ...eventColumns(input), settings, number: number.value } })
+    const seen = { ...before, revision: input.revision }
     const written = await writeMeeting(tx, actor, {
       eventId,
       zone: event.zone,
-      form: ask,
+      form: input,
       people: people.value,
       kind: before.kind,
       before: seen,

@@ -7,7 +7,7 @@ import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { keepNoSteps } from "@/lib/core/undo-steps/store/keep"
+import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -20,7 +20,7 @@ import { handOverBooking } from "@/lib/schedule/bookings/store/hand-over"
 import { mayHoldMeetings } from "../policy"
 import { checkerFor, smallMeetingFor } from "../queries/meeting"
 import { startOfBooking } from "../queries/start"
-import { type HoldAsk, holdAsk } from "../schema"
+import { type HoldInput, holdInput } from "../schema"
 import { eventColumns, numberFor, settledPeople } from "./read-form"
 import { writeMeeting } from "./write-meeting"
 
@@ -44,7 +44,7 @@ const QUIET_AT_SHORT_NOTICE = { ...QUIET, notice_late: "hidden" }
 async function justMade(
   tx: Tx,
   actor: UserActor,
-  { title, roomId, day, from }: HoldAsk,
+  { title, roomId, day, from }: HoldInput,
   zone: string,
 ): Promise<HeldMeeting | null> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${`hold meeting ${actor.id}`}, 0))`
@@ -58,7 +58,7 @@ async function justMade(
 
 /** The customs of the meeting before, under those of the body. Lists and rows follow the order of the form, which is the rank. */
 function settingsFor(
-  ask: HoldAsk,
+  input: HoldInput,
   earlier: EventSettings | undefined,
   body: BodyHead | null,
   isChecked: boolean,
@@ -66,7 +66,7 @@ function settingsFor(
   const base =
     earlier ?? eventSettings.parse({ meals: [], severities: body?.kind === "standing" ? QUIET : QUIET_AT_SHORT_NOTICE })
   const customs = body ? withBodyRules({ ...base, ...body.settings.customs }, body) : base
-  const { contactName, contactPhone } = ask
+  const { contactName, contactPhone } = input
   return {
     ...customs,
     contactName,
@@ -79,38 +79,44 @@ function settingsFor(
 
 /**
  * 开一个会: makes a small meeting in one transaction, with its people, room, seats and key tasks. Nobody is told until
- * `sendMeetingNotice`. It is seen by whoever made it, the owners of its tasks, and those who keep its body. `holdAsk.parse` fills in
+ * `sendMeetingNotice`. It is seen by whoever made it, the owners of its tasks, and those who keep its body. `holdInput.parse` fills in
  * what a caller leaves out.
  */
-export const holdMeeting = (actor: UserActor, ask: HoldAsk, now: Date): Promise<Outcome<HeldMeeting>> =>
+export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Promise<Outcome<HeldMeeting>> =>
   ledgerTransaction(async (tx): Promise<Outcome<HeldMeeting>> => {
     if (!mayHoldMeetings(actor)) return refuse({ code: "not_allowed" })
     const { zone } = await officeSettingsOf(tx)
-    const twin = await justMade(tx, actor, ask, zone)
+    const twin = await justMade(tx, actor, input, zone)
     if (twin) return accept(twin)
     keepNoSteps(tx)
-    const earlier = ask.after === "" ? null : await smallMeetingFor(actor, ask.after, tx)
-    if (ask.after !== "" && !earlier) return refuse({ code: "no_such_meeting" })
+    const earlier = input.after === "" ? null : await smallMeetingFor(actor, input.after, tx)
+    if (input.after !== "" && !earlier) return refuse({ code: "no_such_meeting" })
     const note = wordsFor(DEFAULT_LOCALE, "smallMeetings")("booking.became")
-    const booked = ask.bookingId === "" ? accept(undefined) : await handOverBooking(tx, actor, { ...ask, note }, now)
+    const booked =
+      input.bookingId === "" ? accept(undefined) : await handOverBooking(tx, actor, { ...input, note }, now)
     if (!booked.ok) return booked
     const booking = booked.value
     if (booking?.confidential) return refuse({ code: "booking_is_confidential" })
-    const people = await settledPeople(tx, actor, ask, { mayBeEmpty: ask.bookingId !== "" })
+    const people = await settledPeople(tx, actor, input, { mayBeEmpty: input.bookingId !== "" })
     if (!people.ok) return people
-    const body = ask.bodyId === "" || !ask.inSeries ? null : await bodyFor(actor, ask.bodyId, tx)
+    const body = input.bodyId === "" || !input.inSeries ? null : await bodyFor(actor, input.bodyId, tx)
     const bodyId = body?.id ?? null
-    const number = await numberFor(tx, bodyId, ask)
+    const number = await numberFor(tx, bodyId, input)
     if (!number.ok) return number
-    const settings = settingsFor(ask, earlier?.event.settings, body, (await checkerFor(tx, bodyId, actor.id)) !== null)
-    const columns = eventColumns(ask)
+    const settings = settingsFor(
+      input,
+      earlier?.event.settings,
+      body,
+      (await checkerFor(tx, bodyId, actor.id)) !== null,
+    )
+    const columns = eventColumns(input)
     const { id: eventId } = await tx.event.create({
       data: { ...columns, zone, settings, kind: "meeting", bodyId, number: number.value, createdAt: clock.now() },
     })
     await writeAudit(tx, actor, {
       eventId,
       action: "event.create",
-      subject: { kind: "event", id: eventId, title: ask.title },
+      subject: { kind: "event", id: eventId, title: input.title },
       after: columns,
     })
     const keepers = bodyId ? await tx.bodyKeeper.findMany({ where: { bodyId } }) : []
@@ -119,17 +125,17 @@ export const holdMeeting = (actor: UserActor, ask: HoldAsk, now: Date): Promise<
       ...(booking ? [booking.bookedById] : []),
       ...keepers.map(({ userId }) => userId),
     ])
-    const members = ask.bodyId ? await enlistBody(tx, actor, { eventId, bodyId: ask.bodyId }) : accept(null)
+    const members = input.bodyId ? await enlistBody(tx, actor, { eventId, bodyId: input.bodyId }) : accept(null)
     if (!members.ok) return members
     const kind = (body && KIND_OF_BODY[body.kind]) ?? "OTHER"
     const written = await writeMeeting(tx, actor, {
       eventId,
       zone,
-      form: ask,
+      form: input,
       people: people.value,
       kind,
       booking,
-      after: ask.after,
+      after: input.after,
       now,
     })
     return written.ok ? accept({ meetingId: written.value, eventId }) : written
@@ -145,6 +151,6 @@ export async function holdBookedMeeting(
   // A second click finds the booking ended, and gets the meeting that the first has made.
   const start = await startOfBooking(actor, bookingId, { anyStatus: true })
   if (!start) return refuse({ code: "no_such_booking" })
-  const ask = readInput(holdAsk, { ...start.form, bookingId })
-  return ask.ok ? holdMeeting(actor, ask.value, now) : ask
+  const input = readInput(holdInput, { ...start.form, bookingId })
+  return input.ok ? holdMeeting(actor, input.value, now) : input
 }

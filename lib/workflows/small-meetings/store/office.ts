@@ -11,12 +11,12 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { mayHoldMeetings } from "../policy"
 import { possibleCheckers } from "../queries/meeting"
-import type { AddRoomAsk } from "../schema"
+import type { AddRoomInput } from "../schema"
 
 /** Adds a room that the form lacks, and its venue if that is new. Changing a room stays with those who edit venues. */
 export const addRoom = (
   actor: UserActor,
-  { venue, name, layout, capacity }: AddRoomAsk,
+  { venue, name, layout, capacity }: AddRoomInput,
 ): Promise<Outcome<{ id: string }>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ id: string }>> => {
     if (!mayHoldMeetings(actor)) return refuse({ code: "not_allowed" })

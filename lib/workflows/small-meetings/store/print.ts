@@ -3,7 +3,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
 import { smallMeetingFor } from "../queries/meeting"
 
@@ -20,7 +20,7 @@ export async function printMeetingPapers(
   if (!small) return refuse({ code: "nothing_to_print" })
   const size = (await db().seatAssignment.count({ where: { plan: { meetingId } } })) <= MOST_ON_A4 ? "a4" : "a3"
   const asks = ["seat-chart", "name-cards", "sign-in"].map((kind) =>
-    documentAsk.parse({ kind, meeting: meetingId, version: "draft", size }),
+    documentInput.parse({ kind, meeting: meetingId, version: "draft", size }),
   )
   const title = (): string => wordsFor(when.locale, "smallMeetings")("page.papersFile", { title: small.meeting.title })
   const together = { subjectId: meetingId, version: "draft", people: [], asks, title } as const

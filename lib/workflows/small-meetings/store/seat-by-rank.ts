@@ -1,4 +1,4 @@
-import { forgetSteps } from "@/lib/core/undo-steps/store/keep"
+import { forgetSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"

@@ -1,6 +1,6 @@
 import type { z } from "zod"
 import { openOffers } from "@/lib/core/directory/queries/offers"
-import type { settleOffersAsk } from "@/lib/core/directory/schema/asks"
+import type { settleOffersInput } from "@/lib/core/directory/schema/inputs"
 import { settleOffers } from "@/lib/core/directory/store/offers"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -16,16 +16,19 @@ import { correctMeeting } from "./correct"
  */
 export async function takeOffers(
   actor: UserActor,
-  ask: z.output<typeof settleOffersAsk>,
+  input: z.output<typeof settleOffersInput>,
   now: Date,
 ): Promise<Outcome<{ taken: number }>> {
-  const row = await db().meeting.findFirst({ where: { eventId: ask.eventId, cancelledAt: null }, select: { id: true } })
+  const row = await db().meeting.findFirst({
+    where: { eventId: input.eventId, cancelledAt: null },
+    select: { id: true },
+  })
   const small = row && (await smallMeetingFor(actor, row.id))
-  if (!small || ask.accepted.length === 0) return settleOffers(actor, ask)
+  if (!small || input.accepted.length === 0) return settleOffers(actor, input)
   const form = await formOfMeeting(actor, small)
   return ledgerTransaction(async (tx): Promise<Outcome<{ taken: number }>> => {
-    const taken = (await openOffers(tx, actor, small.event)).filter(({ key }) => ask.accepted.includes(key))
-    const settled = await settleOffers(actor, { ...ask, accepted: [] })
+    const taken = (await openOffers(tx, actor, small.event)).filter(({ key }) => input.accepted.includes(key))
+    const settled = await settleOffers(actor, { ...input, accepted: [] })
     if (!settled.ok) return settled
     const those = (wanted: string): string[] =>
       taken.filter(({ kind }) => kind === wanted).map(({ member }) => member.personId)

@@ -1,5 +1,5 @@
 import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
-import { createMeetingAsk } from "@/lib/core/meetings/schema"
+import { createMeetingInput } from "@/lib/core/meetings/schema"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
@@ -84,7 +84,7 @@ async function meetingFields(
   const kept = { code, dress, equipment, layout: (before ?? booking)?.roomId === roomId ? layout : "" }
   const named = [...(chairId ? [{ role: "CHAIR", participationId: chairId }] : []), ...others]
   const chairText = isNamedOnce ? chair.name : ""
-  return createMeetingAsk.parse({
+  return createMeetingInput.parse({
     ...kept,
     eventId,
     title,

@@ -2,7 +2,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { areaLeadsOf, taskRecords } from "@/lib/session/tasks/queries/tasks"
 import { applyKeyTasks, assignOwner, saveAreaLeads } from "@/lib/session/tasks/store/plan"
-import type { OwnersAsk } from "../schema"
+import type { OwnersInput } from "../schema"
 
 /**
  * Names who answers for these areas, and gives them the areas' key tasks: those that are missing are created, and those of
@@ -11,7 +11,7 @@ import type { OwnersAsk } from "../schema"
  */
 export async function nameOwners(
   actor: Actor,
-  { eventId, owners }: OwnersAsk,
+  { eventId, owners }: OwnersInput,
   titles: Record<string, string>,
 ): Promise<Outcome<null>> {
   if (owners.length === 0) return refuse({ code: "nobody_picked" })

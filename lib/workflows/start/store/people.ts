@@ -8,14 +8,14 @@ import { setRanks } from "@/lib/core/people/store/ranks"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
-import type { CheckerAsk, RanksAsk, StaffAsk } from "../schema"
+import type { CheckerInput, RanksInput, StaffInput } from "../schema"
 
 /** Makes each of these people the head of their delegation. Refusals: nobody_picked, and those of bulkUpdate. */
-export const nameHeads = async (actor: Actor, ask: { eventId: string; ids: string[] }): Promise<Outcome<unknown>> =>
-  ask.ids.length === 0 ? refuse({ code: "nobody_picked" }) : bulkUpdate(actor, { ...ask, patch: { duty: "团长" } })
+export const nameHeads = async (actor: Actor, input: { eventId: string; ids: string[] }): Promise<Outcome<unknown>> =>
+  input.ids.length === 0 ? refuse({ code: "nobody_picked" }) : bulkUpdate(actor, { ...input, patch: { duty: "团长" } })
 
 /** Stores these ranks together. Refusals: those of openDraft, and no_such_person. */
-export const saveRanks = (actor: Actor, { eventId, ranks }: RanksAsk): Promise<Outcome<null>> =>
+export const saveRanks = (actor: Actor, { eventId, ranks }: RanksInput): Promise<Outcome<null>> =>
   inTransaction(async (tx): Promise<Outcome<null>> => {
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
@@ -25,7 +25,7 @@ export const saveRanks = (actor: Actor, { eventId, ranks }: RanksAsk): Promise<O
   })
 
 /** Adds a member of the staff, who can then own tasks. Refusals: those of createParticipant. */
-export const addStaff = (actor: Actor, { eventId, name, phone }: StaffAsk): Promise<Outcome<{ id: string }>> =>
+export const addStaff = (actor: Actor, { eventId, name, phone }: StaffInput): Promise<Outcome<{ id: string }>> =>
   createParticipant(actor, {
     ...participantInput.parse({ ...BLANK_PERSON, name, phone, category: "STAFF", groupId: "" }),
     eventId,
@@ -35,7 +35,10 @@ export const addStaff = (actor: Actor, { eventId, name, phone }: StaffAsk): Prom
  * Creates the account of a checker and adds it to the event. Returns its first password. Refusals: those of lockDraft and
  * createAccount.
  */
-export async function createChecker(actor: Actor, { eventId, ...names }: CheckerAsk): Promise<Outcome<FirstPassword>> {
+export async function createChecker(
+  actor: Actor,
+  { eventId, ...names }: CheckerInput,
+): Promise<Outcome<FirstPassword>> {
   const allowed = await inTransaction((tx) => lockDraft(tx, actor, eventId, "run"))
   if (!allowed.ok) return allowed
   const account = await createAccount(actor, { ...names, role: "CHECKER", personId: null })

@@ -6,13 +6,16 @@ import { seatingSituations } from "@/lib/seating/queries/situation"
 import { arrange } from "@/lib/seating/store/arrange"
 import { createAndArrangePlan } from "@/lib/seating/store/plan"
 import { needsSeats } from "../rules/gaps"
-import type { SeatsAsk } from "../schema"
+import type { SeatsInput } from "../schema"
 
 /**
  * Arranges the seats of every meeting that needs them and has none, or of the meeting `again`. Each meeting is a change of
  * its own, which can be undone. Returns how many were seated. Refusals: no_such_meeting, and those of createPlan.
  */
-export async function seatMeetings(actor: Actor, { eventId, again }: SeatsAsk): Promise<Outcome<{ meetings: number }>> {
+export async function seatMeetings(
+  actor: Actor,
+  { eventId, again }: SeatsInput,
+): Promise<Outcome<{ meetings: number }>> {
   const access = await eventFor(actor, eventId)
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayEditArea(actor, access.membership, "seating")) return refuse({ code: "not_allowed" })

@@ -5,7 +5,7 @@ import { createEvent } from "@/lib/core/events/store/create"
 import { updateSettings } from "@/lib/core/events/store/update"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { OrdinalAsk } from "../schema"
+import type { OrdinalInput } from "../schema"
 
 type Ordinal = Pick<EventSettings, "term" | "sessionOfTerm">
 
@@ -23,8 +23,8 @@ export function createSession(actor: Actor, details: EventDetails): Promise<Outc
 }
 
 /** Changes the term and the ordinal, and no other setting. Refusals: those of updateSettings. */
-export async function saveOrdinal(actor: Actor, ask: OrdinalAsk): Promise<Outcome<{ eventId: string }>> {
-  const access = await eventFor(actor, ask.eventId)
+export async function saveOrdinal(actor: Actor, input: OrdinalInput): Promise<Outcome<{ eventId: string }>> {
+  const access = await eventFor(actor, input.eventId)
   if (!access) return refuse({ code: "no_such_event" })
-  return updateSettings(actor, ask.eventId, withOrdinal(access.event.settings, ask))
+  return updateSettings(actor, input.eventId, withOrdinal(access.event.settings, input))
 }

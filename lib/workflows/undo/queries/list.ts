@@ -7,7 +7,7 @@ import { STEP_AREAS, type StepArea, type StepHead } from "@/lib/core/undo-steps/
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { lastApplied } from "@/lib/schedule/arrangement/queries/last-applied"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 
 /** Entries of one page. */
 const SHOWN = 40

@@ -5,7 +5,7 @@ import { laterStep } from "@/lib/core/undo-steps/queries/later"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { STEP_AREAS } from "@/lib/core/undo-steps/schema"
 import { type RemovedRows, removedBy } from "@/lib/core/undo-steps/schema/removed"
-import { keepNoSteps } from "@/lib/core/undo-steps/store/keep"
+import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { takeRemoved } from "@/lib/core/undo-steps/store/remove-rows"
 import { missingRows } from "@/lib/core/undo-steps/store/restore-rows"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -14,7 +14,7 @@ import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { AFTER_RESTORE } from "@/lib/workflows/nouns/answers/after-restore"
 import { TURNS } from "@/lib/workflows/nouns/answers/turn"
-import type { Turned, TurnStep } from "../schema"
+import type { Turned, UndoOrRedoInput } from "../schema"
 
 /** Lets every noun look at what has come back. Returns the tables in which something has not. */
 async function missingAfter(tx: Tx, removed: RemovedRows): Promise<string[]> {
@@ -32,37 +32,37 @@ const keepRemoved = (tx: Tx, id: bigint): Promise<number> => tx.$executeRaw`
  * somebody was faster (or a key was pressed twice), `rows_cannot_return` with the tables of removed rows whose place is taken or
  * gone (unless asked to go on `anyway`), and whatever the change itself could be refused for.
  */
-export const turnStep = (actor: UserActor, ask: TurnStep): Promise<Outcome<Turned>> =>
-  ledgerTransaction((tx) => turnIn(tx, actor, ask))
+export const undoOrRedo = (actor: UserActor, input: UndoOrRedoInput): Promise<Outcome<Turned>> =>
+  ledgerTransaction((tx) => turnIn(tx, actor, input))
 
-async function turnIn(tx: Tx, actor: UserActor, ask: TurnStep): Promise<Outcome<Turned>> {
-  const id = BigInt(ask.stepId)
-  const access = await eventFor(actor, ask.eventId, tx)
+async function turnIn(tx: Tx, actor: UserActor, input: UndoOrRedoInput): Promise<Outcome<Turned>> {
+  const id = BigInt(input.stepId)
+  const access = await eventFor(actor, input.eventId, tx)
   if (!access) return refuse({ code: "no_such_event" })
-  const known = await tx.step.findFirst({ where: { id, eventId: ask.eventId }, select: { area: true } })
+  const known = await tx.step.findFirst({ where: { id, eventId: input.eventId }, select: { area: true } })
   const area = STEP_AREAS.find((name) => name === known?.area)
   if (!area) return refuse({ code: "no_such_step" })
-  const locked = await lockDraft(tx, actor, ask.eventId, area)
+  const locked = await lockDraft(tx, actor, input.eventId, area)
   if (!locked.ok) return locked
   // Read under the lock: somebody may have been faster.
   const step = await tx.step.findUnique({ where: { id } })
   if (!step) return refuse({ code: "no_such_step" })
-  if ((step.undoneAt !== null) !== ask.redo) return refuse({ code: "step_turned_already" })
+  if ((step.undoneAt !== null) !== input.redo) return refuse({ code: "step_turned_already" })
   const later = await laterStep(step, access.event.zone, tx)
   if (later) return refuse(later)
   keepNoSteps(tx)
   const removed = removedBy(step.data)
-  const turned = await TURNS[area](tx, actor, { ...step, removed }, ask.redo, access.event.zone)
+  const turned = await TURNS[area](tx, actor, { ...step, removed }, input.redo, access.event.zone)
   if (!turned.ok) return turned
   const tables = await missingAfter(tx, removed)
-  if (tables.length > 0 && !ask.anyway) return refuse({ code: "rows_cannot_return", tables })
+  if (tables.length > 0 && !input.anyway) return refuse({ code: "rows_cannot_return", tables })
   await keepRemoved(tx, id)
   const undone = { undoneAt: clock.now(), undoneById: actor.id, undoneByName: actor.name }
   await tx.step.update({
     where: { id },
-    data: ask.redo ? { undoneAt: null, undoneById: null, undoneByName: null } : undone,
+    data: input.redo ? { undoneAt: null, undoneById: null, undoneByName: null } : undone,
     select: { id: true },
   })
-  const place = { eventId: ask.eventId, area, planId: step.planId }
+  const place = { eventId: input.eventId, area, planId: step.planId }
   return accept({ area, now: await undoableFor(actor, place, tx), revisions: {}, seats: null, ...turned.value })
 }

@@ -11,7 +11,7 @@ import { roundOf } from "@/lib/veterans/queries/round"
 import { nextRound } from "@/lib/veterans/rules/repeat"
 import { mayPlanYear } from "../policy"
 import { dayIn, yearOfDay } from "../rules/periods"
-import { type Ground, proposeYear } from "../rules/propose"
+import { type ProposalContext, proposeYear } from "../rules/propose"
 import { isUsualBreak } from "../rules/rhythm"
 import { standingLines } from "../rules/standing"
 import type { Line } from "../schema"
@@ -23,7 +23,7 @@ import { withWarnings } from "./warned"
 export type Moment = { readonly now: Date; readonly locale: Locale }
 
 /** Last year's rounds for festivals, on this year's days. Those that recur more often are made by themselves. */
-async function roundsAgain(tx: Tx, actor: UserActor, year: number): Promise<Ground["rounds"]> {
+async function roundsAgain(tx: Tx, actor: UserActor, year: number): Promise<ProposalContext["rounds"]> {
   const rows = await tx.round.findMany({
     where: {
       roll: keptRoll(actor),
@@ -72,7 +72,7 @@ export async function proposalsOf(actor: UserActor, year: number, { now, locale 
 }
 
 /** The page of the proposal: each line as it would stand in the plan, with its warnings. A proposed line has its origin as its id. */
-export async function proposalDesk(actor: UserActor, year: number, when: Moment) {
+export async function proposalPageData(actor: UserActor, year: number, when: Moment) {
   if (!mayPlanYear(actor)) return null
   const { proposals, bodies, lines, today, provisional } = await proposalsOf(actor, year, when)
   const blank = { year, parentId: null, madeEventId: "", madeRoundId: "", doneOn: "", result: "", revision: 0 }

@@ -19,7 +19,7 @@ export type PlannedBody = {
   readonly hours?: { readonly from: string; readonly to: string }
 }
 
-export type Ground = {
+export type ProposalContext = {
   readonly year: number
   readonly today: string
   readonly bodies: readonly PlannedBody[]
@@ -50,7 +50,7 @@ const proposal = ({ title, ...given }: Given): Proposal => ({
 })
 
 /** The meetings and sessions that the year has already, and that no line stands for. */
-const fromCalendar = ({ year, events, lines }: Ground): Proposal[] =>
+const fromCalendar = ({ year, events, lines }: ProposalContext): Proposal[] =>
   events
     .filter(
       ({ day, state, isSession, bodyId }) =>
@@ -73,10 +73,10 @@ const fromCalendar = ({ year, events, lines }: Ground): Proposal[] =>
 
 /** A congress meets once a year at least (地方组织法, art. 14): a year after its last session, or else in January. */
 function yearlySession(
-  ground: Ground,
+  context: ProposalContext,
   known: readonly Pick<Line, "kind" | "title" | "bodyId" | "origin">[],
 ): Proposal[] {
-  const { year, today, bodies, events, works, t } = ground
+  const { year, today, bodies, events, works, t } = context
   const congress = bodies.find(({ kind }) => kind === "congress")
   const isOfCongress = (title: string, bodyId: string): boolean => sessionIn(title) !== null || bodyId === congress?.id
   if (known.some(({ kind, title, bodyId }) => kind === "session" && isOfCongress(title, bodyId))) return []
@@ -109,7 +109,7 @@ function yearlySession(
 
 /** One meeting for each month of a body's rhythm that has none and is not past, on a working day that no other line has. */
 function fromRhythms(
-  { year, today, bodies, works, t }: Ground,
+  { year, today, bodies, works, t }: ProposalContext,
   known: readonly Pick<Line, "kind" | "span" | "day" | "days" | "bodyId">[],
 ): Proposal[] {
   const sittings = known.filter(({ kind }) => kind === "meeting" || kind === "session")
@@ -142,7 +142,10 @@ function fromRhythms(
 }
 
 /** Each topic that the law asks for, in the month of the body's meeting that lies nearest to its usual one. */
-function fromLaw({ year, bodies, t }: Ground, known: readonly Pick<Line, "kind" | "day" | "bodyId">[]): Proposal[] {
+function fromLaw(
+  { year, bodies, t }: ProposalContext,
+  known: readonly Pick<Line, "kind" | "day" | "bodyId">[],
+): Proposal[] {
   return LAW_TOPICS.filter(({ key }) => key !== "fiveYears" || isMidTerm(year)).map(
     ({ key, body, month, from, until }) => {
       const bodyId = bodies.find(({ kind }) => kind === body)?.id ?? ""
@@ -166,7 +169,7 @@ function fromLaw({ year, bodies, t }: Ground, known: readonly Pick<Line, "kind" 
 }
 
 /** What was written by hand last year and what no rhythm or law brings back, and last year's rounds. */
-function fromLastYear({ lastLines, rounds, bodies, lines, works }: Ground): Proposal[] {
+function fromLastYear({ lastLines, rounds, bodies, lines, works }: ProposalContext): Proposal[] {
   const comesBack = ({ kind, bodyId, origin }: Line): boolean =>
     (origin !== null && !origin.startsWith("last ")) ||
     bodies.some(
@@ -204,13 +207,13 @@ function fromLastYear({ lastLines, rounds, bodies, lines, works }: Ground): Prop
 }
 
 /** What the year's plan lacks, by day: from the calendar, the law, the bodies' rhythms and last year. Asked again, it proposes nothing twice. */
-export function proposeYear(ground: Ground): Proposal[] {
-  const present = ground.lines.map((line) => ({ ...line, day: line.shownDay }))
-  const proposed = fromCalendar(ground)
-  proposed.push(...yearlySession(ground, [...present, ...proposed]))
-  proposed.push(...fromLastYear(ground))
-  proposed.push(...fromRhythms(ground, [...present, ...proposed]))
-  proposed.push(...fromLaw(ground, [...present, ...proposed]))
+export function proposeYear(context: ProposalContext): Proposal[] {
+  const present = context.lines.map((line) => ({ ...line, day: line.shownDay }))
+  const proposed = fromCalendar(context)
+  proposed.push(...yearlySession(context, [...present, ...proposed]))
+  proposed.push(...fromLastYear(context))
+  proposed.push(...fromRhythms(context, [...present, ...proposed]))
+  proposed.push(...fromLaw(context, [...present, ...proposed]))
   return proposed
     .filter(({ origin }) => !present.some((line) => line.origin === origin))
     .sort((a, b) => a.day.localeCompare(b.day))

@@ -14,14 +14,14 @@ import type { Tx } from "@/lib/platform/db"
 import { readInput } from "@/lib/platform/input"
 import { wordsFor } from "@/lib/platform/messages"
 import { roundOf } from "@/lib/veterans/queries/round"
-import { MOST_ROUND_DAYS, roundAsk, USUAL_ROUND } from "@/lib/veterans/schema/round"
+import { MOST_ROUND_DAYS, roundInput, USUAL_ROUND } from "@/lib/veterans/schema/round"
 import { saveRound } from "@/lib/veterans/store/rounds"
-import { holdAsk } from "@/lib/workflows/small-meetings/schema"
+import { holdInput } from "@/lib/workflows/small-meetings/schema"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { startOfLine } from "../queries/meeting-form"
 import { periodOfLine } from "../rules/periods"
 import { isUnmade } from "../rules/standing"
-import type { followLineAsk, oneLineAsk, StandingLine } from "../schema"
+import type { followLineInput, oneLineInput, StandingLine } from "../schema"
 import { lineSubject, onLine } from "./open"
 
 /** `href`: the page of what the line has become. Without `isMade`, that of the form which asks for the rest. */
@@ -34,8 +34,8 @@ const ROUND_TITLE = 60
 /** Where the line lacks a day, a room or people, or the room is taken, the form opens with what is known. */
 async function makeMeeting(actor: UserActor, line: StandingLine, now: Date): Promise<Outcome<Tie>> {
   const start = await startOfLine(actor, line.id, now)
-  const ask = start && readInput(holdAsk, { ...start.form, after: start.after })
-  const made = ask?.ok ? await holdMeeting(actor, ask.value, now) : null
+  const input = start && readInput(holdInput, { ...start.form, after: start.after })
+  const made = input?.ok ? await holdMeeting(actor, input.value, now) : null
   return accept(
     made?.ok
       ? { href: `/meetings/${made.value.meetingId}`, isMade: true, madeEventId: made.value.eventId }
@@ -68,7 +68,7 @@ async function makeRound(tx: Tx, actor: UserActor, line: StandingLine, now: Date
   const row = await tx.round.findUnique({ where: { id: line.origin?.replace(/^round /, "") ?? "" } })
   const last = row && roundOf(row)
   const kind = last?.kind ?? "festival"
-  const ask = readInput(roundAsk, {
+  const input = readInput(roundInput, {
     ...USUAL_ROUND[kind],
     kind,
     repeat: last?.repeat ?? "none",
@@ -77,7 +77,7 @@ async function makeRound(tx: Tx, actor: UserActor, line: StandingLine, now: Date
     fromDay,
     untilDay: [until, dayAfter(fromDay, MOST_ROUND_DAYS - 1)].sort()[0],
   })
-  const made = ask.ok ? await saveRound(actor, ask.value, now) : ask
+  const made = input.ok ? await saveRound(actor, input.value, now) : input
   if (!made.ok) return made
   const { roundId } = made.value
   return accept({ href: `/veterans/rounds/${roundId}`, isMade: true, madeRoundId: roundId })
@@ -91,7 +91,7 @@ const madeAlready = ({ made }: StandingLine): Outcome<Become> =>
  * Makes a line the meeting, session or round that it plans. Each is made by its own store in its own transaction, while the plans
  * are locked. Should tying it to the line fail, the line still finds it by its body or title. Refusals: line_settled, and those of the stores.
  */
-export const makeLine = (actor: UserActor, { lineId }: z.output<typeof oneLineAsk>, now: Date) =>
+export const makeLine = (actor: UserActor, { lineId }: z.output<typeof oneLineInput>, now: Date) =>
   onLine<Become>(actor, lineId, now, async (tx, line) => {
     if (!isUnmade(line)) return madeAlready(line)
     if (line.kind === "work" || line.kind === "topic") return refuse({ code: "changed_meanwhile" })
@@ -109,11 +109,11 @@ export const makeLine = (actor: UserActor, { lineId }: z.output<typeof oneLineAs
   })
 
 /** Opens a follow-up item for a line, due when its time ends. Refusals: line_settled, and those of `openItemAs`. */
-export const followLine = (actor: UserActor, ask: z.output<typeof followLineAsk>, now: Date) =>
-  onLine<Become>(actor, ask.lineId, now, async (tx, line) => {
+export const followLine = (actor: UserActor, input: z.output<typeof followLineInput>, now: Date) =>
+  onLine<Become>(actor, input.lineId, now, async (tx, line) => {
     if (!isUnmade(line)) return madeAlready(line)
     const { id, title, note, owner, year, span, day } = line
-    const unit = ask.unit || line.unit
+    const unit = input.unit || line.unit
     const item = await openItemAs(
       tx,
       actor,
@@ -126,8 +126,8 @@ export const followLine = (actor: UserActor, ask: z.output<typeof followLineAsk>
         sourcePath: `/year?span=${span === "day" ? "month" : span}&day=${day}`,
         unit,
         ownerName: owner,
-        supervisorId: ask.supervisorId || actor.id,
-        deadline: ask.deadline || periodOfLine(line).until,
+        supervisorId: input.supervisorId || actor.id,
+        deadline: input.deadline || periodOfLine(line).until,
       },
       now,
     )

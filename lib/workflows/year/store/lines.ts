@@ -6,12 +6,12 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { periodAround, yearOfDay } from "../rules/periods"
-import { type lineAsk, type oneLineAsk, type tickAsk, YEAR_LIMITS } from "../schema"
+import { type lineInput, type oneLineInput, type tickInput, YEAR_LIMITS } from "../schema"
 import { lineSubject, onLine, onPlans } from "./open"
 
-type LineAsk = z.output<typeof lineAsk>
+type LineInput = z.output<typeof lineInput>
 
-const shown = ({ title, day, unit, note }: Pick<LineAsk, "title" | "day" | "unit" | "note">) => ({
+const shown = ({ title, day, unit, note }: Pick<LineInput, "title" | "day" | "unit" | "note">) => ({
   title,
   startsOn: day,
   unit,
@@ -21,7 +21,7 @@ const shown = ({ title, day, unit, note }: Pick<LineAsk, "title" | "day" | "unit
 /** Whether a line fits into the tree. Refusals: line_outside_year, line_ends_early, no_such_point, point_has_lines. */
 async function checkPlace(
   tx: Tx,
-  { lineId, year, span, day, days, from, to, parentId }: LineAsk,
+  { lineId, year, span, day, days, from, to, parentId }: LineInput,
 ): Promise<Outcome<null>> {
   if (yearOfDay(day) !== year) return refuse({ code: "line_outside_year", input: "day", year: String(year) })
   if (days === 1 && to <= from) return refuse({ code: "line_ends_early", input: "to" })
@@ -33,15 +33,15 @@ async function checkPlace(
 }
 
 /** Writes a line or changes it. Refusals: as `checkPlace`, no_such_line, no_such_body, changed_meanwhile, too_many_lines. */
-export const saveLine = (actor: Actor, ask: LineAsk, now: Date) =>
+export const saveLine = (actor: Actor, input: LineInput, now: Date) =>
   onPlans<null>(actor, async (tx) => {
-    const { lineId: id, revision, parentId, ...fields } = ask
+    const { lineId: id, revision, parentId, ...fields } = input
     const { year, span, kind, bodyId } = fields
     const old = await tx.yearLine.findUnique({ where: { id } })
     if (old && revision === undefined) return accept(null)
     if (revision !== undefined && old?.year !== year) return refuse({ code: "no_such_line" })
     if (old && old.revision !== revision) return refuse({ code: "changed_meanwhile" })
-    const placed = await checkPlace(tx, ask)
+    const placed = await checkPlace(tx, input)
     if (!placed.ok) return placed
     if (bodyId !== "" && bodyId !== old?.bodyId && !(await bodyFor(actor, bodyId, tx)))
       return refuse({ code: "no_such_body" })
@@ -68,7 +68,7 @@ export const saveLine = (actor: Actor, ask: LineAsk, now: Date) =>
   })
 
 /** Takes a line out of the plan. What it has become stays, and so do the lines of a point. */
-export const deleteLine = (actor: Actor, { lineId }: z.output<typeof oneLineAsk>, now: Date) =>
+export const deleteLine = (actor: Actor, { lineId }: z.output<typeof oneLineInput>, now: Date) =>
   onLine<null>(actor, lineId, now, async (tx, line) => {
     await tx.yearLine.delete({ where: { id: lineId } })
     await writeAudit(tx, actor, { action: "year.line_delete", subject: lineSubject(line), before: shown(line) })
@@ -76,7 +76,7 @@ export const deleteLine = (actor: Actor, { lineId }: z.output<typeof oneLineAsk>
   })
 
 /** Ticks off what happened outside the product, or takes that back. Refusals: done_in_future, line_is_followed. */
-export const tickLine = (actor: Actor, { lineId, doneOn, result }: z.output<typeof tickAsk>, now: Date) =>
+export const tickLine = (actor: Actor, { lineId, doneOn, result }: z.output<typeof tickInput>, now: Date) =>
   onLine<null>(actor, lineId, now, async (tx, line) => {
     if (doneOn > (await officeDay(now, tx))) return refuse({ code: "done_in_future", input: "doneOn" })
     if (doneOn !== "" && line.made?.what === "item" && line.made.state !== "calledOff")

@@ -11,12 +11,12 @@ import { wordsFor } from "@/lib/platform/messages"
 import { CONTENT_TYPES, type PrintedFile, type PrintRefusal } from "@/lib/session/documents/store/print"
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { mayReadYear } from "../policy"
-import { planOfYear } from "../queries/desk"
 import { standingOfYear } from "../queries/lines"
+import { planOfYear } from "../queries/page-data"
 import { listBlocks, yearSheet } from "../rules/papers"
 import { periodAround, yearOfDay } from "../rules/periods"
 import { periodWords } from "../rules/words"
-import type { yearPaperAsk } from "../schema"
+import type { yearPaperInput } from "../schema"
 
 /** With more lines the year's page is A3, so that it can still be read. */
 const MOST_ON_A4 = 90
@@ -24,7 +24,7 @@ const MOST_ON_A4 = 90
 /** The year on one page, or the lines of a period as a table. Refusals: not_allowed, nothing_to_print. */
 export async function printYear(
   actor: UserActor,
-  { paper, span, day: asked, format }: z.output<typeof yearPaperAsk>,
+  { paper, span, day: asked, format }: z.output<typeof yearPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   if (!mayReadYear(actor)) return refuse({ code: "not_allowed" })

@@ -5,13 +5,13 @@ import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { newId } from "@/lib/platform/new-id"
 import { type Moment, proposalsOf } from "../queries/proposal"
-import { type adoptAsk, type planAsk, type rhythmAsk, YEAR_LIMITS } from "../schema"
+import { type adoptInput, type planInput, type rhythmInput, YEAR_LIMITS } from "../schema"
 import { onPlans } from "./open"
 
 const yearSubject = (year: number) => ({ kind: "year", id: String(year), title: String(year) })
 
 /** Puts the chosen lines of the proposal into the plan. Those that it has already are passed over. Refusals: no_line_chosen, too_many_lines. */
-export const adoptProposal = (actor: UserActor, { year, origins }: z.output<typeof adoptAsk>, when: Moment) =>
+export const adoptProposal = (actor: UserActor, { year, origins }: z.output<typeof adoptInput>, when: Moment) =>
   onPlans<{ count: number }>(actor, async (tx) => {
     if (origins.length === 0) return refuse({ code: "no_line_chosen" })
     const { proposals, lines } = await proposalsOf(actor, year, when, tx)
@@ -36,7 +36,7 @@ export const adoptProposal = (actor: UserActor, { year, origins }: z.output<type
   })
 
 /** Saves the guiding paragraph, and the day on which the plan was passed. Refuses changed_meanwhile. */
-export const savePlan = (actor: Actor, { year, revision, intro, adoptedOn }: z.output<typeof planAsk>) =>
+export const savePlan = (actor: Actor, { year, revision, intro, adoptedOn }: z.output<typeof planInput>) =>
   onPlans<null>(actor, async (tx) => {
     const old = await tx.yearPlan.findUnique({ where: { year } })
     if ((old?.revision ?? 0) !== revision) return refuse({ code: "changed_meanwhile" })
@@ -51,7 +51,7 @@ export const savePlan = (actor: Actor, { year, revision, intro, adoptedOn }: z.o
   })
 
 /** Sets how often a body meets. Lines that are in a plan already stay. Refuses no_such_body. */
-export const saveRhythm = (actor: Actor, { bodyId, ...rhythm }: z.output<typeof rhythmAsk>) =>
+export const saveRhythm = (actor: Actor, { bodyId, ...rhythm }: z.output<typeof rhythmInput>) =>
   onPlans<null>(actor, async (tx) => {
     const body = await bodyFor(actor, bodyId, tx)
     if (!body) return refuse({ code: "no_such_body" })

@@ -62,14 +62,14 @@ async function client(seed: number, cookie: string, roomIds: readonly string[], 
     const from = 480 + 15 * random(40)
     const length = 15 + 15 * random(4)
     const fields = { roomId: roomIds[random(5)] ?? "", title: `客户${seed}第${n}次`, day: DAY }
-    const ask = { ...fields, from: clockOf(from), to: clockOf(from + length) }
+    const input = { ...fields, from: clockOf(from), to: clockOf(from + length) }
     const asked = performance.now()
     const kind: Kind = mine === null ? "booked" : random(3) === 0 ? "cancelled" : "moved"
     const { status, outcome } =
       kind === "booked"
-        ? await callAction(PAGE, create, cookie, ask)
+        ? await callAction(PAGE, create, cookie, input)
         : kind === "moved"
-          ? await callAction(PAGE, update, cookie, { ...ask, ...mine })
+          ? await callAction(PAGE, update, cookie, { ...input, ...mine })
           : await callAction(PAGE, cancel, cookie, { ...mine, whole: false })
     if (status !== 200 || outcome === null) tally.wrong.push(`${kind}: ${status}`)
     else if (outcome.ok) {

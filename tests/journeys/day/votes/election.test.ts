@@ -23,7 +23,7 @@ async function everybodyArrives(eventId: string, meetingId: string): Promise<num
     and not exists (select from "Presence" where "participationId" = p.id and answer <> 'ATTEND')`)
   const participationIds = deputies.map(({ id }) => id)
   process.env.DATABASE_URL = product().databaseUrl
-  const ask = {
+  const input = {
     eventId,
     meetingId,
     participationIds,
@@ -32,7 +32,7 @@ async function everybodyArrives(eventId: string, meetingId: string): Promise<num
     time: "08:45",
     reason: "签到表",
   } as const
-  expect(await enterAttendance(THE_PROGRAM, ask, new Date(NOW)).finally(closeDb)).toMatchObject({ ok: true })
+  expect(await enterAttendance(THE_PROGRAM, input, new Date(NOW)).finally(closeDb)).toMatchObject({ ok: true })
   return deputies.length
 }
 

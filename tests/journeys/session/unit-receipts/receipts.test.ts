@@ -24,7 +24,7 @@ const membersOf = (group: string, most: number) =>
 
 async function askAboutVisit(eventId: string, participationIds: string[]): Promise<string> {
   process.env.DATABASE_URL = product().databaseUrl
-  const ask = noticeInput.parse({
+  const input = noticeInput.parse({
     eventId,
     title: "会前视察",
     body: "请回执。",
@@ -32,7 +32,7 @@ async function askAboutVisit(eventId: string, participationIds: string[]): Promi
     asksAbout: "NOTICE",
     audience: { participationIds },
   })
-  const { noticeId } = accepted(await sendNotice(OPERATOR, ask, clock.now()).finally(closeDb))
+  const { noticeId } = accepted(await sendNotice(OPERATOR, input, clock.now()).finally(closeDb))
   return noticeId
 }
 

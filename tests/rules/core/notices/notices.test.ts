@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest"
 import { composeMail } from "@/lib/core/notices/rules/compose"
 import { ownPageMark } from "@/lib/core/notices/rules/own-page"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
-import { standingOf } from "@/lib/core/presence/rules/answer"
+import { receiptStateOf } from "@/lib/core/presence/rules/answer"
 import { nextTry } from "@/lib/kernel/retry"
 import { wordsFor } from "@/lib/platform/messages"
 
@@ -17,7 +17,7 @@ describe("standing and tally", () => {
     ["SUBSTITUTE", "APPROVED", "substituted"],
     ["SUBSTITUTE", "REFUSED", "refused"],
   ] as const)("%s %s is %s", (answer, decision, standing) => {
-    expect(standingOf({ answer, decision })).toBe(standing)
+    expect(receiptStateOf({ answer, decision })).toBe(standing)
   })
 
   it("adds up", () => {

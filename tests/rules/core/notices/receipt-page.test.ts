@@ -8,7 +8,7 @@ const people = Array.from({ length: 50 }, (_, at) => ({
   standing: at === 0 ? ("asksLeave" as const) : at === 1 ? ("onLeave" as const) : ("unanswered" as const),
   reach: at < 10 ? ("mailed" as const) : ("none" as const),
 }))
-const page = (ask: object) => receiptPage(people, receiptView.parse(ask), (name) => name)
+const page = (input: object) => receiptPage(people, receiptView.parse(input), (name) => name)
 
 it("a page carries twenty people of those asked for, and the size of each list", () => {
   const first = page({})
@@ -23,8 +23,8 @@ it.each([
   [{ list: "all", group: "-" }, 20],
   [{ list: "all", search: "代表4" }, 11],
   [{ list: "nonsense", page: "x" }, 48],
-])("%j finds %i", (ask, found) => {
-  expect(page(ask).found).toBe(found)
+])("%j finds %i", (input, found) => {
+  expect(page(input).found).toBe(found)
 })
 
 it("the address has only what was chosen", () => {

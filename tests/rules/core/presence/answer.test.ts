@@ -9,39 +9,39 @@ const blank: Receipt = {
   substitutePhone: "",
   decision: null,
 }
-const ask = { reason: "", substituteName: "", substitutePost: "", substitutePhone: "" }
+const input = { reason: "", substituteName: "", substitutePost: "", substitutePhone: "" }
 
 describe("an answer", () => {
   it("attending needs no decision, leave and substitutes wait for one", () => {
-    expect(decideAnswer(blank, { ...ask, answer: "ATTEND" }, "DEPUTY")).toMatchObject({
+    expect(decideAnswer(blank, { ...input, answer: "ATTEND" }, "DEPUTY")).toMatchObject({
       value: { receipt: { decision: null }, changed: true },
     })
-    expect(decideAnswer(blank, { ...ask, answer: "LEAVE", reason: "住院" }, "DEPUTY")).toMatchObject({
+    expect(decideAnswer(blank, { ...input, answer: "LEAVE", reason: "住院" }, "DEPUTY")).toMatchObject({
       value: { receipt: { decision: "PENDING" } },
     })
   })
   it("changes from approved leave to attending, and forgets the reason", () => {
     const leave: Receipt = { ...blank, answer: "LEAVE", reason: "住院", decision: "APPROVED" }
-    expect(decideAnswer(leave, { ...ask, answer: "ATTEND", reason: "住院" }, "DEPUTY")).toMatchObject({
+    expect(decideAnswer(leave, { ...input, answer: "ATTEND", reason: "住院" }, "DEPUTY")).toMatchObject({
       value: { receipt: { answer: "ATTEND", reason: "", decision: null }, changed: true },
     })
   })
   it("another reason is another request, and so is asking again after a refusal; a double tap is not", () => {
     const leave: Receipt = { ...blank, answer: "LEAVE", reason: "住院", decision: "REFUSED" }
-    expect(decideAnswer(leave, { ...ask, answer: "LEAVE", reason: "出国" }, "DEPUTY")).toMatchObject({
+    expect(decideAnswer(leave, { ...input, answer: "LEAVE", reason: "出国" }, "DEPUTY")).toMatchObject({
       value: { receipt: { decision: "PENDING" }, changed: true },
     })
-    expect(decideAnswer(leave, { ...ask, answer: "LEAVE", reason: "住院" }, "DEPUTY")).toMatchObject({
+    expect(decideAnswer(leave, { ...input, answer: "LEAVE", reason: "住院" }, "DEPUTY")).toMatchObject({
       value: { receipt: { decision: "PENDING" }, changed: true },
     })
     expect(
-      decideAnswer({ ...leave, decision: "APPROVED" }, { ...ask, answer: "LEAVE", reason: "住院" }, "DEPUTY"),
+      decideAnswer({ ...leave, decision: "APPROVED" }, { ...input, answer: "LEAVE", reason: "住院" }, "DEPUTY"),
     ).toMatchObject({
       value: { receipt: { decision: "APPROVED" }, changed: false },
     })
   })
   it("a mandate cannot be passed on; others are represented by somebody with a name and a post", () => {
-    const zhou = { ...ask, answer: "SUBSTITUTE" as const, substituteName: "周正", substitutePost: "副镇长" }
+    const zhou = { ...input, answer: "SUBSTITUTE" as const, substituteName: "周正", substitutePost: "副镇长" }
     expect(decideAnswer(blank, zhou, "DEPUTY")).toMatchObject({ refusal: { code: "deputies_attend_in_person" } })
     expect(decideAnswer(blank, zhou, "OBSERVER")).toMatchObject({ value: { receipt: { decision: "PENDING" } } })
     expect(decideAnswer(blank, { ...zhou, substitutePost: "" }, "OBSERVER")).toMatchObject({

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { draftSteps, followsAgenda, sheetChange } from "@/lib/day/run-sheet/rules/edit"
-import type { SheetGround } from "@/lib/day/run-sheet/rules/fields"
+import type { SheetContext } from "@/lib/day/run-sheet/rules/fields"
 import { shownSteps } from "@/lib/day/run-sheet/rules/fields"
 import type { RunContent, SheetEdit } from "@/lib/day/run-sheet/schema"
 import { runContent, runStep } from "@/lib/day/run-sheet/schema"
@@ -14,37 +14,37 @@ let ids = 0
 const makeId = () => `step-${ids++}`
 const ASK = { eventId: "", meetingId: "", revision: 0 }
 
-function groundWith(...titles: string[]): SheetGround {
+function groundWith(...titles: string[]): SheetContext {
   const event = cleanEvent()
   const agenda = titles.map((title) => ({ title, minutes: 90, speaker: title.includes("听取") ? "王建国" : "" }))
   return { ...event, rostrum: [], meeting: { ...(event.plan.meetings[0] as MeetingPlan), agenda } }
 }
-const sheetFor = ({ meeting }: SheetGround, template: ScriptTemplate = "opening") =>
+const sheetFor = ({ meeting }: SheetContext, template: ScriptTemplate = "opening") =>
   runContent.parse({ chairId: "d0", steps: draftSteps(template, meeting, makeId) })
-const spoken = (sheet: RunContent, ground: SheetGround) =>
-  shownSteps(sheet, ground)
+const spoken = (sheet: RunContent, context: SheetContext) =>
+  shownSteps(sheet, context)
     .flatMap(({ script, minutes }) => (minutes ? script : []))
     .join("\n")
-function edited(sheet: RunContent, ask: SheetEdit, ground: SheetGround): RunContent {
-  const change = sheetChange(sheet, ask, ground, makeId)
+function edited(sheet: RunContent, input: SheetEdit, context: SheetContext): RunContent {
+  const change = sheetChange(sheet, input, context, makeId)
   return { ...sheet, ...(change.ok && change.value) }
 }
 
 test.each(SCRIPT_TEMPLATES)(
   "the template %s leaves no field open, and each item has the agenda's minutes",
   (template) => {
-    const ground = groundWith("听取政府工作报告", "表决选举办法", "补选常委会委员", "宪法宣誓", "其他", "其他")
-    const sheet = sheetFor(ground, template)
-    const steps = shownSteps(sheet, ground)
+    const context = groundWith("听取政府工作报告", "表决选举办法", "补选常委会委员", "宪法宣誓", "其他", "其他")
+    const sheet = sheetFor(context, template)
+    const steps = shownSteps(sheet, context)
     expect(steps.flatMap(({ open }) => open)).toEqual([])
-    expect(followsAgenda(sheet.steps, ground.meeting)).toBe(true)
+    expect(followsAgenda(sheet.steps, context.meeting)).toBe(true)
     expect(steps.reduce((sum, { minutes }, at) => sum + (sheet.steps[at]?.item ? minutes : 0), 0)).toBe(540)
   },
 )
 
 test("names, posts, ordinals and times come from the plan, and no quorum is claimed before the count", () => {
-  const ground = groundWith("审查预算", "听取政府工作报告")
-  const text = spoken(sheetFor(ground), ground)
+  const context = groundWith("审查预算", "听取政府工作报告")
+  const text = spoken(sheetFor(context), context)
   for (const words of [
     "云溪县第十九届人民代表大会第二次会议开幕",
     "有两项议程",
@@ -71,10 +71,10 @@ test("following a changed agenda keeps what was written", () => {
     },
     before,
   )
-  const ground = groundWith("丙", "丁", "甲")
-  expect(followsAgenda(sheet.steps, ground.meeting)).toBe(false)
-  const after = edited(sheet, { ...ASK, edit: "follow" }, ground)
-  expect(shownSteps(after, ground).map(({ title, minutes }) => title + minutes)).toEqual([
+  const context = groundWith("丙", "丁", "甲")
+  expect(followsAgenda(sheet.steps, context.meeting)).toBe(false)
+  const after = edited(sheet, { ...ASK, edit: "follow" }, context)
+  expect(shownSteps(after, context).map(({ title, minutes }) => title + minutes)).toEqual([
     "宣布开会2",
     "丙90",
     "丁90",
@@ -83,19 +83,19 @@ test("following a changed agenda keeps what was written", () => {
     "乙0",
     "宣布散会1",
   ])
-  expect(spoken(after, ground)).toContain("第三项议程：甲")
+  expect(spoken(after, context)).toContain("第三项议程：甲")
 })
 
 test("awards are read whole, and go up in rounds", () => {
-  const ground = groundWith("颁奖")
+  const context = groundWith("颁奖")
   const sheet = edited(
-    sheetFor(ground),
+    sheetFor(context),
     { ...ASK, edit: "awards", lines: "甲，优秀，王建国\n乙\t优秀\t陆翔\n\n丙,优秀,王建国" },
-    ground,
+    context,
   )
-  expect(spoken(sheet, ground)).toContain("甲、乙上台领奖。请王建国、陆翔颁奖。\n请获得“优秀”的丙上台")
+  expect(spoken(sheet, context)).toContain("甲、乙上台领奖。请王建国、陆翔颁奖。\n请获得“优秀”的丙上台")
   expect(
-    sheetChange(sheet, { ...ASK, edit: "awards", lines: "甲，优秀\n乙，优秀，陆翔，多余" }, ground, makeId),
+    sheetChange(sheet, { ...ASK, edit: "awards", lines: "甲，优秀\n乙，优秀，陆翔，多余" }, context, makeId),
   ).toEqual({ ok: false, refusal: { code: "award_line_wrong", line: 2 } })
 })
 
@@ -111,8 +111,8 @@ test.each([
   ["committee", "颁发任命书", "依次上前领取", "【"],
   ["presidium", "审议总监票人、监票人名单（草案）", "现在付表决", "就位"],
 ] as const)("in a %s meeting, %s is conducted with “%s”", (template, title, said, unsaid) => {
-  const ground = groundWith(title)
-  const text = spoken(sheetFor(ground, template), ground)
+  const context = groundWith(title)
+  const text = spoken(sheetFor(context, template), context)
   expect(text).toContain(said)
   expect(text).not.toContain(unsaid)
 })
@@ -131,30 +131,30 @@ test.each([
   [{}, "副县长", "请副县长【报告人姓名】作"],
 ] as const)("somebody listed as %j and written as %s is called with “%s”", (listed, speaker, words) => {
   const { plan, meeting, ...rest } = groundWith()
-  const ground = {
+  const context = {
     ...rest,
     plan: { ...plan, participants: [...plan.participants, person("speaker", { name: "何立秋", ...listed })] },
     meeting: { ...meeting, agenda: [{ title: "听取关于选举办法的说明", minutes: 10, speaker }] },
   }
-  const sheet = sheetFor(ground)
-  expect(spoken(sheet, ground)).toContain(`${words}关于选举办法的说明。`)
-  expect(shownSteps(sheet, ground).flatMap(({ open }) => open)).toEqual(words.includes("【") ? ["报告人姓名"] : [])
+  const sheet = sheetFor(context)
+  expect(spoken(sheet, context)).toContain(`${words}关于选举办法的说明。`)
+  expect(shownSteps(sheet, context).flatMap(({ open }) => open)).toEqual(words.includes("【") ? ["报告人姓名"] : [])
 })
 
-const titlesOf = (sheet: RunContent, ground: SheetGround): string[] =>
-  shownSteps(sheet, ground)
+const titlesOf = (sheet: RunContent, context: SheetContext): string[] =>
+  shownSteps(sheet, context)
     .filter(({ minutes }) => minutes > 0)
     .map(({ title }) => title)
 
 test("an election goes from its tellers to the oath, with time to count however short its item is", () => {
   const { meeting, ...rest } = groundWith()
-  const ground = { ...rest, meeting: { ...meeting, agenda: [{ title: "选举县长", minutes: 20, speaker: "" }] } }
-  const sheet = sheetFor(ground, "plenary")
-  expect(titlesOf(sheet, ground).slice(2, -1).join(" ")).toBe(
+  const context = { ...rest, meeting: { ...meeting, agenda: [{ title: "选举县长", minutes: 20, speaker: "" }] } }
+  const sheet = sheetFor(context, "plenary")
+  expect(titlesOf(sheet, context).slice(2, -1).join(" ")).toBe(
     "通过监票人名单 监票人清点人数 检查票箱 分发选票 写票 投票 清点选票 计票 宣布选举结果 后续投票 宪法宣誓",
   )
-  expect(shownSteps(sheet, ground).find(({ title }) => title === "计票")?.minutes).toBe(20)
-  expect(spoken(sheet, ground)).toContain(
+  expect(shownSteps(sheet, context).find(({ title }) => title === "计票")?.minutes).toBe(20)
+  expect(spoken(sheet, context)).toContain(
     "\n我宣誓：忠于中华人民共和国宪法，维护宪法权威，履行法定职责，忠于祖国、忠于人民，恪尽职守、廉洁奉公，接受人民监督，为建设富强民主文明和谐美丽的社会主义现代化强国努力奋斗！\n",
   )
 })
@@ -167,8 +167,8 @@ test.each([
   ["plenary", "通过总监票人、监票人名单", "通过监票人名单"],
   ["plenary", "宣布选举结果", "宣布选举结果"],
 ] as const)("in a %s whose agenda has %s, or gains it, %s stands once", (template, item, step) => {
-  const ground = groundWith("选举县长", item)
-  const followed = edited(sheetFor(groundWith("选举县长"), template), { ...ASK, edit: "follow" }, ground)
-  for (const sheet of [sheetFor(ground, template), followed])
-    expect(titlesOf(sheet, ground).filter((title) => title === step)).toHaveLength(1)
+  const context = groundWith("选举县长", item)
+  const followed = edited(sheetFor(groundWith("选举县长"), template), { ...ASK, edit: "follow" }, context)
+  for (const sheet of [sheetFor(context, template), followed])
+    expect(titlesOf(sheet, context).filter((title) => title === step)).toHaveLength(1)
 })

@@ -13,7 +13,7 @@ import { CHINESE_VOTES, confirmedElection, NINETY_IN, plainElection } from "@/te
 function scriptOf(titles: string[], elections: KeptElection[] = [], votes: SpokenVoting["votes"] = []) {
   const agenda = titles.map((title) => ({ title, minutes: 60, speaker: "" }))
   const meeting = { ...meetingOf("p0", "第三次全体会议", "PLENARY", NINE), agenda }
-  const ground = {
+  const context = {
     ...cleanEvent(),
     meeting,
     rostrum: [],
@@ -21,10 +21,10 @@ function scriptOf(titles: string[], elections: KeptElection[] = [], votes: Spoke
   }
   let ids = 0
   const sheet = runContent.parse({ steps: draftSteps("election", meeting, () => `step-${ids++}`) })
-  const steps = shownSteps(sheet, ground)
+  const steps = shownSteps(sheet, context)
   return {
     said: (title: string) => steps.filter((step) => step.title === title).map(({ script }) => script),
-    gaps: scriptGaps(sheet, ground).map(({ key, mendedAt }) => `${key} ${mendedAt}`),
+    gaps: scriptGaps(sheet, context).map(({ key, mendedAt }) => `${key} ${mendedAt}`),
   }
 }
 const TIE = confirmedElection({ 甲: 70, 乙: 55, 丙: 55 })

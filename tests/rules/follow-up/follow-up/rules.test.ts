@@ -5,7 +5,7 @@ import { readDue } from "@/lib/follow-up/follow-up/rules/deadline"
 import { readLedgerRow } from "@/lib/follow-up/follow-up/rules/import/row"
 import { type LampFacts, lampOf } from "@/lib/follow-up/follow-up/rules/lamp"
 import { recounted } from "@/lib/follow-up/follow-up/rules/recount"
-import { daysLate, standingOf } from "@/lib/follow-up/follow-up/rules/standing"
+import { daysLate, itemStateOf } from "@/lib/follow-up/follow-up/rules/standing"
 import type { Step, StepKind } from "@/lib/follow-up/follow-up/schema/item"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { dayAfter } from "@/lib/kernel/when/days"
@@ -38,7 +38,7 @@ test.each<[string, Step[], Partial<LampFacts>, string]>([
   ["2025-03-12", accepted, { helpers: [helper] }, "yellow helperLate 2"],
   ["2025-03-12", accepted, { ownerGone: true }, "yellow ownerGone 0"],
 ])("the lamp on %s, case %#", (day, steps, more, expected) => {
-  const lamp = lampOf({ ...standingOf(steps), helpers: [], checkPoints: [], ownerGone: false, ...more }, day, {})
+  const lamp = lampOf({ ...itemStateOf(steps), helpers: [], checkPoints: [], ownerGone: false, ...more }, day, {})
   expect(lamp ? `${lamp.colour} ${lamp.why} ${lamp.days}` : "none").toBe(expected)
 })
 
@@ -74,8 +74,8 @@ test("an extension never improves the lateness against the first date", () => {
       )
       const day = dayAfter(START, doneAfter)
       for (const end of [[], [step("done", day), step("close", day)]]) {
-        const plain = standingOf([...accepted, ...end])
-        const extended = standingOf([...accepted, ...extensions, ...end])
+        const plain = itemStateOf([...accepted, ...end])
+        const extended = itemStateOf([...accepted, ...extensions, ...end])
         expect([extended.firstDue, daysLate(extended, day), extended.ending === "onTime"]).toEqual([
           plain.firstDue,
           daysLate(plain, day),

@@ -6,7 +6,7 @@ import { isForbiddenExpense } from "@/lib/logistics/costs/rules/forbidden"
 import { dailyFen, quotaOn, SHIPPED_QUOTAS } from "@/lib/logistics/costs/rules/quotas"
 import { againstQuota, costOfOneMore } from "@/lib/logistics/costs/rules/sums"
 import type { CostLine, CostPart } from "@/lib/logistics/costs/schema"
-import { costItemAsk } from "@/lib/logistics/costs/schema/asks"
+import { costItemInput } from "@/lib/logistics/costs/schema/inputs"
 
 const line = (part: CostPart, fen: number): CostLine => ({ part, kind: "item", title: "", quantity: 0, fen })
 const quota = { ...SHIPPED_QUOTAS[0], validFrom: "2026-01-01", lodgingFen: 300, mealsFen: 100, otherFen: 100 }
@@ -80,7 +80,7 @@ test.each([
   ["一千", undefined],
   ["", undefined],
 ])("the amount %j is read as %s fen", (budget, fen) => {
-  expect(costItemAsk.safeParse({ eventId: "e", part: "other", title: "场租", budget }).data?.budget).toBe(fen)
+  expect(costItemInput.safeParse({ eventId: "e", part: "other", title: "场租", budget }).data?.budget).toBe(fen)
 })
 
 test.each([

@@ -55,8 +55,8 @@ const A = room("A")
 const B = room("B")
 /** Four Tuesdays, 09:00–10:00: 12, 19, 26 January, 2 February 2027. */
 const TUESDAYS = (() => {
-  const ask = { rule: "FREQ=WEEKLY;COUNT=4", startsLocal: "2027-01-12T09:00", minutes: 60, zone: ZONE }
-  const found = expandRule(ask, { now: at("2027-01-01T00:00"), days: 370 })
+  const input = { rule: "FREQ=WEEKLY;COUNT=4", startsLocal: "2027-01-12T09:00", minutes: 60, zone: ZONE }
+  const found = expandRule(input, { now: at("2027-01-01T00:00"), days: 370 })
   if (!found.ok) throw new Error(found.refusal.code)
   return found.value
 })()
@@ -177,8 +177,8 @@ test("a closed room, a day off and the past: only the day off can be kept", () =
 
 test("an occurrence the clock jumps over wants a choice too; kept, it begins at the first minute there is", () => {
   const zone = "America/New_York"
-  const ask = { rule: "FREQ=DAILY;COUNT=3", startsLocal: "2027-03-13T02:30", minutes: 90, zone }
-  const found = expandRule(ask, { now: at("2027-01-01T00:00"), days: 370 })
+  const input = { rule: "FREQ=DAILY;COUNT=3", startsLocal: "2027-03-13T02:30", minutes: 90, zone }
+  const found = expandRule(input, { now: at("2027-01-01T00:00"), days: 370 })
   const night = room("A", { opensAt: 0, closesAt: 1440 })
   const lay = (choices: OccurrenceChoice[]) =>
     laySeries(

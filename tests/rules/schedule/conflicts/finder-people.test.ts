@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
-import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { availability, runsOf } from "@/lib/schedule/conflicts/rules/finder/availability"
 import { busyBlocks } from "@/lib/schedule/conflicts/rules/finder/busy-blocks"
 import { finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import { freeTimes } from "@/lib/schedule/conflicts/rules/finder/free-times"
+import { inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import { roomFits } from "@/lib/schedule/conflicts/rules/finder/room-fits"
 import { planWith } from "@/lib/schedule/conflicts/rules/move-effect"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
@@ -15,7 +15,7 @@ import { at, meeting, planOf, room, who } from "./plans"
 
 const finderOf = (plan: ConflictPlan, id: string) => {
   const prepared = prepare(plan)
-  return finderFor(askOfMeeting(prepared.meetings.get(id) as MeetingPlan, prepared), prepared)
+  return finderFor(inputOfMeeting(prepared.meetings.get(id) as MeetingPlan, prepared), prepared)
 }
 
 describe("how many are free", () => {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
-import { adHocAsk, askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
+import { adHocInput, inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import { roomFits } from "@/lib/schedule/conflicts/rules/finder/room-fits"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
@@ -13,7 +13,7 @@ function fits(meetings: MeetingPlan[], more: Partial<ConflictPlan> = {}): string
   const prepared = prepare(planOf(meetings, more))
   const own = prepared.meetings.get("x")
   if (!own) throw new Error("no meeting x")
-  const finder = finderFor(askOfMeeting(own, prepared), prepared)
+  const finder = finderFor(inputOfMeeting(own, prepared), prepared)
   const slot = { from: own.from ?? at("09:00"), to: own.to ?? at("10:00") }
   return roomFits(finder, slot).map((fit) => [fit.verdict, fit.roomId, ...fit.against.map((one) => one.code)].join(" "))
 }
@@ -167,8 +167,8 @@ describe("rooms for a meeting", () => {
 
   test("a booking passes rooms over that are not to be booked; a number of people is enough", () => {
     const prepared = prepare(planOf([], rooms(seats("A", 30, { bookable: false }), seats("B", 30))))
-    const ask = adHocAsk({ minutes: 60, people: 28, booking: true }, prepared.roster)
-    const found = roomFits(finderFor(ask, prepared), { from: at("09:00"), to: at("10:00") })
+    const input = adHocInput({ minutes: 60, people: 28, booking: true }, prepared.roster)
+    const found = roomFits(finderFor(input, prepared), { from: at("09:00"), to: at("10:00") })
     expect(found.map(({ roomId, verdict, expected }) => [roomId, verdict, expected])).toEqual([
       ["B", "fits", 28],
       ["A", "no", 28],
@@ -181,8 +181,8 @@ describe("rooms for a meeting", () => {
       const meetings = taken.map((roomId) => meeting(`in ${roomId}`, "08:00-12:00", roomId, ""))
       const sizes = { S: 15, M: 45, L: 60, XL: 300 }
       const prepared = prepare(planOf(meetings, rooms(...Object.entries(sizes).map(([id, size]) => seats(id, size)))))
-      const ask = adHocAsk({ minutes: 60, people: 40, booking: true }, prepared.roster)
-      const found = roomFits(finderFor(ask, prepared), { from: at("09:00"), to: at("10:00") })
+      const input = adHocInput({ minutes: 60, people: 40, booking: true }, prepared.roster)
+      const found = roomFits(finderFor(input, prepared), { from: at("09:00"), to: at("10:00") })
       expect(found.at(-1)?.roomId).toBe("S")
     },
   )
@@ -196,7 +196,7 @@ describe("rooms for a meeting", () => {
       ]),
     )
     const own = prepared.meetings.get("x") as MeetingPlan
-    const found = roomFits(finderFor(askOfMeeting(own, prepared), prepared), { from: at("09:00"), to: at("10:00") })
+    const found = roomFits(finderFor(inputOfMeeting(own, prepared), prepared), { from: at("09:00"), to: at("10:00") })
     expect(found.find(({ roomId }) => roomId === "A")?.against).toContainEqual({
       code: "room_taken",
       by: "y",

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { dayGrades, stretchesOf } from "@/lib/schedule/conflicts/rules/finder/day-grades"
 import { finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import { freeTimes, timeOffer } from "@/lib/schedule/conflicts/rules/finder/free-times"
+import { inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { at, meeting, planOf, room } from "./plans"
@@ -16,7 +16,7 @@ describe("times when everybody and a room are free", () => {
   const free = (meetings: MeetingPlan[], more: Partial<ConflictPlan> = {}) => {
     const prepared = prepare(planOf(meetings, more))
     const own = prepared.meetings.get("x") as MeetingPlan
-    return freeTimes(finderFor(askOfMeeting(own, prepared), prepared), [DAY], 30)
+    return freeTimes(finderFor(inputOfMeeting(own, prepared), prepared), [DAY], 30)
   }
   const spans = (meetings: MeetingPlan[], more: Partial<ConflictPlan> = {}): string[] =>
     stretchesOf(free(meetings, more), 30).map(
@@ -85,7 +85,7 @@ describe("times when everybody and a room are free", () => {
       rooms: [room("A"), room("far", { venueId: "hotel", capacity: 1, layouts: [{ layout: "", capacity: 1 }] })],
     })
     const prepared = prepare(plan)
-    const finder = finderFor(askOfMeeting(prepared.meetings.get("x") as MeetingPlan, prepared), prepared)
+    const finder = finderFor(inputOfMeeting(prepared.meetings.get("x") as MeetingPlan, prepared), prepared)
     const grade = (time: string): string =>
       timeOffer(finder, at(time), at(time) + 60)
         .reasons.map((one) => one.code)
@@ -106,7 +106,7 @@ describe("times when everybody and a room are free", () => {
       { role: "ATTEND", kind: "PERSON", ref: "", participationId: "r", optional: true } as const,
     ]
     const prepared = prepare(planOf([x({ scopes }), whole(13, "r", "away"), whole(14, "p", "busy")], noMeals))
-    const finder = finderFor(askOfMeeting(prepared.meetings.get("x") as MeetingPlan, prepared), prepared)
+    const finder = finderFor(inputOfMeeting(prepared.meetings.get("x") as MeetingPlan, prepared), prepared)
     const grades = dayGrades(days, freeTimes(finder, days))
     expect(grades.map(({ grade, reason }) => [grade, reason?.code ?? ""])).toEqual([
       ["good", ""],

@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { mealStretches } from "@/lib/schedule/arrangement/rules/from-plan/meals"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
-import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
+import { inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import { momentOf } from "@/lib/schedule/conflicts/rules/finder/moment"
 import { timeReasons } from "@/lib/schedule/conflicts/rules/finder/time-reasons"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
@@ -129,7 +129,7 @@ describe("where a plan says nothing of meals, the usual ones hold for everybody 
 
   test("the finder of times", () => {
     const prepared = prepare(planOf([meeting("x", "", "", "p", { minutes: 180 })]))
-    const finder = finderFor(askOfMeeting(prepared.meetings.get("x") as MeetingPlan, prepared), prepared)
+    const finder = finderFor(inputOfMeeting(prepared.meetings.get("x") as MeetingPlan, prepared), prepared)
     expect(timeReasons(finder, momentOf(finder, early.from, early.to)).map((one) => one.code)).toContain("meal")
   })
 

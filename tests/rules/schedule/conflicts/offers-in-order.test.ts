@@ -4,9 +4,9 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { timeOf } from "@/lib/kernel/zoned"
 import { alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
-import { askOfMeeting } from "@/lib/schedule/conflicts/rules/finder/ask"
 import { finderFor } from "@/lib/schedule/conflicts/rules/finder/finder"
 import { freeTimes } from "@/lib/schedule/conflicts/rules/finder/free-times"
+import { inputOfMeeting } from "@/lib/schedule/conflicts/rules/finder/input"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import { at, meeting, planOf, ZONE } from "./plans"
 
@@ -16,7 +16,7 @@ const DAY = { iso: "2027-01-12", from: at("00:00"), to: at("24:00") }
 /** The first and the last start that is offered for a meeting, in the order of the clock. */
 function offered(meetings: MeetingPlan[], id: string): string[] {
   const prepared = prepare(planOf(meetings, { settings: { meals: [] } }))
-  const finder = finderFor(askOfMeeting(prepared.meetings.get(id) as MeetingPlan, prepared), prepared)
+  const finder = finderFor(inputOfMeeting(prepared.meetings.get(id) as MeetingPlan, prepared), prepared)
   const times = freeTimes(finder, [DAY]).flatMap(({ grade, from }) => (grade === "poor" ? [] : [clock(from)]))
   return [times.sort()[0] ?? "", times.at(-1) ?? ""]
 }

@@ -35,7 +35,7 @@ describe.each(ORDERS.map((order) => [order.key, order] as const))("%s", (_, orde
   it("gives every rank once, no place twice, for 1 to 40 and every choice", () => {
     for (let count = 1; count <= 40; count++) {
       for (const handedness of order.asks.includes("handedness") ? HANDEDNESS : [undefined]) {
-        for (const nth of order.asks.some((ask) => ask !== "handedness") ? [1, 2, 3] : [undefined]) {
+        for (const nth of order.asks.some((input) => input !== "handedness") ? [1, 2, 3] : [undefined]) {
           const drawn = order.places(count, { parity, handedness, rows: nth, plenary: nth })
           const ranks = drawn.map(({ rank }) => rank).sort((a, b) => a - b)
           expect(ranks).toEqual(Array.from({ length: order.nearest(count) }, (_, index) => index + 1))

@@ -65,8 +65,8 @@ describe("rows of a photo or a rostrum", () => {
 })
 
 describe("one side of a table", () => {
-  const said = (...ask: Parameters<typeof sidePlaces>) =>
-    [...sidePlaces(...ask)]
+  const said = (...input: Parameters<typeof sidePlaces>) =>
+    [...sidePlaces(...input)]
       .sort((a, b) => a.off - b.off)
       .map(({ number, role }) => (role ? "译" : number))
       .join(" ")
@@ -76,8 +76,8 @@ describe("one side of a table", () => {
     [[4, false, "left"], "4 2 1 3"],
     [[1, true, "right"], "1"],
     [[0, true, "right"], ""],
-  ] as [Parameters<typeof sidePlaces>, string][])("%j from left to right, as they sit: %s", (ask, expected) => {
-    expect(said(...ask)).toBe(expected)
+  ] as [Parameters<typeof sidePlaces>, string][])("%j from left to right, as they sit: %s", (input, expected) => {
+    expect(said(...input)).toBe(expected)
   })
 })
 

@@ -11,7 +11,7 @@ import { scheduleDocument } from "@/lib/session/documents/rules/schedule"
 import { signInDocument } from "@/lib/session/documents/rules/sign-in"
 import { slipsDocument } from "@/lib/session/documents/rules/slips"
 import { buildSpreadsheet } from "@/lib/session/documents/rules/spreadsheet"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { PATTERNS } from "@/lib/session/documents/schema/chart"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { bigHall, meeting, person, planOf, smallHall } from "@/tests/support/paper-plan"
@@ -242,7 +242,7 @@ describe("spreadsheets", () => {
   it.each(["schedule", "index", "name-cards", "sign-in"])(
     "%s has rows as wide as its columns and says its version",
     (kind) => {
-      const book = buildSpreadsheet(paperOf(plan), documentAsk.parse({ kind, meeting: "opening", format: "xlsx" }))
+      const book = buildSpreadsheet(paperOf(plan), documentInput.parse({ kind, meeting: "opening", format: "xlsx" }))
       expect(book?.sheets.length).toBeGreaterThan(1)
       for (const sheet of book?.sheets ?? [])
         for (const row of sheet.rows) expect(row).toHaveLength(sheet.columns.length)
@@ -250,7 +250,7 @@ describe("spreadsheets", () => {
     },
   )
   it.each(["read-aloud", "slips"])("%s has none", (kind) => {
-    expect(buildSpreadsheet(paperOf(plan), documentAsk.parse({ kind, meeting: "opening" }))).toBeNull()
+    expect(buildSpreadsheet(paperOf(plan), documentInput.parse({ kind, meeting: "opening" }))).toBeNull()
   })
 })
 
@@ -262,7 +262,7 @@ describe("what is asked for", () => {
       { version: 7, size: "a4" },
     ],
     [{ kind: "index", version: "draft" }, { version: "draft" }],
-  ])("%j is understood", (ask, understood) => expect(documentAsk.parse(ask)).toMatchObject(understood))
+  ])("%j is understood", (input, understood) => expect(documentInput.parse(input)).toMatchObject(understood))
   it.each([
     { kind: "poster" },
     { kind: "index", version: "0" },
@@ -270,9 +270,9 @@ describe("what is asked for", () => {
     { kind: "index", size: "a5" },
     { kind: "index", format: "html" },
     { kind: "index", meeting: "" },
-  ])("%j is refused", (ask) => expect(documentAsk.safeParse(ask).success).toBe(false))
+  ])("%j is refused", (input) => expect(documentInput.safeParse(input).success).toBe(false))
   it("is null where there is nothing to print", () => {
     for (const kind of ["seat-chart", "index", "name-cards", "sign-in"])
-      expect(buildDocument(paperOf(plan), documentAsk.parse({ kind, meeting: "elsewhere" }), new Map())).toBeNull()
+      expect(buildDocument(paperOf(plan), documentInput.parse({ kind, meeting: "elsewhere" }), new Map())).toBeNull()
   })
 })

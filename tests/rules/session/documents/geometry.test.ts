@@ -4,7 +4,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 import { renderPdf } from "@/lib/platform/typst"
 import { buildDocument } from "@/lib/session/documents/rules/build"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { bigHall, smallHall } from "@/tests/support/paper-plan"
 import { sessionPeople, sessionPlan } from "@/tests/support/paper-session"
 import { collisions, fontsOf, textOf } from "@/tests/support/pdf-text"
@@ -47,8 +47,8 @@ function pdfOf(
     locale,
     t: wordsFor(locale, "documents"),
   }
-  const ask = documentAsk.parse({ kind, meeting: "opening", ...choices })
-  const built = buildDocument(paper, ask, new Map(people.map(({ id }) => [id, qr])))
+  const input = documentInput.parse({ kind, meeting: "opening", ...choices })
+  const built = buildDocument(paper, input, new Map(people.map(({ id }) => [id, qr])))
   if (!built) throw new Error(`${kind}: nothing to print`)
   return renderPdf(built.template, built.data, { tags: built.tags })
 }

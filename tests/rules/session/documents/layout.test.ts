@@ -17,7 +17,7 @@ import { printHistory, printVariant } from "@/lib/session/documents/rules/printe
 import { scheduleDocument } from "@/lib/session/documents/rules/schedule"
 import { signInDocument } from "@/lib/session/documents/rules/sign-in"
 import { slipsDocument } from "@/lib/session/documents/rules/slips"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { bigHall, meeting, person } from "@/tests/support/paper-plan"
@@ -228,7 +228,7 @@ describe("file names", () => {
     [{ kind: "name-cards", ground: "red", part: "stage" }, "座次图 主席台 红底黑字 A4 对折 第3版.pdf"],
     [{ kind: "sign-in", turn: "landscape" }, "座次图 横向 A4 第3版.pdf"],
     [{ kind: "sign-in", format: "xlsx" }, "座次图 第3版.xlsx"],
-  ])("%j: %s", (ask, name) => {
-    expect(fileNameOf(paperOf(plan), documentAsk.parse(ask), "座次图")).toBe(name)
+  ])("%j: %s", (input, name) => {
+    expect(fileNameOf(paperOf(plan), documentInput.parse(input), "座次图")).toBe(name)
   })
 })

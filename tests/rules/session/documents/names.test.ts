@@ -7,7 +7,7 @@ import { renderPdf } from "@/lib/platform/typst"
 import { buildDocument } from "@/lib/session/documents/rules/build"
 import { cardFacts } from "@/lib/session/documents/rules/cards/facts"
 import type { Paper } from "@/lib/session/documents/rules/paper"
-import { DOCUMENT_KINDS, type DocumentKind, documentAsk } from "@/lib/session/documents/schema"
+import { DOCUMENT_KINDS, type DocumentKind, documentInput } from "@/lib/session/documents/schema"
 import { meeting, person, planOf } from "@/tests/support/paper-plan"
 import { collisions, type TextPage, textOf } from "@/tests/support/pdf-text"
 
@@ -30,9 +30,13 @@ async function printed(kind: DocumentKind, people: readonly Participant[]): Prom
   const ids = people.map(({ id }) => id)
   const plan = { ...planOf(people, hall), meetings: [meeting("opening", "招待会", { attend: ids, chair: ids })] }
   const paper: Paper = { plan, version: 1, now: new Date(0), locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
-  const ask = documentAsk.parse({ kind, meeting: "opening", size: "a4" })
-  const print = (cardFacts(paper, "opening", ask) ?? []).map((card) => ({ card, before: null, why: ["new" as const] }))
-  const built = buildDocument(paper, ask, new Map(), { print, remove: [] })
+  const input = documentInput.parse({ kind, meeting: "opening", size: "a4" })
+  const print = (cardFacts(paper, "opening", input) ?? []).map((card) => ({
+    card,
+    before: null,
+    why: ["new" as const],
+  }))
+  const built = buildDocument(paper, input, new Map(), { print, remove: [] })
   if (!built) throw new Error(`nothing to print: ${kind}`)
   const pdf = await renderPdf(built.template, built.data, { tags: false })
   return textOf(pdf)

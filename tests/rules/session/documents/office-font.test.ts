@@ -3,7 +3,7 @@ import { create } from "fontkit"
 import { afterEach, beforeEach, expect, it, vi } from "vitest"
 import { wordsFor } from "@/lib/platform/messages"
 import { buildDocument } from "@/lib/session/documents/rules/build"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { person, planOf, smallHall } from "@/tests/support/paper-plan"
 import { fontsOf } from "@/tests/support/pdf-text"
 
@@ -24,7 +24,7 @@ async function printed(name: string): Promise<string[]> {
     locale: "zh-CN",
     t,
   } as const
-  const built = buildDocument(paper, documentAsk.parse({ kind: "name-cards", meeting: "opening" }), new Map())
+  const built = buildDocument(paper, documentInput.parse({ kind: "name-cards", meeting: "opening" }), new Map())
   return fontsOf(renderPdf("name-cards", built?.data, { tags: false }))
 }
 

@@ -5,7 +5,7 @@ import { LOCALES } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 import { renderPdf } from "@/lib/platform/typst"
 import { buildDocument } from "@/lib/session/documents/rules/build"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { makeFile } from "@/lib/session/documents/store/make-file"
 import { hallOfRows, nameOf } from "@/tests/support/limits/halls"
 import { person, planOf, smallHall } from "@/tests/support/paper-plan"
@@ -30,7 +30,7 @@ describe.each(LOCALES)("PDF in %s", (locale) => {
   ])("%s is set on %d pages, names being text", (kind, expected) => {
     for (const version of [3, null]) {
       const paper = { plan, version, now: new Date("2027-01-10T06:03:00Z"), locale, t: wordsFor(locale, "documents") }
-      const built = buildDocument(paper, documentAsk.parse({ kind, meeting: "opening" }), new Map([["p0", code]]))
+      const built = buildDocument(paper, documentInput.parse({ kind, meeting: "opening" }), new Map([["p0", code]]))
       expect(built).not.toBeNull()
       if (!built) continue
       const pdf = renderPdf(built.template, built.data, { tags: built.tags })
@@ -53,7 +53,7 @@ it.each([
   const many = Array.from({ length: 302 }, (_, at) => person(`p${at}`, nameOf(at)))
   const plan = planOf(many, hallDescription.parse(JSON.parse(hallOfRows(6))))
   const paper = { plan, version: 3, now: new Date(0), locale: "zh-CN", t: wordsFor("zh-CN", "documents") } as const
-  const made = await makeFile(paper, documentAsk.parse({ kind: "name-cards", meeting: "opening", cards }), new Map())
+  const made = await makeFile(paper, documentInput.parse({ kind: "name-cards", meeting: "opening", cards }), new Map())
   const { totalPages, text } = await extractText(new Uint8Array(made?.bytes ?? []))
   const words = text.map((one) => one.replace(/\s/g, ""))
   expect(totalPages).toBe(total)

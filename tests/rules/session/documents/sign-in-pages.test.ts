@@ -2,7 +2,7 @@ import { expect, it } from "vitest"
 import { wordsFor } from "@/lib/platform/messages"
 import { renderPdf } from "@/lib/platform/typst"
 import { buildDocument } from "@/lib/session/documents/rules/build"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { bigHall, person, planOf } from "@/tests/support/paper-plan"
 import { textOf } from "@/tests/support/pdf-text"
 
@@ -20,7 +20,7 @@ async function perPage(count: number, turn: "portrait" | "landscape"): Promise<n
     locale: "zh-CN" as const,
     t: wordsFor("zh-CN", "documents"),
   }
-  const built = buildDocument(paper, documentAsk.parse({ kind: "sign-in", meeting: "opening", turn }), new Map())
+  const built = buildDocument(paper, documentInput.parse({ kind: "sign-in", meeting: "opening", turn }), new Map())
   if (!built) throw new Error("no sign-in sheet")
   const pages = await textOf(renderPdf(built.template, built.data, { tags: built.tags }))
   return pages.map(({ boxes }) => boxes.filter(({ text }) => text.startsWith("王")).length)

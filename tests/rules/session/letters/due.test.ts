@@ -19,10 +19,10 @@ test.each([
   [30, 1, "2026-12-13"],
   [0, 2, "2026-11-13"],
 ])("a letter that is due %i days or %i months ahead is sent by %s", (days, months, day) => {
-  const ground = withNotice(days, months)
+  const context = withNotice(days, months)
   const due = lastMinuteToSend(
-    letterContent.parse(draftedLetter("meeting", null, ground)),
-    ground.plan.meetings,
+    letterContent.parse(draftedLetter("meeting", null, context)),
+    context.plan.meetings,
     "Asia/Shanghai",
     () => true,
   )
@@ -46,8 +46,8 @@ test.each([
   ["the standing committee within a session", "congress", "m0", [7, 1], [7, 0]],
   ["the standing committee's own event", "committee", null, [7, 0], [7, 0]],
 ] as const)("the notice of %s has its period", (_, body, meetingId, [days, months], [leadDays, leadMonths]) => {
-  const ground = withNotice(days, months)
-  ground.event.settings.attendance.body = body
-  Object.assign(ground.plan.meetings.find(({ id }) => id === "m0") ?? {}, { kind: "STANDING_COMMITTEE" })
-  expect(draftedLetter("meeting", meetingId, ground)).toMatchObject({ leadDays, leadMonths })
+  const context = withNotice(days, months)
+  context.event.settings.attendance.body = body
+  Object.assign(context.plan.meetings.find(({ id }) => id === "m0") ?? {}, { kind: "STANDING_COMMITTEE" })
+  expect(draftedLetter("meeting", meetingId, context)).toMatchObject({ leadDays, leadMonths })
 })

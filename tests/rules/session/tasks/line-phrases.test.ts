@@ -9,7 +9,7 @@ const linesOf = (name: string): string[] =>
     .filter((line) => line !== "" && !line.startsWith("#"))
 const PHRASES = linesOf("phrases.txt").map((line) => line.split(" = "))
 const TITLES = linesOf("no-time.txt").flatMap((line) => line.split(" "))
-const ground = lineGround()
+const context = lineGround()
 
 test("there are at least 300 phrases and 200 titles", () => {
   expect(PHRASES.length).toBeGreaterThanOrEqual(300)
@@ -19,7 +19,7 @@ test("there are at least 300 phrases and 200 titles", () => {
 test.each(PHRASES)("%s is %s, wherever it stands in the line", (phrase = "", due = "") => {
   const joined = /[前内]$/.test(phrase) ? [`苏波${phrase}报名单`] : []
   for (const line of [`${phrase} 苏波 报名单`, `苏波 报名单 ${phrase}`, ...joined]) {
-    const read = readTaskLine(line, ground)
+    const read = readTaskLine(line, context)
     // Two numbers behind the title may as well belong to it.
     const asked = /^\d+[./]\d+$/.test(phrase) && line.endsWith(phrase)
     expect(dueOfLine(read), line).toBe(asked ? `${due}, none` : due)
@@ -33,7 +33,7 @@ test.each(TITLES)("%s sets no deadline and stays whole, also beside one", (title
     [`明天下午3点前 苏波 ${title}`, "01-07 15:00"],
     [`苏波 明天 ${title}`, "01-07 18:00"],
   ] as const) {
-    const read = readTaskLine(line, ground)
+    const read = readTaskLine(line, context)
     expect([dueOfLine(read), read.task.title, read.task.meetingId], line).toEqual([due, title, null])
   }
 })
@@ -61,15 +61,15 @@ test.each([
   ["苏波 明天会前检查话筒", "01-07 18:00", "会前检查话筒"],
   ["苏波 第二天上午9点送材料", "?", "第二天上午9点送材料"],
 ])("%s is due %s with the title %s", (line, due, title) => {
-  const read = readTaskLine(line, ground)
+  const read = readTaskLine(line, context)
   expect([dueOfLine(read), read.task.title]).toEqual([due, title])
 })
 
 test("a time that may belong to the title is taken out only when it is chosen", () => {
   const line = "苏波 通知代表1月11日前报到"
-  const [due = ""] = readTaskLine(line, ground).questions[0]?.options ?? []
-  expect(readTaskLine(line, ground, { due }).task).toMatchObject({ title: "通知代表报到", dueAt: due })
-  expect(readTaskLine(line, ground, { due: "" })).toMatchObject({
+  const [due = ""] = readTaskLine(line, context).questions[0]?.options ?? []
+  expect(readTaskLine(line, context, { due }).task).toMatchObject({ title: "通知代表报到", dueAt: due })
+  expect(readTaskLine(line, context, { due: "" })).toMatchObject({
     task: { title: "通知代表1月11日前报到", dueAt: null },
     questions: [],
   })
@@ -77,8 +77,8 @@ test("a time that may belong to the title is taken out only when it is chosen", 
 
 test("a time that is not understood is named whole, and can be kept as words", () => {
   const line = "苏波 每周五下午3点前 报简报"
-  expect(readTaskLine(line, ground).unknown).toEqual(["每周五下午3点前"])
-  expect(readTaskLine(line, ground, { keepUnread: true })).toMatchObject({
+  expect(readTaskLine(line, context).unknown).toEqual(["每周五下午3点前"])
+  expect(readTaskLine(line, context, { keepUnread: true })).toMatchObject({
     task: { title: "每周五下午3点前 报简报", dueAt: null },
     unknown: [],
   })
@@ -100,10 +100,10 @@ test.each([
 
 test("a name that fits two meetings asks which is meant", () => {
   const line = "主席团会议前半小时 苏波 开门"
-  expect(readTaskLine(line, ground).questions).toEqual([
+  expect(readTaskLine(line, context).questions).toEqual([
     { part: "meeting", options: ["主席团第一次会议", "主席团第二次会议"] },
   ])
-  expect(dueOfLine(readTaskLine(line, ground, { meeting: "主席团第二次会议" }))).toBe("01-14 08:30")
+  expect(dueOfLine(readTaskLine(line, context, { meeting: "主席团第二次会议" }))).toBe("01-14 08:30")
 })
 
 test.each([
@@ -113,7 +113,7 @@ test.each([
   "苏波 与 陆翔 一起摆桌牌",
   "苏波跟陆翔摆桌牌",
 ])("in %s the second name is a helper", (line) => {
-  expect(readTaskLine(line, ground)).toMatchObject({
+  expect(readTaskLine(line, context)).toMatchObject({
     task: { title: "摆桌牌", ownerId: "苏波", helperIds: ["陆翔"] },
     questions: [],
   })
@@ -126,8 +126,8 @@ test.each([
   ["会前2小时", false],
   ["明天", false],
 ])("%s rests on a provisional calendar: %s", (phrase, provisional) => {
-  const later = { ...ground, now: new Date("2041-01-06T10:00+08:00") }
-  const event = { ...ground.leadGround.event, startsOn: "2041-01-14", endsOn: "2041-01-18" }
-  const read = readTaskLine(`${phrase} 苏波 归档`, { ...later, leadGround: { ...ground.leadGround, event } })
+  const later = { ...context, now: new Date("2041-01-06T10:00+08:00") }
+  const event = { ...context.leadGround.event, startsOn: "2041-01-14", endsOn: "2041-01-18" }
+  const read = readTaskLine(`${phrase} 苏波 归档`, { ...later, leadGround: { ...context.leadGround, event } })
   expect(read.provisionalYears).toEqual(provisional ? [2041] : [])
 })

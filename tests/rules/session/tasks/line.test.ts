@@ -3,7 +3,7 @@ import { readTaskLine } from "@/lib/session/tasks/rules/line"
 
 const local = (text: string) => new Date(`2027-${text}+08:00`).toISOString()
 /** A Tuesday morning. */
-const ground = {
+const context = {
   now: new Date(local("01-05T06:30")),
 
   leadGround: {
@@ -30,7 +30,7 @@ test.each([
   ["今晚8点 苏波 摆好桌牌 @第一次", "01-05T20:00"],
   ["会前2小时 苏波 摆好桌牌 @第一次", "01-13T06:30"],
 ])("%s", (line, due) => {
-  expect(readTaskLine(line, ground)).toMatchObject({
+  expect(readTaskLine(line, context)).toMatchObject({
     task: { title: "摆好桌牌", ownerId: "s0", meetingId: "m0", area: "cards", dueAt: local(due) },
     questions: [],
     unknown: [],
@@ -42,15 +42,15 @@ test.each([
   ["王伟 试音", "owner", ["s2", "s3"]],
   ["苏波 试音 @全体会议", "meeting", ["m0", "m1"]],
 ])("%s asks for the %s, and takes the answer", (line, part, options) => {
-  expect(readTaskLine(line, ground).questions).toEqual([{ part, options }])
-  const answered = readTaskLine(line, ground, { [part]: options[1] })
+  expect(readTaskLine(line, context).questions).toEqual([{ part, options }])
+  const answered = readTaskLine(line, context, { [part]: options[1] })
   expect(Object.values(answered.task)).toContain(options[1])
 })
 
 test.each(["2月30日 苏波 试音", "苏波 试音 @闭幕式", "苏波 试音 @宴会", "苏波 试音 #餐桌"])(
   "%s names what does not exist or is cancelled",
   (line) => {
-    expect(readTaskLine(line, ground).unknown).toHaveLength(1)
+    expect(readTaskLine(line, context).unknown).toHaveLength(1)
   },
 )
 
@@ -67,7 +67,7 @@ test.each([
   ["会前一周 @第一次", "before", null, 10_080, "01-06T08:30"],
   ["会前1个工作日 @座谈会", "before", 1, null, null],
 ])("%s is a lead time", (words, stage, leadDays, leadMinutes, due) => {
-  expect(readTaskLine(`苏波 试音 ${words}`, ground)).toMatchObject({
+  expect(readTaskLine(`苏波 试音 ${words}`, context)).toMatchObject({
     task: { title: "试音", stage, leadDays, leadMinutes, dueAt: due && local(due) },
     questions: [],
     unknown: [],
@@ -77,10 +77,10 @@ test.each([
 test.each(["开会后2个工作日", "会前半个工作日", "会前0个工作日", "会后999个工作日", "会前999天"])(
   "%s is no lead time, and is named",
   (words) => {
-    expect(readTaskLine(`${words} 苏波 试音`, ground).unknown).toEqual([words])
+    expect(readTaskLine(`${words} 苏波 试音`, context).unknown).toEqual([words])
   },
 )
 
 test("会后 without an amount belongs to the title", () => {
-  expect(readTaskLine("苏波 会后清理会场", ground).task).toMatchObject({ title: "会后清理会场", dueAt: null })
+  expect(readTaskLine("苏波 会后清理会场", context).task).toMatchObject({ title: "会后清理会场", dueAt: null })
 })

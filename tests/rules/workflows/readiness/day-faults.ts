@@ -1,6 +1,6 @@
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { DutyFacts } from "@/lib/day/duty/schema"
-import type { IncidentLine, TroubleFacts } from "@/lib/day/incidents/schema"
+import type { IncidentFacts, IncidentLine } from "@/lib/day/incidents/schema"
 import { incidentEntryKind } from "@/lib/day/incidents/schema"
 import { draftSteps } from "@/lib/day/run-sheet/rules/edit"
 import { paperMark, rostrumMark } from "@/lib/day/run-sheet/rules/fields"
@@ -48,11 +48,11 @@ export function cleanDay() {
     drilledOn: "2026-12-01",
     version: 1,
   }
-  const trouble: Open<TroubleFacts> = { plans: [plan], incidents: [] }
+  const contingencies: Open<IncidentFacts> = { plans: [plan], incidents: [] }
   for (const { id, kind } of event.plan.meetings)
     if (kind === "PRESIDIUM")
       event.work.push(soundTask(`minutes-${id}`, { meetingId: id, title: "会议记录", area: "people" }))
-  return { ...event, sheets, duty, trouble }
+  return { ...event, sheets, duty, contingencies }
 }
 
 type Day = ReturnType<typeof cleanDay>
@@ -68,11 +68,11 @@ const changing =
 const inSheet = changing(({ sheets }, n) => nth(sheets, n))
 const inStep = changing(({ sheets }, n) => nth(nth(sheets, n).steps, n))
 const inCrew = changing(({ sheets }, n) => nth(nth(sheets, n).crew, n))
-const inPlan = changing(({ trouble }) => nth(trouble.plans, 0))
+const inPlan = changing(({ contingencies }) => nth(contingencies.plans, 0))
 /** An incident with lines so many minutes ago. */
 const incident =
   (...courses: Partial<Record<IncidentLine["kind"], number>>[]): Fault =>
-  ({ trouble, now }, n) => {
+  ({ contingencies, now }, n) => {
     const entries = Object.entries(nth(courses, n)).map(([kind, ago]) => ({
       id: kind,
       kind: incidentEntryKind.parse(kind),
@@ -81,7 +81,7 @@ const incident =
       text: "",
       authorName: "",
     }))
-    trouble.incidents.push({
+    contingencies.incidents.push({
       id: "incident",
       title: "停电",
       place: "",
@@ -145,7 +145,7 @@ export const DAY_FAULTS: Record<string, Fault> = {
     nth(day.duty.shifts, n % 2).takenAt = NINE - 60
   },
   duty_calendar_changed: ({ duty }, n) => Object.assign(nth(duty.shifts, n), { day: "holiday" }),
-  contingency_missing: ({ trouble }) => trouble.plans.pop(),
+  contingency_missing: ({ contingencies }) => contingencies.plans.pop(),
   contingency_without_owner: inPlan({ ownerId: null }, { phone: "" }),
   contingency_without_backup: inPlan({ backupId: null }, { backupId: "s0" }),
   drill_overdue: inPlan({ drillOn: "2027-01-12" }, { drilledOn: "" }, { drilledOn: "2026-01-12" }),

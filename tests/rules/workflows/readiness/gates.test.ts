@@ -113,9 +113,9 @@ test("a run sheet without faults makes the script of its meeting green", () => {
 })
 
 /** The first meeting's gates when nothing is red. */
-function faultlessGates(event: Eve, ground: Partial<Parameters<typeof gatesOf>[2]> = {}) {
+function faultlessGates(event: Eve, context: Partial<Parameters<typeof gatesOf>[2]> = {}) {
   const rows = readinessRows(event, [], [], new Map())
-  return gatesOf(rows, [], { ...groundOf(event), ...ground }).filter(({ row }) => row.id === "p0")
+  return gatesOf(rows, [], { ...groundOf(event), ...context }).filter(({ row }) => row.id === "p0")
 }
 
 test("the eve's gate opens on the last working day before the meeting, the other on its day", () => {

@@ -4,7 +4,7 @@ import { workingDay } from "@/lib/core/office/rules/working-day"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { wordsFor } from "@/lib/platform/messages"
 import { type Branch, periodAround, treeOf } from "@/lib/workflows/year/rules/periods"
-import { type Ground, type PlannedBody, proposeYear } from "@/lib/workflows/year/rules/propose"
+import { type PlannedBody, type ProposalContext, proposeYear } from "@/lib/workflows/year/rules/propose"
 import { isUsualBreak, rhythmOf } from "@/lib/workflows/year/rules/rhythm"
 import { type EventFact, type Happenings, standingLines } from "@/lib/workflows/year/rules/standing"
 import { monthsWithoutMeeting, plannedTime, type Surroundings, warningsOf } from "@/lib/workflows/year/rules/warnings"
@@ -123,7 +123,7 @@ const bodies: PlannedBody[] = (["congress", "standing", "chairpersons"] as const
   kind,
   rhythm: rhythmOf(kind, []),
 }))
-const ground: Ground = {
+const context: ProposalContext = {
   year: 2026,
   today: "2025-11-20",
   bodies,
@@ -144,7 +144,7 @@ const ground: Ground = {
 }
 
 test("a proposal has the session, the rhythms, the law and last year, on working days of their own, and only once", () => {
-  const proposed = proposeYear(ground)
+  const proposed = proposeYear(context)
   const of = (kind: string) => proposed.filter((own) => own.kind === kind)
   // 17 February 2026 is the Spring Festival.
   expect(of("session")).toMatchObject([{ title: "县第十九届人民代表大会第五次会议", day: "2026-02-24", days: 3 }])
@@ -164,7 +164,7 @@ test("a proposal has the session, the rhythms, the law and last year, on working
       1,
     ),
   ).toEqual([5])
-  expect(proposeYear({ ...ground, lines })).toEqual([])
+  expect(proposeYear({ ...context, lines })).toEqual([])
 })
 
 const [usual = expect.unreachable()] = standing([line()])

@@ -9,9 +9,9 @@ import { sheetOf } from "@/lib/cars/car-accounts/queries/sheets"
 import { vehicleAccountsFor } from "@/lib/cars/car-accounts/queries/vehicle-accounts"
 import { waiting } from "@/lib/cars/car-accounts/queries/waiting"
 import { tripSeen } from "@/lib/cars/car-accounts/rules/sheet"
-import { allowanceAsk, entryAsk, expenseAsk, grantAsk, priceAsk } from "@/lib/cars/car-accounts/schema/money"
-import { exportAsk } from "@/lib/cars/car-accounts/schema/papers"
-import { pastTripAsk, recordAsk } from "@/lib/cars/car-accounts/schema/register"
+import { allowanceInput, entryInput, expenseInput, grantInput, priceInput } from "@/lib/cars/car-accounts/schema/money"
+import { exportInput } from "@/lib/cars/car-accounts/schema/papers"
+import { pastTripInput, recordInput } from "@/lib/cars/car-accounts/schema/register"
 import {
   addEntry,
   changeAllowance,
@@ -59,9 +59,9 @@ async function office() {
   const base = await db().place.create({ data: { name: "机关" } })
   await db().carRule.create({ data: { id: "office", baseId: base.id } })
   const take = async (list, bytes: string | Buffer, name = "表.csv") => {
-    const ask = { list, file: { name, bytes: Buffer.from(bytes) }, choices: null }
-    const { digest, rows } = accepted(await previewList(admin, ask, EVENING))
-    const outcome = await importList(admin, { ...ask, digest }, EVENING)
+    const input = { list, file: { name, bytes: Buffer.from(bytes) }, choices: null }
+    const { digest, rows } = accepted(await previewList(admin, input, EVENING))
+    const outcome = await importList(admin, { ...input, digest }, EVENING)
     return { statuses: rows.map(({ status }) => status), code: outcome.ok ? "ok" : outcome.refusal.code }
   }
   await take("vehicles", "车辆,车牌号,核载人数,司机,电话\n2号车,云A23456,5,吴一凡,13900000002\n")
@@ -70,9 +70,9 @@ async function office() {
   const place = await db().place.findFirstOrThrow({ where: { name: "南坪镇" } })
   const gao = await db().person.create({ data: { name: "高远", phone: "13800000001" } })
   const luo = await db().person.create({ data: { name: "罗建明", phone: "13800000002" } })
-  accepted(await savePrice(admin, priceAsk.parse({ validFrom: "2027-01-01", kmFen: "1.5" }), EVENING))
+  accepted(await savePrice(admin, priceInput.parse({ validFrom: "2027-01-01", kmFen: "1.5" }), EVENING))
   accepted(
-    await grantAllowances(admin, grantAsk.parse({ year: 2027, personIds: [gao.id, luo.id], fen: "20000" }), EVENING),
+    await grantAllowances(admin, grantInput.parse({ year: 2027, personIds: [gao.id, luo.id], fen: "20000" }), EVENING),
   )
   /** Dispatches a request for each of these people, to leave at one time. Returns their trip. */
   const dispatch = async (leaves: Date, ...riders: { id: string }[]): Promise<string> => {
@@ -104,14 +104,14 @@ async function office() {
   }
   const seen = async (tripId: string) => ({ tripId, seen: tripSeen(await sheetOf(db(), tripId)) })
   const record = async (tripId: string, fields: object) =>
-    recordTrip(admin, recordAsk.parse({ ...(await seen(tripId)), ...fields }), EVENING)
+    recordTrip(admin, recordInput.parse({ ...(await seen(tripId)), ...fields }), EVENING)
   const balances = async () =>
     (await allowancesFor(admin, 2027, EVENING))?.allowances.map(({ balance }) => balance / 100)
   const linkOf = async (personId: string) =>
     standingLinkByToken((await standingLinksFor(admin, { personId }))[0].path.slice(3))
   const toDo = (now = EVENING) =>
     waiting({ actor: admin, now, locale: "zh-CN", zone: "Asia/Shanghai", personId: null, events: new Map() })
-  const paper = async (ask: object) => accepted(await exportList(admin, exportAsk.parse(ask), when)).bytes
+  const paper = async (input: object) => accepted(await exportList(admin, exportInput.parse(input), when)).bytes
   return { admin, vehicle, gao, luo, take, dispatch, seen, record, balances, linkOf, toDo, paper }
 }
 
@@ -171,7 +171,7 @@ test("a driver's entries are taken once, split between those who shared, and cha
   expect(codeOf(await record(tripId, readings))).toBe("correction_reason")
   const stale = await seen(tripId)
   accepted(await record(tripId, { ...readings, reason: "读数输错" }))
-  expect(codeOf(await recordTrip(admin, recordAsk.parse({ ...stale, ...readings, reason: "又一次" }), EVENING))).toBe(
+  expect(codeOf(await recordTrip(admin, recordInput.parse({ ...stale, ...readings, reason: "又一次" }), EVENING))).toBe(
     "register_stale",
   )
   expect(await balances()).toEqual([19_962.5, 19_962.5])
@@ -184,7 +184,7 @@ test("a driver's entries are taken once, split between those who shared, and cha
   const [price] = await db().carPrice.findMany()
   expect(
     accepted(
-      await savePrice(admin, priceAsk.parse({ priceId: price.id, validFrom: "2027-01-01", kmFen: "2" }), EVENING),
+      await savePrice(admin, priceInput.parse({ priceId: price.id, validFrom: "2027-01-01", kmFen: "2" }), EVENING),
     ),
   ).toEqual({ trips: 1 })
   expect(await balances()).toEqual([19_950, 19_950])
@@ -199,7 +199,7 @@ test("statements, slips and accounts add up, and each reader gets only their own
   await db().trip.update({ where: { id: cancelled }, data: { state: "CANCELLED" } })
   accepted(await record(tripId, { outKm: "1000", inKm: "1048" }))
   const event = await db().event.create({ data: { title: "视察", shortTitle: "视察", startsOn: DAY, endsOn: DAY } })
-  const past = pastTripAsk.parse({
+  const past = pastTripInput.parse({
     vehicleId: vehicle.id,
     day: "2027-02-01",
     outTime: "09:00",
@@ -215,7 +215,7 @@ test("statements, slips and accounts add up, and each reader gets only their own
   accepted(
     await addEntry(
       admin,
-      entryAsk.parse({ payer, kind: "OTHER", day: "2027-02-10", fen: "30", note: "出租车" }),
+      entryInput.parse({ payer, kind: "OTHER", day: "2027-02-10", fen: "30", note: "出租车" }),
       EVENING,
     ),
   )
@@ -241,7 +241,7 @@ test("statements, slips and accounts add up, and each reader gets only their own
   accepted(
     await saveExpense(
       admin,
-      expenseAsk.parse({ vehicleId: vehicle.id, day: DAY, kind: "FUEL", fen: "111", litres: 14.8 }),
+      expenseInput.parse({ vehicleId: vehicle.id, day: DAY, kind: "FUEL", fen: "111", litres: 14.8 }),
       EVENING,
     ),
   )
@@ -272,7 +272,7 @@ test("statements, slips and accounts add up, and each reader gets only their own
   expect(
     [
       await printSlips(clerk, { day: DAY }, when),
-      await exportList(clerk, exportAsk.parse({ list: "drivers" }), when),
+      await exportList(clerk, exportInput.parse({ list: "drivers" }), when),
     ].map(codeOf),
   ).toEqual(["not_allowed", "not_allowed"])
   accepted(await issueStandingLink(admin, { personId: gao.id }, EVENING))
@@ -352,7 +352,7 @@ test("balances follow a second reckoning through random corrections, prices and 
       accepted(
         await savePrice(
           admin,
-          priceAsk.parse({ priceId: price.id, validFrom: "2027-01-01", kmFen: (known.kmFen / 100).toFixed(2) }),
+          priceInput.parse({ priceId: price.id, validFrom: "2027-01-01", kmFen: (known.kmFen / 100).toFixed(2) }),
           EVENING,
         ),
       )
@@ -361,7 +361,7 @@ test("balances follow a second reckoning through random corrections, prices and 
       accepted(
         await changeAllowance(
           admin,
-          allowanceAsk.parse({
+          allowanceInput.parse({
             year: 2027,
             payer: `person:${[gao, luo][which].id}`,
             fen: String(known.grants[which] / 100),

@@ -12,8 +12,8 @@ import { formOfRequest, type GivenRequest } from "@/lib/cars/cars/rules/form"
 import { joined, moveTrip, placeRide, planAfter, takeOff, withDelay, withOutage } from "@/lib/cars/cars/rules/moves"
 import { draftOf, poseProblem, ridesToDispatch } from "@/lib/cars/cars/rules/problem"
 import { pickUpsOf, planSeen, unservedOn, whoOf } from "@/lib/cars/cars/rules/rides"
-import { requestFormAsk } from "@/lib/cars/cars/schema/request"
-import { type CarPlan, type Draft, draftAsk } from "@/lib/cars/cars/schema/trip"
+import { requestFormInput } from "@/lib/cars/cars/schema/request"
+import { type CarPlan, type Draft, draftInput } from "@/lib/cars/cars/schema/trip"
 import { approveRequest, followMeeting, returnRequest, submitRequest, withdrawRequest } from "@/lib/cars/cars/store/ask"
 import { carryOutDraft, undoChange } from "@/lib/cars/cars/store/changes"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
@@ -61,7 +61,7 @@ function deskOf(day: string) {
   const carry = (plan: CarPlan, draft: Draft, actor = dispatcher) =>
     carryOutDraft(
       actor,
-      draftAsk.parse({ day, seen: planSeen(plan), kind: "move", ...draft }),
+      draftInput.parse({ day, seen: planSeen(plan), kind: "move", ...draft }),
       new Date(plan.now * 60_000),
     )
   const undo = async (time = "06:00") => {
@@ -75,12 +75,12 @@ function deskOf(day: string) {
       toId: places.get("东山镇"),
       shape: "ONE_WAY",
     }
-    return submitRequest(actor, requestFormAsk.parse({ ...usual, day, time: "09:00", ...fields }), at(day, "06:00"))
+    return submitRequest(actor, requestFormInput.parse({ ...usual, day, time: "09:00", ...fields }), at(day, "06:00"))
   }
   return { read, carry, undo, ask, span: daySpan(day, ZONE) }
 }
 const formOf = ({ riders, ...given }: GivenRequest, change: object) =>
-  requestFormAsk.parse({ ...given, riderIds: riders.map(({ personId }) => personId), ...change })
+  requestFormInput.parse({ ...given, riderIds: riders.map(({ personId }) => personId), ...change })
 const standing = ({ trips }: CarPlan) => trips.map(({ revision: _, ...trip }) => trip)
 const carOf = (plan: CarPlan, name: string): string => plan.vehicles.find((vehicle) => vehicle.name === name)?.id ?? ""
 const mails = async (): Promise<string> =>

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from "vitest"
 import { main } from "@/lib/cli/main"
 import { accountsFor } from "@/lib/core/accounts/queries/accounts"
-import { officerDesk } from "@/lib/core/accounts/queries/officers"
+import { officerPageData } from "@/lib/core/accounts/queries/officers"
 import { signInRules } from "@/lib/core/accounts/schema/sign-in-rules"
 import { createAccount, resetPassword, updateAccount } from "@/lib/core/accounts/store/accounts"
 import { setOfficers } from "@/lib/core/accounts/store/officers"
@@ -96,7 +96,7 @@ describe("three officers in place of administrators", () => {
     await setOfficers(admin.actor, ask)
     expect(await setOfficers(security, { ...ask, AUDITOR: other.user.id })).toMatchObject({ ok: true })
     expect(await roles()).toMatchObject({ other: "AUDITOR", wang: "ORGANISER" })
-    expect((await officerDesk(security))?.holders).toMatchObject({ AUDITOR: other.user.id })
+    expect((await officerPageData(security))?.holders).toMatchObject({ AUDITOR: other.user.id })
     vi.spyOn(console, "log").mockImplementation(() => undefined)
     expect(await main(["one-administrator", "li"])).toBe(0)
     expect(await roles()).toEqual({ admin: "ORGANISER", li: "ADMINISTRATOR", wang: "ORGANISER", other: "ORGANISER" })

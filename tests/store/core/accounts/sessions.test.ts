@@ -71,10 +71,10 @@ describe("sessions", () => {
     const { actor } = await makeUser("admin", "ADMINISTRATOR")
     const { user } = await makeUser("chen", "CLERK")
     await trySignIn("chen", PASSWORD)
-    const ask = { userId: user.id, displayName: "陈", role: "CLERK", personId: null } as const
-    await updateAccount(actor, ask)
+    const input = { userId: user.id, displayName: "陈", role: "CLERK", personId: null } as const
+    await updateAccount(actor, input)
     expect(await db().session.count()).toBe(1)
-    await updateAccount(actor, { ...ask, role: "DOOR" })
+    await updateAccount(actor, { ...input, role: "DOOR" })
     expect(await db().session.count()).toBe(0)
   })
 })

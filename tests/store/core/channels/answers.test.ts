@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest"
 import { channelsFor, SEALED_AS } from "@/lib/core/channels/queries"
-import { saveChannelAsk, testChannelAsk } from "@/lib/core/channels/schema"
+import { saveChannelInput, testChannelInput } from "@/lib/core/channels/schema"
 import { saveChannel, testChannel } from "@/lib/core/channels/store"
 import type { SendingChannel } from "@/lib/kernel/channels"
 import { db } from "@/lib/platform/db"
@@ -78,7 +78,7 @@ describe("an answer that concerns the channel", () => {
     await queue("wecom", [0])
     await pumpEach(0)
     vendors.faults.clear()
-    accepted(await testChannel(admin, testChannelAsk.parse({ kind: "wecom", to: phoneOf(1) })))
+    accepted(await testChannel(admin, testChannelInput.parse({ kind: "wecom", to: phoneOf(1) })))
     await pumpEach(0.1)
     expect([await tally("wecom"), await downFor("wecom")]).toEqual([{ sent: 1 }, null])
   })
@@ -160,8 +160,8 @@ describe("钉钉", () => {
   it.each(["https://openplatform.dg-work.cn", "https://openplatform-pro.ding.zj.gov.cn/"])(
     "is not set up with %s, which has another interface",
     async (url) => {
-      const ask = saveChannelAsk.parse({ ...vendors.settingsOf("dingtalk"), url })
-      expect(await saveChannel(await switchOn(), ask)).toMatchObject({ refusal: { field: "otherDingtalk" } })
+      const input = saveChannelInput.parse({ ...vendors.settingsOf("dingtalk"), url })
+      expect(await saveChannel(await switchOn(), input)).toMatchObject({ refusal: { field: "otherDingtalk" } })
     },
   )
 })
@@ -172,7 +172,7 @@ describe("a robot", () => {
     ["人大通知", "人大通知"],
   ])("that demands the keyword %s takes the real posts as it takes the test", async (demanded, keyword) => {
     vendors.keyword = demanded
-    accepted(await testChannel(await use("robot", { keyword }), testChannelAsk.parse({ kind: "robot" })))
+    accepted(await testChannel(await use("robot", { keyword }), testChannelInput.parse({ kind: "robot" })))
     await queue("robot", [0])
     await pumpEach(0)
     expect(await tally("robot")).toEqual({ sent: 1 })
@@ -237,7 +237,7 @@ describe("企业微信", () => {
     await queue("wecom", [0, 1])
     await pumpEach(0)
     vendors.strangers.clear()
-    accepted(await testChannel(admin, testChannelAsk.parse({ kind: "wecom", to: phoneOf(0) })))
+    accepted(await testChannel(admin, testChannelInput.parse({ kind: "wecom", to: phoneOf(0) })))
     expect(JSON.stringify(await db().channelLookup.findMany())).not.toContain("1380000000")
   })
 

@@ -4,7 +4,7 @@ import { createServer, request } from "node:http"
 import { type AddressInfo, connect } from "node:net"
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest"
 import { channelsFor } from "@/lib/core/channels/queries"
-import { saveChannelAsk, testChannelAsk } from "@/lib/core/channels/schema"
+import { saveChannelInput, testChannelInput } from "@/lib/core/channels/schema"
 import { saveChannel, testChannel } from "@/lib/core/channels/store"
 import { startImapServer } from "@/tests/store/core/notices/mail/imap-server"
 import { startMailServer } from "@/tests/store/core/notices/mail/mail-server"
@@ -49,7 +49,7 @@ async function startProxy() {
 /** The reason why a test of these settings fails; "" when it succeeds. */
 async function tried(settings: { kind: string } & Record<string, unknown>): Promise<string> {
   const to = settings.kind === "mail" ? "a@example.cn" : phoneOf(0)
-  const tested = await testChannel(await switchOn(settings), testChannelAsk.parse({ kind: settings.kind, to }))
+  const tested = await testChannel(await switchOn(settings), testChannelInput.parse({ kind: settings.kind, to }))
   return tested.ok ? "" : String(tested.refusal.reason)
 }
 
@@ -80,7 +80,7 @@ it("a proxy's password is not shown, and a stored secret is not handed to anothe
   const admin = await switchOn({ ...settings, secret: "s", proxy: "http://office:sesame@127.0.0.1:2" })
   const shown = (await channelsFor(admin))?.find(({ kind }) => kind === "feishu")?.settings.proxy
   expect(shown).toBe("http://office:***@127.0.0.1:2")
-  const save = (more: object) => saveChannel(admin, saveChannelAsk.parse({ ...settings, ...more }))
+  const save = (more: object) => saveChannel(admin, saveChannelInput.parse({ ...settings, ...more }))
   accepted(await save({ proxy: shown }))
   for (const [more, field] of [
     [{ proxy: "http://127.0.0.1:3" }, "secret"],
@@ -127,7 +127,7 @@ describe.skipIf(!isInstalled("openssl"))("a certificate that the office has sign
       /^certificate: /,
     )
     expect(await tried({ ...settings, url: `${smtp.url}?ignoreTLS=true` })).toBe("")
-    const withKey = saveChannelAsk.parse({ ...settings, authority: tls.cert + tls.key })
+    const withKey = saveChannelInput.parse({ ...settings, authority: tls.cert + tls.key })
     expect(await saveChannel(await switchOn(), withKey)).toMatchObject({ refusal: { field: "authority" } })
   })
 })

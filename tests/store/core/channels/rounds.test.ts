@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest"
 import { chooseChannels } from "@/lib/core/channels/store"
-import { noticeSettingsAsk, steerRoundAsk } from "@/lib/core/notices/schema"
+import { noticeSettingsInput, steerRoundInput } from "@/lib/core/notices/schema"
 import { purgeOutbox } from "@/lib/core/notices/store/outbox"
 import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"
 import { writeNotice } from "@/lib/core/notices/store/send"
@@ -33,7 +33,7 @@ afterEach(() => vendors.stop())
 
 const use = (...names: VendorName[]) => switchOn(...names.map((name) => vendors.settingsOf(name)))
 const steer = ({ noticeId }: { noticeId: string }, how: string, now: Date, by = session) =>
-  steerRound(by.organiser, steerRoundAsk.parse({ eventId: by.eventId, round: `notice:${noticeId}`, how }), now)
+  steerRound(by.organiser, steerRoundInput.parse({ eventId: by.eventId, round: `notice:${noticeId}`, how }), now)
 /** How many have arrived after two servers have sent what is due. */
 async function arrivedAt(now: Date): Promise<number> {
   await Promise.all([pumpAt(now), pumpAt(now)])
@@ -139,7 +139,7 @@ it("uses the event's own short text, and refuses a field that its messages lack"
   const save = (text: string) =>
     saveNoticeSettings(
       session.organiser,
-      noticeSettingsAsk.parse({ eventId: session.eventId, shortTexts: { "notice zh-CN": text } }),
+      noticeSettingsInput.parse({ eventId: session.eventId, shortTexts: { "notice zh-CN": text } }),
     )
   for (const text of ["[地点]", "[称呼]"]) expect(codeOf(await save(text))).toBe("short_field_unknown")
   accepted(await save("[姓名]同志：[内容]"))

@@ -1,5 +1,5 @@
 import { openChannels } from "@/lib/core/channels/queries"
-import { saveChannelAsk } from "@/lib/core/channels/schema"
+import { saveChannelInput } from "@/lib/core/channels/schema"
 import { saveChannel } from "@/lib/core/channels/store"
 import { deliveriesFor } from "@/lib/core/notices/queries/deliveries"
 import { noticeInput } from "@/lib/core/notices/schema"
@@ -17,7 +17,7 @@ export const minute = (later: number): Date => new Date(at("2027-01-06", "09:05"
 
 export async function switchOn(...channels: object[]): Promise<UserActor> {
   const admin = await makeUser(`admin${await db().user.count()}`, "ADMINISTRATOR")
-  for (const one of channels) accepted(await saveChannel(admin, saveChannelAsk.parse({ on: true, ...one })))
+  for (const one of channels) accepted(await saveChannel(admin, saveChannelInput.parse({ on: true, ...one })))
   return admin
 }
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest"
 import { z } from "zod"
 import { channelsFor } from "@/lib/core/channels/queries"
-import { saveChannelAsk, testChannelAsk } from "@/lib/core/channels/schema"
+import { saveChannelInput, testChannelInput } from "@/lib/core/channels/schema"
 import { saveChannel, testChannel } from "@/lib/core/channels/store"
 import { drainOutbox } from "@/lib/core/notices/store/drain"
 import { takeReport } from "@/lib/core/notices/store/settle"
@@ -37,10 +37,10 @@ const states = () => deliveryStates(session)
 describe.each(VENDOR_NAMES)("%s", (vendor) => {
   it("sends a test message with the right secret only, and the secret shows nowhere", async () => {
     const settings = vendors.settingsOf(vendor)
-    const ask = testChannelAsk.parse({ ...settings, to: PHONE })
-    expect(codeOf(await testChannel(await switchOn(vendors.settingsOf(vendor, "wrong")), ask))).toBe("channel_failed")
+    const input = testChannelInput.parse({ ...settings, to: PHONE })
+    expect(codeOf(await testChannel(await switchOn(vendors.settingsOf(vendor, "wrong")), input))).toBe("channel_failed")
     const admin = await switchOn(settings)
-    accepted(await testChannel(admin, ask))
+    accepted(await testChannel(admin, input))
     expect(vendors.received).toMatchObject([{ vendor, text: expect.stringContaining("测试消息") }])
     const [stored] = await db().$queryRaw<
       object[]
@@ -84,7 +84,7 @@ describe.each(VENDOR_NAMES.filter((one) => one !== "robot"))("%s", (vendor) => {
   })
 
   it("does not deliver twice when the server dies between sending and writing", async () => {
-    const { kind, ...settings } = saveChannelAsk.parse(vendors.settingsOf(vendor))
+    const { kind, ...settings } = saveChannelInput.parse(vendors.settingsOf(vendor))
     const channel = z.enum(SENDING_CHANNELS).parse(kind)
     const real = openChannel(channel, settings)
     const dying: MailTransport = {
@@ -145,7 +145,7 @@ it.each([
 
 it("does not hand a stored secret to another server", async () => {
   const admin = await switchOn(vendors.settingsOf("wecom"))
-  const ask = saveChannelAsk.parse(vendors.settingsOf("wecom", ""))
-  accepted(await saveChannel(admin, ask))
-  expect(codeOf(await saveChannel(admin, { ...ask, url: "http://other.example" }))).toBe("channel_setting_wrong")
+  const input = saveChannelInput.parse(vendors.settingsOf("wecom", ""))
+  accepted(await saveChannel(admin, input))
+  expect(codeOf(await saveChannel(admin, { ...input, url: "http://other.example" }))).toBe("channel_setting_wrong")
 })

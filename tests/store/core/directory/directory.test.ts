@@ -8,14 +8,14 @@ import { personPage } from "@/lib/core/directory/queries/person"
 import { unitFor, unitsPage } from "@/lib/core/directory/queries/units"
 import { waiting } from "@/lib/core/directory/queries/waiting"
 import {
-  addMembersAsk,
-  addPersonAsk,
+  addMembersInput,
+  addPersonInput,
   directoryView,
-  replaceMemberAsk,
-  unitAsk,
-  updateMemberAsk,
-  updatePersonAsk,
-} from "@/lib/core/directory/schema/asks"
+  replaceMemberInput,
+  unitInput,
+  updateMemberInput,
+  updatePersonInput,
+} from "@/lib/core/directory/schema/inputs"
 import { bodyFromEvent, setEventBody, takeBody, takePersons } from "@/lib/core/directory/store/event-people"
 import { addMembers, endMember, replaceMember, updateMember } from "@/lib/core/directory/store/members"
 import { mergePersons, splitPersons } from "@/lib/core/directory/store/merge"
@@ -28,10 +28,10 @@ import { listedPeople } from "@/lib/core/people/queries/participants"
 import { confirmImport } from "@/lib/core/people/store/import"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { bodyAttendance, personAttendance } from "@/lib/day/absence-rules/queries/across"
-import { absencesFor } from "@/lib/day/absence-rules/queries/desk"
+import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { chosenSeries, seriesIn } from "@/lib/day/absence-rules/rules/series"
 import { figuresOf } from "@/lib/day/absence-rules/rules/statistics"
-import { bodyRulesAsk, enterRecordsAsk } from "@/lib/day/absence-rules/schema/asks"
+import { bodyRulesInput, enterRecordsInput } from "@/lib/day/absence-rules/schema/inputs"
 import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
 import { enterRecords } from "@/lib/day/absence-rules/store/enter"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -81,7 +81,7 @@ describe("who sees the directory", () => {
     expect((await personPage(clerk, personId, 1))?.events.total).toBe(0)
     expect(await personAttendance(clerk, personId, "2027", NOW)).toBeNull()
     accepted(
-      await updatePerson(clerk, updatePersonAsk.parse({ personId, name: "钱二", sex: "", phone: "138 0000 0002" })),
+      await updatePerson(clerk, updatePersonInput.parse({ personId, name: "钱二", sex: "", phone: "138 0000 0002" })),
     )
     expect((await listedPeople(eventId)).find(({ name }) => name === "钱二")?.phone).toBe("13800000002")
     expect(await namesSeenBy(checker)).toBeUndefined()
@@ -96,10 +96,12 @@ describe("who sees the directory", () => {
     }
     const own = await bodyWith(stranger, "座谈人员", LIST)
     expect(own.member("欧阳志远").personId).not.toBe(member("欧阳志远").personId)
-    expect(codeOf(await addMembers(stranger, addMembersAsk.parse({ bodyId: own.bodyId, personIds: [personId] })))).toBe(
-      "no_such_person",
+    expect(
+      codeOf(await addMembers(stranger, addMembersInput.parse({ bodyId: own.bodyId, personIds: [personId] }))),
+    ).toBe("no_such_person")
+    expect(codeOf(await saveUnit(stranger, unitInput.parse({ before: "财政局", name: "县财政局" })))).toBe(
+      "unit_shared",
     )
-    expect(codeOf(await saveUnit(stranger, unitAsk.parse({ before: "财政局", name: "县财政局" })))).toBe("unit_shared")
   })
 })
 
@@ -125,7 +127,7 @@ it("finds people by a part of their name, by pinyin and by unit, and pages them"
     page: 2,
     rows: { length: 13 },
   })
-  const twin = addPersonAsk.parse({ name: "钱 二", sex: "", unit: "县中学" })
+  const twin = addPersonInput.parse({ name: "钱 二", sex: "", unit: "县中学" })
   expect(codeOf(await addPerson(actor, twin))).toBe("name_known")
   accepted(await addPerson(actor, { ...twin, namesake: true }))
   expect((await matchNames(actor, ["孙 三", "钱二", "钱二（县中学）", "无名"])).map(({ found }) => found)).toEqual([
@@ -142,15 +144,17 @@ it("offers a replaced, a departed and a re-ranked member to the coming meeting, 
   const list = async () => (await listedPeople(eventId)).map(({ name, duty, rank }) => `${name} ${duty} ${rank}`)
   expect(await list()).toEqual(["欧阳志远 主任 1", "钱二 副主任 2", "孙三 委员 3"])
   const successor = { memberId: member("钱二").id, fromDay: "2027-01-10", person: { name: "李四", sex: "" } }
-  accepted(await replaceMember(actor, replaceMemberAsk.parse(successor)))
+  accepted(await replaceMember(actor, replaceMemberInput.parse(successor)))
   accepted(await endMember(actor, { memberId: member("孙三").id, untilDay: "2027-01-11" }))
-  accepted(await updateMember(actor, updateMemberAsk.parse({ memberId: member("欧阳志远").id, role: "主任", rank: 5 })))
+  accepted(
+    await updateMember(actor, updateMemberInput.parse({ memberId: member("欧阳志远").id, role: "主任", rank: 5 })),
+  )
   expect((await membersOn(actor, bodyId, "2027-01-09")).map(({ name }) => name)).toEqual(["钱二", "孙三", "欧阳志远"])
   expect(
     codeOf(
       await addMembers(
         actor,
-        addMembersAsk.parse({ bodyId, personIds: [member("孙三").personId], fromDay: "2027-01-11" }),
+        addMembersInput.parse({ bodyId, personIds: [member("孙三").personId], fromDay: "2027-01-11" }),
       ),
     ),
   ).toBe("member_already")
@@ -166,27 +170,27 @@ it("offers a replaced, a departed and a re-ranked member to the coming meeting, 
   const events = new Map((await currentEvents(actor, NOW)).map((event) => [event.id, event]))
   const waits = () => waiting({ actor, now: NOW, locale: "zh-CN", zone: "Asia/Shanghai", personId: null, events })
   expect(await waits()).toMatchObject([{ eventId, sentence: "机构成员有 4 项变动，尚未计入本次名单" }])
-  const ask = {
+  const input = {
     eventId,
     shown: offers.map(({ key }) => key),
     accepted: offers.filter(({ name }) => name !== "孙三").map(({ key }) => key),
   }
-  accepted(await settleOffers(actor, ask))
+  accepted(await settleOffers(actor, input))
   expect(await list()).toEqual(["欧阳志远 主任 5", "孙三 委员 3", "李四 副主任 2"])
   expect(await waits()).toEqual([])
-  expect(codeOf(await settleOffers(actor, ask))).toBe("offers_changed")
+  expect(codeOf(await settleOffers(actor, input))).toBe("offers_changed")
 })
 
 it("a list of names alone keeps a member's absences, the body's rules hold there, and a plenary is counted apart", async () => {
   const { actor, bodyId, member, eventId } = await committee()
-  accepted(await saveBodyRules(actor, bodyRulesAsk.parse({ bodyId, settings: { ruleSets: ["guizhou"] } })))
+  accepted(await saveBodyRules(actor, bodyRulesInput.parse({ bodyId, settings: { ruleSets: ["guizhou"] } })))
   const [chair, absent, third] = (await listedPeople(eventId)).map(({ id }) => id)
   const now = new Date("2027-06-01T00:00Z")
   const enter = async (participationIds: unknown[], date: string, category: string, standing: string) =>
     accepted(
       await enterRecords(
         actor,
-        enterRecordsAsk.parse({ eventId, participationIds, date, meeting: date, category, standing }),
+        enterRecordsInput.parse({ eventId, participationIds, date, meeting: date, category, standing }),
         now,
       ),
     )
@@ -218,7 +222,7 @@ it("merges two records with all that refers to them, and splits them into what t
   const { actor, member, eventId } = await committee()
   const keptId = member("钱二").personId
   const { personId: goneId } = accepted(
-    await addPerson(actor, addPersonAsk.parse({ name: "钱尔", sex: "FEMALE", phone: "13800000009" })),
+    await addPerson(actor, addPersonInput.parse({ name: "钱尔", sex: "FEMALE", phone: "13800000009" })),
   )
   const merge = () => mergePersons(actor, { keptId, goneIds: [goneId] }, NOW)
   accepted(await takePersons(actor, { eventId, personIds: [goneId], category: "OBSERVER" }))
@@ -305,7 +309,7 @@ it("makes a body of an event's list, and gives a renamed unit's people its new n
   expect(
     await importInto(actor, bodyId, "姓名,代表团,排名,备注\n周五,城关镇代表团,7,素食\n吴六,城关镇代表团,,素食"),
   ).toMatchObject({ created: 0, updated: 1, unchanged: 1 })
-  accepted(await saveUnit(actor, unitAsk.parse({ before: "林场", name: "国有林场", shortName: "林场" })))
+  accepted(await saveUnit(actor, unitInput.parse({ before: "林场", name: "国有林场", shortName: "林场" })))
   expect(await unitFor(actor, "国有林场")).toMatchObject({ people: 2, shortName: "林场" })
   expect(await unitFor(actor, "林场")).toBeNull()
 })

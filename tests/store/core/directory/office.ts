@@ -1,6 +1,6 @@
 import { membersOn } from "@/lib/core/directory/queries/bodies"
 import { previewMembers } from "@/lib/core/directory/queries/import-members"
-import { createBodyAsk } from "@/lib/core/directory/schema/asks"
+import { createBodyInput } from "@/lib/core/directory/schema/inputs"
 import { createBody } from "@/lib/core/directory/store/bodies"
 import { importMembers } from "@/lib/core/directory/store/import-members"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -10,14 +10,14 @@ export const sheetOf = (text: string) => ({ name: "名单.csv", bytes: Buffer.fr
 
 /** Imports a list into a body, as previewed. */
 export async function importInto(actor: UserActor, bodyId: string, text: string) {
-  const ask = { bodyId, fromDay: "", file: sheetOf(text), choices: null }
-  const { digest } = accepted(await previewMembers(actor, ask, NOW))
-  return accepted(await importMembers(actor, { ...ask, digest }, NOW))
+  const input = { bodyId, fromDay: "", file: sheetOf(text), choices: null }
+  const { digest } = accepted(await previewMembers(actor, input, NOW))
+  return accepted(await importMembers(actor, { ...input, digest }, NOW))
 }
 
 /** A standing committee with the members of a list. `member` finds one by name. */
 export async function bodyWith(actor: UserActor, name: string, list: string, more: object = {}) {
-  const { bodyId } = accepted(await createBody(actor, createBodyAsk.parse({ name, kind: "standing", ...more })))
+  const { bodyId } = accepted(await createBody(actor, createBodyInput.parse({ name, kind: "standing", ...more })))
   await importInto(actor, bodyId, list)
   const members = await membersOn(actor, bodyId, "2027-01-05")
   const member = (wanted: string) => {

@@ -166,9 +166,9 @@ describe("members", () => {
       refusal: { code: "not_yourself" },
     })
     await db().user.update({ where: { id: WORLD.strangerId }, data: { disabledAt: new Date() } })
-    const ask = { eventId, userId: WORLD.strangerId, areas: [] }
-    expect(await putMember(organiser, ask)).toMatchObject({ refusal: { code: "no_such_account" } })
-    expect(await putMember(actor(ADMINISTRATOR, "ADMINISTRATOR"), { ...ask, userId: "nobody" })).toMatchObject({
+    const input = { eventId, userId: WORLD.strangerId, areas: [] }
+    expect(await putMember(organiser, input)).toMatchObject({ refusal: { code: "no_such_account" } })
+    expect(await putMember(actor(ADMINISTRATOR, "ADMINISTRATOR"), { ...input, userId: "nobody" })).toMatchObject({
       refusal: { code: "no_such_account" },
     })
   })

@@ -9,8 +9,8 @@ freshDatabase()
 
 test("the large event of the benches is as large as asked, seated, and without a conflict of its own", async () => {
   const organiser = await makeUser("organiser", "ORGANISER")
-  const ask = { people: 240, delegations: 4, meetings: 17, seated: 2 }
-  const { eventId, plenaries, meetings } = await largeEvent(organiser, ask)
+  const input = { people: 240, delegations: 4, meetings: 17, seated: 2 }
+  const { eventId, plenaries, meetings } = await largeEvent(organiser, input)
   expect(await db().participation.count({ where: { eventId } })).toBe(240)
   expect(await db().group.count({ where: { eventId } })).toBe(4)
   expect([meetings.length, plenaries.length]).toEqual([17, 3])

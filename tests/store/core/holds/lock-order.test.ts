@@ -3,7 +3,7 @@ import { ledgerTransaction, lockRooms } from "@/lib/core/holds/store/transaction
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { closureAsk } from "@/lib/schedule/bookings/schema"
+import { closureInput } from "@/lib/schedule/bookings/schema"
 import { createClosure } from "@/lib/schedule/bookings/store/closures"
 import { done, event, ledger, NOW, room, user } from "@/tests/store/schedule/bookings/stage"
 import { freshDatabase } from "@/tests/support/database"
@@ -74,7 +74,7 @@ test("a schedule that renames one meeting and adds another does not deadlock wit
   await queuedBehind(
     (tx) => lockRooms(tx, [roomId]),
     [() => fromSchedule(actor, eventId, { ...first, title: "丙" }, second)],
-    () => createClosure(admin, closureAsk.parse(closure), NOW),
+    () => createClosure(admin, closureInput.parse(closure), NOW),
   )
   expect(await deadlocks()).toBe(before)
 })

@@ -12,7 +12,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { undoArrangement } from "@/lib/schedule/arrangement/store/undo"
-import { closureAsk } from "@/lib/schedule/bookings/schema"
+import { closureInput } from "@/lib/schedule/bookings/schema"
 import { cancelBooking } from "@/lib/schedule/bookings/store/cancel"
 import { createClosure, removeClosure } from "@/lib/schedule/bookings/store/closures"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
@@ -56,8 +56,8 @@ export async function stepsOf(world: World, random: (below: number) => number, n
   const margins = { setUpMinutes: 5 * random(4), clearAwayMinutes: 5 * random(3) }
   const input = roomInput.parse({ ...room, layouts: [{ layout: "课桌式", capacity: 100 }], ...margins })
   return [
-    () => createClosure(keeper, closureAsk.parse(closure), NOW),
-    () => createClosure(keeper, closureAsk.parse(closure), NOW),
+    () => createClosure(keeper, closureInput.parse(closure), NOW),
+    () => createClosure(keeper, closureInput.parse(closure), NOW),
     () => removeClosure(keeper, { holdId: oneOf(holdings, random)?.id ?? "none" }),
     () => saveRoom(world.admin, input),
     () => marginsFromFile(world.admin, roomId, margins.setUpMinutes, margins.clearAwayMinutes),

@@ -11,7 +11,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { undoArrangement } from "@/lib/schedule/arrangement/store/undo"
-import { closureAsk, createSeriesAsk } from "@/lib/schedule/bookings/schema"
+import { closureInput, createSeriesInput } from "@/lib/schedule/bookings/schema"
 import { cancelBooking } from "@/lib/schedule/bookings/store/cancel"
 import { createClosure, removeClosure } from "@/lib/schedule/bookings/store/closures"
 import { decideBooking } from "@/lib/schedule/bookings/store/decide"
@@ -41,7 +41,7 @@ freshDatabase()
 const close = (actor: UserActor, roomId: string, title: string, span: string) => {
   const [from, to] = span.split("-")
   return done(
-    createClosure(actor, closureAsk.parse({ roomId, title, day: "2027-01-12", from, to, confirmed: true }), NOW),
+    createClosure(actor, closureInput.parse({ roomId, title, day: "2027-01-12", from, to, confirmed: true }), NOW),
   )
 }
 
@@ -119,7 +119,7 @@ describe("whoever waited for a booking gets the room when it", () => {
     const keeper = await user("ORGANISER")
     const roomId = await room()
     const series = (span: string) =>
-      createSeriesAsk.parse({ ...booking(roomId, "例会", span), rule: "FREQ=WEEKLY;COUNT=2" })
+      createSeriesInput.parse({ ...booking(roomId, "例会", span), rule: "FREQ=WEEKLY;COUNT=2" })
     const { id: seriesId } = await done(createSeries(keeper, series("09:00-10:00"), NOW))
     await waits(roomId)
     const { id: bookingId } = await db().booking.findFirstOrThrow({ where: { seriesId }, orderBy: { startsAt: "asc" } })

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest"
 import { meetingStates, stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { deriveStates } from "@/lib/core/meeting-state/store"
-import { absencesFor } from "@/lib/day/absence-rules/queries/desk"
-import { reportIncidentAsk } from "@/lib/day/incidents/schema"
+import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
+import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
 import { liveNews, marksOf } from "@/lib/day/run-sheet/queries/live"
 import { marksUnder } from "@/lib/day/run-sheet/rules/phase"
 import { FINISHED, runState } from "@/lib/day/run-sheet/rules/run"
 import { draftRunSheet } from "@/lib/day/run-sheet/store/edit"
-import { saveElectionAsk } from "@/lib/day/votes/schema/election"
-import { voteAsk } from "@/lib/day/votes/schema/vote"
+import { saveElectionInput } from "@/lib/day/votes/schema/election"
+import { voteInput } from "@/lib/day/votes/schema/vote"
 import { saveElection } from "@/lib/day/votes/store/election"
 import { recordVote } from "@/lib/day/votes/store/vote"
 import { db } from "@/lib/platform/db"
@@ -19,7 +19,7 @@ import { ownPart } from "@/lib/session/itineraries/queries/own"
 import { ownDays } from "@/lib/session/itineraries/rules/own-days"
 import { commandNews } from "@/lib/workflows/command-board/queries/board"
 import { stillOpenAt } from "@/lib/workflows/proceedings/queries"
-import { changeStateAsk } from "@/lib/workflows/proceedings/schema"
+import { changeStateInput } from "@/lib/workflows/proceedings/schema"
 import { changeMeetingState, pressSteps } from "@/lib/workflows/proceedings/store"
 import { onTheDay, openingDay } from "@/tests/store/day/attendance/day"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
@@ -38,7 +38,7 @@ async function meetingDay() {
     currentStep,
     phase: async () => (await stateOfMeeting(ask.meetingId)).phase,
     change: (time: string, more: object, actor = organiser) =>
-      changeMeetingState(actor, changeStateAsk.parse({ ...ask, ...more }), onTheDay(time)),
+      changeMeetingState(actor, changeStateInput.parse({ ...ask, ...more }), onTheDay(time)),
     async next(now: Date) {
       const press = { kind: "next", stepId: await currentStep(), nonce: newId(), minutes: 0, at: +now } as const
       accepted(await pressSteps(organiser, ask, [press], now))
@@ -69,9 +69,15 @@ test("closing names what is open, and then holds for doors, votes, run sheet, bo
   await day.next(onTheDay("08:32"))
   expect(codeOf(await change("08:33", { to: "doorsOpen" }))).toBe("meeting_under_way")
   const posts = [{ id: "副主任", office: "vice", round: "first", seats: 1, candidates: ["张三", "赵四"] }]
-  const election = saveElectionAsk.parse({ ...ask, electionId: null, title: "补选", colour: "pink", setup: { posts } })
+  const election = saveElectionInput.parse({
+    ...ask,
+    electionId: null,
+    title: "补选",
+    colour: "pink",
+    setup: { posts },
+  })
   accepted(await saveElection(organiser, election, onTheDay("09:00")))
-  const incident = reportIncidentAsk.parse({ eventId, planId: null, place: "东门" })
+  const incident = reportIncidentInput.parse({ eventId, planId: null, place: "东门" })
   accepted(await reportIncident(organiser, incident, { now: onTheDay("09:00"), locale: "zh-CN" }))
 
   const { matters, zone } = accepted(await stillOpenAt(organiser, ask, onTheDay("09:40")))
@@ -109,7 +115,7 @@ test("closing names what is open, and then holds for doors, votes, run sheet, bo
   const now = onTheDay("09:50")
   await day.send(token, [day.scan("张三"), day.scan("赵四", { at: +onTheDay("09:45") })], {}, now)
   expect(await day.standings()).toMatchObject({ 张三: "present", 赵四: "absent" })
-  const vote = voteAsk.parse({
+  const vote = voteInput.parse({
     ...ask,
     title: "议程",
     method: "hands",

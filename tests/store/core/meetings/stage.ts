@@ -1,4 +1,4 @@
-import { type CreateMeeting, createMeetingAsk } from "@/lib/core/meetings/schema"
+import { type CreateMeeting, createMeetingInput } from "@/lib/core/meetings/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
@@ -54,7 +54,7 @@ export function ask(
   more: Partial<CreateMeeting> = {},
 ): CreateMeeting {
   const [from = "", to = ""] = span.split("-")
-  return createMeetingAsk.parse({
+  return createMeetingInput.parse({
     eventId,
     title,
     kind: "OTHER",

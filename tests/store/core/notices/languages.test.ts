@@ -62,13 +62,13 @@ it("reminders follow the reader", async () => {
 })
 
 it("what a person wrote stays as written, what the program wrote follows the reader of the page", async () => {
-  const ask = {
+  const input = {
     eventId: session.eventId,
     title: "请带笔",
     body: "会上签名。",
     audience: audience.parse({ everybody: true }),
   }
-  accepted(await sendNotice(session.organiser, noticeInput.parse(ask), new Date(NOW.getTime() + 120_000)))
+  accepted(await sendNotice(session.organiser, noticeInput.parse(input), new Date(NOW.getTime() + 120_000)))
   const written = await mails("notice")
   expect([written.ligong?.subject, written.zhangsan?.subject].every((subject) => subject?.includes("请带笔"))).toBe(
     true,

@@ -56,11 +56,11 @@ describe("receipts", () => {
     await published(session)
     const li = await delegate("李龚")
     const { recipientId } = await receiptOf("李龚")
-    const ask = fields("LEAVE", { reason: "住院" })
-    const { presenceId, changed } = accepted(await answerNotice(li, recipientId, 1, ask, NOW))
+    const input = fields("LEAVE", { reason: "住院" })
+    const { presenceId, changed } = accepted(await answerNotice(li, recipientId, 1, input, NOW))
     expect(changed).toBe(true)
     accepted(await decidePresence(session.organiser, presenceId, { decision: "APPROVED", note: "" }, NOW))
-    expect(accepted(await answerNotice(li, recipientId, 1, ask, later(1)))).toMatchObject({ changed: false })
+    expect(accepted(await answerNotice(li, recipientId, 1, input, later(1)))).toMatchObject({ changed: false })
     expect(await receiptOf("李龚")).toMatchObject({ answeredVersion: 1, standing: "onLeave", readAt: NOW })
     expect(await db().auditEntry.count({ where: { action: "presence.answer", subjectId: idOf("李龚") } })).toBe(1)
   })
@@ -86,11 +86,11 @@ describe("receipts", () => {
   it("of deputies name no substitute: they attend in person, also on the telephone", async () => {
     await published(session)
     const { recipientId } = await receiptOf("李龚")
-    const ask = fields("SUBSTITUTE", { substituteName: "周正", substitutePost: "副镇长" })
-    expect(codeOf(await answerNotice(await delegate("李龚"), recipientId, 1, ask, NOW))).toBe(
+    const input = fields("SUBSTITUTE", { substituteName: "周正", substitutePost: "副镇长" })
+    expect(codeOf(await answerNotice(await delegate("李龚"), recipientId, 1, input, NOW))).toBe(
       "deputies_attend_in_person",
     )
-    expect(codeOf(await enterAnswer(session.second, recipientId, ask, NOW))).toBe("deputies_attend_in_person")
+    expect(codeOf(await enterAnswer(session.second, recipientId, input, NOW))).toBe("deputies_attend_in_person")
     expect(await receiptOf("李龚")).toMatchObject({ standing: "unanswered" })
   })
 
@@ -143,8 +143,8 @@ describe("deciding", () => {
     await published(session)
     const { recipientId } = await receiptOf("李龚")
     await db().participation.update({ where: { id: idOf("李龚") }, data: { category: "OBSERVER" } })
-    const ask = fields("SUBSTITUTE", { substituteName: "周正", substitutePost: "副镇长" })
-    const { presenceId } = accepted(await answerNotice(await delegate("李龚"), recipientId, 1, ask, NOW))
+    const input = fields("SUBSTITUTE", { substituteName: "周正", substitutePost: "副镇长" })
+    const { presenceId } = accepted(await answerNotice(await delegate("李龚"), recipientId, 1, input, NOW))
     const why = { decision: "REFUSED" as const, note: "须本人到会" }
     accepted(await decidePresence(session.organiser, presenceId, why, NOW))
     expect(await receiptOf("李龚")).toMatchObject({ standing: "refused", decisionNote: "须本人到会" })

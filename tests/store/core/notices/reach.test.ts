@@ -14,7 +14,7 @@ import { type Mail, transportOf } from "@/lib/platform/channels/sender"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { readTables } from "@/lib/platform/xlsx"
-import { linksAsk } from "@/lib/session/documents/schema/links"
+import { linksInput } from "@/lib/session/documents/schema/links"
 import { handOutLinks } from "@/lib/session/documents/store/links"
 import { sendLetter } from "@/lib/session/letters/store/letters"
 import { attachingLetters } from "@/lib/session/letters/store/pdf"
@@ -72,8 +72,8 @@ it("a mail that left, a page that was opened, and an answer by telephone count, 
 
 it("links are handed out to those not reached, by who may, with a record that holds none", async () => {
   await send(true)
-  const take = (actor: SmallSession["organiser"], ask: object) =>
-    handOutLinks(actor, session.eventId, linksAsk.parse(ask), { now: NOW, locale: "zh-CN" })
+  const take = (actor: SmallSession["organiser"], input: object) =>
+    handOutLinks(actor, session.eventId, linksInput.parse(input), { now: NOW, locale: "zh-CN" })
   const sheet = accepted(await take(session.organiser, { format: "xlsx" }))
   const read = await readTables({ name: "links.xlsx", bytes: sheet.bytes })
   const rows = accepted(read).flatMap(({ sheet, rows }) => rows.slice(1).map((row) => [sheet, row[0], row[3]]))
@@ -109,8 +109,10 @@ it("the links of namesakes in one delegation say whose they are", async () => {
       data: { person: { update: { name: "王伟", unit } } },
     })
   await send(true)
-  const ask = linksAsk.parse({ format: "xlsx", who: "all" })
-  const { bytes } = accepted(await handOutLinks(session.organiser, session.eventId, ask, { now: NOW, locale: "zh-CN" }))
+  const input = linksInput.parse({ format: "xlsx", who: "all" })
+  const { bytes } = accepted(
+    await handOutLinks(session.organiser, session.eventId, input, { now: NOW, locale: "zh-CN" }),
+  )
   const [first] = accepted(await readTables({ name: "links.xlsx", bytes }))
   expect(
     first?.rows

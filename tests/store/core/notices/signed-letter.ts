@@ -1,5 +1,5 @@
 import { lettersFor } from "@/lib/session/letters/queries"
-import { editLetterAsk, type LetterContent } from "@/lib/session/letters/schema"
+import { editLetterInput, type LetterContent } from "@/lib/session/letters/schema"
 import { draftLetter, editLetter, signLetter } from "@/lib/session/letters/store/letters"
 import { accepted, NOW } from "@/tests/store/workflows/publishing/flow"
 import type { SmallSession } from "@/tests/store/workflows/publishing/session"
@@ -17,7 +17,7 @@ export async function signedLetter(session: SmallSession, annexes: LetterContent
   const { letterId } = accepted(await draftLetter(organiser, { eventId, kind: "meeting", meetingId: null }))
   const letter = await letterAsShown(session, letterId)
   const fields = { ...letter, issuer: "云溪县人大常委会办公室", series: "云人常办", annexes }
-  accepted(await editLetter(organiser, editLetterAsk.parse({ ...letter, edit: "fields", fields })))
+  accepted(await editLetter(organiser, editLetterInput.parse({ ...letter, edit: "fields", fields })))
   accepted(await signLetter(checker, await letterAsShown(session, letterId), NOW))
   return letterId
 }

@@ -147,9 +147,9 @@ describe("by hand", () => {
 
   it("people are copied from another event the actor may see", async () => {
     const from = await created("褚甲", { phone: "13800000011", category: "STAFF" }, otherEventId)
-    const ask = { eventId, fromEventId: otherEventId, ids: [from] }
-    expect(await copyParticipants(organiser, ask)).toEqual({ ok: true, value: { copied: 1, already: 0 } })
-    expect(await copyParticipants(organiser, ask)).toEqual({ ok: true, value: { copied: 0, already: 1 } })
+    const input = { eventId, fromEventId: otherEventId, ids: [from] }
+    expect(await copyParticipants(organiser, input)).toEqual({ ok: true, value: { copied: 1, already: 0 } })
+    expect(await copyParticipants(organiser, input)).toEqual({ ok: true, value: { copied: 0, already: 1 } })
     expect((await listedPeople(eventId)).filter(({ name }) => name === "褚甲")).toMatchObject([{ category: "STAFF" }])
   })
 })

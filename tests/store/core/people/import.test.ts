@@ -168,12 +168,12 @@ describe("who may", () => {
       ],
     })
     const file = sample("roster.xlsx")
-    const ask = { eventId, file, choices: null, digest: null }
+    const input = { eventId, file, choices: null, digest: null }
     expect(await previewImport(stranger, eventId, file, null)).toMatchObject({ refusal: { code: "no_such_event" } })
-    expect(await confirmImport(stranger, ask)).toMatchObject({ refusal: { code: "no_such_event" } })
+    expect(await confirmImport(stranger, input)).toMatchObject({ refusal: { code: "no_such_event" } })
     for (const user of [clerk, door]) {
       expect(await previewImport(user, eventId, file, null)).toMatchObject({ refusal: { code: "not_allowed" } })
-      expect(await confirmImport(user, ask)).toMatchObject({ refusal: { code: "not_allowed" } })
+      expect(await confirmImport(user, input)).toMatchObject({ refusal: { code: "not_allowed" } })
     }
     const seen = await rosterFor(door, eventId)
     expect(seen?.rows.some((row) => row.phone !== "" || row.diet !== "" || row.wheelchair || row.remark !== "")).toBe(

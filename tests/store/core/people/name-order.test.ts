@@ -66,11 +66,11 @@ describe("the order of names of an event", () => {
   })
 
   it("puts one person in order by another spelling, and by the name again when that is given", async () => {
-    const ask = { eventId, participationId: idOf("陈一") }
-    expect(code(await setSortAs(organiser, { ...ask, spelling: "丁　二" }))).toBe("ok")
+    const input = { eventId, participationId: idOf("陈一") }
+    expect(code(await setSortAs(organiser, { ...input, spelling: "丁　二" }))).toBe("ok")
     expect(await order()).toEqual(["丁一", "陈一", "王一", "𰻝一"])
     expect((await nameOrderFor(organiser, eventId))?.people[1]?.spelling).toBe("丁二")
-    expect(code(await setSortAs(organiser, { ...ask, spelling: "陈 一" }))).toBe("ok")
+    expect(code(await setSortAs(organiser, { ...input, spelling: "陈 一" }))).toBe("ok")
     expect(await order()).toEqual(["丁一", "王一", "陈一", "𰻝一"])
     expect(await audits("people.sort_as")).toHaveLength(2)
   })

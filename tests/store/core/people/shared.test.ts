@@ -83,8 +83,8 @@ describe("a person on the lists of two events", () => {
   it("is free again once the other event is archived", async () => {
     await db().event.update({ where: { id: second }, data: { archivedAt: new Date() } })
     const { id = "" } = (await detailsIn(first)) ?? {}
-    const ask = { eventId: first, id, patch: { unit: "县政协办" } }
-    expect((await updateParticipant(host, ask)).ok).toBe(true)
+    const input = { eventId: first, id, patch: { unit: "县政协办" } }
+    expect((await updateParticipant(host, input)).ok).toBe(true)
     await db().event.update({ where: { id: second }, data: { archivedAt: null } })
   })
 })

@@ -6,8 +6,8 @@ import { copyParticipants } from "@/lib/core/people/store/copy"
 import { createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
 import { confirmImport } from "@/lib/core/people/store/import"
 import { putSubstitute } from "@/lib/core/people/store/substitute"
-import { absencesFor } from "@/lib/day/absence-rules/queries/desk"
-import { enterRecordsAsk } from "@/lib/day/absence-rules/schema/asks"
+import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
+import { enterRecordsInput } from "@/lib/day/absence-rules/schema/inputs"
 import { decideAbsence } from "@/lib/day/absence-rules/store/decide"
 import { enterRecords, removeRecord } from "@/lib/day/absence-rules/store/enter"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -127,9 +127,9 @@ describe("putting somebody on a list", () => {
   it("finds who is on the list already, although an older person has that name and phone", async () => {
     const stranger = await makeUser("twice", "ORGANISER")
     const eventId = await makeEvent({ user: stranger })
-    const ask = { eventId, ...person(DEPUTY.name, { phone: DEPUTY.phone }) }
-    const { id } = accepted(await createParticipant(stranger, ask))
-    expect(await createParticipant(chief, ask)).toMatchObject({ refusal: { code: "already_listed" } })
+    const input = { eventId, ...person(DEPUTY.name, { phone: DEPUTY.phone }) }
+    const { id } = accepted(await createParticipant(stranger, input))
+    expect(await createParticipant(chief, input)).toMatchObject({ refusal: { code: "already_listed" } })
     const other = accepted(await createParticipant(chief, { eventId, ...person("钱二") }))
     const put = await inTransaction((tx) => putSubstitute(tx, chief, other.id, { ...DEPUTY, post: "" }))
     expect(put).toEqual(accept({ id }))
@@ -142,7 +142,7 @@ describe("the records of a deputy whom an administrator put on a second list", (
   let there: string
   const enter = (actor: UserActor, eventId: string, id: string, date: string, more: object = {}) => {
     const record = { date, meeting: `${date} 大会`, category: "session", standing: "absent", reason: "", ...more }
-    return enterRecords(actor, enterRecordsAsk.parse({ eventId, participationIds: [id], ...record }), NOW)
+    return enterRecords(actor, enterRecordsInput.parse({ eventId, participationIds: [id], ...record }), NOW)
   }
 
   beforeAll(async () => {

@@ -3,18 +3,18 @@ import { Webhook } from "standardwebhooks"
 import { beforeAll, beforeEach, expect, it } from "vitest"
 import { decidePresence } from "@/lib/core/notices/store/decide"
 import { webhookLog, webhooksFor } from "@/lib/core/webhooks/queries"
-import { registerWebhookAsk } from "@/lib/core/webhooks/schema/asks"
+import { registerWebhookInput } from "@/lib/core/webhooks/schema/inputs"
 import { webhookBody } from "@/lib/core/webhooks/schema/kinds"
 import { registerWebhook, renewWebhookSecret, sendWebhookAgain, testWebhook } from "@/lib/core/webhooks/store/addresses"
 import { bookingNews, recordWebhooks } from "@/lib/core/webhooks/store/record"
 import { sendWebhooks } from "@/lib/core/webhooks/store/send"
 import { refuse } from "@/lib/kernel/outcome"
 import { db, inTransaction } from "@/lib/platform/db"
-import { createBookingAsk, updateBookingAsk } from "@/lib/schedule/bookings/schema"
+import { createBookingInput, updateBookingInput } from "@/lib/schedule/bookings/schema"
 import { cancelBooking } from "@/lib/schedule/bookings/store/cancel"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { updateBooking } from "@/lib/schedule/bookings/store/update"
-import { repliesAsk } from "@/lib/session/unit-receipts/schema"
+import { repliesInput } from "@/lib/session/unit-receipts/schema"
 import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
@@ -37,7 +37,7 @@ beforeEach(() =>
 )
 
 const register = async (url: string, kinds: string[] = []) =>
-  accepted(await registerWebhook(office.admin, registerWebhookAsk.parse({ url, kinds }), MONDAY))
+  accepted(await registerWebhook(office.admin, registerWebhookInput.parse({ url, kinds }), MONDAY))
 const sendAfter = (minutes: number) => sendWebhooks(() => addMinutes(MONDAY, minutes))
 const logOf = async (webhookId: string) => (await webhookLog(office.admin, { webhookId })).rows
 const book = (day: string) => ({ title: "人事专题会", roomId: office.roomId, day, from: "14:00", to: "15:00" })
@@ -45,7 +45,7 @@ const book = (day: string) => ({ title: "人事专题会", roomId: office.roomId
 it("a webhook that first failed is retried, and the standardwebhooks package verifies it", async () => {
   const { url, received } = await localServer((response) => response.writeHead(received.length > 1 ? 204 : 500).end())
   const { id, secret } = await register(url, ["booking.created"])
-  const booking = accepted(await createBooking(office.admin, createBookingAsk.parse(book("2027-03-02")), MONDAY))
+  const booking = accepted(await createBooking(office.admin, createBookingInput.parse(book("2027-03-02")), MONDAY))
   await sendAfter(0)
   await sendAfter(0.5)
   expect(await logOf(id)).toMatchObject([{ attempts: 1, status: 500, sentAt: null }])
@@ -85,7 +85,7 @@ it("each change tells its own kind with ids only, a move is no cancellation, and
 
   const place = await db().participation.findFirstOrThrow({ where: { eventId, personId: office.personIds[1] } })
   const lines = [{ participationId: place.id, answer: "LEAVE", reason: "因公出差" }]
-  accepted(await takeReplies(admin, repliesAsk.parse({ eventId, lines }), MONDAY))
+  accepted(await takeReplies(admin, repliesInput.parse({ eventId, lines }), MONDAY))
   const leave = await db().presence.findFirstOrThrow({ where: { participationId: place.id } })
   accepted(await decidePresence(admin, leave.id, { decision: "APPROVED", note: "" }, MONDAY))
   expect(await news()).toEqual(["leave.decided"])
@@ -101,11 +101,11 @@ it("each change tells its own kind with ids only, a move is no cancellation, and
   accepted(await callOffMeeting(admin, { ...other, revision }, MONDAY))
   expect(await news()).toEqual(["event.published", "meeting.cancelled"])
 
-  const ask = createBookingAsk.parse(book("2027-03-03"))
-  const { id: bookingId } = accepted(await createBooking(admin, ask, MONDAY))
-  expect(refusalOf(await createBooking(admin, { ...ask, title: "另一个会" }, MONDAY))).toBe("room_taken")
+  const input = createBookingInput.parse(book("2027-03-03"))
+  const { id: bookingId } = accepted(await createBooking(admin, input, MONDAY))
+  expect(refusalOf(await createBooking(admin, { ...input, title: "另一个会" }, MONDAY))).toBe("room_taken")
   accepted(
-    await updateBooking(admin, updateBookingAsk.parse({ ...book("2027-03-04"), bookingId, revision: 0 }), MONDAY),
+    await updateBooking(admin, updateBookingInput.parse({ ...book("2027-03-04"), bookingId, revision: 0 }), MONDAY),
   )
   accepted(await cancelBooking(admin, { bookingId, revision: 1, whole: false }, MONDAY))
   await inTransaction(async (tx) => {
@@ -143,16 +143,18 @@ it("a redirect is not followed, the pauses grow until it has failed, and 410 swi
 
 it("only an administrator sets an address, once, and the audit log has neither its path nor its secret", async () => {
   const { url } = await localServer((response) => response.end())
-  const ask = registerWebhookAsk.parse({ url: `${url}/private-key` })
+  const input = registerWebhookInput.parse({ url: `${url}/private-key` })
   const organiser = await makeUser("组织", "ORGANISER")
-  expect([refusalOf(await registerWebhook(organiser, ask, MONDAY)), await webhooksFor(organiser)]).toEqual([
+  expect([refusalOf(await registerWebhook(organiser, input, MONDAY)), await webhooksFor(organiser)]).toEqual([
     "not_allowed",
     null,
   ])
-  const [first, second] = await Promise.all([register(ask.url), register(ask.url)])
+  const [first, second] = await Promise.all([register(input.url), register(input.url)])
   expect(second).toEqual(first)
-  expect(refusalOf(await registerWebhook(office.admin, { ...ask, name: "另一个" }, MONDAY))).toBe("webhook_exists")
-  expect(refusalOf(await registerWebhook(office.admin, { ...ask, url: "办公系统" }, MONDAY))).toBe("address_unreadable")
+  expect(refusalOf(await registerWebhook(office.admin, { ...input, name: "另一个" }, MONDAY))).toBe("webhook_exists")
+  expect(refusalOf(await registerWebhook(office.admin, { ...input, url: "办公系统" }, MONDAY))).toBe(
+    "address_unreadable",
+  )
   const entries = await db().auditEntry.findMany({
     where: { subjectId: first.id },
     select: { subjectTitle: true, after: true },

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto"
 import { askLeave } from "@/lib/core/presence/store/leave"
 import { bookFor } from "@/lib/day/attendance/queries/book"
-import { type SentEntry, type SyncAsk, syncAsk } from "@/lib/day/attendance/schema/asks"
+import { type SentEntry, type SyncInput, syncInput } from "@/lib/day/attendance/schema/inputs"
 import { addDevice, pairDevice } from "@/lib/day/attendance/store/devices"
 import { enterAttendance } from "@/lib/day/attendance/store/enter"
 import { syncDevice } from "@/lib/day/attendance/store/sync"
@@ -46,8 +46,8 @@ export async function openingDay() {
         ...more,
       }
     },
-    send: (token: string, entries: SentEntry[], more: Partial<SyncAsk> = {}, now = MORNING) =>
-      syncDevice(token, syncAsk.parse({ meetingId, entries, sentAt: +now, ...more }), now),
+    send: (token: string, entries: SentEntry[], more: Partial<SyncInput> = {}, now = MORNING) =>
+      syncDevice(token, syncInput.parse({ meetingId, entries, sentAt: +now, ...more }), now),
     enter: async (names: string[], kind: "IN" | "OUT" = "IN", time = "08:20") =>
       accepted(
         await enterAttendance(

@@ -2,7 +2,7 @@ import { expect, it } from "vitest"
 import { type DoorOutside, DoorSession } from "@/components/day/check-in/session"
 import { readLog } from "@/lib/day/attendance/queries/log"
 import { entryTime } from "@/lib/day/attendance/rules/words"
-import { type SentEntry, syncAsk } from "@/lib/day/attendance/schema/asks"
+import { type SentEntry, syncInput } from "@/lib/day/attendance/schema/inputs"
 import { syncDevice } from "@/lib/day/attendance/store/sync"
 import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
@@ -23,9 +23,9 @@ async function deviceAt(day: OpeningDay) {
   }
   const outside: DoorOutside = {
     read: () => ({ wall: +MORNING + world.passed + world.clockError, steady: world.passed }),
-    async send(ask) {
+    async send(input) {
       if (world.network === "down") throw new Error("offline")
-      const answer = await syncDevice(token, syncAsk.parse(ask), new Date(+MORNING + world.passed))
+      const answer = await syncDevice(token, syncInput.parse(input), new Date(+MORNING + world.passed))
       if (world.network === "losesAnswers") throw new Error("offline")
       return answer
     },

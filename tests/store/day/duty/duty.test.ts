@@ -6,7 +6,7 @@ import { dutyNow, handOverSeen } from "@/lib/day/duty/rules/on-duty"
 import type { Shift } from "@/lib/day/duty/schema"
 import { answerSwap, askSwap, ringLateShifts, takeOverShift, writeShiftNote } from "@/lib/day/duty/store/keep"
 import { enterDutyLeave, saveShift } from "@/lib/day/duty/store/plan"
-import { reportIncidentAsk } from "@/lib/day/incidents/schema"
+import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
 import { toMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
@@ -26,17 +26,17 @@ filesAgree()
 test("a swap needs the other's consent, follows a moved shift, and happens once", async () => {
   const { event, eventId, organiser, byLink, first, people } = await sessionOnDuty()
   const other = swapChoices(await dutyFactsOf(event), first, 0).at(-1) as Shift
-  const ask = { eventId, shiftId: first.id, otherId: other.id, answer: "yes" } as const
-  expect(codeOf(await askSwap(byLink(other.holderId), ask, EVE))).toBe("no_such_shift")
-  expect(codeOf(await answerSwap(byLink(other.holderId), ask, EVE))).toBe("swap_not_open")
-  accepted(await askSwap(byLink(first.holderId), ask, EVE))
+  const input = { eventId, shiftId: first.id, otherId: other.id, answer: "yes" } as const
+  expect(codeOf(await askSwap(byLink(other.holderId), input, EVE))).toBe("no_such_shift")
+  expect(codeOf(await answerSwap(byLink(other.holderId), input, EVE))).toBe("swap_not_open")
+  accepted(await askSwap(byLink(first.holderId), input, EVE))
   expect(await toldByMail()).toEqual([other.holderId])
-  expect(codeOf(await answerSwap(byLink(first.holderId), ask, EVE))).toBe("not_allowed")
-  expect(codeOf(await answerSwap(byLink(people.王伟), ask, EVE))).toBe("swap_not_open")
-  const moved = { ...ask, ...pick(first, ["role", "holderId", "revision"]), remove: false, from: "2027-01-13T07:00" }
+  expect(codeOf(await answerSwap(byLink(first.holderId), input, EVE))).toBe("not_allowed")
+  expect(codeOf(await answerSwap(byLink(people.王伟), input, EVE))).toBe("swap_not_open")
+  const moved = { ...input, ...pick(first, ["role", "holderId", "revision"]), remove: false, from: "2027-01-13T07:00" }
   expect(codeOf(await saveShift(organiser, { ...moved, to: "2027-01-13T20:01" }, EVE))).toBe("shift_overlaps")
   accepted(await saveShift(organiser, { ...moved, to: "2027-01-13T20:00" }, EVE))
-  const both = await Promise.all([byLink(other.holderId), organiser].map((actor) => answerSwap(actor, ask, EVE)))
+  const both = await Promise.all([byLink(other.holderId), organiser].map((actor) => answerSwap(actor, input, EVE)))
   expect(both.filter(({ ok }) => ok)).toHaveLength(1)
   expect((await shiftsOf(event))[0]).toMatchObject({
     id: first.id,
@@ -85,7 +85,7 @@ test("a shift that nobody takes rings and stays; taking it needs the note and th
   const note = { eventId, shiftId: first.id, note: "钥匙在抽屉" }
   accepted(await writeShiftNote(byLink(first.holderId), note, evening))
   const { incidentId } = accepted(
-    await reportIncident(organiser, reportIncidentAsk.parse({ eventId, planId: null, place: "东门" }), {
+    await reportIncident(organiser, reportIncidentInput.parse({ eventId, planId: null, place: "东门" }), {
       now: evening,
       locale: "zh-CN",
     }),

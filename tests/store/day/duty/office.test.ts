@@ -13,8 +13,8 @@ import { monthAround } from "@/lib/day/duty/rules/places"
 import { addOfficePeople, makeOfficeRoster } from "@/lib/day/duty/store/office"
 import { printDuty } from "@/lib/day/duty/store/paper"
 import { setDutyMembers } from "@/lib/day/duty/store/plan"
-import { troubleFor } from "@/lib/day/incidents/queries"
-import { reportIncidentAsk } from "@/lib/day/incidents/schema"
+import { incidentsPageData } from "@/lib/day/incidents/queries"
+import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
 import { addUsualPlans } from "@/lib/day/incidents/store/plans"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -60,7 +60,7 @@ test("organisers keep the office's roster and clerks read it, without meeting an
   const { organiser, outsider, clerk, event, staff, persons, wish, bodyId } = await officeOnDuty()
   const [admin, door] = [await makeUser("admin", "ADMINISTRATOR"), await makeUser("door", "DOOR")]
   const desks = await Promise.all([outsider, clerk, door].map((actor) => dutyFor(actor, OFFICE_ID, EVE)))
-  expect(desks.map((desk) => desk?.plans)).toEqual([true, false, undefined])
+  expect(desks.map((desk) => desk?.mayPlan)).toEqual([true, false, undefined])
   expect(codeOf(await makeOfficeRoster(clerk, wish, EVE))).toBe("not_allowed")
   const picked = { personIds: persons, bodyId: "", role: "" } as const
   expect(codeOf(await addOfficePeople(outsider, picked, EVE))).toBe("no_such_person")
@@ -131,24 +131,24 @@ test("an event starts a plan of the office, whose owners are told wherever they 
   const people = { ownerId, backupId, phone: "5550100" }
   expect(codeOf(await addUsualPlans(clerk, { eventId: OFFICE_ID, ...people }, when))).toBe("not_allowed")
   accepted(await addUsualPlans(organiser, { eventId: OFFICE_ID, ...people }, when))
-  expect((await snapshotOf(event)).trouble).toMatchObject({ plans: [], officePlans: 8 })
+  expect((await snapshotOf(event)).contingencies).toMatchObject({ plans: [], officePlans: 8 })
   const door = await makeUser("door", "DOOR", { eventId })
-  const [desk, atDoor] = await Promise.all([clerk, door].map((actor) => troubleFor(actor, eventId, EVE)))
+  const [desk, atDoor] = await Promise.all([clerk, door].map((actor) => incidentsPageData(actor, eventId, EVE)))
   expect([desk?.nameOf(ownerId), atDoor?.nameOf(ownerId)]).toEqual(["陈甲", "机关值班"])
 
   await db().participation.delete({ where: { id: staff[1] } })
   await db().outboxMessage.deleteMany()
   const planId = desk?.officePlans[0]?.id
-  accepted(await reportIncident(door, reportIncidentAsk.parse({ eventId, planId, place: "东门" }), when))
+  accepted(await reportIncident(door, reportIncidentInput.parse({ eventId, planId, place: "东门" }), when))
   const started = await db().task.findMany({ where: { eventId, oneOff: true } })
   expect(new Set(started.map((task) => task.ownerId))).toEqual(new Set([staff[0]]))
   const told = await db().outboxMessage.findMany()
   expect(told.map(({ dedupeKey }) => dedupeKey?.slice(-36)).sort()).toEqual([staff[0], backupId].sort())
 
-  accepted(await reportIncident(clerk, reportIncidentAsk.parse({ eventId: OFFICE_ID, planId, place: "机房" }), when))
-  expect((await troubleFor(organiser, OFFICE_ID, EVE))?.incidents.map(({ place }) => place)).toEqual(["机房"])
+  accepted(await reportIncident(clerk, reportIncidentInput.parse({ eventId: OFFICE_ID, planId, place: "机房" }), when))
+  expect((await incidentsPageData(organiser, OFFICE_ID, EVE))?.incidents.map(({ place }) => place)).toEqual(["机房"])
   accepted(await addUsualPlans(organiser, { eventId, ownerId: null, backupId: null, phone: "" }, when))
-  expect((await troubleFor(clerk, eventId, EVE))?.officePlans).toEqual([])
+  expect((await incidentsPageData(clerk, eventId, EVE))?.officePlans).toEqual([])
 })
 
 test("whoever has left all bodies of the directory gets no shift after their last day", async () => {

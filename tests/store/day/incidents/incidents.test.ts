@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto"
 import { expect, test } from "vitest"
 import { enterDutyLeave } from "@/lib/day/duty/store/plan"
-import { troubleFor, troubleOf } from "@/lib/day/incidents/queries"
+import { incidentFactsOf, incidentsPageData } from "@/lib/day/incidents/queries"
 import { incidentCourse } from "@/lib/day/incidents/rules"
 import type { Contingency } from "@/lib/day/incidents/schema"
-import { incidentEntryAsk, reportIncidentAsk, saveContingencyAsk } from "@/lib/day/incidents/schema"
+import { incidentEntryInput, reportIncidentInput, saveContingencyInput } from "@/lib/day/incidents/schema"
 import { addIncidentEntry, reportIncident } from "@/lib/day/incidents/store/log"
 import { addUsualPlans, saveContingency } from "@/lib/day/incidents/store/plans"
 import { NOT_BEGUN } from "@/lib/day/run-sheet/rules/run"
@@ -38,11 +38,11 @@ async function withPlans() {
       when,
     ),
   )
-  const plan = (await troubleOf(eventId)).plans[0] as Contingency
+  const plan = (await incidentFactsOf(eventId)).plans[0] as Contingency
   return {
     ...session,
     plan,
-    report: reportIncidentAsk.parse({ eventId, planId: plan.id, place: "大礼堂", text: "陈壬被困电梯" }),
+    report: reportIncidentInput.parse({ eventId, planId: plan.id, place: "大礼堂", text: "陈壬被困电梯" }),
   }
 }
 
@@ -58,13 +58,13 @@ test("two who report at once open one incident, whose steps go to the backup whi
   expect(codeOf(await reportIncident(byLink(people.王伟), report, when))).toBe("not_allowed")
   const both = await Promise.all([clerk, byLink(people.周海燕)].map((actor) => reportIncident(actor, report, when)))
   expect(both.filter(({ ok }) => !ok).map(codeOf)).toEqual(["incident_open_already"])
-  expect((await troubleFor(organiser, eventId, LATER))?.tasks).toMatchObject(
+  expect((await incidentsPageData(organiser, eventId, LATER))?.tasks).toMatchObject(
     plan.steps.map((title) => ({ title, ownerId: plan.backupId, priority: 1 })),
   )
   expect(await toldByMail()).toEqual(expect.arrayContaining([plan.backupId, first.holderId]))
   const door = await makeUser("door", "DOOR", { eventId })
   expect(
-    JSON.stringify([await troubleFor(door, eventId, LATER), await commandNews(organiser, eventId, LATER)]),
+    JSON.stringify([await incidentsPageData(door, eventId, LATER), await commandNews(organiser, eventId, LATER)]),
   ).not.toContain("被困")
   expect(await commandNews(door, eventId, LATER)).toBeNull()
 })
@@ -77,7 +77,7 @@ test("a log is read and continued only by those who handle the incident", async 
     const { personId } = await db().participation.findUniqueOrThrow({ where: { id: participationId ?? "" } })
     return makeUser(randomUUID(), "CLERK", { eventId, personId })
   }
-  const line = incidentEntryAsk.parse({ eventId, incidentId, kind: "handled", who: "医生", text: "到场" })
+  const line = incidentEntryInput.parse({ eventId, incidentId, kind: "handled", who: "医生", text: "到场" })
   const readers = {
     organiser,
     reporter: clerk,
@@ -88,7 +88,7 @@ test("a log is read and continued only by those who handle the incident", async 
   }
   const seen: Record<string, [boolean, string]> = {}
   for (const [who, actor] of Object.entries(readers)) {
-    const desk = await troubleFor(actor, eventId, LATER)
+    const desk = await incidentsPageData(actor, eventId, LATER)
     expect(desk?.incidents).toHaveLength(1)
     seen[who] = [JSON.stringify(desk).includes("被困"), codeOf(await addIncidentEntry(actor, line, LATER))]
   }
@@ -110,7 +110,7 @@ test("a log takes only possible times and real photographs, and a revised plan k
   const add = (more: object, actor = organiser) =>
     addIncidentEntry(
       actor,
-      incidentEntryAsk.parse({ eventId, incidentId, kind: "reported", who: "秘书长", text: "电话", ...more }),
+      incidentEntryInput.parse({ eventId, incidentId, kind: "reported", who: "秘书长", text: "电话", ...more }),
       LATER,
     )
   expect(
@@ -122,10 +122,16 @@ test("a log takes only possible times and real photographs, and a revised plan k
     ].map(codeOf),
   ).toEqual(["before_incident", "time_in_future", "incident_photo_wrong", "no_such_event"])
   accepted(await add({ at: "2027-01-13T09:10" }))
-  const revised = saveContingencyAsk.parse({ ...plan, eventId, planId: plan.id, steps: "启动发电机", reportMinutes: 3 })
+  const revised = saveContingencyInput.parse({
+    ...plan,
+    eventId,
+    planId: plan.id,
+    steps: "启动发电机",
+    reportMinutes: 3,
+  })
   accepted(await saveContingency(organiser, revised, when))
   expect(codeOf(await saveContingency(organiser, revised, when))).toBe("changed_meanwhile")
-  const desk = await troubleFor(organiser, eventId, LATER)
+  const desk = await incidentsPageData(organiser, eventId, LATER)
   expect(desk?.incidents.map((one) => incidentCourse(one, desk.now).late)).toEqual([false])
   expect(desk?.notes.filter(({ planId }) => planId === plan.id).map(({ text }) => text)).toEqual([
     expect.stringContaining("启动发电机"),
@@ -143,7 +149,7 @@ test("all of the day goes through an event file, and forgets an erased person", 
   accepted(
     await saveContingency(
       organiser,
-      saveContingencyAsk.parse({ ...plan, eventId, planId: plan.id, steps: "通知陈壬\n其他" }),
+      saveContingencyInput.parse({ ...plan, eventId, planId: plan.id, steps: "通知陈壬\n其他" }),
       when,
     ),
   )
@@ -159,7 +165,7 @@ test("all of the day goes through an event file, and forgets an erased person", 
     Buffer.from((await exportEvent(organiser, eventId, { personalData, packed: false }, LATER))?.bytes ?? [])
   expect(String(await fileOf(false))).not.toContain("陈壬")
   const copy = accepted(await uploadEvent(organiser, await fileOf(true), { startsOn: "", title: "" }, LATER))
-  expect((await troubleFor(organiser, copy.eventId, LATER))?.tasks).toHaveLength(4)
+  expect((await incidentsPageData(organiser, copy.eventId, LATER))?.tasks).toHaveLength(4)
   expect([await db().dutyShift.count(), await db().runMark.count()]).toEqual([2 * 93, 2])
   accepted(await erasePerson(organiser, { eventId, participationId: plan.ownerId ?? "" }))
   expect(String(await fileOf(true))).not.toContain("陈壬")
@@ -171,11 +177,11 @@ test("closing asks about open tasks, and a mistyped name is corrected by a new l
   const add = (more: object) =>
     addIncidentEntry(
       organiser,
-      incidentEntryAsk.parse({ eventId, incidentId, who: "王卫", text: "到场", ...more }),
+      incidentEntryInput.parse({ eventId, incidentId, who: "王卫", text: "到场", ...more }),
       LATER,
     )
   const read = async () => {
-    const desk = await troubleFor(organiser, eventId, LATER)
+    const desk = await incidentsPageData(organiser, eventId, LATER)
     const incident = desk?.incidents[0]
     return { tasks: desk?.tasks, entries: incident?.entries, course: incident && incidentCourse(incident, 0) }
   }

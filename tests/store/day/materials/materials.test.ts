@@ -5,10 +5,10 @@ import { stateOfEvent } from "@/lib/core/presence/queries/event-state"
 import { copyDeskFor } from "@/lib/day/materials/queries/copy-desk"
 import { materialsOf } from "@/lib/day/materials/queries/materials"
 import { ownNotes, readingOf, searchPapers } from "@/lib/day/materials/queries/reading"
-import { standingOf } from "@/lib/day/materials/rules/standing"
+import { materialStateOf } from "@/lib/day/materials/rules/standing"
 import type { MaterialState } from "@/lib/day/materials/schema"
-import { materialPaperAsk, saveMaterialAsk } from "@/lib/day/materials/schema/asks"
 import { copyDeed } from "@/lib/day/materials/schema/desk"
+import { materialPaperInput, saveMaterialInput } from "@/lib/day/materials/schema/inputs"
 import { signForMissing, takeCopyDeed } from "@/lib/day/materials/store/copies"
 import { coverage } from "@/lib/day/materials/store/coverage"
 import { endAllReading, removeMaterial, saveMaterial, setReading } from "@/lib/day/materials/store/edit"
@@ -46,11 +46,14 @@ async function office() {
   const late = await lateDesk()
   const { eventId, organiser, opening: meetingId } = late.session
   const save = (fields: object) =>
-    saveMaterial(organiser, saveMaterialAsk.parse({ eventId, meetingId, number: 9, audience: ["MEETING"], ...fields }))
+    saveMaterial(
+      organiser,
+      saveMaterialInput.parse({ eventId, meetingId, number: 9, audience: ["MEETING"], ...fields }),
+    )
   const paper = async (materialId: string) => {
     const [material] = await materialsOf(eventId, db(), materialId)
     if (!material) throw new Error("no such paper")
-    return { ...material, ...standingOf(material, await stateOfEvent(eventId)) }
+    return { ...material, ...materialStateOf(material, await stateOfEvent(eventId)) }
   }
   return {
     ...late,
@@ -62,8 +65,8 @@ async function office() {
     byLink: (name: string): DelegateActor => ({ kind: "delegate", eventId, participationId: late.idOf(name), name }),
     setState: (materialId: string, state: MaterialState, version = 1) =>
       setMaterialState(organiser, { eventId, materialId, version, state }, NOW),
-    async printed(ask: object): Promise<string> {
-      const asked = materialPaperAsk.parse({ eventId, meeting: meetingId, ...ask })
+    async printed(input: object): Promise<string> {
+      const asked = materialPaperInput.parse({ eventId, meeting: meetingId, ...input })
       const { bytes } = accepted(await printMaterials(organiser, asked, { now: NOW, locale: "zh-CN" }))
       const pages = await textOf(new Uint8Array(bytes))
       return pages.flatMap(({ boxes }) => boxes.map(({ text }) => text.replace(/\s/g, ""))).join("")
@@ -83,14 +86,14 @@ test("bags follow the seats, and a new version names the copies to replace until
   expect(await printed({ kind: "list" })).toMatch(/团长须知.*议程/)
 
   accepted(await setState(materialId, "handedOut"))
-  const ask = { eventId, materialId, version: 1 }
-  accepted(await addVersion(organiser, { ...ask, note: "误发" }))
-  expect(codeOf(await addVersion(organiser, { ...ask, note: "误发" }))).toBe("changed_meanwhile")
-  accepted(await withdrawVersion(organiser, { ...ask, version: 2 }))
+  const input = { eventId, materialId, version: 1 }
+  accepted(await addVersion(organiser, { ...input, note: "误发" }))
+  expect(codeOf(await addVersion(organiser, { ...input, note: "误发" }))).toBe("changed_meanwhile")
+  accepted(await withdrawVersion(organiser, { ...input, version: 2 }))
   expect(await paper(materialId)).toMatchObject({ state: "handedOut", version: 1, outdated: [], lacking: [] })
-  accepted(await addVersion(organiser, { ...ask, note: "增加一项" }))
+  accepted(await addVersion(organiser, { ...input, note: "增加一项" }))
   expect(await printed({ kind: "replace" })).toMatch(/换发第2版.*李龚.*王伟.*张三.*赵四/)
-  const some = { ...ask, version: 2, ids: ["李龚", "王伟", "张三"].map(idOf) }
+  const some = { ...input, version: 2, ids: ["李龚", "王伟", "张三"].map(idOf) }
   expect(codeOf(await supplyPeople(organiser, some))).toBe("material_not_printed")
   accepted(await setState(materialId, "printed", 2))
   accepted(await supplyPeople(organiser, some))
@@ -100,11 +103,11 @@ test("bags follow the seats, and a new version names the copies to replace until
 test("a numbered copy comes back once, and its meeting closes over a missing one only with a signature", async () => {
   const { eventId, organiser, meetingId, save, paper, setState, printed, byLink, idOf, session } = await office()
   const { materialId } = accepted(await save({ secrecy: "secret", form: "numbered", collectorIds: [idOf("周海燕")] }))
-  const ask = { eventId, materialId }
+  const input = { eventId, materialId }
   accepted(await setState(materialId, "printed"))
   const entry = (deed: object, minutes = 1) => ({ nonce: randomUUID(), at: later(minutes), deed: copyDeed.parse(deed) })
-  const take = (sent: ReturnType<typeof entry>, actor: Actor = byLink("周海燕")) => takeCopyDeed(actor, ask, sent)
-  expect((await copyDeskFor(organiser, ask))?.copies.map(({ name }) => name)).toEqual([
+  const take = (sent: ReturnType<typeof entry>, actor: Actor = byLink("周海燕")) => takeCopyDeed(actor, input, sent)
+  expect((await copyDeskFor(organiser, input))?.copies.map(({ name }) => name)).toEqual([
     "李龚",
     "王伟",
     "张三",
@@ -115,7 +118,7 @@ test("a numbered copy comes back once, and its meeting closes over a missing one
   const out = entry({ kind: "out", numbers: [1, 2, 3, 4] })
   for (const stranger of [byLink("王伟"), session.outsider]) {
     expect(codeOf(await take(out, stranger))).toBe("no_such_material")
-    expect(await copyDeskFor(stranger, ask)).toBeNull()
+    expect(await copyDeskFor(stranger, input)).toBeNull()
   }
   // The return of copy 1 arrives before its handing out, which another door made without a network.
   accepted(await take(entry({ kind: "back", numbers: [1], sure: true }, 5)))
@@ -136,10 +139,10 @@ test("a numbered copy comes back once, and its meeting closes over a missing one
   ])
   const close = () => changeMeetingState(organiser, { eventId, meetingId, to: "closed" }, end)
   expect(await close()).toMatchObject({ refusal: { code: "copies_missing", names: ["004 赵四"] } })
-  expect(codeOf(await removeMaterial(organiser, ask))).toBe("copies_still_out")
+  expect(codeOf(await removeMaterial(organiser, input))).toBe("copies_still_out")
   expect(codeOf(await setState(materialId, "final"))).toBe("copies_still_out")
-  accepted(await signForMissing(organiser, { ...ask, numbers: [4], reason: "明早送回" }))
-  accepted(await signForMissing(organiser, { ...ask, numbers: [4], reason: "另一次签字" }))
+  accepted(await signForMissing(organiser, { ...input, numbers: [4], reason: "明早送回" }))
+  accepted(await signForMissing(organiser, { ...input, numbers: [4], reason: "另一次签字" }))
   accepted(await close())
   expect(await printed({ kind: "register", material: materialId })).toMatch(/003张三.*赵四代交.*004赵四.*明早送回/)
   expect(await printed({ kind: "copies", material: materialId })).toContain("CL9N004")
@@ -236,7 +239,7 @@ test("a substitute takes over the papers and the number, an undo gives them back
   accepted(await setState(plain, "handedOut"))
   accepted(await setState(numbered, "printed"))
   const names = async () => (await paper(numbered)).copies.map(({ holderName }) => holderName)
-  const ask = asked({
+  const input = asked({
     what: "substitute",
     who: idOf("王伟"),
     scope: "event",
@@ -246,13 +249,13 @@ test("a substitute takes over the papers and the number, an undo gives them back
     post: "副镇长",
     phone: "",
   })
-  expect(saidBy((await desk(ask)).lines, "materials.papers")).toEqual(
+  expect(saidBy((await desk(input)).lines, "materials.papers")).toEqual(
     expect.arrayContaining([
       "从备用份中给周正补发 2 份：候选人介绍、议程",
       "王伟名下的 2 份转为备用：候选人介绍、议程",
     ]),
   )
-  const { changeId } = accepted(await confirm(ask))
+  const { changeId } = accepted(await confirm(input))
   expect(await names()).toEqual(["李龚", "周正", "张三", "赵四", "", ""])
   expect(await paper(plain)).toMatchObject({ lacking: [], leftOver: [] })
   accepted(await undoChange(organiser, { eventId, changeId }, later(9)))

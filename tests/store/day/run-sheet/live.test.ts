@@ -91,11 +91,11 @@ test("a delay is told once, to those it touches and nobody else, and stands on t
 
 test("the live view and the board agree on who is on duty, before and after the shift is taken over", async () => {
   const { eventId, organiser, opening: meetingId, first, byLink } = await sessionOnDuty()
-  const ask = { eventId, meetingId }
-  accepted(await draftRunSheet(organiser, { ...ask, template: "opening", revision: null }))
+  const input = { eventId, meetingId }
+  accepted(await draftRunSheet(organiser, { ...input, template: "opening", revision: null }))
   const onDuty = async (now: Date) => [
     (await commandNews(organiser, eventId, now))?.duty.find(({ role }) => role === "staff")?.held,
-    (await liveSheetOf(ask, now))?.sheet.crew.find(({ post, awaited }) => post === "staff" && !awaited)?.name ?? "",
+    (await liveSheetOf(input, now))?.sheet.crew.find(({ post, awaited }) => post === "staff" && !awaited)?.name ?? "",
   ]
   const now = at("2027-01-13", "08:30")
   expect(await onDuty(now)).toEqual(["", ""])

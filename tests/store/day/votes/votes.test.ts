@@ -4,8 +4,8 @@ import { headCountsOf } from "@/lib/day/attendance/queries/book"
 import { electionsOf, spokenVotingOf, votingFor } from "@/lib/day/votes/queries"
 import { electionCount } from "@/lib/day/votes/rules/double-entry"
 import { isCarried } from "@/lib/day/votes/rules/vote"
-import { saveElectionAsk } from "@/lib/day/votes/schema/election"
-import { voteAsk } from "@/lib/day/votes/schema/vote"
+import { saveElectionInput } from "@/lib/day/votes/schema/election"
+import { voteInput } from "@/lib/day/votes/schema/vote"
 import { archivePart } from "@/lib/day/votes/store/archive"
 import {
   announceElection,
@@ -33,7 +33,7 @@ it("holds a vote against those in the room, and against all members", async () =
   const vote = (yes: number, no: number, headCountId = "") =>
     recordVote(
       day.organiser,
-      voteAsk.parse({
+      voteInput.parse({
         ...day.ask,
         title: "议程",
         method: "hands",
@@ -69,7 +69,7 @@ it("takes an election through its states, and through no others", async () => {
   const save = (electionId: string | null, tellers: string[] = []) =>
     saveElection(
       organiser,
-      saveElectionAsk.parse({
+      saveElectionInput.parse({
         ...day.ask,
         electionId,
         title: "选举",
@@ -78,31 +78,31 @@ it("takes an election through its states, and through no others", async () => {
       }),
       NINE,
     )
-  const ask = { ...day.ask, ...accepted(await save(null, ["王伟", "张三"])) }
-  const issue = (issued: number) => issueBallots(organiser, { ...ask, issued, headCountId: "" }, NINE)
+  const input = { ...day.ask, ...accepted(await save(null, ["王伟", "张三"])) }
+  const issue = (issued: number) => issueBallots(organiser, { ...input, issued, headCountId: "" }, NINE)
   const type = async (actor: Actor, votes: number, returned = 4, valid = returned) => {
     const candidates = [votes, valid - votes].map((count) => ({ for: count, against: valid - count, abstain: 0 }))
     return codeOf(
       await typeSheet(
         actor,
-        { ...ask, boxId: "1", returned, posts: [{ valid, void: 0, candidates, others: [] }] },
+        { ...input, boxId: "1", returned, posts: [{ valid, void: 0, candidates, others: [] }] },
         NINE,
       ),
     )
   }
-  const announce = async () => codeOf(await announceElection(organiser, ask, NINE))
+  const announce = async () => codeOf(await announceElection(organiser, input, NINE))
   expect(codeOf(await save(null))).toBe("colour_taken")
-  expect(codeOf(await approveElection(organiser, ask, NINE))).toBe("election_has_problems")
-  accepted(await save(ask.electionId))
-  expect((await electionsOf(ask))[0]?.setup).toMatchObject({
+  expect(codeOf(await approveElection(organiser, input, NINE))).toBe("election_has_problems")
+  accepted(await save(input.electionId))
+  expect((await electionsOf(input))[0]?.setup).toMatchObject({
     posts: [{ candidates: ["王伟", "赵四"] }],
     tellers: ["李龚", "张三"],
   })
   expect(codeOf(await issue(4))).toBe("election_moved_on")
-  accepted(await approveElection(organiser, ask, NINE))
+  accepted(await approveElection(organiser, input, NINE))
   expect(codeOf(await issue(5))).toBe("issued_not_present")
   accepted(await issue(4))
-  expect(codeOf(await save(ask.electionId))).toBe("election_moved_on")
+  expect(codeOf(await save(input.electionId))).toBe("election_moved_on")
 
   expect([
     await type(organiser, 3, 4, 3),
@@ -111,7 +111,7 @@ it("takes an election through its states, and through no others", async () => {
     await announce(),
   ]).toEqual(["count_ballots_sum", "accepted", "accepted", "boxes_not_agreed"])
   expect([await type(checker, 3, 5), await announce()]).toEqual(["accepted", "count_returned_exceeds_issued"])
-  accepted(await recountBox(organiser, { ...ask, boxId: "1" }, NINE))
+  accepted(await recountBox(organiser, { ...input, boxId: "1" }, NINE))
   expect([await type(organiser, 2), await type(checker, 3), await type(second, 2), await announce()]).toEqual([
     "accepted",
     "accepted",
@@ -123,11 +123,11 @@ it("takes an election through its states, and through no others", async () => {
     "box_typed_twice",
     "accepted",
   ])
-  expect((await Promise.all([1, 2].map(() => followElection(organiser, ask, NINE)))).map(codeOf).sort()).toEqual([
+  expect((await Promise.all([1, 2].map(() => followElection(organiser, input, NINE)))).map(codeOf).sort()).toEqual([
     "accepted",
     "election_moved_on",
   ])
-  expect((await electionsOf(ask))[1]).toMatchObject({
+  expect((await electionsOf(input))[1]).toMatchObject({
     state: "draft",
     colour: "yellow",
     setup: { posts: [{ round: "again" }] },
@@ -139,20 +139,20 @@ it("issues ballots only before its tellers, holds sheets against the ballots ret
   const { organiser, checker } = day
   const posts = [{ id: "县长", office: "chief", round: "runOff", seats: 1, candidates: ["王伟", "赵四"] }]
   const setup = { posts, tellers: ["李龚", "张三"], counters: ["周海燕"] }
-  const given = saveElectionAsk.parse({ ...day.ask, electionId: null, title: "选举", colour: "pink", setup })
-  const ask = { ...day.ask, ...accepted(await saveElection(organiser, given, NINE)) }
-  accepted(await approveElection(organiser, ask, NINE))
+  const given = saveElectionInput.parse({ ...day.ask, electionId: null, title: "选举", colour: "pink", setup })
+  const input = { ...day.ask, ...accepted(await saveElection(organiser, given, NINE)) }
+  accepted(await approveElection(organiser, input, NINE))
   const issue = (issued: number, received: number) =>
-    issueBallots(organiser, { ...ask, issued, received, headCountId: "" }, NINE)
+    issueBallots(organiser, { ...input, issued, received, headCountId: "" }, NINE)
   await day.enter(["王伟", "张三", "赵四"])
   expect(await issue(3, 5)).toMatchObject({ refusal: { code: "tellers_not_present", names: "李龚" } })
   await day.enter(["李龚"])
   expect(codeOf(await issue(4, 3))).toBe("issued_exceeds_received")
   accepted(await issue(4, 5))
 
-  const found = async (...returned: number[]) => codeOf(await returnBallots(organiser, { ...ask, returned }, NINE))
+  const found = async (...returned: number[]) => codeOf(await returnBallots(organiser, { ...input, returned }, NINE))
   const candidates = [2, 1].map((votes) => ({ for: votes, against: 4 - votes, abstain: 0 }))
-  const sheet = { ...ask, boxId: "1", returned: 4, posts: [{ valid: 4, void: 0, candidates, others: [] }] }
+  const sheet = { ...input, boxId: "1", returned: 4, posts: [{ valid: 4, void: 0, candidates, others: [] }] }
   const type = async (actor: Actor) => codeOf(await typeSheet(actor, sheet, NINE))
   expect([await found(2, 2), await found(3), await type(organiser)]).toEqual([
     "no_such_entry",
@@ -162,20 +162,20 @@ it("issues ballots only before its tellers, holds sheets against the ballots ret
   expect([await found(4), await type(organiser), await found(3)]).toEqual(["accepted", "accepted", "returned_differs"])
   await type(checker)
 
-  const elected = async () => (await electionsOf(ask)).map((one) => electionCount(one)?.results[0]?.result.elected)
-  const dropRules = () => db().$executeRaw`UPDATE "Election" SET setup = setup - 'rules' WHERE id = ${ask.electionId}`
+  const elected = async () => (await electionsOf(input)).map((one) => electionCount(one)?.results[0]?.result.elected)
+  const dropRules = () => db().$executeRaw`UPDATE "Election" SET setup = setup - 'rules' WHERE id = ${input.electionId}`
   await dropRules()
-  accepted(await announceElection(organiser, ask, NINE))
+  accepted(await announceElection(organiser, input, NINE))
   expect(await elected()).toEqual([["王伟"]])
-  const access = await eventFor(organiser, ask.eventId)
+  const access = await eventFor(organiser, input.eventId)
   const { papers } = await archivePart({ ...access, actor: organiser, now: NINE, locale: "zh-CN" })
-  const report = papers.find(({ key }) => key === `${ask.electionId} result`)
+  const report = papers.find(({ key }) => key === `${input.electionId} result`)
   expect(report).toMatchObject({ kind: "result", title: expect.stringMatching(/ · 计票结果报告单$/) })
   expect(codeOf(await report.file())).toBe("accepted")
   // Confirmed without rules, as the releases did that asked for a majority in every round.
   await dropRules()
   expect(await elected()).toEqual([[]])
-  expect(codeOf(await followElection(organiser, { ...ask, inMeetingId: day.debate }, NINE))).toBe("no_such_meeting")
+  expect(codeOf(await followElection(organiser, { ...input, inMeetingId: day.debate }, NINE))).toBe("no_such_meeting")
 })
 
 it.each([
@@ -191,10 +191,10 @@ it.each([
     { id: "县监察委员会主任", office: "chief", round: "first", seats: 1, candidates: ["赵四"] },
   ]
   const setup = { posts, tellers: ["李龚", "张三"], counters: ["周海燕"] }
-  const given = saveElectionAsk.parse({ ...day.ask, electionId: null, title: "选举", colour: "pink", setup })
-  const ask = { ...day.ask, ...accepted(await saveElection(organiser, given, now)) }
-  accepted(await approveElection(organiser, ask, now))
-  accepted(await issueBallots(organiser, { ...ask, issued: 4, headCountId: "" }, now))
+  const given = saveElectionInput.parse({ ...day.ask, electionId: null, title: "选举", colour: "pink", setup })
+  const input = { ...day.ask, ...accepted(await saveElection(organiser, given, now)) }
+  accepted(await approveElection(organiser, input, now))
+  accepted(await issueBallots(organiser, { ...input, issued: 4, headCountId: "" }, now))
   const typed = [4, 1].map((votes) => ({
     valid: 4,
     void: 0,
@@ -202,15 +202,15 @@ it.each([
     others: [],
   }))
   for (const typist of [organiser, checker])
-    accepted(await typeSheet(typist, { ...ask, boxId: "1", returned: 4, posts: typed }, now))
-  accepted(await announceElection(organiser, ask, now))
-  accepted(await followElection(organiser, ask, now))
+    accepted(await typeSheet(typist, { ...input, boxId: "1", returned: 4, posts: typed }, now))
+  accepted(await announceElection(organiser, input, now))
+  accepted(await followElection(organiser, input, now))
 
-  expect(codeOf(await annulElection(organiser, { ...ask, reason: "演练" }, onTheDay("10:00")))).toBe(code)
-  const rounds = await electionsOf(ask)
+  expect(codeOf(await annulElection(organiser, { ...input, reason: "演练" }, onTheDay("10:00")))).toBe(code)
+  const rounds = await electionsOf(input)
   expect(rounds.map(({ state }) => state)).toEqual(states)
-  expect((await spokenVotingOf(ask)).rounds.flatMap((round) => round.sworn)).toEqual(sworn)
+  expect((await spokenVotingOf(input)).rounds.flatMap((round) => round.sworn)).toEqual(sworn)
   expect(rounds[1]?.title).toBe("选举县监察委员会主任")
-  const last = { ...ask, electionId: rounds[1]?.id ?? "" }
+  const last = { ...input, electionId: rounds[1]?.id ?? "" }
   expect(codeOf(await followElection(organiser, last, now))).toBe("election_moved_on")
 })

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from "vitest"
 import { othersWithEntries, recordOf, recordsFor } from "@/lib/deputies/deputy-record/queries/records"
 import { waitingDeputies } from "@/lib/deputies/deputy-record/queries/waiting"
-import { addEntriesAsk, recordView, reportEntryAsk } from "@/lib/deputies/deputy-record/schema/asks"
+import { addEntriesInput, recordView, reportEntryInput } from "@/lib/deputies/deputy-record/schema/inputs"
 import { answerCorrection, restoreLine, strikeLine } from "@/lib/deputies/deputy-record/store/corrections"
 import {
   addEntries,
@@ -15,7 +15,7 @@ import { savePoints } from "@/lib/deputies/deputy-record/store/points"
 import { enterItems, ledgerIntake } from "@/lib/deputies/suggestions/store/enter"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
-import { createVisitAsk, stopAsk } from "@/lib/logistics/visits/schema/asks"
+import { createVisitInput, stopInput } from "@/lib/logistics/visits/schema/inputs"
 import { addVisitPeople } from "@/lib/logistics/visits/store/people"
 import { saveStop } from "@/lib/logistics/visits/store/programme"
 import { createVisit } from "@/lib/logistics/visits/store/visit"
@@ -61,7 +61,7 @@ it("fills itself from attendance, speeches, inspections and suggestions, and a l
   accepted(await changeMeetingState(organiser, { ...day.ask, to: "closed" }, onTheDay("10:30")))
 
   const before = onTheDay("12:00")
-  const visit = createVisitAsk.parse({
+  const visit = createVisitInput.parse({
     kind: "inspection",
     unit: "代表小组",
     purpose: "视察水厂",
@@ -79,7 +79,7 @@ it("fills itself from attendance, speeches, inspections and suggestions, and a l
   accepted(
     await saveStop(
       organiser,
-      stopAsk.parse({
+      stopInput.parse({
         eventId,
         day: "2027-03-02",
         from: "09:00",
@@ -132,7 +132,7 @@ it("enters one thing for many, once, and only for the deputies of that day", asy
   const add = (more: object) =>
     addEntries(
       day.clerk,
-      addEntriesAsk.parse({ bodyId, kind: "training", day: "2027-05-01", title: "培训", ...more }),
+      addEntriesInput.parse({ bodyId, kind: "training", day: "2027-05-01", title: "培训", ...more }),
       JUNE,
     )
   expect(await add({ personIds: [ids.李龚, ids.赵四] })).toMatchObject({
@@ -162,7 +162,11 @@ it("enters one thing for many, once, and only for the deputies of that day", asy
 
 it("counts what a deputy reports once the office has confirmed the text that it read", async () => {
   const report = (more: object = {}) =>
-    reportEntry(link("王伟"), reportEntryAsk.parse({ kind: "voters", day: "2027-05-02", title: "走访", ...more }), JUNE)
+    reportEntry(
+      link("王伟"),
+      reportEntryInput.parse({ kind: "voters", day: "2027-05-02", title: "走访", ...more }),
+      JUNE,
+    )
   const waiting = async () =>
     (await read("王伟")).unconfirmed.map(({ id: entryId, revision }) => ({ entryId, revision }))
   for (const twice of await Promise.all([report(), report()])) accepted(twice)
@@ -183,7 +187,7 @@ it("counts what a deputy reports once the office has confirmed the text that it 
 it("keeps every link and every other account from a deputy's entries and requests", async () => {
   const fields = { kind: "group", day: "2027-02-01", title: "小组活动" }
   for (const name of DEPUTIES) {
-    accepted(await reportEntry(link(name), reportEntryAsk.parse({ ...fields, note: name }), JUNE))
+    accepted(await reportEntry(link(name), reportEntryInput.parse({ ...fields, note: name }), JUNE))
     for (const _ of [1, 2])
       accepted(await askCorrection(link(name), { year: 2027, about: "", text: `${name}有遗漏` }, JUNE))
   }
@@ -201,17 +205,17 @@ it("keeps every link and every other account from a deputy's entries and request
     corrections: [request],
   } of before) {
     for (const other of DEPUTIES.filter((name) => name !== deputy.name).map(link)) {
-      expect(codeOf(await reportEntry(other, reportEntryAsk.parse({ ...fields, entryId: entry.id }), JUNE))).toBe(
+      expect(codeOf(await reportEntry(other, reportEntryInput.parse({ ...fields, entryId: entry.id }), JUNE))).toBe(
         "record_entry_changed",
       )
       for (const { id } of [entry, request]) await takeBack(other, { takeBack: id })
     }
     for (const actor of [day.second, day.checker, link(deputy.name)]) {
-      const ask = { entryId: entry.id, revision: entry.revision }
+      const input = { entryId: entry.id, revision: entry.revision }
       const answer = { correctionId: request.id, state: "corrected", answer: "" }
       const tried = [
-        await confirmEntry(actor, ask, JUNE),
-        await deleteEntry(actor, ask, JUNE),
+        await confirmEntry(actor, input, JUNE),
+        await deleteEntry(actor, input, JUNE),
         await answerCorrection(actor, answer, JUNE),
       ]
       expect(tried.map(codeOf)).toEqual(Array(3).fill("no_such_deputy"))

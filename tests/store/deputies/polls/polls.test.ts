@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import { pollingFor } from "@/lib/deputies/polls/queries/page"
-import { savePollAsk } from "@/lib/deputies/polls/schema/asks"
+import { savePollInput } from "@/lib/deputies/polls/schema/inputs"
 import { announcePoll, issuePollBallots, typePollSheet } from "@/lib/deputies/polls/store/count"
 import { annulPoll, approvePoll, deletePoll, followPoll, savePoll } from "@/lib/deputies/polls/store/poll"
 import { followProjects } from "@/lib/deputies/polls/store/projects"
@@ -17,7 +17,7 @@ const NINE = onTheDay("09:00")
 const draft = (day: OpeningDay, more: object) =>
   savePoll(
     day.organiser,
-    savePollAsk.parse({ ...day.ask, electionId: null, title: "票决", colour: "pink", lines: "", ...more }),
+    savePollInput.parse({ ...day.ask, electionId: null, title: "票决", colour: "pink", lines: "", ...more }),
     NINE,
   )
 

@@ -6,8 +6,8 @@ import { handlingPage, yearAtDesk } from "@/lib/deputies/replies/queries/pages"
 import { waiting } from "@/lib/deputies/replies/queries/waiting"
 import { yearFigures } from "@/lib/deputies/replies/rules/figures"
 import { stateOf } from "@/lib/deputies/replies/rules/state"
-import { decisionAsk, reportAsk, requestAsk } from "@/lib/deputies/replies/schema/asks"
 import type { HandlingActor, SignerActor, UnitActor } from "@/lib/deputies/replies/schema/handling"
+import { decisionInput, reportInput, requestInput } from "@/lib/deputies/replies/schema/inputs"
 import { importLedger } from "@/lib/deputies/replies/store/import"
 import { closeAccepted, setKeyLeader } from "@/lib/deputies/replies/store/key"
 import { printReply, printYearPaper } from "@/lib/deputies/replies/store/papers"
@@ -38,9 +38,9 @@ const alone = (name: string) => ({ name, part: "alone" }) as const
 const stateIs = async (id: string) => [stateOf(await partOf(id)), (await followUpOf(id)).state]
 const mailsTo = () => db().outboxMessage.count()
 const ask = (by: HandlingActor, assignmentId: string, kind: string, day: string, rowId = newId()) =>
-  askOfDesk(by, requestAsk.parse({ assignmentId, rowId, kind, reason: "理由" }), on(day))
+  askOfDesk(by, requestInput.parse({ assignmentId, rowId, kind, reason: "理由" }), on(day))
 const decide = (by: HandlingActor, assignmentId: string, rowId: string, more: object) =>
-  decideRequest(by, decisionAsk.parse({ assignmentId, rowId, granted: true, ...more }), on("2026-03-16"))
+  decideRequest(by, decisionInput.parse({ assignmentId, rowId, granted: true, ...more }), on("2026-03-16"))
 const waitingOn = async (day: string) =>
   (
     await waiting({
@@ -154,7 +154,7 @@ test("a promise is reported, rated again and carried into the next year", async 
     accepted(
       await reportOnPromise(
         water,
-        reportAsk.parse({ assignmentId: id, promiseId, rowId, progress: "kept", text: "已完工" }),
+        reportInput.parse({ assignmentId: id, promiseId, rowId, progress: "kept", text: "已完工" }),
         on(day),
       ),
     )

@@ -1,10 +1,10 @@
 import { standingLinkByToken, standingLinksFor } from "@/lib/core/directory/queries/standing-links"
-import type { LinkHolder } from "@/lib/core/directory/schema/asks"
+import type { LinkHolder } from "@/lib/core/directory/schema/inputs"
 import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { signerOfLink, unitOfLink } from "@/lib/deputies/replies/queries/access"
 import { handlingsWhere } from "@/lib/deputies/replies/queries/handlings"
-import { ratingAsk, replyAsk } from "@/lib/deputies/replies/schema/asks"
 import type { HandlingActor, SignerActor, UnitActor } from "@/lib/deputies/replies/schema/handling"
+import { ratingInput, replyInput } from "@/lib/deputies/replies/schema/inputs"
 import { rate } from "@/lib/deputies/replies/store/ratings"
 import { saveReply } from "@/lib/deputies/replies/store/replies"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
@@ -70,7 +70,14 @@ export const followUpOf = async (id: string) =>
 export const reply = (by: HandlingActor, assignmentId: string, day: string, more: object = {}) =>
   saveReply(
     by,
-    replyAsk.parse({ assignmentId, replyId: newId(), replyClass: "A", text: "已修复。", signedBy: "高志远", ...more }),
+    replyInput.parse({
+      assignmentId,
+      replyId: newId(),
+      replyClass: "A",
+      text: "已修复。",
+      signedBy: "高志远",
+      ...more,
+    }),
     on(day),
   )
 
@@ -79,7 +86,7 @@ export async function rated(by: HandlingActor, assignmentId: string, day: string
   const rowId = (await partOf(assignmentId)).replies.at(-1)?.id
   return rate(
     by,
-    ratingAsk.parse({ assignmentId, rowId, attitude: "satisfied", result: "satisfied", ...more }),
+    ratingInput.parse({ assignmentId, rowId, attitude: "satisfied", result: "satisfied", ...more }),
     on(day),
   )
 }

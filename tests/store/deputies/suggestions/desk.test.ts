@@ -8,7 +8,7 @@ import { deskPage } from "@/lib/deputies/suggestions/queries/pages"
 import { unitProposals } from "@/lib/deputies/suggestions/queries/similar"
 import { waiting } from "@/lib/deputies/suggestions/queries/waiting"
 import { textMark } from "@/lib/deputies/suggestions/rules/text"
-import { deskItemAsk, deskView, handOverAsk, planAsk } from "@/lib/deputies/suggestions/schema/asks"
+import { deskItemInput, deskView, handOverInput, planInput } from "@/lib/deputies/suggestions/schema/inputs"
 import {
   acceptItems,
   checkAgain,
@@ -41,7 +41,7 @@ it("staff enter a paper once and correct it; a change of content costs the signa
     lead: nameOf(0),
     signers: `${nameOf(1)} ${nameOf(0)}`,
   }
-  const save = (fields: object) => saveAtDesk(organiser, deskItemAsk.parse({ ...paper, ...fields }), LATE)
+  const save = (fields: object) => saveAtDesk(organiser, deskItemInput.parse({ ...paper, ...fields }), LATE)
   expect(await save({ signers: "无此人" })).toMatchObject({ refusal: { code: "signer_not_listed", input: "signers" } })
   accepted(await save({}))
   accepted(await save({}))
@@ -109,7 +109,7 @@ it("items are sent back, numbered, merged and handed over once, each unit with a
   const plan = (fields: object) =>
     planUnits(
       organiser,
-      planAsk.parse({ itemIds: [second], mode: "lead", unit: "交通局", others: ["财政局"], ...fields }),
+      planInput.parse({ itemIds: [second], mode: "lead", unit: "交通局", others: ["财政局"], ...fields }),
       LATE,
     )
   expect(await plan({})).toMatchObject({ refusal: { code: "handling_unit_unknown", names: ["交通局", "财政局"] } })
@@ -117,7 +117,7 @@ it("items are sent back, numbered, merged and handed over once, each unit with a
   const hand = (fields: object) =>
     handOver(
       organiser,
-      handOverAsk.parse({ itemIds: ids, day: "2027-01-14", supervisorId: organiser.id, ...fields }),
+      handOverInput.parse({ itemIds: ids, day: "2027-01-14", supervisorId: organiser.id, ...fields }),
       LATE,
     )
   expect(await hand({})).toMatchObject({ refusal: { code: "suggestion_without_unit", count: 1 } })
@@ -159,8 +159,8 @@ it("a unit is proposed from a similar item of an earlier time, also from a resto
     plan: "衬砌干渠。",
   })
   accepted(await acceptItems(organiser, { itemIds: [earlier], subject: "" }, EARLY))
-  const ask = { itemIds: [earlier], unit: "水利局", addsUnits: true, day: "2027-01-13", supervisorId: organiser.id }
-  accepted(await handOver(organiser, handOverAsk.parse(ask), EARLY))
+  const input = { itemIds: [earlier], unit: "水利局", addsUnits: true, day: "2027-01-13", supervisorId: organiser.id }
+  accepted(await handOver(organiser, handOverInput.parse(input), EARLY))
   const itemIds = [
     await handedIn(session, [1], {
       title: "请疏通南坪村的渠道",

@@ -4,7 +4,7 @@ import { authorOfDelegate, itemForAuthor, ownOverview } from "@/lib/deputies/sug
 import { deskItem } from "@/lib/deputies/suggestions/queries/pages"
 import { similarForAuthor } from "@/lib/deputies/suggestions/queries/similar"
 import { textMark } from "@/lib/deputies/suggestions/rules/text"
-import { intakeAsk, OWN_STEPS } from "@/lib/deputies/suggestions/schema/asks"
+import { intakeInput, OWN_STEPS } from "@/lib/deputies/suggestions/schema/inputs"
 import { acceptItems, motionsToSuggestions, openItems } from "@/lib/deputies/suggestions/store/check"
 import { saveIntake } from "@/lib/deputies/suggestions/store/intakes"
 import { recountMotions } from "@/lib/deputies/suggestions/store/jobs"
@@ -23,9 +23,9 @@ it("a signature belongs to the text that was seen, and a change asks for it agai
   const session = await sessionWithIntake("a")
   const [lead, other] = [0, 1].map(session.deputy)
   if (!lead || !other) throw new Error("two deputies are needed")
-  const ask = draftOf(session, { invited: [other.personId] })
-  const { itemId } = ask
-  const first = accepted(await saveOwnDraft(lead, ask, EARLY))
+  const input = draftOf(session, { invited: [other.personId] })
+  const { itemId } = input
+  const first = accepted(await saveOwnDraft(lead, input, EARLY))
   const lines = await linesOfPerson({
     ...other,
     now: EARLY.getTime() / 60_000,
@@ -37,7 +37,7 @@ it("a signature belongs to the text that was seen, and a change asks for it agai
   )
   accepted(await step(other, itemId, "sign"))
 
-  const changed = { ...ask, plan: "改线。", seen: first }
+  const changed = { ...input, plan: "改线。", seen: first }
   expect(codeOf(await saveOwnDraft(lead, { ...changed, invited: undefined }, EARLY))).toBe("suggestion_is_signed")
   accepted(await saveOwnDraft(lead, changed, EARLY))
   expect(await itemOf(itemId)).toMatchObject({ version: 2, signers: [{}, { answer: "invited", signedVersion: 1 }] })
@@ -55,10 +55,10 @@ it("a signature belongs to the text that was seen, and a change asks for it agai
 it("a form sent twice at once makes one item; the same text again, a long text and an ended mandate are refused", async () => {
   const session = await sessionWithIntake("b")
   const lead = session.deputy(0)
-  const ask = draftOf(session)
+  const input = draftOf(session)
   const send = async () => [
-    codeOf(await saveOwnDraft(lead, ask, EARLY)),
-    codeOf(await step(lead, ask.itemId, "handIn")),
+    codeOf(await saveOwnDraft(lead, input, EARLY)),
+    codeOf(await step(lead, input.itemId, "handIn")),
   ]
   expect((await Promise.all([send(), send()])).flat()).toEqual(Array(4).fill("accepted"))
   expect(await db().suggestion.count({ where: { intakeId: session.intakeId } })).toBe(1)
@@ -134,7 +134,7 @@ it("between sessions the members of a body hand in suggestions, until their memb
       keepers: { create: { userId: organiser.id } },
     },
   })
-  const ask = {
+  const input = {
     intakeId: newId(),
     title: "闭会期间",
     year: 2027,
@@ -142,7 +142,7 @@ it("between sessions the members of a body hand in suggestions, until their memb
     signersNeeded: 10,
     closesAt: "2027-01-14T12:00",
   }
-  const between = { ...session, ...accepted(await saveIntake(organiser, intakeAsk.parse(ask), EARLY)) }
+  const between = { ...session, ...accepted(await saveIntake(organiser, intakeInput.parse(input), EARLY)) }
   expect((await itemOf(await handedIn(between, [0, 2]))).state).toBe("handedIn")
   expect(codeOf(await saveOwnDraft(deputy(0), draftOf(between, { kind: "motion" }), EARLY))).toBe(
     "motion_needs_session",

@@ -1,6 +1,6 @@
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { textMark } from "@/lib/deputies/suggestions/rules/text"
-import { intakeAsk, type LinkedAuthor, type OwnStep, ownDraftAsk } from "@/lib/deputies/suggestions/schema/asks"
+import { intakeInput, type LinkedAuthor, type OwnStep, ownDraftInput } from "@/lib/deputies/suggestions/schema/inputs"
 import type { Item } from "@/lib/deputies/suggestions/schema/item"
 import { saveIntake } from "@/lib/deputies/suggestions/store/intakes"
 import { saveOwnDraft } from "@/lib/deputies/suggestions/store/own-draft"
@@ -33,7 +33,7 @@ export async function sessionWithIntake(tag: string, people = 6): Promise<Sessio
   await manyDeputies(eventId, { people, delegations: 2, tag })
   const organiser = await makeUser(`organiser${tag}`, "ORGANISER", { eventId })
   await db().suggestionDesk.updateMany({ data: { userIds: { push: organiser.id } } })
-  const ask = {
+  const input = {
     intakeId: newId(),
     title,
     year: 2027,
@@ -41,7 +41,7 @@ export async function sessionWithIntake(tag: string, people = 6): Promise<Sessio
     signersNeeded: 3,
     motionDeadline: "2027-01-14T12:00",
   }
-  const { intakeId } = accepted(await saveIntake(organiser, intakeAsk.parse(ask), EARLY))
+  const { intakeId } = accepted(await saveIntake(organiser, intakeInput.parse(input), EARLY))
   const places = await db().participation.findMany({
     where: { eventId },
     include: { person: true },
@@ -64,7 +64,7 @@ export async function itemOf(id: string): Promise<Item> {
 export const TEXT = { title: "关于修路的建议", cause: "路不好走。", grounds: "路面破损。", plan: "重新铺设。" }
 
 export const draftOf = ({ intakeId }: Session, fields: object = {}) =>
-  ownDraftAsk.parse({ ...TEXT, itemId: newId(), intakeId, kind: "suggestion", invited: [], ...fields })
+  ownDraftInput.parse({ ...TEXT, itemId: newId(), intakeId, kind: "suggestion", invited: [], ...fields })
 
 /** A step on the text as it stands. */
 export const step = async (author: LinkedAuthor, itemId: string, name: OwnStep, now = EARLY) =>
@@ -76,9 +76,9 @@ export async function handedIn(
   [lead = 0, ...others]: number[],
   fields: object = {},
 ): Promise<string> {
-  const ask = draftOf(session, { invited: others.map((at) => session.deputy(at).personId), ...fields })
-  accepted(await saveOwnDraft(session.deputy(lead), ask, EARLY))
-  for (const at of others) accepted(await step(session.deputy(at), ask.itemId, "sign"))
-  accepted(await step(session.deputy(lead), ask.itemId, "handIn"))
-  return ask.itemId
+  const input = draftOf(session, { invited: others.map((at) => session.deputy(at).personId), ...fields })
+  accepted(await saveOwnDraft(session.deputy(lead), input, EARLY))
+  for (const at of others) accepted(await step(session.deputy(at), input.itemId, "sign"))
+  accepted(await step(session.deputy(lead), input.itemId, "handIn"))
+  return input.itemId
 }

@@ -8,7 +8,13 @@ import { ledgerOn } from "@/lib/follow-up/follow-up/queries/ledger"
 import { digestFor, ledgerPage } from "@/lib/follow-up/follow-up/queries/pages"
 import { figuresOf } from "@/lib/follow-up/follow-up/rules/figures"
 import { stepText } from "@/lib/follow-up/follow-up/rules/words"
-import { changeItemAsk, type ItemDraft, itemAsk, type MoveDraft, moveAsk } from "@/lib/follow-up/follow-up/schema/asks"
+import {
+  changeItemInput,
+  type ItemDraft,
+  itemInput,
+  type MoveDraft,
+  moveInput,
+} from "@/lib/follow-up/follow-up/schema/inputs"
 import { type LinkParty, MOVE_KINDS, type Party } from "@/lib/follow-up/follow-up/schema/item"
 import { ledgerView } from "@/lib/follow-up/follow-up/schema/views"
 import { draftCircular, issueCircular } from "@/lib/follow-up/follow-up/store/circulars"
@@ -43,10 +49,10 @@ const open = async (day: string, more: Partial<ItemDraft> = {}) => {
     supervisorId: supervisor.id,
     deadline: "10个工作日",
   }
-  return openItem(administrator, itemAsk.parse({ ...usual, ownerId, ...more }), on(day))
+  return openItem(administrator, itemInput.parse({ ...usual, ownerId, ...more }), on(day))
 }
 const enter = (party: Party, itemId: string, day: string, move: MoveDraft) =>
-  moveItem(party, moveAsk.parse({ text: "情况", reply: "已答复", evidence: "验收单", ...move, itemId }), on(day))
+  moveItem(party, moveInput.parse({ text: "情况", reply: "已答复", evidence: "验收单", ...move, itemId }), on(day))
 const linkOf = (unitId: string): LinkParty => ({
   kind: "link",
   id: `link-${unitId}`,
@@ -121,8 +127,8 @@ test("no steps of any role let a doer close their own item, and the ledger of ea
     for (const { by, kind } of [...moves, { by: run % 2, kind: "done" as const }]) {
       const party = parties[by] ?? supervisor
       const item = await wholeItem(db(), id)
-      const ask = { ...item, itemId: id, supervisorId: accounts[by % 3]?.id }
-      if (kind === "pass") await changeItem(administrator, changeItemAsk.parse(ask), on(day))
+      const input = { ...item, itemId: id, supervisorId: accounts[by % 3]?.id }
+      if (kind === "pass") await changeItem(administrator, changeItemInput.parse(input), on(day))
       else if ((await enter(party, id, day, { kind, deadline: "3天" })).ok && kind === "done") reporter = party
       const after = await wholeItem(db(), id)
       for (const doer of after?.state === "done" ? [clerk, reporter ?? clerk] : []) {
@@ -163,10 +169,10 @@ test("a ledger is imported once, its export reads back, and a merged unit keeps 
 1,清淤,水务局,县财政局,2025.6.3,6月20日,已完成,2025.6.18
 2,排涝,同上,,2025.6.3,1个月,正在招标，预计下月开工,
 3,绿化,县林业局,,2025.6.3,长期坚持,,`
-  const ask = { file: { name: "台账.csv", bytes: new TextEncoder().encode(text) }, choices: null }
-  const { digest, rows } = accepted(await previewLedger(supervisor, ask, now))
+  const input = { file: { name: "台账.csv", bytes: new TextEncoder().encode(text) }, choices: null }
+  const { digest, rows } = accepted(await previewLedger(supervisor, input, now))
   expect(rows.map(({ status }) => status)).toEqual(["create", "create", "error"])
-  accepted(await importLedger(supervisor, { ...ask, digest }, now))
+  accepted(await importLedger(supervisor, { ...input, digest }, now))
   expect(await db().followUpItem.findFirst({ where: { title: "清淤" } })).toMatchObject({
     ending: "onTime",
     due: "2025-06-20",

@@ -6,8 +6,8 @@ import { minutesFor } from "@/lib/follow-up/minutes/queries/minutes"
 import { speechesOf } from "@/lib/follow-up/minutes/queries/speeches"
 import { versionsFor } from "@/lib/follow-up/minutes/queries/versions"
 import { changesBetween } from "@/lib/follow-up/minutes/rules/merge"
-import { answerBulletinAsk, writeBulletinAsk } from "@/lib/follow-up/minutes/schema/bulletin"
-import { decisionAsk, HEAD_FIELDS } from "@/lib/follow-up/minutes/schema/minutes"
+import { answerBulletinInput, writeBulletinInput } from "@/lib/follow-up/minutes/schema/bulletin"
+import { decisionInput, HEAD_FIELDS } from "@/lib/follow-up/minutes/schema/minutes"
 import type { Block } from "@/lib/follow-up/minutes/schema/text"
 import { archivePart } from "@/lib/follow-up/minutes/store/archive"
 import { answerBulletin, appointRecorder, writeBulletin } from "@/lib/follow-up/minutes/store/bulletins"
@@ -124,7 +124,7 @@ test("minutes begin filled in, lose no typing, are signed by a second person, an
   )
 
   const answer = (fields: object) =>
-    answerForDecision(organiser, decisionAsk.parse({ meetingId, partId, blockId: "d", ...fields }), NOW)
+    answerForDecision(organiser, decisionInput.parse({ meetingId, partId, blockId: "d", ...fields }), NOW)
   const whole = { owner: "赵四", unit: "交通局", supervisorId: checker.id, due: "10个工作日" }
   for (const [field, what] of Object.entries({
     owner: "owner",
@@ -215,7 +215,7 @@ test("a bulletin is written by its recorder alone, and counts once the head has 
   const link = (name: string) => ({ kind: "delegate", eventId, participationId: people[name] ?? "", name }) as const
   const { id: groupId } = await db().group.findFirstOrThrow({ where: { eventId, shortName: "城关镇" } })
   const write = (name: string, revision: number, text: string, day = "2027-01-13") =>
-    writeBulletin(link(name), writeBulletinAsk.parse({ eventId, groupId, day, revision, text }), NOW)
+    writeBulletin(link(name), writeBulletinInput.parse({ eventId, groupId, day, revision, text }), NOW)
   accepted(await appointRecorder(organiser, { eventId, groupId, participationId: people.周海燕 ?? "" }, NOW))
   expect([await write("王伟", 0, "正文"), await write("周海燕", 0, "正文", "2027-02-01")].map(codeOf)).toEqual([
     "no_such_delegation",
@@ -227,7 +227,7 @@ test("a bulletin is written by its recorder alone, and counts once the head has 
   const answer = (name: string, revision: number, fields: object = {}) =>
     answerBulletin(
       link(name),
-      answerBulletinAsk.parse({ eventId, bulletinId, revision, answer: "confirmed", ...fields }),
+      answerBulletinInput.parse({ eventId, bulletinId, revision, answer: "confirmed", ...fields }),
       NOW,
     )
   expect(

@@ -6,7 +6,7 @@ import { liaisonsOf } from "@/lib/integration/neighbours/queries/joint"
 import { neighboursFor } from "@/lib/integration/neighbours/queries/neighbours"
 import { requestsFor } from "@/lib/integration/neighbours/queries/requests"
 import { requestStamp } from "@/lib/integration/neighbours/rules/request-state"
-import { answerAsk, saveNeighbourAsk, saveRequestAsk } from "@/lib/integration/neighbours/schema/asks"
+import { answerInput, saveNeighbourInput, saveRequestInput } from "@/lib/integration/neighbours/schema/inputs"
 import { importBusyFile, matchName, removeFeed, subscribe } from "@/lib/integration/neighbours/store/feeds"
 import { fetchDueFeeds, fetchFeed } from "@/lib/integration/neighbours/store/fetch"
 import { saveJoint } from "@/lib/integration/neighbours/store/joint"
@@ -22,7 +22,7 @@ import { answerRequest, saveRequest, withdrawRequest } from "@/lib/integration/n
 import { sentenceText } from "@/lib/kernel/sentence"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { appointmentAsk } from "@/lib/schedule/bookings/schema"
+import { appointmentInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment } from "@/lib/schedule/bookings/store/appointments"
 import { conflictPlanOf } from "@/lib/schedule/conflicts/queries/plan"
 import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
@@ -31,7 +31,7 @@ import { findingSentence } from "@/lib/schedule/conflicts/rules/words"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
-import { previewAsk } from "@/lib/workflows/small-meetings/schema"
+import { previewInput } from "@/lib/workflows/small-meetings/schema"
 import { officeEntries } from "@/lib/workflows/today/queries/calendar"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { freshDatabase } from "@/tests/support/database"
@@ -50,7 +50,7 @@ beforeAll(async () => {
 })
 beforeEach(async () => {
   if (neighbourId) accepted(await removeNeighbour(office.admin, { neighbourId }))
-  neighbourId = accepted(await saveNeighbour(office.admin, saveNeighbourAsk.parse({ name: "县政府办" }), MONDAY)).id
+  neighbourId = accepted(await saveNeighbour(office.admin, saveNeighbourInput.parse({ name: "县政府办" }), MONDAY)).id
 })
 
 const SOURCE = "县政府办 · 数据截至 2027年3月1日 09:00"
@@ -81,7 +81,7 @@ it("only the chosen people's names and times leave, by a link that can be ended"
   const { admin, personIds } = office
   const time = { title: "干部谈话", day: "2027-03-04", from: "09:00", to: "10:00" }
   for (const personId of personIds)
-    accepted(await createAppointment(admin, appointmentAsk.parse({ ...time, personId })))
+    accepted(await createAppointment(admin, appointmentInput.parse({ ...time, personId })))
   await office.hold({ day: "2027-03-05" })
   accepted(await bring(theirs([["徐兰毅", "06", "0100", "0200"]])))
   accepted(await shareWith(admin, { neighbourId, personIds: [personIds[0]] }))
@@ -108,7 +108,7 @@ it("their times count in conflicts, the form, the leaders' day and the week, wit
   for (const _ of [1, 2]) accepted(await bring(file))
   const { eventId, meetingId } = await office.hold()
   expect(await clashesOf(eventId)).toEqual([expect.stringContaining(`“${SOURCE}”，重叠 60 分钟`)])
-  const form = previewAsk.parse({ personIds, meetingId, day: "2027-03-09", from: "10:00", to: "11:00", endDay: "" })
+  const form = previewInput.parse({ personIds, meetingId, day: "2027-03-09", from: "10:00", to: "11:00", endDay: "" })
   expect(accepted(await previewMeeting(admin, form, MONDAY)).busy).toEqual({ [personIds[0]]: [SOURCE] })
   const today = await todayFor(admin, MONDAY)
   expect(today.leaders.find(({ name }) => name === "崔毅").blocks).toMatchObject([{ title: SOURCE }])
@@ -179,8 +179,8 @@ it("a request follows its joint meeting, and the agreed time that comes back is 
   accepted(await saveJoint(admin, { ...joint, units: [{ ...unit, liaisonName: "林晓岚" }] }))
   expect((await liaisonsOf(meetingId)).map(({ name }) => name)).toEqual(["丁小满", "林晓岚"])
 
-  const ask = saveRequestAsk.parse({ neighbourId, meetingId, leaderName: "徐兰毅", matter: "联席会议" })
-  await Promise.all([1, 2].map(() => saveRequest(admin, ask, MONDAY)))
+  const input = saveRequestInput.parse({ neighbourId, meetingId, leaderName: "徐兰毅", matter: "联席会议" })
+  await Promise.all([1, 2].map(() => saveRequest(admin, input, MONDAY)))
   const requests = () => requestsFor(admin, { meetingId })
   const [asked, twin] = await requests()
   expect([asked.state, twin]).toEqual(["waiting", undefined])
@@ -191,7 +191,7 @@ it("a request follows its joint meeting, and the agreed time that comes back is 
   const reply = (fields: object) =>
     answerRequest(
       asked.path.slice(3),
-      answerAsk.parse({ seen: requestStamp(asked), answeredBy: "林晓岚", ...fields }),
+      answerInput.parse({ seen: requestStamp(asked), answeredBy: "林晓岚", ...fields }),
       MONDAY,
     )
   expect(refusalOf(await reply({ answer: "other" }))).toBe("time_request_needs_time")

@@ -3,14 +3,14 @@ import { beforeAll, expect, it } from "vitest"
 import { cardAt, cardsIn } from "@/lib/integration/screens/queries/cards"
 import { lobbyDay } from "@/lib/integration/screens/queries/lobby"
 import { screenByToken, screensFor } from "@/lib/integration/screens/queries/screens"
-import { cardLookAsk, saveScreenAsk } from "@/lib/integration/screens/schema"
+import { cardLookInput, saveScreenInput } from "@/lib/integration/screens/schema"
 import { removeScreen, saveScreen } from "@/lib/integration/screens/store"
 import { cardPicture } from "@/lib/integration/screens/templates/card"
 import { db } from "@/lib/platform/db"
-import { createBookingAsk } from "@/lib/schedule/bookings/schema"
+import { createBookingInput } from "@/lib/schedule/bookings/schema"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
-import { changeDesk } from "@/lib/workflows/late-change/queries/desk"
-import { changeAsk } from "@/lib/workflows/late-change/schema"
+import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
 import { callOffMeeting } from "@/lib/workflows/small-meetings/store/correct"
@@ -26,8 +26,8 @@ beforeAll(async () => {
 
 it("the lobby lists what is published today, no confidential booking, and ends with its link", async () => {
   const { admin, roomId } = office
-  const ask = saveScreenAsk.parse({ name: "今日会议", withBookings: true })
-  await Promise.all([1, 2].map(() => saveScreen(admin, ask)))
+  const input = saveScreenInput.parse({ name: "今日会议", withBookings: true })
+  await Promise.all([1, 2].map(() => saveScreen(admin, input)))
   const [{ id: screenId, path }, twin] = (await screensFor(admin)).screens
   const token = path.split("/")[2]
   const screen = await screenByToken(token)
@@ -39,7 +39,7 @@ it("the lobby lists what is published today, no confidential booking, and ends w
     ["16:00", "17:00", false],
   ]) {
     const booking = { title: `培训${from}`, roomId, day: "2027-03-01", from, to, confidential }
-    accepted(await createBooking(admin, createBookingAsk.parse(booking), MONDAY))
+    accepted(await createBooking(admin, createBookingInput.parse(booking), MONDAY))
   }
   expect([twin, await lines()]).toEqual([undefined, ["培训16:00 notBegun"]])
   accepted(await sendMeetingNotice(admin, { meetingId }, MONDAY))
@@ -61,8 +61,8 @@ it("a name card is blank before publishing, follows a late change, and is blank 
   expect(await cardAt(roomId, { seat }, MONDAY)).toEqual({ name: "崔毅", post: "副主任" })
   const place = await db().participation.findFirstOrThrow({ where: { eventId, personId: personIds[1] } })
   const happened = { what: "substitute", who: place.id, scope: "event", name: "孟凡宁", post: "副局长" }
-  const change = changeAsk.parse({ eventId, happened })
-  const { shown } = (await changeDesk(admin, eventId, change, null, MONDAY)).preview
+  const change = changeInput.parse({ eventId, happened })
+  const { shown } = (await changePageData(admin, eventId, change, null, MONDAY)).preview
   accepted(await confirmChange(admin, { ...change, shown, publish: true, ahead: "" }, MONDAY))
   expect(await cardAt(roomId, { seat }, MONDAY)).toMatchObject({ name: "孟凡宁" })
   expect(await cardAt(roomId, { seat }, new Date("2027-03-09T04:00:00Z"))).toMatchObject({ name: "" })
@@ -74,7 +74,7 @@ it.each([
   ["Mary O’Neill", { width: 601, height: 1023, format: "jpg" }, "jpeg"],
   ["", { width: 64, height: 2560 }, "png"],
 ])("the picture of “%s” has the size %j, with a clear margin", async (name, look, format) => {
-  const picture = sharp(await cardPicture({ name, post: "县财政局 局长" }, cardLookAsk.parse(look)))
+  const picture = sharp(await cardPicture({ name, post: "县财政局 局长" }, cardLookInput.parse(look)))
   const { width, height } = look
   expect(await picture.metadata()).toMatchObject({ width, height, format, hasAlpha: false })
   const pixels = await picture.greyscale().raw().toBuffer()

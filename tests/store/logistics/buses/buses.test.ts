@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { sheetWithGround } from "@/lib/day/run-sheet/queries/sheets"
+import { sheetWithContext } from "@/lib/day/run-sheet/queries/sheets"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { timeOf } from "@/lib/kernel/zoned"
-import { busesFor, pickUpRequests } from "@/lib/logistics/buses/queries/desk"
+import { busesFor, pickUpRequests } from "@/lib/logistics/buses/queries/page-data"
 import { proposeRiders } from "@/lib/logistics/buses/rules/propose"
-import { saveArrivalAsk, saveBusAsk, saveRunsAsk } from "@/lib/logistics/buses/schema/asks"
+import { saveArrivalInput, saveBusInput, saveRunsInput } from "@/lib/logistics/buses/schema/inputs"
 import {
   delayArrival,
   removeArrival,
@@ -38,14 +38,14 @@ async function withBuses() {
   const late = await lateDesk()
   const { eventId, organiser, opening } = late.session
   const desk = async () => await busesFor(organiser, eventId, now)
-  const save = (bus: object) => saveBus(organiser, saveBusAsk.parse({ eventId, stop: "云溪宾馆", ...bus }), now)
+  const save = (bus: object) => saveBus(organiser, saveBusInput.parse({ eventId, stop: "云溪宾馆", ...bus }), now)
   accepted(await save({ name: "1号车", seats: 4, leaderId: late.idOf("周海燕") }))
   accepted(await save({ name: "2号车", seats: 2 }))
   const busIds = (await desk()).buses.map(({ id }) => id)
   const runs = (more: object = {}) =>
     saveRuns(
       organiser,
-      saveRunsAsk.parse({ eventId, meetingIds: [opening], busIds, before: 40, after: 10, minutes: 15, ...more }),
+      saveRunsInput.parse({ eventId, meetingIds: [opening], busIds, before: 40, after: 10, minutes: 15, ...more }),
       now,
     )
   accepted(await runs())
@@ -128,7 +128,7 @@ test("riders are shared out, moved by hand and told; the leader counts them; the
   expect(Object.values(view.people).map(({ name }) => name)).not.toContain("张三")
   expect(await db().auditEntry.count({ where: { eventId, action: "bus.boarding" } })).toBe(1)
   expect(await leaderView(delegate("李龚"), now)).toBeNull()
-  expect((await sheetWithGround(event, opening)).buses).toEqual([
+  expect((await sheetWithContext(event, opening)).buses).toEqual([
     { title: "1号车、2号车", after: 10, leaderIds: [idOf("周海燕")] },
   ])
   await expectFileAgrees(eventId)
@@ -208,8 +208,8 @@ test("arrivals from receipts become requests for cars, which follow a late train
   accepted(await takeReceipts(organiser, { eventId, station: "" }, now))
   expect((await desk()).receipts.map(({ doubt }) => doubt)).toEqual(["night"])
   const night = { eventId, participationId: idOf("张三"), due: "2027-01-12T02:00", station: "云溪站" }
-  expect(codeOf(await saveArrival(organiser, saveArrivalAsk.parse(night), now))).toBe("arrival_at_night")
-  accepted(await saveArrival(organiser, saveArrivalAsk.parse({ ...night, atNight: true }), now))
+  expect(codeOf(await saveArrival(organiser, saveArrivalInput.parse(night), now))).toBe("arrival_at_night")
+  accepted(await saveArrival(organiser, saveArrivalInput.parse({ ...night, atNight: true }), now))
   const send = (destination: string) => sendPickUps(organiser, { eventId, destination }, now)
   expect([await send(""), await send("云溪宾馆"), await send("云溪宾馆")].map(codeOf)).toEqual([
     "pick_up_needs_destination",

@@ -6,7 +6,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { costsFor } from "@/lib/logistics/costs/queries/costs"
 import { againstQuota, figuresMark, officeFenOf } from "@/lib/logistics/costs/rules/sums"
 import type { Stage } from "@/lib/logistics/costs/schema"
-import { correctCostsAsk, costAccountAsk, costItemAsk, quotaAsk } from "@/lib/logistics/costs/schema/asks"
+import { correctCostsInput, costAccountInput, costItemInput, quotaInput } from "@/lib/logistics/costs/schema/inputs"
 import { saveCostAccount, setSubsidyClaims, setSubsidyDays, signCosts } from "@/lib/logistics/costs/store/account"
 import { saveCostItem } from "@/lib/logistics/costs/store/items"
 import { printCosts } from "@/lib/logistics/costs/store/papers"
@@ -81,13 +81,13 @@ test("a meeting is budgeted from its plan, settled from what happened, and then 
   const print = (actor = admin) =>
     printCosts(actor, { eventId, paper: "subsidies", format: "xlsx" }, { now: AFTER, locale: "zh-CN" })
 
-  must("account", await saveCostAccount(admin, costAccountAsk.parse({ eventId, meetingClass: 3, subsidy: "120" })))
-  const hall = costItemAsk.parse({ eventId, part: "other", title: "场租", budget: "600", actual: "700.05" })
+  must("account", await saveCostAccount(admin, costAccountInput.parse({ eventId, meetingClass: 3, subsidy: "120" })))
+  const hall = costItemInput.parse({ eventId, part: "other", title: "场租", budget: "600", actual: "700.05" })
   must("item", await saveCostItem(admin, hall))
   must("claims", await setSubsidyClaims(admin, { eventId, participationIds: ids.slice(1), known: [] }))
   await expectFileAgrees(eventId)
   const quota = { meetingClass: 3, validFrom: "2027-01-01", lodging: "200", meals: "60", other: "40" }
-  must("quota", await saveQuota(admin, quotaAsk.parse(quota)))
+  must("quota", await saveQuota(admin, quotaInput.parse(quota)))
   const { budget, settlement } = (await costs()).present
   const figures = ({ lines }: typeof budget) => lines.map(({ kind, quantity, fen }) => `${kind} ${quantity} ${fen}`)
   expect(figures(budget)).toEqual([
@@ -126,9 +126,9 @@ test("a meeting is budgeted from its plan, settled from what happened, and then 
     await sign("settlement", AFTER, "再次"),
   ]).toEqual(["costs_over_quota", "ok", "costs_settled"])
   expect(codeOf(await saveCostItem(admin, hall))).toBe("costs_settled")
-  must("quota", await saveQuota(admin, quotaAsk.parse({ ...quota, lodging: "900" })))
+  must("quota", await saveQuota(admin, quotaInput.parse({ ...quota, lodging: "900" })))
   const correction = { eventId, after: 5, part: "subsidy", participationId: ids[2], amount: "120", reason: "补签一天" }
-  must("correction", await correctCosts(admin, correctCostsAsk.parse(correction), AFTER))
+  must("correction", await correctCosts(admin, correctCostsInput.parse(correction), AFTER))
   const settled = must("settlement", (await costs()).signed.settlement ?? undefined)
   expect([againstQuota(settled).over, officeFenOf(settled.lines)]).toEqual([2255, 152_255 + 60_000])
 

@@ -1,10 +1,15 @@
 import { expect, test } from "vitest"
-import { allocationProposal, lodgingFor } from "@/lib/logistics/lodging/queries/desk"
 import { handbookParts } from "@/lib/logistics/lodging/queries/handbook"
 import { previewLodgingFile } from "@/lib/logistics/lodging/queries/import"
+import { allocationProposal, lodgingFor } from "@/lib/logistics/lodging/queries/page-data"
 import { search } from "@/lib/logistics/lodging/queries/search"
 import { lodgedOf } from "@/lib/logistics/lodging/rules/nights"
-import { type LodgingImport, lodgingPaperAsk, saveNeedAsk, saveRoomsAsk } from "@/lib/logistics/lodging/schema/asks"
+import {
+  type LodgingImport,
+  lodgingPaperInput,
+  saveNeedInput,
+  saveRoomsInput,
+} from "@/lib/logistics/lodging/schema/inputs"
 import { saveBill } from "@/lib/logistics/lodging/store/bill"
 import { copyHotel, removeHotel, saveHotel, saveRooms } from "@/lib/logistics/lodging/store/hotels"
 import { importLodgingFile } from "@/lib/logistics/lodging/store/import"
@@ -44,7 +49,7 @@ async function lodged(name: string) {
   accepted(
     await saveRooms(
       organiser,
-      saveRoomsAsk.parse({ eventId, hotelId, numbers: "301-302 401", beds: 2, price: "280" }),
+      saveRoomsInput.parse({ eventId, hotelId, numbers: "301-302 401", beds: 2, price: "280" }),
       NOW,
     ),
   )
@@ -62,9 +67,9 @@ async function lodged(name: string) {
     )
   }
   const upload = async (what: LodgingImport, bytes: Uint8Array, file = "表.csv") => {
-    const ask = { eventId, what, file: { name: file, bytes }, choices: null }
-    const { rows, digest } = accepted(await previewLodgingFile(organiser, ask, NOW))
-    const outcome = codeOf(await importLodgingFile(organiser, { ...ask, digest }, NOW))
+    const input = { eventId, what, file: { name: file, bytes }, choices: null }
+    const { rows, digest } = accepted(await previewLodgingFile(organiser, input, NOW))
+    const outcome = codeOf(await importLodgingFile(organiser, { ...input, digest }, NOW))
     return [...rows.map(({ status, problems }) => [status, ...problems.map(({ code }) => code)].join(" ")), outcome]
   }
   const found = async () => {
@@ -80,14 +85,14 @@ test("a proposal is adopted once, changed by hand and taken back, and the databa
     await lodged("云溪宾馆")
   expect(await found()).toEqual(["bed_missing"])
   expect((await waitingFor(organiser, NOW)).map(({ sentence }) => sentence)).toContain("4 人尚未安排房间")
-  const ask = { eventId, scope: "rest", seen: (await allocationProposal(event, "rest", NOW)).seen } as const
+  const input = { eventId, scope: "rest", seen: (await allocationProposal(event, "rest", NOW)).seen } as const
   expect([
     await rooms(),
-    codeOf(await adoptAllocation(clerk, ask, NOW)),
+    codeOf(await adoptAllocation(clerk, input, NOW)),
     await lodgingFor(outsider, eventId, NOW),
   ]).toEqual([{}, "not_allowed", null])
-  accepted(await adoptAllocation(organiser, ask, NOW))
-  expect(codeOf(await adoptAllocation(organiser, ask, NOW))).toBe("changed_meanwhile")
+  accepted(await adoptAllocation(organiser, input, NOW))
+  expect(codeOf(await adoptAllocation(organiser, input, NOW))).toBe("changed_meanwhile")
   const first = await rooms()
   expect([first.李龚 === first.王伟, new Set(Object.values(first)).size, await found()]).toEqual([true, 3, []])
   const holds = () => db().occupancy.count({ where: { eventId, subjectKind: "BED", exclusive: true } })
@@ -113,13 +118,13 @@ test("a proposal is adopted once, changed by hand and taken back, and the databa
   const force = (data: object) => db().stay.update({ where: { participationId: people.赵四 }, data })
   await expect(force({ roomId: roomId(first.张三), bed: 2 })).rejects.toThrow(/stay_one_sex_in_a_room/)
   await expect(force({ bed: 3 })).rejects.toThrow(/no such bed/)
-  const fewer = saveRoomsAsk.parse({ eventId, hotelId, numbers: first.李龚, beds: 1 })
+  const fewer = saveRoomsInput.parse({ eventId, hotelId, numbers: first.李龚, beds: 1 })
   expect(codeOf(await saveRooms(organiser, fewer, NOW))).toBe("beds_below_guests")
 
   const need = (more: object) =>
     saveNeed(
       organiser,
-      saveNeedAsk.parse({ eventId, participationId: people.赵四, how: "bed", ...nights, ...more }),
+      saveNeedInput.parse({ eventId, participationId: people.赵四, how: "bed", ...nights, ...more }),
       NOW,
     )
   expect(codeOf(await need({ leavesOn: "2027-01-11" }))).toBe("stay_ends_first")
@@ -156,8 +161,8 @@ test("lists are imported as they come and read back unchanged, and another event
     "accepted",
   ])
   expect(await rooms()).toEqual({ 李龚: "302", 王伟: "301", 张三: "301", 赵四: "401", 周海燕: "505" })
-  const print = async (ask: object) =>
-    accepted(await printLodging(organiser, lodgingPaperAsk.parse({ eventId, ...ask }), when)).bytes
+  const print = async (input: object) =>
+    accepted(await printLodging(organiser, lodgingPaperInput.parse({ eventId, ...input }), when)).bytes
   for (const [list, what] of [
     ["desk", "guests"],
     ["rooms", "rooms"],
@@ -228,11 +233,11 @@ test("a substitute of the other sex gets a bed that suits, and undoing gives the
     "韩雪梅需要住宿，选择性别后方可安排房间",
     "请将以上变动告知宾馆总台",
   ])
-  const ask = asked(happened, { answers: { "lodging:sex": "FEMALE" } })
-  expect(saidBy((await desk(ask)).lines, "lodging.beds")[2]).toMatch(
+  const input = asked(happened, { answers: { "lodging:sex": "FEMALE" } })
+  expect(saidBy((await desk(input)).lines, "lodging.beds")[2]).toMatch(
     /韩雪梅入住南山宾馆 401.*与赵四同住，同为女性；他人不动/,
   )
-  const { changeId } = accepted(await confirm(ask, { publish: false }))
+  const { changeId } = accepted(await confirm(input, { publish: false }))
   expect([await rooms(), await found()]).toEqual([{ 李龚: "301", 张三: "302", 赵四: "401", 韩雪梅: "401" }, []])
   accepted(await undoChange(organiser, { eventId, changeId }, later(6), "zh-CN"))
   expect(await rooms()).toEqual({ 李龚: "301", 王伟: "301", 张三: "302", 赵四: "401" })
@@ -243,7 +248,7 @@ test("a substitute of the other sex gets a bed that suits, and undoing gives the
   expect(await found()).toEqual(["bed_left_behind"])
   accepted(await releaseLeftBehind(organiser, { eventId }, NOW))
   const id = idOf("周海燕")
-  accepted(await saveNeed(organiser, saveNeedAsk.parse({ eventId, participationId: id, how: "bed", ...nights }), NOW))
+  accepted(await saveNeed(organiser, saveNeedInput.parse({ eventId, participationId: id, how: "bed", ...nights }), NOW))
   forgetFindings(eventId)
   const table = await coverageFor(organiser, eventId, { day: "", group: "", person: id }, when)
   const fillings = table?.chosen?.holes.find(({ column }) => column === "bed")?.fillings

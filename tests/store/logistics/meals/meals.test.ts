@@ -4,7 +4,7 @@ import { handbookParts } from "@/lib/logistics/meals/queries/handbook"
 import { mealsFor } from "@/lib/logistics/meals/queries/meals"
 import { waiting } from "@/lib/logistics/meals/queries/waiting"
 import { countsOf, differing, orderState, seenCounts } from "@/lib/logistics/meals/rules/orders"
-import { planMealsAsk, saveSittingAsk } from "@/lib/logistics/meals/schema/asks"
+import { planMealsInput, saveSittingInput } from "@/lib/logistics/meals/schema/inputs"
 import { coverage } from "@/lib/logistics/meals/store/coverage"
 import { enterServed, orderMeal } from "@/lib/logistics/meals/store/orders"
 import { chooseMeals, enterDiet } from "@/lib/logistics/meals/store/people"
@@ -37,7 +37,7 @@ async function withLunches() {
     (await findingStream(event, db())).findings.some(({ code }) => code === "meal_not_planned")
   expect(await lacksLunch()).toBe(true)
   const meals = [{ wanted: true, name: "午餐", from: "12:00", to: "13:00", price: "42.5", audience: "everybody" }]
-  const plan = planMealsAsk.parse({
+  const plan = planMealsInput.parse({
     eventId,
     firstDay: "2027-01-13",
     lastDay: "2027-01-14",
@@ -63,7 +63,7 @@ test("a sitting is planned, ordered, changed and served, and each slip gets its 
   const save = (more: object, actor = organiser) =>
     saveSitting(
       actor,
-      saveSittingAsk.parse({
+      saveSittingInput.parse({
         eventId,
         name: "午餐",
         place: "食堂",

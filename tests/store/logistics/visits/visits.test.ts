@@ -5,19 +5,19 @@ import { eventsOf } from "@/lib/core/events/queries/list"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
-import { correctCostsAsk } from "@/lib/logistics/costs/schema/asks"
+import { correctCostsInput } from "@/lib/logistics/costs/schema/inputs"
 import { correctCosts } from "@/lib/logistics/costs/store/statement"
 import { visitFor } from "@/lib/logistics/visits/queries/visit"
 import { visitMark } from "@/lib/logistics/visits/rules/approval"
 import {
-  addPeopleAsk,
-  createVisitAsk,
-  letterAsk,
-  stopAsk,
-  updateVisitAsk,
-  visitRideAsk,
-  visitRoomAsk,
-} from "@/lib/logistics/visits/schema/asks"
+  addPeopleInput,
+  createVisitInput,
+  letterInput,
+  stopInput,
+  updateVisitInput,
+  visitRideInput,
+  visitRoomInput,
+} from "@/lib/logistics/visits/schema/inputs"
 import { askApproval, decideVisit, enterPaperApproval, settleVisit } from "@/lib/logistics/visits/store/approval"
 import { saveLetter } from "@/lib/logistics/visits/store/letter"
 import { saveVisitRide, saveVisitRoom } from "@/lib/logistics/visits/store/logistics"
@@ -59,7 +59,7 @@ beforeAll(async () => {
 const read = async (eventId: string) => must("visit", (await visitFor(admin, eventId, BEFORE)) ?? undefined)
 const seen = async (eventId: string) => ({ eventId, seen: visitMark((await read(eventId)).visit), opinion: "" })
 const addPeople = (eventId: string, side: string, names: string) =>
-  addVisitPeople(clerk, addPeopleAsk.parse({ eventId, side, names }), BEFORE)
+  addVisitPeople(clerk, addPeopleInput.parse({ eventId, side, names }), BEFORE)
 const holds = (eventId: string) =>
   db().occupancy.findMany({ where: { eventId, cause: "VISIT" }, orderBy: { from: "asc" } })
 const waits = async (actor: UserActor, eventId: string, now: Date) =>
@@ -77,7 +77,7 @@ async function reception(unit: string) {
     endsOn: "2027-03-10",
     contact: "13900001111",
   }
-  const { eventId } = must("visit", await createVisit(clerk, createVisitAsk.parse(fields), BEFORE))
+  const { eventId } = must("visit", await createVisit(clerk, createVisitInput.parse(fields), BEFORE))
   must("guests", await addPeople(eventId, "guest", "顾明远 男 副主任\n叶文清 女 主任\n邵立新 男 科长\n卢晓芸 女 科员"))
   must("hosts", await addPeople(eventId, "host", "王建国 主任\n李秀兰 副主任\n张志强 科长\n赵春生 科员"))
   const hostIds = (await read(eventId)).visit.hosts.map(({ id }) => id)
@@ -86,14 +86,14 @@ async function reception(unit: string) {
     { title: "午餐", from: "12:00", to: "13:00", attendeeIds: hostIds.slice(0, 3), meal: { price: "80.50" } },
     { title: "晚餐", from: "18:00", to: "19:00", meal: { price: "60", paidBy: "guests" } },
   ]
-  for (const row of rows) must(row.title, await saveStop(clerk, stopAsk.parse({ ...row, eventId, day: DAY }), BEFORE))
-  const letter = letterAsk.parse({ eventId, kind: "letter", number: "第12号", datedOn: "2027-03-01", guests: 5 })
+  for (const row of rows) must(row.title, await saveStop(clerk, stopInput.parse({ ...row, eventId, day: DAY }), BEFORE))
+  const letter = letterInput.parse({ eventId, kind: "letter", number: "第12号", datedOn: "2027-03-01", guests: 5 })
   return { eventId, fields, hostIds, letter }
 }
 
 test("a reception needs its letter and its approval, and once settled changes only by further entries", async () => {
   const { eventId, fields, letter, hostIds } = await reception("临江市人大常委会")
-  expect(await createVisit(clerk, createVisitAsk.parse(fields), BEFORE)).toEqual({ ok: true, value: { eventId } })
+  expect(await createVisit(clerk, createVisitInput.parse(fields), BEFORE)).toEqual({ ok: true, value: { eventId } })
   const ask = () => askApproval(clerk, { eventId, approverId: checker.id }, BEFORE)
   expect(await ask()).toMatchObject({ refusal: { code: "visit_breaks_rule", kind: "visit_without_letter" } })
   await expectFileAgrees(eventId)
@@ -126,7 +126,7 @@ test("a reception needs its letter and its approval, and once settled changes on
   expect(codeOf(await addPeople(eventId, "guest", "温雅琴"))).toBe("costs_settled")
   expect((await read(eventId)).visit.owedFen).toBe(5 * 6000)
   expect(await waits(clerk, eventId, AFTER)).toEqual(["visit_to_collect"])
-  const payment = correctCostsAsk.parse({ eventId, after: 2, part: "collected", amount: "300", reason: "收据 7" })
+  const payment = correctCostsInput.parse({ eventId, after: 2, part: "collected", amount: "300", reason: "收据 7" })
   expect([await correctCosts(clerk, payment, AFTER), await correctCosts(clerk, payment, AFTER)].map(codeOf)).toEqual([
     "ok",
     "changed_meanwhile",
@@ -155,7 +155,7 @@ test("a visit is known to its members, its programme to the office, and its gues
   await db().eventMember.create({ data: { eventId, userId: checker.id } })
   expect([await visitFor(stranger, eventId, BEFORE), await visitFor(door, eventId, BEFORE)]).toEqual([null, null])
   expect(await visitFor(checker, eventId, BEFORE)).toMatchObject({ mayEdit: false, visit: { contact: "" } })
-  const guests = addPeopleAsk.parse({ eventId, side: "guest", names: "温雅琴" })
+  const guests = addPeopleInput.parse({ eventId, side: "guest", names: "温雅琴" })
   const refused = await Promise.all([stranger, checker].map((actor) => addVisitPeople(actor, guests, BEFORE)))
   expect(refused.map(codeOf)).toEqual(["no_such_event", "not_allowed"])
   expect(await eventsOf(admin)).toEqual([])
@@ -186,12 +186,12 @@ test("hosts, beds and cars follow the visit when it changes, is copied, is calle
     const room = { hotel: "云溪宾馆", room: "201", beds: 2, price: "260", arrivesOn: DAY, leavesOn: "2027-03-10" }
     return saveVisitRoom(
       clerk,
-      visitRoomAsk.parse({ ...room, eventId, participationId: visit.visitors[at].id }),
+      visitRoomInput.parse({ ...room, eventId, participationId: visit.visitors[at].id }),
       BEFORE,
     )
   }
   expect([await bed(0), await bed(1), await bed(2)].map(({ ok }) => ok)).toEqual([true, false, true])
-  const ride = visitRideAsk.parse({
+  const ride = visitRideInput.parse({
     eventId,
     fromId: "机关",
     toId: "东山镇",
@@ -219,7 +219,7 @@ test("hosts, beds and cars follow the visit when it changes, is copied, is calle
   })
   expect((await holds(copy.eventId))[0].from).toEqual(new Date("2028-03-07T09:00+08:00"))
 
-  const later = updateVisitAsk.parse({
+  const later = updateVisitInput.parse({
     ...fields,
     eventId,
     revision: 0,

@@ -3,7 +3,7 @@ import { createMeeting } from "@/lib/core/meetings/store/create"
 import { moveMeeting } from "@/lib/core/meetings/store/move"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { arrangementDesk } from "@/lib/schedule/arrangement/queries/desk"
+import { arrangementPageData } from "@/lib/schedule/arrangement/queries/page-data"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { undoArrangement } from "@/lib/schedule/arrangement/store/undo"
 import { ask, event, ledger, minutesAt, organiser, room } from "@/tests/store/core/meetings/stage"
@@ -42,11 +42,11 @@ test("two meetings change rooms in one step, and go back in one", async () => {
   })
   expect([await ledger(one), await ledger(two)]).toEqual([["乙 540-600"], ["甲 540-600"]])
   expect((await actionsOf(eventId)).slice(-3)).toEqual(["meeting.move", "meeting.move", "arrangement.apply"])
-  expect((await arrangementDesk(actor, eventId))?.undoable).toMatchObject({ meetings: 2, actorName: actor.name })
+  expect((await arrangementPageData(actor, eventId))?.undoable).toMatchObject({ meetings: 2, actorName: actor.name })
 
   expect(await undoArrangement(actor, { eventId })).toEqual({ ok: true, value: { meetings: 2 } })
   expect([await ledger(one), await ledger(two)]).toEqual([["甲 540-600"], ["乙 540-600"]])
-  expect((await arrangementDesk(actor, eventId))?.undoable).toBeNull()
+  expect((await arrangementPageData(actor, eventId))?.undoable).toBeNull()
   expect(await undoArrangement(actor, { eventId })).toEqual({ ok: false, refusal: { code: "nothing_to_undo" } })
 })
 
@@ -105,7 +105,7 @@ test("a meeting changed since the proposal, or since the acceptance, refuses wit
   const fresh = swap.map((one) => (one.meetingId === a ? { ...one, revision: 1 } : one))
   expect((await applyArrangement(actor, { eventId, moves: fresh })).ok).toBe(true)
   await moveMeeting(actor, { ...change, revision: 2, roomId: two })
-  expect((await arrangementDesk(actor, eventId))?.undoable).toBeNull()
+  expect((await arrangementPageData(actor, eventId))?.undoable).toBeNull()
   expect(await undoArrangement(actor, { eventId })).toMatchObject({
     ok: false,
     refusal: { code: "meeting_changed_meanwhile", title: "甲" },
@@ -144,7 +144,7 @@ test("another event's organiser finds nothing; a checker may look elsewhere", as
     refusal: { code: "no_such_event" },
   })
   expect(await undoArrangement(stranger, { eventId })).toMatchObject({ ok: false, refusal: { code: "no_such_event" } })
-  expect(await arrangementDesk(stranger, eventId)).toBeNull()
+  expect(await arrangementPageData(stranger, eventId)).toBeNull()
 })
 
 test("two acceptances of one proposal at once: one wins, the other is told", async () => {

@@ -3,7 +3,7 @@ import { createMeeting } from "@/lib/core/meetings/store/create"
 import { db } from "@/lib/platform/db"
 import { doorView } from "@/lib/schedule/bookings/queries/door"
 import { arriveAtDoor, extendAtDoor } from "@/lib/schedule/bookings/store/door"
-import { event, ask as meetingAsk } from "@/tests/store/core/meetings/stage"
+import { event, ask as meetingInput } from "@/tests/store/core/meetings/stage"
 import { freshDatabase } from "@/tests/support/database"
 import { book, done, drift, ledger, minutesAt, room, user } from "./stage"
 
@@ -20,19 +20,19 @@ test("a door takes longer what goes on in its own room, near its end, when nobod
   const clerk = await user("CLERK")
   const bookingId = await book(clerk, roomId, "办公会", "09:00-10:00")
   await book(clerk, roomId, "下一个", "11:00-12:00")
-  const ask = { roomId, bookingId }
-  expect(await code(extendAtDoor(ask, on("08:50")))).toBe("booking_not_begun")
-  expect(await code(arriveAtDoor(ask, on("08:50")))).toBe("ok")
+  const input = { roomId, bookingId }
+  expect(await code(extendAtDoor(input, on("08:50")))).toBe("booking_not_begun")
+  expect(await code(arriveAtDoor(input, on("08:50")))).toBe("ok")
   // Another room's door, and no door at all.
   expect(await code(extendAtDoor({ roomId: otherId, bookingId }, on("09:45")))).toBe("no_such_booking")
   expect(await code(arriveAtDoor({ roomId: "", bookingId }, on("09:45")))).toBe("no_such_booking")
-  expect(await code(extendAtDoor(ask, on("09:20")))).toBe("extended_already")
-  expect(await code(extendAtDoor(ask, on("09:45")))).toBe("ok")
+  expect(await code(extendAtDoor(input, on("09:20")))).toBe("extended_already")
+  expect(await code(extendAtDoor(input, on("09:45")))).toBe("ok")
   // However often it is pressed, no more than half an hour lies ahead.
-  expect(await code(extendAtDoor(ask, on("09:46")))).toBe("extended_already")
-  expect(await code(extendAtDoor(ask, on("10:20")))).toBe("ok")
-  expect(await code(extendAtDoor(ask, on("10:50")))).toBe("room_taken")
-  expect(await code(extendAtDoor(ask, on("11:00")))).toBe("booking_over")
+  expect(await code(extendAtDoor(input, on("09:46")))).toBe("extended_already")
+  expect(await code(extendAtDoor(input, on("10:20")))).toBe("ok")
+  expect(await code(extendAtDoor(input, on("10:50")))).toBe("room_taken")
+  expect(await code(extendAtDoor(input, on("11:00")))).toBe("booking_over")
   expect(await ledger(roomId)).toEqual(["办公会 540-660", "下一个 660-720"])
   expect(await drift()).toEqual([])
   const told = await db().auditEntry.findMany({ where: { subjectId: bookingId, actorName: "door" } })
@@ -42,7 +42,7 @@ test("a door takes longer what goes on in its own room, near its end, when nobod
 test("a door says a meeting's title as it was published, never the draft's", async () => {
   const roomId = await room()
   const { eventId, actor } = await event()
-  const make = (title: string, span: string) => done(createMeeting(actor, meetingAsk(eventId, title, span, roomId)))
+  const make = (title: string, span: string) => done(createMeeting(actor, meetingInput(eventId, title, span, roomId)))
   const first = await make("选举会议", "09:00-10:00")
   const second = await make("人事酝酿", "10:00-11:00")
   const seen = async () => {

@@ -9,7 +9,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { appointmentsFor, closuresFor } from "@/lib/schedule/bookings/queries/appointments"
 import { pendingApprovals } from "@/lib/schedule/bookings/queries/approvals"
-import { appointmentAsk, closureAsk } from "@/lib/schedule/bookings/schema"
+import { appointmentInput, closureInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
 import { createClosure, removeClosure } from "@/lib/schedule/bookings/store/closures"
 import { askForRoom, confirmRoom } from "@/lib/schedule/bookings/store/confirmations"
@@ -27,7 +27,7 @@ test("a closure lists what it hits first; confirmed, that stays contested and is
   const clerk = await user("CLERK", { email: "clerk2@example.cn" })
   await book(clerk, roomId, "培训", "09:00-10:00")
   await done(createMeeting(actor, ask(eventId, "全会", "14:00-15:00", roomId)))
-  const block = closureAsk.parse({ roomId, title: "检修", day: "2027-01-12", from: "08:00", to: "18:00" })
+  const block = closureInput.parse({ roomId, title: "检修", day: "2027-01-12", from: "08:00", to: "18:00" })
   const editor = await user("ORGANISER")
   expect(await createClosure(clerk, block, NOW)).toMatchObject({ refusal: { code: "not_allowed" } })
   expect(await createClosure(editor, block, NOW)).toEqual({
@@ -58,7 +58,7 @@ test("appointments are for those who keep the person's calendar, and confidentia
   const who = await deputy(eventId)
   const stranger = await person()
   const fields = { title: "市里开会", day: "2027-01-12", from: "09:00", to: "11:00", confidential: true }
-  const appointment = appointmentAsk.parse({ personId: who.personId, ...fields })
+  const appointment = appointmentInput.parse({ personId: who.personId, ...fields })
   expect(await createAppointment(actor, { ...appointment, personId: stranger })).toMatchObject({
     refusal: { code: "no_such_person" },
   })
@@ -128,12 +128,12 @@ test("new margins of a room are carried into what its bookings hold", async () =
 })
 
 test("the office's settings are the administrator's", async () => {
-  const ask = officeSettings.parse({ name: "县人大常委会办公室", dayFrom: 540 })
-  expect(await updateOfficeSettings(await user("ORGANISER"), ask)).toMatchObject({ refusal: { code: "not_allowed" } })
+  const input = officeSettings.parse({ name: "县人大常委会办公室", dayFrom: 540 })
+  expect(await updateOfficeSettings(await user("ORGANISER"), input)).toMatchObject({ refusal: { code: "not_allowed" } })
   const admin = await user("ADMINISTRATOR")
-  expect(await updateOfficeSettings(admin, { ...ask, dayTo: 500 })).toMatchObject({
+  expect(await updateOfficeSettings(admin, { ...input, dayTo: 500 })).toMatchObject({
     refusal: { code: "room_hours_wrong" },
   })
-  await done(updateOfficeSettings(admin, ask))
+  await done(updateOfficeSettings(admin, input))
   expect(await officeSettingsOf()).toMatchObject({ name: "县人大常委会办公室", dayFrom: 540, bookAhead: 370 })
 })

@@ -3,7 +3,7 @@ import { createMeeting } from "@/lib/core/meetings/store/create"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { bookingFor } from "@/lib/schedule/bookings/queries/bookings"
-import { createSeriesAsk } from "@/lib/schedule/bookings/schema"
+import { createSeriesInput } from "@/lib/schedule/bookings/schema"
 import { arriveAtBooking } from "@/lib/schedule/bookings/store/arrive"
 import { cancelBooking } from "@/lib/schedule/bookings/store/cancel"
 import { askForRoom } from "@/lib/schedule/bookings/store/confirmations"
@@ -55,7 +55,7 @@ test("no refusal says a confidential title to somebody who may not read it", asy
     await createBooking(clerk, booking(roomId, "会", "09:30-10:00"), NOW),
     await createSeries(
       clerk,
-      createSeriesAsk.parse({ ...booking(roomId, "会", "09:30-10:00"), rule: "FREQ=DAILY;COUNT=2" }),
+      createSeriesInput.parse({ ...booking(roomId, "会", "09:30-10:00"), rule: "FREQ=DAILY;COUNT=2" }),
       NOW,
     ),
   ]
@@ -147,7 +147,7 @@ test("a series stops in the zone it was laid in, though the office moved to anot
   const clerk = await user("CLERK")
   const rule = "FREQ=DAILY;COUNT=4"
   const { id } = await done(
-    createSeries(clerk, createSeriesAsk.parse({ ...booking(roomId, "晨会", "01:00-02:00"), rule }), NOW),
+    createSeries(clerk, createSeriesInput.parse({ ...booking(roomId, "晨会", "01:00-02:00"), rule }), NOW),
   )
   await officeIn("America/New_York")
   const rows = await db().booking.findMany({ where: { seriesId: id }, orderBy: { startsAt: "asc" } })

@@ -5,7 +5,7 @@ import { bookingFor, seriesOf } from "@/lib/schedule/bookings/queries/bookings"
 import { bookingDtos } from "@/lib/schedule/bookings/queries/dto"
 import { previewSeries } from "@/lib/schedule/bookings/queries/preview"
 import { wallText } from "@/lib/schedule/bookings/rules/wall"
-import { type CreateSeries, createSeriesAsk, previewSeriesAsk } from "@/lib/schedule/bookings/schema"
+import { type CreateSeries, createSeriesInput, previewSeriesInput } from "@/lib/schedule/bookings/schema"
 import { cancelBooking } from "@/lib/schedule/bookings/store/cancel"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { decideBooking } from "@/lib/schedule/bookings/store/decide"
@@ -19,7 +19,7 @@ freshDatabase()
 
 /** Every Tuesday 09:00–10:00 from 12 January 2027. */
 const weekly = (roomId: string, more: Partial<CreateSeries> = {}) =>
-  createSeriesAsk.parse({ ...booking(roomId, "例会", "09:00-10:00"), rule: "FREQ=WEEKLY;COUNT=4", ...more })
+  createSeriesInput.parse({ ...booking(roomId, "例会", "09:00-10:00"), rule: "FREQ=WEEKLY;COUNT=4", ...more })
 
 /** Two of those Tuesdays make up for holidays, of the Spring Festival and of May Day. Here the office works on them. */
 async function workEveryTuesday(): Promise<void> {
@@ -48,8 +48,8 @@ test("each clashing occurrence is listed with who has the room and what is offer
     people: [{ personId: who.personId, required: true }],
   })
   const people = [{ personId: who.personId, required: true }]
-  const ask = weekly(roomId, { people })
-  const preview = await done(previewSeries(actor, previewSeriesAsk.parse(ask), NOW))
+  const input = weekly(roomId, { people })
+  const preview = await done(previewSeries(actor, previewSeriesInput.parse(input), NOW))
   expect(
     preview.map(({ recurrenceId, clash }) => [recurrenceId.slice(5, 10), clash?.code ?? null, clash?.by ?? ""]),
   ).toEqual([
@@ -66,17 +66,17 @@ test("each clashing occurrence is listed with who has the room and what is offer
     [false, "09:00"],
   ])
   expect(preview[3]?.busy).toEqual([{ name: who.name, title: "丙" }])
-  expect(await createSeries(actor, ask, NOW)).toEqual({
+  expect(await createSeries(actor, input, NOW)).toEqual({
     ok: false,
     refusal: { code: "occurrences_undecided", count: 2, first: "2027-01-19 09:00" },
   })
   expect(await db().bookingSeries.count()).toBe(0)
-  const choices = createSeriesAsk.shape.choices.parse([
+  const choices = createSeriesInput.shape.choices.parse([
     { recurrenceId: "2027-01-19T09:00", choice: "move", day: "2027-01-20", from: "09:00", to: "10:00", roomId: other },
     { recurrenceId: "2027-01-26T09:00", choice: "keep" },
     { recurrenceId: "2027-02-02T09:00", choice: "skip" },
   ])
-  const made = await done(createSeries(actor, { ...ask, choices }, NOW))
+  const made = await done(createSeries(actor, { ...input, choices }, NOW))
   expect(made).toMatchObject({ bookings: 3, skipped: 1, contested: 1, requested: 0 })
   expect(await standing(actor, made.id)).toEqual([
     "01-12: 01-12T09:00 CONFIRMED",
@@ -97,14 +97,14 @@ test("a choice that went stale is judged again when it is saved", async () => {
   const clerk = await user("CLERK")
   await book(clerk, roomId, "甲", "09:00-10:00", { day: "2027-01-19" })
   const move = { choice: "move" as const, day: "2027-01-19", from: "09:00", to: "10:00", roomId: other }
-  const ask = weekly(roomId, { choices: [{ recurrenceId: "2027-01-19T09:00", ...move }] })
+  const input = weekly(roomId, { choices: [{ recurrenceId: "2027-01-19T09:00", ...move }] })
   await book(clerk, other, "抢先", "09:00-10:00", { day: "2027-01-19" })
-  expect(await createSeries(clerk, ask, NOW)).toMatchObject({
+  expect(await createSeries(clerk, input, NOW)).toMatchObject({
     refusal: { code: "room_taken", by: "抢先", from: "2027-01-19 09:00", until: "2027-01-19 10:00" },
   })
   await book(clerk, roomId, "又一个", "09:00-10:00", { day: "2027-01-26" })
   const keep = { recurrenceId: "2027-01-19T09:00", choice: "keep" as const }
-  expect(await createSeries(clerk, { ...ask, choices: [keep] }, NOW)).toMatchObject({
+  expect(await createSeries(clerk, { ...input, choices: [keep] }, NOW)).toMatchObject({
     refusal: { code: "occurrences_undecided", count: 1, first: "2027-01-26 09:00" },
   })
   expect(await db().booking.count({ where: { roomId: { in: [roomId, other] }, NOT: { seriesId: null } } })).toBe(0)
@@ -126,7 +126,7 @@ test("one occurrence is moved, one left out, the rest changed from one on; the s
   expect(left).toMatchObject({ rule: "FREQ=WEEKLY;COUNT=3", left: 3, mayChange: true })
   // An hour later from the fourth on: its own old holds are in nobody's way.
   const later = weekly(roomId, { day: "2027-02-02", from: "09:30", to: "11:00", rule: left?.rule ?? "" })
-  const preview = await done(previewSeries(clerk, previewSeriesAsk.parse({ ...later, bookingId: fourth }), NOW))
+  const preview = await done(previewSeries(clerk, previewSeriesInput.parse({ ...later, bookingId: fourth }), NOW))
   expect(preview.map((one) => one.clash)).toEqual([null, null, null])
   const made = await done(updateSeries(clerk, { ...later, bookingId: fourth, revision: 0 }, NOW))
   expect(await standing(clerk, id)).toEqual([
@@ -162,8 +162,8 @@ test("a whole series is approved at once; a change of the clock leaves 09:00 at 
   const roomId = await room()
   await db().room.update({ where: { id: roomId }, data: { needsApproval: true, keeperId: keeper.id } })
   await db().officeSettings.create({ data: { id: "office", settings: { zone: "America/New_York" } } })
-  const ask = weekly(roomId, { day: "2027-03-02", rule: "FREQ=WEEKLY;COUNT=3" })
-  const { id, requested } = await done(createSeries(clerk, ask, NOW))
+  const input = weekly(roomId, { day: "2027-03-02", rule: "FREQ=WEEKLY;COUNT=3" })
+  const { id, requested } = await done(createSeries(clerk, input, NOW))
   expect(requested).toBe(3)
   const rows = await bookingDtos(clerk, { seriesId: id })
   expect(rows.map((one) => new Date(one.from * 60_000).toISOString())).toEqual([

@@ -3,7 +3,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import type { CreateBooking } from "@/lib/schedule/bookings/schema"
-import { createBookingAsk } from "@/lib/schedule/bookings/schema"
+import { createBookingInput } from "@/lib/schedule/bookings/schema"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { makeUser } from "@/tests/support/users"
 
@@ -22,7 +22,7 @@ export function user(role: Role, more: { email?: string } = {}): Promise<UserAct
 /** What the form sends: "09:00-10:00" on 12 January. */
 export function booking(roomId: string, title: string, span: string, more: Partial<CreateBooking> = {}): CreateBooking {
   const [from, to] = span.split("-")
-  return createBookingAsk.parse({ roomId, title, day: "2027-01-12", from, to, ...more })
+  return createBookingInput.parse({ roomId, title, day: "2027-01-12", from, to, ...more })
 }
 
 export async function done<T>(outcome: Promise<Outcome<T>>): Promise<T> {

@@ -6,7 +6,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
 import { waiversInForce } from "@/lib/schedule/conflicts/queries/waivers"
-import { waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
+import { waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
 import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
 import { findingsOfPages } from "@/lib/workflows/readiness/queries/page-findings"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
@@ -31,7 +31,7 @@ async function clash() {
   const found = async () => (await findingsFor(actor, eventId))?.findings ?? []
   const key = (await found())[0]?.finding.key ?? ""
   const waive = (until: string) =>
-    waiveFinding(actor, waiveAsk.parse({ eventId, findingKey: key, reason: "已商定", until }), NOW)
+    waiveFinding(actor, waiveInput.parse({ eventId, findingKey: key, reason: "已商定", until }), NOW)
   return { eventId, actor, key, other, meetingId: second.value.id, waive, found }
 }
 
@@ -56,7 +56,9 @@ test("an end that has passed is refused, and leaves what was decided before", as
   const { waive, found } = await clash()
   expect(await waive("2026-12-31")).toEqual({ ok: false, refusal: { code: "waiver_end_passed" } })
   expect((await found())[0]?.waived).toBeNull()
-  expect(waiveAsk.safeParse({ eventId: "e", findingKey: "k", reason: "因为", until: "2027-02-30" }).success).toBe(false)
+  expect(waiveInput.safeParse({ eventId: "e", findingKey: "k", reason: "因为", until: "2027-02-30" }).success).toBe(
+    false,
+  )
 })
 
 test("past its end the finding is open again for everybody who asks: the schedule and what stands in the way of publishing", async () => {
@@ -92,7 +94,7 @@ test("only those who run the event waive, and only what is found; each is record
   const revision = async () => (await db().event.findUniqueOrThrow({ where: { id: eventId } })).draftRevision
   const before = await revision()
   const waive = (until: string, by = actor, of = key) =>
-    waiveFinding(by, waiveAsk.parse({ eventId, findingKey: of, reason: "已商定", until }), NOW)
+    waiveFinding(by, waiveInput.parse({ eventId, findingKey: of, reason: "已商定", until }), NOW)
   expect(await waive("", actor, "something else")).toEqual({ ok: false, refusal: { code: "no_such_finding" } })
   expect(await waive("", { ...actor, role: "CLERK" })).toEqual({ ok: false, refusal: { code: "not_allowed" } })
   expect((await found())[0]?.waived).toBeNull()
@@ -118,7 +120,7 @@ test("findings of every noun can be waived: a key task without an owner", async 
   const [first] = await tasks()
   expect(first).toMatchObject({ code: "task_without_owner", waived: null })
   const findingKey = first?.key ?? ""
-  const waived = await waiveFinding(actor, waiveAsk.parse({ eventId, findingKey, reason: "由宾馆负责" }), NOW)
+  const waived = await waiveFinding(actor, waiveInput.parse({ eventId, findingKey, reason: "由宾馆负责" }), NOW)
   expect(waived.ok).toBe(true)
   expect((await tasks()).find(({ key }) => key === findingKey)?.waived).toMatchObject({ reason: "由宾馆负责" })
   expect((await unwaiveFinding(actor, { eventId, findingKey })).ok).toBe(true)

@@ -3,8 +3,8 @@ import type { z } from "zod"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { readTables } from "@/lib/platform/xlsx"
-import { printDesk } from "@/lib/session/documents/queries/desk"
-import { DOCUMENT_KINDS, documentAsk } from "@/lib/session/documents/schema"
+import { printPageData } from "@/lib/session/documents/queries/page-data"
+import { DOCUMENT_KINDS, documentInput } from "@/lib/session/documents/schema"
 import { type PrintedFile, printDocument } from "@/lib/session/documents/store/print"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
@@ -18,8 +18,8 @@ beforeEach(async () => {
   session = await smallSession(`print${count++}`)
 })
 
-const print = (actor: UserActor, ask: Partial<z.input<typeof documentAsk>> & { kind: string }) =>
-  printDocument(actor, session.eventId, documentAsk.parse({ meeting: session.opening, ...ask }), {
+const print = (actor: UserActor, ask: Partial<z.input<typeof documentInput>> & { kind: string }) =>
+  printDocument(actor, session.eventId, documentInput.parse({ meeting: session.opening, ...ask }), {
     now: NOW,
     locale: "zh-CN",
   })
@@ -64,7 +64,7 @@ describe("printing a published version", () => {
       "第一次全体会议",
     )
     expect(accepted(await print(session.organiser, { kind: "seat-chart" })).fileName).toMatch(/^开幕会.* 第2版\.pdf$/)
-    const desk = await printDesk(session.organiser, session.eventId, "latest")
+    const desk = await printPageData(session.organiser, session.eventId, "latest")
     expect(desk?.versions.map(({ number }) => number)).toEqual([2, 1])
     expect(desk?.prints.map((one) => one.versionNumber).sort()).toEqual([1, 2])
   })
@@ -101,7 +101,7 @@ describe("printing the draft", () => {
     expect(await records()).toEqual([])
   })
   it("is what the desk offers before anything is published", async () => {
-    const desk = await printDesk(session.organiser, session.eventId, "latest")
+    const desk = await printPageData(session.organiser, session.eventId, "latest")
     expect(desk?.version).toBeNull()
     expect(desk?.meetings.map(({ title, seated }) => [title, seated])).toEqual([
       ["第一次全体会议", 4],
@@ -117,15 +117,15 @@ describe("what is refused", () => {
     [{ kind: "seat-chart", version: "draft", meeting: "nowhere" }, "nothing_to_print"],
     [{ kind: "slips", version: "draft", format: "xlsx" }, "no_such_format"],
     [{ kind: "index", version: "draft", format: "png" }, "no_such_format"],
-  ] as const)("%j: %s", async (ask, code) => {
-    expect(codeOf(await print(session.organiser, ask))).toBe(code)
+  ] as const)("%j: %s", async (input, code) => {
+    expect(codeOf(await print(session.organiser, input))).toBe(code)
     expect(await records()).toEqual([])
   })
 
   it("hides other people's events and keeps slips from those who may not hand out links", async () => {
     await published(session)
     expect(codeOf(await print(session.outsider, { kind: "schedule" }))).toBe("no_such_event")
-    expect(await printDesk(session.outsider, session.eventId, "latest")).toBeNull()
+    expect(await printPageData(session.outsider, session.eventId, "latest")).toBeNull()
     expect(codeOf(await print(session.checker, { kind: "slips" }))).toBe("not_allowed")
     expect(codeOf(await print(session.checker, { kind: "schedule" }))).toBe("accepted")
   })

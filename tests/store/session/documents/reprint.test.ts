@@ -4,8 +4,8 @@ import { openZip } from "@/lib/platform/xlsx/zip"
 import { seatingOverviewFor } from "@/lib/seating/queries/overview"
 import { applyMoves } from "@/lib/seating/store/move"
 import { checkRelease, submitRelease } from "@/lib/seating/store/release"
-import { printDesk } from "@/lib/session/documents/queries/desk"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { printPageData } from "@/lib/session/documents/queries/page-data"
+import { documentInput } from "@/lib/session/documents/schema"
 import { printedFormat } from "@/lib/session/documents/schema/printed"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { reprintStale } from "@/lib/session/documents/store/reprint"
@@ -30,7 +30,7 @@ const print = (kind: string, version: string, more: Record<string, string> = {})
   printDocument(
     session.organiser,
     session.eventId,
-    documentAsk.parse({ kind, version, meeting: session.opening, ...more }),
+    documentInput.parse({ kind, version, meeting: session.opening, ...more }),
     {
       now: new Date(NOW.getTime() + 60_000 * minutes++),
       locale: "zh-CN",
@@ -41,8 +41,8 @@ const records = () => db().printRecord.findMany({ where: { eventId: session.even
 
 async function submitted(): Promise<string> {
   const { revision } = await db().seatingPlan.findUniqueOrThrow({ where: { id: session.planId } })
-  const ask = { eventId: session.eventId, planId: session.planId, revision, note: "" }
-  const { number } = accepted(await submitRelease(session.organiser, ask, NOW))
+  const input = { eventId: session.eventId, planId: session.planId, revision, note: "" }
+  const { number } = accepted(await submitRelease(session.organiser, input, NOW))
   return (await db().seatingRelease.findFirstOrThrow({ where: { planId: session.planId, number } })).id
 }
 async function approved(): Promise<void> {
@@ -154,7 +154,7 @@ describe("the list of what to print again", () => {
     await move("王伟", "0/0/1", "0/1/5")
     await approved()
     const sheet = async (locale: "zh-CN" | "en") =>
-      (await printDesk(session.organiser, session.eventId, { release: 2 }, session.opening, locale))?.sheet
+      (await printPageData(session.organiser, session.eventId, { release: 2 }, session.opening, locale))?.sheet
     const english = await sheet("en")
     expect(english?.cardChoices).toEqual({ cards: "a4-thirds", ground: "red" })
     expect(english?.sheets.map(({ print: { contents } }) => contents?.choices)).toEqual([{ size: "a4", view: "stage" }])

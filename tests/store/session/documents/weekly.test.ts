@@ -5,7 +5,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { readTables } from "@/lib/platform/xlsx"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { weeklyItems } from "@/lib/session/documents/queries/weekly"
-import { weeklyAsk } from "@/lib/session/documents/schema/weekly"
+import { weeklyInput } from "@/lib/session/documents/schema/weekly"
 import { weeklyFile } from "@/lib/session/documents/store/weekly"
 import { ask } from "@/tests/store/core/meetings/stage"
 import { book, booking, event, minutesAt, NOW, room, user } from "@/tests/store/schedule/bookings/stage"
@@ -68,7 +68,7 @@ test("as a spreadsheet each entry is a line of its own, also what is withheld", 
   const clerk = await user("CLERK")
   const roomId = await room()
   await book(clerk, roomId, "=1+1", "15:00-16:00")
-  const request = weeklyAsk.parse({ day: "2027-01-12", format: "xlsx", sessions: "0" })
+  const request = weeklyInput.parse({ day: "2027-01-12", format: "xlsx", sessions: "0" })
   const { bytes, fileName } = await weeklyFile(clerk, request, { now: NOW, locale: "zh-CN" })
   expect(fileName).toBe("一周会议安排 2027年1月11日—1月15日.xlsx")
   const tables = await readTables({ name: fileName, bytes })

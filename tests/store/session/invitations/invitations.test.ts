@@ -8,7 +8,7 @@ import PostalMime from "postal-mime"
 import { beforeEach, expect, it, onTestFinished } from "vitest"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { GIVEN_UP } from "@/lib/core/notices/queries/notices"
-import { noticeSettingsAsk } from "@/lib/core/notices/schema"
+import { noticeSettingsInput } from "@/lib/core/notices/schema"
 import { saveNoticeSettings } from "@/lib/core/notices/store/rounds"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { db } from "@/lib/platform/db"
@@ -41,7 +41,7 @@ beforeEach(async () => {
   accepted(
     await saveNoticeSettings(
       session.organiser,
-      noticeSettingsAsk.parse({ eventId: session.eventId, invitations: true }),
+      noticeSettingsInput.parse({ eventId: session.eventId, invitations: true }),
     ),
   )
   await published(session)

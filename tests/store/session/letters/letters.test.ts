@@ -4,7 +4,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { ownLetter } from "@/lib/session/letters/queries"
 import type { LetterKind } from "@/lib/session/letters/schema"
-import { editLetterAsk } from "@/lib/session/letters/schema"
+import { editLetterInput } from "@/lib/session/letters/schema"
 import { letterFile } from "@/lib/session/letters/store/files"
 import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/session/letters/store/letters"
 import { letterAsShown, signedLetter } from "@/tests/store/core/notices/signed-letter"
@@ -22,11 +22,11 @@ beforeEach(async () => {
 })
 
 const seen = (letterId: string, own = session) => letterAsShown(own, letterId)
-async function edit(id: string, ask: object, own = session) {
+async function edit(id: string, input: object, own = session) {
   const letter = await seen(id, own)
   return editLetter(
     own.organiser,
-    editLetterAsk.parse({ ...letter, edit: "fields", fields: { ...letter, ...ask }, ...ask }),
+    editLetterInput.parse({ ...letter, edit: "fields", fields: { ...letter, ...input }, ...input }),
   )
 }
 async function draft(kind: LetterKind = "meeting", meetingId: string | null = null, own = session): Promise<string> {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { GET as feed } from "@/app/p/[link]/tasks.ics/route"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { db } from "@/lib/platform/db"
-import { ownTasks, taskDesk } from "@/lib/session/tasks/queries/tasks"
+import { ownTasks, taskPageData } from "@/lib/session/tasks/queries/tasks"
 import { printTasks } from "@/lib/session/tasks/store/papers"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { acceptOwnTasks, finishTask } from "@/lib/session/tasks/store/work"
@@ -32,7 +32,7 @@ test("open tasks of a cancelled meeting leave the lists and the count, and come 
   const { eventId, actor, owner, cancel, restore } = await withTasks()
   const { event } = (await eventFor(actor, eventId)) as EventAccess
   const shown = async () => ({
-    desk: titles((await taskDesk(eventId)).tasks),
+    desk: titles((await taskPageData(eventId)).tasks),
     own: titles(await ownTasks(eventId, owner.id)),
     late: (await eventCounts(actor, event, LATER)).tasks?.count,
   })
@@ -40,7 +40,7 @@ test("open tasks of a cancelled meeting leave the lists and the count, and come 
   expect(before.late).toBe(2)
   await cancel()
   expect(await shown()).toEqual({ desk: ["发出通知", "预订车辆"], own: ["发出通知", "预订车辆"], late: 1 })
-  expect(titles((await taskDesk(eventId)).calledOff)).toEqual(["摆放桌牌"])
+  expect(titles((await taskPageData(eventId)).calledOff)).toEqual(["摆放桌牌"])
   await restore()
   expect(await shown()).toEqual(before)
 })
@@ -56,8 +56,8 @@ test("accepting all of one's tasks leaves out those of a cancelled meeting", asy
 test.each(["breakdown", "assignment", "notebook"] as const)("they are not on the paper %s", async (paper) => {
   const { eventId, actor, cancel } = await withTasks()
   await cancel()
-  const ask = { eventId, paper, of: "", format: "pdf" } as const
-  const { bytes } = accepted(await printTasks(actor, ask, { locale: "zh-CN", now: LATER }))
+  const input = { eventId, paper, of: "", format: "pdf" } as const
+  const { bytes } = accepted(await printTasks(actor, input, { locale: "zh-CN", now: LATER }))
   const text = (await textOf(bytes)).flatMap(({ boxes }) => boxes.map((box) => box.text)).join("")
   expect(text).toContain("预订车辆")
   expect(text).not.toContain("摆放桌牌")

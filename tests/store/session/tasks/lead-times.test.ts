@@ -1,11 +1,11 @@
 import { expect, test } from "vitest"
 import { pastedFile } from "@/lib/kernel/sheets/list-files"
 import { db } from "@/lib/platform/db"
-import { updateTaskAsk } from "@/lib/session/tasks/schema"
+import { updateTaskInput } from "@/lib/session/tasks/schema"
 import { applyKeyTasks, deleteTask, updateTask } from "@/lib/session/tasks/store/plan"
 import { applyTemplate, saveTemplate } from "@/lib/session/tasks/store/templates"
 import { finishTask, reopenTask } from "@/lib/session/tasks/store/work"
-import { turnStep } from "@/lib/workflows/undo/store/turn"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { plenaryWithStaff } from "./stage"
@@ -80,7 +80,7 @@ test("a task that is reopened or brought back catches up with its meeting", asyn
   await move("14:00-15:00")
   expect(await deadlines()).toMatchObject({ 开门: "01-12 07:00" })
   accepted(await reopenTask(actor, finished))
-  accepted(await turnStep(actor, { eventId, stepId: String(deletion.id), redo: false }))
+  accepted(await undoOrRedo(actor, { eventId, stepId: String(deletion.id), redo: false }))
   expect(await deadlines()).toMatchObject({ 开门: "01-12 12:00", 清场: "01-12 15:30" })
 })
 
@@ -89,7 +89,7 @@ test("a lead time can be given, replaced by a date, and given again", async () =
   const taskId = await addTask("订车", { leadDays: 3, dueAt: "2030-01-01T00:00:00Z" })
   const change = async (more: object) => {
     const { revision } = await db().task.findUniqueOrThrow({ where: { id: taskId } })
-    accepted(await updateTask(actor, updateTaskAsk.parse({ ...fields, title: "订车", taskId, revision, ...more })))
+    accepted(await updateTask(actor, updateTaskInput.parse({ ...fields, title: "订车", taskId, revision, ...more })))
   }
   expect(await deadlines()).toEqual({ 订车: "01-07 17:30" })
   await change({ dueAt: "2027-01-07T17:30:00+08:00", leadDays: null })

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
-import { moveMeetingAsk } from "@/lib/core/meetings/schema"
+import { moveMeetingInput } from "@/lib/core/meetings/schema"
 import { moveMeeting } from "@/lib/core/meetings/store/move"
 import { db } from "@/lib/platform/db"
-import { wordingAsk } from "@/lib/session/proofreading/schema"
+import { wordingInput } from "@/lib/session/proofreading/schema"
 import { saveWording } from "@/lib/session/proofreading/store"
 import { areaLeadsOf, taskRecords } from "@/lib/session/tasks/queries/tasks"
-import { editTasksAsk, taskRecord } from "@/lib/session/tasks/schema"
+import { editTasksInput, taskRecord } from "@/lib/session/tasks/schema"
 import { editTasks, handOverTasks, saveAreaLeads } from "@/lib/session/tasks/store/plan"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
 import { applyTemplate, saveTemplate } from "@/lib/session/tasks/store/templates"
@@ -16,7 +16,7 @@ import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { closeGate } from "@/lib/workflows/readiness/store/gates"
 import { mendFinding } from "@/lib/workflows/readiness/store/mend"
-import { turnStep } from "@/lib/workflows/undo/store/turn"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -49,7 +49,7 @@ async function withTasks(tag: string) {
   const head = async () => ((await eventFor(organiser, eventId)) as EventAccess).event
   const undo = async () => {
     const { id } = await db().step.findFirstOrThrow({ where: { eventId }, orderBy: { id: "desc" } })
-    return turnStep(organiser, { eventId, stepId: String(id), redo: false })
+    return undoOrRedo(organiser, { eventId, stepId: String(id), redo: false })
   }
   return { ...session, ownerId, backupId, leaderId, apply, tasks, head, undo }
 }
@@ -80,10 +80,10 @@ test("open tasks go to their backups in one step, which can be undone", async ()
 test("deleted tasks come back with their predecessors, and another event's cannot be touched", async () => {
   const { eventId, organiser, tasks, undo } = await withTasks("c")
   const before = await tasks()
-  const ask = editTasksAsk.parse({ eventId, taskIds: before.slice(0, 5).map(({ id }) => id), remove: true })
+  const input = editTasksInput.parse({ eventId, taskIds: before.slice(0, 5).map(({ id }) => id), remove: true })
   const other = await smallSession("d")
-  expect(codeOf(await editTasks(other.organiser, { ...ask, eventId: other.eventId }))).toBe("no_such_task")
-  accepted(await editTasks(organiser, ask))
+  expect(codeOf(await editTasks(other.organiser, { ...input, eventId: other.eventId }))).toBe("no_such_task")
+  accepted(await editTasks(organiser, input))
   expect(await tasks()).toHaveLength(before.length - 5)
   accepted(await undo())
   expect(taskRecord.array().parse(await tasks())).toEqual(taskRecord.array().parse(before))
@@ -114,7 +114,7 @@ test("a gate with red findings takes a reason, and opens again for a new one unt
   const meetingId = (await gate())?.row.id ?? ""
   const write = async (text: string) =>
     accepted(
-      await saveWording(organiser, wordingAsk.parse({ eventId, meetingId, wordingId: null, kind: "speech", text })),
+      await saveWording(organiser, wordingInput.parse({ eventId, meetingId, wordingId: null, kind: "speech", text })),
     )
   const close = (seen = "", reason = "", at = new Date("2027-01-11T16:00:00Z")) =>
     closeGate(organiser, { eventId, meetingId, gate: "eve", seen, reason }, at)
@@ -156,7 +156,7 @@ test("deadlines follow their meeting, in working days or in minutes; a meeting w
   accepted(
     await moveMeeting(
       organiser,
-      moveMeetingAsk.parse({ eventId, meetingId, roomId, revision, from: monday, to: monday + 60 }),
+      moveMeetingInput.parse({ eventId, meetingId, roomId, revision, from: monday, to: monday + 60 }),
     ),
   )
   const due = (await tasks()).filter((task) => task.meetingId === meetingId).map(({ title, dueAt }) => [title, dueAt])

@@ -1,11 +1,11 @@
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
-import { moveMeetingAsk } from "@/lib/core/meetings/schema"
+import { moveMeetingInput } from "@/lib/core/meetings/schema"
 import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { moveMeeting } from "@/lib/core/meetings/store/move"
 import { stampOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
-import { createTaskAsk } from "@/lib/session/tasks/schema"
+import { createTaskInput } from "@/lib/session/tasks/schema"
 import { createTask } from "@/lib/session/tasks/store/plan"
 import { ask, event, minutesAt } from "@/tests/store/core/meetings/stage"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
@@ -37,13 +37,13 @@ export async function plenaryWithStaff() {
     addMeeting,
     addStaff,
     addTask: async (title: string, more: object = {}) =>
-      accepted(await createTask(actor, createTaskAsk.parse({ ...fields, title, ...more }))).id,
+      accepted(await createTask(actor, createTaskInput.parse({ ...fields, title, ...more }))).id,
     cancel: async (id = meetingId) => accepted(await cancelMeeting(actor, await current(id), new Date())),
     restore: async (id = meetingId) => accepted(await restoreMeeting(actor, await current(id))),
     /** `span`: "09:00-10:00", or "" for no time. */
     async move(span: string, day?: string, id = meetingId) {
       const [from = null, to = null] = span === "" ? [] : span.split("-").map((time) => minutesAt(time, day))
-      accepted(await moveMeeting(actor, moveMeetingAsk.parse({ ...(await current(id)), from, to, roomId: null })))
+      accepted(await moveMeeting(actor, moveMeetingInput.parse({ ...(await current(id)), from, to, roomId: null })))
     },
     /** "01-12 08:00" by title. */
     async deadlines() {

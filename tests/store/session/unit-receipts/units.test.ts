@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, vi } from "vitest"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { receiptLines } from "@/lib/core/notices/queries/receipts"
-import { noticeSettingsAsk } from "@/lib/core/notices/schema"
+import { noticeSettingsInput } from "@/lib/core/notices/schema"
 import { answerNotice } from "@/lib/core/notices/store/answer"
 import { decidePresence } from "@/lib/core/notices/store/decide"
 import { saveNoticeSettings } from "@/lib/core/notices/store/rounds"
@@ -16,7 +16,7 @@ import { callListFor } from "@/lib/session/unit-receipts/queries/calls"
 import { previewReplies, unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
 import { memberSeen } from "@/lib/session/unit-receipts/rules/replies"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
-import { callAsk, noticeReplyAsk, repliesAsk } from "@/lib/session/unit-receipts/schema"
+import { callInput, noticeReplyInput, repliesInput } from "@/lib/session/unit-receipts/schema"
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
 import { chaseTheSilent, recordCall } from "@/lib/session/unit-receipts/store/chase"
 import { printReceipt, replyToNotice, settleReply, takeReplies } from "@/lib/session/unit-receipts/store/replies"
@@ -49,7 +49,7 @@ const ATTEND = { answer: "ATTEND" }
 const unitSays = (said: Record<string, object>, by = "周海燕") =>
   takeReplies(
     as(by),
-    repliesAsk.parse({
+    repliesInput.parse({
       eventId,
       lines: Object.entries(said).map(([name, line]) => ({ ...line, participationId: idOf(name) })),
     }),
@@ -152,7 +152,7 @@ describe("leave goes to the head of delegation first", () => {
   let presenceId: string
   beforeEach(async () => {
     await db().participation.updateMany({ where: { id: { in: ["李龚", "张三"].map(idOf) } }, data: { duty: "团长" } })
-    accepted(await saveNoticeSettings(session.organiser, noticeSettingsAsk.parse({ eventId, headsFirst: true })))
+    accepted(await saveNoticeSettings(session.organiser, noticeSettingsInput.parse({ eventId, headsFirst: true })))
     await switchOn({ kind: "folder", url: "/export" })
     await says("王伟", LEAVE)
     presenceId = (await wang()).presenceId
@@ -227,7 +227,7 @@ it("lists leaders first, lets one of two call, and puts back whoever does not pi
   await db().participation.update({ where: { id: idOf("赵四") }, data: { rank: 1 } })
   const recipientId = await copyOf("赵四")
   const call = (by: Actor, result: string, later: number) =>
-    recordCall(by, callAsk.parse({ eventId, recipientId, result }), minute(later))
+    recordCall(by, callInput.parse({ eventId, recipientId, result }), minute(later))
   const placeAt = async (later: number) =>
     (await callListFor(session.organiser, eventId, null, minute(later)))?.rows.findIndex(({ name }) => name === "赵四")
   expect(
@@ -247,7 +247,7 @@ it("a liaison answers a notice about one meeting for the silent of their unit, a
   })
   const reply = async (participationId: string, said: object) =>
     codeOf(
-      await replyToNotice(as("周海燕"), noticeReplyAsk.parse({ eventId, noticeId, participationId, ...said }), now),
+      await replyToNotice(as("周海燕"), noticeReplyInput.parse({ eventId, noticeId, participationId, ...said }), now),
     )
   expect(await reply("all", { answer: "SUBSTITUTE" })).toBe("substitute_for_one")
   expect(await reply(idOf("王伟"), LEAVE)).toBe("accepted")

@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from "vitest"
 import { run } from "@/lib/cli/token"
 import { mergePersons } from "@/lib/core/directory/store/merge"
 import { tokensFor } from "@/lib/integration/tokens/queries"
-import { createTokenAsk } from "@/lib/integration/tokens/schema"
+import { createTokenInput } from "@/lib/integration/tokens/schema"
 import { jobs } from "@/lib/integration/tokens/store/jobs"
 import { createToken, revokeToken } from "@/lib/integration/tokens/store/tokens"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -60,7 +60,7 @@ test("a token is stored as a hash, shows its use, and ends with its time, its ac
     "401 token_invalid",
   )
 
-  const forOther = await createToken(administrator, clerk.id, createTokenAsk.parse({ name: "x" }), new Date())
+  const forOther = await createToken(administrator, clerk.id, createTokenInput.parse({ name: "x" }), new Date())
   expect(forOther).toMatchObject({ refusal: { code: "not_allowed" } })
   expect(await revokeToken(await makeUser("other", "ORGANISER"), { tokenId })).toMatchObject({
     refusal: { code: "no_such_token" },

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest"
 import { db } from "@/lib/platform/db"
-import { createTaskAsk } from "@/lib/session/tasks/schema"
+import { createTaskInput } from "@/lib/session/tasks/schema"
 import { createTask, deleteTask } from "@/lib/session/tasks/store/plan"
-import { archiveDesk } from "@/lib/workflows/archive/queries/desk"
+import { archivePageData } from "@/lib/workflows/archive/queries/page-data"
 import { itemsOfArchive } from "@/lib/workflows/archive/queries/stored"
-import { archiveFileAsk, archiveRules } from "@/lib/workflows/archive/schema"
+import { archiveFileInput, archiveRules } from "@/lib/workflows/archive/schema"
 import { beginGathering, saveArchiveRules, withdrawArchive } from "@/lib/workflows/archive/store/archive"
 import { gatherArchive } from "@/lib/workflows/archive/store/gather"
 import { downloadArchive } from "@/lib/workflows/event-file/store/with-archive"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { lessonDesk } from "@/lib/workflows/lessons/queries/desk"
+import { lessonPageData } from "@/lib/workflows/lessons/queries/page-data"
 import { carryLessons } from "@/lib/workflows/lessons/store/carry"
 import { decideLesson } from "@/lib/workflows/lessons/store/decide"
 import { keepByRule } from "@/lib/workflows/privacy/store/retention"
@@ -50,7 +50,7 @@ test("a session is archived with lasting numbers, and erasure by rule waits for 
   expect(await db().archiveItem.count()).toBe(0)
   accepted(await saveArchiveRules(organiser, archiveRules.parse({ fonds: "0012" })))
   accepted(await beginGathering(organiser, { eventId }, now))
-  const desk = await archiveDesk(organiser, eventId, when)
+  const desk = await archivePageData(organiser, eventId, when)
   expect(desk).toMatchObject({ run: "none", pending: [], outdated: false, made: { unmade: [] } })
   expect(desk.missing.map(({ sentence }) => sentence)).toEqual(
     expect.arrayContaining(["没有正式的会议通知。", "第一次全体会议没有签到记录。"]),
@@ -62,7 +62,7 @@ test("a session is archived with lasting numbers, and erasure by rule waits for 
   ])
 
   const take = async (what: string, actor = organiser) =>
-    downloadArchive(actor, archiveFileAsk.parse({ eventId, what }), when)
+    downloadArchive(actor, archiveFileInput.parse({ eventId, what }), when)
   expect(codeOf(await take("all", clerk))).toBe("no_such_event")
   const catalogue = accepted(await take("catalogue")).bytes
   expect(catalogue.includes("pdfaid:part")).toBe(true)
@@ -94,17 +94,17 @@ test("a session is archived with lasting numbers, and erasure by rule waits for 
 test("an event's lessons are listed, and those that are kept become tasks of the next one, once", async () => {
   const { eventId, organiser, opening } = await smallSession("lessons")
   const fields = { standard: "", meetingId: null, ownerId: null, helperIds: [], dueAt: null, priority: 2 }
-  accepted(await createTask(organiser, createTaskAsk.parse({ ...fields, eventId, title: "准备雨伞" })))
+  accepted(await createTask(organiser, createTaskInput.parse({ ...fields, eventId, title: "准备雨伞" })))
   const done = { dueAt: at("2027-01-10", "18:00"), doneAt: at("2027-01-12", "09:00"), status: "DONE" } as const
   await db().task.updateMany({ where: { meetingId: opening, kind: "NOTICE" }, data: { ...done, title: "发出通知" } })
   await db().incident.create({ data: { eventId, title: "停电", place: "大礼堂", reportMinutes: 10 } })
   // A step of an incident does not come again, however late it was.
-  accepted(await createTask(organiser, createTaskAsk.parse({ ...fields, eventId, title: "开启应急照明" })))
+  accepted(await createTask(organiser, createTaskInput.parse({ ...fields, eventId, title: "开启应急照明" })))
   await db().task.updateMany({ where: { title: "开启应急照明" }, data: { ...done, oneOff: true } })
   await db().waiver.create({
     data: { eventId, findingKey: "dead_on_list::x", reason: "已核实", userId: "", userName: "" },
   })
-  const listed = async () => (await lessonDesk(organiser, eventId, when)).lessons
+  const listed = async () => (await lessonPageData(organiser, eventId, when)).lessons
   const lessons = await listed()
   expect(lessons.map(({ source }) => source).sort()).toEqual(["added", "incident", "late", "waived"])
   expect(lessons.find(({ source }) => source === "late").cause).toBe("“发出通知”逾期 2 天完成")

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
-import { attendancePaperAsk } from "@/lib/day/attendance/schema/asks"
+import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { printAttendance } from "@/lib/day/attendance/store/papers"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { coverageFor } from "@/lib/workflows/coverage/queries"
 import { fillHoles } from "@/lib/workflows/coverage/store"
 import { editionFor, printsOf } from "@/lib/workflows/handbook/queries/edition"
-import { handbookAsk } from "@/lib/workflows/handbook/schema"
+import { handbookInput } from "@/lib/workflows/handbook/schema"
 import { chooseHandbook } from "@/lib/workflows/handbook/store/choose"
 import { printHandbook } from "@/lib/workflows/handbook/store/print"
 import { forgetFindings } from "@/lib/workflows/readiness/queries/stream"
@@ -24,7 +24,7 @@ test("a late name has holes, each with a proposal, and filling them leaves only 
   const { eventId, organiser, checker, outsider, people } = session
   await published(session)
   const badges = (person = "") =>
-    printAttendance(organiser, attendancePaperAsk.parse({ eventId, paper: "badges", person }), when)
+    printAttendance(organiser, attendancePaperInput.parse({ eventId, paper: "badges", person }), when)
   accepted(await badges())
   const { groupId } = await db().participation.findUniqueOrThrow({ where: { id: people.张三 } })
   const id = await addPerson(eventId, "韩雪梅", groupId, false)
@@ -43,11 +43,11 @@ test("a late name has holes, each with a proposal, and filling them leaves only 
     await desk(await makeUser("door", "DOOR", { eventId })),
   ]).toEqual([null, null, null])
 
-  const ask = { eventId, id, chosen: [{ column: "seat", key: "recommended" }] }
-  expect(codeOf(await fillHoles(checker, ask, NOW))).toBe("not_allowed")
-  expect(codeOf(await fillHoles(outsider, ask, NOW))).toBe("no_such_event")
-  accepted(await fillHoles(organiser, ask, NOW))
-  expect(codeOf(await fillHoles(organiser, ask, NOW))).toBe("coverage_changed")
+  const input = { eventId, id, chosen: [{ column: "seat", key: "recommended" }] }
+  expect(codeOf(await fillHoles(checker, input, NOW))).toBe("not_allowed")
+  expect(codeOf(await fillHoles(outsider, input, NOW))).toBe("no_such_event")
+  accepted(await fillHoles(organiser, input, NOW))
+  expect(codeOf(await fillHoles(organiser, input, NOW))).toBe("coverage_changed")
   accepted(await badges(id))
   expect((await holes()).map(({ column }) => column)).toEqual(["notice"])
   await published(session)
@@ -57,8 +57,8 @@ test("a late name has holes, each with a proposal, and filling them leaves only 
 test("the handbook has its version on every page, gives each reader their parts, and a slip names what changed", async () => {
   const session = await smallSession("book")
   const { eventId, organiser, clerk, outsider, people } = session
-  const pagesOf = async (ask: object) => {
-    const { bytes } = accepted(await printHandbook(organiser, handbookAsk.parse({ eventId, ...ask }), when))
+  const pagesOf = async (input: object) => {
+    const { bytes } = accepted(await printHandbook(organiser, handbookInput.parse({ eventId, ...input }), when))
     return (await textOf(bytes)).map(({ boxes }) =>
       boxes
         .map(({ text }) => text)
@@ -76,12 +76,14 @@ test("the handbook has its version on every page, gives each reader their parts,
   for (const { title, page } of contents) expect(pages[page - 1]).toContain(title)
   expect(await pagesOf({ form: "booklet" })).toHaveLength(4)
   expect((await pagesOf({ readers: "PRESS" })).join()).not.toMatch(/王伟|周海燕|代表团审议/)
-  expect(codeOf(await printHandbook(outsider, handbookAsk.parse({ eventId }), when))).toBe("no_such_event")
+  expect(codeOf(await printHandbook(outsider, handbookInput.parse({ eventId }), when))).toBe("no_such_event")
 
   const prints = await printsOf(await edition(), "DEPUTY")
   expect(prints.map(({ corrections }) => corrections)).toEqual([[]])
   const slip = { form: "erratum", since: prints[0]?.id }
-  expect(codeOf(await printHandbook(organiser, handbookAsk.parse({ eventId, ...slip }), when))).toBe("nothing_changed")
+  expect(codeOf(await printHandbook(organiser, handbookInput.parse({ eventId, ...slip }), when))).toBe(
+    "nothing_changed",
+  )
   await db().person.updateMany({ where: { participations: { some: { id: people.赵四 } } }, data: { post: "院长" } })
   await published(session)
   expect((await pagesOf(slip)).join()).toMatch(/5南坪镇代表团·赵四.*院长/)

@@ -4,7 +4,7 @@ import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
-import { waiveAsk } from "@/lib/schedule/conflicts/schema/waiver"
+import { waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
 import { applyTemplate } from "@/lib/session/tasks/store/templates"
 import { parseEventFile } from "@/lib/workflows/event-file/rules/read"
 import { type EventFile, nextTime, PACKED_NAME } from "@/lib/workflows/event-file/schema/file"
@@ -131,7 +131,7 @@ test("a waiver holds for the same finding in the copy", async () => {
       ({ code }) => code === "without_chair",
     )
   const findingKey = (await findingIn(eventId))?.key
-  accepted(await waiveFinding(organiser, waiveAsk.parse({ eventId, findingKey, reason: "会上推定主持人" }), NOW))
+  accepted(await waiveFinding(organiser, waiveInput.parse({ eventId, findingKey, reason: "会上推定主持人" }), NOW))
   const copy = await findingIn(accepted(await upload(await exported(true))).eventId)
   expect(copy?.key).not.toBe(findingKey)
   expect(copy?.waived).toMatchObject({ reason: "会上推定主持人" })
@@ -159,7 +159,7 @@ test("a waiver and a signature hold while their people become fewer, also in the
   }
   const { gate, loose } = await stateOf(eventId)
   const reason = "会前核实"
-  accepted(await waiveFinding(organiser, waiveAsk.parse({ eventId, findingKey: loose?.key, reason }), NOW))
+  accepted(await waiveFinding(organiser, waiveInput.parse({ eventId, findingKey: loose?.key, reason }), NOW))
   const signing = { eventId, meetingId: gate?.row.id ?? "", gate: "eve", seen: gate?.seen ?? "", reason } as const
   accepted(await closeGate(organiser, signing, gate?.opensAt ?? NOW))
   expect(codeOf(await closeGate(organiser, signing, NOW))).toBe("gate_looks_different")

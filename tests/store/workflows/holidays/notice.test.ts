@@ -80,11 +80,11 @@ test("a notice is previewed without a write, moves what it listed, and can be ta
 test("a typed deadline is counted again from the day of typing, and one whose origin is not known is listed", async () => {
   const { eventId, addTask, deadlines } = await plenaryWithStaff()
   const admin = await makeUser("admin", "ADMINISTRATOR")
-  const ground = lineGround([])
-  const time = vi.spyOn(clock, "now").mockReturnValue(ground.now)
+  const context = lineGround([])
+  const time = vi.spyOn(clock, "now").mockReturnValue(context.now)
   onTestFinished(() => time.mockRestore())
   const type = (line: string) => {
-    const { task, dueWords } = readTaskLine(line, ground)
+    const { task, dueWords } = readTaskLine(line, context)
     return addTask(task.title, { dueAt: task.dueAt, meetingId: null, dueWords })
   }
   await type("陆翔 20个工作日内 整理会议档案")

@@ -7,13 +7,13 @@ import { wordsFor } from "@/lib/platform/messages"
 import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
 import { changeWords } from "@/lib/session/itineraries/rules/change-words"
 import { lettersFor } from "@/lib/session/letters/queries"
-import { editLetterAsk } from "@/lib/session/letters/schema"
+import { editLetterInput } from "@/lib/session/letters/schema"
 import { draftLetter, editLetter, sendLetter, signLetter } from "@/lib/session/letters/store/letters"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import { wayBack } from "@/lib/workflows/late-change/rules/record"
-import type { ChangeAsk } from "@/lib/workflows/late-change/schema"
+import type { ChangeInput } from "@/lib/workflows/late-change/schema"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
@@ -58,9 +58,9 @@ async function publishAndRead(versionId: string | null) {
 }
 
 /** Confirms and publishes a change, which has to tell exactly as many people as its preview promised. */
-async function carryOut(ask: ChangeAsk) {
-  const { lines } = await late.desk(ask)
-  const { changeId, versionId } = accepted(await late.confirm(ask))
+async function carryOut(input: ChangeInput) {
+  const { lines } = await late.desk(input)
+  const { changeId, versionId } = accepted(await late.confirm(input))
   const { names, mails } = await publishAndRead(versionId)
   expect(names).toHaveLength(lines.told.count)
   return { lines, changeId, mails, told: names }
@@ -160,8 +160,8 @@ it("passes on every post of a worker, tells both, and gives each back as it was"
 it("tells whoever gives the report instead, on their page too, and confirms the leave", async () => {
   await addPerson("赵四海", "OBSERVER")
   await setAgenda("赵四", "赵四海")
-  const ask = { ...leave("赵四"), answers: { [`meetings:SPEAK ${session.opening}`]: idOf("王伟") } }
-  const { changeId, told } = await carryOut(ask)
+  const input = { ...leave("赵四"), answers: { [`meetings:SPEAK ${session.opening}`]: idOf("王伟") } }
+  const { changeId, told } = await carryOut(input)
   expect(told).toEqual(["周海燕", "王伟", "赵四"].sort())
   expect(await speakers()).toEqual({ agenda: ["王伟", "赵四海"], scope: [idOf("王伟")] })
   expect(await pageOf(idOf("王伟"))).toMatchObject({
@@ -225,7 +225,7 @@ it("drafts a notice of change when a sent paper is outdated, and reports the pap
   const signAndSend = async (letterId: string) => {
     const letter = await letterAsShown(session, letterId)
     const fields = { ...letter, issuer: "办公室", series: "云人常办", reason: "会场调整" }
-    accepted(await editLetter(organiser, editLetterAsk.parse({ ...letter, edit: "fields", fields })))
+    accepted(await editLetter(organiser, editLetterInput.parse({ ...letter, edit: "fields", fields })))
     accepted(await signLetter(checker, await letterAsShown(session, letterId), NOW))
     accepted(await sendLetter(organiser, await letterAsShown(session, letterId), NOW))
   }
@@ -238,11 +238,11 @@ it("drafts a notice of change when a sent paper is outdated, and reports the pap
   const drafts = async () =>
     (await lettersFor(organiser, eventId))?.letters.filter(({ sentAt }) => sentAt === null) ?? []
   await signAndSend(accepted(await draftLetter(organiser, { eventId, kind: "meeting", meetingId: null })).letterId)
-  const ask = late.asked({ what: "time", meetingId: debate, day: "2027-01-13", from: "15:00" })
-  await undo(accepted(await late.confirm(ask)).changeId)
+  const input = late.asked({ what: "time", meetingId: debate, day: "2027-01-13", from: "15:00" })
+  await undo(accepted(await late.confirm(input)).changeId)
   expect([await drafts(), await behind()]).toEqual([[], 0])
 
-  const { changeId } = await carryOut(ask)
+  const { changeId } = await carryOut(input)
   const [draft] = await drafts()
   expect(draft).toMatchObject({
     kind: "change",
@@ -295,14 +295,14 @@ it("moves the meeting that comes right after, and names the clash when that is d
     data: { startsAt: at("2027-01-13", "10:45"), endsAt: at("2027-01-13", "11:15") },
   })
   await published(session)
-  const ask = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
-  expect(await late.confirm({ ...ask, answers: { [`late-change:${debate}`]: "" } })).toMatchObject({
+  const input = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
+  expect(await late.confirm({ ...input, answers: { [`late-change:${debate}`]: "" } })).toMatchObject({
     refusal: {
       code: "change_not_ready",
       causes: [expect.stringMatching(/第一次全体会议.*代表团审议|代表团审议.*第一次全体会议/)],
     },
   })
-  const { lines, changeId } = await carryOut(ask)
+  const { lines, changeId } = await carryOut(input)
   expect(lines.answers[0]?.lines).toMatchObject([{ key: debate, ticked: true }])
   const start = async () => (await db().meeting.findUniqueOrThrow({ where: { id: debate } })).startsAt
   expect(await start()).toEqual(at("2027-01-13", "11:15"))

@@ -1,7 +1,7 @@
 import { textIn } from "@/lib/kernel/worded"
 import { db } from "@/lib/platform/db"
-import { changeDesk } from "@/lib/workflows/late-change/queries/desk"
-import { type ChangeAsk, type ConfirmChange, changeAsk } from "@/lib/workflows/late-change/schema"
+import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { type ChangeInput, type ConfirmChange, changeInput } from "@/lib/workflows/late-change/schema"
 import type { AnswerPart } from "@/lib/workflows/late-change/schema/lines"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { NOW, published } from "../publishing/flow"
@@ -16,14 +16,14 @@ export async function lateDesk() {
   await published(session)
   const { eventId, organiser, people } = session
   const idOf = (name: string): string => people[name] ?? ""
-  const asked = (happened: object, more: object = {}): ChangeAsk => changeAsk.parse({ eventId, happened, ...more })
-  const desk = async (ask: ChangeAsk, actor = organiser) => {
-    const found = await changeDesk(actor, eventId, ask, null, later(5))
+  const asked = (happened: object, more: object = {}): ChangeInput => changeInput.parse({ eventId, happened, ...more })
+  const desk = async (input: ChangeInput, actor = organiser) => {
+    const found = await changePageData(actor, eventId, input, null, later(5))
     if (!found?.preview) throw new Error("nothing worked out")
     return found.preview
   }
-  const confirm = async (ask: ChangeAsk, more: Partial<ConfirmChange> = {}, actor = organiser) =>
-    confirmChange(actor, { ...ask, shown: (await desk(ask)).shown, publish: true, ahead: "", ...more }, later(5))
+  const confirm = async (input: ChangeInput, more: Partial<ConfirmChange> = {}, actor = organiser) =>
+    confirmChange(actor, { ...input, shown: (await desk(input)).shown, publish: true, ahead: "", ...more }, later(5))
   /** Seat ids by name. */
   const seats = async (): Promise<Record<string, string>> => {
     const rows = await db().seatAssignment.findMany({

@@ -3,7 +3,7 @@ import { receiptsFor } from "@/lib/core/notices/queries/receipts"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changeDesk, changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { changePageData, changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
@@ -27,9 +27,9 @@ beforeEach(async () => {
 
 const idOf = (name: string): string => late.idOf(name)
 const { asked, desk, confirm, seats } = {
-  asked: (...ask: Parameters<LateDesk["asked"]>) => late.asked(...ask),
-  desk: (...ask: Parameters<LateDesk["desk"]>) => late.desk(...ask),
-  confirm: (...ask: Parameters<LateDesk["confirm"]>) => late.confirm(...ask),
+  asked: (...input: Parameters<LateDesk["asked"]>) => late.asked(...input),
+  desk: (...input: Parameters<LateDesk["desk"]>) => late.desk(...input),
+  confirm: (...input: Parameters<LateDesk["confirm"]>) => late.confirm(...input),
   seats: () => late.seats(),
 }
 const leave = (name: string, scope = "event") => ({
@@ -64,8 +64,8 @@ describe("somebody is away for the whole event", () => {
   })
 
   it("is one transaction: seats, chair, task for the cards, leave, record and proposal", async () => {
-    const ask = asked(leave("李龚"), { answers: late.chairedBy("张三") })
-    const { changeId, versionId } = accepted(await confirm(ask))
+    const input = asked(leave("李龚"), { answers: late.chairedBy("张三") })
+    const { changeId, versionId } = accepted(await confirm(input))
     expect(Object.keys(await seats())).not.toContain("李龚")
     expect(await chairs()).toEqual([idOf("张三")])
     const task = await db().task.findFirst({ where: { title: { startsWith: "调整桌牌" } } })
@@ -109,8 +109,8 @@ describe("somebody is away for the whole event", () => {
 
   it("can be taken back, unless somebody has been seated elsewhere since", async () => {
     const before = { seats: await seats(), chairs: await chairs() }
-    const ask = asked(leave("李龚"), { answers: late.chairedBy("张三") })
-    const { changeId } = accepted(await confirm(ask))
+    const input = asked(leave("李龚"), { answers: late.chairedBy("张三") })
+    const { changeId } = accepted(await confirm(input))
     accepted(await undoChange(session.organiser, { eventId: session.eventId, changeId }, later(7)))
     expect({ seats: await seats(), chairs: await chairs() }).toEqual(before)
     expect(await db().presence.count({ where: { participationId: idOf("李龚"), endedAt: null } })).toBe(0)
@@ -118,7 +118,7 @@ describe("somebody is away for the whole event", () => {
     expect(codeOf(await undoChange(session.organiser, { eventId: session.eventId, changeId }, later(8)))).toBe(
       "undone_already",
     )
-    const again = accepted(await confirm(ask))
+    const again = accepted(await confirm(input))
     const stage = { seatId: before.seats.张三, participationId: idOf("王伟") }
     await db().seatAssignment.updateMany({ where: { participationId: idOf("王伟") }, data: stage })
     const outcome = await undoChange(
@@ -144,8 +144,8 @@ it("a substitute takes the seat, and comes to nothing else", async () => {
   })
   const before = await seats()
   const more = { what: "substitute", name: "周正", post: "副镇长", phone: "" }
-  const ask = asked({ ...leave("王伟", `meeting:${session.opening}`), ...more })
-  accepted(await confirm(ask))
+  const input = asked({ ...leave("王伟", `meeting:${session.opening}`), ...more })
+  accepted(await confirm(input))
   expect(await seats()).toMatchObject({ 周正: before.王伟 })
   expect(await seats()).not.toHaveProperty("王伟")
   const deputy = asked({ ...leave("李龚"), ...more })
@@ -154,8 +154,8 @@ it("a substitute takes the seat, and comes to nothing else", async () => {
 
 it("somebody who joins gets a seat in every meeting that is for them, and leaves the list when it is taken back", async () => {
   const [group] = await db().group.findMany({ where: { eventId: session.eventId }, orderBy: { position: "asc" } })
-  const ask = asked({ what: "joins", name: "孙立", category: "DEPUTY", groupId: group?.id, post: "", phone: "" })
-  const { changeId } = accepted(await confirm(ask))
+  const input = asked({ what: "joins", name: "孙立", category: "DEPUTY", groupId: group?.id, post: "", phone: "" })
+  const { changeId } = accepted(await confirm(input))
   expect(await seats()).toHaveProperty("孙立")
   accepted(await undoChange(session.organiser, { eventId: session.eventId, changeId }, later(7)))
   expect(await seats()).not.toHaveProperty("孙立")
@@ -164,25 +164,25 @@ it("somebody who joins gets a seat in every meeting that is for them, and leaves
 
 describe("refuses", () => {
   it("when the plan looks different by now, and writes nothing", async () => {
-    const ask = asked(leave("李龚"))
-    const { shown } = await desk(ask)
+    const input = asked(leave("李龚"))
+    const { shown } = await desk(input)
     await db().seatAssignment.deleteMany({ where: { participationId: idOf("李龚") } })
-    const outcome = await confirmChange(session.organiser, { ...ask, shown, publish: true, ahead: "" }, later(5))
+    const outcome = await confirmChange(session.organiser, { ...input, shown, publish: true, ahead: "" }, later(5))
     expect(codeOf(outcome)).toBe("change_looks_different")
     expect(await db().presence.count({ where: { participation: { eventId: session.eventId } } })).toBe(0)
   })
 
   it("leave nobody else approved, unless the event allows it", async () => {
-    const ask = asked({ ...leave("李龚"), approvedBy: "" })
-    expect(codeOf(await confirm(ask))).toBe("needs_approver")
+    const input = asked({ ...leave("李龚"), approvedBy: "" })
+    expect(codeOf(await confirm(input))).toBe("needs_approver")
   })
 
   it("those who do not run the event", async () => {
-    const ask = asked(leave("李龚"))
+    const input = asked(leave("李龚"))
     for (const actor of [session.checker, session.clerk, session.outsider])
-      expect(await changeDesk(actor, session.eventId, ask, null, NOW), actor.name).toBeNull()
-    expect(codeOf(await confirm(ask, {}, session.clerk))).toBe("not_allowed")
-    expect(codeOf(await confirm(ask, {}, session.outsider))).toBe("no_such_event")
+      expect(await changePageData(actor, session.eventId, input, null, NOW), actor.name).toBeNull()
+    expect(codeOf(await confirm(input, {}, session.clerk))).toBe("not_allowed")
+    expect(codeOf(await confirm(input, {}, session.outsider))).toBe("no_such_event")
   })
 
   it("to publish by checking what is not urgent", async () => {

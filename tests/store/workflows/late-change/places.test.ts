@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { printChange } from "@/lib/workflows/late-change/store/papers"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
@@ -47,11 +47,11 @@ async function otherHall(rows: number, stage = 5): Promise<string> {
 
 describe("another name or post", () => {
   it("prints the card again, changes every list, and can be taken back", async () => {
-    const ask = late.asked({ what: "details", who: late.idOf("王伟"), name: "王玮", post: "副镇长" })
-    const { lines } = await late.desk(ask)
+    const input = late.asked({ what: "details", who: late.idOf("王伟"), name: "王玮", post: "副镇长" })
+    const { lines } = await late.desk(input)
     expect(lines.seats).toMatchObject([{ method: "print", cards: [{ name: "王玮", from: { seatId: "0/0/1" } }] }])
     expect(lines.told.names, "only whoever has the cards").toEqual(["周海燕"])
-    const { changeId } = accepted(await late.confirm(ask))
+    const { changeId } = accepted(await late.confirm(input))
     expect(await late.seats()).toMatchObject({ 王玮: "0/0/1" })
     expect(await db().task.count({ where: { title: { startsWith: "调整桌牌" } } })).toBe(1)
     accepted(await undo(changeId))
@@ -61,13 +61,13 @@ describe("another name or post", () => {
 
 describe("a broken seat", () => {
   it("is closed, whoever had it sits elsewhere, and both can be taken back", async () => {
-    const ask = late.asked({ what: "seat", hallId: await hallOf(), seat: "1排1座" })
-    const { lines, subject } = await late.desk(ask)
+    const input = late.asked({ what: "seat", hallId: await hallOf(), seat: "1排1座" })
+    const { lines, subject } = await late.desk(input)
     expect(subject.name).toBe("大礼堂 1排1座")
     const before = await late.seats()
     const [broken] = Object.entries(before).filter(([, seatId]) => seatId === subject.id)
     expect(lines.seats[0]?.cards.map(({ name }) => name)).toEqual(broken ? [broken[0]] : [])
-    const { changeId } = accepted(await late.confirm(ask))
+    const { changeId } = accepted(await late.confirm(input))
     expect(Object.values(await late.seats())).not.toContain(subject.id)
     const { settings } = await db().seatingPlan.findUniqueOrThrow({ where: { id: late.session.planId } })
     expect(settings).toMatchObject({ closed: [subject.id] })
@@ -75,8 +75,8 @@ describe("a broken seat", () => {
     expect(await late.seats()).toEqual(before)
   })
   it("is unknown when the hall has no such seat", async () => {
-    const ask = late.asked({ what: "seat", hallId: await hallOf(), seat: "99排1座" })
-    await expect(late.desk(ask)).rejects.toThrow("nothing worked out")
+    const input = late.asked({ what: "seat", hallId: await hallOf(), seat: "99排1座" })
+    await expect(late.desk(input)).rejects.toThrow("nothing worked out")
   })
 })
 
@@ -84,10 +84,10 @@ describe("a meeting at another time", () => {
   it("moves with everybody told, and back", async () => {
     const { opening, checker, eventId } = late.session
     const before = await meeting(opening)
-    const ask = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
-    const { lines } = await late.desk(ask)
+    const input = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
+    const { lines } = await late.desk(input)
     expect(lines).toMatchObject({ places: [{ title: "第一次全体会议" }], halls: [], told: { count: 4 } })
-    const { changeId, versionId } = accepted(await late.confirm(ask))
+    const { changeId, versionId } = accepted(await late.confirm(input))
     expect(await meeting(opening)).toMatchObject({
       startsAt: at("2027-01-13", "09:00"),
       endsAt: at("2027-01-13", "11:00"),
@@ -117,15 +117,15 @@ describe("a meeting at another time", () => {
         { ...task, title: "订车", meetingId: null },
       ],
     })
-    const ask = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
-    expect(saidBy((await late.desk(ask)).lines, "tasks.deadlines")).toEqual(["2 项任务的期限随会议时间调整"])
-    accepted(await late.confirm(ask))
+    const input = late.asked({ what: "time", meetingId: opening, day: "2027-01-13", from: "09:00" })
+    expect(saidBy((await late.desk(input)).lines, "tasks.deadlines")).toEqual(["2 项任务的期限随会议时间调整"])
+    accepted(await late.confirm(input))
     const moved = await db().task.findMany({ where: { eventId, revision: { gt: 0 } } })
     expect(moved.map(({ title }) => title).sort()).toEqual(["汇总", "试音"])
   })
   it("says what it would collide with", async () => {
-    const ask = late.asked({ what: "time", meetingId: late.session.opening, day: "2027-01-13", from: "14:00" })
-    expect((await late.desk(ask)).lines.conflicts.length).toBeGreaterThan(0)
+    const input = late.asked({ what: "time", meetingId: late.session.opening, day: "2027-01-13", from: "14:00" })
+    expect((await late.desk(input)).lines.conflicts.length).toBeGreaterThan(0)
   })
 })
 
@@ -136,10 +136,16 @@ describe("a meeting in another hall", () => {
   ] as const)("%s", async (_, rows, anew) => {
     const roomId = await otherHall(rows)
     const before = { seats: await late.seats(), hall: await hallOf() }
-    const ask = late.asked({ what: "time", meetingId: late.session.opening, day: "2027-01-13", from: "08:30", roomId })
-    const { lines } = await late.desk(ask)
+    const input = late.asked({
+      what: "time",
+      meetingId: late.session.opening,
+      day: "2027-01-13",
+      from: "08:30",
+      roomId,
+    })
+    const { lines } = await late.desk(input)
     expect(lines.halls).toMatchObject([{ hall: "多功能厅", anew, seated: 4, unseated: 0 }])
-    const { changeId } = accepted(await late.confirm(ask))
+    const { changeId } = accepted(await late.confirm(input))
     expect(await hallOf()).not.toBe(before.hall)
     const seats = await late.seats()
     expect(Object.keys(seats).sort()).toEqual(Object.keys(before.seats).sort())
@@ -149,8 +155,14 @@ describe("a meeting in another hall", () => {
   })
   it("is not put back over somebody's later work", async () => {
     const roomId = await otherHall(2)
-    const ask = late.asked({ what: "time", meetingId: late.session.opening, day: "2027-01-13", from: "08:30", roomId })
-    const { changeId } = accepted(await late.confirm(ask))
+    const input = late.asked({
+      what: "time",
+      meetingId: late.session.opening,
+      day: "2027-01-13",
+      from: "08:30",
+      roomId,
+    })
+    const { changeId } = accepted(await late.confirm(input))
     await db().seatAssignment.updateMany({ where: { participationId: late.idOf("赵四") }, data: { seatId: "0/1/4" } })
     await db().seatingPlan.update({ where: { id: late.session.planId }, data: { revision: { increment: 1 } } })
     expect(codeOf(await undo(changeId))).toBe("plan_changed_meanwhile")
@@ -168,11 +180,11 @@ describe("a lost room", () => {
   it("moves its meetings with their seats, keeps others out, and gives it all back", async () => {
     const roomId = await otherHall(2)
     const before = { seats: await late.seats(), hall: await hallOf(), place: await meeting(late.session.opening) }
-    const ask = await lost()
-    const { lines } = await late.desk(ask)
+    const input = await lost()
+    const { lines } = await late.desk(input)
     expect(lines.places).toMatchObject([{ title: "第一次全体会议", is: { roomId }, why: [{ key: "why.room_lost" }] }])
     expect(lines.halls).toMatchObject([{ hall: "多功能厅", anew: false, seated: 4 }])
-    const { changeId } = accepted(await late.confirm(ask))
+    const { changeId } = accepted(await late.confirm(input))
     expect((await meeting(late.session.opening)).roomId).toBe(roomId)
     const closures = () => db().occupancy.count({ where: { cause: "CLOSURE", subjectId: before.place.roomId ?? "" } })
     expect(await closures()).toBe(1)
@@ -200,16 +212,16 @@ it("prints the pages that a change has outdated as one PDF, and no others", asyn
   const when = { now: later(8), locale: "zh-CN" as const }
   const pagesOf = async ({ bytes }: { bytes: Buffer }) =>
     (await textOf(bytes)).map(({ boxes }) => boxes.map(({ text }) => text).join(""))
-  const signIn = documentAsk.parse({ kind: "sign-in", meeting: opening })
+  const signIn = documentInput.parse({ kind: "sign-in", meeting: opening })
   const whole = await pagesOf(accepted(await printDocument(organiser, eventId, signIn, when)))
-  const ask = late.asked({
+  const input = late.asked({
     what: "leave",
     who: late.idOf("王伟"),
     scope: "event",
     reason: "住院",
     approvedBy: "李秋实",
   })
-  const { changeId } = accepted(await late.confirm(ask))
+  const { changeId } = accepted(await late.confirm(input))
   const printed = accepted(await printChange(organiser, { eventId, changeId }, when))
   expect(printed.fileName).toBe("临时变动办理单：王伟 请假.pdf")
   const pages = await pagesOf(printed)
@@ -224,10 +236,10 @@ it("prints no second card for those who only move, and counts their cards as up 
   const { organiser, eventId, checker, opening } = late.session
   const when = { now: later(8), locale: "zh-CN" as const }
   const cards = (more: object) =>
-    printDocument(organiser, eventId, documentAsk.parse({ kind: "name-cards", meeting: opening, ...more }), when)
+    printDocument(organiser, eventId, documentInput.parse({ kind: "name-cards", meeting: opening, ...more }), when)
   accepted(await cards({}))
-  const ask = late.asked({ what: "seat", hallId: await hallOf(), seat: "1排2座" })
-  const { changeId, versionId } = accepted(await late.confirm(ask))
+  const input = late.asked({ what: "seat", hallId: await hallOf(), seat: "1排2座" })
+  const { changeId, versionId } = accepted(await late.confirm(input))
   accepted(await confirmUrgent(checker, versionId ?? "", later(6)))
   const { bytes } = accepted(await printChange(organiser, { eventId, changeId }, { ...when, now: later(9) }))
   const pages = (await textOf(bytes)).map(({ boxes }) => boxes.map(({ text }) => text).join(""))

@@ -2,10 +2,10 @@ import { beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
-import { publishDesk } from "@/lib/workflows/publishing/queries/desk"
+import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { returnVersion } from "@/lib/workflows/publishing/store/check"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
@@ -66,8 +66,8 @@ describe("a second change while the first waits to be checked", () => {
     const { versionId } = accepted(await late.confirm(leave("李龚", session.debate), {}, other))
     expect(await changeToCheck(session.organiser, session.eventId)).toBeNull()
     expect((await waitingFor(session.organiser, NOW)).map(({ code }) => code)).not.toContain("change_to_check")
-    expect((await publishDesk(session.organiser, session.eventId))?.mayCheck).toBe(false)
-    expect((await publishDesk(session.checker, session.eventId))?.mayCheck).toBe(true)
+    expect((await publishPageData(session.organiser, session.eventId))?.mayCheck).toBe(false)
+    expect((await publishPageData(session.checker, session.eventId))?.mayCheck).toBe(true)
     expect(codeOf(await confirmUrgent(session.organiser, versionId ?? "", later(6)))).toBe("own_proposal")
     expect(codeOf(await returnVersion(session.organiser, versionId ?? "", "有误", later(6)))).toBe("own_proposal")
   })

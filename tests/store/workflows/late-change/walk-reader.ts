@@ -1,7 +1,7 @@
 // Reads an event as its people would, for the walk. It imports nothing of the late change, and nothing that a noun answers with.
 
 import { db } from "@/lib/platform/db"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { eventFeed } from "@/lib/session/itineraries/queries/feeds/event"
 import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
@@ -113,7 +113,7 @@ export async function staleLines(eventId: string, { meetings, seats, pages, peop
 
 /** The text of a paper as it would be printed now. */
 export async function paperText(actor, eventId: string, paper: object, now: Date): Promise<string> {
-  const asked = documentAsk.parse({ format: "xlsx", ...paper })
+  const asked = documentInput.parse({ format: "xlsx", ...paper })
   const { bytes } = accepted(await printDocument(actor, eventId, asked, { now, locale: "zh-CN" }))
   return (await textInFile(bytes)).replace(/\s/g, "")
 }

@@ -3,8 +3,8 @@ import { runContent } from "@/lib/day/run-sheet/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
-import { changeDesk } from "@/lib/workflows/late-change/queries/desk"
-import { changeAsk, WHATS } from "@/lib/workflows/late-change/schema"
+import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { changeInput, WHATS } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent, publishVersion } from "@/lib/workflows/publishing/store/publish"
@@ -141,11 +141,11 @@ it.each(Array.from({ length: rounds(1, 8) }, (_, seed) => seed + 1))(
     for (const { kind } of kinds) {
       const happened = happening(kind, state, absences(), random)
       const step = JSON.stringify(happened)
-      const ask = changeAsk.parse({ eventId, happened })
+      const input = changeInput.parse({ eventId, happened })
       const time = now()
-      const { preview } = await changeDesk(organiser, eventId, ask, null, time)
+      const { preview } = await changePageData(organiser, eventId, input, null, time)
       const places = Object.fromEntries(preview.lines.places.map(({ meetingId, is }) => [meetingId, is]))
-      const shown = { ...ask, places: kind === "hall" ? places : {}, shown: preview.shown, publish: true, ahead: "" }
+      const shown = { ...input, places: kind === "hall" ? places : {}, shown: preview.shown, publish: true, ahead: "" }
       const mailsBefore = await db().outboxMessage.count()
       const outcome = await confirmChange(organiser, shown, time)
       if (!outcome.ok) {

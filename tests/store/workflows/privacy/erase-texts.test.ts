@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs"
 import { beforeEach, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { decidePresence } from "@/lib/core/notices/store/decide"
-import { reportIncidentAsk } from "@/lib/day/incidents/schema"
+import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
 import { addUsualPlans } from "@/lib/day/incidents/store/plans"
 import { db } from "@/lib/platform/db"
 import { letterFile } from "@/lib/session/letters/store/files"
-import { repliesAsk } from "@/lib/session/unit-receipts/schema"
+import { repliesInput } from "@/lib/session/unit-receipts/schema"
 import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { signedLetter } from "@/tests/store/core/notices/signed-letter"
@@ -45,7 +45,7 @@ it.each([
   await db().participation.update({ where: { id: idOf("王伟") }, data: { category: "OBSERVER" } })
   const substitute = { substituteName: "孙立", substitutePost: "水利局副局长", substitutePhone: "137 1234 5678" }
   const lines = [{ participationId: idOf("王伟"), answer: "SUBSTITUTE", ...substitute }]
-  accepted(await takeReplies(session.organiser, repliesAsk.parse({ eventId, lines }), NOW))
+  accepted(await takeReplies(session.organiser, repliesInput.parse({ eventId, lines }), NOW))
   const { id: presenceId } = await db().presence.findFirstOrThrow()
   accepted(await decidePresence(session.second, presenceId, { decision: "APPROVED", note: "" }, NOW))
   expect(await tablesWith("1234 5678")).toEqual(expect.arrayContaining(["Presence", "UnitReply"]))
@@ -67,7 +67,7 @@ it("a contact leaves settings, contingency plans, incidents, file names, registe
   )
   const { id: planId } = await db().contingencyPlan.findFirstOrThrow()
   await db().contingencyPlan.update({ where: { id: planId }, data: { title: "周海燕缺席" } })
-  const report = reportIncidentAsk.parse({ eventId, planId, place: "大礼堂", text: "已函告 Zhou@example.cn" })
+  const report = reportIncidentInput.parse({ eventId, planId, place: "大礼堂", text: "已函告 Zhou@example.cn" })
   accepted(await reportIncident(session.organiser, report, when))
   const { id: taskId } = await db().task.findFirstOrThrow()
   await db().taskFile.create({ data: { taskId, name: "周海燕签收.jpg", bytes: Buffer.of(1) } })

@@ -3,7 +3,7 @@ import { verifyAudit } from "@/lib/core/audit/queries/verify"
 import { writeAudit } from "@/lib/core/audit/store"
 import { sealAudit } from "@/lib/core/audit/store/seal"
 import { db } from "@/lib/platform/db"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
 import { heldAbout } from "@/lib/workflows/privacy/queries/held"
@@ -34,7 +34,7 @@ describe("a person who is erased", () => {
         await printDocument(
           session.organiser,
           session.eventId,
-          documentAsk.parse({ kind, meeting: session.opening }),
+          documentInput.parse({ kind, meeting: session.opening }),
           when,
         ),
       )
@@ -70,7 +70,7 @@ describe("a person who is erased", () => {
     const names = planFormat.open(version.snapshot).people.map(({ name }) => name)
     expect(names).toHaveLength(5)
     expect(names).toContain(pseudonym)
-    const ask1 = documentAsk.parse({ kind: "seat-chart", meeting: session.opening })
+    const ask1 = documentInput.parse({ kind: "seat-chart", meeting: session.opening })
     accepted(await printDocument(session.organiser, session.eventId, ask1, { now: NOW, locale: "zh-CN" }))
     expect(await db().auditEntry.findFirst({ where: { action: "person.erase" } })).toMatchObject({
       subjectTitle: pseudonym,
@@ -108,7 +108,7 @@ describe("a person who is erased", () => {
 it("a copy of what is kept names details, schedule, and who took a file with the person in it", async () => {
   await published(session)
   const when = { now: NOW, locale: "zh-CN" } as const
-  accepted(await printDocument(session.organiser, session.eventId, documentAsk.parse({ kind: "slips" }), when))
+  accepted(await printDocument(session.organiser, session.eventId, documentInput.parse({ kind: "slips" }), when))
   const person = accepted(await wholePersonFor(session.organiser, ask("李龚")))
   const lines = (await heldAbout(person, "zh-CN", ({ title }) => title)).map((line) => line.join(" "))
   for (const line of [

@@ -1,17 +1,17 @@
 import { beforeEach, expect, it } from "vitest"
 import { GET as ownFile } from "@/app/p/[link]/n/[recipientId]/files/[file]/route"
-import { receiptDesk } from "@/lib/core/notices/queries/desk"
+import { receiptPageData } from "@/lib/core/notices/queries/page-data"
 import { receiptView } from "@/lib/core/notices/schema/receipt-view"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
 import { answerFields } from "@/lib/core/presence/schema"
-import { reportIncidentAsk } from "@/lib/day/incidents/schema"
+import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
-import { printTrouble } from "@/lib/day/incidents/store/papers"
+import { printIncidents } from "@/lib/day/incidents/store/papers"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { LetterContent } from "@/lib/session/letters/schema"
 import { sendLetter } from "@/lib/session/letters/store/letters"
-import { callAsk } from "@/lib/session/unit-receipts/schema"
+import { callInput } from "@/lib/session/unit-receipts/schema"
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
 import { handOutsAbout } from "@/lib/workflows/privacy/queries/hand-outs"
 import { letterAsShown, signedLetter } from "@/tests/store/core/notices/signed-letter"
@@ -35,10 +35,10 @@ const copyOf = async (name: string): Promise<string> =>
 const actionsAbout = async (name: string) => (await handOutsAbout([idOf(name)])).map(({ action }) => action)
 
 it("beginning a call, which shows the number, is recorded once an hour", async () => {
-  const ask = callAsk.parse({ eventId, recipientId: await copyOf("赵四"), result: "calling" })
-  for (const _ of [1, 2]) accepted(await recordCall(session.organiser, ask, new Date()))
+  const input = callInput.parse({ eventId, recipientId: await copyOf("赵四"), result: "calling" })
+  for (const _ of [1, 2]) accepted(await recordCall(session.organiser, input, new Date()))
   expect(await handOutsAbout([idOf("赵四")])).toMatchObject([{ action: "people.reveal", title: "赵四" }])
-  accepted(await recordCall(session.organiser, ask, new Date(Date.now() + 61 * 60_000)))
+  accepted(await recordCall(session.organiser, input, new Date(Date.now() + 61 * 60_000)))
   expect(await actionsAbout("赵四")).toHaveLength(2)
 })
 
@@ -50,7 +50,7 @@ it("the list of receipts masks phones, and an answer saved from it keeps the sub
     accepted(await enterAnswer(session.organiser, recipientId, answerFields.parse(fields), NOW))
   }
   async function phonesFor(actor: UserActor) {
-    const desk = await receiptDesk(actor, eventId, receiptView.parse({ list: "all" }))
+    const desk = await receiptPageData(actor, eventId, receiptView.parse({ list: "all" }))
     const row = desk?.page.rows.find(({ name }) => name === "王伟")
     return [row?.phone, row?.substitutePhone]
   }
@@ -93,9 +93,9 @@ it("downloads of many delegates do not hide the office's own files", async () =>
 
 it("the record of an incident is handed out with those it names", async () => {
   const when = { now: NOW, locale: "zh-CN" } as const
-  const report = reportIncidentAsk.parse({ eventId, planId: null, place: "大礼堂", text: "赵四晕倒", who: "周海燕" })
+  const report = reportIncidentInput.parse({ eventId, planId: null, place: "大礼堂", text: "赵四晕倒", who: "周海燕" })
   const { incidentId } = accepted(await reportIncident(session.organiser, report, when))
-  accepted(await printTrouble(session.organiser, { eventId, incident: incidentId }, when))
+  accepted(await printIncidents(session.organiser, { eventId, incident: incidentId }, when))
   expect(await Promise.all(["赵四", "周海燕", "张三"].map(actionsAbout))).toEqual([
     ["document.print"],
     ["document.print"],

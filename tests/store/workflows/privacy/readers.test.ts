@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest"
-import { attendancePaperAsk } from "@/lib/day/attendance/schema/asks"
-import { votePaperAsk } from "@/lib/day/votes/schema/paper"
+import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
+import { votePaperInput } from "@/lib/day/votes/schema/paper"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { DOCUMENT_KINDS, SHEET_KINDS } from "@/lib/session/documents/schema"
-import { taskPaperAsk } from "@/lib/session/tasks/schema"
+import { taskPaperInput } from "@/lib/session/tasks/schema"
 import { FOLLOW_UP, makeFollowUpWorld } from "@/tests/support/actions/follow-up-world"
 import { SUGGESTIONS } from "@/tests/support/actions/suggestions-world"
 import { WORLD } from "@/tests/support/actions/world"
@@ -119,18 +119,18 @@ function variantsOf(path: string): Asked[] {
       search: `meeting=${meetingId}&format=${SHEET_KINDS.includes(kind) ? "xlsx" : "pdf"}`,
     })),
     "/api/events/[eventId]/documents/attendance": papers(
-      attendancePaperAsk.shape.paper.options,
+      attendancePaperInput.shape.paper.options,
       `meeting=${meetingId}&number=1`,
     ),
     "/api/events/[eventId]/documents/votes": papers(
-      votePaperAsk.shape.paper.options,
+      votePaperInput.shape.paper.options,
       `meeting=${meetingId}&id=${event.electionId}`,
     ),
     "/api/events/[eventId]/documents/polls": papers(["sheets", "result"], `meeting=${meetingId}&id=${event.pollId}`),
     "/deputy-record/paper": papers(["sheets", "public"], "year=2026"),
     "app/(office)/deputy-record/[personId]/page.tsx": [{ search: "year=2026" }],
     "/s/[token]/record": [{ params: { token: event.standingToken } }],
-    "/api/events/[eventId]/documents/tasks": papers(taskPaperAsk.shape.paper.options, "format=xlsx"),
+    "/api/events/[eventId]/documents/tasks": papers(taskPaperInput.shape.paper.options, "format=xlsx"),
     "/api/events/[eventId]/documents/incidents": [{ search: `incident=${event.incidentId}` }],
     "/api/events/[eventId]/documents/event-file": [{ search: "personal=yes" }],
     "/api/events/[eventId]/documents/absences": [{ search: `paper=statistics&period=2026&person=${participationId}` }],

@@ -87,15 +87,15 @@ it("phones are masked in lists; looking at one is recorded once an hour, and oth
       (await rosterPageFor(session.organiser, session.eventId, rosterView.parse({})))?.rows.map((row) => row.phone),
     )
   expect(await phones()).toEqual(new Set(["139****0000"]))
-  const ask = { eventId: session.eventId, id: session.people.李龚 ?? "" }
+  const input = { eventId: session.eventId, id: session.people.李龚 ?? "" }
   const now = new Date()
-  expect(accepted(await revealPhone(session.organiser, ask, now))).toEqual({ phone: "13900000000" })
-  accepted(await revealPhone(session.organiser, ask, now))
-  expect(await handOutsAbout([ask.id])).toMatchObject([{ action: "people.reveal", title: "李龚", people: 1 }])
-  accepted(await revealPhone(session.second, ask, now))
-  expect(await handOutsAbout([ask.id])).toHaveLength(2)
+  expect(accepted(await revealPhone(session.organiser, input, now))).toEqual({ phone: "13900000000" })
+  accepted(await revealPhone(session.organiser, input, now))
+  expect(await handOutsAbout([input.id])).toMatchObject([{ action: "people.reveal", title: "李龚", people: 1 }])
+  accepted(await revealPhone(session.second, input, now))
+  expect(await handOutsAbout([input.id])).toHaveLength(2)
   for (const actor of [session.checker, session.outsider])
-    expect(codeOf(await revealPhone(actor, ask, now))).toBe("no_such_person")
+    expect(codeOf(await revealPhone(actor, input, now))).toBe("no_such_person")
   await set({ maskPhones: false })
   expect(await phones()).toEqual(new Set(["13900000000"]))
 })

@@ -3,9 +3,9 @@ import { issueLink } from "@/lib/core/accounts/store/links"
 import { standingLinksFor } from "@/lib/core/directory/queries/standing-links"
 import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { countHeads } from "@/lib/day/attendance/store/head-count"
-import { reportIncidentAsk } from "@/lib/day/incidents/schema"
+import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
-import { draftSheetAsk } from "@/lib/day/run-sheet/schema"
+import { draftSheetInput } from "@/lib/day/run-sheet/schema"
 import { draftRunSheet } from "@/lib/day/run-sheet/store/edit"
 import { writeBulletin } from "@/lib/follow-up/minutes/store/bulletins"
 import { startMinutes } from "@/lib/follow-up/minutes/store/start"
@@ -84,7 +84,7 @@ export async function eventWithSecrets() {
   const hotelRoom = { floor: "3", number: "301", beds: 2, stays: { create: stay } }
   await db().hotel.create({ data: { eventId, name: "云溪宾馆", rooms: { create: hotelRoom } } })
 
-  const reported = reportIncidentAsk.parse({ eventId, planId: null, place: "大礼堂", text: SECRETS.incidentLog.text })
+  const reported = reportIncidentInput.parse({ eventId, planId: null, place: "大礼堂", text: SECRETS.incidentLog.text })
   const { incidentId } = accepted(await reportIncident(organiser, reported, { now: later(0), locale: "zh-CN" }))
   const photo = Buffer.from(`\x89PNG ${SECRETS.photograph.text}`, "latin1")
   const [entry] = await db().incidentEntry.updateManyAndReturn({ where: { incidentId }, data: { photo } })
@@ -144,7 +144,7 @@ export async function eventWithSecrets() {
     },
   })
   accepted(
-    await draftRunSheet(organiser, draftSheetAsk.parse({ eventId, meetingId, template: "plain", revision: null })),
+    await draftRunSheet(organiser, draftSheetInput.parse({ eventId, meetingId, template: "plain", revision: null })),
   )
   const runs = { create: { meetingId, before: 40, minutes: 15 } }
   const riders = { create: { participationId } }

@@ -41,8 +41,8 @@ test("a seat that cannot be used stands in the way until somebody answers for it
   const propose = async () => codeOf(await proposeVersion(organiser, eventId, "", NOW))
   expect(await propose()).toBe("not_ready")
   const [blocker] = await found(session, "unusable_seat")
-  const ask = { eventId, findingKey: blocker?.key ?? "", reason: "临时加座", until: "" }
-  accepted(await waiveFinding(organiser, ask, NOW))
+  const input = { eventId, findingKey: blocker?.key ?? "", reason: "临时加座", until: "" }
+  accepted(await waiveFinding(organiser, input, NOW))
   expect(await found(session, "unusable_seat")).toMatchObject([{ waived: { userName: organiser.name } }])
   expect(await propose()).toBe("accepted")
   await db().waiver.deleteMany({ where: { eventId } })

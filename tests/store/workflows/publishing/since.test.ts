@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { updateParticipant } from "@/lib/core/people/store/edit"
 import { db } from "@/lib/platform/db"
-import { publishDesk } from "@/lib/workflows/publishing/queries/desk"
+import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { eventCounts } from "@/lib/workflows/readiness/queries/nav-marks"
 import { overviewFor } from "@/lib/workflows/readiness/queries/overview"
 import { findingsOfPages } from "@/lib/workflows/readiness/queries/page-findings"
@@ -31,14 +31,14 @@ it("saving eight times and taking it back is no difference, on the overview as o
   const { version, steps } = await overviewOf()
   expect(version?.since).toEqual({ people: 0, changes: 0 })
   expect(steps.find(({ step }) => step === "publish")?.done).toBe(true)
-  expect((await publishDesk(session.organiser, session.eventId))?.next.people).toEqual([])
+  expect((await publishPageData(session.organiser, session.eventId))?.next.people).toEqual([])
 })
 
 it("a meeting that moved is counted as the page 发布 counts it", async () => {
   const { eventId, debate, organiser } = session
   await db().meeting.update({ where: { id: debate }, data: { endsAt: new Date("2027-01-13T08:00:00Z") } })
   await db().event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
-  const people = (await publishDesk(organiser, eventId))?.next.people ?? []
+  const people = (await publishPageData(organiser, eventId))?.next.people ?? []
   expect(people.length).toBeGreaterThan(0)
   expect((await overviewOf()).version?.since).toEqual({
     people: people.length,

@@ -51,10 +51,10 @@ test("the sample on its eve, and its rostrum on the morning of the opening", asy
       .flatMap(({ meetingIds }) => meetingIds)
   const [meetingId = ""] = await unconfirmed()
   const seated = await db().participation.findMany({ where: { seats: { some: { plan: { meetingId } } } } })
-  const ask = { eventId, meetingId, participationIds: seated.map(({ id }) => id) }
-  accepted(await confirmRostrum(organiser, ask, eve))
+  const input = { eventId, meetingId, participationIds: seated.map(({ id }) => id) }
+  accepted(await confirmRostrum(organiser, input, eve))
   expect(await unconfirmed()).toEqual([meetingId])
-  accepted(await confirmRostrum(organiser, ask, clock.now()))
+  accepted(await confirmRostrum(organiser, input, clock.now()))
   expect(await unconfirmed()).toEqual([])
 }, 120_000)
 

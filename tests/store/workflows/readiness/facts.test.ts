@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { OPERATOR } from "@/lib/cli/account"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
-import { attendancePaperAsk } from "@/lib/day/attendance/schema/asks"
+import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { printAttendance } from "@/lib/day/attendance/store/papers"
 import { db } from "@/lib/platform/db"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
@@ -22,8 +22,8 @@ async function sentences(eventId: string, wanted: string): Promise<string[]> {
 
 test("badges are compared with the list from their first print on, until they are printed again", async () => {
   const { eventId, organiser, people } = await smallSession("a")
-  const ask = attendancePaperAsk.parse({ eventId, paper: "badges" })
-  const print = async () => accepted(await printAttendance(organiser, ask, { now: new Date(), locale: "en" }))
+  const input = attendancePaperInput.parse({ eventId, paper: "badges" })
+  const print = async () => accepted(await printAttendance(organiser, input, { now: new Date(), locale: "en" }))
   const outdated = () => sentences(eventId, "badges_outdated")
   expect(await outdated()).toEqual([])
   await print()

@@ -24,9 +24,9 @@ async function sessionWithFindings(tag: string) {
   const take = async (code: string) => {
     const findings = await found(code)
     expect(findings).toHaveLength(1)
-    const ask = { eventId, findingKey: findings[0]?.key ?? "" }
-    expect(codeOf(await mendFinding(checker, ask))).toBe("not_allowed")
-    accepted(await mendFinding(organiser, ask))
+    const input = { eventId, findingKey: findings[0]?.key ?? "" }
+    expect(codeOf(await mendFinding(checker, input))).toBe("not_allowed")
+    accepted(await mendFinding(organiser, input))
     expect(await found(code)).toEqual([])
     return findings[0]
   }

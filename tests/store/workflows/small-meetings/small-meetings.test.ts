@@ -9,22 +9,22 @@ import { toMinutes } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { createBookingAsk } from "@/lib/schedule/bookings/schema"
+import { createBookingInput } from "@/lib/schedule/bookings/schema"
 import { confirmRoom } from "@/lib/schedule/bookings/store/confirmations"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { weeklyItems } from "@/lib/session/documents/queries/weekly"
 import { draftLetter } from "@/lib/session/letters/store/letters"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changeDesk } from "@/lib/workflows/late-change/queries/desk"
-import { changeAsk } from "@/lib/workflows/late-change/schema"
+import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
-import { noticeDeskOf } from "@/lib/workflows/small-meetings/queries/notice"
+import { noticePageData } from "@/lib/workflows/small-meetings/queries/notice"
 import { previewMeeting } from "@/lib/workflows/small-meetings/queries/preview"
 import { formOfMeeting, formStart } from "@/lib/workflows/small-meetings/queries/start"
 import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
-import { holdAsk, previewAsk } from "@/lib/workflows/small-meetings/schema"
+import { holdInput, previewInput } from "@/lib/workflows/small-meetings/schema"
 import {
   approveMeetingNotice,
   returnMeetingNotice,
@@ -58,7 +58,7 @@ function valueIn<T>(outcome: Outcome<T>): T {
 const codeOf = (outcome: Outcome<unknown>): string => (outcome.ok ? "ok" : outcome.refusal.code)
 const allNew = (names: string) => Object.fromEntries(readPastedNames(names).names.map(({ key }) => [key, "new"]))
 const form = (day: string, names: string, more: object = {}) =>
-  holdAsk.parse({
+  holdInput.parse({
     title: "预算审查座谈会",
     day,
     from: "10:00",
@@ -69,7 +69,7 @@ const form = (day: string, names: string, more: object = {}) =>
     ...more,
   })
 const deskOf = async (actor: UserActor, meetingId: string) =>
-  noticeDeskOf(actor, await smallMeetingFor(actor, meetingId))
+  noticePageData(actor, await smallMeetingFor(actor, meetingId))
 const mailsOf = async (eventId: string) =>
   (
     await db().outboxMessage.findMany({
@@ -110,11 +110,15 @@ beforeAll(async () => {
 
 it("a clerk of an empty office holds a meeting from pasted names, sends, prints, corrects and calls it off", async () => {
   const names = "徐兰毅 xu@example.cn\n崔毅 cui@example.cn\n黎桂莉 li@example.cn\n康永敏 13800000001\n孟凡宁"
-  const ask = form("2027-03-09", names, { agenda: "1. 听取汇报\n2. 座谈", contactName: "丁小满", contactPhone: "8201" })
-  expect(codeOf(await holdMeeting(clerk, { ...ask, answers: {} }, NOW))).toBe("names_unsettled")
-  expect(codeOf(await holdMeeting(checker, ask, NOW))).toBe("not_allowed")
+  const input = form("2027-03-09", names, {
+    agenda: "1. 听取汇报\n2. 座谈",
+    contactName: "丁小满",
+    contactPhone: "8201",
+  })
+  expect(codeOf(await holdMeeting(clerk, { ...input, answers: {} }, NOW))).toBe("names_unsettled")
+  expect(codeOf(await holdMeeting(checker, input, NOW))).toBe("not_allowed")
   expect(await db().event.count()).toBe(0)
-  const [first, second] = await Promise.all([holdMeeting(clerk, ask, NOW), holdMeeting(clerk, ask, NOW)])
+  const [first, second] = await Promise.all([holdMeeting(clerk, input, NOW), holdMeeting(clerk, input, NOW)])
   expect(second).toEqual(first)
   const { meetingId, eventId } = valueIn(first)
   expect(await eventsOf(clerk)).toEqual([])
@@ -197,21 +201,21 @@ it("shows conflicts while typing, and a refusal leaves nothing behind", async ()
   const { meetingId } = valueIn(
     await holdMeeting(clerk, form("2027-03-10", "朱思琳、程子杰", { title: "党组会" }), NOW),
   )
-  const ask = form("2027-03-10", "朱思琳、田佳飞", { from: "11:00", to: "12:00" })
-  const preview = valueIn(await previewMeeting(clerk, previewAsk.parse(ask), NOW))
+  const input = form("2027-03-10", "朱思琳、田佳飞", { from: "11:00", to: "12:00" })
+  const preview = valueIn(await previewMeeting(clerk, previewInput.parse(input), NOW))
   expect(preview.clashes).toMatchObject({ [roomId]: { state: "taken", by: "党组会" } })
   expect(preview.offers[0].roomId).toBe(otherRoomId)
   expect(Object.values(preview.busy)).toEqual([["党组会"]])
-  expect(valueIn(await previewMeeting(clerk, previewAsk.parse({ ...ask, meetingId }), NOW))).toMatchObject({
+  expect(valueIn(await previewMeeting(clerk, previewInput.parse({ ...input, meetingId }), NOW))).toMatchObject({
     clashes: {},
     offers: [],
   })
   // To a colleague who may not see her, she is nobody.
   expect(
-    valueIn(await previewMeeting(stranger, previewAsk.parse({ ...ask, answers: {} }), NOW)).questions,
+    valueIn(await previewMeeting(stranger, previewInput.parse({ ...input, answers: {} }), NOW)).questions,
   ).toHaveLength(2)
-  expect(codeOf(await holdMeeting(clerk, ask, NOW))).toBe("room_taken")
-  expect(codeOf(await holdMeeting(clerk, { ...ask, day: "2027-02-10" }, NOW))).toBe("in_the_past")
+  expect(codeOf(await holdMeeting(clerk, input, NOW))).toBe("room_taken")
+  expect(codeOf(await holdMeeting(clerk, { ...input, day: "2027-02-10" }, NOW))).toBe("in_the_past")
   expect(await db().person.count({ where: { name: "田佳飞" } })).toBe(0)
 })
 
@@ -239,7 +243,7 @@ it("a body's next meeting keeps room, guests, owners and number, takes the membe
   expect(after).toBe(ninth.meetingId)
   valueIn(await setMeetingChecker(admin, { checkerId: checker.id }))
   const { meetingId, eventId } = valueIn(
-    await holdMeeting(clerk, holdAsk.parse({ ...next, after, day: "2027-05-25" }), NOW),
+    await holdMeeting(clerk, holdInput.parse({ ...next, after, day: "2027-05-25" }), NOW),
   )
   expect(await db().event.findUnique({ where: { id: eventId } })).toMatchObject({ bodyId: body, number: 10 })
   const desk = await deskOf(clerk, meetingId)
@@ -273,7 +277,13 @@ it("a body's next meeting keeps room, guests, owners and number, takes the membe
 
 it("a booking becomes a meeting in its room, and stands once on everybody's weekly list", async () => {
   await db().room.update({ where: { id: roomId }, data: { needsApproval: true } })
-  const booking = createBookingAsk.parse({ roomId, title: "法工委会议", day: "2027-04-06", from: "14:30", to: "16:00" })
+  const booking = createBookingInput.parse({
+    roomId,
+    title: "法工委会议",
+    day: "2027-04-06",
+    from: "14:30",
+    to: "16:00",
+  })
   const { id: bookingId } = valueIn(await createBooking(clerk, booking, NOW))
   expect(codeOf(await holdBookedMeeting(stranger, { bookingId }, NOW))).toBe("not_allowed")
   const made = valueIn(await holdBookedMeeting(clerk, { bookingId }, NOW))
@@ -306,14 +316,14 @@ it.each([
   ["剧院式", 6, "- - 田佳飞 - - 崔毅 程子杰 朱思琳 康永敏 - -"],
 ])("seats by rank in a room whose layout is %s", async (layout, capacity, expected) => {
   const { id } = valueIn(await addRoom(admin, { venue: "宾馆", name: layout, layout, capacity }))
-  const ask = form("2027-06-01", "田佳飞、朱思琳、程子杰、康永敏、崔毅", { roomId: id, asListed: true })
-  const { meetingId } = valueIn(await holdMeeting(admin, ask, NOW))
+  const input = form("2027-06-01", "田佳飞、朱思琳、程子杰、康永敏、崔毅", { roomId: id, asListed: true })
+  const { meetingId } = valueIn(await holdMeeting(admin, input, NOW))
   expect((await seatsOf(meetingId)).map(({ name }) => name || "-").join(" ")).toBe(expected)
 })
 
 it("a clerk's late change of a meeting that nobody checks goes out at once, and a correction keeps it", async () => {
-  const ask = form("2027-06-02", "姚丽宁、方振旭\n列席：刘俊斌", { roomId: otherRoomId })
-  const { meetingId, eventId } = valueIn(await holdMeeting(clerk, ask, NOW))
+  const input = form("2027-06-02", "姚丽宁、方振旭\n列席：刘俊斌", { roomId: otherRoomId })
+  const { meetingId, eventId } = valueIn(await holdMeeting(clerk, input, NOW))
   valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
   const opened = await formOfMeeting(clerk, await smallMeetingFor(clerk, meetingId))
   const liu = await db().participation.findFirstOrThrow({ where: { eventId, person: { name: "刘俊斌" } } })
@@ -321,8 +331,8 @@ it("a clerk's late change of a meeting that nobody checks goes out at once, and 
     { what: "substitute", who: liu.id, scope: "event", approvedBy: "主任", name: "诸葛明", post: "副局长" },
     { what: "joins", name: "余志娟", category: "OBSERVER" },
   ]) {
-    const change = changeAsk.parse({ eventId, happened })
-    const { shown } = (await changeDesk(clerk, eventId, change, null, NOW)).preview
+    const change = changeInput.parse({ eventId, happened })
+    const { shown } = (await changePageData(clerk, eventId, change, null, NOW)).preview
     valueIn(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
     const { state, texts } = await deskOf(clerk, meetingId)
     expect([state, texts.length > 0]).toEqual(["sent", true])
@@ -349,8 +359,8 @@ it("who attends a meeting of no body can send somebody, who takes that seat; a m
     const before = await seated()
     const { id: who } = await db().participation.findFirstOrThrow({ where: { eventId, rank: 2 } })
     const happened = { what: "substitute", who, scope: "event", name: "马骏", post: "副局长" }
-    const change = changeAsk.parse({ eventId, happened })
-    const { shown } = (await changeDesk(clerk, eventId, change, null, NOW)).preview
+    const change = changeInput.parse({ eventId, happened })
+    const { shown } = (await changePageData(clerk, eventId, change, null, NOW)).preview
     const code = codeOf(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
     return { code, before, after: await seated(), state: (await deskOf(clerk, meetingId)).state }
   }
@@ -376,8 +386,8 @@ it("a member who is replaced after the notice gives up the seat, and both are to
   const member = (name: string, rank: number, more: object = {}) => ({ person: { create: { name } }, rank, ...more })
   const members = { create: [member("林雅琴", 1), member("董学军", 2), member("马晓东", 2, { fromDay: "2027-12-01" })] }
   const { id: bodyId } = await db().body.create({ data: { name: "法工委", kind: "committee", keepers, members } })
-  const ask = form("2027-08-03", "", { bodyId, roomId: otherRoomId })
-  const { meetingId, eventId } = valueIn(await holdMeeting(clerk, ask, NOW))
+  const input = form("2027-08-03", "", { bodyId, roomId: otherRoomId })
+  const { meetingId, eventId } = valueIn(await holdMeeting(clerk, input, NOW))
   valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
   await db().bodyMember.updateMany({ where: { bodyId, person: { name: "董学军" } }, data: { untilDay: "2027-07-31" } })
   await db().bodyMember.updateMany({ where: { bodyId, person: { name: "马晓东" } }, data: { fromDay: "2027-08-01" } })

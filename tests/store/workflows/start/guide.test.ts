@@ -7,7 +7,7 @@ import { importRosterFile } from "@/lib/core/people/store/import"
 import { importRoomsFile } from "@/lib/core/venues/store/import"
 import { db } from "@/lib/platform/db"
 import { writeWorkbook } from "@/lib/platform/xlsx"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { pictureOfDocument } from "@/lib/session/documents/store/picture"
 import { previewHall } from "@/lib/workflows/start/queries/files"
 import { guideFor, rankListFor } from "@/lib/workflows/start/queries/guide"
@@ -90,8 +90,8 @@ test("a list without heads, ranks or staff: each gap is named and settled, and i
 
   const written = await db().auditEntry.count()
   const pictureOf = async (kind: string) => {
-    const ask = documentAsk.parse({ kind, version: "draft", meeting: reranked.seats[0]?.meetingId })
-    return must(kind, await pictureOfDocument(actor, eventId, ask, { now: new Date(), locale: "zh-CN" }))
+    const input = documentInput.parse({ kind, version: "draft", meeting: reranked.seats[0]?.meetingId })
+    return must(kind, await pictureOfDocument(actor, eventId, input, { now: new Date(), locale: "zh-CN" }))
   }
   for (const kind of ["sign-in", "slips", "name-cards"]) {
     const picture = sharp((await pictureOf(kind)) ?? undefined)

@@ -12,7 +12,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
-import { turnStep } from "@/lib/workflows/undo/store/turn"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { ask, deputy, event, ledger, minutesAt, organiser, room } from "@/tests/store/core/meetings/stage"
 import { freshDatabase } from "@/tests/support/database"
 
@@ -35,7 +35,7 @@ const offered = async (actor: UserActor, eventId: string) => {
 async function press(actor: UserActor, eventId: string, redo = false) {
   const { undo, redo: again } = await offered(actor, eventId)
   const stepId = (redo ? again : undo)[0]?.id
-  return stepId ? turnStep(actor, { eventId, stepId, redo }) : null
+  return stepId ? undoOrRedo(actor, { eventId, stepId, redo }) : null
 }
 /** The meetings as they are, without what every change raises. */
 const plan = async (eventId: string) => (await meetingPlansOf(eventId)).map(({ revision: _, ...meeting }) => meeting)
@@ -102,7 +102,7 @@ test("what is offered names the change; only the named one is taken back, howeve
   expect(undo[0]).toMatchObject({ code: "meeting_moved", title: "甲", ...at("14:00", "15:00"), room: "" })
   expect(made).toEqual({ revision, step: undo[0] })
   const stepId = undo[0]?.id ?? ""
-  const twice = await Promise.all([1, 2, 3].map(() => turnStep(actor, { eventId, stepId, redo: false })))
+  const twice = await Promise.all([1, 2, 3].map(() => undoOrRedo(actor, { eventId, stepId, redo: false })))
   expect(twice.map(code).sort()).toEqual(["ok", "step_turned_already", "step_turned_already"])
   expect((await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })).revision).toBe(2)
   expect((await offered(actor, eventId)).undo.map((step) => step.title)).toEqual(["乙", "甲"])
@@ -140,21 +140,21 @@ test("another person's later change is named and stays, as does the place somebo
     setAgenda(colleague, { eventId, meetingId, revision, items: [{ title: "报告", minutes: 30, speaker: "" }] }),
   )
   await created(colleague, ask(eventId, "乙", "09:30-10:30", one))
-  expect(await turnStep(actor, { eventId, stepId: mine, redo: false })).toMatchObject({
+  expect(await undoOrRedo(actor, { eventId, stepId: mine, redo: false })).toMatchObject({
     ok: false,
     refusal: { code: "room_taken", by: "乙" },
   })
   // Created by me, but with work of others in it by now.
   const first = (await offered(actor, eventId)).undo[1]
   expect(first?.code).toBe("meeting_created")
-  expect(await turnStep(actor, { eventId, stepId: first?.id ?? "", redo: false })).toMatchObject({
+  expect(await undoOrRedo(actor, { eventId, stepId: first?.id ?? "", redo: false })).toMatchObject({
     refusal: { code: "step_overtaken", name: colleague.name, what: "meeting_agenda" },
   })
   // A change that leaves no step is named from the audit log.
   const { revision: seen } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
   const moves = [{ meetingId, revision: seen, ...at("09:00", "10:00"), roomId: three }]
   await value(applyArrangement(colleague, { eventId, moves }))
-  expect(await turnStep(actor, { eventId, stepId: mine, redo: false })).toMatchObject({
+  expect(await undoOrRedo(actor, { eventId, stepId: mine, redo: false })).toMatchObject({
     refusal: { code: "step_overtaken", name: colleague.name, what: "other", subject: ["甲"] },
   })
 })
@@ -175,15 +175,15 @@ test("strangers find no event, clerks of another area may not, and a step of ano
   await created(actor, ask(eventId, "甲", "09:00-10:00", null))
   const stepId = (await offered(actor, eventId)).undo[0]?.id ?? ""
   const ofOther = { stepId, redo: false }
-  expect(code(await turnStep(elsewhere.actor, { eventId, ...ofOther }))).toBe("no_such_event")
-  expect(code(await turnStep(elsewhere.actor, { eventId: elsewhere.eventId, ...ofOther }))).toBe("no_such_step")
+  expect(code(await undoOrRedo(elsewhere.actor, { eventId, ...ofOther }))).toBe("no_such_event")
+  expect(code(await undoOrRedo(elsewhere.actor, { eventId: elsewhere.eventId, ...ofOther }))).toBe("no_such_step")
   expect(await undoableFor(elsewhere.actor, { eventId, area: "meetings" })).toBeNull()
   const clerk = await organiser(eventId)
   await db().user.update({ where: { id: clerk.id }, data: { role: "CLERK" } })
   await db().eventMember.updateMany({ where: { userId: clerk.id }, data: { areas: ["people"] } })
-  expect(code(await turnStep({ ...clerk, role: "CLERK" }, { eventId, ...ofOther }))).toBe("not_allowed")
+  expect(code(await undoOrRedo({ ...clerk, role: "CLERK" }, { eventId, ...ofOther }))).toBe("not_allowed")
   await db().event.update({ where: { id: eventId }, data: { archivedAt: new Date() } })
-  expect(code(await turnStep(actor, { eventId, ...ofOther }))).toBe("event_archived")
+  expect(code(await undoOrRedo(actor, { eventId, ...ofOther }))).toBe("event_archived")
 })
 
 test("only the newest steps of an event are kept", async () => {

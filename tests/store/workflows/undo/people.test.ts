@@ -8,7 +8,7 @@ import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
-import { turnStep } from "@/lib/workflows/undo/store/turn"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { deputy, event, organiser } from "@/tests/store/core/meetings/stage"
 import { code } from "@/tests/store/seating/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -38,7 +38,7 @@ const offered = async (who = actor) => {
 }
 async function press(who = actor, redo = false) {
   const { undo, redo: again } = await offered(who)
-  return turnStep(who, { eventId, stepId: (redo ? again : undo)[0]?.id ?? "0", redo })
+  return undoOrRedo(who, { eventId, stepId: (redo ? again : undo)[0]?.id ?? "0", redo })
 }
 const edit = (who: UserActor, id: string | undefined, patch: ParticipantPatch) =>
   updateParticipant(who, { eventId, id: id ?? "", patch })

@@ -11,7 +11,7 @@ import { catalogueOf } from "@/lib/platform/catalogue"
 import { closeDb, db, inTransaction } from "@/lib/platform/db"
 import { openTasks, writeTasks } from "@/lib/session/tasks/store/write"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
-import { turnStep } from "@/lib/workflows/undo/store/turn"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { event, organiser } from "@/tests/store/core/meetings/stage"
 import { code } from "@/tests/store/seating/session"
 import { makeDatabase } from "@/tests/support/clone"
@@ -65,7 +65,7 @@ async function everything(): Promise<Record<string, unknown>> {
 const newestStep = async (): Promise<string> =>
   String((await db().step.findFirstOrThrow({ orderBy: { id: "desc" } })).id)
 const turn = (stepId: string, how: { redo?: boolean; anyway?: boolean } = {}) =>
-  turnStep(actor, { eventId, stepId, redo: false, ...how })
+  undoOrRedo(actor, { eventId, stepId, redo: false, ...how })
 
 /** Removes, then takes it back, makes it again and takes it back. Returns the tables that the removal changed. */
 async function expectRoundTrip(remove: () => Promise<Parameters<typeof code>[0]>): Promise<string[]> {

@@ -11,7 +11,7 @@ import { clearPlan } from "@/lib/seating/store/clear"
 import { setLocked } from "@/lib/seating/store/lock"
 import { applyMoves } from "@/lib/seating/store/move"
 import { createPlan } from "@/lib/seating/store/plan"
-import { turnStep } from "@/lib/workflows/undo/store/turn"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { code, type Session, session, user } from "@/tests/store/seating/session"
 import { freshDatabase } from "@/tests/support/database"
 
@@ -36,7 +36,7 @@ const offered = async (actor: UserActor) => {
 }
 async function press(actor: UserActor, redo = false) {
   const { undo, redo: again } = await offered(actor)
-  return turnStep(actor, { eventId: own.eventId, stepId: (redo ? again : undo)[0]?.id ?? "0", redo })
+  return undoOrRedo(actor, { eventId: own.eventId, stepId: (redo ? again : undo)[0]?.id ?? "0", redo })
 }
 /** Seats, and what is stored beside them. Who stays where they are keeps the reason of the last arrangement. */
 async function plan() {
@@ -144,7 +144,7 @@ describe("changes of seats", () => {
     const steps = moved.flatMap((one) => (one.ok ? (one.value.made?.step.id ?? []) : []))
     expect(steps.length).toBeGreaterThan(5)
     const undone = await Promise.all(
-      [...steps, ...steps].map((stepId) => turnStep(own.organiser, { eventId: own.eventId, stepId, redo: false })),
+      [...steps, ...steps].map((stepId) => undoOrRedo(own.organiser, { eventId: own.eventId, stepId, redo: false })),
     )
     expect(undone.filter(({ ok }) => ok)).toHaveLength(steps.length)
     expect(await plan()).toEqual(before)

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
 import { db } from "@/lib/platform/db"
 import { callOffMeeting } from "@/lib/workflows/small-meetings/store/correct"
-import { yearDesk } from "@/lib/workflows/year/queries/desk"
 import { standingOfYear } from "@/lib/workflows/year/queries/lines"
-import { proposalDesk } from "@/lib/workflows/year/queries/proposal"
-import { followLineAsk, lineAsk, yearPaperAsk } from "@/lib/workflows/year/schema"
+import { yearPageData } from "@/lib/workflows/year/queries/page-data"
+import { proposalPageData } from "@/lib/workflows/year/queries/proposal"
+import { followLineInput, lineInput, yearPaperInput } from "@/lib/workflows/year/schema"
 import { followLine, makeLine } from "@/lib/workflows/year/store/become"
 import { deleteLine, saveLine, tickLine } from "@/lib/workflows/year/store/lines"
 import { printYear } from "@/lib/workflows/year/store/papers"
@@ -37,7 +37,7 @@ test("next year's plan is proposed, and its lines become a session, meetings and
     data: { ...appointment, subjectId: people[0].id, from: at("2028-06-15", "08:00"), to: at("2028-06-15", "12:00") },
   })
 
-  const { lines: proposed } = await proposalDesk(actor, year, when)
+  const { lines: proposed } = await proposalPageData(actor, year, when)
   expect(proposed.flatMap(({ day, warnings }) => warnings.map((warning) => [day, warning]))).toEqual([
     ["2028-06-15", { code: "leaderBusy", names: ["李龚"] }],
   ])
@@ -74,7 +74,7 @@ test("next year's plan is proposed, and its lines become a session, meetings and
   accepted(await callOffMeeting(actor, { meetingId: meetings[1].id, revision: meetings[1].revision }, now))
   expect([(await lineOf(august)).state, (await lineOf("law accounts")).state]).toEqual(["calledOff", "planned"])
 
-  const work = lineAsk.parse({
+  const work = lineInput.parse({
     lineId: "own-line",
     year,
     kind: "work",
@@ -87,18 +87,18 @@ test("next year's plan is proposed, and its lines become a session, meetings and
   for (const _ of [1, 2]) accepted(await saveLine(actor, work, now))
   expect(codeOf(await saveLine(actor, { ...work, revision: 0, day: "2029-01-01" }, now))).toBe("line_outside_year")
   expect(codeOf(await saveLine(actor, { ...work, revision: 5 }, now))).toBe("changed_meanwhile")
-  for (const _ of [1, 2]) accepted(await followLine(actor, followLineAsk.parse({ lineId }), now))
+  for (const _ of [1, 2]) accepted(await followLine(actor, followLineInput.parse({ lineId }), now))
   expect(await db().followUpItem.findMany()).toMatchObject([
     { title: "执法检查", sourceKind: "plan", due: "2028-06-30" },
   ])
   expect(codeOf(await tickLine(actor, { lineId, doneOn: "2027-11-20", result: "" }, now))).toBe("line_is_followed")
 
   // A checker reads the plan, but neither the meetings that they are no member of nor a leader's name.
-  const read = await yearDesk(session.checker, year, now)
+  const read = await yearPageData(session.checker, year, now)
   expect(JSON.stringify(read)).not.toMatch(/第一次会议|李龚|体检/)
   expect(read.lines).toHaveLength(18)
   expect(codeOf(await deleteLine(session.checker, { lineId }, now))).toBe("not_allowed")
-  expect(await yearDesk(await makeUser("door", "DOOR"), year, now)).toBeNull()
+  expect(await yearPageData(await makeUser("door", "DOOR"), year, now)).toBeNull()
 
   const row = await db().yearLine.findUniqueOrThrow({ where: { id: lineId } })
   await db().yearLine.createMany({
@@ -109,7 +109,7 @@ test("next year's plan is proposed, and its lines become a session, meetings and
       title: `第${more}项专题调研和执法检查`,
     })),
   })
-  const sheet = accepted(await printYear(actor, yearPaperAsk.parse({ paper: "sheet", day: "2028-01-01" }), when))
+  const sheet = accepted(await printYear(actor, yearPaperInput.parse({ paper: "sheet", day: "2028-01-01" }), when))
   const pages = await textOf(new Uint8Array(sheet.bytes))
   expect(pages).toHaveLength(1)
   expect(pages[0].boxes.map(({ text }) => text).join("")).toMatch(/第69项专题调研.*代表建议办理/)

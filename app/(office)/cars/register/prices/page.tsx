@@ -4,7 +4,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { deskOf } from "@/lib/cars/car-accounts/queries/desk"
+import { carAccountAccessOf } from "@/lib/cars/car-accounts/queries/access"
 import { pricesOf } from "@/lib/cars/car-accounts/queries/prices"
 import type { Price } from "@/lib/cars/car-accounts/rules/price"
 import { pricedVehicles } from "@/lib/cars/car-accounts/templates/words"
@@ -72,7 +72,7 @@ async function PriceDialog({ price, about, firstDay }: { price?: Price; about?: 
 }
 
 export default async function PricesPage() {
-  const desk = (await deskOf(await requireActor(), clock.now())) ?? notFound()
+  const access = (await carAccountAccessOf(await requireActor(), clock.now())) ?? notFound()
   const { t, yuan } = await accountWords()
   const prices = await pricesOf()
   const rows = prices.map((price) => {
@@ -104,13 +104,13 @@ export default async function PricesPage() {
     }
   })
   const columns = (
-    ["validFrom", "vehicles", "perKm", "perTrip", "perHour", ...(desk.mayKeep ? (["change"] as const) : [])] as const
+    ["validFrom", "vehicles", "perKm", "perTrip", "perHour", ...(access.mayKeep ? (["change"] as const) : [])] as const
   ).map((column) => t(`columns.${column}`))
   const actions = (
     <>
       <ExportLinks ask={{ list: "prices" }} />
-      {desk.mayKeep ? (
-        <PriceDialog firstDay={prices.length > 0 ? desk.today : `${desk.today.slice(0, 4)}-01-01`} />
+      {access.mayKeep ? (
+        <PriceDialog firstDay={prices.length > 0 ? access.today : `${access.today.slice(0, 4)}-01-01`} />
       ) : null}
     </>
   )

@@ -2,12 +2,12 @@
 
 import { refresh } from "next/cache"
 import {
-  absenceDecisionAsk,
-  absenceSettingsAsk,
-  enterRecordsAsk,
-  importRecordsAsk,
-  removeRecordAsk,
-} from "@/lib/day/absence-rules/schema/asks"
+  absenceDecisionInput,
+  absenceSettingsInput,
+  enterRecordsInput,
+  importRecordsInput,
+  removeRecordInput,
+} from "@/lib/day/absence-rules/schema/inputs"
 import { decideAbsence, saveAbsenceSettings } from "@/lib/day/absence-rules/store/decide"
 import { enterRecords, importRecords, removeRecord } from "@/lib/day/absence-rules/store/enter"
 import { timedAction } from "@/lib/platform/action"
@@ -17,17 +17,17 @@ const importAside = runAside("lib/day/absence-rules/store/enter", { importRecord
 
 export const importRecordsAction = timedAction(
   "attendance.import",
-  importRecordsAsk,
+  importRecordsInput,
   async (actor, { eventId, file }, now) =>
     importAside(actor, eventId, { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }, now),
   refresh,
 )
-export const enterRecordsAction = timedAction("attendance.create", enterRecordsAsk, enterRecords, refresh)
-export const removeRecordAction = timedAction("attendance.delete", removeRecordAsk, removeRecord, refresh)
-export const decideAbsenceAction = timedAction("attendance.decide", absenceDecisionAsk, decideAbsence, refresh)
+export const enterRecordsAction = timedAction("attendance.create", enterRecordsInput, enterRecords, refresh)
+export const removeRecordAction = timedAction("attendance.delete", removeRecordInput, removeRecord, refresh)
+export const decideAbsenceAction = timedAction("attendance.decide", absenceDecisionInput, decideAbsence, refresh)
 export const absenceSettingsAction = timedAction(
   "attendance.settings",
-  absenceSettingsAsk,
+  absenceSettingsInput,
   saveAbsenceSettings,
   refresh,
 )

@@ -6,13 +6,13 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Callout } from "@/components/ui/panel"
 import { TickGroups } from "@/components/ui/tick-groups"
-import type { AbsenceDesk } from "@/lib/day/absence-rules/queries/desk"
+import type { AbsencePageData } from "@/lib/day/absence-rules/queries/page-data"
 import { RECORD_STANDINGS } from "@/lib/day/absence-rules/schema/record"
 import { OCCASIONS } from "@/lib/day/absence-rules/schema/rule-set"
 import { absenceSettingsAction, enterRecordsAction } from "./actions"
 
 /** Enters a meeting or an activity that has no register here, for the only person of the desk or for those who are ticked. */
-export function EnterRecords({ desk: { event, people, today } }: { desk: AbsenceDesk }) {
+export function EnterRecords({ pageData: { event, people, today } }: { pageData: AbsencePageData }) {
   const t = useTranslations("absenceRules")
   const common = useTranslations("register")
   const fixed = { eventId: event.id, ...(people.length === 1 ? { participationIds: people.map(({ id }) => id) } : {}) }
@@ -52,7 +52,7 @@ export function EnterRecords({ desk: { event, people, today } }: { desk: Absence
 }
 
 /** The rules that the event adds to those of its body. */
-export function AbsenceRulesForm({ desk: { event, body } }: { desk: AbsenceDesk }) {
+export function AbsenceRulesForm({ pageData: { event, body } }: { pageData: AbsencePageData }) {
   const t = useTranslations("absenceRules")
   return (
     <FormDialog

@@ -13,13 +13,13 @@ import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
-import { absencesFor } from "@/lib/day/absence-rules/queries/desk"
+import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { countingTexts, proposalTexts } from "@/lib/day/absence-rules/rules/notes"
 import { chosenSeries, seriesIn, seriesName, seriesTable } from "@/lib/day/absence-rules/rules/series"
 import { attendanceStatistics } from "@/lib/day/absence-rules/rules/statistics"
 import { absenceRuleText, knownDate, periodText } from "@/lib/day/absence-rules/rules/words"
-import { periodInput, seriesInput } from "@/lib/day/absence-rules/schema/asks"
-import type { NamedPerson } from "@/lib/day/attendance/queries/desk"
+import { periodInput, seriesInput } from "@/lib/day/absence-rules/schema/inputs"
+import type { NamedPerson } from "@/lib/day/attendance/queries/page-data"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -37,24 +37,24 @@ type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<{ per
 export default async function AbsencesPage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
-  const desk = (await absencesFor(actor, eventId, clock.now())) ?? notFound()
+  const pageData = (await absencesFor(actor, eventId, clock.now())) ?? notFound()
   const locale = await currentLocale()
   const t = wordsFor(locale, "absenceRules")
-  const years = [...new Set(desk.records.map(({ date }) => date.slice(0, 4)))].reverse()
+  const years = [...new Set(pageData.records.map(({ date }) => date.slice(0, 4)))].reverse()
   const asked = await searchParams
-  const period = periodInput.catch(years[0] ?? desk.today.slice(0, 4)).parse(asked.period)
-  const allSeries = seriesIn(desk.records, period)
-  const chosen = chosenSeries(allSeries, seriesInput.catch("").parse(asked.series), desk)
+  const period = periodInput.catch(years[0] ?? pageData.today.slice(0, 4)).parse(asked.period)
+  const allSeries = seriesIn(pageData.records, period)
+  const chosen = chosenSeries(allSeries, seriesInput.catch("").parse(asked.series), pageData)
   const series = chosen?.key ?? ""
-  const { people, byGroup, byPerson } = attendanceStatistics(desk.people, chosen?.records ?? [], period, t)
-  const keepsBody = desk.body !== null && (await bodyFor(actor, desk.body.id)) !== null
-  const persons = new Map(desk.people.map((person) => [person.personId, person]))
+  const { people, byGroup, byPerson } = attendanceStatistics(pageData.people, chosen?.records ?? [], period, t)
+  const keepsBody = pageData.body !== null && (await bodyFor(actor, pageData.body.id)) !== null
+  const persons = new Map(pageData.people.map((person) => [person.personId, person]))
   const link = (person: NamedPerson | undefined) => (
     <Link href={`/events/${eventId}/absences/${person?.id}`} className="inline-block min-h-6 font-medium text-blue">
       {person?.name}
     </Link>
   )
-  const rows = desk.proposals.map((proposal) => {
+  const rows = pageData.proposals.map((proposal) => {
     const { key, person, rule, evidence, decision } = proposal
     const outcome = decision?.outcome ?? "pending"
     const state = (
@@ -83,16 +83,16 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
         lead={t("lead")}
         actions={
           <>
-            {desk.body && keepsBody ? <BodyRulesDialog body={desk.body} /> : null}
-            <AbsenceRulesForm desk={desk} />
+            {pageData.body && keepsBody ? <BodyRulesDialog body={pageData.body} /> : null}
+            <AbsenceRulesForm pageData={pageData} />
             <ImportRecords eventId={eventId} />
-            <EnterRecords desk={desk} />
+            <EnterRecords pageData={pageData} />
           </>
         }
       />
-      {desk.withheld.length > 0 ? (
+      {pageData.withheld.length > 0 ? (
         <div className="mb-4">
-          <Callout tone="amber" title={t("withheld", { count: desk.withheld.length })} />
+          <Callout tone="amber" title={t("withheld", { count: pageData.withheld.length })} />
         </div>
       ) : null}
       {years.length === 0 ? (
@@ -107,7 +107,7 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
               empty={t("noProposals")}
             />
           </Panel>
-          <NoteList title={t("counting")} texts={countingTexts(desk.records, desk.ruleSets, t, locale)} />
+          <NoteList title={t("counting")} texts={countingTexts(pageData.records, pageData.ruleSets, t, locale)} />
           <form className="flex flex-wrap items-end gap-2">
             <SelectField name="period" label={t("period")} defaultValue={period}>
               {optionsFor(

@@ -11,7 +11,7 @@ import { dayOf, momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { type ArchiveDesk, archiveDesk } from "@/lib/workflows/archive/queries/desk"
+import { type ArchivePageData, archivePageData } from "@/lib/workflows/archive/queries/page-data"
 import { archiveEventAction } from "../settings/actions"
 import { cancelGatheringAction, gatherArchiveAction, withdrawArchiveAction } from "./actions"
 import { CataloguePanel, MissingPanel, PendingPanel } from "./panels"
@@ -20,7 +20,7 @@ export async function generateMetadata() {
   return { title: (await getTranslations("archive"))("title") }
 }
 
-async function Progress({ event, progress: { done, total } }: ArchiveDesk) {
+async function Progress({ event, progress: { done, total } }: ArchivePageData) {
   const t = await getTranslations("archive")
   return (
     <Panel padded>
@@ -35,9 +35,9 @@ async function Progress({ event, progress: { done, total } }: ArchiveDesk) {
 }
 
 /** What state the archive is in, and what is to be done next. */
-async function Standing({ desk, locale }: { desk: ArchiveDesk; locale: Locale }) {
+async function Standing({ pageData, locale }: { pageData: ArchivePageData; locale: Locale }) {
   const t = await getTranslations("archive")
-  const { event, made, items, run, pending, outdated, isClosed } = desk
+  const { event, made, items, run, pending, outdated, isClosed } = pageData
   if (run === "stopped") return <Callout tone="seal" title={t("stopped")} />
   if (!made) return null
   const isBehind = outdated || pending.length > made.unmade.length
@@ -58,15 +58,15 @@ async function Standing({ desk, locale }: { desk: ArchiveDesk; locale: Locale })
 export default async function ArchivePage({ params }: { params: Promise<{ eventId: string }> }) {
   const { eventId } = await params
   const locale = await currentLocale()
-  const desk = await archiveDesk(await requireActor(), eventId, { now: clock.now(), locale })
-  if (!desk) notFound()
+  const pageData = await archivePageData(await requireActor(), eventId, { now: clock.now(), locale })
+  if (!pageData) notFound()
   const t = await getTranslations("archive")
-  const { made, run, rules } = desk
+  const { made, run, rules } = pageData
   if (run === "running")
     return (
       <>
         <PageHead title={t("title")} lead={t("lead")} />
-        <Progress {...desk} />
+        <Progress {...pageData} />
       </>
     )
   const actions = (
@@ -84,10 +84,10 @@ export default async function ArchivePage({ params }: { params: Promise<{ eventI
     <>
       <PageHead title={t("title")} lead={t("lead")} actions={actions} />
       <div className="grid gap-4">
-        <Standing desk={desk} locale={locale} />
-        <MissingPanel {...desk} />
-        <PendingPanel {...desk} />
-        {made ? <CataloguePanel desk={desk} locale={locale} /> : null}
+        <Standing pageData={pageData} locale={locale} />
+        <MissingPanel {...pageData} />
+        <PendingPanel {...pageData} />
+        {made ? <CataloguePanel pageData={pageData} locale={locale} /> : null}
         <p className="m-0 text-ink-2 text-sm">{t("spared")}</p>
         <div className="flex flex-wrap items-center gap-2">
           <LinkButton href="/year/archives">{t("rules.title")}</LinkButton>

@@ -5,13 +5,13 @@ import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
-import type { ArchiveDesk } from "@/lib/workflows/archive/queries/desk"
+import type { ArchivePageData } from "@/lib/workflows/archive/queries/page-data"
 import { remarkOf } from "@/lib/workflows/archive/rules/catalogue"
 import { archiveNumber } from "@/lib/workflows/archive/rules/numbers"
 
 const ROW = "flex items-center justify-between gap-3 border-line-2 border-b px-4 py-2 last:border-b-0"
 
-export async function MissingPanel({ missing, made }: ArchiveDesk) {
+export async function MissingPanel({ missing, made }: ArchivePageData) {
   const t = await getTranslations("archive")
   const unmade = made?.unmade ?? []
   const count = missing.length + unmade.length
@@ -37,7 +37,7 @@ export async function MissingPanel({ missing, made }: ArchiveDesk) {
   )
 }
 
-export async function PendingPanel({ pending }: ArchiveDesk) {
+export async function PendingPanel({ pending }: ArchivePageData) {
   const t = await getTranslations("archive")
   if (pending.length === 0) return null
   return (
@@ -51,7 +51,13 @@ export async function PendingPanel({ pending }: ArchiveDesk) {
   )
 }
 
-export async function CataloguePanel({ desk: { event, items, rules }, locale }: { desk: ArchiveDesk; locale: Locale }) {
+export async function CataloguePanel({
+  pageData: { event, items, rules },
+  locale,
+}: {
+  pageData: ArchivePageData
+  locale: Locale
+}) {
   const t = await getTranslations("archive")
   const address = `/api/events/${event.id}/documents/archive?what=`
   const words = { t: wordsFor(locale, "archive"), locale }

@@ -3,18 +3,18 @@
 import { refresh } from "next/cache"
 import QRCode from "qrcode"
 import {
-  addDeviceAsk,
-  attendanceSettingsAsk,
-  callAsk,
-  cardAsk,
-  endDeviceAsk,
-  enterAsk,
-  headCountAsk,
-  mandateAsk,
-  ownDeviceAsk,
-  removeMandateAsk,
-  voidAsk,
-} from "@/lib/day/attendance/schema/asks"
+  addDeviceInput,
+  attendanceSettingsInput,
+  callInput,
+  cardInput,
+  endDeviceInput,
+  enterInput,
+  headCountInput,
+  mandateInput,
+  ownDeviceInput,
+  removeMandateInput,
+  voidInput,
+} from "@/lib/day/attendance/schema/inputs"
 import { addDevice, addOwnDevice, bindCard, endDevice } from "@/lib/day/attendance/store/devices"
 import { enterAttendance, noteCall, voidEntries } from "@/lib/day/attendance/store/enter"
 import { countHeads } from "@/lib/day/attendance/store/head-count"
@@ -26,9 +26,9 @@ import { baseUrl } from "@/lib/platform/base-url"
 
 export const addDeviceAction = timedAction(
   "device.create",
-  addDeviceAsk,
-  async (actor, ask, now) => {
-    const added = await addDevice(actor, ask, now)
+  addDeviceInput,
+  async (actor, input, now) => {
+    const added = await addDevice(actor, input, now)
     if (!added.ok) return added
     const { code } = added.value
     const address = `${baseUrl()}/check-in`
@@ -36,23 +36,23 @@ export const addDeviceAction = timedAction(
   },
   refresh,
 )
-export const ownDeviceAction = timedAction("device.own", ownDeviceAsk, async (actor, ask, now) => {
+export const ownDeviceAction = timedAction("device.own", ownDeviceInput, async (actor, input, now) => {
   const user = await signedInUser()
-  return user ? addOwnDevice(actor, { ...ask, sessionId: user.sessionId }, now) : refuse({ code: "not_signed_in" })
+  return user ? addOwnDevice(actor, { ...input, sessionId: user.sessionId }, now) : refuse({ code: "not_signed_in" })
 })
-export const endDeviceAction = timedAction("device.disable", endDeviceAsk, endDevice, refresh)
-export const bindCardAction = timedAction("card.create", cardAsk, bindCard, refresh)
+export const endDeviceAction = timedAction("device.disable", endDeviceInput, endDevice, refresh)
+export const bindCardAction = timedAction("card.create", cardInput, bindCard, refresh)
 
-export const enterAttendanceAction = timedAction("register.enter", enterAsk, enterAttendance, refresh)
-export const voidEntriesAction = timedAction("register.void", voidAsk, voidEntries, refresh)
-export const noteCallAction = timedAction("register.call", callAsk, noteCall)
-export const countHeadsAction = timedAction("register.count", headCountAsk, countHeads, refresh)
+export const enterAttendanceAction = timedAction("register.enter", enterInput, enterAttendance, refresh)
+export const voidEntriesAction = timedAction("register.void", voidInput, voidEntries, refresh)
+export const noteCallAction = timedAction("register.call", callInput, noteCall)
+export const countHeadsAction = timedAction("register.count", headCountInput, countHeads, refresh)
 
 export const attendanceSettingsAction = timedAction(
   "register.settings",
-  attendanceSettingsAsk,
+  attendanceSettingsInput,
   saveAttendanceSettings,
   refresh,
 )
-export const addMandateAction = timedAction("mandate.create", mandateAsk, addMandateChange, refresh)
-export const removeMandateAction = timedAction("mandate.delete", removeMandateAsk, removeMandateChange, refresh)
+export const addMandateAction = timedAction("mandate.create", mandateInput, addMandateChange, refresh)
+export const removeMandateAction = timedAction("mandate.delete", removeMandateInput, removeMandateChange, refresh)

@@ -6,7 +6,7 @@ import { namedOptions } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
 import {
-  type BulletinDesk,
+  type BulletinPageData,
   type Delegation,
   type StoredBulletin,
   speakersOfBulletin,
@@ -23,9 +23,15 @@ const TONES: Readonly<Record<BulletinState, Tone>> = {
   confirmed: "pine",
 }
 
-type Props = { desk: BulletinDesk; day: string; mayWrite: boolean; delegation?: Delegation; bulletin?: StoredBulletin }
+type Props = {
+  pageData: BulletinPageData
+  day: string
+  mayWrite: boolean
+  delegation?: Delegation
+  bulletin?: StoredBulletin
+}
 
-function Forms({ desk: { event, living }, day, delegation, bulletin }: Props & { delegation: Delegation }) {
+function Forms({ pageData: { event, living }, day, delegation, bulletin }: Props & { delegation: Delegation }) {
   const t = useTranslations("minutes")
   const { id: groupId, name: about, recorder, confirmers } = delegation
   const eventId = event.id
@@ -107,10 +113,10 @@ export function DelegationRow(props: Props) {
   const t = useTranslations("minutes")
   const letters = useTranslations("letters")
   const locale = useLocale()
-  const { desk, mayWrite, delegation, bulletin } = props
-  const files = `/api/events/${desk.event.id}/documents/bulletin?bulletinId=${bulletin?.id}&file=`
+  const { pageData, mayWrite, delegation, bulletin } = props
+  const files = `/api/events/${pageData.event.id}/documents/bulletin?bulletinId=${bulletin?.id}&file=`
   const heads = listed(delegation?.confirmers.map(({ name }) => name) ?? [], locale)
-  const unknown = bulletin ? speakersOfBulletin(desk, bulletin).unknown : []
+  const unknown = bulletin ? speakersOfBulletin(pageData, bulletin).unknown : []
   const isConfirmed = bulletin?.state === "confirmed"
   return (
     <li className="flex flex-col gap-1 px-4 py-2.5">
@@ -134,7 +140,7 @@ export function DelegationRow(props: Props) {
       </div>
       <p className="m-0 text-ink-2 text-sm">
         {delegation?.recorder ? (
-          <Link href={`/events/${desk.event.id}/people/${delegation.recorder.id}`} className="text-blue underline">
+          <Link href={`/events/${pageData.event.id}/people/${delegation.recorder.id}`} className="text-blue underline">
             {t("bulletins.recordedBy", { name: delegation.recorder.name })}
           </Link>
         ) : (

@@ -28,11 +28,11 @@ export default async function BulletinsPage({ params, searchParams }: Props) {
     searchParams,
     getTranslations("minutes"),
   ])
-  const desk = (await bulletinsFor(actor, eventId)) ?? notFound()
-  const { days, delegations, event, membership } = desk
+  const pageData = (await bulletinsFor(actor, eventId)) ?? notFound()
+  const { days, delegations, event, membership } = pageData
   const day = days.find((other) => other === asked.day) ?? nearestDay(days, dayOf(clock.now(), event.zone))
-  const bulletins = desk.bulletins.filter((bulletin) => bulletin.day === day)
-  const shared = { desk, day, mayWrite: mayWriteMinutes(actor, membership) }
+  const bulletins = pageData.bulletins.filter((bulletin) => bulletin.day === day)
+  const shared = { pageData, day, mayWrite: mayWriteMinutes(actor, membership) }
   const confirmed = bulletins.filter(({ state }) => state === "confirmed").length
   const former = bulletins.filter(({ groupId }) => delegations.every(({ id }) => id !== groupId))
   const count = delegations.length + former.length

@@ -6,38 +6,38 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import type { BusDesk, fleetChoices } from "@/lib/logistics/buses/queries/desk"
+import type { BusPageData, fleetChoices } from "@/lib/logistics/buses/queries/page-data"
 import { takenSeats } from "@/lib/logistics/buses/rules/propose"
 import { usualRiders } from "@/lib/logistics/buses/rules/shuttles"
 import { partiesText, partyName } from "@/lib/logistics/buses/rules/words"
 import type { Bus } from "@/lib/logistics/buses/schema"
-import { MOST_BUS_SEATS } from "@/lib/logistics/buses/schema/asks"
+import { MOST_BUS_SEATS } from "@/lib/logistics/buses/schema/inputs"
 import { removeBusAction, saveBusAction } from "./actions"
 
-type Props = { desk: BusDesk; fleet: Awaited<ReturnType<typeof fleetChoices>> }
+type Props = { pageData: BusPageData; fleet: Awaited<ReturnType<typeof fleetChoices>> }
 
 /** On a list up to this long, anybody is offered as a leader. */
 const SHORT_LIST = 100
 
-function BusForm({ desk, fleet, bus }: Props & { bus?: Bus }) {
+function BusForm({ pageData, fleet, bus }: Props & { bus?: Bus }) {
   const t = useTranslations("buses")
   const people = useTranslations("people")
-  const { participants } = desk.context
-  const riders = new Set(bus ? usualRiders(desk, bus) : [])
+  const { participants } = pageData.context
+  const riders = new Set(bus ? usualRiders(pageData, bus) : [])
   const staff = participants.filter(({ category }) => category === "STAFF")
   const others = participants.filter(
     ({ id, duty }) => participants.length <= SHORT_LIST || duty !== "" || riders.has(id),
   )
   const leaders = [...new Set([...staff, ...others])].map((person) => ({
     id: person.id,
-    name: desk.nameOf(person.id),
+    name: pageData.nameOf(person.id),
     groupName: partyName(person, people),
     duty: person.duty,
   }))
-  const last = desk.buses.at(-1)
-  const names = [...desk.buses, null].map((_, at) => t("busName", { number: at + 1 }))
-  const nextName = names.find((name) => desk.buses.every((other) => other.name !== name))
-  const [hotel] = desk.hotels.values()
+  const last = pageData.buses.at(-1)
+  const names = [...pageData.buses, null].map((_, at) => t("busName", { number: at + 1 }))
+  const nextName = names.find((name) => pageData.buses.every((other) => other.name !== name))
+  const [hotel] = pageData.hotels.values()
   return (
     <TellingDialog
       size="sm"
@@ -46,7 +46,7 @@ function BusForm({ desk, fleet, bus }: Props & { bus?: Bus }) {
       about={bus?.name}
       submit={t("save")}
       action={saveBusAction}
-      fixed={{ eventId: desk.event.id, busId: bus?.id ?? null, revision: bus?.revision }}
+      fixed={{ eventId: pageData.event.id, busId: bus?.id ?? null, revision: bus?.revision }}
     >
       <FieldGroup least={200}>
         <TextField
@@ -108,13 +108,13 @@ function BusForm({ desk, fleet, bus }: Props & { bus?: Bus }) {
   )
 }
 
-export function BusList({ desk, fleet }: Props) {
+export function BusList({ pageData, fleet }: Props) {
   const t = useTranslations("buses")
   const people = useTranslations("people")
   const locale = useLocale()
-  const rows = desk.buses.map((bus) => {
-    const taken = takenSeats(desk, desk.coming.length > 0 ? desk.coming : desk.shuttles, bus.id)
-    const riders = usualRiders(desk, bus).filter((id) => id !== bus.leaderId)
+  const rows = pageData.buses.map((bus) => {
+    const taken = takenSeats(pageData, pageData.coming.length > 0 ? pageData.coming : pageData.shuttles, bus.id)
+    const riders = usualRiders(pageData, bus).filter((id) => id !== bus.leaderId)
     return {
       key: bus.id,
       cells: [
@@ -125,16 +125,16 @@ export function BusList({ desk, fleet }: Props) {
           {t("taken", { taken, seats: bus.seats })}
         </Badge>,
         bus.stop,
-        desk.nameOf(bus.leaderId) || (
+        pageData.nameOf(bus.leaderId) || (
           <Badge mark tone="amber">
             {t("noLeader")}
           </Badge>
         ),
-        `${bus.driverName} ${desk.seesNeeds ? bus.driverPhone : ""}`,
-        partiesText(riders, desk.context.participants, people, locale),
-        desk.plans && (
+        `${bus.driverName} ${pageData.seesNeeds ? bus.driverPhone : ""}`,
+        partiesText(riders, pageData.context.participants, people, locale),
+        pageData.mayPlan && (
           <span className="flex gap-2">
-            <BusForm desk={desk} fleet={fleet} bus={bus} />
+            <BusForm pageData={pageData} fleet={fleet} bus={bus} />
             <TellingDialog
               size="sm"
               label={t("remove")}
@@ -142,7 +142,7 @@ export function BusList({ desk, fleet }: Props) {
               lead={t("removeBusLead", { count: riders.length })}
               submit={t("remove")}
               action={removeBusAction}
-              fixed={{ eventId: desk.event.id, busId: bus.id }}
+              fixed={{ eventId: pageData.event.id, busId: bus.id }}
             />
           </span>
         ),
@@ -156,10 +156,10 @@ export function BusList({ desk, fleet }: Props) {
     t("leader"),
     t("driver"),
     t("riders"),
-    ...(desk.plans ? [t("actions")] : []),
+    ...(pageData.mayPlan ? [t("actions")] : []),
   ]
   return (
-    <Panel title={t("fleet")} actions={desk.plans && <BusForm desk={desk} fleet={fleet} />}>
+    <Panel title={t("fleet")} actions={pageData.mayPlan && <BusForm pageData={pageData} fleet={fleet} />}>
       {rows.length > 0 ? (
         <PlainTable label={t("fleet")} columns={columns} rows={rows} />
       ) : (

@@ -1,9 +1,15 @@
 import { useTranslations } from "next-intl"
 import { Tabs } from "@/components/ui/tabs"
-import type { BusDesk } from "@/lib/logistics/buses/queries/desk"
+import type { BusPageData } from "@/lib/logistics/buses/queries/page-data"
 
 /** Between the buses and the pick-ups, for those who may see both. */
-export function BusTabs({ desk: { event, seesNeeds }, shown }: { desk: BusDesk; shown: "buses" | "arrivals" }) {
+export function BusTabs({
+  pageData: { event, seesNeeds },
+  shown,
+}: {
+  pageData: BusPageData
+  shown: "buses" | "arrivals"
+}) {
   const t = useTranslations("buses")
   const href = `/events/${event.id}/buses`
   const tabs = [

@@ -3,7 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
-import { busesFor, fleetChoices } from "@/lib/logistics/buses/queries/desk"
+import { busesFor, fleetChoices } from "@/lib/logistics/buses/queries/page-data"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { PageFindings } from "../page-findings"
@@ -25,18 +25,20 @@ export default async function BusesPage({ params, searchParams }: Props) {
     searchParams,
     getTranslations("buses"),
   ])
-  const desk = (await busesFor(actor, eventId, clock.now())) ?? notFound()
-  const shuttle = desk.shuttles.find(({ meeting }) => meeting.id === asked.meeting)
+  const pageData = (await busesFor(actor, eventId, clock.now())) ?? notFound()
+  const shuttle = pageData.shuttles.find(({ meeting }) => meeting.id === asked.meeting)
   const paper = `/api/events/${eventId}/documents/buses`
-  const riding = new Set(desk.shuttles.flatMap(({ runs }) => runs.flatMap(({ riders }) => riders)))
-  const missing = new Set(desk.coming.flatMap(({ withoutBus }) => withoutBus))
-  const hasBuses = desk.buses.length > 0
+  const riding = new Set(pageData.shuttles.flatMap(({ runs }) => runs.flatMap(({ riders }) => riders)))
+  const missing = new Set(pageData.coming.flatMap(({ withoutBus }) => withoutBus))
+  const hasBuses = pageData.buses.length > 0
   return (
     <>
       <PageHead
         title={t("title")}
         lead={
-          hasBuses ? t("summary", { buses: desk.buses.length, riders: riding.size, missing: missing.size }) : t("lead")
+          hasBuses
+            ? t("summary", { buses: pageData.buses.length, riders: riding.size, missing: missing.size })
+            : t("lead")
         }
         actions={
           hasBuses && (
@@ -44,7 +46,7 @@ export default async function BusesPage({ params, searchParams }: Props) {
               <FileLink href={paper}>{t("printLists")}</FileLink>
               <FileLink href={`${paper}?paper=signs`}>{t("printSigns")}</FileLink>
               <FileLink href={`${paper}?format=xlsx`}>Excel</FileLink>
-              {desk.plans && desk.coming.length > 0 ? (
+              {pageData.mayPlan && pageData.coming.length > 0 ? (
                 <LinkButton tone="primary" href={`/events/${eventId}/buses/propose`}>
                   {t("propose.title")}
                 </LinkButton>
@@ -53,11 +55,11 @@ export default async function BusesPage({ params, searchParams }: Props) {
           )
         }
       />
-      <BusTabs desk={desk} shown="buses" />
+      <BusTabs pageData={pageData} shown="buses" />
       <div className="flex flex-col gap-4">
-        <BusList desk={desk} fleet={await fleetChoices(desk)} />
-        {hasBuses ? <Timetable desk={desk} /> : null}
-        {hasBuses ? <Riders desk={desk} shuttle={shuttle} /> : null}
+        <BusList pageData={pageData} fleet={await fleetChoices(pageData)} />
+        {hasBuses ? <Timetable pageData={pageData} /> : null}
+        {hasBuses ? <Riders pageData={pageData} shuttle={shuttle} /> : null}
       </div>
       <PageFindings actor={actor} eventId={eventId} page="here" mendedAt={["buses"]} />
     </>

@@ -11,21 +11,21 @@ import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
 import { listed } from "@/lib/kernel/listed"
 import { marksOn } from "@/lib/logistics/buses/queries/boarding"
-import type { BusDesk } from "@/lib/logistics/buses/queries/desk"
+import type { BusPageData } from "@/lib/logistics/buses/queries/page-data"
 import { boardingOf } from "@/lib/logistics/buses/rules/boarding"
 import { ridesOf, seatIndex, usualRiders } from "@/lib/logistics/buses/rules/shuttles"
 import type { Bus, Shuttle } from "@/lib/logistics/buses/schema"
-import { OWN_WAY } from "@/lib/logistics/buses/schema/asks"
+import { OWN_WAY } from "@/lib/logistics/buses/schema/inputs"
 import { seatRidersAction } from "./actions"
 
 /** `shuttle`: the meeting that is shown. Without one, the usual buses of the whole event. */
-type Props = { desk: BusDesk; shuttle?: Shuttle }
+type Props = { pageData: BusPageData; shuttle?: Shuttle }
 type Load = { readonly bus: Bus; readonly riders: readonly string[] }
 
-async function SeatForm({ desk, shuttle, loads }: Props & { loads: readonly Load[] }) {
+async function SeatForm({ pageData, shuttle, loads }: Props & { loads: readonly Load[] }) {
   const t = await getTranslations("buses")
   const busOf = new Map(loads.flatMap(({ bus, riders }) => riders.map((id) => [id, bus.name] as const)))
-  const labelOf = (id: string): string => [desk.nameOf(id), busOf.get(id)].filter(Boolean).join(" · ")
+  const labelOf = (id: string): string => [pageData.nameOf(id), busOf.get(id)].filter(Boolean).join(" · ")
   return (
     <TellingDialog
       wide
@@ -34,9 +34,9 @@ async function SeatForm({ desk, shuttle, loads }: Props & { loads: readonly Load
       lead={shuttle ? t("seatForMeeting", { meeting: shuttle.meeting.title }) : t("seatForEvent")}
       submit={t("save")}
       action={seatRidersAction}
-      fixed={{ eventId: desk.event.id, meetingId: shuttle?.meeting.id ?? null }}
+      fixed={{ eventId: pageData.event.id, meetingId: shuttle?.meeting.id ?? null }}
     >
-      <PeopleTicks people={desk.context.participants} labelOf={labelOf} />
+      <PeopleTicks people={pageData.context.participants} labelOf={labelOf} />
       <SelectField name="to" label={t("seatOn")}>
         {namedOptions(
           loads.map(({ bus, riders }) => ({
@@ -52,16 +52,17 @@ async function SeatForm({ desk, shuttle, loads }: Props & { loads: readonly Load
 }
 
 /** Who rides which bus, and for one meeting what its leaders have counted. */
-export async function Riders({ desk, shuttle }: Props) {
+export async function Riders({ pageData, shuttle }: Props) {
   const [t, locale] = await Promise.all([getTranslations("buses"), getLocale()])
   const rides = ridesOf(shuttle ? [shuttle] : [])
   const marksOf = await marksOn(rides)
-  const names = (ids: Iterable<string>): string => listed([...new Set(ids)].map(desk.nameOf), locale)
-  const loads: readonly Load[] = shuttle?.runs ?? desk.buses.map((bus) => ({ bus, riders: usualRiders(desk, bus) }))
-  const withoutBus = (shuttle ? [shuttle] : desk.coming).flatMap((each) => each.withoutBus)
+  const names = (ids: Iterable<string>): string => listed([...new Set(ids)].map(pageData.nameOf), locale)
+  const loads: readonly Load[] =
+    shuttle?.runs ?? pageData.buses.map((bus) => ({ bus, riders: usualRiders(pageData, bus) }))
+  const withoutBus = (shuttle ? [shuttle] : pageData.coming).flatMap((each) => each.withoutBus)
   const ownWay =
     shuttle?.ownWay ??
-    [...(seatIndex(desk.seats).get(null) ?? [])].filter(([, busId]) => busId === null).map(([id]) => id)
+    [...(seatIndex(pageData.seats).get(null) ?? [])].filter(([, busId]) => busId === null).map(([id]) => id)
   const counts = (bus: Bus): ReactNode =>
     rides
       .filter((ride) => ride.run.busId === bus.id && Object.keys(marksOf(ride)).length > 0)
@@ -95,15 +96,15 @@ export async function Riders({ desk, shuttle }: Props) {
     <>
       {shuttle ? (
         <>
-          <LinkButton size="sm" href={`/events/${desk.event.id}/buses#riders`}>
+          <LinkButton size="sm" href={`/events/${pageData.event.id}/buses#riders`}>
             {t("showWholeEvent")}
           </LinkButton>
-          <FileLink size="sm" href={`/api/events/${desk.event.id}/documents/buses?meetingId=${shuttle.meeting.id}`}>
+          <FileLink size="sm" href={`/api/events/${pageData.event.id}/documents/buses?meetingId=${shuttle.meeting.id}`}>
             {t("printForMeeting")}
           </FileLink>
         </>
       ) : null}
-      {desk.plans ? <SeatForm desk={desk} shuttle={shuttle} loads={loads} /> : null}
+      {pageData.mayPlan ? <SeatForm pageData={pageData} shuttle={shuttle} loads={loads} /> : null}
     </>
   )
   return (

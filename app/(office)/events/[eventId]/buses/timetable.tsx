@@ -10,22 +10,22 @@ import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime } from "@/lib/kernel/zoned"
-import type { BusDesk } from "@/lib/logistics/buses/queries/desk"
+import type { BusPageData } from "@/lib/logistics/buses/queries/page-data"
 import { departuresOf } from "@/lib/logistics/buses/rules/words"
 import type { BusRun, Shuttle } from "@/lib/logistics/buses/schema"
 import { removeRunsAction, saveRunsAction } from "./actions"
 
-type Props = { desk: BusDesk }
+type Props = { pageData: BusPageData }
 type Departure = { shuttle: Shuttle; run: BusRun; busIds: readonly string[]; about: string }
 
 /** What a new run starts from (minutes). */
 const USUAL = { minutes: 15, after: 10, boarding: 10 }
 
-function BusTicks({ desk, offered, ticked }: Props & { offered?: readonly string[]; ticked?: readonly string[] }) {
+function BusTicks({ pageData, offered, ticked }: Props & { offered?: readonly string[]; ticked?: readonly string[] }) {
   const t = useTranslations("buses")
   return (
     <FieldGroup legend={t("bus")} least={110}>
-      {desk.buses
+      {pageData.buses
         .filter(({ id }) => offered?.includes(id) ?? true)
         .map(({ id, name }) => (
           <CheckField key={id} name="busIds[]" value={id} label={name} defaultChecked={ticked?.includes(id) ?? true} />
@@ -34,11 +34,11 @@ function BusTicks({ desk, offered, ticked }: Props & { offered?: readonly string
   )
 }
 
-function RunForm({ desk, departure }: Props & { departure?: Departure }) {
+function RunForm({ pageData, departure }: Props & { departure?: Departure }) {
   const t = useTranslations("buses")
   const locale = useLocale()
-  const { event, context, shuttles } = desk
-  const open = scheduledOf(context.meetings).filter(({ to }) => to > desk.now)
+  const { event, context, shuttles } = pageData
+  const open = scheduledOf(context.meetings).filter(({ to }) => to > pageData.now)
   const run = departure?.run ?? {
     ...USUAL,
     stop: "",
@@ -74,7 +74,7 @@ function RunForm({ desk, departure }: Props & { departure?: Departure }) {
           {open.length === 0 ? <p className="m-0 text-ink-2">{t("noMeetings")}</p> : null}
         </div>
       )}
-      <BusTicks desk={desk} ticked={departure?.busIds} />
+      <BusTicks pageData={pageData} ticked={departure?.busIds} />
       <FieldGroup least={200}>
         <TextField
           {...minutes}
@@ -92,11 +92,11 @@ function RunForm({ desk, departure }: Props & { departure?: Departure }) {
 }
 
 /** Which buses leave when for which meeting. */
-export function Timetable({ desk }: Props) {
+export function Timetable({ pageData }: Props) {
   const t = useTranslations("buses")
   const locale = useLocale()
-  const { event, buses, plans } = desk
-  const rows = desk.shuttles.flatMap((shuttle) =>
+  const { event, buses, mayPlan } = pageData
+  const rows = pageData.shuttles.flatMap((shuttle) =>
     departuresOf(shuttle, { zone: event.zone, locale }).map(({ run, busIds, buses: names, stop, out, back }, at) => {
       const { id, title, from } = shuttle.meeting
       const which = busIds.length === buses.length && buses.length > 1 ? t("allBuses") : names
@@ -104,7 +104,7 @@ export function Timetable({ desk }: Props) {
       const count = shuttle.runs
         .filter(({ busId }) => busIds.includes(busId))
         .reduce((sum, { riders }) => sum + riders.length, 0)
-      const isLacking = at === 0 && shuttle.withoutBus.length > 0 && desk.coming.includes(shuttle)
+      const isLacking = at === 0 && shuttle.withoutBus.length > 0 && pageData.coming.includes(shuttle)
       return {
         key: run.id,
         cells: [
@@ -123,9 +123,9 @@ export function Timetable({ desk }: Props) {
           `${stop} → ${shuttle.venue}`,
           `${out} / ${back}`,
           count,
-          plans && (
+          mayPlan && (
             <span className="flex gap-2">
-              <RunForm desk={desk} departure={{ shuttle, run, busIds, about }} />
+              <RunForm pageData={pageData} departure={{ shuttle, run, busIds, about }} />
               <TellingDialog
                 size="sm"
                 label={t("remove")}
@@ -135,7 +135,7 @@ export function Timetable({ desk }: Props) {
                 action={removeRunsAction}
                 fixed={{ eventId: event.id, meetingId: id }}
               >
-                <BusTicks desk={desk} offered={busIds} />
+                <BusTicks pageData={pageData} offered={busIds} />
               </TellingDialog>
             </span>
           ),
@@ -149,10 +149,10 @@ export function Timetable({ desk }: Props) {
     t("way"),
     `${t("legs.out")} / ${t("legs.back")}`,
     t("heads"),
-    ...(plans ? [t("actions")] : []),
+    ...(mayPlan ? [t("actions")] : []),
   ]
   return (
-    <Panel title={t("timetable")} actions={plans && <RunForm desk={desk} />}>
+    <Panel title={t("timetable")} actions={mayPlan && <RunForm pageData={pageData} />}>
       <PlainTable label={t("timetable")} empty={t("noRuns")} columns={columns} rows={rows} />
     </Panel>
   )

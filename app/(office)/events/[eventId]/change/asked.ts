@@ -1,9 +1,9 @@
 import { z } from "zod"
-import { type ChangeAsk, changeAsk, WHATS } from "@/lib/workflows/late-change/schema"
+import { type ChangeInput, changeInput, WHATS } from "@/lib/workflows/late-change/schema"
 
 type Search = Record<string, string | string[] | undefined>
 
-const choices = changeAsk.pick({ seats: true, answers: true, prefer: true })
+const choices = changeInput.pick({ seats: true, answers: true, prefer: true })
 
 /** What happened, as it stands in the address. Names and reasons are typed later and never stand there. */
 const FIELDS = ["who", "scope", "rank", "name", "category", "groupId", "post", "phone"] as const
@@ -22,7 +22,7 @@ export function askedFor(eventId: string, search: Search, unnamed: string) {
   const address: Record<string, string> = { what, scope: "event", ...Object.fromEntries(given) }
   const chosen = choices.parse(choices.safeParse(jsonOf(search.choices)).data ?? {})
   const happened = { ...address, ...(what === "substitute" ? { name: unnamed, post: "…" } : {}) }
-  const ask: ChangeAsk | null = changeAsk.safeParse({ eventId, happened, ...chosen }).data ?? null
+  const ask: ChangeInput | null = changeInput.safeParse({ eventId, happened, ...chosen }).data ?? null
   const compared = typeof search.compared === "string" ? search.compared.slice(0, 64) : null
   return { what, address, choices: chosen, ask, compared }
 }

@@ -11,7 +11,7 @@ import { dayLabel, dayOf, instantOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { type ChangePreview, changeDesk, type DeskPlaces } from "@/lib/workflows/late-change/queries/desk"
+import { type ChangePlaces, type ChangePreview, changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { goesOutUnchecked } from "@/lib/workflows/small-meetings/queries/meeting"
 import { ChangeDesk } from "./_components/change-desk"
 import type { Choice, PlaceChoices, PlaceWords } from "./_components/types"
@@ -29,9 +29,9 @@ export default async function ChangePage({ params, searchParams }: Props) {
   const { eventId } = await params
   const [t, people] = await Promise.all([getTranslations("lateChange"), getTranslations("people")])
   const { ask, compared, ...asked } = askedFor(eventId, await searchParams, t("substitute.unnamed"))
-  const desk = await changeDesk(actor, eventId, ask, compared, clock.now())
-  if (!desk) notFound()
-  const { event, preview, approver, published, waiting } = desk
+  const pageData = await changePageData(actor, eventId, ask, compared, clock.now())
+  if (!pageData) notFound()
+  const { event, preview, approver, published, waiting } = pageData
   return (
     <>
       <PageHead
@@ -42,14 +42,14 @@ export default async function ChangePage({ params, searchParams }: Props) {
       <ChangeDesk
         {...{ eventId, zone: event.zone, ...asked, asked: ask !== null, preview, approver, published, waiting }}
         needsApprover={event.settings.leaveNeedsSecondPerson}
-        checkers={desk.checkers}
+        checkers={pageData.checkers}
         said={await saidOf(event, preview)}
         scopes={await scopesOf(event)}
         categories={CATEGORIES.map((value) => ({ value, label: people(`category.${value}`) }))}
-        groups={desk.groups.map(({ id, name }) => ({ value: id, label: name }))}
+        groups={pageData.groups.map(({ id, name }) => ({ value: id, label: name }))}
         unchecked={await goesOutUnchecked(actor, event)}
         mayPublishAhead={event.settings.checkAfterwards}
-        places={await placesToChoose(event, desk.places)}
+        places={await placesToChoose(event, pageData.places)}
         confirm={confirmChangeAction}
       />
     </>
@@ -70,7 +70,7 @@ async function scopesOf(event: EventHead): Promise<Choice[]> {
 }
 
 /** Days, meetings, rooms and halls as options. */
-async function placesToChoose(event: EventHead, { meetings, rooms, halls }: DeskPlaces): Promise<PlaceChoices> {
+async function placesToChoose(event: EventHead, { meetings, rooms, halls }: ChangePlaces): Promise<PlaceChoices> {
   const locale = await currentLocale()
   const named = ({ id, name }: { id: string; name: string }): Choice => ({ value: id, label: name })
   const dayWords = (at: Date): string => dayLabel(at, event.zone, locale)

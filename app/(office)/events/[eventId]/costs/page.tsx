@@ -25,18 +25,18 @@ export async function generateMetadata(): Promise<Metadata> {
 export default async function CostsPage({ params }: { params: Promise<{ eventId: string }> }) {
   const actor = await requireActor()
   const { eventId } = await params
-  const [desk, t, locale] = await Promise.all([costsFor(actor, eventId), getTranslations("costs"), currentLocale()])
-  if (!desk) notFound()
-  const { costs, event, mayKeep } = desk
+  const [pageData, t, locale] = await Promise.all([costsFor(actor, eventId), getTranslations("costs"), currentLocale()])
+  if (!pageData) notFound()
+  const { costs, event, mayKeep } = pageData
   const today = dayOf(clock.now(), event.zone)
-  const quotas = <QuotasPanel desk={desk} />
+  const quotas = <QuotasPanel pageData={pageData} />
   if (!costs)
     return (
       <>
         <PageHead title={t("title")} lead={t("lead")} />
         <div className="grid gap-4">
           <Panel>
-            <EmptyState title={t("none")} action={mayKeep ? <AccountDialog desk={desk} /> : null}>
+            <EmptyState title={t("none")} action={mayKeep ? <AccountDialog pageData={pageData} /> : null}>
               {t("noneHint")}
             </EmptyState>
           </Panel>
@@ -52,13 +52,13 @@ export default async function CostsPage({ params }: { params: Promise<{ eventId:
       <PageHead
         title={t("title")}
         lead={`${t("classes", { number: costs.account.meetingClass })} · ${daily}`}
-        actions={mayChange ? <AccountDialog desk={desk} /> : null}
+        actions={mayChange ? <AccountDialog pageData={pageData} /> : null}
       />
       <div className="grid gap-4">
         <SumsPanel costs={costs} hasBegun={today >= event.startsOn} />
         <div className="grid items-start gap-4 xl:grid-cols-2">
-          <StagePanel desk={desk} costs={costs} stage="budget" today={today} />
-          <StagePanel desk={desk} costs={costs} stage="settlement" today={today} />
+          <StagePanel pageData={pageData} costs={costs} stage="budget" today={today} />
+          <StagePanel pageData={pageData} costs={costs} stage="settlement" today={today} />
         </div>
         {costs.signed.settlement ? null : <ItemsPanel eventId={eventId} items={costs.items} mayChange={mayChange} />}
         {mayKeep ? <SubsidiesPanel eventId={eventId} costs={costs} /> : null}

@@ -2,8 +2,8 @@
 import { refresh } from "next/cache"
 import { oneEventInput } from "@/lib/core/events/schema"
 import { timedAction } from "@/lib/platform/action"
-import { fillAsk } from "@/lib/workflows/coverage/schema"
+import { fillInput } from "@/lib/workflows/coverage/schema"
 import { fillHoles, releaseLeftBehind } from "@/lib/workflows/coverage/store"
 
-export const fillHolesAction = timedAction("coverage.fill", fillAsk, fillHoles, refresh)
+export const fillHolesAction = timedAction("coverage.fill", fillInput, fillHoles, refresh)
 export const releaseLeftBehindAction = timedAction("coverage.release", oneEventInput, releaseLeftBehind, refresh)

@@ -10,10 +10,10 @@ import { saveFile } from "@/components/ui/save-file"
 import { useToast } from "@/components/ui/toasts"
 import { useAction } from "@/components/ui/use-action"
 import { yuanText } from "@/lib/kernel/money"
-import type { CoverageDesk } from "@/lib/workflows/coverage/queries"
+import type { CoveragePageData } from "@/lib/workflows/coverage/queries"
 import { fillHolesAction } from "./actions"
 
-type Hole = NonNullable<CoverageDesk["chosen"]>["holes"][number]
+type Hole = NonNullable<CoveragePageData["chosen"]>["holes"][number]
 type Props = { eventId: string; id: string; name: string; holes: readonly Hole[]; withinQuota: boolean | null }
 
 /** One person's holes, each with a proposal, and one button for all that are ticked. */

@@ -28,12 +28,12 @@ export default async function CoveragePage({ params, searchParams }: Props) {
   const { eventId } = await params
   const view = coverageView.parse({ day: "", group: "", person: "", ...(await searchParams) })
   const locale = await currentLocale()
-  const desk = (await coverageFor(actor, eventId, view, { now: clock.now(), locale })) ?? notFound()
-  const { event, total, chosen, leftBehind } = desk
+  const pageData = (await coverageFor(actor, eventId, view, { now: clock.now(), locale })) ?? notFound()
+  const { event, total, chosen, leftBehind } = pageData
   const t = wordsFor(locale, "coverage")
   const address = (changed: Partial<CoverageView>): string =>
     `/events/${eventId}/coverage?${new URLSearchParams(Object.entries({ ...view, ...changed }).filter(([, value]) => value))}`
-  const days = desk.days.map(({ iso, from }) => ({ iso, label: shortDay(fromMinutes(from), event.zone, locale) }))
+  const days = pageData.days.map(({ iso, from }) => ({ iso, label: shortDay(fromMinutes(from), event.zone, locale) }))
   return (
     <>
       <PageHead
@@ -60,8 +60,8 @@ export default async function CoveragePage({ params, searchParams }: Props) {
               key={iso}
               size="sm"
               href={address({ day: iso })}
-              aria-current={iso === desk.day ? "true" : undefined}
-              className={iso === desk.day ? "!bg-ink !text-white" : undefined}
+              aria-current={iso === pageData.day ? "true" : undefined}
+              className={iso === pageData.day ? "!bg-ink !text-white" : undefined}
             >
               {label}
             </LinkButton>
@@ -72,7 +72,7 @@ export default async function CoveragePage({ params, searchParams }: Props) {
         <div className="flex min-w-0 flex-col gap-4" style={{ flex: "3 1 620px" }}>
           <Panel>
             {total.people > 0 ? (
-              <CoverageTable desk={desk} opened={view.group} locale={locale} address={address} />
+              <CoverageTable pageData={pageData} opened={view.group} locale={locale} address={address} />
             ) : (
               <EmptyState title={t("nobody")} />
             )}
@@ -115,7 +115,7 @@ export default async function CoveragePage({ params, searchParams }: Props) {
                   id={chosen.person.id}
                   name={chosen.person.name}
                   holes={chosen.holes}
-                  withinQuota={desk.withinQuota}
+                  withinQuota={pageData.withinQuota}
                 />
               ) : (
                 <EmptyState title={t("complete")} />

@@ -5,7 +5,7 @@ import { Scroller } from "@/components/ui/scroller"
 import type { Cover } from "@/lib/core/contracts/coverage"
 import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
-import type { CoverageDesk } from "@/lib/workflows/coverage/queries"
+import type { CoveragePageData } from "@/lib/workflows/coverage/queries"
 import type { CoverageView } from "@/lib/workflows/coverage/schema"
 
 const LOOKS: Readonly<Record<Cover, readonly [mark: string, classes: string]>> = {
@@ -33,10 +33,20 @@ function Cell({ cover, words, name }: { cover: Cover; words: string; name: strin
   )
 }
 
-type Props = { desk: CoverageDesk; opened: string; locale: Locale; address: (view: Partial<CoverageView>) => string }
+type Props = {
+  pageData: CoveragePageData
+  opened: string
+  locale: Locale
+  address: (view: Partial<CoverageView>) => string
+}
 
 /** One row for each group, and below it those of its people who lack something. An opened group shows everybody. */
-export function CoverageTable({ desk: { event, columns, groups, chosen }, opened, locale, address }: Props): ReactNode {
+export function CoverageTable({
+  pageData: { event, columns, groups, chosen },
+  opened,
+  locale,
+  address,
+}: Props): ReactNode {
   const t = wordsFor(locale, "coverage")
   const link = "inline-block min-h-6 text-ink no-underline hover:underline"
   return (

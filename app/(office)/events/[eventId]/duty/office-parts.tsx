@@ -8,7 +8,7 @@ import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { Callout } from "@/components/ui/panel"
 import { bodiesOf } from "@/lib/core/directory/queries/bodies"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
-import type { DutyDesk } from "@/lib/day/duty/queries"
+import type { DutyPageData } from "@/lib/day/duty/queries"
 import { hindranceOf } from "@/lib/day/duty/rules/fit"
 import { monthAround } from "@/lib/day/duty/rules/places"
 import { shiftTime } from "@/lib/day/duty/rules/slots"
@@ -58,7 +58,7 @@ export function MonthChooser({ month }: { month: string }) {
 }
 
 /** The coming shifts that break a rule. In an event these are findings. */
-export function BrokenRules({ desk: { facts, now, nameOf, event } }: { desk: DutyDesk }) {
+export function BrokenRules({ pageData: { facts, now, nameOf, event } }: { pageData: DutyPageData }) {
   const t = useTranslations("duty")
   const locale = useLocale()
   return facts.shifts.map((shift) => {

@@ -8,7 +8,7 @@ import { CheckField, SelectField, TextAreaField, TextField } from "@/components/
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { Callout, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import type { DutyDesk } from "@/lib/day/duty/queries"
+import type { DutyPageData } from "@/lib/day/duty/queries"
 import { openSwaps, swapChoices } from "@/lib/day/duty/rules/fit"
 import { dutyNow, handOverRows, handOverSeen } from "@/lib/day/duty/rules/on-duty"
 import { shiftTime } from "@/lib/day/duty/rules/slots"
@@ -27,19 +27,19 @@ import {
   takeOverAction,
 } from "./actions"
 
-type Props = { desk: DutyDesk }
+type Props = { pageData: DutyPageData }
 
-const actsFor = ({ plans, me }: DutyDesk, { holderId }: Shift): boolean =>
-  holderId !== null && (plans || holderId === me)
-const named = ({ nameOf, event }: DutyDesk, shift: Shift, locale: Locale): string =>
+const actsFor = ({ mayPlan, me }: DutyPageData, { holderId }: Shift): boolean =>
+  holderId !== null && (mayPlan || holderId === me)
+const named = ({ nameOf, event }: DutyPageData, shift: Shift, locale: Locale): string =>
   `${nameOf(shift.holderId)} ${shiftTime(shift, event.zone, locale)}`
 
 /** Who has a role now, and the hand-over to the next. */
-export function OnDutyNow({ desk, post }: Props & { post: DutyRole }) {
+export function OnDutyNow({ pageData, post }: Props & { post: DutyRole }) {
   const t = useTranslations("duty")
   const locale = useLocale()
-  const { held, due, next, late } = dutyNow(desk.facts.shifts, post, desk.now)
-  const eventId = desk.event.id
+  const { held, due, next, late } = dutyNow(pageData.facts.shifts, post, pageData.now)
+  const eventId = pageData.event.id
   return (
     <Panel
       padded
@@ -53,11 +53,11 @@ export function OnDutyNow({ desk, post }: Props & { post: DutyRole }) {
       }
       actions={
         <>
-          {held && actsFor(desk, held) ? (
+          {held && actsFor(pageData, held) ? (
             <FormDialog
               size="sm"
               label={t("note")}
-              about={desk.nameOf(held.holderId)}
+              about={pageData.nameOf(held.holderId)}
               submit={t("save")}
               action={shiftNoteAction}
               fixed={{ eventId, shiftId: held.id }}
@@ -74,20 +74,22 @@ export function OnDutyNow({ desk, post }: Props & { post: DutyRole }) {
             </FormDialog>
           ) : null}
           {due
-            .filter((shift) => actsFor(desk, shift))
+            .filter((shift) => actsFor(pageData, shift))
             .map((shift) => (
               <FormDialog
                 key={shift.id}
                 size="sm"
                 label={
-                  shift.holderId === desk.me ? t("takeOver") : t("takeOverFor", { name: desk.nameOf(shift.holderId) })
+                  shift.holderId === pageData.me
+                    ? t("takeOver")
+                    : t("takeOverFor", { name: pageData.nameOf(shift.holderId) })
                 }
                 lead={t("stays")}
                 submit={t("takeOver")}
                 action={takeOverAction}
-                fixed={{ eventId, shiftId: shift.id, seen: handOverSeen(held, desk.incidents) }}
+                fixed={{ eventId, shiftId: shift.id, seen: handOverSeen(held, pageData.incidents) }}
               >
-                <FactList rows={handOverRows(held, desk.incidents, t)} />
+                <FactList rows={handOverRows(held, pageData.incidents, t)} />
               </FormDialog>
             ))}
         </>
@@ -95,15 +97,15 @@ export function OnDutyNow({ desk, post }: Props & { post: DutyRole }) {
     >
       <FactList
         rows={[
-          [t("now"), held ? <b key="held">{named(desk, held, locale)}</b> : t("nobodyNow")],
-          [t("next"), next ? named(desk, next, locale) : t("none")],
+          [t("now"), held ? <b key="held">{named(pageData, held, locale)}</b> : t("nobodyNow")],
+          [t("next"), next ? named(pageData, next, locale) : t("none")],
         ]}
       />
     </Panel>
   )
 }
 
-export function ShiftForm({ desk: { event, leaders }, shift }: Props & { shift?: Shift }) {
+export function ShiftForm({ pageData: { event, leaders }, shift }: Props & { shift?: Shift }) {
   const t = useTranslations("duty")
   return (
     <TellingDialog
@@ -141,15 +143,15 @@ export function ShiftForm({ desk: { event, leaders }, shift }: Props & { shift?:
 }
 
 /** The shift that was opened: its record, and what can be done with it. */
-export function OpenedShift({ desk, shift }: Props & { shift: Shift }) {
+export function OpenedShift({ pageData, shift }: Props & { shift: Shift }) {
   const t = useTranslations("duty")
   const locale = useLocale()
-  const choices = actsFor(desk, shift) ? swapChoices(desk.facts, shift, desk.now) : []
+  const choices = actsFor(pageData, shift) ? swapChoices(pageData.facts, shift, pageData.now) : []
   return (
     <Panel
       padded
       className="border-blue"
-      title={named(desk, shift, locale)}
+      title={named(pageData, shift, locale)}
       actions={
         <>
           {choices.length > 0 ? (
@@ -159,14 +161,14 @@ export function OpenedShift({ desk, shift }: Props & { shift: Shift }) {
               lead={t("swapLead")}
               submit={t("sendSwap")}
               action={askSwapAction}
-              fixed={{ eventId: desk.event.id, shiftId: shift.id }}
+              fixed={{ eventId: pageData.event.id, shiftId: shift.id }}
             >
               <SelectField name="otherId" label={t("swapWith")}>
-                {namedOptions(choices.map((choice) => ({ id: choice.id, name: named(desk, choice, locale) })))}
+                {namedOptions(choices.map((choice) => ({ id: choice.id, name: named(pageData, choice, locale) })))}
               </SelectField>
             </TellingDialog>
           ) : null}
-          {desk.plans ? <ShiftForm desk={desk} shift={shift} /> : null}
+          {pageData.mayPlan ? <ShiftForm pageData={pageData} shift={shift} /> : null}
         </>
       }
     >
@@ -176,7 +178,7 @@ export function OpenedShift({ desk, shift }: Props & { shift: Shift }) {
             t("taken"),
             shift.takenAt
               ? t("takenWith", {
-                  time: dayAndTime(fromMinutes(shift.takenAt), desk.event.zone, locale),
+                  time: dayAndTime(fromMinutes(shift.takenAt), pageData.event.zone, locale),
                   count: shift.incidentIds.length,
                 })
               : "—",
@@ -188,12 +190,12 @@ export function OpenedShift({ desk, shift }: Props & { shift: Shift }) {
   )
 }
 
-export function SwapRequests({ desk }: Props) {
+export function SwapRequests({ pageData }: Props) {
   const t = useTranslations("duty")
   const locale = useLocale()
-  return openSwaps(desk.facts, desk.now).map(({ shift, other }) => {
-    const ask = { eventId: desk.event.id, shiftId: shift.id, otherId: other.id }
-    const asked = shift.holderId === desk.me
+  return openSwaps(pageData.facts, pageData.now).map(({ shift, other }) => {
+    const ask = { eventId: pageData.event.id, shiftId: shift.id, otherId: other.id }
+    const asked = shift.holderId === pageData.me
     return (
       <Callout
         key={shift.id}
@@ -201,15 +203,15 @@ export function SwapRequests({ desk }: Props) {
         title={t("swaps")}
         action={
           <>
-            {actsFor(desk, other) && !asked ? (
+            {actsFor(pageData, other) && !asked ? (
               <TellingButton
                 size="sm"
-                label={t(other.holderId === desk.me ? "agree" : "agreeFor")}
+                label={t(other.holderId === pageData.me ? "agree" : "agreeFor")}
                 action={answerSwapAction}
                 input={{ ...ask, answer: "yes" }}
               />
             ) : null}
-            {actsFor(desk, other) || asked ? (
+            {actsFor(pageData, other) || asked ? (
               <TellingButton
                 size="sm"
                 label={t(asked ? "withdraw" : "decline")}
@@ -220,13 +222,13 @@ export function SwapRequests({ desk }: Props) {
           </>
         }
       >
-        {named(desk, shift, locale)} ⇄ {named(desk, other, locale)}
+        {named(pageData, shift, locale)} ⇄ {named(pageData, other, locale)}
       </Callout>
     )
   })
 }
 
-export function DutyLeavePanel({ desk: { event, facts, leaders, nameOf, now } }: Props) {
+export function DutyLeavePanel({ pageData: { event, facts, leaders, nameOf, now } }: Props) {
   const t = useTranslations("duty")
   const locale = useLocale()
   const day = (at: number): string => shortDay(fromMinutes(at), event.zone, locale)

@@ -22,9 +22,9 @@ type Props = { eventId: string; asked: Record<string, unknown> }
 /** The roster of an event, or of the office. */
 export async function RosterView({ eventId, asked }: Props) {
   const actor = await requireActor()
-  const desk = (await dutyFor(actor, eventId, clock.now())) ?? notFound()
+  const pageData = (await dutyFor(actor, eventId, clock.now())) ?? notFound()
   const t = await getTranslations("duty")
-  const { event, facts, now, plans } = desk
+  const { event, facts, now, mayPlan } = pageData
   const byMonth = groupedBy(rosterLines(facts.shifts), (line) => monthOfShift(line, event.zone))
   const months = [...byMonth.keys()]
   const ofOffice = event.kind === "office"
@@ -50,7 +50,7 @@ export async function RosterView({ eventId, asked }: Props) {
                 <FileLink href={`${paper}&format=xlsx`}>Excel</FileLink>
               </>
             ) : null}
-            {plans ? (
+            {mayPlan ? (
               <LinkButton tone="primary" href={`${rosterPath(event.id)}/plan${ofOffice ? `?month=${month}` : ""}`}>
                 {t("plan")}
               </LinkButton>
@@ -61,14 +61,14 @@ export async function RosterView({ eventId, asked }: Props) {
       <div className="flex flex-col gap-4">
         <div className="grid grid-cols-1 gap-4 lg:grid-cols-2">
           {DUTY_ROLES.map((role) => (
-            <OnDutyNow key={role} desk={desk} post={role} />
+            <OnDutyNow key={role} pageData={pageData} post={role} />
           ))}
         </div>
-        <SwapRequests desk={desk} />
-        {ofOffice ? <BrokenRules desk={desk} /> : null}
+        <SwapRequests pageData={pageData} />
+        {ofOffice ? <BrokenRules pageData={pageData} /> : null}
         {opened ? (
           <div id="shift">
-            <OpenedShift key={opened.id} desk={desk} shift={opened} />
+            <OpenedShift key={opened.id} pageData={pageData} shift={opened} />
           </div>
         ) : null}
         <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[3fr_2fr]">
@@ -83,14 +83,14 @@ export async function RosterView({ eventId, asked }: Props) {
             <Panel
               title={t("paper")}
               aside={lines.some(({ shifts }) => shifts.some((shift) => shift?.provisional)) && t("provisional")}
-              actions={plans && <ShiftForm desk={desk} />}
+              actions={mayPlan && <ShiftForm pageData={pageData} />}
             >
-              <RosterTable desk={desk} lines={lines} linkOf={({ id }) => `?month=${month}&shift=${id}#shift`} />
+              <RosterTable pageData={pageData} lines={lines} linkOf={({ id }) => `?month=${month}&shift=${id}#shift`} />
             </Panel>
           </div>
           <div className="flex min-w-0 flex-col gap-4">
-            {plans ? <DutyLeavePanel desk={desk} /> : null}
-            <Ledgers desk={desk} />
+            {mayPlan ? <DutyLeavePanel pageData={pageData} /> : null}
+            <Ledgers pageData={pageData} />
           </div>
         </div>
       </div>

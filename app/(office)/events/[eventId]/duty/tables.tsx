@@ -5,7 +5,7 @@ import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import type { DutyDesk } from "@/lib/day/duty/queries"
+import type { DutyPageData } from "@/lib/day/duty/queries"
 import { dutyLedger, spreadOf } from "@/lib/day/duty/rules/fairness"
 import { type rosterLines, shiftHours } from "@/lib/day/duty/rules/slots"
 import type { Shift } from "@/lib/day/duty/schema"
@@ -14,11 +14,11 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { dayLabel } from "@/lib/kernel/zoned"
 
-type Props = { desk: DutyDesk }
+type Props = { pageData: DutyPageData }
 
 /** The roster of some shifts. `linkOf`: where a shift is opened. */
 export function RosterTable({
-  desk: { event, nameOf, me, now },
+  pageData: { event, nameOf, me, now },
   lines,
   linkOf,
 }: Props & { lines: ReturnType<typeof rosterLines>; linkOf?: (shift: Shift) => string }) {
@@ -71,7 +71,7 @@ export function RosterTable({
 }
 
 /** Who has how many shifts of each kind, and whether that is as even as whole shifts can be. */
-export function Ledgers({ desk: { facts, nameOf } }: Props) {
+export function Ledgers({ pageData: { facts, nameOf } }: Props) {
   const t = useTranslations("duty")
   const locale = useLocale()
   return DUTY_ROLES.map((role) => {

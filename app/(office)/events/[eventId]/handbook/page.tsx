@@ -36,7 +36,7 @@ export default async function HandbookPage({ params, searchParams }: Props) {
   const edition = (await editionFor(actor, eventId, readers, { now: clock.now(), locale })) ?? notFound()
   const { event, paper, parts, laidOut } = edition
   const t = wordsFor(locale, "handbook")
-  const address = (ask: Record<string, string>): string => paperAddress(eventId, "handbook", { readers, ...ask })
+  const address = (input: Record<string, string>): string => paperAddress(eventId, "handbook", { readers, ...input })
   const editions = CATEGORIES.filter(
     (other) => other === readers || paper.plan.people.some(({ category }) => category === other),
   )

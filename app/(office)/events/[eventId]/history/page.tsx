@@ -15,7 +15,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { type HistoryEntry, historyFor } from "@/lib/workflows/undo/queries/list"
 import { undoArrangementAction } from "../schedule/arrange/actions"
-import { turnStepAction } from "./actions"
+import { undoOrRedoAction } from "./actions"
 
 type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<{ page?: string }> }
 
@@ -84,5 +84,7 @@ function Act({ entry, eventId, what, look }: { entry: HistoryEntry; eventId: str
     )
   if (entry.can !== "undo" && entry.can !== "redo") return null
   if (entry.kind === "arrangement") return <ArrangementButton eventId={eventId} undo={undoArrangementAction} />
-  return <TurnButton {...{ eventId, what }} stepId={entry.step.id} redo={entry.can === "redo"} turn={turnStepAction} />
+  return (
+    <TurnButton {...{ eventId, what }} stepId={entry.step.id} redo={entry.can === "redo"} turn={undoOrRedoAction} />
+  )
 }

@@ -1,11 +1,11 @@
 "use server"
 import { refresh } from "next/cache"
 import {
-  incidentEntryAsk,
-  planNoteAsk,
-  reportIncidentAsk,
-  saveContingencyAsk,
-  usualPlansAsk,
+  incidentEntryInput,
+  planNoteInput,
+  reportIncidentInput,
+  saveContingencyInput,
+  usualPlansInput,
 } from "@/lib/day/incidents/schema"
 import { addIncidentEntry, reportIncident } from "@/lib/day/incidents/store/log"
 import { addPlanNote, addUsualPlans, saveContingency } from "@/lib/day/incidents/store/plans"
@@ -16,27 +16,27 @@ import type { PrintMoment } from "@/lib/session/documents/store/report"
 
 /** For stores that write texts in the user's language. */
 const inOwnLanguage =
-  <Ask, T>(store: (actor: Actor, ask: Ask, when: PrintMoment) => Promise<T>) =>
-  async (actor: Actor, ask: Ask, now: Date) =>
-    store(actor, ask, { now, locale: await currentLocale() })
+  <Ask, T>(store: (actor: Actor, input: Ask, when: PrintMoment) => Promise<T>) =>
+  async (actor: Actor, input: Ask, now: Date) =>
+    store(actor, input, { now, locale: await currentLocale() })
 
 export const usualPlansAction = timedAction(
   "contingency.template",
-  usualPlansAsk,
+  usualPlansInput,
   inOwnLanguage(addUsualPlans),
   refresh,
 )
 export const saveContingencyAction = timedAction(
   "contingency.update",
-  saveContingencyAsk,
+  saveContingencyInput,
   inOwnLanguage(saveContingency),
   refresh,
 )
-export const planNoteAction = timedAction("contingency.comment", planNoteAsk, addPlanNote, refresh)
+export const planNoteAction = timedAction("contingency.comment", planNoteInput, addPlanNote, refresh)
 export const reportIncidentAction = timedAction(
   "incident.create",
-  reportIncidentAsk,
+  reportIncidentInput,
   inOwnLanguage(reportIncident),
   refresh,
 )
-export const incidentEntryAction = timedAction("incident.update", incidentEntryAsk, addIncidentEntry, refresh)
+export const incidentEntryAction = timedAction("incident.update", incidentEntryInput, addIncidentEntry, refresh)

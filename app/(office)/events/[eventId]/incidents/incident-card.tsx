@@ -7,7 +7,7 @@ import { CheckField, SelectField, TextAreaField, TextField } from "@/components/
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Callout, Panel } from "@/components/ui/panel"
-import type { TroubleDesk } from "@/lib/day/incidents/queries"
+import type { IncidentsPageData } from "@/lib/day/incidents/queries"
 import { contingencyRows, courseRows, incidentCourse, lineLabel, standingLines } from "@/lib/day/incidents/rules"
 import type { Contingency, IncidentLine, IncidentRecord } from "@/lib/day/incidents/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -16,7 +16,7 @@ import { worksOn } from "@/lib/session/tasks/rules/task"
 import { finishTaskAction } from "../tasks/actions"
 import { incidentEntryAction, reportIncidentAction } from "./actions"
 /** The button for one kind of trouble. Its dialog shows the first steps before anything has to be typed. */
-export function ReportButton({ desk, plan }: { desk: TroubleDesk; plan?: Contingency }) {
+export function ReportButton({ pageData, plan }: { pageData: IncidentsPageData; plan?: Contingency }) {
   const t = useTranslations("incidents")
   const title = plan?.title ?? t("other")
   return (
@@ -27,14 +27,14 @@ export function ReportButton({ desk, plan }: { desk: TroubleDesk; plan?: Conting
       submit={t(plan ? "start" : "report")}
       done={t("reportedDone")}
       action={reportIncidentAction}
-      fixed={{ eventId: desk.event.id, planId: plan?.id ?? null }}
+      fixed={{ eventId: pageData.event.id, planId: plan?.id ?? null }}
     >
-      {desk.openTitles.includes(title) ? <Callout tone="amber" title={t("openAlready")} /> : null}
-      {plan ? <FactList rows={contingencyRows(plan, desk.nameOf, t).slice(1)} /> : null}
+      {pageData.openTitles.includes(title) ? <Callout tone="amber" title={t("openAlready")} /> : null}
+      {plan ? <FactList rows={contingencyRows(plan, pageData.nameOf, t).slice(1)} /> : null}
       <TextField name="place" label={t("place")} required maxLength={60} />
       <TextAreaField name="text" label={t("what")} rows={2} maxLength={2000} />
       <FieldGroup least={220}>
-        <TextField name="who" label={t("firsts.informed")} maxLength={40} defaultValue={desk.actor.name} />
+        <TextField name="who" label={t("firsts.informed")} maxLength={40} defaultValue={pageData.actor.name} />
         <TextField name="at" label={t("atOrNow")} type="datetime-local" />
       </FieldGroup>
       <CheckField name="another" label={t("another")} />
@@ -43,9 +43,17 @@ export function ReportButton({ desk, plan }: { desk: TroubleDesk; plan?: Conting
 }
 
 /** A wrong line stays in the log, and a new one takes its place. */
-function CorrectLine({ desk, incident, line }: { desk: TroubleDesk; incident: IncidentRecord; line: IncidentLine }) {
+function CorrectLine({
+  pageData,
+  incident,
+  line,
+}: {
+  pageData: IncidentsPageData
+  incident: IncidentRecord
+  line: IncidentLine
+}) {
   const t = useTranslations("incidents")
-  const { id: eventId, zone } = desk.event
+  const { id: eventId, zone } = pageData.event
   const at = fromMinutes(line.at)
   return (
     <FormDialog
@@ -72,13 +80,13 @@ function CorrectLine({ desk, incident, line }: { desk: TroubleDesk; incident: In
   )
 }
 
-function IncidentLog({ desk, incident }: { desk: TroubleDesk; incident: IncidentRecord }) {
+function IncidentLog({ pageData, incident }: { pageData: IncidentsPageData; incident: IncidentRecord }) {
   const t = useTranslations("incidents")
   const locale = useLocale()
-  const { id: eventId, zone } = desk.event
-  const { began } = incidentCourse(incident, desk.now)
+  const { id: eventId, zone } = pageData.event
+  const { began } = incidentCourse(incident, pageData.now)
   const standing = standingLines(incident.entries)
-  const handles = desk.handled.has(incident.id)
+  const handles = pageData.handled.has(incident.id)
   return (
     <ol aria-label={t("log")} className="m-0 flex list-none flex-col gap-2 p-0">
       {incident.entries.map((line) => (
@@ -88,8 +96,8 @@ function IncidentLog({ desk, incident }: { desk: TroubleDesk; incident: Incident
             <b>{lineLabel(line, incident.entries, t)}</b> · {line.who}
           </span>
           {standing.includes(line) ? line.text : <s>{line.text}</s>}{" "}
-          {handles && standing.includes(line) ? <CorrectLine {...{ desk, incident, line }} /> : null}{" "}
-          {desk.withPhoto.has(line.id) ? (
+          {handles && standing.includes(line) ? <CorrectLine {...{ pageData, incident, line }} /> : null}{" "}
+          {pageData.withPhoto.has(line.id) ? (
             <FileLink size="sm" href={`/api/events/${eventId}/files/${line.id}`}>
               {t("photo")}
             </FileLink>
@@ -102,13 +110,13 @@ function IncidentLog({ desk, incident }: { desk: TroubleDesk; incident: Incident
 }
 
 /** An incident with its times, its tasks and its log. */
-export function IncidentCard({ desk, incident }: { desk: TroubleDesk; incident: IncidentRecord }) {
+export function IncidentCard({ pageData, incident }: { pageData: IncidentsPageData; incident: IncidentRecord }) {
   const t = useTranslations("incidents")
-  const { id: eventId, zone } = desk.event
-  const { ended, reported, late, reportBy } = incidentCourse(incident, desk.now)
-  const tasks = incident.taskIds.flatMap((id) => desk.tasks.find((task) => task.id === id) ?? [])
+  const { id: eventId, zone } = pageData.event
+  const { ended, reported, late, reportBy } = incidentCourse(incident, pageData.now)
+  const tasks = incident.taskIds.flatMap((id) => pageData.tasks.find((task) => task.id === id) ?? [])
   const openTasks = tasks.filter(({ status }) => status !== "DONE")
-  const handles = desk.handled.has(incident.id)
+  const handles = pageData.handled.has(incident.id)
   return (
     <Panel
       padded
@@ -145,7 +153,7 @@ export function IncidentCard({ desk, incident }: { desk: TroubleDesk; incident: 
                     label={t(kind === "reported" ? "firsts.reported" : "who")}
                     required
                     maxLength={40}
-                    defaultValue={kind === "reported" ? "" : desk.actor.name}
+                    defaultValue={kind === "reported" ? "" : pageData.actor.name}
                   />
                   <TextField name="at" label={t("atOrNow")} type="datetime-local" />
                 </FieldGroup>
@@ -177,19 +185,19 @@ export function IncidentCard({ desk, incident }: { desk: TroubleDesk; incident: 
     >
       <div className="grid grid-cols-1 gap-x-8 gap-y-3 lg:grid-cols-2">
         <div className="flex flex-col gap-1.5">
-          <FactList rows={courseRows(incident, desk.now, zone, t)} />
+          <FactList rows={courseRows(incident, pageData.now, zone, t)} />
           {tasks.map((task) => (
             <p key={task.id} className="m-0 flex items-center gap-2 border-line-2 border-t pt-1.5">
               <span className="min-w-0 flex-1">
                 {task.title}{" "}
-                <span className="whitespace-nowrap text-ink-2">{desk.nameOf(task.ownerId) || t("unset")}</span>
+                <span className="whitespace-nowrap text-ink-2">{pageData.nameOf(task.ownerId) || t("unset")}</span>
               </span>
               {task.status === "DONE" ? (
                 <Badge mark tone="pine">
                   {t("stepDone")}
                 </Badge>
               ) : (
-                (desk.edits || worksOn(task, desk.me)) && (
+                (pageData.mayEdit || worksOn(task, pageData.me)) && (
                   <ActionButton
                     size="sm"
                     label={t("finishStep")}
@@ -202,7 +210,7 @@ export function IncidentCard({ desk, incident }: { desk: TroubleDesk; incident: 
             </p>
           ))}
         </div>
-        <IncidentLog desk={desk} incident={incident} />
+        <IncidentLog pageData={pageData} incident={incident} />
       </div>
     </Panel>
   )

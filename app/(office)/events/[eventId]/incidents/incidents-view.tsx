@@ -6,7 +6,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { mayTakeFiles } from "@/lib/core/events/policy"
-import { troubleFor } from "@/lib/day/incidents/queries"
+import { incidentsPageData } from "@/lib/day/incidents/queries"
 import { contingencyRows, incidentCourse } from "@/lib/day/incidents/rules"
 import { USUAL_PLANS } from "@/lib/day/incidents/schema"
 import { requireActor } from "@/lib/platform/auth"
@@ -20,19 +20,19 @@ import { ContingencyCard, ContingencyForm, PlanPeople } from "./plan-card"
 /** The contingency plans and incidents of an event, or of the office. */
 export async function IncidentsView({ eventId }: { eventId: string }) {
   const actor = await requireActor()
-  const desk = (await troubleFor(actor, eventId, clock.now())) ?? notFound()
+  const pageData = (await incidentsPageData(actor, eventId, clock.now())) ?? notFound()
   const t = await getTranslations("incidents")
-  const { plans, officePlans, edits } = desk
-  const ofOffice = desk.event.kind === "office"
+  const { plans, officePlans, mayEdit } = pageData
+  const ofOffice = pageData.event.kind === "office"
   const usable = [...plans, ...officePlans]
   // An incident stays on top until its lesson is written.
   const cards = (learnt: boolean) =>
-    desk.incidents
+    pageData.incidents
       .filter((incident) => {
-        const { ended, lesson } = incidentCourse(incident, desk.now)
+        const { ended, lesson } = incidentCourse(incident, pageData.now)
         return Boolean(ended && lesson) === learnt
       })
-      .map((incident) => <IncidentCard key={incident.id} desk={desk} incident={incident} />)
+      .map((incident) => <IncidentCard key={incident.id} pageData={pageData} incident={incident} />)
   return (
     <>
       <PageHead
@@ -43,9 +43,9 @@ export async function IncidentsView({ eventId }: { eventId: string }) {
             {usable.length > 0 && mayTakeFiles(actor) ? (
               <FileLink href={`/api/events/${eventId}/documents/incidents`}>{t("printPlans")}</FileLink>
             ) : null}
-            {edits && ofOffice ? <AddOfficePeople withRole={false} /> : null}
-            {edits ? <ContingencyForm desk={desk} /> : null}
-            {edits && plans.length < Object.keys(USUAL_PLANS).length ? (
+            {mayEdit && ofOffice ? <AddOfficePeople withRole={false} /> : null}
+            {mayEdit ? <ContingencyForm pageData={pageData} /> : null}
+            {mayEdit && plans.length < Object.keys(USUAL_PLANS).length ? (
               <FormDialog
                 tone={officePlans.length > 0 ? "plain" : "primary"}
                 label={t("addUsual")}
@@ -54,7 +54,7 @@ export async function IncidentsView({ eventId }: { eventId: string }) {
                 action={usualPlansAction}
                 fixed={{ eventId }}
               >
-                <PlanPeople desk={desk} />
+                <PlanPeople pageData={pageData} />
               </FormDialog>
             ) : null}
           </>
@@ -64,7 +64,7 @@ export async function IncidentsView({ eventId }: { eventId: string }) {
         <Panel padded title={t("report")}>
           <div className="flex flex-wrap gap-2">
             {[...usable, undefined].map((plan) => (
-              <ReportButton key={plan?.id ?? ""} desk={desk} plan={plan} />
+              <ReportButton key={plan?.id ?? ""} pageData={pageData} plan={plan} />
             ))}
           </div>
         </Panel>
@@ -72,11 +72,11 @@ export async function IncidentsView({ eventId }: { eventId: string }) {
         {usable.length === 0 ? <EmptyState title={t("noPlans")}>{t("usualLead")}</EmptyState> : null}
         <div className="grid grid-cols-1 gap-4 lg:grid-cols-2">
           {plans.map((plan) => (
-            <ContingencyCard key={plan.id} desk={desk} plan={plan} />
+            <ContingencyCard key={plan.id} pageData={pageData} plan={plan} />
           ))}
           {officePlans.map((plan) => (
             <Panel key={plan.id} padded title={plan.title} aside={t("ofOffice", { number: plan.version })}>
-              <FactList rows={contingencyRows(plan, desk.nameOf, t)} />
+              <FactList rows={contingencyRows(plan, pageData.nameOf, t)} />
             </Panel>
           ))}
         </div>

@@ -5,7 +5,7 @@ import { FactList } from "@/components/ui/fact-list"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
-import type { TroubleDesk } from "@/lib/day/incidents/queries"
+import type { IncidentsPageData } from "@/lib/day/incidents/queries"
 import { contingencyRows } from "@/lib/day/incidents/rules"
 import type { Contingency } from "@/lib/day/incidents/schema"
 import { USUAL_REPORT_MINUTES } from "@/lib/day/incidents/schema"
@@ -13,9 +13,9 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, momentLabel } from "@/lib/kernel/zoned"
 import { planNoteAction, saveContingencyAction } from "./actions"
 
-type Props = { desk: TroubleDesk; plan?: Contingency }
+type Props = { pageData: IncidentsPageData; plan?: Contingency }
 
-export function PlanPeople({ desk, plan }: Props) {
+export function PlanPeople({ pageData, plan }: Props) {
   const t = useTranslations("incidents")
   return (
     <FieldGroup>
@@ -23,27 +23,27 @@ export function PlanPeople({ desk, plan }: Props) {
         name="ownerId"
         label={t("owner")}
         empty={t("unset")}
-        staff={desk.staff}
+        staff={pageData.staff}
         defaultValue={plan?.ownerId ?? ""}
       />
       <OwnerSelect
         name="backupId"
         label={t("backup")}
         empty={t("unset")}
-        staff={desk.staff}
+        staff={pageData.staff}
         defaultValue={plan?.backupId ?? ""}
       />
       <TextField
         name="phone"
         label={t("phone")}
         maxLength={40}
-        defaultValue={plan?.phone ?? desk.event.settings.contactPhone}
+        defaultValue={plan?.phone ?? pageData.event.settings.contactPhone}
       />
     </FieldGroup>
   )
 }
 
-export function ContingencyForm({ desk, plan }: Props) {
+export function ContingencyForm({ pageData, plan }: Props) {
   const t = useTranslations("incidents")
   return (
     <FormDialog
@@ -52,7 +52,7 @@ export function ContingencyForm({ desk, plan }: Props) {
       about={plan?.title}
       submit={t("save")}
       action={saveContingencyAction}
-      fixed={{ eventId: desk.event.id, planId: plan?.id ?? null, version: plan?.version }}
+      fixed={{ eventId: pageData.event.id, planId: plan?.id ?? null, version: plan?.version }}
     >
       <TextField name="title" label={t("kind")} required maxLength={40} defaultValue={plan?.title} />
       <TextField name="trigger" label={t("trigger")} required maxLength={300} defaultValue={plan?.trigger} />
@@ -65,7 +65,7 @@ export function ContingencyForm({ desk, plan }: Props) {
         maxLength={3000}
         defaultValue={plan?.steps.join("\n")}
       />
-      <PlanPeople desk={desk} plan={plan} />
+      <PlanPeople pageData={pageData} plan={plan} />
       <FieldGroup least={200}>
         <TextField
           name="reportMinutes"
@@ -84,10 +84,10 @@ export function ContingencyForm({ desk, plan }: Props) {
 }
 
 /** A plan with its drills, comments and earlier versions. */
-export function ContingencyCard({ desk, plan }: Required<Props>) {
+export function ContingencyCard({ pageData, plan }: Required<Props>) {
   const t = useTranslations("incidents")
   const locale = useLocale()
-  const { event } = desk
+  const { event } = pageData
   const note = {
     size: "sm",
     about: plan.title,
@@ -96,7 +96,7 @@ export function ContingencyCard({ desk, plan }: Required<Props>) {
     fixed: { eventId: event.id, planId: plan.id },
   } as const
   const text = <TextAreaField name="text" label={t("text")} required maxLength={2000} />
-  const notes = desk.notes.filter(({ planId }) => planId === plan.id)
+  const notes = pageData.notes.filter(({ planId }) => planId === plan.id)
   return (
     <Panel
       padded
@@ -104,12 +104,12 @@ export function ContingencyCard({ desk, plan }: Required<Props>) {
       aside={t("version", { number: plan.version })}
       actions={
         <>
-          {desk.reads ? (
+          {pageData.mayRead ? (
             <FormDialog {...note} label={t("comment")}>
               {text}
             </FormDialog>
           ) : null}
-          {desk.edits ? (
+          {pageData.mayEdit ? (
             <>
               <FormDialog {...note} label={t("drill")}>
                 <TextField
@@ -117,11 +117,11 @@ export function ContingencyCard({ desk, plan }: Required<Props>) {
                   label={t("drillDay")}
                   type="date"
                   required
-                  defaultValue={dayOf(fromMinutes(desk.now), event.zone)}
+                  defaultValue={dayOf(fromMinutes(pageData.now), event.zone)}
                 />
                 {text}
               </FormDialog>
-              <ContingencyForm desk={desk} plan={plan} />
+              <ContingencyForm pageData={pageData} plan={plan} />
             </>
           ) : null}
         </>
@@ -129,7 +129,7 @@ export function ContingencyCard({ desk, plan }: Required<Props>) {
     >
       <FactList
         rows={[
-          ...contingencyRows(plan, desk.nameOf, t),
+          ...contingencyRows(plan, pageData.nameOf, t),
           [t("notes.drill"), t("drills", { last: plan.drilledOn || "—", next: plan.drillOn || "—" })],
         ]}
       />

@@ -4,7 +4,7 @@ import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
-import { carryAsk, decideLessonAsk, keepLessonAsk } from "@/lib/workflows/lessons/schema"
+import { carryInput, decideLessonInput, keepLessonInput } from "@/lib/workflows/lessons/schema"
 import { carryLessons } from "@/lib/workflows/lessons/store/carry"
 import { decideLesson } from "@/lib/workflows/lessons/store/decide"
 
@@ -12,14 +12,14 @@ const moment = async () => ({ now: clock.now(), locale: await currentLocale() })
 
 export const decideLessonAction = formAction(
   "lesson.decide",
-  decideLessonAsk,
-  async (actor, ask) => decideLesson(actor, ask, await moment()),
+  decideLessonInput,
+  async (actor, input) => decideLesson(actor, input, await moment()),
   refresh,
 )
 export const keepLessonAction = formAction(
   "lesson.keep",
-  keepLessonAsk,
-  async (actor, ask) => decideLesson(actor, ask, await moment()),
+  keepLessonInput,
+  async (actor, input) => decideLesson(actor, input, await moment()),
   refresh,
 )
-export const carryLessonsAction = formAction("lesson.carry", carryAsk, carryLessons, refresh)
+export const carryLessonsAction = formAction("lesson.carry", carryInput, carryLessons, refresh)

@@ -11,7 +11,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { newId } from "@/lib/platform/new-id"
-import { lessonDesk } from "@/lib/workflows/lessons/queries/desk"
+import { lessonPageData } from "@/lib/workflows/lessons/queries/page-data"
 import { USUAL_LEAD } from "@/lib/workflows/lessons/rules/propose"
 import type { Lesson } from "@/lib/workflows/lessons/schema"
 import { carryLessonsAction, decideLessonAction } from "./actions"
@@ -65,10 +65,13 @@ async function LessonRow({ eventId, lesson }: { eventId: string; lesson: Lesson 
 
 export default async function LessonsPage({ params }: { params: Promise<{ eventId: string }> }) {
   const { eventId } = await params
-  const desk = await lessonDesk(await requireActor(), eventId, { now: clock.now(), locale: await currentLocale() })
-  if (!desk) notFound()
+  const pageData = await lessonPageData(await requireActor(), eventId, {
+    now: clock.now(),
+    locale: await currentLocale(),
+  })
+  if (!pageData) notFound()
   const t = await getTranslations("lessons")
-  const { lessons, targets, nextId, earlier } = desk
+  const { lessons, targets, nextId, earlier } = pageData
   const kept = lessons.filter(({ state }) => state === "kept")
   const open = lessons.filter(({ state }) => state === "open").length
   const count = kept.filter(({ carriedTo }) => !carriedTo).length

@@ -15,9 +15,9 @@ export async function generateMetadata() {
 }
 
 export default async function LodgingPage(props: LodgingPageProps) {
-  const desk = await deskOf(props)
+  const pageData = await deskOf(props)
   const [t, locale, asked] = await Promise.all([getTranslations("lodging"), currentLocale(), props.searchParams])
-  const { event, lodging, situation, mayEdit } = desk
+  const { event, lodging, situation, mayEdit } = pageData
   const base = `/events/${event.id}/lodging`
   const groupOf = groupNamer(locale)
   const guests = [...situation.lodgers.values()].flatMap(
@@ -39,7 +39,7 @@ export default async function LodgingPage(props: LodgingPageProps) {
   const importing = <LinkButton href={`${base}/import?what=guests`}>{t("import.guests")}</LinkButton>
   return (
     <LodgingFrame
-      desk={desk}
+      pageData={pageData}
       tab="plan"
       actions={
         mayEdit && !missing ? (

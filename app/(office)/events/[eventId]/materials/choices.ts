@@ -1,5 +1,5 @@
 import { displayNames } from "@/lib/core/people/rules/display-names"
-import type { MaterialDesk } from "@/lib/day/materials/queries/materials"
+import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 
 export type PersonChoice = { readonly id: string; readonly name: string; readonly group: string }
 export type MaterialChoices = {
@@ -12,7 +12,7 @@ export type MaterialChoices = {
 
 /** What the forms of papers offer. `noGroup`: the heading of those without a delegation. */
 export function choicesOf(
-  { event, meetings, participants, materials }: MaterialDesk,
+  { event, meetings, participants, materials }: MaterialPageData,
   noGroup: string,
 ): MaterialChoices {
   const names = displayNames(participants)

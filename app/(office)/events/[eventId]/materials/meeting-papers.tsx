@@ -4,8 +4,8 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import type { MaterialDesk } from "@/lib/day/materials/queries/materials"
-import { isMissing, isReadable, type Standing, standingOf } from "@/lib/day/materials/rules/standing"
+import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
+import { isMissing, isReadable, materialStateOf, type Standing } from "@/lib/day/materials/rules/standing"
 import { deadlineOf } from "@/lib/day/materials/rules/times"
 import { labelOf, type MaterialWords, materialPath } from "@/lib/day/materials/rules/words"
 import type { Material } from "@/lib/day/materials/schema"
@@ -34,16 +34,16 @@ function marksOf(material: Material, { lacking, outdated }: Standing, isLate: bo
 }
 
 /** The papers of one meeting in the order of its agenda, or those of the whole event. */
-export async function MeetingPapers({ desk, meeting }: { desk: MaterialDesk; meeting?: MeetingPlan }) {
+export async function MeetingPapers({ pageData, meeting }: { pageData: MaterialPageData; meeting?: MeetingPlan }) {
   const [t, locale] = await Promise.all([getTranslations("materials"), currentLocale()])
-  const { event } = desk
+  const { event } = pageData
   const agenda = meeting?.agenda.map(({ title }) => title) ?? []
   const placeOf = ({ agendaItem }: Material): number =>
     agenda.includes(agendaItem) ? agenda.indexOf(agendaItem) : agenda.length
-  const papers = desk.materials
+  const papers = pageData.materials
     .filter(({ meetingId }) => meetingId === (meeting?.id ?? null))
     .sort((a, b) => placeOf(a) - placeOf(b))
-    .map((material) => ({ material, standing: standingOf(material, desk) }))
+    .map((material) => ({ material, standing: materialStateOf(material, pageData) }))
   const timeOf = (minutes: number): string => dayAndTime(fromMinutes(minutes), event.zone, locale)
   const hasBags = papers.some(
     ({ material, standing }) => material.form !== "screen" && material.secrecy !== "secret" && standing.due.length > 0,
@@ -51,7 +51,7 @@ export async function MeetingPapers({ desk, meeting }: { desk: MaterialDesk; mee
   const hasOld = papers.some(({ standing }) => standing.outdated.length > 0)
   const title = meeting?.title ?? t("wholeEvent")
   const rows = papers.map(({ material, standing }) => {
-    const deadline = deadlineOf(material, desk)
+    const deadline = deadlineOf(material, pageData)
     const isLate = material.state !== "handedOut" && deadline !== null && deadline < toMinutes(clock.now())
     const details = [
       material.agendaItem,
@@ -74,7 +74,7 @@ export async function MeetingPapers({ desk, meeting }: { desk: MaterialDesk; mee
       <div key="state" className="flex flex-wrap items-center gap-1.5">
         <StateBadge material={material} />
         {marksOf(material, standing, isLate, t)}
-        {desk.mayEdit ? <NextStep material={material} about={labelOf(material)} /> : null}
+        {pageData.mayEdit ? <NextStep material={material} about={labelOf(material)} /> : null}
       </div>,
     ]
     return { key: material.id, cells }

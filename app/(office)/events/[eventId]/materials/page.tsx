@@ -5,7 +5,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState } from "@/components/ui/panel"
-import { materialDeskFor } from "@/lib/day/materials/queries/materials"
+import { materialPageData } from "@/lib/day/materials/queries/materials"
 import { requireActor } from "@/lib/platform/auth"
 import { PageFindings } from "../page-findings"
 import { endAllReadingAction } from "./actions"
@@ -23,14 +23,14 @@ type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<{ mee
 /** The papers of an event by meeting, or those of one meeting. */
 export default async function MaterialsPage({ params, searchParams }: Props) {
   const [{ eventId }, { meeting: asked }, actor] = await Promise.all([params, searchParams, requireActor()])
-  const desk = (await materialDeskFor(actor, eventId)) ?? notFound()
+  const pageData = (await materialPageData(actor, eventId)) ?? notFound()
   const t = await getTranslations("materials")
-  const { materials, meetings, mayEdit } = desk
+  const { materials, meetings, mayEdit } = pageData
   const only = meetings.find(({ id }) => id === asked)
   const shown = (only ? [only] : [undefined, ...meetings]).filter((meeting) =>
     materials.some(({ meetingId }) => meetingId === (meeting?.id ?? null)),
   )
-  const choices = choicesOf(desk, t("noGroup"))
+  const choices = choicesOf(pageData, t("noGroup"))
   const meetingId = only?.id ?? (meetings.length === 1 ? meetings[0]?.id : "")
   const list = (format: string): string => sheetAddress(eventId, { kind: "list", meeting: only?.id ?? "", format })
   return (
@@ -71,7 +71,7 @@ export default async function MaterialsPage({ params, searchParams }: Props) {
       {shown.length === 0 ? <EmptyState title={t("none")}>{t("noneLead")}</EmptyState> : null}
       <div className="flex flex-col gap-4">
         {shown.map((meeting) => (
-          <MeetingPapers key={meeting?.id ?? ""} desk={desk} meeting={meeting} />
+          <MeetingPapers key={meeting?.id ?? ""} pageData={pageData} meeting={meeting} />
         ))}
       </div>
       <PageFindings actor={actor} eventId={eventId} meetingId={only?.id} page="here" mendedAt={["materials"]} />

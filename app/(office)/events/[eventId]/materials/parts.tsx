@@ -3,13 +3,13 @@ import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { FileLink } from "@/components/ui/file-link"
 import { MATERIAL_STATES, type Material } from "@/lib/day/materials/schema"
-import type { MATERIAL_SHEETS } from "@/lib/day/materials/schema/asks"
+import type { MATERIAL_SHEETS } from "@/lib/day/materials/schema/inputs"
 import { materialStateAction } from "./actions"
 
-export const versionAsk = ({ eventId, id, version }: Material) => ({ eventId, materialId: id, version })
+export const versionInput = ({ eventId, id, version }: Material) => ({ eventId, materialId: id, version })
 
-export const sheetAddress = (eventId: string, ask: Record<string, string>): string =>
-  `/api/events/${eventId}/documents/materials?${new URLSearchParams(ask)}`
+export const sheetAddress = (eventId: string, input: Record<string, string>): string =>
+  `/api/events/${eventId}/documents/materials?${new URLSearchParams(input)}`
 
 type SheetLinksProps = {
   eventId: string
@@ -53,7 +53,7 @@ export function NextStep({ material, about }: { material: Material; about?: stri
       label={t(`steps.${state}`)}
       about={about}
       action={materialStateAction}
-      input={{ ...versionAsk(material), state }}
+      input={{ ...versionInput(material), state }}
     />
   )
 }

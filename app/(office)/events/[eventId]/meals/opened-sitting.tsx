@@ -8,7 +8,7 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { listed } from "@/lib/kernel/listed"
 import { yuanText } from "@/lib/kernel/money"
-import type { MealDesk } from "@/lib/logistics/meals/queries/meals"
+import type { MealPageData } from "@/lib/logistics/meals/queries/meals"
 import { diningTablesOf } from "@/lib/logistics/meals/queries/tables"
 import { countsOf, differenceOf, differing, orderState, seenCounts } from "@/lib/logistics/meals/rules/orders"
 import { audienceText, kitchenWaveRows, sittingHours, sittingTitle } from "@/lib/logistics/meals/rules/words"
@@ -17,13 +17,13 @@ import { orderMealAction, removeSittingAction, servedAction } from "./actions"
 import { SittingForm } from "./sitting-forms"
 import { SittingState } from "./sitting-list"
 
-type Props = { desk: MealDesk; sitting: CountedSitting }
+type Props = { pageData: MealPageData; sitting: CountedSitting }
 
-async function SittingActions({ desk, sitting }: Props) {
+async function SittingActions({ pageData, sitting }: Props) {
   const t = await getTranslations("meals")
-  const ask = { eventId: desk.event.id, sittingId: sitting.id }
+  const ask = { eventId: pageData.event.id, sittingId: sitting.id }
   const state = orderState(sitting)
-  const hasBegun = sitting.from <= desk.now
+  const hasBegun = sitting.from <= pageData.now
   return (
     <>
       {state === "open" || (state === "changed" && !hasBegun) ? (
@@ -49,7 +49,7 @@ async function SittingActions({ desk, sitting }: Props) {
           />
         </FormDialog>
       ) : null}
-      <SittingForm desk={desk} sitting={sitting} />
+      <SittingForm pageData={pageData} sitting={sitting} />
       {sitting.ordered && sitting.served === null ? (
         <FormDialog
           size="sm"
@@ -73,9 +73,9 @@ async function SittingActions({ desk, sitting }: Props) {
 }
 
 /** One sitting: its counts against the order, its waves or tables, and who differs from the rest. */
-export async function OpenedSitting({ desk, sitting }: Props) {
+export async function OpenedSitting({ pageData, sitting }: Props) {
   const [t, people, locale] = await Promise.all([getTranslations("meals"), getTranslations("people"), getLocale()])
-  const { event, context, nameOf } = desk
+  const { event, context, nameOf } = pageData
   const { planned, ordered, diners, meetingId } = sitting
   const wording = { t, zone: event.zone, locale }
   const names = (ids: readonly string[]): string => listed(ids.map(nameOf).filter(Boolean), locale)
@@ -100,7 +100,7 @@ export async function OpenedSitting({ desk, sitting }: Props) {
     [t("planned"), <b key="planned">{t("counts", planned)}</b>],
     [t("unlisted"), planned.unlisted],
     [t("orderedCount"), ordered && t("counts", countsOf(ordered))],
-    [t("sinceOrder"), ordered && desk.seesNeeds && names(differing(ordered, diners))],
+    [t("sinceOrder"), ordered && pageData.seesNeeds && names(differing(ordered, diners))],
     [t("differenceYuan"), difference && sitting.priceFen > 0 && yuanText(difference.fen, locale)],
     [t("waves"), waves.map(([time, name, count]) => `${time} ${t("withHeads", { name, count })}`).join("\n")],
     [t("tables"), tablePlan],
@@ -116,7 +116,7 @@ export async function OpenedSitting({ desk, sitting }: Props) {
       padded
       className="border-blue"
       title={sittingTitle(sitting, event.zone, locale)}
-      aside={<SittingState sitting={sitting} now={desk.now} />}
+      aside={<SittingState sitting={sitting} now={pageData.now} />}
       actions={
         <>
           {sitting.cancelled ? null : (
@@ -124,7 +124,7 @@ export async function OpenedSitting({ desk, sitting }: Props) {
               {t("printSheet")}
             </FileLink>
           )}
-          {desk.plans ? <SittingActions desk={desk} sitting={sitting} /> : null}
+          {pageData.mayPlan ? <SittingActions pageData={pageData} sitting={sitting} /> : null}
         </>
       }
     >

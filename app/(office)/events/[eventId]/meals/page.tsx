@@ -24,8 +24,8 @@ export default async function MealsPage({ params, searchParams }: Props) {
     searchParams,
     getTranslations("meals"),
   ])
-  const desk = (await mealsFor(actor, eventId, clock.now())) ?? notFound()
-  const { sittings } = desk
+  const pageData = (await mealsFor(actor, eventId, clock.now())) ?? notFound()
+  const { sittings } = pageData
   const opened = sittings.find(({ id }) => id === asked.sitting)
   const paper = `/api/events/${eventId}/documents/meals`
   const meals = sittings.reduce((sum, { planned }) => sum + planned.total, 0)
@@ -45,18 +45,18 @@ export default async function MealsPage({ params, searchParams }: Props) {
             {sittings.some(({ served }) => served !== null) ? (
               <FileLink href={`${paper}?paper=difference`}>{t("printDifference")}</FileLink>
             ) : null}
-            {desk.plans ? <PlanMealsForm desk={desk} /> : null}
+            {pageData.mayPlan ? <PlanMealsForm pageData={pageData} /> : null}
           </>
         }
       />
       <div className="flex flex-col gap-4">
         {opened ? (
           <div id="sitting">
-            <OpenedSitting key={opened.id} desk={desk} sitting={opened} />
+            <OpenedSitting key={opened.id} pageData={pageData} sitting={opened} />
           </div>
         ) : null}
-        <SittingList desk={desk} />
-        {desk.seesNeeds ? <Diets desk={desk} /> : null}
+        <SittingList pageData={pageData} />
+        {pageData.seesNeeds ? <Diets pageData={pageData} /> : null}
       </div>
       <PageFindings actor={actor} eventId={eventId} page="here" mendedAt={["meals"]} />
     </>

@@ -7,15 +7,15 @@ import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import type { MealDesk } from "@/lib/logistics/meals/queries/meals"
+import type { MealPageData } from "@/lib/logistics/meals/queries/meals"
 import { portionOf } from "@/lib/logistics/meals/rules/orders"
 import { sittingTitle } from "@/lib/logistics/meals/rules/words"
 import { dietAction, mealChoiceAction } from "./actions"
 
-type Props = { desk: MealDesk }
+type Props = { pageData: MealPageData }
 
 /** Exceptions for single people: a packed meal, no meal, or one that is not theirs. */
-export function ChoiceForm({ desk: { event, sittings, context, nameOf } }: Props) {
+export function ChoiceForm({ pageData: { event, sittings, context, nameOf } }: Props) {
   const t = useTranslations("meals")
   const locale = useLocale()
   return (
@@ -50,7 +50,7 @@ export function ChoiceForm({ desk: { event, sittings, context, nameOf } }: Props
 }
 
 /** Who keeps which diet, by their own word. */
-export function Diets({ desk: { event, diets, context, nameOf, plans } }: Props) {
+export function Diets({ pageData: { event, diets, context, nameOf, mayPlan } }: Props) {
   const t = useTranslations("meals")
   const locale = useLocale()
   const rows = [...groupedBy(diets, ([, diet]) => diet)].map(([diet, people]): [string, string] => {
@@ -85,7 +85,7 @@ export function Diets({ desk: { event, diets, context, nameOf, plans } }: Props)
     </FormDialog>
   )
   return (
-    <Panel padded title={t("diet")} aside={t("dietsLead")} actions={plans && form}>
+    <Panel padded title={t("diet")} aside={t("dietsLead")} actions={mayPlan && form}>
       {rows.length > 0 ? <FactList rows={rows} /> : <p className="m-0 text-ink-2">{t("noDiets")}</p>}
     </Panel>
   )

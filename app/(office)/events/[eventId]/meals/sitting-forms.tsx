@@ -6,11 +6,11 @@ import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, dayOf, timeOf } from "@/lib/kernel/zoned"
-import type { MealDesk } from "@/lib/logistics/meals/queries/meals"
+import type { MealPageData } from "@/lib/logistics/meals/queries/meals"
 import { AUDIENCES, MEAL_STYLES, type Sitting } from "@/lib/logistics/meals/schema"
 import { planMealsAction, saveSittingAction } from "./actions"
 
-type Props = { desk: MealDesk }
+type Props = { pageData: MealPageData }
 
 const USUAL_WAVE = 150
 const USUAL_MEALS = [
@@ -39,7 +39,7 @@ function CategoryTicks({ ticked = [] }: { ticked?: readonly string[] }) {
 }
 
 /** Three meals on each day of the event, in one form. */
-export function PlanMealsForm({ desk: { event, sittings, context } }: Props) {
+export function PlanMealsForm({ pageData: { event, sittings, context } }: Props) {
   const t = useTranslations("meals")
   const isLodging = context.lodging.needs.length + context.lodging.stays.length > 0
   return (
@@ -85,7 +85,7 @@ export function PlanMealsForm({ desk: { event, sittings, context } }: Props) {
   )
 }
 
-export function SittingForm({ desk: { event, sittings, context }, sitting }: Props & { sitting?: Sitting }) {
+export function SittingForm({ pageData: { event, sittings, context }, sitting }: Props & { sitting?: Sitting }) {
   const t = useTranslations("meals")
   const locale = useLocale()
   const { zone } = event

@@ -3,7 +3,7 @@ import { Badge } from "@/components/ui/badge"
 import { Link } from "@/components/ui/link"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import type { MealDesk } from "@/lib/logistics/meals/queries/meals"
+import type { MealPageData } from "@/lib/logistics/meals/queries/meals"
 import { differenceOf, orderState } from "@/lib/logistics/meals/rules/orders"
 import { sittingHours, sittingTitle } from "@/lib/logistics/meals/rules/words"
 import type { CountedSitting } from "@/lib/logistics/meals/schema"
@@ -35,10 +35,10 @@ export function SittingState({ sitting, now }: { sitting: CountedSitting; now: n
   )
 }
 
-export function SittingList({ desk }: { desk: MealDesk }) {
+export function SittingList({ pageData }: { pageData: MealPageData }) {
   const t = useTranslations("meals")
   const locale = useLocale()
-  const { event, sittings, plans, now } = desk
+  const { event, sittings, mayPlan, now } = pageData
   const rows = sittings.map((sitting) => ({
     key: sitting.id,
     cells: [
@@ -62,12 +62,12 @@ export function SittingList({ desk }: { desk: MealDesk }) {
   ]
   const actions = (
     <>
-      {sittings.length > 0 ? <ChoiceForm desk={desk} /> : null}
-      <SittingForm desk={desk} />
+      {sittings.length > 0 ? <ChoiceForm pageData={pageData} /> : null}
+      <SittingForm pageData={pageData} />
     </>
   )
   return (
-    <Panel title={t("plan")} actions={plans && actions}>
+    <Panel title={t("plan")} actions={mayPlan && actions}>
       {rows.length > 0 ? (
         <PlainTable label={t("plan")} columns={columns} rows={rows} />
       ) : (

@@ -1,5 +1,5 @@
 import { StateControl } from "@/components/core/meeting-state/state-control"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { stateViewFor } from "@/lib/workflows/proceedings/queries"

@@ -16,8 +16,8 @@ import { offeredChannels } from "@/lib/core/channels/rules"
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { isSmallMeeting } from "@/lib/core/events/schema"
-import { receiptDesk } from "@/lib/core/notices/queries/desk"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
+import { receiptPageData } from "@/lib/core/notices/queries/page-data"
 import { tallyReach } from "@/lib/core/notices/rules/reach"
 import { reminderPreview } from "@/lib/core/notices/rules/reminder"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
@@ -42,14 +42,14 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
   const view = receiptView.parse(await searchParams)
-  const [access, board, asked, desk] = await Promise.all([
+  const [access, board, asked, pageData] = await Promise.all([
     eventFor(actor, eventId),
     noticeBoard(actor, eventId),
     askedIn(actor, eventId),
-    receiptDesk(actor, eventId, view),
+    receiptPageData(actor, eventId, view),
   ])
-  if (!access || !board || !asked || !desk) notFound()
-  const { noticeId, receipts, page } = desk
+  if (!access || !board || !asked || !pageData) notFound()
+  const { noticeId, receipts, page } = pageData
   const t = await getTranslations("notices")
   const { zone } = board.event
   const selected = board.notices.find((notice) => notice.id === noticeId)

@@ -52,8 +52,8 @@ export const updateParticipantAction = formAction("people.update", update, updat
 /** An edited cell. The list shows the returned value and is not loaded again. */
 export const editCellAction = formAction("people.update", update, updateParticipant)
 /** The whole number of a masked phone. Recorded. */
-export const revealPhoneAction = formAction("people.reveal", inEvent.extend({ id: idInput }), (actor, ask) =>
-  revealPhone(actor, ask, clock.now()),
+export const revealPhoneAction = formAction("people.reveal", inEvent.extend({ id: idInput }), (actor, input) =>
+  revealPhone(actor, input, clock.now()),
 )
 export const bulkUpdateAction = formAction(
   "people.bulk_update",

@@ -12,7 +12,7 @@ import { rosterView } from "@/lib/core/people/schema/roster-view"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { turnStepAction } from "../history/actions"
+import { undoOrRedoAction } from "../history/actions"
 import { bulkUpdateAction, deleteParticipantsAction, editCellAction, revealPhoneAction } from "./actions"
 
 export async function generateMetadata() {
@@ -93,7 +93,7 @@ export default async function PeoplePage({ params, searchParams }: Props) {
             reveal: revealPhoneAction,
             bulk: bulkUpdateAction,
             remove: deleteParticipantsAction,
-            turn: turnStepAction,
+            turn: undoOrRedoAction,
           }}
         />
       )}

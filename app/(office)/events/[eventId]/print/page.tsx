@@ -14,8 +14,8 @@ import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, momentLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { env } from "@/lib/platform/env"
-import { type PrintDesk, printDesk } from "@/lib/session/documents/queries/desk"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { type PrintPageData, printPageData } from "@/lib/session/documents/queries/page-data"
+import { documentInput } from "@/lib/session/documents/schema"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("documents"))("desk.title") }
@@ -30,15 +30,15 @@ export default async function PrintPage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
   const asked = await searchParams
-  const wanted = documentAsk.shape.version.safeParse(asked.version).data ?? "latest"
-  const meeting = documentAsk.shape.meeting.safeParse(asked.meeting).data
-  const desk = await printDesk(actor, eventId, wanted, meeting, (await getLocale()) as Locale)
-  if (!desk) notFound()
+  const wanted = documentInput.shape.version.safeParse(asked.version).data ?? "latest"
+  const meeting = documentInput.shape.meeting.safeParse(asked.meeting).data
+  const pageData = await printPageData(actor, eventId, wanted, meeting, (await getLocale()) as Locale)
+  if (!pageData) notFound()
   const t = await getTranslations("documents")
-  const { sheet } = desk
-  const { zone } = desk.event
-  const small = isSmallMeeting(desk.event)
-  const whole = desk.version === null ? "draft" : String(desk.version)
+  const { sheet } = pageData
+  const { zone } = pageData.event
+  const small = isSmallMeeting(pageData.event)
+  const whole = pageData.version === null ? "draft" : String(pageData.version)
   const version = sheet?.release ? `release:${sheet.release.number}` : whole
   return (
     <>
@@ -47,9 +47,9 @@ export default async function PrintPage({ params, searchParams }: Props) {
         {small ? null : (
           <PrintChoice
             meeting={sheet?.meeting.id ?? ""}
-            meetings={await meetingChoices(desk)}
+            meetings={await meetingChoices(pageData)}
             version={version}
-            versions={await versionChoices(desk)}
+            versions={await versionChoices(pageData)}
           />
         )}
         {version === "draft" && !small ? <Callout tone="amber">{t("desk.draftNotice")}</Callout> : null}
@@ -64,7 +64,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
             </p>
           </Callout>
         ) : null}
-        <StaleEvent eventId={eventId} stale={desk.stale} whole={desk.staleWhole} />
+        <StaleEvent eventId={eventId} stale={pageData.stale} whole={pageData.staleWhole} />
         {sheet ? (
           <>
             <StalePanel eventId={eventId} zone={zone} version={version} sheet={sheet} small={small} />
@@ -91,27 +91,27 @@ export default async function PrintPage({ params, searchParams }: Props) {
           </Panel>
         )}
         <WholeEvent eventId={eventId} version={whole} address={env().HUIWU_URL} small={small} />
-        <PrintRecords desk={desk} />
+        <PrintRecords pageData={pageData} />
       </div>
     </>
   )
 }
 
-async function meetingChoices(desk: PrintDesk): Promise<Choice[]> {
+async function meetingChoices(pageData: PrintPageData): Promise<Choice[]> {
   const t = await getTranslations("documents")
   const locale = (await getLocale()) as Locale
   const when = (startsAt: string | null): string =>
     startsAt
-      ? `${dayLabel(new Date(startsAt), desk.event.zone, locale)} ${timeOf(new Date(startsAt), desk.event.zone)}`
+      ? `${dayLabel(new Date(startsAt), pageData.event.zone, locale)} ${timeOf(new Date(startsAt), pageData.event.zone)}`
       : ""
-  return desk.meetings.map(({ id, title, startsAt, seated }) => ({
+  return pageData.meetings.map(({ id, title, startsAt, seated }) => ({
     value: id,
     label: [when(startsAt), title, seated > 0 ? t("desk.seated", { seated }) : ""].filter(Boolean).join(" · "),
   }))
 }
 
 /** Releases of the chosen meeting first, approved ones marked; then published versions, then the draft. */
-async function versionChoices({ sheet, versions, event }: PrintDesk): Promise<Choice[]> {
+async function versionChoices({ sheet, versions, event }: PrintPageData): Promise<Choice[]> {
   const t = await getTranslations("documents")
   const states = await getTranslations("releases")
   const locale = (await getLocale()) as Locale

@@ -3,7 +3,7 @@
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
-import { proposeAsk, publishAsk, returnAsk, versionAsk } from "@/lib/session/itineraries/schema"
+import { proposeInput, publishInput, returnInput, versionInput } from "@/lib/session/itineraries/schema"
 import { checkVersion, returnVersion, withdrawVersion } from "@/lib/workflows/publishing/store/check"
 import { proposeVersion } from "@/lib/workflows/publishing/store/propose"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
@@ -12,31 +12,31 @@ const again = () => refresh()
 
 export const proposeAction = formAction(
   "version.propose",
-  proposeAsk,
-  (actor, ask) => proposeVersion(actor, ask.eventId, ask.note, clock.now(), ask.checkerId),
+  proposeInput,
+  (actor, input) => proposeVersion(actor, input.eventId, input.note, clock.now(), input.checkerId),
   again,
 )
 export const checkAction = formAction(
   "version.check",
-  versionAsk,
-  (actor, ask) => checkVersion(actor, ask.versionId, clock.now()),
+  versionInput,
+  (actor, input) => checkVersion(actor, input.versionId, clock.now()),
   again,
 )
 export const returnAction = formAction(
   "version.return",
-  returnAsk,
-  (actor, ask) => returnVersion(actor, ask.versionId, ask.reason, clock.now()),
+  returnInput,
+  (actor, input) => returnVersion(actor, input.versionId, input.reason, clock.now()),
   again,
 )
 export const withdrawAction = formAction(
   "version.withdraw",
-  versionAsk,
-  (actor, ask) => withdrawVersion(actor, ask.versionId),
+  versionInput,
+  (actor, input) => withdrawVersion(actor, input.versionId),
   again,
 )
 export const publishAction = formAction(
   "version.publish",
-  publishAsk,
-  (actor, ask) => publishVersion(actor, ask.versionId, clock.now(), ask.answerBy),
+  publishInput,
+  (actor, input) => publishVersion(actor, input.versionId, clock.now(), input.answerBy),
   again,
 )

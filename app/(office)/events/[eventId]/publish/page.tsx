@@ -19,7 +19,7 @@ import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
-import { compareVersions, publishDesk } from "@/lib/workflows/publishing/queries/desk"
+import { compareVersions, publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
 import { tryPublishingAction } from "../notices/actions"
@@ -39,14 +39,14 @@ export async function generateMetadata() {
 export default async function PublishPage({ params, searchParams }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
-  const desk = await publishDesk(actor, eventId)
-  if (!desk) notFound()
+  const pageData = await publishPageData(actor, eventId)
+  if (!pageData) notFound()
   const [t, locale] = await Promise.all([getTranslations("publishing"), currentLocale()])
   const asked = pair.safeParse(await searchParams)
   const compared = asked.success ? await compareVersions(actor, eventId, asked.data.from, asked.data.to) : null
-  const { event, open, published, next, mayRun, mayCheck } = desk
+  const { event, open, published, next, mayRun, mayCheck } = pageData
   const later = open ? (await draftSince(event, open)).changes : 0
-  const { blockers, warnings, waived } = desk.readiness
+  const { blockers, warnings, waived } = pageData.readiness
   const { zone } = event
   const nextNumber = (published?.number ?? 0) + 1
   const lead = published?.publishedAt
@@ -128,8 +128,8 @@ export default async function PublishPage({ params, searchParams }: Props) {
         ) : (
           <ComparisonPanel comparison={next} zone={zone} />
         )}
-        <ReleaseList {...{ eventId, zone }} releases={desk.releases} />
-        <VersionHistory eventId={eventId} zone={zone} history={desk.history} />
+        <ReleaseList {...{ eventId, zone }} releases={pageData.releases} />
+        <VersionHistory eventId={eventId} zone={zone} history={pageData.history} />
       </div>
     </>
   )

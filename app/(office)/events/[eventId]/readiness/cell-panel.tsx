@@ -9,19 +9,19 @@ import { mayEditArea } from "@/lib/core/events/policy"
 import type { EventHead } from "@/lib/core/events/schema"
 import { clock } from "@/lib/platform/clock"
 import { unconfirmedOn } from "@/lib/seating/checks"
-import { taskDesk } from "@/lib/session/tasks/queries/tasks"
-import type { ReadinessDesk } from "@/lib/workflows/readiness/queries/readiness"
+import { taskPageData } from "@/lib/session/tasks/queries/tasks"
+import type { ReadinessPageData } from "@/lib/workflows/readiness/queries/readiness"
 import { rowTitle } from "@/lib/workflows/readiness/rules/board-words"
 import { acceptTaskAction, finishTaskAction, reopenTaskAction } from "../tasks/actions"
 import { confirmRostrumAction } from "./actions"
 import { type BoardProps, FindingCards, ToCall } from "./finding-card"
 
-type Row = ReadinessDesk["rows"][number]
+type Row = ReadinessPageData["rows"][number]
 const WORK = { accept: acceptTaskAction, finish: finishTaskAction, reopen: reopenTaskAction }
 const TASKS_SHOWN = 30
 
 async function CellTasks({ event, ids }: { event: EventHead; ids: readonly string[] }) {
-  const tasks = (await taskDesk(event.id)).tasks
+  const tasks = (await taskPageData(event.id)).tasks
     .filter(({ id }) => ids.includes(id))
     .sort((a, b) => Number(a.status === "DONE") - Number(b.status === "DONE"))
   return <WorkList tasks={tasks.slice(0, TASKS_SHOWN)} zone={event.zone} now={clock.now()} actions={WORK} />
@@ -31,7 +31,7 @@ async function CellTasks({ event, ids }: { event: EventHead; ids: readonly strin
 export function CellPanel({ row, cell, ...props }: BoardProps & { row: Row; cell: Row["cells"][number] }) {
   const t = useTranslations("readiness")
   const areas = useTranslations("tasks.areas")
-  const { event, snapshot, membership } = props.desk
+  const { event, snapshot, membership } = props.pageData
   const stage = cell.area === "seats" ? snapshot.stages.find(({ meetingId }) => meetingId === row.id) : undefined
   const unconfirmed =
     stage && mayEditArea(props.actor, membership, "seating") ? unconfirmedOn(stage, snapshot.now, event.zone) : []

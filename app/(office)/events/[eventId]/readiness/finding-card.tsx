@@ -14,24 +14,24 @@ import { OFFICE_PRACTICE } from "@/lib/core/findings/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { MAY_MEND } from "@/lib/workflows/readiness/policy"
-import type { ReadinessDesk } from "@/lib/workflows/readiness/queries/readiness"
+import type { ReadinessPageData } from "@/lib/workflows/readiness/queries/readiness"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
 import { revealPhoneAction } from "../people/actions"
 import { mendFindingAction } from "./actions"
 
-export type BoardProps = { actor: UserActor; desk: ReadinessDesk }
+export type BoardProps = { actor: UserActor; pageData: ReadinessPageData }
 export const WAIVING = { waive: waiveFindingAction, unwaive: unwaiveFindingAction }
 
 /** Somebody's name, with their phone for those who may see it. */
-export function ToCall({ actor, desk, id }: BoardProps & { id: string | null }) {
+export function ToCall({ actor, pageData, id }: BoardProps & { id: string | null }) {
   const t = useTranslations("readiness")
-  const name = desk.nameOf(id)
+  const name = pageData.nameOf(id)
   return (
     <>
       <strong>{name || t("nobody")}</strong>
-      {id && maySeePersonalData(actor, desk.membership) ? (
-        <PhoneToCall key={id} reveal={revealPhoneAction} eventId={desk.event.id} id={id} name={name} />
+      {id && maySeePersonalData(actor, pageData.membership) ? (
+        <PhoneToCall key={id} reveal={revealPhoneAction} eventId={pageData.event.id} id={id} name={name} />
       ) : null}
     </>
   )
@@ -40,10 +40,10 @@ export function ToCall({ actor, desk, id }: BoardProps & { id: string | null }) 
 /** A finding with its evidence and its source, and what can be done about it. */
 function FindingCard({
   actor,
-  desk: { event, membership },
+  pageData: { event, membership },
   finding,
   children,
-}: BoardProps & { finding: ReadinessDesk["findings"][number]; children?: ReactNode }) {
+}: BoardProps & { finding: ReadinessPageData["findings"][number]; children?: ReactNode }) {
   const t = useTranslations("readiness")
   const findings = useTranslations("findings")
   const words = findingWords(useLocale(), event.zone)
@@ -112,11 +112,11 @@ function FindingCard({
 
 const SHOWN = 30
 /** `cell`: the cell of the board to which the findings are limited. */
-type CardsProps = BoardProps & { findings: ReadinessDesk["findings"]; cell?: { row: string; area: string } }
+type CardsProps = BoardProps & { findings: ReadinessPageData["findings"]; cell?: { row: string; area: string } }
 
 /** Opens the findings of one cause, without the first `skip`. */
 function CauseLink({
-  desk,
+  pageData,
   cell,
   cause = "",
   skip = 0,
@@ -125,7 +125,7 @@ function CauseLink({
   const query = new URLSearchParams({ ...cell, cause, skip: String(skip) })
   return (
     <Link
-      href={`/events/${desk.event.id}/readiness?${query}#details`}
+      href={`/events/${pageData.event.id}/readiness?${query}#details`}
       className="inline-block py-0.5 text-[14px] text-blue underline"
     >
       {children}

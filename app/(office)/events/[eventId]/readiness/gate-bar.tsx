@@ -7,7 +7,7 @@ import { linesByCause } from "@/lib/core/findings/rules/groups"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import { dayAndTime, dayLabel } from "@/lib/kernel/zoned"
-import type { ReadinessDesk } from "@/lib/workflows/readiness/queries/readiness"
+import type { ReadinessPageData } from "@/lib/workflows/readiness/queries/readiness"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { rowTitle } from "@/lib/workflows/readiness/rules/board-words"
 import { closeGateAction } from "./actions"
@@ -20,10 +20,10 @@ const LISTED = 30
 export function GateBar({
   gate: { row, gate, dueAt, opensAt, reds, openTasks, published, ready, signed, closed, seen },
   ...props
-}: BoardProps & { gate: ReadinessDesk["gates"][number] }) {
+}: BoardProps & { gate: ReadinessPageData["gates"][number] }) {
   const t = useTranslations("readiness")
   const locale = useLocale()
-  const { event, membership, snapshot } = props.desk
+  const { event, membership, snapshot } = props.pageData
   const words = findingWords(locale, event.zone)
   const early = !closed && snapshot.now < toMinutes(opensAt)
   const blocked = !closed && reds.length > 0

@@ -33,7 +33,7 @@ type Props = {
   searchParams: Promise<{ row?: unknown; area?: unknown; cause?: unknown; skip?: unknown }>
 }
 
-function UnusedWaivers({ actor, desk: { event, membership, unusedWaivers } }: BoardProps) {
+function UnusedWaivers({ actor, pageData: { event, membership, unusedWaivers } }: BoardProps) {
   const t = useTranslations("readiness")
   if (unusedWaivers.length === 0) return null
   return (
@@ -52,22 +52,22 @@ function UnusedWaivers({ actor, desk: { event, membership, unusedWaivers } }: Bo
 
 export default async function ReadinessPage({ params, searchParams }: Props) {
   const actor = await requireActor()
-  const desk = (await readinessFor(actor, (await params).eventId)) ?? notFound()
+  const pageData = (await readinessFor(actor, (await params).eventId)) ?? notFound()
   const asked = await searchParams
   const locale = await currentLocale()
   const t = wordsFor(locale, "readiness")
-  const { event, rows, findings, snapshot } = desk
-  const props = { actor, desk }
+  const { event, rows, findings, snapshot } = pageData
+  const props = { actor, pageData }
   const cells = rows.flatMap((row) => row.cells.map((cell) => ({ row, cell })))
   const ahead = cells.filter(({ row }) => row.meetings.every(({ to }) => to > snapshot.now))
   const inCell = cells.find(({ row, cell }) => row.id === asked.row && cell.area === asked.area)
   const chosen =
     inCell ?? ahead.toSorted((a, b) => CELL_LIGHTS.indexOf(a.cell.light) - CELL_LIGHTS.indexOf(b.cell.light))[0]
-  const own = desk.gates.filter(({ row }) => row.id === asked.row)
+  const own = pageData.gates.filter(({ row }) => row.id === asked.row)
   const gates =
     own.length > 0
       ? own
-      : desk.gates.filter(({ closed, start }) => !closed && toMinutes(start) > snapshot.now).slice(0, 1)
+      : pageData.gates.filter(({ closed, start }) => !closed && toMinutes(start) > snapshot.now).slice(0, 1)
   const alike = (inCell?.cell.findings ?? findings).filter(
     ({ cause, waived }) => cause && cause === asked.cause && !waived,
   )
@@ -92,7 +92,7 @@ export default async function ReadinessPage({ params, searchParams }: Props) {
     title: rowTitle(row, t),
     time: rowTime(row, event.zone, locale),
     cells: row.cells.map(
-      ({ light, count, counted, ownerId }) => [light, count, desk.nameOf(ownerId), counted] as const,
+      ({ light, count, counted, ownerId }) => [light, count, pageData.nameOf(ownerId), counted] as const,
     ),
   }))
   return (

@@ -26,12 +26,12 @@ export default async function RunSheetsPage({ params }: { params: Promise<{ even
     currentLocale(),
     meetingsWithSheets(event.id),
   ])
-  const reads = mayReadTasks(actor)
+  const mayRead = mayReadTasks(actor)
   const isMain = (meeting: (typeof meetings)[number]) =>
-    meeting.runSheet !== null || (reads && kindRules(meeting.kind).quorum !== "none")
+    meeting.runSheet !== null || (mayRead && kindRules(meeting.kind).quorum !== "none")
   const parts = {
     main: meetings.filter(isMain),
-    others: meetings.filter((meeting) => reads && !isMain(meeting) && beginsTogether(meeting.kind)),
+    others: meetings.filter((meeting) => mayRead && !isMain(meeting) && beginsTogether(meeting.kind)),
   }
   return (
     <>
@@ -47,7 +47,7 @@ export default async function RunSheetsPage({ params }: { params: Promise<{ even
               rows={parts[part].map(({ id, title, startsAt, room, runSheet }) => ({
                 key: id,
                 cells: [
-                  reads ? (
+                  mayRead ? (
                     <Link key="sheet" href={`/events/${event.id}/run-sheets/${id}`} className="text-blue">
                       {title}
                     </Link>

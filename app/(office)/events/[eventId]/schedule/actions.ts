@@ -2,14 +2,14 @@
 
 import { refresh } from "next/cache"
 import {
-  cancelMeetingAsk,
-  copyMeetingAsk,
-  createMeetingAsk,
-  deleteMeetingAsk,
-  moveMeetingAsk,
-  moveMeetingsAsk,
-  setAgendaAsk,
-  updateMeetingAsk,
+  cancelMeetingInput,
+  copyMeetingInput,
+  createMeetingInput,
+  deleteMeetingInput,
+  moveMeetingInput,
+  moveMeetingsInput,
+  setAgendaInput,
+  updateMeetingInput,
 } from "@/lib/core/meetings/schema"
 import { setAgenda } from "@/lib/core/meetings/store/agenda"
 import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
@@ -24,31 +24,31 @@ import { clock } from "@/lib/platform/clock"
 import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
 import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 
-export const createMeetingAction = formAction("meeting.create", createMeetingAsk, changePlan(createMeeting), () =>
+export const createMeetingAction = formAction("meeting.create", createMeetingInput, changePlan(createMeeting), () =>
   refresh(),
 )
-export const updateMeetingAction = formAction("meeting.update", updateMeetingAsk, changePlan(updateMeeting), () =>
+export const updateMeetingAction = formAction("meeting.update", updateMeetingInput, changePlan(updateMeeting), () =>
   refresh(),
 )
-export const moveMeetingsAction = formAction("meeting.moves", moveMeetingsAsk, changePlan(moveMeetings), () =>
+export const moveMeetingsAction = formAction("meeting.moves", moveMeetingsInput, changePlan(moveMeetings), () =>
   refresh(),
 )
-export const copyMeetingAction = formAction("meeting.copy", copyMeetingAsk, changePlan(copyMeeting), () => refresh())
+export const copyMeetingAction = formAction("meeting.copy", copyMeetingInput, changePlan(copyMeeting), () => refresh())
 export const cancelMeetingAction = formAction(
   "meeting.cancel",
-  cancelMeetingAsk,
-  (actor, ask) => cancelMeeting(actor, ask, clock.now()),
+  cancelMeetingInput,
+  (actor, input) => cancelMeeting(actor, input, clock.now()),
   () => refresh(),
 )
-export const restoreMeetingAction = formAction("meeting.restore", cancelMeetingAsk, changePlan(restoreMeeting), () =>
+export const restoreMeetingAction = formAction("meeting.restore", cancelMeetingInput, changePlan(restoreMeeting), () =>
   refresh(),
 )
-export const deleteMeetingAction = formAction("meeting.delete", deleteMeetingAsk, deleteMeeting, () => refresh())
-export const setAgendaAction = formAction("meeting.agenda", setAgendaAsk, changePlan(setAgenda), () => refresh())
+export const deleteMeetingAction = formAction("meeting.delete", deleteMeetingInput, deleteMeeting, () => refresh())
+export const setAgendaAction = formAction("meeting.agenda", setAgendaInput, changePlan(setAgenda), () => refresh())
 
 /** Previews the effects of a move while the dialog is open. Writes nothing. */
-export const previewMoveAction = formAction("meeting.preview", moveMeetingAsk, async (actor, ask) => {
-  const found = await previewMove(actor, ask)
+export const previewMoveAction = formAction("meeting.preview", moveMeetingInput, async (actor, input) => {
+  const found = await previewMove(actor, input)
   if (!found.ok) return found
   const { people, touches, publishedIn, solved, arising } = found.value
   return accept({ people, touches, publishedVersion: publishedIn, solved: solved.length, arising: arising.length })

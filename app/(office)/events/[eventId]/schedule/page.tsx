@@ -25,7 +25,7 @@ import { findingsFor } from "@/lib/schedule/conflicts/queries/findings"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
 import { askForRoomAction, confirmRoomAction } from "../../../rooms/actions"
 import { unwaiveFindingAction, waiveFindingAction } from "../actions"
-import { turnStepAction } from "../history/actions"
+import { undoOrRedoAction } from "../history/actions"
 import {
   cancelMeetingAction,
   copyMeetingAction,
@@ -127,7 +127,7 @@ export default async function SchedulePage({
           restore: restoreMeetingAction,
           remove: deleteMeetingAction,
           setAgenda: setAgendaAction,
-          turn: turnStepAction,
+          turn: undoOrRedoAction,
         }}
         preview={previewMoveAction}
         approval={{ ...roomYes, actions: { ask: askForRoomAction, confirm: confirmRoomAction } }}

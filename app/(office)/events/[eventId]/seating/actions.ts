@@ -2,8 +2,8 @@
 
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
-import { arrangeAsk, copyPlanAsk, createPlanAsk, lockAsk, movesAsk, planAsk } from "@/lib/seating/schema"
-import { tableSettingsAsk } from "@/lib/seating/schema/table"
+import { arrangeInput, copyPlanInput, createPlanInput, lockInput, movesInput, planInput } from "@/lib/seating/schema"
+import { tableSettingsInput } from "@/lib/seating/schema/table"
 import { arrange } from "@/lib/seating/store/arrange"
 import { clearPlan, deletePlan } from "@/lib/seating/store/clear"
 import { copyPlan } from "@/lib/seating/store/copy"
@@ -13,13 +13,13 @@ import { createPlan } from "@/lib/seating/store/plan"
 import { moveToHall } from "@/lib/seating/store/rehall"
 import { setTables } from "@/lib/seating/store/tables"
 
-export const createPlanAction = formAction("seating.create", createPlanAsk, createPlan, () => refresh())
-export const arrangeAction = formAction("seating.arrange", arrangeAsk, arrange, () => refresh())
+export const createPlanAction = formAction("seating.create", createPlanInput, createPlan, () => refresh())
+export const arrangeAction = formAction("seating.arrange", arrangeInput, arrange, () => refresh())
 // Moves do not refresh the page: the editor shows them already and reloads the findings after a pause.
-export const moveAction = formAction("seating.move", movesAsk, applyMoves)
-export const lockAction = formAction("seating.lock", lockAsk, setLocked)
-export const clearAction = formAction("seating.clear", planAsk, clearPlan, () => refresh())
-export const copyAction = formAction("seating.copy", copyPlanAsk, copyPlan, () => refresh())
-export const deletePlanAction = formAction("seating.delete", planAsk, deletePlan, () => refresh())
-export const rehallAction = formAction("seating.rehall", planAsk, moveToHall, () => refresh())
-export const saveTablesAction = formAction("seating.tables", tableSettingsAsk, setTables, () => refresh())
+export const moveAction = formAction("seating.move", movesInput, applyMoves)
+export const lockAction = formAction("seating.lock", lockInput, setLocked)
+export const clearAction = formAction("seating.clear", planInput, clearPlan, () => refresh())
+export const copyAction = formAction("seating.copy", copyPlanInput, copyPlan, () => refresh())
+export const deletePlanAction = formAction("seating.delete", planInput, deletePlan, () => refresh())
+export const rehallAction = formAction("seating.rehall", planInput, moveToHall, () => refresh())
+export const saveTablesAction = formAction("seating.tables", tableSettingsInput, setTables, () => refresh())

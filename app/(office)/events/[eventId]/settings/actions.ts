@@ -18,21 +18,21 @@ import { formAction } from "@/lib/platform/action"
 export const updateEventAction = formAction(
   "event.update",
   updateEventInput,
-  (actor, ask) => updateEvent(actor, ask.eventId, ask.details),
+  (actor, input) => updateEvent(actor, input.eventId, input.details),
   refresh,
 )
 
 export const updateSettingsAction = formAction(
   "event.settings",
   updateSettingsInput,
-  (actor, ask) => updateSettings(actor, ask.eventId, ask.settings),
+  (actor, input) => updateSettings(actor, input.eventId, input.settings),
   refresh,
 )
 
 export const updateRulesAction = formAction(
   "event.rules",
   updateRulesInput,
-  (actor, ask) => updateRules(actor, ask.eventId, ask.rules),
+  (actor, input) => updateRules(actor, input.eventId, input.rules),
   refresh,
 )
 
@@ -42,11 +42,11 @@ export const removeMemberAction = formAction("event.member_remove", removeMember
 export const archiveEventAction = formAction(
   "event.archive",
   oneEventInput.extend({ archived: z.boolean() }),
-  (actor, ask) => setArchived(actor, ask.eventId, ask.archived),
+  (actor, input) => setArchived(actor, input.eventId, input.archived),
   refresh,
 )
 
 /** Does not refresh: the page of the deleted event no longer exists, so the caller navigates away. */
-export const deleteEventAction = formAction("event.delete", oneEventInput, (actor, ask) =>
-  deleteEvent(actor, ask.eventId),
+export const deleteEventAction = formAction("event.delete", oneEventInput, (actor, input) =>
+  deleteEvent(actor, input.eventId),
 )

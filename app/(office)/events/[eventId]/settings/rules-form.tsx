@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type FormEvent, useState } from "react"
-import { type Chosen, RuleList } from "@/components/core/severity/rule-list"
+import { RuleList, type SeverityChoices } from "@/components/core/severity/rule-list"
 import { Button } from "@/components/ui/button"
 import { CheckField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
@@ -21,7 +21,7 @@ export function RulesForm({ eventId, settings, checks }: Props) {
   const t = useTranslations("rules")
   const words = useRefusalWords()
   const { run, busy, refusal } = useAction(updateRulesAction, { done: t("saved"), quiet: true })
-  const [chosen, setChosen] = useState<Chosen>(settings.severities)
+  const [chosen, setChosen] = useState<SeverityChoices>(settings.severities)
   const [termChanges, setTermChanges] = useState(settings.termChanges)
   const [meals, setMeals] = useState<MealDraft[]>(() => mealDrafts(settings.meals))
   const wrong = meals.find((meal) => !mealTime.safeParse(mealOfDraft(meal)).success)

@@ -8,14 +8,14 @@ import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import { previewHall } from "@/lib/workflows/start/queries/files"
 import {
-  checkerAsk,
-  hallFileAsk,
-  headsAsk,
-  ordinalAsk,
-  ownersAsk,
-  placeHallAsk,
-  seatsAsk,
-  staffAsk,
+  checkerInput,
+  hallFileInput,
+  headsInput,
+  ordinalInput,
+  ownersInput,
+  placeHallInput,
+  seatsInput,
+  staffInput,
 } from "@/lib/workflows/start/schema"
 import { placeHall } from "@/lib/workflows/start/store/hall"
 import { nameOwners } from "@/lib/workflows/start/store/owners"
@@ -31,28 +31,28 @@ const contentOf = async (file: File): Promise<SpreadsheetFile> => ({
   bytes: new Uint8Array(await file.arrayBuffer()),
 })
 
-export const previewHallFileAction = formAction("start.hall_preview", hallFileAsk, async (actor, { file, sheet }) =>
+export const previewHallFileAction = formAction("start.hall_preview", hallFileInput, async (actor, { file, sheet }) =>
   preview(actor, await contentOf(file), sheet),
 )
 export const placeHallFileAction = formAction(
   "start.hall",
-  placeHallAsk,
+  placeHallInput,
   async (actor, { file, sheet, roomId }) => place(actor, await contentOf(file), sheet, roomId),
   refresh,
 )
 
-export const saveOrdinalAction = formAction("start.ordinal", ordinalAsk, saveOrdinal, refresh)
-export const nameHeadsAction = formAction("start.heads", headsAsk, nameHeads, refresh)
-export const addStaffAction = formAction("start.staff", staffAsk, addStaff, refresh)
-export const createCheckerAction = formAction("start.checker", checkerAsk, createChecker, refresh)
-export const seatMeetingsAction = formAction("start.seats", seatsAsk, seat, refresh)
+export const saveOrdinalAction = formAction("start.ordinal", ordinalInput, saveOrdinal, refresh)
+export const nameHeadsAction = formAction("start.heads", headsInput, nameHeads, refresh)
+export const addStaffAction = formAction("start.staff", staffInput, addStaff, refresh)
+export const createCheckerAction = formAction("start.checker", checkerInput, createChecker, refresh)
+export const seatMeetingsAction = formAction("start.seats", seatsInput, seat, refresh)
 
 export const nameOwnersAction = formAction(
   "start.owners",
-  ownersAsk,
-  async (actor, ask) => {
+  ownersInput,
+  async (actor, input) => {
     const t = await getTranslations("tasks")
-    return nameOwners(actor, ask, Object.fromEntries(KEY_TASK_KINDS.map((kind) => [kind, t(`kinds.${kind}`)])))
+    return nameOwners(actor, input, Object.fromEntries(KEY_TASK_KINDS.map((kind) => [kind, t(`kinds.${kind}`)])))
   },
   refresh,
 )

@@ -3,7 +3,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
 import { requireActor } from "@/lib/platform/auth"
-import { publishDesk } from "@/lib/workflows/publishing/queries/desk"
+import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { guideFor } from "@/lib/workflows/start/queries/guide"
 import { CheckerStep } from "./_components/checker-step"
 import { FilesStep } from "./_components/files-step"
@@ -21,8 +21,8 @@ export default async function GuidePage({ params }: { params: Promise<{ eventId:
   const actor = await requireActor()
   const { eventId } = await params
   const guide = await guideFor(actor, eventId)
-  const desk = guide && (await publishDesk(actor, eventId))
-  if (!guide || !desk) notFound()
+  const pageData = guide && (await publishPageData(actor, eventId))
+  if (!guide || !pageData) notFound()
   const t = await getTranslations("start")
   const hasMeetings = guide.meetings.length > 0
   return (
@@ -41,7 +41,7 @@ export default async function GuidePage({ params }: { params: Promise<{ eventId:
         <BlockersStep guide={guide} />
         <SeatsStep guide={guide} />
         <CheckerStep eventId={eventId} checkers={guide.checkers} />
-        <PublishStep guide={guide} desk={desk} actorId={actor.id} />
+        <PublishStep guide={guide} pageData={pageData} actorId={actor.id} />
       </FilesStep>
     </>
   )

@@ -7,7 +7,7 @@ import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Provisional } from "@/components/ui/provisional"
-import { leadGroundOf } from "@/lib/core/events/queries/deadlines"
+import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { provisionalYearsOf } from "@/lib/core/events/rules/lead-time"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { requireActor } from "@/lib/platform/auth"
@@ -15,7 +15,7 @@ import { clock } from "@/lib/platform/clock"
 import { mayPlanTasks } from "@/lib/session/tasks/policy"
 import { tasksFor } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { turnStepAction } from "../history/actions"
+import { undoOrRedoAction } from "../history/actions"
 import { PageFindings } from "../page-findings"
 import {
   acceptTaskAction,
@@ -45,21 +45,21 @@ const ACTIONS = {
   finish: finishTaskAction,
   reopen: reopenTaskAction,
   applyKeyTasks: applyKeyTasksAction,
-  turn: turnStepAction,
+  turn: undoOrRedoAction,
 }
 
 export default async function TasksPage({ params }: { params: Promise<{ eventId: string }> }) {
   const actor = await requireActor()
   const { eventId } = await params
-  const { event, membership, ...desk } = (await tasksFor(actor, eventId)) ?? notFound()
+  const { event, membership, ...pageData } = (await tasksFor(actor, eventId)) ?? notFound()
   const t = await getTranslations("tasks")
   const now = clock.now()
   const editable = mayPlanTasks(actor, membership)
-  const open = desk.tasks.filter((task) => task.status !== "DONE")
-  const leadGround = await leadGroundOf(event)
+  const open = pageData.tasks.filter((task) => task.status !== "DONE")
+  const leadGround = await leadContextOf(event)
   const buttons = (
     <>
-      {desk.tasks.length > 0 ? (
+      {pageData.tasks.length > 0 ? (
         <>
           {(["breakdown", "assignment", "notebook"] as const).map((paper) => (
             <FileLink key={paper} href={paperAddress(eventId, "tasks", { paper })}>
@@ -86,7 +86,7 @@ export default async function TasksPage({ params }: { params: Promise<{ eventId:
       <Provisional years={provisionalYearsOf(open, leadGround)} className="mb-2 text-sm" />
       <TaskDesk
         scene={{
-          ...desk,
+          ...pageData,
           eventId,
           zone: event.zone,
           leadGround,

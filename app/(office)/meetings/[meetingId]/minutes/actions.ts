@@ -2,14 +2,14 @@
 
 import { refresh } from "next/cache"
 import {
-  decisionAsk,
-  headAsk,
-  issueAsk,
-  minutesAsk,
-  outlineAsk,
-  restoreAsk,
-  signAsk,
-  stepAsk,
+  decisionInput,
+  headInput,
+  issueInput,
+  minutesInput,
+  outlineInput,
+  restoreInput,
+  signInput,
+  stepInput,
 } from "@/lib/follow-up/minutes/schema/minutes"
 import { answerForDecision } from "@/lib/follow-up/minutes/store/decisions"
 import { issueMinutes, signMinutes, stepMinutes } from "@/lib/follow-up/minutes/store/issue"
@@ -20,11 +20,11 @@ import { timedAction } from "@/lib/platform/action"
 
 const again = () => refresh()
 
-export const startMinutesAction = timedAction("minutes.create", minutesAsk, startMinutes, again)
-export const minutesHeadAction = timedAction("minutes.update", headAsk, editHead, again)
-export const minutesOutlineAction = timedAction("minutes.outline", outlineAsk, editOutline, again)
-export const minutesDecisionAction = timedAction("minutes.decision", decisionAsk, answerForDecision, again)
-export const restoreMinutesAction = timedAction("minutes.restore", restoreAsk, restoreVersion, again)
-export const stepMinutesAction = timedAction("minutes.submit", stepAsk, stepMinutes, again)
-export const signMinutesAction = timedAction("minutes.sign", signAsk, signMinutes, again)
-export const issueMinutesAction = timedAction("minutes.send", issueAsk, issueMinutes, again)
+export const startMinutesAction = timedAction("minutes.create", minutesInput, startMinutes, again)
+export const minutesHeadAction = timedAction("minutes.update", headInput, editHead, again)
+export const minutesOutlineAction = timedAction("minutes.outline", outlineInput, editOutline, again)
+export const minutesDecisionAction = timedAction("minutes.decision", decisionInput, answerForDecision, again)
+export const restoreMinutesAction = timedAction("minutes.restore", restoreInput, restoreVersion, again)
+export const stepMinutesAction = timedAction("minutes.submit", stepInput, stepMinutes, again)
+export const signMinutesAction = timedAction("minutes.sign", signInput, signMinutes, again)
+export const issueMinutesAction = timedAction("minutes.send", issueInput, issueMinutes, again)

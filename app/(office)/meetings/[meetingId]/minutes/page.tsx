@@ -28,30 +28,30 @@ const Lines = ({ title, lines }: { title: string; lines: readonly string[] }) =>
   )
 
 export default async function MinutesPage(props: MinutesPageProps) {
-  const [{ actor, desk, meetingId, mayWrite, editable }, t] = await Promise.all([
+  const [{ actor, pageData, meetingId, mayWrite, editable }, t] = await Promise.all([
     openPage(props),
     getTranslations("minutes"),
   ])
-  const { row, written, stage, meeting } = desk
+  const { row, written, stage, meeting } = pageData
   const [earlier, { zone, ownDays }] = await Promise.all([openDecisionsBefore(meetingId), officeSettingsOf()])
   const today = dayOf(clock.now(), zone)
   const opening = (
     <>
       <OpenDecisions day={today} lines={linesOf(earlier, today, ownDays)} />
-      <HeadPanel desk={desk} editable={editable} />
+      <HeadPanel pageData={pageData} editable={editable} />
     </>
   )
   if (!row) {
     const start = <ActionButton tone="primary" label={t("start")} action={startMinutesAction} input={{ meetingId }} />
     return (
-      <MinutesFrame desk={desk} page="write" actions={mayWrite && !meeting.cancelled ? start : null}>
+      <MinutesFrame pageData={pageData} page="write" actions={mayWrite && !meeting.cancelled ? start : null}>
         {opening}
         <Lines title={t("agenda")} lines={meeting.agenda.map(({ title }, at) => `${at + 1}. ${title}`)} />
         <Lines title={t("votes")} lines={written.votes} />
       </MinutesFrame>
     )
   }
-  const { supervisors, shown, people, units } = await decisionChoices(actor, desk)
+  const { supervisors, shown, people, units } = await decisionChoices(actor, pageData)
   const lastSupervisorId =
     written.items.flatMap(({ decisions }) => decisions).findLast(({ supervisorId }) => supervisorId)?.supervisorId ?? ""
   const path = minutesPath(meetingId)
@@ -61,14 +61,14 @@ export default async function MinutesPage(props: MinutesPageProps) {
     </LinkButton>
   )
   return (
-    <MinutesFrame desk={desk} page="write" actions={next}>
+    <MinutesFrame pageData={pageData} page="write" actions={next}>
       <Writing
         userId={actor.id}
         minutesId={row.id}
         address={`${path}/sync`}
         outline={row.outline}
         editable={editable}
-        people={desk.speakers}
+        people={pageData.speakers}
       >
         {mayWrite && (stage === "signed" || stage === "issued") ? <Callout title={t(`locked.${stage}`)} /> : null}
         {opening}
@@ -85,7 +85,7 @@ export default async function MinutesPage(props: MinutesPageProps) {
           </ItemPanel>
         ))}
         <Lines title={t("votes")} lines={written.votes} />
-        {editable ? <MoreItems desk={desk} /> : null}
+        {editable ? <MoreItems pageData={pageData} /> : null}
         {editable ? <ChoiceLists people={people} units={units} /> : null}
       </Writing>
     </MinutesFrame>

@@ -6,7 +6,7 @@ import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
-import { weeklyAsk } from "@/lib/session/documents/schema/weekly"
+import { weeklyInput } from "@/lib/session/documents/schema/weekly"
 import { weekAround, weeklyFile } from "@/lib/session/documents/store/weekly"
 import { officeEntries } from "@/lib/workflows/today/queries/calendar"
 
@@ -17,22 +17,22 @@ export const GET = route({}, async (request: Request) => {
   const actor = await currentActor()
   if (!actor) return new Response(null, { status: 401 })
   if (!mayTakeFiles(actor)) return new Response(null, { status: 404 })
-  const ask = weeklyAsk.safeParse(Object.fromEntries(new URL(request.url).searchParams))
-  if (!ask.success) return new Response(null, { status: 400 })
+  const input = weeklyInput.safeParse(Object.fromEntries(new URL(request.url).searchParams))
+  if (!input.success) return new Response(null, { status: 400 })
   const when = { now: clock.now(), locale: await currentLocale() }
-  const others = await officeEntries(actor, await weekAround(ask.data.day), when.locale)
-  const { bytes, fileName, contentType } = await fileAside(actor, ask.data, when, others)
+  const others = await officeEntries(actor, await weekAround(input.data.day), when.locale)
+  const { bytes, fileName, contentType } = await fileAside(actor, input.data, when, others)
   await recordHandOut(actor, {
     action: "weekly.export",
-    subject: { kind: "weekly", id: ask.data.day, title: fileName },
+    subject: { kind: "weekly", id: input.data.day, title: fileName },
     people: [],
     version: null,
-    facts: { format: ask.data.format },
+    facts: { format: input.data.format },
   })
   return new Response(new Uint8Array(bytes), {
     headers: {
       "Content-Type": contentType,
-      "Content-Disposition": disposition(fileName, ask.data.format === "pdf" ? "inline" : "attachment"),
+      "Content-Disposition": disposition(fileName, input.data.format === "pdf" ? "inline" : "attachment"),
       "Content-Length": String(bytes.byteLength),
       "Cache-Control": "private, no-store",
       "X-Content-Type-Options": "nosniff",

@@ -8,8 +8,8 @@ import type { HandlingContext } from "@/lib/deputies/replies/queries/pages"
 import { promiseFacts, replyFacts, reportFacts } from "@/lib/deputies/replies/rules/shown"
 import { keptOn } from "@/lib/deputies/replies/rules/state"
 import { type ReplyWords, replyTitle } from "@/lib/deputies/replies/rules/words"
-import type { RowAsk } from "@/lib/deputies/replies/schema/asks"
 import type { Handling, Rated, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
+import type { RowInput } from "@/lib/deputies/replies/schema/inputs"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { PromiseActions } from "../_components/promise-actions"
 import { CarryDialog, ReportDialog } from "../_components/promise-dialogs"
@@ -29,8 +29,8 @@ export function Removal({
   row,
 }: {
   label: string
-  action: (ask: RowAsk) => Promise<Outcome<unknown>>
-  row: RowAsk
+  action: (input: RowInput) => Promise<Outcome<unknown>>
+  row: RowInput
 }) {
   const t = useTranslations("replies")
   return (

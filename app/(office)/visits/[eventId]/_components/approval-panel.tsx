@@ -6,7 +6,7 @@ import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { dayOf } from "@/lib/kernel/zoned"
 import { APPROVER_ROLES } from "@/lib/logistics/visits/policy"
-import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { approvedScope, outgrewApproval, visitMark } from "@/lib/logistics/visits/rules/approval"
 import {
   askVisitApprovalAction,
@@ -15,9 +15,9 @@ import {
   withdrawVisitApprovalAction,
 } from "../../actions"
 
-type Props = { desk: VisitDesk; today: string; userId: string }
+type Props = { pageData: VisitPageData; today: string; userId: string }
 
-function ApprovalDialogs({ desk: { event, visit, choices, mayDecide, mayEdit }, today, userId }: Props) {
+function ApprovalDialogs({ pageData: { event, visit, choices, mayDecide, mayEdit }, today, userId }: Props) {
   const t = useTranslations("visits.approval")
   const yuan = useYuan()
   const eventId = event.id
@@ -104,7 +104,7 @@ function ApprovalDialogs({ desk: { event, visit, choices, mayDecide, mayEdit }, 
 export function ApprovalPanel(props: Props) {
   const t = useTranslations("visits.approval")
   const yuan = useYuan()
-  const { event, visit } = props.desk
+  const { event, visit } = props.pageData
   const { approval } = visit
   const day = approval?.decidedAt ? dayOf(new Date(approval.decidedAt), event.zone) : ""
   const sentences = { asked: "waitsFor", approved: "approvedBy", returned: "returnedBy" } as const

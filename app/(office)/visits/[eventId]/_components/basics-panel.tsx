@@ -5,7 +5,7 @@ import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { pick } from "@/lib/kernel/pick"
-import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { daysText, namesOf } from "@/lib/logistics/visits/rules/words"
 import { cancelVisitAction, shareVisitAction, updateVisitAction } from "../../actions"
 import { DeleteVisit } from "../../going-dialogs"
@@ -21,7 +21,7 @@ export function CancelledActions({ eventId }: { eventId: string }) {
   )
 }
 
-function BasicsDialogs({ desk: { event, visit, choices } }: { desk: VisitDesk }) {
+function BasicsDialogs({ pageData: { event, visit, choices } }: { pageData: VisitPageData }) {
   const t = useTranslations("visits")
   const eventId = event.id
   const given = { ...pick(event, ["title", "startsOn", "endsOn"]), ...pick(visit, ["unit", "purpose", "contact"]) }
@@ -66,10 +66,10 @@ function BasicsDialogs({ desk: { event, visit, choices } }: { desk: VisitDesk })
   )
 }
 
-export function BasicsPanel({ desk }: { desk: VisitDesk }) {
+export function BasicsPanel({ pageData }: { pageData: VisitPageData }) {
   const t = useTranslations("visits")
   const locale = useLocale()
-  const { event, visit, choices } = desk
+  const { event, visit, choices } = pageData
   const members = choices.accounts.filter(({ isMember }) => isMember)
   const rows: [string, string][] = [
     [t(`unit.${visit.kind}`), visit.unit],
@@ -80,7 +80,7 @@ export function BasicsPanel({ desk }: { desk: VisitDesk }) {
     [t("share.members"), namesOf(members, locale)],
   ]
   return (
-    <Panel padded title={t("basics")} actions={desk.mayEdit ? <BasicsDialogs desk={desk} /> : null}>
+    <Panel padded title={t("basics")} actions={pageData.mayEdit ? <BasicsDialogs pageData={pageData} /> : null}>
       <FactList rows={rows.filter(([, value]) => value !== "")} />
     </Panel>
   )

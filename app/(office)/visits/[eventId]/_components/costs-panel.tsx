@@ -11,14 +11,14 @@ import { Callout, Panel } from "@/components/ui/panel"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { fenIn, officeFenOf } from "@/lib/logistics/costs/rules/sums"
 import { type CostPart, QUOTA_PARTS } from "@/lib/logistics/costs/schema"
-import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { visitMark } from "@/lib/logistics/visits/rules/approval"
 import { settleVisitAction } from "../../actions"
 
-const partsOf = ({ visit }: VisitDesk): readonly CostPart[] =>
+const partsOf = ({ visit }: VisitPageData): readonly CostPart[] =>
   visit.kind === "reception" ? ["other", "guests", "collected"] : QUOTA_PARTS
 
-function Sums({ desk: { visit, settlement } }: { desk: VisitDesk }) {
+function Sums({ pageData: { visit, settlement } }: { pageData: VisitPageData }) {
   const t = useTranslations("visits.costs")
   const yuan = useYuan()
   const { lines } = settlement ?? visit
@@ -31,7 +31,7 @@ function Sums({ desk: { visit, settlement } }: { desk: VisitDesk }) {
 }
 
 /** Enters what the guests have paid: as an item, or after the settlement as a further entry. */
-function CollectDialog({ desk: { event, visit, settlement } }: { desk: VisitDesk }) {
+function CollectDialog({ pageData: { event, visit, settlement } }: { pageData: VisitPageData }) {
   const t = useTranslations("visits")
   const form = { label: t("costs.collect"), size: "sm", submit: t("save") } as const
   const fixed = { eventId: event.id, part: "collected" } as const
@@ -58,21 +58,21 @@ function CollectDialog({ desk: { event, visit, settlement } }: { desk: VisitDesk
   )
 }
 
-function CostDialogs({ desk, today }: { desk: VisitDesk; today: string }) {
+function CostDialogs({ pageData, today }: { pageData: VisitPageData; today: string }) {
   const t = useTranslations("visits.costs")
-  const { event, visit, settlement, requests, mayEdit, mayRun } = desk
+  const { event, visit, settlement, requests, mayEdit, mayRun } = pageData
   const unfinished = requests.filter(
     ({ served, rides }) => !served || rides.some(({ state }) => state !== "DONE"),
   ).length
   return (
     <>
-      {mayEdit ? <ItemDialogs eventId={event.id} parts={partsOf(desk)} /> : null}
-      {mayRun && visit.owedFen > 0 && visit.state !== "cancelled" ? <CollectDialog desk={desk} /> : null}
+      {mayEdit ? <ItemDialogs eventId={event.id} parts={partsOf(pageData)} /> : null}
+      {mayRun && visit.owedFen > 0 && visit.state !== "cancelled" ? <CollectDialog pageData={pageData} /> : null}
       {mayRun && settlement ? (
         <CorrectionDialog
           eventId={event.id}
           settlement={settlement}
-          parts={[...new Set(["meals" as const, ...partsOf(desk)])]}
+          parts={[...new Set(["meals" as const, ...partsOf(pageData)])]}
         />
       ) : null}
       {mayEdit && today >= event.endsOn ? (
@@ -86,7 +86,7 @@ function CostDialogs({ desk, today }: { desk: VisitDesk; today: string }) {
           submit={t("settleNow")}
           done={t("settled")}
         >
-          <Sums desk={desk} />
+          <Sums pageData={pageData} />
           {unfinished > 0 ? <Callout tone="amber" title={t("ridesOpen", { count: unfinished })} /> : null}
         </FormDialog>
       ) : null}
@@ -98,25 +98,25 @@ function CostDialogs({ desk, today }: { desk: VisitDesk; today: string }) {
 }
 
 /** What the visit costs the office and its guests, up to the settlement and its corrections. */
-export function CostsPanel({ desk, today }: { desk: VisitDesk; today: string }) {
+export function CostsPanel({ pageData, today }: { pageData: VisitPageData; today: string }) {
   const t = useTranslations("visits.costs")
   const locale = useLocale()
   const yuan = useYuan()
-  const { event, visit, settlement, items, mayEdit } = desk
+  const { event, visit, settlement, items, mayEdit } = pageData
   const signed =
     settlement && t("settledBy", { name: settlement.byName, time: momentLabel(settlement.at, event.zone, locale) })
   const later = mayEdit && today < event.endsOn ? t("settleLater", { day: event.endsOn }) : null
   return (
     <div id="costs" className="min-w-0">
-      <Panel title={t("title")} aside={signed ?? later} actions={<CostDialogs desk={desk} today={today} />}>
+      <Panel title={t("title")} aside={signed ?? later} actions={<CostDialogs pageData={pageData} today={today} />}>
         <LinesTable label={t("title")} lines={(settlement ?? visit).lines} />
         <div className="px-4 py-3">
-          <Sums desk={desk} />
+          <Sums pageData={pageData} />
         </div>
         {(mayEdit ? items : []).map((item) => (
           <div key={item.id} className="flex flex-wrap items-center gap-x-3 border-line-2 border-t px-4 py-1.5">
             <span className="min-w-0 break-words">{`${item.title} · ${yuan(item.budgetFen)}`}</span>
-            <ItemDialogs eventId={event.id} item={item} parts={partsOf(desk)} />
+            <ItemDialogs eventId={event.id} item={item} parts={partsOf(pageData)} />
           </div>
         ))}
         {settlement ? <Corrections settlement={settlement} zone={event.zone} /> : null}

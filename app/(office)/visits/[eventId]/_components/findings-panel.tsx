@@ -6,11 +6,11 @@ import { Badge } from "@/components/ui/badge"
 import { Panel } from "@/components/ui/panel"
 import { OFFICE_PRACTICE } from "@/lib/core/findings/schema"
 import { blocksPublishing } from "@/lib/kernel/severity"
-import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { findingText } from "@/lib/logistics/visits/queries/words"
 
 /** What the rules find, each with its source. Nothing of a visit is published, so what blocks is said to block the approval. */
-export function VisitFindings({ desk: { event, findings, mayEdit } }: { desk: VisitDesk }) {
+export function VisitFindings({ pageData: { event, findings, mayEdit } }: { pageData: VisitPageData }) {
   const t = useTranslations("visits.findings")
   const locale = useLocale()
   if (findings.length === 0) return null

@@ -3,14 +3,14 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
-import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { letterText } from "@/lib/logistics/visits/queries/words"
 import { LARGEST_LETTER_MB, LETTER_KINDS, MOST_VISIT_PEOPLE } from "@/lib/logistics/visits/schema"
 import { removeVisitLetterAction, saveVisitLetterAction } from "../../actions"
 
-type Props = { desk: VisitDesk; today: string }
+type Props = { pageData: VisitPageData; today: string }
 
-function LetterDialogs({ desk: { event, visit }, today }: Props) {
+function LetterDialogs({ pageData: { event, visit }, today }: Props) {
   const t = useTranslations("visits")
   const { letter } = visit
   const fixed = { eventId: event.id }
@@ -76,15 +76,19 @@ function LetterDialogs({ desk: { event, visit }, today }: Props) {
   )
 }
 
-export function LetterPanel({ desk, today }: Props) {
+export function LetterPanel({ pageData, today }: Props) {
   const t = useTranslations("visits")
-  const { letter } = desk.visit
+  const { letter } = pageData.visit
   return (
-    <Panel padded title={t("letter.title")} actions={desk.mayEdit ? <LetterDialogs desk={desk} today={today} /> : null}>
+    <Panel
+      padded
+      title={t("letter.title")}
+      actions={pageData.mayEdit ? <LetterDialogs pageData={pageData} today={today} /> : null}
+    >
       <p className="m-0 break-words">{letterText(letter, t)}</p>
       {letter?.fileName ? (
         <a
-          href={`/api/events/${desk.event.id}/documents/visit?paper=letter`}
+          href={`/api/events/${pageData.event.id}/documents/visit?paper=letter`}
           download
           className="inline-block break-all py-1 text-blue"
         >

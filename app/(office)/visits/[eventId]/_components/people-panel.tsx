@@ -7,13 +7,13 @@ import { Link } from "@/components/ui/link"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { SEXES } from "@/lib/core/people/schema/fields"
-import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import type { Side, VisitPerson } from "@/lib/logistics/visits/schema"
 import { addVisitPeopleAction, editVisitGuestAction, removeVisitPersonAction } from "../../actions"
 
-type Props = { desk: VisitDesk; side: Side }
+type Props = { pageData: VisitPageData; side: Side }
 
-function AddDialog({ desk: { event, visit }, side }: Props) {
+function AddDialog({ pageData: { event, visit }, side }: Props) {
   const t = useTranslations("visits")
   const isGuest = side === "guest"
   return (
@@ -72,9 +72,9 @@ function PersonDialogs({ eventId, side, person }: { eventId: string; side: Side;
 }
 
 /** The guests, the inspecting deputies or the hosts. A name leads to that person's details and personal link. */
-export function PeoplePanel({ desk, side }: Props) {
+export function PeoplePanel({ pageData, side }: Props) {
   const t = useTranslations("visits")
-  const { event, visit, mayEdit, mayRun } = desk
+  const { event, visit, mayEdit, mayRun } = pageData
   const people = side === "host" ? visit.hosts : visit.visitors
   const title = side === "host" ? t("hosts") : t(`visitors.${visit.kind}`)
   const rows = people.map((person) => ({
@@ -96,7 +96,7 @@ export function PeoplePanel({ desk, side }: Props) {
     <Panel
       title={title}
       aside={t("people.count", { count: people.length })}
-      actions={mayEdit ? <AddDialog desk={desk} side={side} /> : null}
+      actions={mayEdit ? <AddDialog pageData={pageData} side={side} /> : null}
     >
       <PlainTable label={title} columns={columns} rows={rows} empty={t(`people.none.${side}`)} />
     </Panel>

@@ -8,7 +8,7 @@ import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
-import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { headsAt, mealsAmong, mostHostsAtTable } from "@/lib/logistics/visits/rules/meals"
 import { namesOf, stopTime } from "@/lib/logistics/visits/rules/words"
 import type { Visit, VisitMeal, VisitStop } from "@/lib/logistics/visits/schema"
@@ -52,11 +52,11 @@ function MealFields({ visit, meal }: { visit: Visit; meal: VisitMeal | null | un
 }
 
 function StopDialog({
-  desk: { event, visit, choices },
+  pageData: { event, visit, choices },
   stop,
   isMeal,
 }: {
-  desk: VisitDesk
+  pageData: VisitPageData
   stop?: VisitStop
   isMeal: boolean
 }) {
@@ -108,11 +108,11 @@ function StopDialog({
 }
 
 /** The programme with its meals. */
-export function ProgrammePanel({ desk }: { desk: VisitDesk }) {
+export function ProgrammePanel({ pageData }: { pageData: VisitPageData }) {
   const t = useTranslations("visits")
   const locale = useLocale()
   const yuan = useYuan()
-  const { event, visit, mayEdit } = desk
+  const { event, visit, mayEdit } = pageData
   const rows = visit.stops.map((stop) => {
     const { id, title, note, meal } = stop
     return {
@@ -137,7 +137,7 @@ export function ProgrammePanel({ desk }: { desk: VisitDesk }) {
         namesOf(stop.attendees, locale),
         mayEdit ? (
           <span key="dialogs" className="inline-flex gap-1">
-            <StopDialog desk={desk} stop={stop} isMeal={meal !== null} />
+            <StopDialog pageData={pageData} stop={stop} isMeal={meal !== null} />
             <FormDialog
               label={t("delete")}
               about={title}
@@ -161,8 +161,8 @@ export function ProgrammePanel({ desk }: { desk: VisitDesk }) {
   ]
   const adding = (
     <>
-      <StopDialog desk={desk} isMeal={false} />
-      <StopDialog desk={desk} isMeal />
+      <StopDialog pageData={pageData} isMeal={false} />
+      <StopDialog pageData={pageData} isMeal />
     </>
   )
   return (

@@ -7,17 +7,17 @@ import { PlainTable } from "@/components/ui/plain-table"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
-import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { rideWords } from "@/lib/logistics/visits/queries/words"
 import { cancelVisitRideAction, saveVisitRideAction } from "../../actions"
 import { AttendeeTicks, attendeesOf, Proposals } from "./fields"
 
 function RideDialog({
-  desk: { event, visit, choices },
+  pageData: { event, visit, choices },
   ride,
   about,
 }: {
-  desk: VisitDesk
+  pageData: VisitPageData
   ride?: ServedRequest
   about?: string
 }) {
@@ -80,16 +80,16 @@ function RideDialog({
 }
 
 /** The visit's requests for cars, with what the dispatcher has made of them. */
-export function RidesPanel({ desk }: { desk: VisitDesk }) {
+export function RidesPanel({ pageData }: { pageData: VisitPageData }) {
   const t = useTranslations("visits")
   const locale = useLocale()
-  const { event, requests, mayEdit, seesPhones } = desk
+  const { event, requests, mayEdit, seesPhones } = pageData
   const rows = requests.map((ride) => {
     const { time, route, heads, car } = rideWords(ride, seesPhones, event.zone, locale)
     const isOpen = mayEdit && ride.rides.every(({ state }) => state === "PLANNED")
     const dialogs = (
       <span key="dialogs" className="inline-flex gap-1">
-        <RideDialog desk={desk} ride={ride} about={route} />
+        <RideDialog pageData={pageData} ride={ride} about={route} />
         <FormDialog
           label={t("rides.cancel")}
           about={route}
@@ -105,7 +105,7 @@ export function RidesPanel({ desk }: { desk: VisitDesk }) {
   })
   const columns = [t("time"), t("rides.route"), t("rides.heads"), t("rides.car"), ...(mayEdit ? [t("actions")] : [])]
   return (
-    <Panel title={t("rides.title")} actions={mayEdit ? <RideDialog desk={desk} /> : null}>
+    <Panel title={t("rides.title")} actions={mayEdit ? <RideDialog pageData={pageData} /> : null}>
       <PlainTable label={t("rides.title")} columns={columns} rows={rows} empty={t("rides.none")} />
     </Panel>
   )

@@ -8,18 +8,18 @@ import { PlainTable } from "@/components/ui/plain-table"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { type Lodged, nightCount } from "@/lib/logistics/lodging/rules/nights"
 import { MOST_BEDS } from "@/lib/logistics/lodging/schema"
-import type { VisitDesk } from "@/lib/logistics/visits/queries/visit"
+import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { daysText } from "@/lib/logistics/visits/rules/words"
 import { removeVisitRoomAction, saveVisitRoomAction } from "../../actions"
 import { Proposals } from "./fields"
 
 /** A new stay begins as a copy of the last one, in another room. */
 function RoomDialog({
-  desk: { event, visit, choices },
+  pageData: { event, visit, choices },
   stay,
   about,
 }: {
-  desk: VisitDesk
+  pageData: VisitPageData
   stay?: Lodged
   about?: string
 }) {
@@ -84,18 +84,18 @@ function RoomDialog({
   )
 }
 
-export function RoomsPanel({ desk }: { desk: VisitDesk }) {
+export function RoomsPanel({ pageData }: { pageData: VisitPageData }) {
   const t = useTranslations("visits")
   const locale = useLocale()
   const yuan = useYuan()
-  const { event, visit, mayEdit } = desk
+  const { event, visit, mayEdit } = pageData
   const rows = [...visit.visitors, ...visit.hosts].flatMap(({ id, name }) => {
     const stay = visit.stays.find(({ participationId }) => participationId === id)
     if (!stay) return []
     const about = t("rooms.of", { name })
     const dialogs = (
       <span key="dialogs" className="inline-flex gap-1">
-        <RoomDialog desk={desk} stay={stay} about={about} />
+        <RoomDialog pageData={pageData} stay={stay} about={about} />
         <FormDialog
           label={t("rooms.remove")}
           about={about}
@@ -123,7 +123,7 @@ export function RoomsPanel({ desk }: { desk: VisitDesk }) {
   const title = t(`rooms.titles.${visit.kind}`)
   const columns = [t("people.name"), t("rooms.room"), t("days"), t("rooms.price"), ...(mayEdit ? [t("actions")] : [])]
   return (
-    <Panel title={title} actions={mayEdit ? <RoomDialog desk={desk} /> : null}>
+    <Panel title={title} actions={mayEdit ? <RoomDialog pageData={pageData} /> : null}>
       <PlainTable label={title} columns={columns} rows={rows} empty={t("rooms.none")} />
     </Panel>
   )

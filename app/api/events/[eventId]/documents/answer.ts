@@ -53,9 +53,9 @@ export function fileAnswer({ bytes, fileName, contentType }: PrintedFile): Respo
 /** A route handler for papers of an event. `schema` reads the parameters of the address, with `eventId` among them. */
 export const paperRoute = <Ask>(
   schema: z.ZodType<Ask>,
-  print: (actor: UserActor, ask: Ask, when: PrintMoment) => ReturnType<Print>,
+  print: (actor: UserActor, input: Ask, when: PrintMoment) => ReturnType<Print>,
 ) =>
   route({ writes: true }, async (request: Request, { params }: { params: Promise<{ eventId: string }> }) => {
-    const ask = schema.safeParse({ ...Object.fromEntries(new URL(request.url).searchParams), ...(await params) })
-    return answerWith(request, ask.success ? (actor, when) => print(actor, ask.data, when) : null)
+    const input = schema.safeParse({ ...Object.fromEntries(new URL(request.url).searchParams), ...(await params) })
+    return answerWith(request, input.success ? (actor, when) => print(actor, input.data, when) : null)
   })

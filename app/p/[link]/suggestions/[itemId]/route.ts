@@ -1,7 +1,7 @@
 import { crashPage, gonePage } from "@/app/p/[link]/document"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
-import { ITEM_DOOR, openItemAddress, takeItemForm } from "../forms"
+import { ITEM_ROUTE_LIMITS, openItemAddress, takeItemForm } from "../forms"
 import { readerOfPersonalLink } from "../reader"
 
 type Context = { params: Promise<{ link: string; itemId: string }> }
@@ -13,7 +13,7 @@ export const GET = route({}, async (request: Request, { params }: Context) => {
   return reader ? openItemAddress(reader, itemId, new URL(request.url).searchParams).catch(crashPage) : gonePage()
 })
 
-export const POST = route(ITEM_DOOR, async (request: Request, { params }: Context) => {
+export const POST = route(ITEM_ROUTE_LIMITS, async (request: Request, { params }: Context) => {
   const arrived = clock.now()
   const { link, itemId } = await params
   const reader = await readerOfPersonalLink(link)

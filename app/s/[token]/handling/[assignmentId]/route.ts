@@ -1,7 +1,7 @@
 import { gonePage } from "@/app/p/[link]/document"
-import { letterAnswer, REPLIES_DOOR, seeOther, typedIn } from "@/app/p/[link]/replies/link-parts"
-import { replyAsk, reportAsk, requestAsk, rowAsk } from "@/lib/deputies/replies/schema/asks"
+import { letterAnswer, REPLIES_ROUTE_LIMITS, seeOther, typedIn } from "@/app/p/[link]/replies/link-parts"
 import type { UnitActor } from "@/lib/deputies/replies/schema/handling"
+import { replyInput, reportInput, requestInput, rowInput } from "@/lib/deputies/replies/schema/inputs"
 import { reportOnPromise } from "@/lib/deputies/replies/store/promises"
 import { saveReply } from "@/lib/deputies/replies/store/replies"
 import { askOfDesk, removeRequest } from "@/lib/deputies/replies/store/requests"
@@ -14,10 +14,19 @@ import { unitPage } from "./unit-page"
 type Context = { params: Promise<{ token: string; assignmentId: string }> }
 
 const FORMS = new Map([
-  ["reply", delegateForm("unit.reply", replyAsk, (unit: UnitActor, ask) => saveReply(unit, ask, clock.now()))],
-  ["request", delegateForm("unit.request", requestAsk, (unit: UnitActor, ask) => askOfDesk(unit, ask, clock.now()))],
-  ["withdraw", delegateForm("unit.withdraw", rowAsk, (unit: UnitActor, ask) => removeRequest(unit, ask, clock.now()))],
-  ["report", delegateForm("unit.report", reportAsk, (unit: UnitActor, ask) => reportOnPromise(unit, ask, clock.now()))],
+  ["reply", delegateForm("unit.reply", replyInput, (unit: UnitActor, input) => saveReply(unit, input, clock.now()))],
+  [
+    "request",
+    delegateForm("unit.request", requestInput, (unit: UnitActor, input) => askOfDesk(unit, input, clock.now())),
+  ],
+  [
+    "withdraw",
+    delegateForm("unit.withdraw", rowInput, (unit: UnitActor, input) => removeRequest(unit, input, clock.now())),
+  ],
+  [
+    "report",
+    delegateForm("unit.report", reportInput, (unit: UnitActor, input) => reportOnPromise(unit, input, clock.now())),
+  ],
 ])
 
 /** One item of the unit that has this standing link, or with `reply` its 答复函. */
@@ -30,7 +39,7 @@ export const GET = route({}, async (request: Request, { params }: Context) => {
 })
 
 /** Takes any form of that page. */
-export const POST = route(REPLIES_DOOR, async (request: Request, { params }: Context) => {
+export const POST = route(REPLIES_ROUTE_LIMITS, async (request: Request, { params }: Context) => {
   const { token, assignmentId } = await params
   const reader = await unitReader(token)
   const typed = await typedIn(request)

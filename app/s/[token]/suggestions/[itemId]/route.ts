@@ -1,5 +1,5 @@
 import { crashPage, gonePage } from "@/app/p/[link]/document"
-import { ITEM_DOOR, openItemAddress, takeItemForm } from "@/app/p/[link]/suggestions/forms"
+import { ITEM_ROUTE_LIMITS, openItemAddress, takeItemForm } from "@/app/p/[link]/suggestions/forms"
 import { readerOfStandingLink } from "@/app/p/[link]/suggestions/reader"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
@@ -13,7 +13,7 @@ export const GET = route({}, async (request: Request, { params }: Context) => {
   return reader ? openItemAddress(reader, itemId, new URL(request.url).searchParams).catch(crashPage) : gonePage()
 })
 
-export const POST = route(ITEM_DOOR, async (request: Request, { params }: Context) => {
+export const POST = route(ITEM_ROUTE_LIMITS, async (request: Request, { params }: Context) => {
   const arrived = clock.now()
   const { token, itemId } = await params
   const reader = await readerOfStandingLink(token)

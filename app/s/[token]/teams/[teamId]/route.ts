@@ -1,4 +1,4 @@
-import { OFFLINE_DOOR, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
+import { OFFLINE_ROUTE_LIMITS, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
 import { gonePage } from "@/app/p/[link]/document"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { clock } from "@/lib/platform/clock"
@@ -29,7 +29,7 @@ export const GET = route({}, async (request: Request, context: Context) =>
 )
 
 /** Takes what the phone has entered, and answers with the team's stops. */
-export const POST = route(OFFLINE_DOOR, async (request: Request, context: Context) => {
+export const POST = route(OFFLINE_ROUTE_LIMITS, async (request: Request, context: Context) => {
   const leader = await leaderOf(context)
   if (!leader) return offlineGone()
   const { link, teamId } = leader

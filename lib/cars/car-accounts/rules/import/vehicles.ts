@@ -1,13 +1,13 @@
 import { licenceFor, mayDrive } from "@/lib/cars/cars/rules/fitness"
 import {
   type Driver,
-  type DriverAsk,
+  type DriverInput,
   LICENCES,
   MOST_SEATS,
   type Vehicle,
-  type VehicleAsk,
+  type VehicleInput,
   type VehicleKind,
-  vehicleAsk,
+  vehicleInput,
 } from "@/lib/cars/cars/schema/fleet"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { personPhone } from "@/lib/core/people/rules/phone"
@@ -24,8 +24,8 @@ export type FleetSituation = Readonly<{
 }>
 
 /** Without `personId` the person is new. A row may have only a vehicle, or only a driver. */
-type DriverWrite = DriverAsk & { readonly name: string; readonly phone: string }
-export type FleetWrite = { readonly vehicle: VehicleAsk | null; readonly driver: DriverWrite | null }
+type DriverWrite = DriverInput & { readonly name: string; readonly phone: string }
+export type FleetWrite = { readonly vehicle: VehicleInput | null; readonly driver: DriverWrite | null }
 
 const SEATS = /^(?:座|人|个|座位)$/
 const KIND_WORDS: readonly (readonly [VehicleKind, RegExp])[] = [
@@ -60,7 +60,7 @@ function passengersOf(row: FileRow): number | undefined {
   return withDriver - 1
 }
 
-function vehicleOf(row: FileRow, vehicles: readonly Vehicle[]): { ask: VehicleAsk; changes: FieldChange[] } | null {
+function vehicleOf(row: FileRow, vehicles: readonly Vehicle[]): { ask: VehicleInput; changes: FieldChange[] } | null {
   const plate = row.text("plate", 20)?.normalize("NFKC").toUpperCase()
   const name = row.text("vehicle", 30)
   const label = name ?? plate
@@ -97,10 +97,10 @@ function vehicleOf(row: FileRow, vehicles: readonly Vehicle[]): { ask: VehicleAs
   const changes = before
     ? changesTo({ ...before, driverId: "", passengers: before.seats }, { ...values, passengers: seats })
     : []
-  return { ask: vehicleAsk.parse({ ...(known ?? fresh), ...values, seats: passengers }), changes }
+  return { ask: vehicleInput.parse({ ...(known ?? fresh), ...values, seats: passengers }), changes }
 }
 
-function driverOf(row: FileRow, { drivers, persons }: FleetSituation, vehicle: VehicleAsk | null) {
+function driverOf(row: FileRow, { drivers, persons }: FleetSituation, vehicle: VehicleInput | null) {
   const written = row.text("driver", 40)
   if (written === undefined) return null
   if (/[、,，/;；]/.test(written)) return row.fail("driver", "car_one_driver") ?? null

@@ -85,8 +85,8 @@ function roomOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, mean
   return found.roomId === null ? { kind: "none" } : { kind: "room", roomId: found.roomId }
 }
 
-function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, ask: Ask) {
-  const { programme, names, roster, meant } = ask
+function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, input: Ask) {
+  const { programme, names, roster, meant } = input
   const { format } = programme
   const people = matchPeople(incoming.people, format, found?.scopes ?? [], names, roster)
   const words = (role: "ATTEND" | "CHAIR", before: string): string =>
@@ -95,7 +95,7 @@ function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, as
       : before
   const values: ProgrammeValues = {
     title: incoming.title.slice(0, LIMITS.title),
-    kind: kindFromWords(incoming.kind.slice(0, LIMITS.kind), ask.kindNames) || found?.kind || "OTHER",
+    kind: kindFromWords(incoming.kind.slice(0, LIMITS.kind), input.kindNames) || found?.kind || "OTHER",
     from: incoming.from,
     to: incoming.to,
     room: roomOf(incoming, found, meant),
@@ -112,8 +112,8 @@ function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, as
 const scopeWords = (scopes: readonly ScopeItem[], roster: RosterIndex): string =>
   enumerated(singleNames(scopes, ["CHAIR", "SPEAK", "ATTEND"], roster))
 
-function changesOf(found: MeetingPlan, values: ProgrammeValues, ask: Ask): FieldChange[] {
-  const { rooms, roster, event } = ask
+function changesOf(found: MeetingPlan, values: ProgrammeValues, input: Ask): FieldChange[] {
+  const { rooms, roster, event } = input
   const before = roomAt(found.roomId)
   const scopeKey = (scopes: readonly ScopeItem[]): string =>
     scopes
@@ -140,9 +140,9 @@ function problemsOf(
   incoming: ProgrammeMeeting,
   values: ProgrammeValues,
   people: ReturnType<typeof valuesOf>["people"],
-  ask: Ask,
+  input: Ask,
 ) {
-  const { event } = ask
+  const { event } = input
   const problems: CellProblem[] = []
   const warn = (field: string, code: string, data: CellProblem["data"] = {}): void => {
     problems.push({ field, code, severity: "warning", data })
@@ -169,14 +169,14 @@ const toldOf = (values: ProgrammeValues, found: MeetingPlan | undefined): Told =
 })
 
 /** The values with what was entered by hand since the last import, but for what the file is chosen for. */
-function keepByHand(values: ProgrammeValues, found: MeetingPlan, row: number, ask: Ask) {
-  const imported = ask.imported?.get(found.id)
+function keepByHand(values: ProgrammeValues, found: MeetingPlan, row: number, input: Ask) {
+  const imported = input.imported?.get(found.id)
   // A meeting no file has named yet went out from here: whoever changed the file meant it.
   const parts = imported?.title !== undefined ? partsByHand(toldOf(values, found), found, imported) : []
-  const all = changesOf(found, values, ask)
+  const all = changesOf(found, values, input)
   const byHand = parts.flatMap((part): HandChange[] => {
     const change = all.find(({ field }) => field === part)
-    return change ? [{ ...change, taken: isTaken(ask.choices, { sheet: 0, row }, part) }] : []
+    return change ? [{ ...change, taken: isTaken(input.choices, { sheet: 0, row }, part) }] : []
   })
   const stays = new Set(byHand.flatMap(({ field, taken }) => (taken ? [] : field)))
   const { title, kind, from, to, roomId, note } = found
@@ -205,7 +205,7 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     rooms,
     choices,
   )
-  const ask: Ask = { ...context, programme, names: nameIndex(participants), roster: indexRoster(participants), meant }
+  const input: Ask = { ...context, programme, names: nameIndex(participants), roster: indexRoster(participants), meant }
   const byExternal = new Map(existing.flatMap((meeting) => (meeting.externalId ? [[meeting.externalId, meeting]] : [])))
   const byId = new Map(existing.map((meeting) => [meeting.id, meeting]))
   const used = new Set<string>()
@@ -213,11 +213,11 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     const match = byExternal.get(incoming.id) ?? byId.get(incoming.id)
     const found = match && !used.has(match.id) ? match : undefined
     if (found) used.add(found.id)
-    const { values: read, people } = valuesOf(incoming, found, ask)
-    const { values, byHand } = found ? keepByHand(read, found, index + 1, ask) : { values: read, byHand: [] }
+    const { values: read, people } = valuesOf(incoming, found, input)
+    const { values, byHand } = found ? keepByHand(read, found, index + 1, input) : { values: read, byHand: [] }
     const parts = partsOf(toldOf(read, found))
-    const problems = problemsOf(incoming, values, people, ask)
-    const changes = found ? changesOf(found, values, ask) : []
+    const problems = problemsOf(incoming, values, people, input)
+    const changes = found ? changesOf(found, values, input) : []
     const undecided = problems.some(({ severity }) => severity === "error")
     const action = undecided
       ? "error"

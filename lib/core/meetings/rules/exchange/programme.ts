@@ -107,7 +107,7 @@ export type Window = { from: number; to: number }
  * How to read a file. `zone`: for times without one. `window`: recurring entries give their occurrences inside it.
  * Without a window, endless and very long ones are read where the file has other meetings, and for a year.
  */
-export type ReadAsk = {
+export type ReadInput = {
   zone: Zone
   window: Window | null
   /** True for the name of a known room, which is never taken apart (第一、二会议室 may be one room). */

@@ -7,7 +7,7 @@ import {
   type Programme,
   type ProgrammeFormat,
   type ProgrammeRead,
-  type ReadAsk,
+  type ReadInput,
   Unreadable,
 } from "./programme"
 
@@ -63,14 +63,14 @@ const NOTHING = (format: ProgrammeFormat): Programme => ({
  * Reads a programme or calendar in any supported format. Never throws. What cannot be read is left out and returned in
  * `left` with its line and reason, in the order of the file. When nothing at all can be read, `faults` says why.
  */
-export function readProgramme(bytes: Uint8Array, ask: ReadAsk): ProgrammeRead {
+export function readProgramme(bytes: Uint8Array, input: ReadInput): ProgrammeRead {
   const format = programmeFormat(bytes)
   const nothing = NOTHING(format ?? "ics")
   if (bytes.byteLength > MAX_BYTES)
     return { programme: nothing, faults: [{ line: 1, code: "too_big", data: { most: MAX_BYTES / 1_048_576 } }] }
   if (format === null) return { programme: nothing, faults: [{ line: 1, code: "unknown_format", data: {} }] }
   try {
-    const { programme, faults } = READERS[format](bytes, ask)
+    const { programme, faults } = READERS[format](bytes, input)
     const left = [...faults].sort((a, b) => a.line - b.line)
     return programme.meetings.length > 0
       ? { programme: { ...programme, left }, faults: [] }

@@ -3,10 +3,10 @@ import type { ScheduleEntry } from "./schema"
 
 /** What a schedule says of a meeting, each part compared as a whole. */
 const PARTS = ["title", "kind", "time", "room", "layout", "scope", "chair", "note", "dress"] as const
-export type Part = (typeof PARTS)[number]
+export type RowPart = (typeof PARTS)[number]
 
 /** What the newest imported schedule said of a meeting, part by part as text. A part it did not have is missing. */
-export type ImportedMeeting = Readonly<Partial<Record<Part, string>>>
+export type ImportedMeeting = Readonly<Partial<Record<RowPart, string>>>
 
 export type Told = Pick<
   ScheduleEntry,
@@ -14,7 +14,7 @@ export type Told = Pick<
 >
 
 /** What a file said, as plain text that stays comparable, whatever rooms and kinds are called later. */
-export const partsOf = (meeting: Told): Record<Part, string> => ({
+export const partsOf = (meeting: Told): Record<RowPart, string> => ({
   title: meeting.title,
   kind: meeting.kind,
   time: timeText(meeting.from, meeting.to),
@@ -35,23 +35,23 @@ export function saidOf(
   before: ImportedMeeting,
 ): ImportedMeeting {
   if (entry.row === 0) return before
-  const has = (part: Part): boolean =>
+  const has = (part: RowPart): boolean =>
     !columns || columns.has(part) || part === "title" || (part === "time" && columns.has("from"))
-  const given = Object.entries(partsOf(entry)).filter(([part]) => has(part as Part))
+  const given = Object.entries(partsOf(entry)).filter(([part]) => has(part as RowPart))
   return { ...before, ...Object.fromEntries(given) }
 }
 
 /** The parts of a meeting entered by hand since the last import, in which the file differs. */
-export function partsByHand(entry: Told, found: MeetingPlan, imported: ImportedMeeting): Part[] {
+export function partsByHand(entry: Told, found: MeetingPlan, imported: ImportedMeeting): RowPart[] {
   const current = partsOf(found)
   const file = partsOf(entry)
   return PARTS.filter((part) => current[part] !== file[part] && current[part] !== (imported[part] ?? ""))
 }
 
 /** The entry with these parts as they stand in the plan. Whom a scope or chair names goes with its words. */
-export function withParts(entry: ScheduleEntry, found: MeetingPlan, parts: readonly Part[]): ScheduleEntry {
+export function withParts(entry: ScheduleEntry, found: MeetingPlan, parts: readonly RowPart[]): ScheduleEntry {
   const stays = new Set(parts)
-  const of = (part: Part): Told => (stays.has(part) ? found : entry)
+  const of = (part: RowPart): Told => (stays.has(part) ? found : entry)
   const { from, to } = of("time")
   const isChair = ({ role }: { role: string }): boolean => role === "CHAIR"
   const scopes = [

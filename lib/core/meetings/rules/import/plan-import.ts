@@ -7,7 +7,7 @@ import type { MeetingPlan, ScopeItem } from "../../schema"
 import { usualWord } from "../../schema/kinds"
 import { sameItem } from "../scope-words"
 import { timeWords } from "../summary"
-import { type ImportedMeeting, type Part, partsByHand, saidOf, withParts } from "./by-hand"
+import { type ImportedMeeting, partsByHand, type RowPart, saidOf, withParts } from "./by-hand"
 import type { ScheduleEntry, ScheduleRead } from "./schema"
 
 const COMPARED = [
@@ -151,7 +151,7 @@ export function planImport(
     const whole = completed(incoming, found, parentCode, columns)
     const before = view(found, parentCode)
     const known = imported.get(found.id)
-    const byHand = (known ? partsByHand(whole, found, known) : []).map((field): HandChange & { field: Part } => ({
+    const byHand = (known ? partsByHand(whole, found, known) : []).map((field): HandChange & { field: RowPart } => ({
       field,
       from: before[field],
       to: view(whole, whole.parentCode)[field],

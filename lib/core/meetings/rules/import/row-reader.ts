@@ -3,7 +3,7 @@ import { type Interval, toMinutes } from "@/lib/kernel/interval"
 import { type Cell, isBlank, isFormula, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import type { ClockSpan } from "@/lib/kernel/when/clock"
-import { type DayAsk, dayAfter, daysOf, realDay, weekdayOf } from "@/lib/kernel/when/days"
+import { type DayInput, dayAfter, daysOf, realDay, weekdayOf } from "@/lib/kernel/when/days"
 import { minutesIn } from "@/lib/kernel/when/length"
 import type { Role } from "@/lib/kernel/when/tokens"
 import type { Written, WrittenClock, WrittenSpan } from "@/lib/kernel/when/written"
@@ -68,8 +68,8 @@ export class RowReader {
   }
 
   days(written: Written, field: ScheduleField, last: string | null): readonly string[] | null {
-    const ask: DayAsk = { ...this.sense, last }
-    const read = daysOf(written.days, ask)
+    const input: DayInput = { ...this.sense, last }
+    const read = daysOf(written.days, input)
     if ("days" in read) return read.days
     this.dayLost = true
     return this.tell(read.problem, field, { value: textOf(this.cells[field]).trim().slice(0, 60) })

@@ -9,7 +9,7 @@ import { seatRow, votesOf } from "./seat-row"
 import { rowId, rowSlots } from "./slots"
 
 /** The stage or a section, with everything needed to place it. */
-export type Part = {
+export type LayoutPart = {
   /** The first part of its seat ids. */
   id: string
   /** Seat.area */
@@ -39,7 +39,7 @@ export type PlacedPart = {
 }
 
 /** Places one part below `top`, shifted to the right by `shift`. */
-export function placePart(part: Part, top: number, shift: number): PlacedPart {
+export function placePart(part: LayoutPart, top: number, shift: number): PlacedPart {
   const { area, id } = part
   const widths = blockWidths(part.rows)
   const rows = part.rows.map((row, index) => ({

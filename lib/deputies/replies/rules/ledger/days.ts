@@ -1,6 +1,6 @@
 import type { Cell } from "@/lib/kernel/sheets/sheet"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
-import { type DayAsk, dayAfter, daysOf, openDays, type WrittenDay } from "@/lib/kernel/when/days"
+import { type DayInput, dayAfter, daysOf, openDays, type WrittenDay } from "@/lib/kernel/when/days"
 import { cellText } from "./cells"
 
 /** `assumed`: a day was written without its year. */
@@ -22,7 +22,7 @@ export function dayReader(all: readonly (Cell | undefined)[]): DayReader {
   const when = whenReader()
   const writtenIn = (cell: Cell | undefined): (readonly WrittenDay[])[] =>
     piecesOf(cell).map((piece) => when(typeof piece === "string" ? cellText(piece) : piece, "day")?.days ?? [])
-  const orders = new Set<DayAsk["first"]>()
+  const orders = new Set<DayInput["first"]>()
   for (const { part } of all.flatMap(writtenIn).flat()) {
     const open = part.kind === "open" ? openDays(part) : null
     if (open && !open.month !== !open.date) orders.add(open.month ? "month" : "date")

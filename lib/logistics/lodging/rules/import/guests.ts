@@ -1,7 +1,7 @@
 import { type Complain, readName, readSex } from "@/lib/core/people/rules/import/cells"
 import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import { type WhenReader, whenReader } from "@/lib/kernel/sheets/time-cells"
-import { type DayAsk, dayAfter, openDays, realDay } from "@/lib/kernel/when/days"
+import { type DayInput, dayAfter, openDays, realDay } from "@/lib/kernel/when/days"
 import type { Written } from "@/lib/kernel/when/written"
 import { MOST_NIGHTS, type Nights, type Sex } from "../../schema"
 import { arrivalIn, arrivalOf, isInTheNight } from "../arrival"
@@ -21,7 +21,7 @@ export type ReadGuest = ReturnType<typeof placeIn> & {
 }
 
 /** How days are read that lack their year or month, or are written as 3/5/2027. */
-type Calendar = { readonly when: WhenReader; readonly near: string; readonly first: DayAsk["first"] }
+type Calendar = { readonly when: WhenReader; readonly near: string; readonly first: DayInput["first"] }
 
 /** Without `near`, the file's first full day counts, and else `today`. Days without any month are those of one January. */
 function calendarOf(lines: readonly Line[], today: string, near?: string): Calendar {

@@ -1,7 +1,7 @@
 import type { MealWindow } from "@/lib/schedule/conflicts/rules/meals/meal-gap"
 import type { Piece, Spot, Tie } from "./pieces"
 
-export type Ground = {
+export type ClashContext = {
   pieces: readonly Piece[]
   tie: (i: number, j: number) => Tie | null
   /** Set-up and clear-away of each room. */
@@ -16,7 +16,7 @@ export type Ground = {
 }
 
 /** True when neither of two meetings on one day leaves enough time for a meal to those who attend both. */
-function noMeal({ meals }: Ground, a: Spot, aEnd: number, b: Spot, bEnd: number): boolean {
+function noMeal({ meals }: ClashContext, a: Spot, aEnd: number, b: Spot, bEnd: number): boolean {
   if (a.day !== b.day) return false
   const [first, firstEnd, second, secondEnd] =
     a.from <= b.from ? [a.from, aEnd, b.from, bEnd] : [b.from, bEnd, a.from, aEnd]
@@ -40,30 +40,30 @@ const sticksOut = (inner: Spot, innerEnd: number, outer: Spot, outerEnd: number)
   inner.from < outer.from || (inner.from < outerEnd && innerEnd > outerEnd)
 
 /** True when two pieces cannot be at these places at the same time. */
-export function clashes(ground: Ground, i: number, a: Spot, j: number, b: Spot): boolean {
-  const piece = ground.pieces[i] as Piece
-  const other = ground.pieces[j] as Piece
+export function clashes(context: ClashContext, i: number, a: Spot, j: number, b: Spot): boolean {
+  const piece = context.pieces[i] as Piece
+  const other = context.pieces[j] as Piece
   const aEnd = a.from + piece.length
   const bEnd = b.from + other.length
-  const tie = ground.tie(i, j)
+  const tie = context.tie(i, j)
   if (a.room >= 0 && a.room === b.room) {
-    const { before, after } = ground.margins[a.room] as Ground["margins"][number]
+    const { before, after } = context.margins[a.room] as ClashContext["margins"][number]
     const joined = tie?.covered && a.from <= bEnd && b.from <= aEnd
     if (!joined && a.from - before < bEnd + after && b.from - before < aEnd + after) return true
   }
   if (tie === null) return false
   if (tooLate(tie.before, a, aEnd, b) || tooLate(tie.after, b, bEnd, a)) return true
-  if (ground.strict && tie.inStep && a.from !== b.from) return true
-  if (!(ground.strict ? tie.shared : tie.hard)) return false
+  if (context.strict && tie.inStep && a.from !== b.from) return true
+  if (!(context.strict ? tie.shared : tie.hard)) return false
   if (tie.inside === 1) return sticksOut(a, aEnd, b, bEnd)
   if (tie.inside === -1) return sticksOut(b, bEnd, a, aEnd)
   if (a.from < bEnd && b.from < aEnd) return true
   if (a.venue !== b.venue && a.venue >= 0 && b.venue >= 0) {
     const [gap, way] =
       a.from < b.from
-        ? [b.from - aEnd, ground.way[a.venue * ground.venues + b.venue] as number]
-        : [a.from - bEnd, ground.way[b.venue * ground.venues + a.venue] as number]
+        ? [b.from - aEnd, context.way[a.venue * context.venues + b.venue] as number]
+        : [a.from - bEnd, context.way[b.venue * context.venues + a.venue] as number]
     if (gap < way) return true
   }
-  return ground.strict && piece.busy && other.busy && noMeal(ground, a, aEnd, b, bEnd)
+  return context.strict && piece.busy && other.busy && noMeal(context, a, aEnd, b, bEnd)
 }

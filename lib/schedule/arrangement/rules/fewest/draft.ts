@@ -1,4 +1,4 @@
-import type { Piece, Placed, Spot } from "./pieces"
+import type { Piece, PlacedPiece, Spot } from "./pieces"
 
 /** What a plan costs, compared in this order. */
 export type Cost = {
@@ -31,7 +31,7 @@ export type Keeps = "room" | "time"
 
 /** A plan in the making: pieces at new places, and those that must leave theirs. All others stay. */
 export type Draft = {
-  placed: readonly Placed[]
+  placed: readonly PlacedPiece[]
   must: readonly number[]
   /** What it costs already. */
   cost: Cost

@@ -1,12 +1,12 @@
-import { clashes, type Ground } from "./clash"
+import { type ClashContext, clashes } from "./clash"
 import { type Cost, costOfMoving, costOfSpot, type Draft, FREE, firstUp, type Keeps, sum } from "./draft"
-import type { Piece, Placed, Spot } from "./pieces"
+import type { Piece, PlacedPiece, Spot } from "./pieces"
 import type { Places } from "./places"
 import { smallestFirst } from "./queue"
 import { roomToMove } from "./room-to-move"
 
-export type FindAsk = {
-  ground: Ground
+export type FindInput = {
+  ground: ClashContext
   places: Places
   /** Pieces that cannot stay, and pairs of which one cannot. */
   must: readonly number[]
@@ -17,7 +17,7 @@ export type FindAsk = {
   /** Looks on for the plan in which meetings move least far. Takes longer. */
   nearest: boolean
   /** The last word on a plan: null = it is good, else the pieces that are still in conflict. */
-  troubleIn: (placed: readonly Placed[]) => readonly number[] | null
+  troubleIn: (placed: readonly PlacedPiece[]) => readonly number[] | null
   /** How many places are looked at before giving up. */
   most: number
 }
@@ -31,7 +31,7 @@ const ENOUGH = 20
 type Pairs = readonly (readonly [number, number])[]
 
 /** Pairs of which one still has to move, without those that share a piece: each of them costs one more move. */
-function apart(pairs: Pairs, placed: readonly Placed[], must: readonly number[]): Pairs {
+function apart(pairs: Pairs, placed: readonly PlacedPiece[], must: readonly number[]): Pairs {
   const taken = new Set([...placed.map((move) => move.piece), ...must])
   return pairs.filter(([first, other]) => {
     if (taken.has(first) || taken.has(other)) return false
@@ -46,14 +46,14 @@ function apart(pairs: Pairs, placed: readonly Placed[], must: readonly number[])
  * taken up by what they cost at least, so the first complete one is the best. What belongs together moves together: the places of
  * a piece include those that keep its distance from one it is tied to. Null when there is no such plan or the effort is spent.
  */
-export function findFewest(ask: FindAsk): readonly Placed[] | null {
-  const { ground, pairs, keeps, troubleIn } = ask
+export function findFewest(input: FindInput): readonly PlacedPiece[] | null {
+  const { ground, pairs, keeps, troubleIn } = input
   const { pieces } = ground
-  const { displaced, shiftsOf, spotsFor } = roomToMove(ground, ask.places, ask.sameDay)
-  const queue = smallestFirst(firstUp(ask.nearest))
+  const { displaced, shiftsOf, spotsFor } = roomToMove(ground, input.places, input.sameDay)
+  const queue = smallestFirst(firstUp(input.nearest))
   /** The effort so far, in places looked at. */
   let looks = 0
-  const note = (placed: readonly Placed[], must: readonly number[], cost: Cost): void => {
+  const note = (placed: readonly PlacedPiece[], must: readonly number[], cost: Cost): void => {
     looks += NOTED
     const open = apart(pairs, placed, must)
     const later = open.map(([first, other]) => {
@@ -64,10 +64,10 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
     queue.put({ placed, must, cost, atLeast: later.reduce(sum, cost), next: null })
   }
   /** What was placed last is looked at first: it is most likely to be in the way. */
-  const stands = (placed: readonly Placed[], piece: number, spot: Spot): boolean => {
+  const stands = (placed: readonly PlacedPiece[], piece: number, spot: Spot): boolean => {
     looks += 1
     return !placed.some((_, at) => {
-      const last = placed[placed.length - 1 - at] as Placed
+      const last = placed[placed.length - 1 - at] as PlacedPiece
       looks += 1
       return clashes(ground, piece, spot, last.piece, last.spot)
     })
@@ -124,8 +124,8 @@ export function findFewest(ask: FindAsk): readonly Placed[] | null {
     }
   }
 
-  note([], ask.must, costOfMoving(pieces, ask.must))
-  while (looks < ask.most) {
+  note([], input.must, costOfMoving(pieces, input.must))
+  while (looks < input.most) {
     const draft = queue.take()
     if (!draft) return null
     const { placed, must, cost, next } = draft

@@ -15,7 +15,7 @@ export type Piece = {
 }
 
 /** A piece at a new place. */
-export type Placed = { piece: number; spot: Spot }
+export type PlacedPiece = { piece: number; spot: Spot }
 
 /** What two pieces have to do with each other. */
 export type Tie = {

@@ -6,7 +6,7 @@ import { closedMinutes } from "@/lib/schedule/conflicts/rules/opening"
 import type { Prepared } from "@/lib/schedule/conflicts/rules/prepare"
 import { fitFor } from "../from-plan/rooms"
 import { daysOf } from "../from-plan/starts"
-import type { FewestAsk } from "./ask"
+import type { FewestInput } from "./input"
 import type { Piece, Spot } from "./pieces"
 
 /** New times are on quarter hours, unless a meeting moves along with another one. */
@@ -23,7 +23,7 @@ export type Places = {
 
 type Parts = { prepared: Prepared; pieces: readonly Piece[]; days: readonly EventDay[]; venueOf: readonly number[] }
 
-export function placesIn({ wishes, notBefore = 0, unfit }: FewestAsk, parts: Parts): Places {
+export function placesIn({ wishes, notBefore = 0, unfit }: FewestInput, parts: Parts): Places {
   const { prepared, pieces, days, venueOf } = parts
   const { plan } = prepared
   const { rooms, zone } = plan

@@ -4,10 +4,10 @@ import { CONFLICT_CHECKS } from "@/lib/schedule/conflicts/rules/severity"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 import type { ProposedMove } from "../../schema/wishes"
 import { planAfter } from "../from-plan/back"
-import type { FewestAsk } from "./ask"
+import { groundOf } from "./context"
 import { findFewest } from "./find"
-import { groundOf } from "./ground"
-import type { Piece, Placed } from "./pieces"
+import type { FewestInput } from "./input"
+import type { Piece, PlacedPiece } from "./pieces"
 import { displacedBy } from "./room-to-move"
 
 const MOST_LOOKS = 2_000_000
@@ -41,20 +41,20 @@ function toSolve(unwelcome: readonly Finding[], pieces: readonly Piece[], at: Re
  * each for one pair of meetings). Meetings stay on their day if there is any such plan, and in their room unless more of them
  * would have to move. First nothing may get worse at all; if there is no such plan, nothing that blocks publishing.
  */
-export function rearrange(ask: FewestAsk & { allowed: ReadonlySet<string>; prefer?: "room" | "time" }): Fewest {
-  const { plan, allowed, prefer = "room" } = ask
+export function rearrange(input: FewestInput & { allowed: ReadonlySet<string>; prefer?: "room" | "time" }): Fewest {
+  const { plan, allowed, prefer = "room" } = input
   const found = findConflicts(plan, undefined, false).filter(isSettled)
   const unwelcome = found.filter((finding) => !allowed.has(finding.id) && blocksPublishing(finding))
   const unfit = unwelcome
     .filter((finding) => !CONFLICT_CHECKS[finding.kind].solvedBy.includes("time"))
     .map((finding) => finding.a)
   const tolerated = found.filter((finding) => allowed.has(finding.id)).map(({ a, b }) => `${a} ${b}`)
-  const { ground, places } = groundOf({ ...ask, unfit: new Set(unfit), tolerated: new Set(tolerated) })
+  const { ground, places } = groundOf({ ...input, unfit: new Set(unfit), tolerated: new Set(tolerated) })
   const { pieces } = ground
   const at = new Map(pieces.map((piece, index) => [piece.id, index]))
   const { fixed, ...tasks } = toSolve(unwelcome, pieces, at)
   if (fixed.length > 0) return { ok: false, nowhere: fixed }
-  const movesOf = (placed: readonly Placed[]): ProposedMove[] =>
+  const movesOf = (placed: readonly PlacedPiece[]): ProposedMove[] =>
     [...placed]
       .sort((x, y) => x.piece - y.piece)
       .map(({ piece, spot }) => {
@@ -63,7 +63,7 @@ export function rearrange(ask: FewestAsk & { allowed: ReadonlySet<string>; prefe
         return { meetingId: id, revision: slot.meeting?.revision ?? 0, roomId, from: spot.from, to: spot.from + length }
       })
   for (const strict of [true, false]) {
-    const troubleIn = (placed: readonly Placed[]): number[] | null => {
+    const troubleIn = (placed: readonly PlacedPiece[]): number[] | null => {
       const left = findConflicts(planAfter(plan, movesOf(placed)), undefined, false)
       const worse = left.find(
         (finding) => !allowed.has(finding.id) && isSettled(finding) && (strict || blocksPublishing(finding)),

@@ -59,16 +59,16 @@ export function placingOf(plan: ConflictPlan, wishes: ArrangeWishes, prepared: P
   const everywhere = (meeting: MeetingPlan): Rows => {
     const now = hasTime(meeting) ? span(grid, meeting.from, meeting.to) : null
     const minutes = hasTime(meeting) ? meeting.to - meeting.from : (meeting.minutes ?? 0)
-    const ask = {
+    const input = {
       minutes,
       length: now?.length ?? Math.ceil(minutes / grid.grainMinutes),
       days: daysOf(meeting, wishes),
     }
     const fitIn = fitFor(meeting, expectedPeople(meeting, prepared).length, plan.settings)
-    const today = hasTime(meeting) && ask.days.includes(grid.days[dayIndex(grid, meeting.from)]?.iso ?? "")
+    const today = hasTime(meeting) && input.days.includes(grid.days[dayIndex(grid, meeting.from)]?.iso ?? "")
     return plan.rooms.map((room, at): readonly number[] => {
       if (!wishes.rooms.includes(room.id) || !fitIn(room).fits) return []
-      const found = starts(ask, at)
+      const found = starts(input, at)
       // A meeting may keep its current time even off the quarter hour, in the evening or during a meal.
       const stays = now && today && range(now.length).every((n) => free[at]?.[now.start + n] === 1)
       return stays ? withStart(found, now.start) : found

@@ -18,7 +18,7 @@ export function startsIn(
   wishes: Pick<ArrangeWishes, "days" | "dayFrom" | "dayTo">,
   meals: readonly Interval[],
   free: readonly Uint8Array[],
-): (ask: Ask, room: number) => readonly number[] {
+): (input: Ask, room: number) => readonly number[] {
   const known = new Map<string, number[]>()
   const work = ({ length, minutes, days }: Ask, room: number): number[] => {
     const bare = free[room] as Uint8Array
@@ -35,11 +35,11 @@ export function startsIn(
     }
     return starts
   }
-  return (ask, room) => {
-    const key = `${ask.length} ${ask.minutes} ${room} ${ask.days.join()}`
+  return (input, room) => {
+    const key = `${input.length} ${input.minutes} ${room} ${input.days.join()}`
     const before = known.get(key)
     if (before) return before
-    const starts = work(ask, room)
+    const starts = work(input, room)
     known.set(key, starts)
     return starts
   }

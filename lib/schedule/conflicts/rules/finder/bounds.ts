@@ -5,7 +5,7 @@ import type { ConflictPlan } from "../../schema"
 import { earliestAfter } from "../order/earliest-after"
 import { type OrderPair, orderPairs } from "../order/order-pairs"
 import type { Prepared } from "../prepare"
-import type { FinderAsk } from "./ask"
+import type { FinderInput } from "./input"
 import type { TimeReason } from "./reasons"
 
 type Bound = { at: number; title: string }
@@ -31,9 +31,9 @@ const ordersOfLast = (own: MeetingPlan, minutes: number, plan: ConflictPlan): re
   return orderPairs({ ...plan, meetings: plan.meetings.map((meeting) => (meeting === own ? last : meeting)) }, false)
 }
 
-export function boundsOf(ask: FinderAsk, prepared: Prepared): Bounds {
+export function boundsOf(input: FinderInput, prepared: Prepared): Bounds {
   const { meetings, tree, plan } = prepared
-  const own = ask.meetingId === null ? undefined : meetings.get(ask.meetingId)
+  const own = input.meetingId === null ? undefined : meetings.get(input.meetingId)
   if (!own) return () => null
   const placed = (id: string) => {
     const meeting = meetings.get(id)
@@ -43,7 +43,7 @@ export function boundsOf(ask: FinderAsk, prepared: Prepared): Bounds {
     .ancestorsOf(own.id)
     .map(placed)
     .find((meeting) => meeting !== null)
-  const orders = ask.now ? ordersOf(prepared) : ordersOfLast(own, ask.minutes, plan)
+  const orders = input.now ? ordersOf(prepared) : ordersOfLast(own, input.minutes, plan)
   const after: Bound[] = []
   const followers: (Timed & { minutes: number; days: number })[] = []
   for (const { before, after: then, minutes, days } of orders) {

@@ -1,15 +1,15 @@
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Prepared } from "../prepare"
-import type { FinderAsk } from "./ask"
 import { type Bounds, boundsOf } from "./bounds"
+import type { FinderInput } from "./input"
 import { type PeopleClass, type Presence, peopleClasses, presenceAt } from "./people-times"
 import { type RoomNature, roomNatures } from "./room-nature"
 import { type Ways, waysOf } from "./ways"
 
 /** A request with everything that can be computed in advance, so that checking many rooms and times is cheap. */
 export type Finder = {
-  ask: FinderAsk
+  ask: FinderInput
   prepared: Prepared
   ways: Ways
   classes: readonly PeopleClass[]
@@ -23,7 +23,7 @@ export type Finder = {
 type Narrowed = { within?: Interval; rooms?: readonly RoomDto[] }
 
 /** Prepares a request: busy times of rooms and people in typed arrays. People with the same busy times are grouped. */
-export function finderFor(ask: FinderAsk, prepared: Prepared, { within, rooms }: Narrowed = {}): Finder {
+export function finderFor(ask: FinderInput, prepared: Prepared, { within, rooms }: Narrowed = {}): Finder {
   const ways = waysOf(prepared.plan)
   const classes = peopleClasses(ask, prepared, ways, within)
   return {

@@ -1,7 +1,7 @@
 import type { Interval } from "@/lib/kernel/interval"
 import { mealRole } from "../meals/windows"
 import type { Prepared } from "../prepare"
-import type { FinderAsk } from "./ask"
+import type { FinderInput } from "./input"
 import type { Ways } from "./ways"
 
 /**
@@ -41,17 +41,17 @@ const ALWAYS: Interval = { from: Number.NEGATIVE_INFINITY, to: Number.POSITIVE_I
 
 /** Groups the people of a request by equal busy times `within` a period. People without any form one group. */
 export function peopleClasses(
-  ask: FinderAsk,
+  input: FinderInput,
   prepared: Prepared,
   ways: Ways,
   within: Interval = ALWAYS,
 ): PeopleClass[] {
   const marks = new Uint8Array(prepared.roster.people.length)
-  for (const number of ask.required) marks[number] = 2
-  for (const number of ask.optional) marks[number] = 1
+  for (const number of input.required) marks[number] = 2
+  for (const number of input.optional) marks[number] = 1
   const { starts, items, reach } = prepared.timelines()
   const slotsOf = new Map<number, number[]>()
-  for (const number of [...ask.required, ...ask.optional]) {
+  for (const number of [...input.required, ...input.optional]) {
     const own: number[] = []
     const end = starts[number + 1] as number
     for (let at = starts[number] as number; at < end; at += 1) {
@@ -60,7 +60,7 @@ export function peopleClasses(
       const slot = prepared.slots[index] as Prepared["slots"][number]
       if (slot.from >= within.to) break
       // Meetings where a person is optional do not keep them busy.
-      if (slot.id !== ask.meetingId && !slot.optional?.has(number)) own.push(index)
+      if (slot.id !== input.meetingId && !slot.optional?.has(number)) own.push(index)
     }
     slotsOf.set(number, own)
   }
@@ -71,7 +71,7 @@ export function peopleClasses(
     if (known) known.people.push(number)
     else classes.set(key, { slots, people: [number] })
   }
-  const own = ask.meetingId
+  const own = input.meetingId
   return Array.from(classes.values(), ({ slots, people }): PeopleClass => {
     const at = slots.map((index) => prepared.slots[index] as Prepared["slots"][number])
     const required = people.filter((number) => marks[number] === 2).length

@@ -3,7 +3,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
 import { seatsOf } from "../fit"
 import type { Prepared } from "../prepare"
-import type { FinderAsk } from "./ask"
+import type { FinderInput } from "./input"
 import type { AgainstReason, ForReason } from "./reasons"
 import { holderAt, type RoomTimes, roomTimes } from "./room-times"
 import type { Ways } from "./ways"
@@ -45,12 +45,12 @@ const slotsByPeople = oncePer((prepared: Prepared) =>
 )
 
 /** How often exactly the same people meet in each room. */
-function stability(ask: FinderAsk, prepared: Prepared): Map<string, number> {
+function stability(input: FinderInput, prepared: Prepared): Map<string, number> {
   const counts = new Map<string, number>()
-  const own = ask.meetingId === null ? null : prepared.peopleOf(ask.meetingId)
+  const own = input.meetingId === null ? null : prepared.peopleOf(input.meetingId)
   if (!own || own.length === 0) return counts
   for (const { meeting } of slotsByPeople(prepared).get(digestOf(own)) ?? []) {
-    if (!meeting || meeting.id === ask.meetingId || meeting.roomId === null) continue
+    if (!meeting || meeting.id === input.meetingId || meeting.roomId === null) continue
     const people = prepared.peopleOf(meeting.id)
     if (people.length !== own.length) continue
     if (people.every((number, i) => number === own[i]))
@@ -59,48 +59,53 @@ function stability(ask: FinderAsk, prepared: Prepared): Map<string, number> {
   return counts
 }
 
-function natureOf(room: RoomDto, ask: FinderAsk, used: number): Omit<RoomNature, "venue" | "times"> {
-  const { layout, capacity } = seatsOf(room, ask.layout)
+function natureOf(room: RoomDto, input: FinderInput, used: number): Omit<RoomNature, "venue" | "times"> {
+  const { layout, capacity } = seatsOf(room, input.layout)
   const reasons: ForReason[] = []
   const against: AgainstReason[] = []
   let near = 0
   let no = 0
-  if (ask.now?.roomId === room.id) reasons.push({ code: "here" })
-  const short = ask.expected - capacity
+  if (input.now?.roomId === room.id) reasons.push({ code: "here" })
+  const short = input.expected - capacity
   if (short > 0) {
-    against.push({ code: "too_small", short, capacity, expected: ask.expected })
-    if (short <= nearShort(ask.expected)) near += 1
+    against.push({ code: "too_small", short, capacity, expected: input.expected })
+    if (short <= nearShort(input.expected)) near += 1
     else no += 1
-  } else reasons.push({ code: "seats", capacity, expected: ask.expected, layout })
-  const otherLayout = ask.layout !== "" && !room.layouts.some((setup) => setup.layout === ask.layout)
+  } else reasons.push({ code: "seats", capacity, expected: input.expected, layout })
+  const otherLayout = input.layout !== "" && !room.layouts.some((setup) => setup.layout === input.layout)
   if (otherLayout) {
-    against.push({ code: "no_layout", layout: ask.layout, instead: layout })
+    against.push({ code: "no_layout", layout: input.layout, instead: layout })
     near += 1
   }
-  const missing = ask.equipment.filter((thing) => !room.equipment.includes(thing))
+  const missing = input.equipment.filter((thing) => !room.equipment.includes(thing))
   if (missing.length > 0) {
     against.push({ code: "lacks", missing })
     if (missing.length === 1) near += 1
     else no += 1
-  } else if (ask.equipment.length > 0) reasons.push({ code: "equipment", has: ask.equipment })
-  if (room.bookable === false && ask.booking) {
+  } else if (input.equipment.length > 0) reasons.push({ code: "equipment", has: input.equipment })
+  if (room.bookable === false && input.booking) {
     against.push({ code: "not_bookable" })
     no += 1
   }
   if (room.needsApproval) against.push({ code: "needs_approval" })
-  const size = sizeClass(capacity, ask.expected)
-  if (size === 2) against.push({ code: "roomy", spare: capacity - ask.expected })
+  const size = sizeClass(capacity, input.expected)
+  if (size === 2) against.push({ code: "roomy", spare: capacity - input.expected })
   if (used > 0) reasons.push({ code: "used_before", times: used })
   const spare = Math.max(0, -short)
   return { room, layout, capacity, usedBefore: used, reasons, against, near, no, size, spare, layoutFits: !otherLayout }
 }
 
 /** The rooms of the plan as seen by a request, in the office's order. */
-export function roomNatures(ask: FinderAsk, prepared: Prepared, ways: Ways, rooms = prepared.plan.rooms): RoomNature[] {
-  const timesOf = roomTimes(ask, prepared)
-  const used = stability(ask, prepared)
+export function roomNatures(
+  input: FinderInput,
+  prepared: Prepared,
+  ways: Ways,
+  rooms = prepared.plan.rooms,
+): RoomNature[] {
+  const timesOf = roomTimes(input, prepared)
+  const used = stability(input, prepared)
   return rooms.map((room) => ({
-    ...natureOf(room, ask, used.get(room.id) ?? 0),
+    ...natureOf(room, input, used.get(room.id) ?? 0),
     venue: ways.numberOf(room.venueId),
     times: timesOf(room.id),
   }))

@@ -2,7 +2,7 @@ import { isSubset, type RoomHold, roomHolds } from "@/lib/core/meetings/rules/ho
 import { groupedBy } from "@/lib/kernel/grouped"
 import { oncePer } from "@/lib/kernel/recent"
 import type { Prepared } from "../prepare"
-import type { FinderAsk } from "./ask"
+import type { FinderInput } from "./input"
 
 /**
  * A hold of a room. `heldFrom`–`heldTo` excludes set-up and clear-away. `rides`: the requesting meeting may share the
@@ -75,9 +75,9 @@ const rootOf = (id: string, { tree }: Prepared): string => tree.ancestorsOf(id).
 const familiesOf = oncePer((prepared: Prepared) => groupedBy(prepared.plan.meetings, ({ id }) => rootOf(id, prepared)))
 
 /** The busy times of every room of the plan, without the requesting meeting itself. Only those of its family are worked out anew. */
-export function roomTimes(ask: FinderAsk, prepared: Prepared): (roomId: string) => RoomTimes {
+export function roomTimes(input: FinderInput, prepared: Prepared): (roomId: string) => RoomTimes {
   const { plan, tree, peopleOf } = prepared
-  const own = ask.meetingId
+  const own = input.meetingId
   const usual = timesOfPlan(prepared)
   if (own === null) return (roomId) => usual.get(roomId) ?? NOTHING
   const family = familiesOf(prepared).get(rootOf(own, prepared)) ?? []

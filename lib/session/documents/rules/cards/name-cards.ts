@@ -1,5 +1,5 @@
 import { spacedName } from "@/lib/core/names/rules/normalise"
-import type { DocumentAsk } from "../../schema"
+import type { DocumentInput } from "../../schema"
 import type { CardFact, CardSheet, NameCard, NameCardsDocument } from "../../schema/cards"
 import { ems, fitCard, POINTS_PER_MM } from "../fit"
 import { headOf, meetingOf, type Paper } from "../paper"
@@ -9,7 +9,7 @@ import { cardFacts } from "./facts"
  * The usual sizes: A4 folded in the middle; 210 × 140 and 200 × 100 folded and cut; A4 cut into three with both sides
  * printed.
  */
-const SHEETS: Record<DocumentAsk["cards"], CardSheet> = {
+const SHEETS: Record<DocumentInput["cards"], CardSheet> = {
   "a4-fold": { width: 210, height: 148.5, left: 0, top: 0, fold: true, perPage: 1 },
   "210x140": { width: 210, height: 140, left: 0, top: 0, fold: true, perPage: 1 },
   "200x100": { width: 200, height: 100, left: 5, top: 20, fold: true, perPage: 1 },
@@ -17,7 +17,7 @@ const SHEETS: Record<DocumentAsk["cards"], CardSheet> = {
 }
 
 /** 白底, 粉纸, 红底黑字. The text has a contrast above 4.5 to 1 on each. */
-export const GROUNDS: Record<DocumentAsk["ground"], NameCardsDocument["ground"]> = {
+export const GROUNDS: Record<DocumentInput["ground"], NameCardsDocument["ground"]> = {
   white: { fill: "#ffffff", ink: "#1c1b19", soft: "#5b564d" },
   pink: { fill: "#f9d3d6", ink: "#1c1b19", soft: "#4d463f" },
   red: { fill: "#ee4a3d", ink: "#000000", soft: "#000000" },
@@ -70,13 +70,13 @@ function postOf(post: string, width: number, height: number): Pick<NameCard, "po
 export function nameCardsDocument(
   paper: Paper,
   meetingId: string,
-  ask: Pick<DocumentAsk, "part" | "posts" | "cards" | "ground" | "spares">,
-  facts: readonly CardFact[] | null = cardFacts(paper, meetingId, ask),
+  input: Pick<DocumentInput, "part" | "posts" | "cards" | "ground" | "spares">,
+  facts: readonly CardFact[] | null = cardFacts(paper, meetingId, input),
 ): NameCardsDocument | null {
   const meeting = meetingOf(paper, meetingId)
   if (!meeting || !facts) return null
   const { t } = paper
-  const sheet = SHEETS[ask.cards]
+  const sheet = SHEETS[input.cards]
   const blank = (_: unknown, index: number): NameCard => ({
     lines: [],
     size: 1,
@@ -88,9 +88,9 @@ export function nameCardsDocument(
   return {
     head: headOf(paper, t("title.nameCards", { meeting: meeting.title }), ""),
     sheet,
-    ground: GROUNDS[ask.ground],
-    cards: [...facts.map((fact) => nameCard(fact, sheet)), ...Array.from({ length: ask.spares }, blank)],
-    hint: t(`cards.hint.${ask.cards}`),
+    ground: GROUNDS[input.ground],
+    cards: [...facts.map((fact) => nameCard(fact, sheet)), ...Array.from({ length: input.spares }, blank)],
+    hint: t(`cards.hint.${input.cards}`),
   }
 }
 

@@ -1,4 +1,4 @@
-import { type DocumentAsk, TILINGS } from "../../schema"
+import { type DocumentInput, TILINGS } from "../../schema"
 import type { Paper } from "../paper"
 import { type ChartChoice, type DrawnHall, drawnHall } from "./drawn"
 import { nameSizes } from "./names"
@@ -7,8 +7,8 @@ import { legendTexts, namesOn, seatSizes } from "./seat-chart"
 
 /** One way to print a chart: the number of sheets, and the size of the names in points. */
 type ChartWay = {
-  size: DocumentAsk["size"]
-  tiles: DocumentAsk["tiles"]
+  size: DocumentInput["size"]
+  tiles: DocumentInput["tiles"]
   /** The size of the usual names, and of the smallest one. */
   points: number
   least: number

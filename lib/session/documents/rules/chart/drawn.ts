@@ -2,13 +2,13 @@ import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { inView } from "@/lib/core/venues/rules/view"
 import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
-import type { DocumentAsk } from "../../schema"
+import type { DocumentInput } from "../../schema"
 import { meetingOf, type Paper } from "../paper"
 import { areasToDraw, cropTo } from "./crop"
 import { foldEmptyRows } from "./fold-rows"
 import { enlargeTableSeats, type TableSeat } from "./table-seats"
 
-export type ChartChoice = Pick<DocumentAsk, "size" | "tiles" | "view" | "section">
+export type ChartChoice = Pick<DocumentInput, "size" | "tiles" | "view" | "section">
 
 export type DrawnHall = {
   meeting: SnapshotMeeting

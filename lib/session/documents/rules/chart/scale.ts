@@ -1,5 +1,5 @@
 import type { HallGeometry } from "@/lib/core/venues/schema"
-import type { DocumentAsk, PaperSize } from "../../schema"
+import type { DocumentInput, PaperSize } from "../../schema"
 import { ems, POINTS_PER_MM } from "../fit"
 import type { NameArea } from "./names"
 
@@ -62,7 +62,7 @@ function legendHeight(texts: readonly string[], paper: PaperSize, width: number)
 export function chartScale(
   geometry: Size,
   paper: PaperSize,
-  tiling: DocumentAsk["tiles"] = "1x1",
+  tiling: DocumentInput["tiles"] = "1x1",
   legend: readonly string[] = [],
 ): ChartScale {
   const { long, short, furniture } = PAGES[paper]

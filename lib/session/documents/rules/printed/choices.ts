@@ -1,4 +1,4 @@
-import { type DocumentAsk, documentAsk } from "../../schema"
+import { type DocumentInput, documentInput } from "../../schema"
 
 /** Choices that make a different document. A reprint uses the same ones. */
 const KEPT = [
@@ -16,7 +16,7 @@ const KEPT = [
 ] as const
 
 /** The choices that differ from the defaults, as used in URLs and stored with a print. */
-export function choicesOf(ask: DocumentAsk): Record<string, string> {
-  const usual = documentAsk.parse({ kind: ask.kind })
-  return Object.fromEntries(KEPT.flatMap((name) => (ask[name] === usual[name] ? [] : [[name, ask[name]]])))
+export function choicesOf(input: DocumentInput): Record<string, string> {
+  const usual = documentInput.parse({ kind: input.kind })
+  return Object.fromEntries(KEPT.flatMap((name) => (input[name] === usual[name] ? [] : [[name, input[name]]])))
 }

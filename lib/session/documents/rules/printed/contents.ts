@@ -1,5 +1,5 @@
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
-import type { DocumentAsk } from "../../schema"
+import type { DocumentInput } from "../../schema"
 import type { CardFact } from "../../schema/cards"
 import type { PrintedContents } from "../../schema/printed"
 import { meetingOf, type Paper, peopleById, seatsOf, seatWords } from "../paper"
@@ -42,18 +42,18 @@ export function seatsOn(paper: Paper, meetingId: string, kind: string, section: 
 /** The contents stored with a print; null when only the version is stored. */
 export function contentsOf(
   paper: Paper,
-  ask: DocumentAsk,
+  input: DocumentInput,
   cards: readonly CardFact[],
   removed: readonly string[],
 ): PrintedContents | null {
-  const { kind, part, posts, section, meeting = "" } = ask
+  const { kind, part, posts, section, meeting = "" } = input
   if (kind === "name-cards" || kind === "card-changes") {
     // The list of changes counts only when it contains nothing but removals, because then no cards are printed.
     if (kind === "card-changes" && (cards.length > 0 || removed.length === 0)) return null
     const kept = cards.map(({ id, name, post, seatId, seat }) => ({ id, name, post, seatId, seat }))
-    const full = kind === "name-cards" && ask.only === "all"
-    return { kind: "cards", part, posts, cards: kept, full, removed: [...removed], choices: choicesOf(ask) }
+    const full = kind === "name-cards" && input.only === "all"
+    return { kind: "cards", part, posts, cards: kept, full, removed: [...removed], choices: choicesOf(input) }
   }
   const seats = seatsOn(paper, meeting, kind, kind === "seat-chart" ? section : "")
-  return seats && { kind: "seats", section: kind === "seat-chart" ? section : "", seats, choices: choicesOf(ask) }
+  return seats && { kind: "seats", section: kind === "seat-chart" ? section : "", seats, choices: choicesOf(input) }
 }

@@ -1,5 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import { documentAsk } from "../../schema"
+import { documentInput } from "../../schema"
 import type { PrintedRecord } from "../../schema/printed"
 import { variantWords } from "../file-name"
 import type { Paper } from "../paper"
@@ -22,8 +22,8 @@ export function printHistory(records: readonly PrintedRecord[]): PrintHistory[] 
 
 /** What tells a print from others of its kind: "台上看 A4". "" when the choices are not known. */
 export function printVariant(paper: Pick<Paper, "t">, print: PrintedRecord): string {
-  const ask = documentAsk.safeParse({ kind: print.kind, ...choicesOf(print) })
-  if (!ask.success || !print.contents) return ""
-  const order = print.kind === "index" ? [paper.t(`choice.order.${ask.data.order}`)] : []
-  return [...order, ...variantWords(paper, ask.data)].join(" ")
+  const input = documentInput.safeParse({ kind: print.kind, ...choicesOf(print) })
+  if (!input.success || !print.contents) return ""
+  const order = print.kind === "index" ? [paper.t(`choice.order.${input.data.order}`)] : []
+  return [...order, ...variantWords(paper, input.data)].join(" ")
 }

@@ -1,6 +1,6 @@
 import { releaseFormat } from "@/lib/seating/schema/release-format"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
-import type { DocumentAsk } from "../../schema"
+import type { DocumentInput } from "../../schema"
 import type { PrintedRecord, StalePrints } from "../../schema/printed"
 import type { DocumentWords, Paper } from "../paper"
 import { planOfRelease } from "../release-plan"
@@ -21,7 +21,7 @@ const paperOf = (plan: PlanSnapshot, t: DocumentWords): Paper => ({
 export type StaleMeeting = ReturnType<typeof staleOf> & {
   meetingId: string
   title: string
-  version: DocumentAsk["version"]
+  version: DocumentInput["version"]
   records: readonly PrintedRecord[]
 }
 

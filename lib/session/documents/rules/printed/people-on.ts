@@ -1,4 +1,4 @@
-import type { DocumentAsk } from "../../schema"
+import type { DocumentInput } from "../../schema"
 import type { StaleCards } from "../../schema/cards"
 import { cardFacts } from "../cards/facts"
 import { meetingOf, type Paper, seatsOf } from "../paper"
@@ -9,13 +9,13 @@ import { meetingOf, type Paper, seatsOf } from "../paper"
  */
 export function peopleOn(
   paper: Paper,
-  ask: DocumentAsk,
+  input: DocumentInput,
   stale?: StaleCards,
   slips?: ReadonlySet<string>,
 ): readonly string[] {
   const { plan } = paper
-  const meeting = meetingOf(paper, ask.meeting ?? "")
-  switch (ask.kind) {
+  const meeting = meetingOf(paper, input.meeting ?? "")
+  switch (input.kind) {
     case "slips":
       return plan.people.map(({ id }) => id).filter((id) => slips?.has(id) ?? true)
     case "schedule":
@@ -28,10 +28,10 @@ export function peopleOn(
         ...new Set([...(stale?.print.map(({ card }) => card.id) ?? []), ...(stale?.remove.map(({ id }) => id) ?? [])]),
       ]
     case "name-cards":
-      return ask.only === "changed"
+      return input.only === "changed"
         ? (stale?.print.map(({ card }) => card.id) ?? [])
-        : (cardFacts(paper, ask.meeting ?? "", ask)?.map(({ id }) => id) ?? [])
+        : (cardFacts(paper, input.meeting ?? "", input)?.map(({ id }) => id) ?? [])
     default:
-      return [...seatsOf(paper, ask.meeting ?? "").keys()]
+      return [...seatsOf(paper, input.meeting ?? "").keys()]
   }
 }

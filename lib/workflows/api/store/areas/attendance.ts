@@ -18,7 +18,7 @@ import {
   newCheckIn,
   newDecision,
   newReceipt,
-  voidCheckInAsk,
+  voidCheckInInput,
 } from "../../schema/attendance"
 import { pageOf, paging } from "../../schema/common"
 import { andThen, type Call, type Operation, operation } from "../operation"
@@ -72,8 +72,8 @@ async function checkIn(
   if (!meeting.ok) return meeting
   const { eventId } = meeting.value
   const participationIds = [(await placeIn(eventId, personId)) ?? ""]
-  const ask = { eventId, meetingId, participationIds, kind, reason, time: "", at: Number(at ?? now) }
-  return andThen(enterAttendance(actor, { ...ask, way: "correction" }, now), () =>
+  const input = { eventId, meetingId, participationIds, kind, reason, time: "", at: Number(at ?? now) }
+  return andThen(enterAttendance(actor, { ...input, way: "correction" }, now), () =>
     andThen(attendanceAt(call, meetingId, now), (rows) => {
       const row = rows.find((other) => other.personId === personId)
       return row ? accept(row) : refuse({ code: "no_such_person" })
@@ -136,7 +136,7 @@ export const attendanceOperations: readonly Operation[] = [
     path: "/meetings/{id}/check-ins/{checkInId}",
     area: "attendance",
     summary: "Take a check-in back",
-    query: voidCheckInAsk,
+    query: voidCheckInInput,
     answer: null,
     run: (call) =>
       andThen(readOne(meetings, call, call.id), ({ eventId }) =>

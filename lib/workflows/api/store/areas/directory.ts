@@ -2,7 +2,7 @@ import { z } from "zod"
 import { mayOpenDirectory } from "@/lib/core/directory/policy"
 import { personFor } from "@/lib/core/directory/queries/person"
 import { unitFor, unitsFor } from "@/lib/core/directory/queries/units"
-import { addMembersAsk, addPersonAsk } from "@/lib/core/directory/schema/asks"
+import { addMembersInput, addPersonInput } from "@/lib/core/directory/schema/inputs"
 import { addMembers, updateMember } from "@/lib/core/directory/store/members"
 import { addPerson, deletePerson, updatePerson } from "@/lib/core/directory/store/people"
 import { deleteUnit, keepUnits, saveUnit } from "@/lib/core/directory/store/units"
@@ -54,7 +54,7 @@ export const directoryOperations: readonly Operation[] = [
     },
     shapes.newPerson,
     async ({ actor }, body) => {
-      const added = await addPerson(actor, addPersonAsk.parse({ sex: null, ...body }))
+      const added = await addPerson(actor, addPersonInput.parse({ sex: null, ...body }))
       return added.ok ? accept(added.value.personId) : added
     },
   ),
@@ -125,11 +125,12 @@ export const directoryOperations: readonly Operation[] = [
     { summary: "Make a person a member of a body" },
     shapes.newMembership,
     async ({ actor }, { personId, ...body }) => {
-      const ask = addMembersAsk.parse({ ...body, personIds: [personId], fromDay: body.fromDay ?? "" })
-      const added = await addMembers(actor, ask)
+      const input = addMembersInput.parse({ ...body, personIds: [personId], fromDay: body.fromDay ?? "" })
+      const added = await addMembers(actor, input)
       if (!added.ok) return added
       return accept(
-        (await db().bodyMember.findFirstOrThrow({ where: { bodyId: ask.bodyId, personId, fromDay: ask.fromDay } })).id,
+        (await db().bodyMember.findFirstOrThrow({ where: { bodyId: input.bodyId, personId, fromDay: input.fromDay } }))
+          .id,
       )
     },
   ),

@@ -1,6 +1,6 @@
 import { mayReadFollowUp } from "@/lib/follow-up/follow-up/policy"
 import { itemFor, supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
-import { changeItemAsk, itemAsk, moveAsk } from "@/lib/follow-up/follow-up/schema/asks"
+import { changeItemInput, itemInput, moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import { changeItem, deleteItem } from "@/lib/follow-up/follow-up/store/corrections"
 import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
 import { accept, refuse } from "@/lib/kernel/outcome"
@@ -19,15 +19,15 @@ export const followUpOperations: readonly Operation[] = [
     { summary: "Open a follow-up item", description: "It needs a `unit` or an `ownerId`." },
     newItem,
     async ({ actor, now }, body) => {
-      const ask = readInput(itemAsk, { sourceKind: "other", supervisorId: actor.id, ...body, deadline: body.due })
-      const opened = ask.ok ? await openItem(actor, ask.value, now) : ask
+      const input = readInput(itemInput, { sourceKind: "other", supervisorId: actor.id, ...body, deadline: body.due })
+      const opened = input.ok ? await openItem(actor, input.value, now) : input
       return opened.ok ? accept(opened.value.id) : opened
     },
   ),
   item.update({ summary: "Correct a follow-up item" }, itemChange, async ({ actor, id, now }, change) => {
     const before = (await itemFor(actor, id))?.item
     if (!before) return refuse({ code: "no_such_item" })
-    const ask = readInput(changeItemAsk, {
+    const input = readInput(changeItemInput, {
       ...before,
       askerName: before.asker,
       ...change,
@@ -37,7 +37,7 @@ export const followUpOperations: readonly Operation[] = [
       deadline: change.due,
       handedOn: "",
     })
-    return ask.ok ? changeItem(actor, ask.value, now) : ask
+    return input.ok ? changeItem(actor, input.value, now) : input
   }),
   item.remove("delete", { summary: "Delete an item that was opened by mistake" }, ({ actor, id, now }) =>
     deleteItem(actor, { itemId: id }, now),
@@ -55,8 +55,8 @@ export const followUpOperations: readonly Operation[] = [
     creates: true,
     run: (call) =>
       andThen(readOne(followUpItems, call, call.id), () =>
-        andThen(readInput(moveAsk, { ...call.body, deadline: call.body.due, itemId: call.id }), (ask) =>
-          andThen(moveItem(call.actor, ask, call.now), () => readOne(followUpItems, call, call.id)),
+        andThen(readInput(moveInput, { ...call.body, deadline: call.body.due, itemId: call.id }), (input) =>
+          andThen(moveItem(call.actor, input, call.now), () => readOne(followUpItems, call, call.id)),
         ),
       ),
   }),

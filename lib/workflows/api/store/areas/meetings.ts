@@ -5,7 +5,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { readInput } from "@/lib/platform/input"
 import { type SmallMeeting, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
-import { correctAsk, holdAsk } from "@/lib/workflows/small-meetings/schema"
+import { correctInput, holdInput } from "@/lib/workflows/small-meetings/schema"
 import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
 import { callOffMeeting, correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
@@ -49,7 +49,7 @@ async function correct(
       ? whoOf(change.personIds ?? staying("DEPUTY"), change.observerIds ?? staying("OBSERVER"))
       : form
   if (change.chairId && !who.personIds.includes(change.chairId)) return CHAIR_ABSENT
-  const ask = readInput(correctAsk, {
+  const input = readInput(correctInput, {
     ...form,
     revision,
     ...change,
@@ -61,7 +61,7 @@ async function correct(
     chair: change.chairId ?? form.chair,
     agenda: change.agenda?.join("\n") ?? form.agenda,
   })
-  return ask.ok ? correctMeeting(actor, ask.value, now) : ask
+  return input.ok ? correctMeeting(actor, input.value, now) : input
 }
 
 const meeting = resource(meetings)
@@ -92,7 +92,7 @@ export const meetingOperations: readonly Operation[] = [
       const who = whoOf(personIds, observerIds)
       if (chairId && !fields.bodyId && !who.personIds.includes(chairId)) return CHAIR_ABSENT
       const times = formTimes(startsAt, endsAt, (await officeSettingsOf()).zone)
-      const ask = readInput(holdAsk, {
+      const input = readInput(holdInput, {
         ...fields,
         ...times,
         ...who,
@@ -100,7 +100,7 @@ export const meetingOperations: readonly Operation[] = [
         chair: chairId,
         agenda: agenda.join("\n"),
       })
-      const made = ask.ok ? await holdMeeting(actor, ask.value, now) : ask
+      const made = input.ok ? await holdMeeting(actor, input.value, now) : input
       return made.ok ? accept(made.value.meetingId) : made
     },
   ),

@@ -2,13 +2,13 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { accept } from "@/lib/kernel/outcome"
 import { readInput } from "@/lib/platform/input"
 import { bookingFor } from "@/lib/schedule/bookings/queries/bookings"
-import { createBookingAsk, updateBookingAsk } from "@/lib/schedule/bookings/schema"
+import { createBookingInput, updateBookingInput } from "@/lib/schedule/bookings/schema"
 import { cancelBooking } from "@/lib/schedule/bookings/store/cancel"
 import { createBooking } from "@/lib/schedule/bookings/store/create"
 import { updateBooking } from "@/lib/schedule/bookings/store/update"
 import { bookings, freeTimesFor, rooms } from "../../queries/rooms"
 import { formTimes } from "../../rules/times"
-import { bookingChange, freeTimes, freeTimesAsk, newBooking } from "../../schema/rooms"
+import { bookingChange, freeTimes, freeTimesInput, newBooking } from "../../schema/rooms"
 import { type Operation, operation } from "../operation"
 import { resource } from "../resource"
 
@@ -40,7 +40,7 @@ export const roomOperations: readonly Operation[] = [
     area: "rooms",
     summary: "List the times at which rooms can be booked",
     description: "Earliest first, within the opening hours, and with time for setting up and clearing away.",
-    query: freeTimesAsk,
+    query: freeTimesInput,
     answer: freeTimes,
     run: ({ actor, query, now }) => freeTimesFor(actor, query, now),
   }),
@@ -52,8 +52,8 @@ export const roomOperations: readonly Operation[] = [
     },
     newBooking,
     async ({ actor, now }, body) => {
-      const ask = readInput(createBookingAsk, await formOf(body))
-      const booked = ask.ok ? await createBooking(actor, ask.value, now) : ask
+      const input = readInput(createBookingInput, await formOf(body))
+      const booked = input.ok ? await createBooking(actor, input.value, now) : input
       return booked.ok ? accept(booked.value.id) : booked
     },
   ),
@@ -62,8 +62,8 @@ export const roomOperations: readonly Operation[] = [
     // Whoever may not read the title is refused by the store.
     const form = await formOf({ ...before, ...change })
     const title = change.title ?? (before.title || "-")
-    const ask = readInput(updateBookingAsk, { ...form, title, layout, equipment, bookingId: id })
-    return ask.ok ? updateBooking(actor, ask.value, now) : ask
+    const input = readInput(updateBookingInput, { ...form, title, layout, equipment, bookingId: id })
+    return input.ok ? updateBooking(actor, input.value, now) : input
   }),
   booking.remove(
     "cancel",

@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { webhooksFor } from "@/lib/core/webhooks/queries"
-import { registerWebhookAsk } from "@/lib/core/webhooks/schema/asks"
+import { registerWebhookInput } from "@/lib/core/webhooks/schema/inputs"
 import { registerWebhook, removeWebhook } from "@/lib/core/webhooks/store/addresses"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -34,7 +34,7 @@ export const webhookOperations: readonly Operation[] = [
     area: "webhooks",
     summary: "Register an address for webhooks",
     description: "For administrators. Without `kinds` it is told of everything.",
-    body: z.strictObject(registerWebhookAsk.shape),
+    body: z.strictObject(registerWebhookInput.shape),
     answer: z.object({ id: z.string(), secret: z.string().describe("It verifies the signatures.") }),
     creates: true,
     run: ({ actor, body, now }) => registerWebhook(actor, body, now),

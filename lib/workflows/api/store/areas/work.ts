@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import { type CarRequest, requestFormAsk } from "@/lib/cars/cars/schema/request"
+import { type CarRequest, requestFormInput } from "@/lib/cars/cars/schema/request"
 import { submitRequest, withdrawRequest } from "@/lib/cars/cars/store/ask"
 import { requestById } from "@/lib/cars/cars/store/requests"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -23,7 +23,7 @@ async function submit(
   const { zone } = await officeSettingsOf()
   const { at, arrive = before?.arrive, backAt = before?.backAt ? fromMinutes(before.backAt) : null } = change
   const twoWays = before?.shape === "WAIT" ? "WAIT" : "RETURN"
-  const ask = readInput(requestFormAsk, {
+  const input = readInput(requestFormInput, {
     ...before,
     shape: backAt ? twoWays : "ONE_WAY",
     ...change,
@@ -36,7 +36,7 @@ async function submit(
     backDay: backAt ? dayOf(backAt, zone) : "",
     backTime: backAt ? timeOf(backAt, zone) : "",
   })
-  const sent = ask.ok ? await submitRequest(actor, ask.value, now) : ask
+  const sent = input.ok ? await submitRequest(actor, input.value, now) : input
   return sent.ok ? accept(sent.value.requestId) : sent
 }
 

@@ -34,7 +34,7 @@ describe("what the server is asked", () => {
     ["a day and its clock", {}, { day: "2027-01-12", from: "09:00", to: "10:00", roomId: null, parentId: null }],
     ["without a day it waits for a time", { day: "", endDay: "2027-01-13" }, { day: "", from: "", to: "", endDay: "" }],
     ["a room and what it lies below", { roomId: "a", parentId: "b" }, { roomId: "a", parentId: "b" }],
-  ])("%s", (_, part, ask) => {
-    expect(askOfFields({ ...fields, ...part })).toMatchObject(ask)
+  ])("%s", (_, part, input) => {
+    expect(askOfFields({ ...fields, ...part })).toMatchObject(input)
   })
 })

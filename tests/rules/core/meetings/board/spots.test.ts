@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
 import type { BoardDay } from "@/components/schedule/board/board-geometry"
-import { type Key, type KeyGround, keyed, onDay, placeAt, slid } from "@/components/schedule/board/hand/spots"
+import { type Key, type KeyContext, keyed, onDay, placeAt, slid } from "@/components/schedule/board/hand/spots"
 import { toMinutes } from "@/lib/kernel/interval"
 import { instantOf } from "@/lib/kernel/zoned"
 
@@ -73,7 +73,7 @@ describe("the same clock times on another day", () => {
   })
 })
 
-const GROUND: KeyGround = {
+const GROUND: KeyContext = {
   roomIds: ["a", "b", "c"],
   days: DAYS,
   zone: SHANGHAI,

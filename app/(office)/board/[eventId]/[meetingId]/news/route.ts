@@ -1,5 +1,5 @@
 import { boardNews } from "@/lib/day/attendance/queries/board"
-import { feedCursor, type MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import { feedCursor, type MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { readInput } from "@/lib/platform/input"

@@ -9,10 +9,10 @@ import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import { absencesFor } from "@/lib/day/absence-rules/queries/desk"
+import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { proposalTexts } from "@/lib/day/absence-rules/rules/notes"
 import { absenceRuleText, knownDate, recordTable } from "@/lib/day/absence-rules/rules/words"
-import { DECISION_OUTCOMES } from "@/lib/day/absence-rules/schema/asks"
+import { DECISION_OUTCOMES } from "@/lib/day/absence-rules/schema/inputs"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -33,12 +33,12 @@ export default async function PersonAbsencesPage({
 }) {
   const actor = await requireActor()
   const { eventId, participationId } = await params
-  const desk = (await absencesFor(actor, eventId, clock.now(), participationId)) ?? notFound()
+  const pageData = (await absencesFor(actor, eventId, clock.now(), participationId)) ?? notFound()
   const locale = await currentLocale()
   const t = wordsFor(locale, "absenceRules")
-  const [person] = desk.people
-  const records = desk.records.toReversed()
-  const statement = desk.proposals.length > 0 && (
+  const [person] = pageData.people
+  const records = pageData.records.toReversed()
+  const statement = pageData.proposals.length > 0 && (
     <FileLink href={paperAddress(eventId, "absences", { paper: "statement", person: participationId })}>
       {t("printStatement")}
     </FileLink>
@@ -63,7 +63,7 @@ export default async function PersonAbsencesPage({
       </>
     )
   }
-  const decided = desk.decisions.map((decision) => ({
+  const decided = pageData.decisions.map((decision) => ({
     key: decision.id,
     cells: [
       decision.decidedOn,
@@ -80,14 +80,14 @@ export default async function PersonAbsencesPage({
         lead={[person?.groupName, person?.unit].filter(Boolean).join(" · ")}
         actions={
           <>
-            <EnterRecords desk={desk} />
+            <EnterRecords pageData={pageData} />
             {statement}
           </>
         }
       />
       <div className="flex flex-col gap-4">
-        {desk.withheld.length > 0 ? <Callout tone="amber" title={t("withheldOne")} /> : null}
-        {desk.proposals.map(({ key, rule, ruleSet, evidence, decision, notes }) => (
+        {pageData.withheld.length > 0 ? <Callout tone="amber" title={t("withheldOne")} /> : null}
+        {pageData.proposals.map(({ key, rule, ruleSet, evidence, decision, notes }) => (
           <Callout
             key={key}
             tone={decision && decision.outcome !== "pending" ? "pine" : "amber"}
@@ -114,7 +114,13 @@ export default async function PersonAbsencesPage({
                   {optionsFor(DECISION_OUTCOMES, (outcome) => t(`outcome.${outcome}`))}
                 </SelectField>
                 <TextField name="deciders" label={t("decide.deciders")} maxLength={200} />
-                <TextField name="decidedOn" type="date" label={t("column.date")} defaultValue={desk.today} required />
+                <TextField
+                  name="decidedOn"
+                  type="date"
+                  label={t("column.date")}
+                  defaultValue={pageData.today}
+                  required
+                />
               </FormDialog>
             }
           >

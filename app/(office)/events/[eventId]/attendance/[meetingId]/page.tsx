@@ -16,7 +16,7 @@ import { placesInRoll } from "@/lib/day/attendance/rules/feed"
 import { bookRemark } from "@/lib/day/attendance/rules/papers"
 import { chairSentence, headFigures, WHEREABOUTS } from "@/lib/day/attendance/rules/tally"
 import { entryTime, rollSeatText, standingText } from "@/lib/day/attendance/rules/words"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { DAY_STANDINGS, type RollPerson } from "@/lib/day/attendance/schema/register"
 import { timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -36,9 +36,9 @@ const TONES = { inside: "pine", out: "blue", excused: "amber", missing: "seal" }
 
 export default async function RegisterPage({ params, searchParams }: Props) {
   const actor = await requireActor()
-  const ask = { ...(await params) }
+  const input = { ...(await params) }
   const now = clock.now()
-  const book = (await bookFor(actor, ask, now)) ?? notFound()
+  const book = (await bookFor(actor, input, now)) ?? notFound()
   const { find, standing, person: opened, page } = view.parse(await searchParams)
   const words = registerWords(await currentLocale())
   const { t, common } = words
@@ -51,7 +51,7 @@ export default async function RegisterPage({ params, searchParams }: Props) {
   const address = (more: Record<string, string>) =>
     `?${new URLSearchParams({ find, standing, page: String(page), ...more })}`
   const file = (more: Record<string, string>) =>
-    paperAddress(ask.eventId, "attendance", { meeting: ask.meetingId, ...more })
+    paperAddress(input.eventId, "attendance", { meeting: input.meetingId, ...more })
   const chosen = lines.find(({ person }) => person.id === opened)
   const grouped = roll.people.some(({ group }) => group !== "")
   const rows = shown.slice((page - 1) * PAGE, page * PAGE).map((line) => {
@@ -82,9 +82,9 @@ export default async function RegisterPage({ params, searchParams }: Props) {
         actor={actor}
         access={book}
         here="book"
-        actions={keeps ? <BookActions book={book} ask={ask} now={now} /> : null}
+        actions={keeps ? <BookActions book={book} ask={input} now={now} /> : null}
       />
-      {chosen ? <PersonLog book={book} line={chosen} ask={keeps ? ask : null} /> : null}
+      {chosen ? <PersonLog book={book} line={chosen} ask={keeps ? input : null} /> : null}
       <Panel padded className="mb-4">
         <p className="mt-0 mb-2 font-serif text-[19px]">{chairSentence(headFigures(roll, lines, "opening"), t)}</p>
         <div className="flex flex-wrap gap-2">
@@ -94,7 +94,7 @@ export default async function RegisterPage({ params, searchParams }: Props) {
           <FileLink size="sm" href={file({ paper: "statistics", format: "xlsx" })}>
             {t("paper.statistics")} Excel
           </FileLink>
-          {(await headCountsOf(ask)).map(({ number, at }) => (
+          {(await headCountsOf(input)).map(({ number, at }) => (
             <FileLink key={number} size="sm" href={file({ paper: "count", number: String(number) })}>
               {t("paper.count", { number })} {timeOf(at, roll.zone)}
             </FileLink>

@@ -6,7 +6,7 @@ import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-grou
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { SHARES } from "@/lib/core/events/schema/shares"
-import { attendanceRulesFor } from "@/lib/day/attendance/queries/desk"
+import { attendanceRulesFor } from "@/lib/day/attendance/queries/page-data"
 import { deputiesInOffice, MANDATE_CAUSES, outOfOffice } from "@/lib/day/attendance/rules/mandates"
 import { BODIES, LEGAL_QUORUM } from "@/lib/day/attendance/rules/quorum"
 import { messageOfData } from "@/lib/kernel/sentence"

@@ -5,7 +5,7 @@ import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { fieldOfInstant } from "@/lib/kernel/zoned"
-import type { BusDesk } from "@/lib/logistics/buses/queries/desk"
+import type { BusPageData } from "@/lib/logistics/buses/queries/page-data"
 import { partyName } from "@/lib/logistics/buses/rules/words"
 import type { Arrival } from "@/lib/logistics/buses/schema/arrival"
 import { saveArrivalAction } from "../actions"
@@ -17,21 +17,21 @@ type Given = Partial<Omit<Arrival, "due">> & { participationId: string; due: num
 
 /** Enters an arrival. `given`: the person, with what is known of theirs. */
 export function ArrivalForm({
-  desk,
+  pageData,
   label,
   lead,
   given,
 }: {
-  desk: BusDesk
+  pageData: BusPageData
   label: string
   lead?: string
   given?: Given
 }) {
   const t = useTranslations("buses")
   const people = useTranslations("people")
-  const { event, nameOf } = desk
-  const entered = new Set(desk.arrivals.map(({ participationId }) => participationId))
-  const choices = (given ? [] : desk.context.participants)
+  const { event, nameOf } = pageData
+  const entered = new Set(pageData.arrivals.map(({ participationId }) => participationId))
+  const choices = (given ? [] : pageData.context.participants)
     .filter(({ id }) => !entered.has(id))
     .map((person) => ({ id: person.id, name: nameOf(person.id), groupName: partyName(person, people), duty: "" }))
   return (

@@ -3,7 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { maySeeTrips } from "@/lib/cars/cars/policy"
-import { busesFor, pickUpRequests, placeNames } from "@/lib/logistics/buses/queries/desk"
+import { busesFor, pickUpRequests, placeNames } from "@/lib/logistics/buses/queries/page-data"
 import { withoutLostKeys } from "@/lib/logistics/buses/rules/pick-ups"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -21,16 +21,16 @@ export default async function ArrivalsPage({ params }: { params: Promise<{ event
   const stored = await busesFor(actor, eventId, clock.now())
   if (!stored?.seesNeeds) notFound()
   const [requests, places] = await Promise.all([pickUpRequests(eventId), placeNames(stored)])
-  const desk = { ...stored, arrivals: withoutLostKeys(stored.arrivals, requests, stored.now) }
+  const pageData = { ...stored, arrivals: withoutLostKeys(stored.arrivals, requests, stored.now) }
   const paper = `/api/events/${eventId}/documents/buses?paper=pickUps`
-  const offered = new Set([...desk.arrivals.map(({ station }) => station), ...desk.hotels.values(), ...places])
+  const offered = new Set([...pageData.arrivals.map(({ station }) => station), ...pageData.hotels.values(), ...places])
   return (
     <>
       <PageHead
         title={t("title")}
         lead={t("arrivals.lead")}
         actions={
-          desk.arrivals.some(({ fetched }) => fetched) && (
+          pageData.arrivals.some(({ fetched }) => fetched) && (
             <>
               <FileLink href={paper}>{t("arrivals.print")}</FileLink>
               <FileLink href={`${paper}&format=xlsx`}>Excel</FileLink>
@@ -38,16 +38,16 @@ export default async function ArrivalsPage({ params }: { params: Promise<{ event
           )
         }
       />
-      <BusTabs desk={desk} shown="arrivals" />
+      <BusTabs pageData={pageData} shown="arrivals" />
       <datalist id={PLACES}>
         {[...offered].filter(Boolean).map((name) => (
           <option key={name} value={name} />
         ))}
       </datalist>
       <div className="flex flex-col gap-4">
-        {desk.receipts.length > 0 ? <Receipts desk={desk} /> : null}
-        <Arrivals desk={desk} />
-        <PickUps desk={desk} requests={requests} seesBoard={maySeeTrips(actor)} />
+        {pageData.receipts.length > 0 ? <Receipts pageData={pageData} /> : null}
+        <Arrivals pageData={pageData} />
+        <PickUps pageData={pageData} requests={requests} seesBoard={maySeeTrips(actor)} />
       </div>
       <PageFindings actor={actor} eventId={eventId} page="here" mendedAt={["arrivals"]} />
     </>

@@ -10,36 +10,36 @@ import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { dayAndTime, dayOf, timeOf } from "@/lib/kernel/zoned"
-import type { BusDesk } from "@/lib/logistics/buses/queries/desk"
+import type { BusPageData } from "@/lib/logistics/buses/queries/page-data"
 import { LONGEST_WAIT, onSameService, pickUpsOf, staysAway, unsent } from "@/lib/logistics/buses/rules/pick-ups"
 import type { Arrival } from "@/lib/logistics/buses/schema/arrival"
 import { delayArrivalAction, removeArrivalAction, sendPickUpsAction, takeReceiptsAction } from "../actions"
 import { ArrivalForm, PLACES } from "./arrival-form"
 
-type Props = { desk: BusDesk }
+type Props = { pageData: BusPageData }
 
 /** What receipts say of arrivals, and how it was read. */
-export function Receipts({ desk }: Props) {
+export function Receipts({ pageData }: Props) {
   const t = useTranslations("buses")
   const locale = useLocale()
-  const { event, receipts, plans } = desk
+  const { event, receipts, mayPlan } = pageData
   const rows = receipts.map(({ doubt, text, ...receipt }) => {
     const { participationId, due, station, service } = receipt
-    const entered = desk.arrivals.find((arrival) => arrival.participationId === participationId)
+    const entered = pageData.arrivals.find((arrival) => arrival.participationId === participationId)
     const time = due === null ? "" : timeOf(fromMinutes(due), event.zone)
     return {
       key: participationId,
       cells: [
-        desk.nameOf(participationId),
+        pageData.nameOf(participationId),
         text,
         <span key="read">
           {due === null ? "" : dayAndTime(fromMinutes(due), event.zone, locale)} {station} {service}{" "}
           {entered ? <Badge tone="blue">{t("arrivals.receiptChanged")}</Badge> : null}
           {doubt ? <span className="block text-amber">▲ {t(`arrivals.doubts.${doubt}`, { time })}</span> : null}
         </span>,
-        plans && (
+        mayPlan && (
           <ArrivalForm
-            desk={desk}
+            pageData={pageData}
             label={t("arrivals.enter")}
             lead={t("arrivals.receiptSays", { text })}
             given={{ ...entered, ...receipt }}
@@ -69,25 +69,25 @@ export function Receipts({ desk }: Props) {
       ) : null}
     </TellingDialog>
   )
-  const columns = [t("name"), t("arrivals.receiptText"), t("arrivals.read"), ...(plans ? [t("actions")] : [])]
+  const columns = [t("name"), t("arrivals.receiptText"), t("arrivals.read"), ...(mayPlan ? [t("actions")] : [])]
   return (
     <Panel
       title={t("arrivals.receipts")}
       aside={t("arrivals.receiptsLead")}
-      actions={plans && count(null) + count("no_station") > 0 && take}
+      actions={mayPlan && count(null) + count("no_station") > 0 && take}
     >
       <PlainTable label={t("arrivals.receipts")} columns={columns} rows={rows} />
     </Panel>
   )
 }
 
-function ArrivalActions({ desk, arrival }: Props & { arrival: Arrival }) {
+function ArrivalActions({ pageData, arrival }: Props & { arrival: Arrival }) {
   const t = useTranslations("buses")
   const locale = useLocale()
-  const fixed = { eventId: desk.event.id, participationId: arrival.participationId }
-  const about = desk.nameOf(arrival.participationId)
+  const fixed = { eventId: pageData.event.id, participationId: arrival.participationId }
+  const about = pageData.nameOf(arrival.participationId)
   const names = listed(
-    onSameService(desk.arrivals, arrival).map(({ participationId }) => desk.nameOf(participationId)),
+    onSameService(pageData.arrivals, arrival).map(({ participationId }) => pageData.nameOf(participationId)),
     locale,
   )
   return (
@@ -112,7 +112,7 @@ function ArrivalActions({ desk, arrival }: Props & { arrival: Arrival }) {
           defaultValue={arrival.lateMinutes || undefined}
         />
       </TellingDialog>
-      <ArrivalForm desk={desk} label={t("change")} given={arrival} />
+      <ArrivalForm pageData={pageData} label={t("change")} given={arrival} />
       <TellingDialog
         size="sm"
         label={t("remove")}
@@ -126,11 +126,11 @@ function ArrivalActions({ desk, arrival }: Props & { arrival: Arrival }) {
   )
 }
 
-export function Arrivals({ desk }: Props) {
+export function Arrivals({ pageData }: Props) {
   const t = useTranslations("buses")
   const locale = useLocale()
-  const { event, plans, context } = desk
-  const waiting = unsent(desk.arrivals, context.presence, desk.now)
+  const { event, mayPlan, context } = pageData
+  const waiting = unsent(pageData.arrivals, context.presence, pageData.now)
   const stateOf = (arrival: Arrival): ReactNode => {
     if (staysAway(context.presence, arrival.participationId)) return <Badge>{t("arrivals.away")}</Badge>
     if (!arrival.fetched) return <Badge>{t("arrivals.notFetched")}</Badge>
@@ -140,7 +140,7 @@ export function Arrivals({ desk }: Props) {
       </Badge>
     )
   }
-  const rows = desk.arrivals.map((arrival) => ({
+  const rows = pageData.arrivals.map((arrival) => ({
     key: arrival.participationId,
     cells: [
       <span key="time">
@@ -149,18 +149,18 @@ export function Arrivals({ desk }: Props) {
           <Badge tone="amber">{t("arrivals.late", { minutes: arrival.lateMinutes })}</Badge>
         ) : null}
       </span>,
-      t("arrivals.withAlong", { name: desk.nameOf(arrival.participationId), count: arrival.along }),
+      t("arrivals.withAlong", { name: pageData.nameOf(arrival.participationId), count: arrival.along }),
       `${arrival.station} ${arrival.service}`,
       stateOf(arrival),
-      plans && <ArrivalActions desk={desk} arrival={arrival} />,
+      mayPlan && <ArrivalActions pageData={pageData} arrival={arrival} />,
     ],
   }))
   const homeless = waiting.filter(
-    ({ destination, participationId }) => destination === "" && !desk.hotels.has(participationId),
+    ({ destination, participationId }) => destination === "" && !pageData.hotels.has(participationId),
   )
   const actions = (
     <>
-      <ArrivalForm desk={desk} label={t("arrivals.add")} />
+      <ArrivalForm pageData={pageData} label={t("arrivals.add")} />
       {waiting.length > 0 ? (
         <TellingDialog
           size="sm"
@@ -190,10 +190,10 @@ export function Arrivals({ desk }: Props) {
     t("name"),
     t("arrivals.station"),
     t("arrivals.state"),
-    ...(plans ? [t("actions")] : []),
+    ...(mayPlan ? [t("actions")] : []),
   ]
   return (
-    <Panel title={t("arrivals.list")} actions={plans && actions}>
+    <Panel title={t("arrivals.list")} actions={mayPlan && actions}>
       <PlainTable label={t("arrivals.list")} empty={t("arrivals.none")} columns={columns} rows={rows} />
     </Panel>
   )
@@ -201,14 +201,14 @@ export function Arrivals({ desk }: Props) {
 
 /** The pick-ups that the dispatcher has, each with its car. `seesBoard`: the reader may open the dispatch board. */
 export function PickUps({
-  desk,
+  pageData,
   requests,
   seesBoard,
 }: Props & { requests: ReadonlyMap<string, ServedRequest>; seesBoard: boolean }) {
   const t = useTranslations("buses")
   const locale = useLocale()
-  const { zone } = desk.event
-  const rows = pickUpsOf(desk.arrivals).map(({ key, at, station, destination, heads, arrivals }) => {
+  const { zone } = pageData.event
+  const rows = pickUpsOf(pageData.arrivals).map(({ key, at, station, destination, heads, arrivals }) => {
     const { state, returnReason = "", rides = [] } = requests.get(key) ?? {}
     const [ride] = rides
     const open =
@@ -224,7 +224,7 @@ export function PickUps({
         dayAndTime(fromMinutes(at), zone, locale),
         `${station} → ${destination}`,
         listed(
-          arrivals.map(({ participationId }) => desk.nameOf(participationId)),
+          arrivals.map(({ participationId }) => pageData.nameOf(participationId)),
           locale,
         ),
         heads,

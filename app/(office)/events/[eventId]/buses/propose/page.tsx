@@ -7,7 +7,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { listed } from "@/lib/kernel/listed"
-import { busesFor } from "@/lib/logistics/buses/queries/desk"
+import { busesFor } from "@/lib/logistics/buses/queries/page-data"
 import { proposeRiders, splitParties } from "@/lib/logistics/buses/rules/propose"
 import { loadOf } from "@/lib/logistics/buses/rules/shuttles"
 import { partiesText, partyNames } from "@/lib/logistics/buses/rules/words"
@@ -24,16 +24,16 @@ type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Recor
 export default async function ProposeRidersPage({ params, searchParams }: Props) {
   const [actor, { eventId }, asked] = await Promise.all([requireActor(), params, searchParams])
   const [t, people, locale] = await Promise.all([getTranslations("buses"), getTranslations("people"), getLocale()])
-  const desk = await busesFor(actor, eventId, clock.now())
-  if (!desk?.plans) notFound()
-  const { context, nameOf } = desk
+  const pageData = await busesFor(actor, eventId, clock.now())
+  if (!pageData?.mayPlan) notFound()
+  const { context, nameOf } = pageData
   const wish = { anew: asked.anew === "on", lodgedOnly: asked.lodgedOnly === "on" }
-  const { put, drop, shuttles, seen } = proposeRiders(desk, context, wish, desk.now)
+  const { put, drop, shuttles, seen } = proposeRiders(pageData, context, wish, pageData.now)
   const back = `/events/${eventId}/buses`
   const unplaced = [...new Set(shuttles.flatMap(({ withoutBus }) => withoutBus))]
   const parties = partyNames(context.participants, people)
   const split = splitParties(shuttles, context).map((key) => parties.get(key) ?? "")
-  const rows = desk.buses.map(({ id, name, seats, leaderId }) => {
+  const rows = pageData.buses.map(({ id, name, seats, leaderId }) => {
     const riders = new Set(
       shuttles.flatMap(({ runs }) => runs.filter(({ busId }) => busId === id).flatMap((run) => run.riders)),
     )
@@ -61,7 +61,7 @@ export default async function ProposeRidersPage({ params, searchParams }: Props)
       <div className="flex flex-col gap-4">
         <form className="flex flex-wrap items-center gap-x-5 gap-y-2">
           <CheckField name="anew" label={t("propose.anew")} defaultChecked={wish.anew} />
-          {desk.hotels.size > 0 ? (
+          {pageData.hotels.size > 0 ? (
             <CheckField name="lodgedOnly" label={t("propose.lodgedOnly")} defaultChecked={wish.lodgedOnly} />
           ) : null}
           <Button type="submit">{t("propose.again")}</Button>

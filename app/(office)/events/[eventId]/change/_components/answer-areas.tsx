@@ -8,7 +8,7 @@ import { Area } from "./area"
 
 type Props = {
   answers: readonly AnswerPart[]
-  /** Undefined: the lines are only read. `key`: as in `ChangeAsk.answers`. */
+  /** Undefined: the lines are only read. `key`: as in `ChangeInput.answers`. */
   onChoose?: (key: string, value: string) => void
 }
 

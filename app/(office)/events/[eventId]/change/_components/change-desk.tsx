@@ -8,7 +8,7 @@ import { useRefusalWords } from "@/components/ui/refusal-words"
 import { RefusedFields } from "@/components/ui/refused-fields"
 import { Segmented } from "@/components/ui/segmented"
 import { useAction } from "@/components/ui/use-action"
-import { type ChangeAsk, isOfPlace, WHATS } from "@/lib/workflows/late-change/schema"
+import { type ChangeInput, isOfPlace, WHATS } from "@/lib/workflows/late-change/schema"
 import type { ChangeLines, PlaceLine } from "@/lib/workflows/late-change/schema/lines"
 import { AnswerAreas } from "./answer-areas"
 import { Area } from "./area"
@@ -116,7 +116,7 @@ const touchesNothing = ({ meetings, nowhere, answers }: ChangeLines): boolean =>
   meetings.length + nowhere.length === 0 && answers.every(({ lines }) => lines.length === 0)
 
 /** Where the meetings go, so that the same is done as was shown. */
-const placesOf = (lines: readonly PlaceLine[]): ChangeAsk["places"] =>
+const placesOf = (lines: readonly PlaceLine[]): ChangeInput["places"] =>
   Object.fromEntries(
     lines.flatMap(({ meetingId, is: { from, to, roomId } }) =>
       from === null || to === null ? [] : [[meetingId, { from, to, roomId }]],

@@ -12,9 +12,9 @@ type Props = {
   number: number
   /** It has been published already: nothing is sent, and what is wrong has to be corrected by a further change. */
   after: boolean
-  confirm: (ask: { versionId: string }) => Promise<Outcome<{ number: number; affected: number }>>
-  giveBack: (ask: { versionId: string; reason: string }) => Promise<Outcome<unknown>>
-  checkAfter: (ask: { versionId: string; wrong: string }) => Promise<Outcome<unknown>>
+  confirm: (input: { versionId: string }) => Promise<Outcome<{ number: number; affected: number }>>
+  giveBack: (input: { versionId: string; reason: string }) => Promise<Outcome<unknown>>
+  checkAfter: (input: { versionId: string; wrong: string }) => Promise<Outcome<unknown>>
 }
 
 /** 核对无误 or 退回. It can be confirmed once the end of the change has been in view. */

@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { LinkButton } from "@/components/ui/button"
 import { Segmented } from "@/components/ui/segmented"
 import { useList } from "@/components/ui/use-list"
-import type { ChangeAsk } from "@/lib/workflows/late-change/schema"
+import type { ChangeInput } from "@/lib/workflows/late-change/schema"
 import type { ChangeLines } from "@/lib/workflows/late-change/schema/lines"
 import { Area } from "./area"
 import { PlaceLines } from "./place-lines"
@@ -12,7 +12,7 @@ import type { ChangeDeskProps } from "./types"
 
 type Props = Pick<ChangeDeskProps, "eventId" | "zone" | "what" | "choices" | "said"> & {
   lines: ChangeLines
-  onPrefer: (prefer: ChangeAsk["prefer"]) => void
+  onPrefer: (prefer: ChangeInput["prefer"]) => void
 }
 
 /** Where meetings go when a room is lost or a time changes, and what stands in the way. */

@@ -5,7 +5,7 @@ import { SelectField } from "@/components/ui/field"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
-import type { ChangeAsk } from "@/lib/workflows/late-change/schema"
+import type { ChangeInput } from "@/lib/workflows/late-change/schema"
 import type { SeatsLine } from "@/lib/workflows/late-change/schema/lines"
 import { Area } from "./area"
 import { StripView } from "./row-strip"
@@ -13,7 +13,7 @@ import { StripView } from "./row-strip"
 type Props = {
   lines: readonly SeatsLine[]
   zone: string
-  onMethod: (meetingId: string, method: ChangeAsk["seats"][string]) => void
+  onMethod: (meetingId: string, method: ChangeInput["seats"][string]) => void
   onCompare: (meetingId: string) => void
 }
 

@@ -6,7 +6,7 @@ import { WordsDialog } from "@/components/session/itinerary/words-dialog"
 import { Button } from "@/components/ui/button"
 import { useList } from "@/components/ui/use-list"
 import { textIn } from "@/lib/kernel/worded"
-import type { ChangePreview } from "@/lib/workflows/late-change/queries/desk"
+import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-data"
 import { byTitle } from "@/lib/workflows/late-change/rules/by-title"
 
 type Props = {

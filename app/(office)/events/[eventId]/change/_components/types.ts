@@ -1,12 +1,12 @@
 import type { z } from "zod"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { ChangePreview } from "@/lib/workflows/late-change/queries/desk"
-import type { ChangeAsk, confirmChangeAsk, undoChangeAsk, WhatHappened } from "@/lib/workflows/late-change/schema"
+import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-data"
+import type { ChangeInput, confirmChangeInput, undoChangeInput, WhatHappened } from "@/lib/workflows/late-change/schema"
 import type { Confirmed } from "@/lib/workflows/late-change/store/confirm"
 
 type Action<S extends z.ZodType, T> = (ask: z.input<S>) => Promise<Outcome<T>>
-type ConfirmAction = Action<typeof confirmChangeAsk, Confirmed>
-export type UndoAction = Action<typeof undoChangeAsk, unknown>
+type ConfirmAction = Action<typeof confirmChangeInput, Confirmed>
+export type UndoAction = Action<typeof undoChangeInput, unknown>
 
 /** An option of a select. */
 export type Choice = { readonly value: string; readonly label: string }
@@ -23,7 +23,7 @@ export type PlaceWords = {
   readonly why: Readonly<Record<string, string>>
 }
 
-export type Choices = Pick<ChangeAsk, "seats" | "answers" | "prefer">
+export type Choices = Pick<ChangeInput, "seats" | "answers" | "prefer">
 
 export type ChangeDeskProps = {
   eventId: string

@@ -8,7 +8,7 @@ import { EmptyState, Panel } from "@/components/ui/panel"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 
 type Props = { params: Promise<{ eventId: string }> }
 

@@ -1,14 +1,14 @@
 import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
-import type { CostDesk } from "@/lib/logistics/costs/queries/costs"
+import type { CostPageData } from "@/lib/logistics/costs/queries/costs"
 import { dailyFen, quotaOn } from "@/lib/logistics/costs/rules/quotas"
 import { MEETING_CLASSES } from "@/lib/logistics/costs/schema"
 import { saveCostAccountAction } from "../actions"
 import { useYuan, YuanField } from "./money"
 
 /** Opens the account, or changes the meeting's class and the rate of subsidies. */
-export function AccountDialog({ desk: { event, costs, quotas } }: { desk: CostDesk }) {
+export function AccountDialog({ pageData: { event, costs, quotas } }: { pageData: CostPageData }) {
   const t = useTranslations("costs")
   const yuan = useYuan()
   const account = costs?.account

@@ -4,7 +4,7 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
-import type { CostDesk } from "@/lib/logistics/costs/queries/costs"
+import type { CostPageData } from "@/lib/logistics/costs/queries/costs"
 import { dailyFen, SHIPPED_QUOTAS } from "@/lib/logistics/costs/rules/quotas"
 import { MEETING_CLASSES, type Quota } from "@/lib/logistics/costs/schema"
 import { removeQuotaAction, saveQuotaAction } from "../actions"
@@ -64,7 +64,7 @@ function QuotaDialogs({ quota, firstDay }: { quota?: Quota; firstDay: string }) 
 }
 
 /** The quotas of the whole office. */
-export function QuotasPanel({ desk: { quotas, maySetQuotas, event } }: { desk: CostDesk }) {
+export function QuotasPanel({ pageData: { quotas, maySetQuotas, event } }: { pageData: CostPageData }) {
   const t = useTranslations("costs")
   const yuan = useYuan()
   const firstDay = `${event.startsOn.slice(0, 4)}-01-01`

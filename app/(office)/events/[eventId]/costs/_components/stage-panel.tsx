@@ -6,7 +6,7 @@ import { TextAreaField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { Callout, Panel } from "@/components/ui/panel"
 import { momentLabel } from "@/lib/kernel/zoned"
-import type { CostDesk, EventCosts } from "@/lib/logistics/costs/queries/costs"
+import type { CostPageData, EventCosts } from "@/lib/logistics/costs/queries/costs"
 import { againstQuota, figuresMark, officeFenOf } from "@/lib/logistics/costs/rules/sums"
 import { sumRows } from "@/lib/logistics/costs/rules/words"
 import { MEETING_PARTS, type Stage } from "@/lib/logistics/costs/schema"
@@ -14,9 +14,9 @@ import { signCostsAction } from "../actions"
 import { CorrectionDialog, Corrections } from "./corrections"
 import { LinesTable, useYuan } from "./money"
 
-type Props = { desk: CostDesk; costs: EventCosts; stage: Stage; today: string }
+type Props = { pageData: CostPageData; costs: EventCosts; stage: Stage; today: string }
 
-function SignDialog({ desk: { event }, costs, stage }: Omit<Props, "today">) {
+function SignDialog({ pageData: { event }, costs, stage }: Omit<Props, "today">) {
   const t = useTranslations("costs")
   const yuan = useYuan()
   const figures = costs.present[stage]
@@ -62,11 +62,11 @@ function Assumed({ costs: { uncounted, attended, items, account } }: { costs: Ev
 }
 
 /** The budget or the settlement: its lines, signing it, and its papers. */
-export function StagePanel({ desk, costs, stage, today }: Props) {
+export function StagePanel({ pageData, costs, stage, today }: Props) {
   const t = useTranslations("costs")
   const locale = useLocale()
   const yuan = useYuan()
-  const { event, maySign } = desk
+  const { event, maySign } = pageData
   const signed = costs.signed[stage]
   const isSettled = costs.signed.settlement !== null
   const title = t(`stages.${stage}`)
@@ -80,7 +80,7 @@ export function StagePanel({ desk, costs, stage, today }: Props) {
   const differs = signed !== null && figuresMark(signed) !== figuresMark(shown)
   const isDue = stage === "budget" || today >= event.endsOn
   const paper = `/api/events/${event.id}/documents/costs?paper=${stage}`
-  const deputies = desk.mayKeep ? costs.participants.filter(({ category }) => category === "DEPUTY") : []
+  const deputies = pageData.mayKeep ? costs.participants.filter(({ category }) => category === "DEPUTY") : []
   return (
     <Panel
       title={title}
@@ -92,7 +92,7 @@ export function StagePanel({ desk, costs, stage, today }: Props) {
       actions={
         <>
           {maySign && !isSettled && isDue && (!signed || differs) ? (
-            <SignDialog desk={desk} costs={costs} stage={stage} />
+            <SignDialog pageData={pageData} costs={costs} stage={stage} />
           ) : null}
           {maySign && signed && stage === "settlement" ? (
             <CorrectionDialog
@@ -129,7 +129,7 @@ export function StagePanel({ desk, costs, stage, today }: Props) {
         {!isDue && !signed ? (
           <p className="m-0 px-4 pb-2 text-ink-2">{t("settleLater", { day: event.endsOn })}</p>
         ) : null}
-        {signed && desk.mayKeep ? <Corrections settlement={signed} zone={event.zone} /> : null}
+        {signed && pageData.mayKeep ? <Corrections settlement={signed} zone={event.zone} /> : null}
       </div>
     </Panel>
   )

@@ -8,7 +8,7 @@ import { TextField } from "@/components/ui/field"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { TickGroups } from "@/components/ui/tick-groups"
-import type { DutyDesk } from "@/lib/day/duty/queries"
+import type { DutyPageData } from "@/lib/day/duty/queries"
 import { dutyFor, rosterProposal } from "@/lib/day/duty/queries"
 import { monthAround, monthAsked, rosterPath } from "@/lib/day/duty/rules/places"
 import { monthOfShift, rosterLines } from "@/lib/day/duty/rules/slots"
@@ -29,8 +29,8 @@ type Props = { eventId: string; asked: Record<string, unknown> }
 
 const propose = runAside("lib/day/duty/queries", { rosterProposal })
 
-async function Proposal({ desk, wish }: { desk: DutyDesk; wish: RosterWish }) {
-  const { event, facts } = desk
+async function Proposal({ pageData, wish }: { pageData: DutyPageData; wish: RosterWish }) {
+  const { event, facts } = pageData
   const [t, refusals, proposal] = await Promise.all([
     getTranslations("duty"),
     getTranslations("refusals"),
@@ -71,14 +71,14 @@ async function Proposal({ desk, wish }: { desk: DutyDesk; wish: RosterWish }) {
       <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[3fr_2fr]">
         <Panel title={t("proposal")}>
           <RosterTable
-            desk={desk}
+            pageData={pageData}
             lines={rosterLines(after.shifts).filter(({ shifts }) =>
               shifts.some((shift) => proposed.has(shift?.id ?? "")),
             )}
           />
         </Panel>
         <div className="flex min-w-0 flex-col gap-4">
-          <Ledgers desk={{ ...desk, facts: after }} />
+          <Ledgers pageData={{ ...pageData, facts: after }} />
         </div>
       </div>
     </>
@@ -87,22 +87,24 @@ async function Proposal({ desk, wish }: { desk: DutyDesk; wish: RosterWish }) {
 
 /** Chooses who takes turns and proposes a roster, for an event or for the office. */
 export async function PlanView({ eventId, asked }: Props) {
-  const desk = await dutyFor(await requireActor(), eventId, clock.now())
-  if (!desk?.plans) notFound()
+  const pageData = await dutyFor(await requireActor(), eventId, clock.now())
+  if (!pageData?.mayPlan) notFound()
   const [t, locale] = await Promise.all([getTranslations("duty"), currentLocale()])
-  const { event, facts, nameOf } = desk
+  const { event, facts, nameOf } = pageData
   const wish = rosterWish.safeParse(asked).data
   const ofOffice = event.kind === "office"
   const days = ofOffice
-    ? monthAround(monthAsked(asked.month) ?? monthOfShift({ from: desk.now }, event.zone))
+    ? monthAround(monthAsked(asked.month) ?? monthOfShift({ from: pageData.now }, event.zone))
     : { from: event.startsOn, to: event.endsOn }
   const given = wish ?? { from: days.from, to: days.to, leader: "08:00", staff: "08:00 20:00" }
   const members = (role: DutyRole): string[] =>
     facts.members.flatMap((member) => (member.role === role ? member.id : []))
-  const things = desk.leaders.map(({ id, name, groupName }) => ({
+  const things = pageData.leaders.map(({ id, name, groupName }) => ({
     id,
     name,
-    group: desk.staff.some((member) => member.id === id) ? groupName || (ofOffice ? t("person") : "—") : t("ranked"),
+    group: pageData.staff.some((member) => member.id === id)
+      ? groupName || (ofOffice ? t("person") : "—")
+      : t("ranked"),
   }))
   return (
     <>
@@ -162,7 +164,7 @@ export async function PlanView({ eventId, asked }: Props) {
             {t("propose")}
           </Button>
         </form>
-        {wish ? <Proposal desk={desk} wish={wish} /> : null}
+        {wish ? <Proposal pageData={pageData} wish={wish} /> : null}
       </div>
     </>
   )

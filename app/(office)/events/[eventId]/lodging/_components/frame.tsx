@@ -3,23 +3,23 @@ import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
-import { type LodgingDesk, lodgingFor } from "@/lib/logistics/lodging/queries/desk"
+import { type LodgingPageData, lodgingFor } from "@/lib/logistics/lodging/queries/page-data"
 import { lacking } from "@/lib/logistics/lodging/rules/situation"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 
 export type LodgingPageProps = { params: Promise<{ eventId: string }>; searchParams: Promise<Record<string, unknown>> }
 
-export const deskOf = async ({ params }: LodgingPageProps): Promise<LodgingDesk> =>
+export const deskOf = async ({ params }: LodgingPageProps): Promise<LodgingPageData> =>
   (await lodgingFor(await requireActor(), (await params).eventId, clock.now())) ?? notFound()
 
 const TABS = { plan: "", needs: "/needs", hotels: "/hotels", lists: "/lists", bill: "/bill" } as const
 const TAB_NAMES = ["plan", "needs", "hotels", "lists", "bill"] as const
 
-type Props = { desk: LodgingDesk; tab: keyof typeof TABS; actions?: ReactNode; children: ReactNode }
+type Props = { pageData: LodgingPageData; tab: keyof typeof TABS; actions?: ReactNode; children: ReactNode }
 
 /** The head and the tabs of every page of lodging. */
-export function LodgingFrame({ desk: { event, lodging, situation }, tab, actions, children }: Props) {
+export function LodgingFrame({ pageData: { event, lodging, situation }, tab, actions, children }: Props) {
   const t = useTranslations("lodging")
   const open = lacking(situation).length
   const rooms = new Set(lodging.stays.map(({ roomId }) => roomId)).size

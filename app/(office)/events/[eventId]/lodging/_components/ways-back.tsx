@@ -1,7 +1,7 @@
 "use client"
 
 import { createContext, type Dispatch, type ReactNode, type SetStateAction, useContext, useState } from "react"
-import type { WayBack } from "@/lib/logistics/lodging/schema/asks"
+import type { WayBack } from "@/lib/logistics/lodging/schema/inputs"
 
 type Stack = readonly WayBack[]
 

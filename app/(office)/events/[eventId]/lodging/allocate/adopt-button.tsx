@@ -4,7 +4,7 @@ import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useToCall } from "@/components/core/notices/telling"
 import { ActionButton } from "@/components/ui/action-form"
-import type { AllocationScope } from "@/lib/logistics/lodging/schema/asks"
+import type { AllocationScope } from "@/lib/logistics/lodging/schema/inputs"
 import { useWaysBack } from "../_components/ways-back"
 import { adoptAllocationAction } from "../actions"
 

@@ -6,8 +6,8 @@ import { Callout, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { allocationProposal } from "@/lib/logistics/lodging/queries/desk"
 import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
+import { allocationProposal } from "@/lib/logistics/lodging/queries/page-data"
 import { explainer, floorsOfGroups } from "@/lib/logistics/lodging/rules/explain"
 import { lodgingWords, roomNamer } from "@/lib/logistics/lodging/rules/words"
 import { runAside } from "@/lib/platform/aside"
@@ -21,13 +21,13 @@ export async function generateMetadata() {
   return { title: (await getTranslations("lodging"))("allocate") }
 }
 
-const propose = runAside("lib/logistics/lodging/queries/desk", { allocationProposal })
+const propose = runAside("lib/logistics/lodging/queries/page-data", { allocationProposal })
 
 export default async function AllocatePage(props: LodgingPageProps) {
-  const desk = await deskOf(props)
-  if (!desk.mayEdit) notFound()
+  const pageData = await deskOf(props)
+  if (!pageData.mayEdit) notFound()
   const [t, locale, asked] = await Promise.all([getTranslations("lodging"), currentLocale(), props.searchParams])
-  const { event, lodging, situation } = desk
+  const { event, lodging, situation } = pageData
   const scope = asked.scope === "all" ? "all" : "rest"
   const { changes, guests, shortages, seen } = await propose(event, scope, clock.now())
   const words = lodgingWords(t, locale)
@@ -54,7 +54,7 @@ export default async function AllocatePage(props: LodgingPageProps) {
   const other = scope === "all" ? "rest" : "all"
   return (
     <LodgingFrame
-      desk={desk}
+      pageData={pageData}
       tab="plan"
       actions={
         lodging.stays.length > 0 && (

@@ -7,7 +7,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { yuanText } from "@/lib/kernel/money"
-import type { LodgingDesk } from "@/lib/logistics/lodging/queries/desk"
+import type { LodgingPageData } from "@/lib/logistics/lodging/queries/page-data"
 import { type BillRow, billRows } from "@/lib/logistics/lodging/rules/bill"
 import { dayText } from "@/lib/logistics/lodging/rules/words"
 import { type Hotel, MOST_ROOMS } from "@/lib/logistics/lodging/schema"
@@ -59,11 +59,11 @@ function BillFields({ rows }: { rows: readonly BillRow[] }) {
 }
 
 function HotelBill({
-  desk: { event, mayEdit },
+  pageData: { event, mayEdit },
   hotel,
   rows,
 }: {
-  desk: LodgingDesk
+  pageData: LodgingPageData
   hotel: Hotel
   rows: readonly BillRow[]
 }) {
@@ -144,20 +144,25 @@ function HotelBill({
 }
 
 export default async function BillPage(props: LodgingPageProps) {
-  const desk = await deskOf(props)
+  const pageData = await deskOf(props)
   const t = await getTranslations("lodging")
-  const rows = billRows(desk.lodging)
+  const rows = billRows(pageData.lodging)
   return (
-    <LodgingFrame desk={desk} tab="bill">
-      {desk.lodging.hotels.map((hotel) => (
-        <HotelBill key={hotel.id} desk={desk} hotel={hotel} rows={rows.filter(({ hotelId }) => hotelId === hotel.id)} />
+    <LodgingFrame pageData={pageData} tab="bill">
+      {pageData.lodging.hotels.map((hotel) => (
+        <HotelBill
+          key={hotel.id}
+          pageData={pageData}
+          hotel={hotel}
+          rows={rows.filter(({ hotelId }) => hotelId === hotel.id)}
+        />
       ))}
-      {desk.lodging.hotels.length === 0 ? (
+      {pageData.lodging.hotels.length === 0 ? (
         <Panel>
           <EmptyState title={t("empty.hotels")}>{t("empty.steps")}</EmptyState>
         </Panel>
       ) : null}
-      <PageFindings actor={await requireActor()} eventId={desk.event.id} page="here" mendedAt={["hotelBill"]} />
+      <PageFindings actor={await requireActor()} eventId={pageData.event.id} page="here" mendedAt={["hotelBill"]} />
     </LodgingFrame>
   )
 }

@@ -9,7 +9,7 @@ import { EmptyState, Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { yuanText } from "@/lib/kernel/money"
-import { hotelsElsewhere, type LodgingDesk } from "@/lib/logistics/lodging/queries/desk"
+import { hotelsElsewhere, type LodgingPageData } from "@/lib/logistics/lodging/queries/page-data"
 import { roomNamer } from "@/lib/logistics/lodging/rules/words"
 import type { Hotel, HotelRoom } from "@/lib/logistics/lodging/schema"
 import { requireActor } from "@/lib/platform/auth"
@@ -27,16 +27,16 @@ export async function generateMetadata() {
   return { title: (await getTranslations("lodging"))("tabs.hotels") }
 }
 
-const guestsIn = ({ lodging }: LodgingDesk, rooms: readonly HotelRoom[]): number => {
+const guestsIn = ({ lodging }: LodgingPageData, rooms: readonly HotelRoom[]): number => {
   const ids = new Set(rooms.map(({ id }) => id))
   return lodging.stays.filter(({ roomId }) => ids.has(roomId)).length
 }
 
-function OpenedRoom({ desk, room }: { desk: LodgingDesk; room: HotelRoom }) {
+function OpenedRoom({ pageData, room }: { pageData: LodgingPageData; room: HotelRoom }) {
   const t = useTranslations("lodging")
-  const eventId = desk.event.id
+  const eventId = pageData.event.id
   const roomId = room.id
-  const name = roomNamer(desk.lodging)(roomId)
+  const name = roomNamer(pageData.lodging)(roomId)
   const remove = t("hotels.removeRoom")
   return (
     <div id="room">
@@ -48,7 +48,7 @@ function OpenedRoom({ desk, room }: { desk: LodgingDesk; room: HotelRoom }) {
             size="sm"
             tone="danger"
             label={remove}
-            lead={t("hotels.removeLead", { name, count: guestsIn(desk, [room]) })}
+            lead={t("hotels.removeLead", { name, count: guestsIn(pageData, [room]) })}
             submit={remove}
             action={removeHotelRoomAction}
             fixed={{ eventId, roomId }}
@@ -69,11 +69,11 @@ function OpenedRoom({ desk, room }: { desk: LodgingDesk; room: HotelRoom }) {
 }
 
 /** Rooms of one floor that are alike stand in one row. */
-function HotelPanel({ desk, hotel }: { desk: LodgingDesk; hotel: Hotel }) {
+function HotelPanel({ pageData, hotel }: { pageData: LodgingPageData; hotel: Hotel }) {
   const t = useTranslations("lodging")
   const locale = useLocale()
-  const rooms = desk.lodging.rooms.filter(({ hotelId }) => hotelId === hotel.id)
-  const fixed = { eventId: desk.event.id, hotelId: hotel.id }
+  const rooms = pageData.lodging.rooms.filter(({ hotelId }) => hotelId === hotel.id)
+  const fixed = { eventId: pageData.event.id, hotelId: hotel.id }
   const opener = { size: "sm", about: hotel.name, fixed } as const
   const counts = t("hotels.counts", { rooms: rooms.length, beds: rooms.reduce((sum, { beds }) => sum + beds, 0) })
   const rows = [
@@ -82,7 +82,7 @@ function HotelPanel({ desk, hotel }: { desk: LodgingDesk; hotel: Hotel }) {
     const numbers = (
       <span className="flex flex-wrap gap-x-2">
         {alike.map(({ id, number }) =>
-          desk.mayEdit ? (
+          pageData.mayEdit ? (
             <Link key={id} href={`?room=${id}#room`} className="inline-block min-h-6 min-w-6">
               {number}
             </Link>
@@ -107,7 +107,7 @@ function HotelPanel({ desk, hotel }: { desk: LodgingDesk; hotel: Hotel }) {
       title={hotel.name}
       aside={[counts, hotel.address, hotel.phone].filter(Boolean).join(" · ")}
       actions={
-        desk.mayEdit && (
+        pageData.mayEdit && (
           <>
             <FormDialog
               {...opener}
@@ -125,7 +125,7 @@ function HotelPanel({ desk, hotel }: { desk: LodgingDesk; hotel: Hotel }) {
               {...opener}
               tone="danger"
               label={t("hotels.remove")}
-              lead={t("hotels.removeLead", { name: hotel.name, count: guestsIn(desk, rooms) })}
+              lead={t("hotels.removeLead", { name: hotel.name, count: guestsIn(pageData, rooms) })}
               submit={t("hotels.remove")}
               action={removeHotelAction}
             />
@@ -144,15 +144,15 @@ function HotelPanel({ desk, hotel }: { desk: LodgingDesk; hotel: Hotel }) {
 }
 
 export default async function HotelsPage(props: LodgingPageProps) {
-  const desk = await deskOf(props)
+  const pageData = await deskOf(props)
   const [t, asked] = await Promise.all([getTranslations("lodging"), props.searchParams])
-  const { event, lodging, mayEdit } = desk
+  const { event, lodging, mayEdit } = pageData
   const fixed = { eventId: event.id }
   const elsewhere = mayEdit ? await hotelsElsewhere(await requireActor(), event.id) : []
   const opened = mayEdit ? lodging.rooms.find(({ id }) => id === asked.room) : undefined
   return (
     <LodgingFrame
-      desk={desk}
+      pageData={pageData}
       tab="hotels"
       actions={
         mayEdit && (
@@ -184,9 +184,9 @@ export default async function HotelsPage(props: LodgingPageProps) {
         )
       }
     >
-      {opened ? <OpenedRoom key={opened.id} desk={desk} room={opened} /> : null}
+      {opened ? <OpenedRoom key={opened.id} pageData={pageData} room={opened} /> : null}
       {lodging.hotels.map((hotel) => (
-        <HotelPanel key={hotel.id} desk={desk} hotel={hotel} />
+        <HotelPanel key={hotel.id} pageData={pageData} hotel={hotel} />
       ))}
       {lodging.hotels.length === 0 ? (
         <Panel>

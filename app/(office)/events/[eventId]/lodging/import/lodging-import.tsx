@@ -8,7 +8,7 @@ import { messageOfData } from "@/lib/kernel/sentence"
 import type { ImportPreview } from "@/lib/kernel/sheets/import"
 import { GUEST_FIELDS, ROOM_FIELDS } from "@/lib/logistics/lodging/rules/import/fields"
 import type { Hotel } from "@/lib/logistics/lodging/schema"
-import type { LodgingImport } from "@/lib/logistics/lodging/schema/asks"
+import type { LodgingImport } from "@/lib/logistics/lodging/schema/inputs"
 import type { LodgingImported } from "@/lib/logistics/lodging/store/import"
 import { importLodgingFileAction, previewLodgingFileAction } from "../actions"
 

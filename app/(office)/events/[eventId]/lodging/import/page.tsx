@@ -11,12 +11,12 @@ export async function generateMetadata(props: LodgingPageProps) {
 }
 
 export default async function ImportPage(props: LodgingPageProps) {
-  const desk = await deskOf(props)
-  if (!desk.mayEdit) notFound()
+  const pageData = await deskOf(props)
+  if (!pageData.mayEdit) notFound()
   const what = await whatOf(props)
   return (
-    <LodgingFrame desk={desk} tab={what === "rooms" ? "hotels" : "needs"}>
-      <LodgingFileImport key={what} eventId={desk.event.id} what={what} hotels={desk.lodging.hotels} />
+    <LodgingFrame pageData={pageData} tab={what === "rooms" ? "hotels" : "needs"}>
+      <LodgingFileImport key={what} eventId={pageData.event.id} what={what} hotels={pageData.lodging.hotels} />
     </LodgingFrame>
   )
 }

@@ -3,7 +3,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { lodgedOf } from "@/lib/logistics/lodging/rules/nights"
-import { LODGING_PAPERS, type LodgingPaper } from "@/lib/logistics/lodging/schema/asks"
+import { LODGING_PAPERS, type LodgingPaper } from "@/lib/logistics/lodging/schema/inputs"
 import { deskOf, LodgingFrame, type LodgingPageProps } from "../_components/frame"
 
 export async function generateMetadata() {
@@ -11,9 +11,9 @@ export async function generateMetadata() {
 }
 
 export default async function ListsPage(props: LodgingPageProps) {
-  const desk = await deskOf(props)
+  const pageData = await deskOf(props)
   const t = await getTranslations("lodging")
-  const { event, lodging, situation } = desk
+  const { event, lodging, situation } = pageData
   const inUse = new Set([...lodgedOf(lodging).values()].map(({ hotel }) => hotel.id))
   const hotels = lodging.hotels.filter(({ id }) => inUse.has(id))
   const rowOf = (list: LodgingPaper, hotel?: { id: string; name: string }) => {
@@ -44,7 +44,7 @@ export default async function ListsPage(props: LodgingPageProps) {
       : rowOf(list),
   )
   return (
-    <LodgingFrame desk={desk} tab="lists">
+    <LodgingFrame pageData={pageData} tab="lists">
       <Panel>
         <PlainTable
           label={t("tabs.lists")}

@@ -20,9 +20,9 @@ export async function generateMetadata() {
 }
 
 export default async function NeedsPage(props: LodgingPageProps) {
-  const desk = await deskOf(props)
+  const pageData = await deskOf(props)
   const [t, locale, asked] = await Promise.all([getTranslations("lodging"), currentLocale(), props.searchParams])
-  const { event, lodging, situation, mayEdit } = desk
+  const { event, lodging, situation, mayEdit } = pageData
   const words = lodgingWords(t, locale)
   const roomOf = roomNamer(lodging)
   const groupOf = groupNamer(locale)
@@ -82,7 +82,7 @@ export default async function NeedsPage(props: LodgingPageProps) {
   })
   return (
     <LodgingFrame
-      desk={desk}
+      pageData={pageData}
       tab="needs"
       actions={
         mayEdit && <LinkButton href={`/events/${event.id}/lodging/import?what=guests`}>{t("import.guests")}</LinkButton>
@@ -90,12 +90,12 @@ export default async function NeedsPage(props: LodgingPageProps) {
     >
       {opened ? (
         <div id="need">
-          <NeedForm key={opened.id} desk={desk} person={opened} />
+          <NeedForm key={opened.id} pageData={pageData} person={opened} />
         </div>
       ) : null}
       <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[3fr_2fr]">
-        <GroupNeeds desk={desk} />
-        <SingleRulePanel desk={desk} />
+        <GroupNeeds pageData={pageData} />
+        <SingleRulePanel pageData={pageData} />
       </div>
       {along > 0 ? <Callout title={t("need.along", { count: along })}>{t("need.alongLead")}</Callout> : null}
       <GetForm submit={t("need.find")}>

@@ -8,14 +8,14 @@ import type { Participant } from "@/lib/core/people/schema"
 import { SEXES } from "@/lib/core/people/schema/fields"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { enumerated, listed } from "@/lib/kernel/listed"
-import type { LodgingDesk } from "@/lib/logistics/lodging/queries/desk"
 import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
+import type { LodgingPageData } from "@/lib/logistics/lodging/queries/page-data"
 import { usualNights } from "@/lib/logistics/lodging/rules/needs"
 import { lodgingWords } from "@/lib/logistics/lodging/rules/words"
 import type { Nights } from "@/lib/logistics/lodging/schema"
 import { endGroupNeedAction, saveBedNeedAction, saveGroupNeedAction, saveSingleRuleAction } from "../actions"
 
-type Props = { desk: LodgingDesk }
+type Props = { pageData: LodgingPageData }
 
 function NightFields({ arrivesOn, leavesOn }: Nights) {
   const t = useTranslations("lodging")
@@ -28,7 +28,7 @@ function NightFields({ arrivesOn, leavesOn }: Nights) {
 }
 
 /** The nights of whole delegations and categories. */
-export function GroupNeeds({ desk: { event, lodging, mayEdit } }: Props) {
+export function GroupNeeds({ pageData: { event, lodging, mayEdit } }: Props) {
   const t = useTranslations("lodging")
   const locale = useLocale()
   const words = lodgingWords(t, locale)
@@ -94,7 +94,7 @@ export function GroupNeeds({ desk: { event, lodging, mayEdit } }: Props) {
   )
 }
 
-export function SingleRulePanel({ desk: { event, lodging, mayEdit } }: Props) {
+export function SingleRulePanel({ pageData: { event, lodging, mayEdit } }: Props) {
   const t = useTranslations("lodging")
   const locale = useLocale()
   const { upToRank, titles } = lodging.wishes.rule
@@ -141,7 +141,7 @@ export function SingleRulePanel({ desk: { event, lodging, mayEdit } }: Props) {
 }
 
 /** What one person needs. It goes before their receipt and their delegation. */
-export function NeedForm({ desk: { event, lodging, situation }, person }: Props & { person: Participant }) {
+export function NeedForm({ pageData: { event, lodging, situation }, person }: Props & { person: Participant }) {
   const t = useTranslations("lodging")
   const groupOf = groupNamer(useLocale())
   const entered = lodging.wishes.entered.find(({ participationId }) => participationId === person.id)

@@ -6,7 +6,7 @@ import { KeepFresh } from "@/components/ui/keep-fresh"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { locatedCopies } from "@/lib/day/materials/queries/copy-desk"
-import type { MaterialDesk } from "@/lib/day/materials/queries/materials"
+import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 import { copyNumberText } from "@/lib/day/materials/rules/copies"
 import { isMissing } from "@/lib/day/materials/rules/standing"
 import { materialPath, whereaboutsText } from "@/lib/day/materials/rules/words"
@@ -20,11 +20,11 @@ const SHOWN = 50
 /** The numbered copies that are out, with where their holders are. */
 export async function CopiesPanel({
   material,
-  desk,
+  pageData,
   mayKeep,
 }: {
   material: Material
-  desk: MaterialDesk
+  pageData: MaterialPageData
   mayKeep: boolean
 }) {
   const [t, changes] = await Promise.all([getTranslations("materials"), getTranslations("changes")])
@@ -35,10 +35,10 @@ export async function CopiesPanel({
         {t("copies.unnumbered")}
       </Panel>
     )
-  const missing = (await locatedCopies(material, desk)).filter(isMissing)
+  const missing = (await locatedCopies(material, pageData)).filter(isMissing)
   const unsigned = missing.filter(({ signedBy }) => signedBy === "")
   const out = copies.filter(({ outAt }) => outAt !== null).length
-  const words = { t, changes, zone: desk.event.zone }
+  const words = { t, changes, zone: pageData.event.zone }
   return (
     <div id="copies">
       <KeepFresh seconds={15} />
@@ -48,7 +48,7 @@ export async function CopiesPanel({
         actions={
           <>
             <SheetLinks eventId={eventId} kinds={["copies", "register"]} about={{ material: materialId }} />
-            {desk.mayEdit && unsigned.length > 0 ? (
+            {pageData.mayEdit && unsigned.length > 0 ? (
               <FormDialog
                 size="sm"
                 label={t("copies.sign")}

@@ -3,9 +3,9 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Panel } from "@/components/ui/panel"
 import { PlainTable } from "@/components/ui/plain-table"
 import { TickGroups } from "@/components/ui/tick-groups"
-import type { MaterialDesk } from "@/lib/day/materials/queries/materials"
+import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 import { placedPeople } from "@/lib/day/materials/queries/places"
-import type { Placed } from "@/lib/day/materials/rules/bags"
+import type { PlacedReader } from "@/lib/day/materials/rules/bags"
 import { copyNumberText } from "@/lib/day/materials/rules/copies"
 import { hasReached, type Standing } from "@/lib/day/materials/rules/standing"
 import type { Material } from "@/lib/day/materials/schema"
@@ -15,23 +15,23 @@ import { currentLocale } from "@/lib/platform/i18n"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { releaseMaterialAction, supplyMaterialAction } from "../actions"
 import type { PersonChoice } from "../choices"
-import { SheetLinks, versionAsk } from "../parts"
+import { SheetLinks, versionInput } from "../parts"
 
-type Props = { material: Material; desk: MaterialDesk; standing: Standing; people: readonly PersonChoice[] }
+type Props = { material: Material; pageData: MaterialPageData; standing: Standing; people: readonly PersonChoice[] }
 
 /** Who has a copy, and by delegation those who lack one, hold an earlier version, or are absent. */
-export async function HoldersPanel({ material, desk, standing, people }: Props) {
+export async function HoldersPanel({ material, pageData, standing, people }: Props) {
   const [t, changes, locale] = await Promise.all([
     getTranslations("materials"),
     getTranslations("changes"),
     currentLocale(),
   ])
   const { holdings, lacking, outdated, leftOver } = standing
-  const ask = versionAsk(material)
-  const maySupply = desk.mayEdit && hasReached(material, "printed")
-  const placed = await placedPeople(material, desk.participants)
+  const ask = versionInput(material)
+  const maySupply = pageData.mayEdit && hasReached(material, "printed")
+  const placed = await placedPeople(material, pageData.participants)
   const numbers = new Map(material.copies.map(({ holderId, number }) => [holderId, copyNumberText(number)]))
-  const nameOf = ({ id, name, seat }: Placed): string =>
+  const nameOf = ({ id, name, seat }: PlacedReader): string =>
     [numbers.get(id), name, seat && seatWords(seat, changes)].filter(Boolean).join(" ")
   const cases = { outdated: outdated.filter((id) => !leftOver.includes(id)), lacking, leftOver }
   const rows = (["outdated", "lacking", "leftOver"] as const).flatMap((what) => {
@@ -46,7 +46,7 @@ export async function HoldersPanel({ material, desk, standing, people }: Props) 
         t(`holders.cases.${what}`, { count: members.length }),
         group,
         listed(members.map(nameOf), locale),
-        (what === "leftOver" ? desk.mayEdit : maySupply) ? (
+        (what === "leftOver" ? pageData.mayEdit : maySupply) ? (
           <ActionButton
             key="settle"
             size="sm"
@@ -91,7 +91,7 @@ export async function HoldersPanel({ material, desk, standing, people }: Props) 
               />
             </FormDialog>
           ) : null}
-          {desk.mayEdit && holdings.size > 0 ? (
+          {pageData.mayEdit && holdings.size > 0 ? (
             <FormDialog
               wide
               size="sm"

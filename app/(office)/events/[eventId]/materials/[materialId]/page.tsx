@@ -9,9 +9,9 @@ import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { mayKeepCopies, mayTakeOriginal } from "@/lib/day/materials/policy"
 import type { OneMaterial } from "@/lib/day/materials/queries/copy-desk"
-import { materialDeskFor } from "@/lib/day/materials/queries/materials"
+import { materialPageData } from "@/lib/day/materials/queries/materials"
 import { meetingOf } from "@/lib/day/materials/rules/audience"
-import { currentVersion, hasReached, standingOf } from "@/lib/day/materials/rules/standing"
+import { currentVersion, hasReached, materialStateOf } from "@/lib/day/materials/rules/standing"
 import { deadlineOf } from "@/lib/day/materials/rules/times"
 import { labelOf } from "@/lib/day/materials/rules/words"
 import { MATERIAL_LIMITS } from "@/lib/day/materials/schema"
@@ -23,7 +23,7 @@ import { currentLocale } from "@/lib/platform/i18n"
 import { materialStateAction } from "../actions"
 import { choicesOf } from "../choices"
 import { MaterialForm, RemoveMaterial } from "../material-form"
-import { NextStep, StateBadge, statesOf, versionAsk } from "../parts"
+import { NextStep, StateBadge, statesOf, versionInput } from "../parts"
 import { CopiesPanel } from "./copies-panel"
 import { HoldersPanel } from "./holders-panel"
 import { ReadingPanel, VersionsPanel } from "./version-panels"
@@ -35,14 +35,14 @@ export async function generateMetadata() {
 /** One paper: its versions, who reads it, and who holds which copy. */
 export default async function MaterialPage({ params }: { params: Promise<OneMaterial> }) {
   const [{ eventId, materialId }, actor] = await Promise.all([params, requireActor()])
-  const desk = (await materialDeskFor(actor, eventId)) ?? notFound()
-  const material = desk.materials.find(({ id }) => id === materialId) ?? notFound()
+  const pageData = (await materialPageData(actor, eventId)) ?? notFound()
+  const material = pageData.materials.find(({ id }) => id === materialId) ?? notFound()
   const [t, locale] = await Promise.all([getTranslations("materials"), currentLocale()])
-  const { event, membership, mayEdit } = desk
+  const { event, membership, mayEdit } = pageData
   const { versions: _versions, copies: _copies, ...fields } = material
-  const choices = choicesOf(desk, t("noGroup"))
-  const standing = standingOf(material, desk)
-  const deadline = deadlineOf(material, desk)
+  const choices = choicesOf(pageData, t("noGroup"))
+  const standing = materialStateOf(material, pageData)
+  const deadline = deadlineOf(material, pageData)
   const { printed } = currentVersion(material)
   const isSecret = material.secrecy === "secret"
   const isPrinted = material.form !== "screen"
@@ -50,7 +50,7 @@ export default async function MaterialPage({ params }: { params: Promise<OneMate
     choices.people.filter(({ id }) => ids.includes(id)).map(({ name }) => name)
   const facts: [string, string][] = [
     [t("fields.number"), String(material.number)],
-    [t("column.meeting"), meetingOf(material, desk)?.title ?? t("wholeEvent")],
+    [t("column.meeting"), meetingOf(material, pageData)?.title ?? t("wholeEvent")],
     [t("fields.agendaItem"), material.agendaItem],
     [t("column.author"), material.author],
     [t("fields.secrecy"), t(`secrecies.${material.secrecy}`)],
@@ -91,7 +91,7 @@ export default async function MaterialPage({ params }: { params: Promise<OneMate
                 lead={isPrinted ? t("setStateLead") : undefined}
                 submit={t("save")}
                 action={materialStateAction}
-                fixed={versionAsk(material)}
+                fixed={versionInput(material)}
               >
                 <SelectField name="state" label={t("column.state")} defaultValue={material.state}>
                   {optionsFor(statesOf(material), (state) => t(`states.${state}`))}
@@ -121,15 +121,15 @@ export default async function MaterialPage({ params }: { params: Promise<OneMate
           {isSecret ? null : (
             <div className="flex flex-col gap-4">
               <VersionsPanel material={material} mayEdit={mayEdit} mayTake={mayTakeOriginal(actor, membership)} />
-              <ReadingPanel material={material} desk={desk} readers={standing.listed.length} />
+              <ReadingPanel material={material} pageData={pageData} readers={standing.listed.length} />
             </div>
           )}
         </div>
         {material.form === "numbered" ? (
-          <CopiesPanel material={material} desk={desk} mayKeep={mayKeepCopies(actor, membership)} />
+          <CopiesPanel material={material} pageData={pageData} mayKeep={mayKeepCopies(actor, membership)} />
         ) : null}
         {isPrinted && (hasReached(material, "printed") || standing.holdings.size > 0) ? (
-          <HoldersPanel material={material} desk={desk} standing={standing} people={choices.people} />
+          <HoldersPanel material={material} pageData={pageData} standing={standing} people={choices.people} />
         ) : null}
       </div>
     </>

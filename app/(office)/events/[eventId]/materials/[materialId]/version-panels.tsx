@@ -3,7 +3,7 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
-import type { MaterialDesk } from "@/lib/day/materials/queries/materials"
+import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 import { currentVersion, hasReached, isReadable } from "@/lib/day/materials/rules/standing"
 import { MATERIAL_LIMITS, type Material } from "@/lib/day/materials/schema"
 import { dayAndTime, fieldOfInstant } from "@/lib/kernel/zoned"
@@ -15,7 +15,7 @@ import {
   removeMaterialFileAction,
   withdrawMaterialVersionAction,
 } from "../actions"
-import { sheetAddress, versionAsk } from "../parts"
+import { sheetAddress, versionInput } from "../parts"
 
 export function VersionsPanel({
   material,
@@ -27,7 +27,7 @@ export function VersionsPanel({
   mayTake: boolean
 }) {
   const t = useTranslations("materials")
-  const ask = versionAsk(material)
+  const input = versionInput(material)
   const current = currentVersion(material)
   const isPrinted = hasReached(material, "printed")
   const versions = Array.from({ length: material.version }, (_, at) =>
@@ -56,7 +56,7 @@ export function VersionsPanel({
                 submit={t("versions.upload")}
                 done={t("versions.uploaded")}
                 action={attachMaterialFileAction}
-                fixed={ask}
+                fixed={input}
               >
                 {fileField(true)}
               </FormDialog>
@@ -67,7 +67,7 @@ export function VersionsPanel({
               lead={t("versions.addLead")}
               submit={t("save")}
               action={newMaterialVersionAction}
-              fixed={ask}
+              fixed={input}
             >
               <TextField name="note" label={t("versions.note")} required maxLength={300} />
               {fileField(false)}
@@ -79,7 +79,7 @@ export function VersionsPanel({
                 lead={t("versions.withdrawLead", { number: material.version })}
                 submit={t("versions.withdraw")}
                 action={withdrawMaterialVersionAction}
-                fixed={ask}
+                fixed={input}
               />
             ) : null}
           </>
@@ -115,7 +115,7 @@ export function VersionsPanel({
               lead={t("versions.removeFileLead")}
               submit={t("versions.removeFile")}
               action={removeMaterialFileAction}
-              fixed={{ ...ask, version: number }}
+              fixed={{ ...input, version: number }}
             />
           ) : null}
         </div>
@@ -124,10 +124,18 @@ export function VersionsPanel({
   )
 }
 
-export function ReadingPanel({ material, desk, readers }: { material: Material; desk: MaterialDesk; readers: number }) {
+export function ReadingPanel({
+  material,
+  pageData,
+  readers,
+}: {
+  material: Material
+  pageData: MaterialPageData
+  readers: number
+}) {
   const t = useTranslations("materials")
   const locale = useLocale()
-  const { zone } = desk.event
+  const { zone } = pageData.event
   const ask = { eventId: material.eventId, materialId: material.id }
   const until = material.readUntil ? new Date(material.readUntil) : null
   const isOpen = isReadable(material, clock.now())
@@ -140,7 +148,7 @@ export function ReadingPanel({ material, desk, readers }: { material: Material; 
       padded
       title={t("access.title")}
       actions={
-        desk.mayEdit && hasFile ? (
+        pageData.mayEdit && hasFile ? (
           <>
             <FormDialog
               size="sm"

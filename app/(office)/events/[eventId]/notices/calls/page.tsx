@@ -60,14 +60,14 @@ export default async function CallsPage({ params, searchParams }: NoticePageProp
   ])
   const notices = await askingNotices(eventId)
   const chosen = notices.find(({ id }) => id === asked.notice) ?? notices[0]
-  const desk =
+  const pageData =
     (await callListFor(actor, eventId, chosen?.kind === "EXPLICIT" ? chosen.id : null, clock.now())) ?? notFound()
-  const { zone } = desk.event
+  const { zone } = pageData.event
   return (
-    <NoticeTabPage access={desk} here="calls" lead={t("lead")}>
+    <NoticeTabPage access={pageData} here="calls" lead={t("lead")}>
       <KeepFresh seconds={3} />
       <Panel
-        title={t("left", { count: desk.count })}
+        title={t("left", { count: pageData.count })}
         aside={chosen?.title}
         actions={
           notices.length > 1 && (
@@ -79,8 +79,8 @@ export default async function CallsPage({ params, searchParams }: NoticePageProp
           )
         }
       >
-        {desk.count === 0 ? <EmptyState title={t("none")} /> : null}
-        {desk.rows.map((row) => {
+        {pageData.count === 0 ? <EmptyState title={t("none")} /> : null}
+        {pageData.rows.map((row) => {
           const { recipientId, name, phone, caller, tries, nextAt } = row
           const isOwnCall = caller?.authorId === actor.id
           const history = tries

@@ -57,15 +57,15 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
     currentLocale(),
   ])
   const search = String(asked.search ?? "")
-  const desk =
+  const pageData =
     (await deliveriesFor(await requireActor(), eventId, { round: String(asked.round ?? ""), search })) ?? notFound()
-  const { shown, counts } = desk
-  const when = (at: Date): string => dayAndTime(at, desk.event.zone, locale)
+  const { shown, counts } = pageData
+  const when = (at: Date): string => dayAndTime(at, pageData.event.zone, locale)
   const waiting = counts.reduce((sum, { state, count }) => sum + (state === "waiting" ? count : 0), 0)
   return (
-    <NoticeTabPage access={desk} here="deliveries" lead={t("deliveriesLead")}>
+    <NoticeTabPage access={pageData} here="deliveries" lead={t("deliveriesLead")}>
       <UndoSending eventId={eventId} />
-      {desk.down.map(({ kind, downSince, cause }) => (
+      {pageData.down.map(({ kind, downSince, cause }) => (
         <Callout key={kind} tone="amber" title={`${t(`kinds.${kind}`)} · ${t("down", { time: when(downSince) })}`}>
           {cause === "other" ? null : <p className="m-0">{t(`reasons.${cause}`)}</p>}
           <p className="m-0">{t("downBody")}</p>
@@ -120,7 +120,7 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
               <PlainTable
                 label={t("messages")}
                 columns={[t("person"), t("channel"), t("state"), t("reason")]}
-                rows={desk.messages.map(({ id, name, channel, state, lastError }) => ({
+                rows={pageData.messages.map(({ id, name, channel, state, lastError }) => ({
                   key: id,
                   cells: [
                     name,
@@ -141,7 +141,7 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
             </Panel>
           </div>
           <Panel title={t("rounds")}>
-            {desk.rounds.map((round) => (
+            {pageData.rounds.map((round) => (
               <Link
                 key={round.round}
                 href={`?${new URLSearchParams({ round: round.round })}`}

@@ -16,13 +16,13 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { colonOf, listed } from "@/lib/kernel/listed"
 import { dayLabel, momentLabel } from "@/lib/kernel/zoned"
 import type { StoredLetter } from "@/lib/session/letters/queries"
-import type { LetterGround } from "@/lib/session/letters/rules/draft"
+import type { LetterContext } from "@/lib/session/letters/rules/draft"
 import { letterRecipients, staleParts } from "@/lib/session/letters/rules/draft"
 import { letterBody } from "@/lib/session/letters/rules/paper"
 import { editLetterAction, sendLetterAction, signLetterAction, tryLetterAction } from "../actions"
 import { LetterForm } from "./letter-form"
 
-type Props = { actor: UserActor; membership: Membership; ground: LetterGround; letter: StoredLetter; open: boolean }
+type Props = { actor: UserActor; membership: Membership; ground: LetterContext; letter: StoredLetter; open: boolean }
 
 function EditButtons({ letter, fixed }: ComponentProps<typeof LetterForm>) {
   const t = useTranslations("letters")
@@ -58,7 +58,7 @@ export function LetterCard({ actor, membership, ground, letter, open }: Props) {
   const { id: eventId, zone } = ground.event
   const { id: letterId, revision, signed, signedAt, sentAt, dueAt } = letter
   const fixed = { eventId, letterId, revision }
-  const edits = sentAt === null && maySendNotices(actor, membership)
+  const mayEdit = sentAt === null && maySendNotices(actor, membership)
   const signs = !signed && mayCheckVersion(actor, membership, letter.authorIds)
   const stale = sentAt === null ? staleParts(letter, ground) : []
   const count = letterRecipients(letter, ground).length
@@ -94,7 +94,7 @@ export function LetterCard({ actor, membership, ground, letter, open }: Props) {
               ),
             })}
             action={
-              edits && (
+              mayEdit && (
                 <ActionButton
                   size="sm"
                   label={t("refill")}
@@ -112,7 +112,7 @@ export function LetterCard({ actor, membership, ground, letter, open }: Props) {
           <FileLink size="sm" href={`${files}docx`}>
             {t("docx")}
           </FileLink>
-          {edits ? <EditButtons letter={letter} fixed={fixed} /> : null}
+          {mayEdit ? <EditButtons letter={letter} fixed={fixed} /> : null}
           <span className="flex-1" />
           {signs ? (
             <FormDialog
@@ -126,7 +126,7 @@ export function LetterCard({ actor, membership, ground, letter, open }: Props) {
               <TextField name="serial" label={t("serial")} type="number" min={1} max={99_999} />
             </FormDialog>
           ) : null}
-          {edits && signed ? (
+          {mayEdit && signed ? (
             <>
               <DryRunButton action={tryLetterAction} input={fixed} />
               <FormDialog
@@ -148,7 +148,7 @@ export function LetterCard({ actor, membership, ground, letter, open }: Props) {
             <a href={files + id} className="text-blue underline">
               {name}
             </a>{" "}
-            {edits ? (
+            {mayEdit ? (
               <ActionButton
                 size="sm"
                 label={t("detach")}

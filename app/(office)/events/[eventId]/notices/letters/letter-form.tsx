@@ -6,10 +6,10 @@ import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import type { StoredLetter } from "@/lib/session/letters/queries"
 import { tellsOfChange } from "@/lib/session/letters/rules/draft"
-import { LETTER_ANNEXES, LETTER_PARTS, type letterAsk } from "@/lib/session/letters/schema"
+import { LETTER_ANNEXES, LETTER_PARTS, type letterInput } from "@/lib/session/letters/schema"
 import { editLetterAction } from "../actions"
 /** All fields of a letter. */
-export function LetterForm({ letter, fixed }: { letter: StoredLetter; fixed: z.output<typeof letterAsk> }) {
+export function LetterForm({ letter, fixed }: { letter: StoredLetter; fixed: z.output<typeof letterInput> }) {
   const t = useTranslations("letters")
   const people = useTranslations("people")
   const field = (

@@ -18,13 +18,13 @@ export const generateMetadata = titleOfTab("letters")
 
 export default async function LettersPage({ params, searchParams }: NoticePageProps) {
   const [actor, { eventId }, t] = await Promise.all([requireActor(), params, getTranslations("letters")])
-  const desk = (await lettersFor(actor, eventId)) ?? notFound()
-  const { letters, ground, membership } = desk
+  const pageData = (await lettersFor(actor, eventId)) ?? notFound()
+  const { letters, ground, membership } = pageData
   const { letter: asked } = await searchParams
   const opened = letters.find(({ id }) => id === asked) ?? letters.at(-1)
   return (
     <NoticeTabPage
-      access={desk}
+      access={pageData}
       here="letters"
       lead={t("lead")}
       actions={
@@ -40,7 +40,7 @@ export default async function LettersPage({ params, searchParams }: NoticePagePr
               {optionsFor(LETTER_KINDS, (kind) => t(`kinds.${kind}`))}
             </SelectField>
             <SelectField name="meetingId" label={t("about")}>
-              <option value="">{desk.event.title}</option>
+              <option value="">{pageData.event.title}</option>
               {namedOptions(ground.plan.meetings.map(({ id, title }) => ({ id, name: title })))}
             </SelectField>
             <TextField name="since" label={t("since")} type="number" min={1} />

@@ -22,11 +22,11 @@ const UNITS_SHOWN = 60
 
 export default async function OutlookPage({ params }: NoticePageProps) {
   const [actor, { eventId }, locale] = await Promise.all([requireActor(), params, currentLocale()])
-  const desk = (await outlookFor(actor, eventId, clock.now())) ?? notFound()
+  const pageData = (await outlookFor(actor, eventId, clock.now())) ?? notFound()
   const members = await unitMembersOf(eventId)
   const t = wordsFor(locale, "unitReceipts")
   const notices = wordsFor(locale, "notices")
-  const { zone } = desk.event
+  const { zone } = pageData.event
   const counted = (by: "category" | "unit", nameOf: (member: UnitMember) => string) => {
     const tallies = tallyByGroup(
       members.map((member) => ({ groupId: nameOf(member), standing: member.standing })),
@@ -48,13 +48,13 @@ export default async function OutlookPage({ params }: NoticePageProps) {
     )
   }
   return (
-    <NoticeTabPage access={desk} here="outlook" lead={t("outlookLead")}>
+    <NoticeTabPage access={pageData} here="outlook" lead={t("outlookLead")}>
       <Panel title={t("forecast")}>
         <PlainTable
           label={t("forecast")}
           empty={t("noForecast")}
           columns={[t("meeting"), t("due"), t("needed"), t("expected"), t("verdict")]}
-          rows={desk.forecasts.map(({ id, title, due, needed, least, most }) => {
+          rows={pageData.forecasts.map(({ id, title, due, needed, least, most }) => {
             const tone = least >= needed ? "pine" : most >= needed ? "amber" : "seal"
             return {
               key: id,
@@ -71,12 +71,12 @@ export default async function OutlookPage({ params }: NoticePageProps) {
           })}
         />
       </Panel>
-      <Panel title={t("sinceYesterday")} aside={t("confirmed", { count: desk.confirmed })}>
+      <Panel title={t("sinceYesterday")} aside={t("confirmed", { count: pageData.confirmed })}>
         <PlainTable
           label={t("sinceYesterday")}
           empty={t("noChanges")}
           columns={[t("at"), t("fields.name"), t("part"), t("standing"), t("toDo"), t("ordered")]}
-          rows={desk.changes.map(({ id, at, name, part, title, standing, seatsHeld, ordered }) => ({
+          rows={pageData.changes.map(({ id, at, name, part, title, standing, seatsHeld, ordered }) => ({
             key: id,
             cells: [
               dayAndTime(at, zone, locale),

@@ -48,10 +48,10 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
     searchParams,
     getTranslations("unitReceipts"),
   ])
-  const desk = (await answerableBy(actor, eventId)) ?? notFound()
+  const pageData = (await answerableBy(actor, eventId)) ?? notFound()
   const agents = await unitAgentsOf(eventId)
   const byUnit = groupedBy(
-    desk.members.flatMap((member) => member.units.map((unit) => ({ ...member, unit }))),
+    pageData.members.flatMap((member) => member.units.map((unit) => ({ ...member, unit }))),
     ({ unit }) => unit,
   )
   const unit = String(asked.unit ?? "")
@@ -62,7 +62,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
   ])
   const agentOf = (name: string, role: string): string =>
     agents.find((agent) => agent.unit === name && agent.role === role)?.participationId ?? ""
-  const runs = mayRunEvent(actor, desk.membership)
+  const runs = mayRunEvent(actor, pageData.membership)
   const paper = `/api/events/${eventId}/documents/receipt?unit=`
   const columns = [...TALLY_COLUMNS, "along", "nights"] as const
   const rows = [...byUnit]
@@ -86,7 +86,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
     })
   return (
     <NoticeTabPage
-      access={desk}
+      access={pageData}
       here="units"
       lead={t("lead")}
       actions={
@@ -96,7 +96,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
         </>
       }
     >
-      {runs ? <ToSettle event={desk.event} members={desk.members} /> : null}
+      {runs ? <ToSettle event={pageData.event} members={pageData.members} /> : null}
       {members ? (
         <div id="unit">
           <Panel
@@ -106,7 +106,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
             actions={
               <>
                 {AGENT_ROLES.filter(
-                  (role) => role === "liaison" || (runs && desk.event.settings.notices.headsFirst),
+                  (role) => role === "liaison" || (runs && pageData.event.settings.notices.headsFirst),
                 ).map((role) => (
                   <TellingDialog
                     key={role}

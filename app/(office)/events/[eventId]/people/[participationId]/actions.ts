@@ -6,7 +6,7 @@ import { issueLink, linkTokensFor, revokeLink } from "@/lib/core/accounts/store/
 import { idInput } from "@/lib/core/events/schema"
 import { accept } from "@/lib/kernel/outcome"
 import { formAction } from "@/lib/platform/action"
-import { personAsk } from "@/lib/workflows/privacy/schema"
+import { personInput } from "@/lib/workflows/privacy/schema"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 
 const onePerson = z.object({ eventId: idInput, participationId: idInput })
@@ -30,4 +30,4 @@ export const revokeLinkAction = formAction(
 )
 
 /** 清除个人信息. The page keeps standing, because it then lists what has to be destroyed by hand. */
-export const erasePersonAction = formAction("person.erase", personAsk, erasePerson)
+export const erasePersonAction = formAction("person.erase", personInput, erasePerson)

@@ -5,13 +5,13 @@ import { useState } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
-import type { PersonAsk } from "@/lib/workflows/privacy/schema"
+import type { PersonInput } from "@/lib/workflows/privacy/schema"
 import { erasePersonAction } from "./actions"
 
 type Line = { readonly id: string; readonly at: string; readonly who: string; readonly what: string }
 
 /** Erases the person after a confirmation, then lists what has to be destroyed by hand. `lines`: what left the product. */
-export function ErasePerson({ ask, name, lines }: { ask: PersonAsk; name: string; lines: readonly Line[] }) {
+export function ErasePerson({ ask, name, lines }: { ask: PersonInput; name: string; lines: readonly Line[] }) {
   const t = useTranslations("privacy.erase")
   const [asking, setAsking] = useState(false)
   const [pseudonym, setPseudonym] = useState<string | null>(null)

@@ -6,11 +6,11 @@ import { auditWords } from "@/lib/core/audit/queries/words"
 import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
 import { handOutsAbout } from "@/lib/workflows/privacy/queries/hand-outs"
 import type { WholePerson } from "@/lib/workflows/privacy/queries/person"
-import type { PersonAsk } from "@/lib/workflows/privacy/schema"
+import type { PersonInput } from "@/lib/workflows/privacy/schema"
 import { ErasePerson } from "./erase-person"
 
 /** 个人信息: who took files with this person in them, a copy for the person, and erasure. */
-export async function PersonalData({ person, ask }: { person: WholePerson; ask: PersonAsk }) {
+export async function PersonalData({ person, ask }: { person: WholePerson; ask: PersonInput }) {
   const [t, locale] = await Promise.all([getTranslations("privacy"), getLocale()])
   const words = auditWords(locale)
   const copies = await handOutsAbout(person.participations.map(({ id }) => id))

@@ -35,7 +35,7 @@ export function PersonalLink({
       setAsking(null)
     },
   })
-  const ask = { eventId, participationId }
+  const input = { eventId, participationId }
   return (
     <Panel className="mt-4" padded title={t("link.title")} aside={t("link.lead")}>
       {address ? (
@@ -49,7 +49,7 @@ export function PersonalLink({
         />
       ) : null}
       <div className="flex flex-wrap gap-2">
-        <Button busy={showing.busy} onClick={() => showing.run(ask)}>
+        <Button busy={showing.busy} onClick={() => showing.run(input)}>
           {t("link.show")}
         </Button>
         <Button onClick={() => setAsking("reissue")}>{t("link.reissue")}</Button>
@@ -64,7 +64,7 @@ export function PersonalLink({
         busy={reissue.busy || revoke.busy}
         title={t(asking === "revoke" ? "link.revoke" : "link.reissue")}
         confirm={t(asking === "revoke" ? "link.revoke" : "link.reissue")}
-        onConfirm={() => (asking === "revoke" ? revoke.run(ask) : reissue.run(ask))}
+        onConfirm={() => (asking === "revoke" ? revoke.run(input) : reissue.run(input))}
       >
         {t("link.warning", { name })}
       </ConfirmDialog>

@@ -2,7 +2,7 @@
 
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
-import { ranksAsk } from "@/lib/workflows/start/schema"
+import { ranksInput } from "@/lib/workflows/start/schema"
 import { saveRanks } from "@/lib/workflows/start/store/people"
 
-export const saveRanksAction = formAction("people.ranks", ranksAsk, saveRanks, refresh)
+export const saveRanksAction = formAction("people.ranks", ranksInput, saveRanks, refresh)

@@ -12,7 +12,7 @@ import { mayEditWordings } from "@/lib/session/proofreading/policy"
 import { wordingsOf } from "@/lib/session/proofreading/queries"
 import { type Compared, comparedIn } from "@/lib/session/proofreading/rules/compared"
 import { WORDING_KINDS } from "@/lib/session/proofreading/schema"
-import { type ReadinessDesk, readinessFor } from "@/lib/workflows/readiness/queries/readiness"
+import { type ReadinessPageData, readinessFor } from "@/lib/workflows/readiness/queries/readiness"
 import { saveWordingAction } from "../actions"
 import { FindingCards } from "../finding-card"
 
@@ -21,10 +21,10 @@ export async function generateMetadata() {
 }
 
 function WordingForm({
-  desk: { event, snapshot },
+  pageData: { event, snapshot },
   wording,
 }: {
-  desk: ReadinessDesk
+  pageData: ReadinessPageData
   wording?: Awaited<ReturnType<typeof wordingsOf>>[number]
 }) {
   const t = useTranslations("readiness")
@@ -86,20 +86,20 @@ function ComparedFacts({ counts, missing }: Compared) {
 
 export default async function WordingsPage({ params }: { params: Promise<{ eventId: string }> }) {
   const actor = await requireActor()
-  const desk = (await readinessFor(actor, (await params).eventId)) ?? notFound()
+  const pageData = (await readinessFor(actor, (await params).eventId)) ?? notFound()
   const [t, kinds, wordings] = await Promise.all([
     getTranslations("readiness"),
     getTranslations("details.kinds"),
-    wordingsOf(desk.event.id),
+    wordingsOf(pageData.event.id),
   ])
-  const edits = mayEditWordings(actor, desk.membership)
-  const findings = desk.findings.filter(({ noun }) => noun === "wordings")
-  const { plan } = desk.snapshot
+  const mayEdit = mayEditWordings(actor, pageData.membership)
+  const findings = pageData.findings.filter(({ noun }) => noun === "wordings")
+  const { plan } = pageData.snapshot
   const texts = wordings.map((wording) => {
     const meeting = plan.meetings.find(({ id }) => id === wording.meetingId)
     // The texts of a cancelled meeting are not checked.
     const text = meeting?.cancelled ? "" : wording.text
-    return { wording, meeting, compared: comparedIn({ ...wording, text, plan, event: desk.event, meeting }) }
+    return { wording, meeting, compared: comparedIn({ ...wording, text, plan, event: pageData.event, meeting }) }
   })
   const unchecked = texts.filter(({ compared }) => compared.missing.length > 0).length
   const verdict =
@@ -111,7 +111,7 @@ export default async function WordingsPage({ params }: { params: Promise<{ event
       <PageHead
         title={t("wordings.title")}
         lead={t("wordings.lead")}
-        actions={edits ? <WordingForm desk={desk} /> : null}
+        actions={mayEdit ? <WordingForm pageData={pageData} /> : null}
       />
       <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-2">
         <div className="flex flex-col gap-4">
@@ -122,7 +122,7 @@ export default async function WordingsPage({ params }: { params: Promise<{ event
               padded
               title={kinds(wording.kind)}
               aside={meeting?.title ?? t("wholeEvent")}
-              actions={edits ? <WordingForm desk={desk} wording={wording} /> : null}
+              actions={mayEdit ? <WordingForm pageData={pageData} wording={wording} /> : null}
             >
               <p className="m-0 line-clamp-[12] whitespace-pre-wrap break-words font-serif text-[16px]">
                 {wording.text.slice(0, 1000)}
@@ -132,7 +132,7 @@ export default async function WordingsPage({ params }: { params: Promise<{ event
           ))}
         </div>
         <Panel title={verdict} aside={t("wordings.caveat")}>
-          <FindingCards actor={actor} desk={desk} findings={findings} />
+          <FindingCards actor={actor} pageData={pageData} findings={findings} />
         </Panel>
       </div>
     </>

@@ -9,7 +9,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState } from "@/components/ui/panel"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { runSheetFor } from "@/lib/day/run-sheet/queries/sheets"
 import { templateForMeeting } from "@/lib/day/run-sheet/rules/drafting"
 import { peopleOfSheet } from "@/lib/day/run-sheet/rules/edit"
@@ -34,12 +34,12 @@ export async function generateMetadata() {
 export default async function RunSheetPage({ params }: { params: Promise<MeetingInEvent> }) {
   const actor = await requireActor()
   const { eventId, meetingId } = await params
-  const { sheet, ground, edits, mayEditAgenda, unpublished, published, buses } =
+  const { sheet, context, mayEdit, mayEditAgenda, unpublished, published, buses } =
     (await runSheetFor(actor, { eventId, meetingId })) ?? notFound()
-  const { meeting, plan, event } = ground
+  const { meeting, plan, event } = context
   const [t, live, locale] = await Promise.all([getTranslations("runSheet"), getTranslations("live"), currentLocale()])
-  const head = { serif: true, title: meeting.title, lead: sheetLead(sheet, ground, live, locale) }
-  const draft = edits && (
+  const head = { serif: true, title: meeting.title, lead: sheetLead(sheet, context, live, locale) }
+  const draft = mayEdit && (
     <FormDialog
       tone={sheet ? "plain" : "primary"}
       label={t(sheet ? "draftAgain" : "draft")}
@@ -81,12 +81,12 @@ export default async function RunSheetPage({ params }: { params: Promise<Meeting
         </EmptyState>
       </>
     )
-  const steps = shownSteps(sheet, ground)
+  const steps = shownSteps(sheet, context)
   const { leaders } = await staffChoices(eventId, [
     ...peopleOfSheet(sheet),
     ...resolveScope(meeting.scopes, plan.participants, ["CHAIR", "SPEAK", "SERVE"]),
   ])
-  const editing = edits
+  const editing = mayEdit
     ? {
         sheet,
         action: editRunSheetAction,
@@ -126,15 +126,15 @@ export default async function RunSheetPage({ params }: { params: Promise<Meeting
         </div>
       ) : null}
       <ScriptGaps
-        gaps={scriptGaps(sheet, ground)}
-        ground={ground}
+        gaps={scriptGaps(sheet, context)}
+        context={context}
         editing={editing}
         agenda={agenda}
         isPublished={published?.meetings.some(({ id }) => id === meetingId) ?? false}
       />
       <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[minmax(0,1fr)_360px]">
-        <SheetSteps steps={steps} ground={ground} editing={editing} />
-        <SheetBeside sheet={sheet} ground={ground} editing={editing} agenda={agenda} buses={buses} />
+        <SheetSteps steps={steps} context={context} editing={editing} />
+        <SheetBeside sheet={sheet} context={context} editing={editing} agenda={agenda} buses={buses} />
       </div>
       <PageFindings actor={actor} eventId={eventId} meetingId={meetingId} page="here" mendedAt={["runSheet"]} />
     </>

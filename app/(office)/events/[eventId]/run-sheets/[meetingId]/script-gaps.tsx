@@ -4,13 +4,13 @@ import { type SheetEditing, StepForm } from "@/components/day/run-sheet/sheet-fo
 import { ActionButton } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
-import type { SheetGround } from "@/lib/day/run-sheet/rules/fields"
+import type { SheetContext } from "@/lib/day/run-sheet/rules/fields"
 import type { ScriptGap } from "@/lib/day/run-sheet/rules/gaps"
 import { sentenceText } from "@/lib/kernel/sentence"
 
 type Props = {
   gaps: readonly ScriptGap[]
-  ground: SheetGround
+  context: SheetContext
   editing: SheetEditing | null
   /** The button that opens the agenda, for those who may change it. */
   agenda: ReactNode
@@ -19,7 +19,7 @@ type Props = {
 }
 
 /** Why a script is still a draft, each gap with the way to mend it. */
-export function ScriptGaps({ gaps, ground: { event, meeting }, editing, agenda, isPublished }: Props) {
+export function ScriptGaps({ gaps, context: { event, meeting }, editing, agenda, isPublished }: Props) {
   const t = useTranslations("runSheet")
   const locale = useLocale()
   if (gaps.length === 0) return null

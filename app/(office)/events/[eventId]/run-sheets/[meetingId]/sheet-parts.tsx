@@ -7,20 +7,20 @@ import { classNames } from "@/components/ui/class-names"
 import { Callout, Panel } from "@/components/ui/panel"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { followsAgenda } from "@/lib/day/run-sheet/rules/edit"
-import type { SheetGround } from "@/lib/day/run-sheet/rules/fields"
+import type { SheetContext } from "@/lib/day/run-sheet/rules/fields"
 import { awardRounds, rostrumMark } from "@/lib/day/run-sheet/rules/fields"
 import { cueText, plannedTimes } from "@/lib/day/run-sheet/rules/papers"
 import type { RunContent, ShownStep, WaitingBuses } from "@/lib/day/run-sheet/schema"
 import { STAGE_NOTES } from "@/lib/day/run-sheet/schema/choices"
 import { listed } from "@/lib/kernel/listed"
 
-type Props = { sheet: RunContent; ground: SheetGround; editing: SheetEditing | null }
+type Props = { sheet: RunContent; context: SheetContext; editing: SheetEditing | null }
 
 /** Run sheet and script as one list. */
-export function SheetSteps({ steps, ground, editing }: Omit<Props, "sheet"> & { steps: readonly ShownStep[] }) {
+export function SheetSteps({ steps, context, editing }: Omit<Props, "sheet"> & { steps: readonly ShownStep[] }) {
   const t = useTranslations("runSheet")
   const live = useTranslations("live")
-  const times = plannedTimes(steps, ground)
+  const times = plannedTimes(steps, context)
   return (
     <Panel
       title={t("steps")}
@@ -61,7 +61,7 @@ export function SheetSteps({ steps, ground, editing }: Omit<Props, "sheet"> & { 
 /** What the script is read beside: agenda and rostrum, crew, what waits, awards. */
 export function SheetBeside({
   sheet,
-  ground,
+  context,
   editing,
   agenda,
   buses,
@@ -69,10 +69,10 @@ export function SheetBeside({
   const t = useTranslations("runSheet")
   const live = useTranslations("live")
   const locale = useLocale()
-  const { meeting, rostrum, plan } = ground
+  const { meeting, rostrum, plan } = context
   const nameOf = (id: string | null): string => listedAs(plan.participants, id)?.name ?? live("nobody")
   // An agenda that has changed is among the gaps of the script, with the same button.
-  const behind = followsAgenda(sheet.steps, meeting) && sheet.rostrumSeen !== rostrumMark(ground)
+  const behind = followsAgenda(sheet.steps, meeting) && sheet.rostrumSeen !== rostrumMark(context)
   const part = (title: string, lines: readonly string[], actions?: ReactNode) => (
     <Panel padded title={title} actions={actions}>
       <p className="m-0 whitespace-pre-line text-[14px]">{lines.join("\n") || t("empty")}</p>

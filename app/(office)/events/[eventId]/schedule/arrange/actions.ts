@@ -2,7 +2,7 @@
 
 import { refresh } from "next/cache"
 import { formAction } from "@/lib/platform/action"
-import { applyArrangementAsk, undoArrangementAsk } from "@/lib/schedule/arrangement/schema/wishes"
+import { applyArrangementInput, undoArrangementInput } from "@/lib/schedule/arrangement/schema/wishes"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { undoArrangement } from "@/lib/schedule/arrangement/store/undo"
 import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
@@ -10,10 +10,10 @@ import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 /** Judged by the rules that refuse saving when all of it stands. Taking back restores what was, whatever it was. */
 export const applyArrangementAction = formAction(
   "arrangement.apply",
-  applyArrangementAsk,
+  applyArrangementInput,
   changePlan(applyArrangement),
   () => refresh(),
 )
-export const undoArrangementAction = formAction("arrangement.undo", undoArrangementAsk, undoArrangement, () =>
+export const undoArrangementAction = formAction("arrangement.undo", undoArrangementInput, undoArrangement, () =>
   refresh(),
 )

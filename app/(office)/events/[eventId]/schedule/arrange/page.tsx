@@ -9,7 +9,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel, dayOf, minuteOfDay, momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
-import { type ArrangementDesk, arrangementDesk } from "@/lib/schedule/arrangement/queries/desk"
+import { type ArrangementPageData, arrangementPageData } from "@/lib/schedule/arrangement/queries/page-data"
 import {
   ARRANGE_WHAT,
   type ArrangeForm,
@@ -28,7 +28,7 @@ export async function generateMetadata() {
 
 /** The form as it opens: repair where something is in conflict, else everything. */
 function initialForm(
-  { plan, findings, event }: ArrangementDesk,
+  { plan, findings, event }: ArrangementPageData,
   asked: Record<string, string | undefined>,
 ): ArrangeForm {
   const known = ARRANGE_WHAT.find((what) => what === asked.what)
@@ -66,16 +66,16 @@ export default async function ArrangePage({
 }) {
   const actor = await requireActor()
   const { eventId } = await params
-  const [desk, locale, asked, t] = await Promise.all([
-    arrangementDesk(actor, eventId),
+  const [pageData, locale, asked, t] = await Promise.all([
+    arrangementPageData(actor, eventId),
     getLocale(),
     searchParams,
     getTranslations("arrangement"),
   ])
-  if (!desk) notFound()
-  const { plan, undoable } = desk
+  if (!pageData) notFound()
+  const { plan, undoable } = pageData
   const others = plan.meetings.flatMap(({ from }) => (from === null ? [] : [dayOf(fromMinutes(from), plan.zone)]))
-  const days = eventDays(desk.event, others).map((day) => ({
+  const days = eventDays(pageData.event, others).map((day) => ({
     ...day,
     label: dayLabel(fromMinutes(day.from), plan.zone, locale as Locale),
   }))
@@ -109,14 +109,14 @@ export default async function ArrangePage({
           eventId={eventId}
           // Needs of single persons are not this page's business.
           plan={{ ...plan, participants: plan.participants.map(openPart) }}
-          findings={desk.findings}
+          findings={pageData.findings}
           days={days}
-          initial={initialForm(desk, asked)}
-          published={desk.published}
-          publishedNumber={desk.publishedNumber}
-          bound={desk.bound}
+          initial={initialForm(pageData, asked)}
+          published={pageData.published}
+          publishedNumber={pageData.publishedNumber}
+          bound={pageData.bound}
           actions={{ apply: applyArrangementAction, undo: undoArrangementAction }}
-          editsVenues={desk.editsVenues}
+          editsVenues={pageData.editsVenues}
         />
       )}
     </>

@@ -113,7 +113,7 @@ export default async function MeetingSeatingPage({ params, searchParams }: Props
             sharedWith: plan.hallFrom?.title ?? null,
             closed: plan.closed,
             onLeave: page.onLeave,
-            desk: page.mayRun,
+            pageData: page.mayRun,
             actions: {
               apply: applyChangeAction,
               reopen: reopenSeatsAction,
@@ -196,8 +196,8 @@ async function comparedWith(
 /** The maximum number of people named per violated requirement. */
 const NAMED = 4
 
-async function previewFigures(...ask: Parameters<typeof arrangePreview>): Promise<PreviewFigures | null> {
-  const preview = await arrangePreview(...ask)
+async function previewFigures(...input: Parameters<typeof arrangePreview>): Promise<PreviewFigures | null> {
+  const preview = await arrangePreview(...input)
   if (!preview) return null
   const { moves } = preview
   return {

@@ -7,7 +7,7 @@ import { importChoices } from "@/lib/kernel/sheets/import"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { encodedPreview } from "@/lib/seating/queries/history-import"
-import { keepHistoryAsk } from "@/lib/seating/schema/history"
+import { keepHistoryInput } from "@/lib/seating/schema/history"
 import { keepHistory } from "@/lib/seating/store/history"
 import { confirmHistory } from "@/lib/seating/store/history-import"
 
@@ -16,7 +16,7 @@ const preview = runAside("lib/seating/queries/history-import", { encodedPreview 
 const confirm = runAside("lib/seating/store/history-import", { confirmHistory }, { writes: true })
 const read = async (file: File) => ({ name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) })
 
-export const keepHistoryAction = formAction("seating.keep_history", keepHistoryAsk, keepHistory, () => refresh())
+export const keepHistoryAction = formAction("seating.keep_history", keepHistoryInput, keepHistory, () => refresh())
 
 /** Reads no stored data: checks the file sent with the request. */
 export const previewHistoryAction = formAction(

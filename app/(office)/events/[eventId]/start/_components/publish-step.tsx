@@ -5,17 +5,17 @@ import { LinkButton } from "@/components/ui/button"
 import { KeepFresh } from "@/components/ui/keep-fresh"
 import { Callout } from "@/components/ui/panel"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
-import type { PublishDesk } from "@/lib/workflows/publishing/queries/desk"
+import type { PublishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
 import { checkAction, proposeAction, publishAction, returnAction, withdrawAction } from "../../publish/actions"
 import { Step } from "./step"
 
-type Props = { guide: Guide; desk: PublishDesk; actorId: string }
+type Props = { guide: Guide; pageData: PublishPageData; actorId: string }
 
 /** Sending the first version for checking, and publishing it. Later versions are made on the publishing page. */
-export async function PublishStep({ guide, desk, actorId }: Props) {
+export async function PublishStep({ guide, pageData, actorId }: Props) {
   const t = await getTranslations("start.publish")
-  const { event, open, published, next, history, readiness } = desk
+  const { event, open, published, next, history, readiness } = pageData
   const base = `/events/${event.id}`
   if (published)
     return (
@@ -60,8 +60,8 @@ export async function PublishStep({ guide, desk, actorId }: Props) {
           nextNumber={1}
           affected={next.listed}
           blockers={readiness.blockers.length}
-          mayRun={desk.mayRun}
-          mayCheck={desk.mayCheck}
+          mayRun={pageData.mayRun}
+          mayCheck={pageData.mayCheck}
           checkers={choices}
           actions={{
             propose: proposeAction,

@@ -28,15 +28,15 @@ async function importPlainly(eventId: string, { file, kind, sheets, choices }: J
     const room = hall.value.rooms.find(({ id, hasHall }) => id === hall.value.roomId && !hasHall)
     return room !== undefined && (await placeHallFileAction({ file, sheet, roomId: room.id })).ok
   }
-  const ask = { eventId, file, choices }
+  const input = { eventId, file, choices }
   if (kind === "people") {
-    const people = decodeOutcome(await previewImportAction(ask))
+    const people = decodeOutcome(await previewImportAction(input))
     if (!people.ok || !isPlainList(people.value)) return false
-    return (await confirmImportAction({ ...ask, digest: people.value.digest })).ok
+    return (await confirmImportAction({ ...input, digest: people.value.digest })).ok
   }
-  const schedule = decodeOutcome(await previewScheduleAction(ask))
+  const schedule = decodeOutcome(await previewScheduleAction(input))
   if (!schedule.ok || schedule.value.programme || !isPlainList(schedule.value)) return false
-  return (await confirmScheduleAction({ ...ask, digest: schedule.value.digest })).ok
+  return (await confirmScheduleAction({ ...input, digest: schedule.value.digest })).ok
 }
 
 /** The files, and the sheets of other files, that are none of the lists. */

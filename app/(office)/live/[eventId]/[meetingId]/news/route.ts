@@ -1,6 +1,6 @@
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { liveNews } from "@/lib/day/run-sheet/queries/live"
-import { pressesAsk } from "@/lib/day/run-sheet/schema"
+import { pressesInput } from "@/lib/day/run-sheet/schema"
 import { MOST_PRESSES } from "@/lib/day/run-sheet/schema/choices"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -25,12 +25,12 @@ export const POST = route(
   async (request: Request, { params }: Context) => {
     const actor = await currentActor()
     if (!actor) return new Response(null, { status: 401 })
-    const ask = readInput(pressesAsk, await request.json().catch(() => null))
-    if (!ask.ok) {
+    const input = readInput(pressesInput, await request.json().catch(() => null))
+    if (!input.ok) {
       const known = await liveNews(actor, await params)
-      return known ? jsonAnswer(ask.refusal, 400) : jsonAnswer({ code: "no_such_meeting" }, 404)
+      return known ? jsonAnswer(input.refusal, 400) : jsonAnswer({ code: "no_such_meeting" }, 404)
     }
-    const pressed = await pressSteps(actor, await params, ask.value.presses, clock.now())
+    const pressed = await pressSteps(actor, await params, input.value.presses, clock.now())
     if (!pressed.ok) return jsonAnswer(pressed.refusal, pressed.refusal.code === "no_such_meeting" ? 404 : 403)
     const news = await liveNews(actor, await params, new URL(request.url).searchParams)
     return jsonAnswer(news && { ...news, ...pressed.value })

@@ -9,7 +9,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
 import { mayWriteMinutes } from "@/lib/follow-up/minutes/policy"
-import { type MinutesDesk, minutesFor } from "@/lib/follow-up/minutes/queries/minutes"
+import { type MinutesPageData, minutesFor } from "@/lib/follow-up/minutes/queries/minutes"
 import { minutesPath } from "@/lib/follow-up/minutes/schema/minutes"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -29,20 +29,20 @@ export const titleOfPage = (page: Page) => async (): Promise<Metadata> => ({
 /** The minutes that a page is about, and whether its reader may change them at this stage. */
 export async function openPage({ params }: MinutesPageProps) {
   const [actor, { meetingId }] = await Promise.all([requireActor(), params])
-  const desk = (await minutesFor(actor, meetingId, clock.now())) ?? notFound()
-  const mayWrite = mayWriteMinutes(actor, desk.membership)
+  const pageData = (await minutesFor(actor, meetingId, clock.now())) ?? notFound()
+  const mayWrite = mayWriteMinutes(actor, pageData.membership)
   return {
     actor,
-    desk,
+    pageData,
     meetingId,
     mayWrite,
-    editable: mayWrite && (desk.stage === "draft" || desk.stage === "submitted"),
+    editable: mayWrite && (pageData.stage === "draft" || pageData.stage === "submitted"),
   }
 }
 
-type Props = { desk: MinutesDesk; page: Page; actions?: ReactNode; children: ReactNode }
+type Props = { pageData: MinutesPageData; page: Page; actions?: ReactNode; children: ReactNode }
 
-export function MinutesFrame({ desk: { meeting, stage, row, paper }, page, actions, children }: Props) {
+export function MinutesFrame({ pageData: { meeting, stage, row, paper }, page, actions, children }: Props) {
   const t = useTranslations("minutes")
   const pages: Page[] = ["write", "versions", "issue"]
   return (

@@ -4,12 +4,12 @@ import { FactList } from "@/components/ui/fact-list"
 import { TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
-import type { MinutesDesk } from "@/lib/follow-up/minutes/queries/minutes"
+import type { MinutesPageData } from "@/lib/follow-up/minutes/queries/minutes"
 import { HEAD_FIELDS, LONGEST, type MinutesHead, NAME_LISTS } from "@/lib/follow-up/minutes/schema/minutes"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { minutesHeadAction } from "../actions"
 
-export function HeadDialog({ desk: { written, meeting } }: { desk: MinutesDesk }) {
+export function HeadDialog({ pageData: { written, meeting } }: { pageData: MinutesPageData }) {
   const t = useTranslations("minutes")
   const { head } = written
   const field = (name: keyof MinutesHead) => ({
@@ -43,9 +43,9 @@ export function HeadDialog({ desk: { written, meeting } }: { desk: MinutesDesk }
 }
 
 /** The first sentence and who came. They follow the plan and the register until somebody types over them. */
-export function HeadPanel({ desk, editable }: { desk: MinutesDesk; editable: boolean }) {
+export function HeadPanel({ pageData, editable }: { pageData: MinutesPageData; editable: boolean }) {
   const t = useTranslations("minutes")
-  const { written, own, isCheckedIn } = desk
+  const { written, own, isCheckedIn } = pageData
   const { head } = written
   const lists = NAME_LISTS.filter((list) => head[list])
   const source = NAME_LISTS.some((list) => own[list]) ? "typed" : isCheckedIn ? "register" : "plan"
@@ -54,7 +54,7 @@ export function HeadPanel({ desk, editable }: { desk: MinutesDesk; editable: boo
       padded
       title={t("head.panel")}
       aside={t(`head.from.${source}`)}
-      actions={editable ? <HeadDialog desk={desk} /> : null}
+      actions={editable ? <HeadDialog pageData={pageData} /> : null}
     >
       <p lang="zh-CN" className="mt-0 mb-3 whitespace-pre-line break-words">
         {head.opening}

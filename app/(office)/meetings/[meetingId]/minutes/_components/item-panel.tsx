@@ -3,7 +3,7 @@ import type { ReactNode } from "react"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
-import type { MinutesDesk } from "@/lib/follow-up/minutes/queries/minutes"
+import type { MinutesPageData } from "@/lib/follow-up/minutes/queries/minutes"
 import { LONGEST } from "@/lib/follow-up/minutes/schema/minutes"
 import { listed } from "@/lib/kernel/listed"
 import { minutesOutlineAction } from "../actions"
@@ -43,7 +43,7 @@ export function ItemPanel({ fixed, title, number, editable, children }: Props) {
 }
 
 /** Adds an item: a new one, those that the agenda has gained, or one that was removed. */
-export function MoreItems({ desk: { meeting, newAgenda, removed } }: { desk: MinutesDesk }) {
+export function MoreItems({ pageData: { meeting, newAgenda, removed } }: { pageData: MinutesPageData }) {
   const t = useTranslations("minutes")
   const meetingId = meeting.id
   const take = (

@@ -3,8 +3,8 @@ import { changesBetween, fitsItem, withChanges } from "@/lib/follow-up/minutes/r
 import {
   type Block,
   MINUTES_LIMITS,
-  type SyncAsk,
   type Synced,
+  type SyncInput,
   syncAnswer,
   type TextSave,
 } from "@/lib/follow-up/minutes/schema/text"
@@ -37,7 +37,7 @@ export type WriterState = {
   readonly outline: number | null
 }
 
-type Post = (ask: Omit<SyncAsk, "minutesId">) => Promise<{ status: number; value: unknown }>
+type Post = (input: Omit<SyncInput, "minutesId">) => Promise<{ status: number; value: unknown }>
 
 const TOO_LONG = { code: "minutes_too_long", ...MINUTES_LIMITS }
 

@@ -89,7 +89,7 @@ export function Writing({ userId, minutesId, address, outline, editable, people,
   const [state, setState] = useState<WriterState | null>(null)
   useEffect(() => {
     const own = new Writer(
-      (ask) => jsonWithin(PATIENCE, address, { ...ask, minutesId }),
+      (input) => jsonWithin(PATIENCE, address, { ...input, minutesId }),
       keptSaves(userId, minutesId),
       setState,
     )

@@ -45,17 +45,17 @@ function PaperText({ paper }: { paper: LetterPaper }) {
 }
 
 export default async function IssuePage(props: MinutesPageProps) {
-  const [{ actor, desk, meetingId, editable }, t, letters, refusals, locale] = await Promise.all([
+  const [{ actor, pageData, meetingId, editable }, t, letters, refusals, locale] = await Promise.all([
     openPage(props),
     getTranslations("minutes"),
     getTranslations("letters"),
     getTranslations("refusals"),
     getLocale(),
   ])
-  const { row, stage, event, isStale } = desk
+  const { row, stage, event, isStale } = pageData
   const path = minutesPath(meetingId)
   if (!row) redirect(path)
-  const gaps = stage === "issued" ? [] : gapsOf(desk.written)
+  const gaps = stage === "issued" ? [] : gapsOf(pageData.written)
   const signed =
     row.letter?.signedAt &&
     letters("signedBy", { name: row.letter.signedBy, time: momentLabel(row.letter.signedAt, event.zone, locale) })
@@ -65,7 +65,7 @@ export default async function IssuePage(props: MinutesPageProps) {
     </FileLink>
   )
   return (
-    <MinutesFrame desk={desk} page="issue">
+    <MinutesFrame pageData={pageData} page="issue">
       {stage === "issued" ? <UndoSending eventId={event.id} /> : null}
       {gaps.length > 0 ? (
         <Callout
@@ -91,9 +91,9 @@ export default async function IssuePage(props: MinutesPageProps) {
         <p className="mt-0 mb-3 text-ink-2">{t(`issue.next.${stage}`)}</p>
         <Steps
           actor={actor}
-          desk={desk}
+          pageData={pageData}
           isComplete={gaps.length === 0}
-          signers={editable ? await signersFor(actor, desk) : []}
+          signers={editable ? await signersFor(actor, pageData) : []}
         />
       </Panel>
       <Panel
@@ -101,7 +101,7 @@ export default async function IssuePage(props: MinutesPageProps) {
         title={t("onPage.minutes")}
         actions={
           <>
-            {editable ? <HeadDialog desk={desk} /> : null}
+            {editable ? <HeadDialog pageData={pageData} /> : null}
             {file("pdf", "PDF")}
             {file("docx", letters("docx"))}
             {file("record", t("issue.record"))}
@@ -109,7 +109,7 @@ export default async function IssuePage(props: MinutesPageProps) {
           </>
         }
       >
-        <PaperText paper={paperOfMinutes(desk, clock.now())} />
+        <PaperText paper={paperOfMinutes(pageData, clock.now())} />
       </Panel>
     </MinutesFrame>
   )

@@ -6,23 +6,23 @@ import { namedOptions } from "@/components/ui/field-group"
 import { mayCheckVersion } from "@/lib/core/events/policy"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { mayWriteMinutes } from "@/lib/follow-up/minutes/policy"
-import type { MinutesDesk } from "@/lib/follow-up/minutes/queries/minutes"
+import type { MinutesPageData } from "@/lib/follow-up/minutes/queries/minutes"
 import { readersOf } from "@/lib/follow-up/minutes/store/issue"
 import type { UserActor } from "@/lib/kernel/actor"
 import { issueMinutesAction, signMinutesAction, stepMinutesAction } from "../actions"
 
 type Props = {
   actor: UserActor
-  desk: MinutesDesk
+  pageData: MinutesPageData
   isComplete: boolean
   signers: readonly { id: string; name: string }[]
 }
 
 /** What this user can do next with the minutes, and the ways back. */
-export function Steps({ actor, desk, isComplete, signers }: Props) {
+export function Steps({ actor, pageData, isComplete, signers }: Props) {
   const t = useTranslations("minutes")
   const letters = useTranslations("letters")
-  const { row, stage, membership, meeting, event, written, isStale } = desk
+  const { row, stage, membership, meeting, event, written, isStale } = pageData
   if (!row) return null
   const meetingId = meeting.id
   const seen = { meetingId, revision: row.revision }
@@ -70,7 +70,7 @@ export function Steps({ actor, desk, isComplete, signers }: Props) {
         <FormDialog
           tone="primary"
           label={letters("send")}
-          lead={t("steps.sendLead", { count: readersOf(desk).length, decisions })}
+          lead={t("steps.sendLead", { count: readersOf(pageData).length, decisions })}
           submit={letters("send")}
           action={issueMinutesAction}
           fixed={seen}

@@ -1,4 +1,4 @@
-import { syncAsk } from "@/lib/follow-up/minutes/schema/text"
+import { syncInput } from "@/lib/follow-up/minutes/schema/text"
 import { syncMinutes } from "@/lib/follow-up/minutes/store/text"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -15,8 +15,8 @@ export const POST = route(
   async (request: Request, { params }: { params: Promise<{ meetingId: string }> }) => {
     const actor = await currentActor()
     if (!actor) return new Response(null, { status: 401 })
-    const ask = readInput(syncAsk, await request.json().catch(() => null))
-    if (!ask.ok) return jsonAnswer(ask, 400)
-    return jsonAnswer(await syncMinutes(actor, (await params).meetingId, ask.value, clock.now()))
+    const input = readInput(syncInput, await request.json().catch(() => null))
+    if (!input.ok) return jsonAnswer(input, 400)
+    return jsonAnswer(await syncMinutes(actor, (await params).meetingId, input.value, clock.now()))
   },
 )

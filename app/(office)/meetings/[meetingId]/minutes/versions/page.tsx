@@ -18,14 +18,14 @@ import { Comparison } from "./comparison"
 export const generateMetadata = titleOfPage("versions")
 
 export default async function VersionsPage(props: MinutesPageProps) {
-  const [{ actor, desk, meetingId, editable }, asked, t, locale] = await Promise.all([
+  const [{ actor, pageData, meetingId, editable }, asked, t, locale] = await Promise.all([
     openPage(props),
     props.searchParams,
     getTranslations("minutes"),
     getLocale(),
   ])
-  if (!desk.row) redirect(minutesPath(meetingId))
-  const items = [...desk.written.items, ...desk.removed].map(({ id, title }) => ({ id, name: title }))
+  if (!pageData.row) redirect(minutesPath(meetingId))
+  const items = [...pageData.written.items, ...pageData.removed].map(({ id, title }) => ({ id, name: title }))
   const wanted = {
     partId: items.find(({ id }) => id === asked.item)?.id,
     from: Number(asked.from),
@@ -35,7 +35,7 @@ export default async function VersionsPage(props: MinutesPageProps) {
   const { partId = "", versions = [], from = 0, to = 0 } = found ?? {}
   const numbers = versions.map(({ number }) => ({ id: String(number), name: t("versions.number", { number }) }))
   return (
-    <MinutesFrame desk={desk} page="versions">
+    <MinutesFrame pageData={pageData} page="versions">
       <GetForm submit={t("versions.show")}>
         <SelectField key={partId} name="item" label={t("versions.item")} defaultValue={partId}>
           {namedOptions(items)}
@@ -75,7 +75,7 @@ export default async function VersionsPage(props: MinutesPageProps) {
                     <p className="m-0 text-ink-2 text-sm">
                       {[
                         byName,
-                        momentLabel(at, desk.event.zone, locale),
+                        momentLabel(at, pageData.event.zone, locale),
                         restores && t("versions.restores", { number: restores }),
                       ]
                         .filter(Boolean)

@@ -1,6 +1,6 @@
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
-import { changesOf } from "@/lib/workflows/late-change/queries/desk"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 
 const headers = { "Cache-Control": "no-store" }

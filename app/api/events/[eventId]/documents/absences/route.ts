@@ -1,6 +1,6 @@
-import { absencePaperAsk } from "@/lib/day/absence-rules/schema/asks"
+import { absencePaperInput } from "@/lib/day/absence-rules/schema/inputs"
 import { printAbsences } from "@/lib/day/absence-rules/store/papers"
 import { runAside } from "@/lib/platform/aside"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(absencePaperAsk, runAside("lib/day/absence-rules/store/papers", { printAbsences }))
+export const GET = paperRoute(absencePaperInput, runAside("lib/day/absence-rules/store/papers", { printAbsences }))

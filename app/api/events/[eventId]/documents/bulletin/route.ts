@@ -1,5 +1,5 @@
-import { bulletinFileAsk } from "@/lib/follow-up/minutes/schema/minutes"
+import { bulletinFileInput } from "@/lib/follow-up/minutes/schema/minutes"
 import { printBulletin } from "@/lib/follow-up/minutes/store/files"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(bulletinFileAsk, printBulletin)
+export const GET = paperRoute(bulletinFileInput, printBulletin)

@@ -1,5 +1,5 @@
-import { busPaperAsk } from "@/lib/logistics/buses/schema/asks"
+import { busPaperInput } from "@/lib/logistics/buses/schema/inputs"
 import { printBuses } from "@/lib/logistics/buses/store/paper"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(busPaperAsk, printBuses)
+export const GET = paperRoute(busPaperInput, printBuses)

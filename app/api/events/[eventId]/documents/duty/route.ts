@@ -1,4 +1,4 @@
-import { dutyPaperAsk } from "@/lib/day/duty/schema"
+import { dutyPaperInput } from "@/lib/day/duty/schema"
 import { printDuty } from "@/lib/day/duty/store/paper"
 import { paperRoute } from "../answer"
-export const GET = paperRoute(dutyPaperAsk, printDuty)
+export const GET = paperRoute(dutyPaperInput, printDuty)

@@ -1,4 +1,4 @@
-import { troublePaperAsk } from "@/lib/day/incidents/schema"
-import { printTrouble } from "@/lib/day/incidents/store/papers"
+import { incidentPaperInput } from "@/lib/day/incidents/schema"
+import { printIncidents } from "@/lib/day/incidents/store/papers"
 import { paperRoute } from "../answer"
-export const GET = paperRoute(troublePaperAsk, printTrouble)
+export const GET = paperRoute(incidentPaperInput, printIncidents)

@@ -1,4 +1,4 @@
-import { letterFileAsk } from "@/lib/session/letters/schema"
+import { letterFileInput } from "@/lib/session/letters/schema"
 import { printLetter } from "@/lib/session/letters/store/files"
 import { paperRoute } from "../answer"
-export const GET = paperRoute(letterFileAsk, printLetter)
+export const GET = paperRoute(letterFileInput, printLetter)

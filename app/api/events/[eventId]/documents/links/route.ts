@@ -1,6 +1,6 @@
 import { runAside } from "@/lib/platform/aside"
 import { route } from "@/lib/platform/route"
-import { linksAsk } from "@/lib/session/documents/schema/links"
+import { linksInput } from "@/lib/session/documents/schema/links"
 import { handOutLinks } from "@/lib/session/documents/store/links"
 import { answerWith } from "../answer"
 
@@ -11,7 +11,7 @@ export const GET = route(
   { writes: true },
   async (request: Request, { params }: { params: Promise<{ eventId: string }> }) => {
     const { eventId } = await params
-    const ask = linksAsk.safeParse(Object.fromEntries(new URL(request.url).searchParams))
-    return answerWith(request, ask.success ? (actor, when) => handOut(actor, eventId, ask.data, when) : null)
+    const input = linksInput.safeParse(Object.fromEntries(new URL(request.url).searchParams))
+    return answerWith(request, input.success ? (actor, when) => handOut(actor, eventId, input.data, when) : null)
   },
 )

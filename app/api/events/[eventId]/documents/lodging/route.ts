@@ -1,4 +1,4 @@
-import { lodgingPaperAsk } from "@/lib/logistics/lodging/schema/asks"
+import { lodgingPaperInput } from "@/lib/logistics/lodging/schema/inputs"
 import { printLodging } from "@/lib/logistics/lodging/store/paper"
 import { paperRoute } from "../answer"
-export const GET = paperRoute(lodgingPaperAsk, printLodging)
+export const GET = paperRoute(lodgingPaperInput, printLodging)

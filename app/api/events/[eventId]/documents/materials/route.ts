@@ -1,5 +1,5 @@
-import { materialPaperAsk } from "@/lib/day/materials/schema/asks"
+import { materialPaperInput } from "@/lib/day/materials/schema/inputs"
 import { printMaterials } from "@/lib/day/materials/store/print"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(materialPaperAsk, printMaterials)
+export const GET = paperRoute(materialPaperInput, printMaterials)

@@ -1,5 +1,5 @@
-import { mealPaperAsk } from "@/lib/logistics/meals/schema/asks"
+import { mealPaperInput } from "@/lib/logistics/meals/schema/inputs"
 import { printMeals } from "@/lib/logistics/meals/store/paper"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(mealPaperAsk, printMeals)
+export const GET = paperRoute(mealPaperInput, printMeals)

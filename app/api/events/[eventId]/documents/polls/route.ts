@@ -1,5 +1,5 @@
-import { pollPaperAsk } from "@/lib/deputies/polls/schema/asks"
+import { pollPaperInput } from "@/lib/deputies/polls/schema/inputs"
 import { printPoll } from "@/lib/deputies/polls/store/papers"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(pollPaperAsk, printPoll)
+export const GET = paperRoute(pollPaperInput, printPoll)

@@ -1,4 +1,4 @@
-import { unitPaperAsk } from "@/lib/session/unit-receipts/schema"
+import { unitPaperInput } from "@/lib/session/unit-receipts/schema"
 import { printReceipt } from "@/lib/session/unit-receipts/store/replies"
 import { paperRoute } from "../answer"
-export const GET = paperRoute(unitPaperAsk, printReceipt)
+export const GET = paperRoute(unitPaperInput, printReceipt)

@@ -1,5 +1,5 @@
-import { visitPaperAsk } from "@/lib/logistics/visits/schema/asks"
+import { visitPaperInput } from "@/lib/logistics/visits/schema/inputs"
 import { printVisit } from "@/lib/logistics/visits/store/papers"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(visitPaperAsk, printVisit)
+export const GET = paperRoute(visitPaperInput, printVisit)

@@ -1,5 +1,5 @@
-import { votePaperAsk } from "@/lib/day/votes/schema/paper"
+import { votePaperInput } from "@/lib/day/votes/schema/paper"
 import { printVoting } from "@/lib/day/votes/store/papers"
 import { paperRoute } from "../answer"
 
-export const GET = paperRoute(votePaperAsk, printVoting)
+export const GET = paperRoute(votePaperInput, printVoting)

@@ -1,5 +1,5 @@
 import { copiesPage, syncCopies } from "@/app/copies-route"
-import { OFFLINE_DOOR, offlineGone } from "@/app/offline-route"
+import { OFFLINE_ROUTE_LIMITS, offlineGone } from "@/app/offline-route"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { numberedFor } from "@/lib/day/materials/queries/copy-desk"
 import { route } from "@/lib/platform/route"
@@ -20,7 +20,7 @@ export const GET = route({}, async (request: Request, context: Context) =>
   (await collectorOf(context)) ? copiesPage(request) : gonePage(),
 )
 
-export const POST = route(OFFLINE_DOOR, async (request: Request, context: Context) => {
+export const POST = route(OFFLINE_ROUTE_LIMITS, async (request: Request, context: Context) => {
   const collector = await collectorOf(context)
   return collector ? syncCopies(request, collector.actor, collector.ask) : offlineGone()
 })

@@ -1,6 +1,6 @@
 import { readCalendars } from "../ics/read-ics"
 import type { JsonRead } from "../json-lines"
-import { faultList, MAX_MEETINGS, type ReadAsk, type ReaderResult, Unreadable } from "../programme"
+import { faultList, MAX_MEETINGS, type ReaderResult, type ReadInput, Unreadable } from "../programme"
 import { componentOf, type Referred } from "./component"
 import { field, isObject, type Json, textOf } from "./fields"
 
@@ -42,7 +42,7 @@ function namesOf(value: unknown, key: string): Map<string, string> {
  * Reads a list of events in JSON, as Indico, pretalx, Google, Microsoft and others export it, by the usual names of its
  * fields. Null when there are none in it.
  */
-export function readEventsJson({ value, lineOf }: JsonRead, ask: ReadAsk): ReaderResult | null {
+export function readEventsJson({ value, lineOf }: JsonRead, input: ReadInput): ReaderResult | null {
   const events = eventsIn(value, lineOf)
   if (events.length === 0) return null
   const rooms = new Map([...namesOf(value, "resources"), ...namesOf(value, "rooms")])
@@ -51,6 +51,6 @@ export function readEventsJson({ value, lineOf }: JsonRead, ask: ReadAsk): Reade
   const { tell, faults } = faultList()
   const calendar = { name: "VCALENDAR", line: 1, lines: [], children }
   const title = isObject(value) ? textOf(value.title ?? value.summary ?? value.name) : ""
-  const { programme } = readCalendars([calendar], ask, tell)
+  const { programme } = readCalendars([calendar], input, tell)
   return { programme: { ...programme, format: "events-json", title }, faults }
 }

@@ -5,8 +5,8 @@ import {
   decodeFile,
   faultList,
   MAX_MEETINGS,
-  type ReadAsk,
   type ReaderResult,
+  type ReadInput,
   type ReportFault,
   shorten,
   Unreadable,
@@ -88,13 +88,13 @@ function eventOf(event: z.output<typeof frabJsonEvent>, line: number, day: strin
  * Reads a frab schedule, or another list of events, in JSON. Validates part by part, so that every fault has a line
  * number.
  */
-export function readFrabJson(bytes: Uint8Array, ask: ReadAsk): ReaderResult {
+export function readFrabJson(bytes: Uint8Array, input: ReadInput): ReaderResult {
   const json = readJson(decodeFile(bytes).text)
   const { value, lineOf } = json
   const isFrab = typeof value === "object" && value !== null && "schedule" in value
-  const other = isFrab ? null : readEventsJson(json, ask)
+  const other = isFrab ? null : readEventsJson(json, input)
   if (other) return other
-  const { zone } = ask
+  const { zone } = input
   const { tell, faults } = faultList()
   const file = checked(frabJsonFile, value, lineOf, tell)
   const conference = file?.schedule.conference

@@ -4,8 +4,8 @@ import {
   faultList,
   MAX_DEPTH,
   MAX_MEETINGS,
-  type ReadAsk,
   type ReaderResult,
+  type ReadInput,
   shorten,
   Unreadable,
 } from "../programme"
@@ -36,7 +36,7 @@ const isText = (name: string): name is TextField => (TEXTS as readonly string[])
  * Reads a frab/Pentabarf schedule (XML). Refuses document types and never expands custom entities. Depth, text length
  * and the number of events are limited. Faults carry their line.
  */
-export function readFrabXml(bytes: Uint8Array, { zone }: ReadAsk): ReaderResult {
+export function readFrabXml(bytes: Uint8Array, { zone }: ReadInput): ReaderResult {
   const text = decodeFile(bytes).text
   const { tell, faults } = faultList()
   const head: FrabHead = { title: "", zoneName: "", dayChange: "" }

@@ -1,5 +1,5 @@
 import { roomsIn } from "../../places"
-import { type ProgrammeNote, type ProgrammePerson, type ReadAsk, type ReportFault, shorten } from "../programme"
+import { type ProgrammeNote, type ProgrammePerson, type ReadInput, type ReportFault, shorten } from "../programme"
 import { type Component, properties, property } from "./components"
 import { type ContentLine, listValue, textValue } from "./content-lines"
 import { bookedRooms, peopleOf } from "./people"
@@ -32,17 +32,17 @@ export type Entry = {
   exceptRules: readonly ContentLine[]
   added: readonly { time: IcsTime; rest: string }[]
   left: readonly IcsTime[]
-  /** See `ReadAsk`. */
+  /** See `ReadInput`. */
   ofOnePerson?: true
 }
 
-export type EntryAsk = {
+export type EntryInput = {
   times: TimeReader
   tell: ReportFault
   notes: ProgrammeNote[]
   /** The calendar is a cancellation (METHOD:CANCEL). */
   cancelling: boolean
-  isRoom: ReadAsk["isRoom"]
+  isRoom: ReadInput["isRoom"]
 }
 
 const textOf = (component: Component, name: string): string => textValue(property(component, name)?.value ?? "").trim()
@@ -57,7 +57,7 @@ function lengthOf(
   component: Component,
   start: IcsTime,
   title: string,
-  { times, tell }: EntryAsk,
+  { times, tell }: EntryInput,
 ): Length | null | "told" {
   const end = property(component, "DTEND")
   if (end) {
@@ -72,7 +72,7 @@ function lengthOf(
   return "told"
 }
 
-function replacedBy(component: Component, start: IcsTime, title: string, { times, tell }: EntryAsk) {
+function replacedBy(component: Component, start: IcsTime, title: string, { times, tell }: EntryInput) {
   const recurrence = property(component, "RECURRENCE-ID")
   if (!recurrence) return null
   const range = (recurrence.params.get("RANGE") ?? "").toUpperCase()
@@ -92,9 +92,9 @@ const isFree = (component: Component): boolean =>
   plainOf(component, "TRANSP") === "TRANSPARENT" || plainOf(component, "X-MICROSOFT-CDO-BUSYSTATUS") === "FREE"
 
 /** Reads a VEVENT. Null when it is left out (a reminder) or invalid; both are reported. */
-export function readEntry(component: Component, ask: EntryAsk): Entry | null {
+export function readEntry(component: Component, input: EntryInput): Entry | null {
   const { line } = component
-  const { times, tell, notes, cancelling, isRoom } = ask
+  const { times, tell, notes, cancelling, isRoom } = input
   const place = textOf(component, "LOCATION")
   // Private appointments come without their title. They take their time all the same.
   const title = textOf(component, "SUMMARY") || place || "—"
@@ -109,14 +109,14 @@ export function readEntry(component: Component, ask: EntryAsk): Entry | null {
   const free = !cancelled && isFree(component)
   const start = times.time(startLine, title)
   if (!start) return null
-  const length = lengthOf(component, start, title, ask)
+  const length = lengthOf(component, start, title, input)
   if (length === "told") return null
   if (length === null) {
     notes.push({ code: "no_end_left_out", line, title: shorten(title) })
     return null
   }
   if (free) notes.push({ code: "free_left_out", line, title: shorten(title) })
-  const replaces = replacedBy(component, start, title, ask)
+  const replaces = replacedBy(component, start, title, input)
   if (replaces === "told") return null
   const sequence = Number(property(component, "SEQUENCE")?.value ?? 0)
   const stamp = property(component, "LAST-MODIFIED") ?? property(component, "DTSTAMP")

@@ -1,7 +1,7 @@
 import { LONGEST_MEETING } from "../../meeting-time"
 import { type ProgrammeMeeting, type ReportFault, shorten, type Window } from "../programme"
 import type { Entry, Length } from "./entry"
-import { type ExpandAsk, occurrenceAt, type Start, startsOf } from "./starts"
+import { type ExpandInput, occurrenceAt, type Start, startsOf } from "./starts"
 import type { IcsTime } from "./times"
 import { instantAt, utcStamp, wallDay, wallText } from "./wall"
 import { wallIn } from "./zones"
@@ -55,7 +55,7 @@ function meetingsAt(entry: Entry, id: string, series: string | null, from: numbe
 const occurrenceId = (uid: string, instant: number): string => `${uid}#${utcStamp(instant)}`
 
 /** An entry that stands alone, or a changed occurrence of `master` with the id of the one it replaces. */
-export function single(entry: Entry, master: Entry | undefined, { tell, notes }: ExpandAsk): ProgrammeMeeting[] {
+export function single(entry: Entry, master: Entry | undefined, { tell, notes }: ExpandInput): ProgrammeMeeting[] {
   const { start, length, uid, replaces, free } = entry
   if (free) return []
   const from = instantOf(start, entry.title, tell)
@@ -89,13 +89,13 @@ export function series(
   entry: Entry,
   changes: readonly Entry[],
   window: Window | null,
-  ask: ExpandAsk,
+  input: ExpandInput,
 ): ProgrammeMeeting[] | "long" {
   const { line, title, uid, start, free } = entry
-  const { tell, notes } = ask
+  const { tell, notes } = input
   if (free) return []
   const own = ownLength(entry, tell)
-  const starts = own && startsOf(entry, own, window, ask)
+  const starts = own && startsOf(entry, own, window, input)
   if (starts === "long") return "long"
   if (!starts) return []
   const replacedAt = (change: Entry): number => occurrenceAt(change.replaces?.time ?? change.start, entry)

@@ -5,8 +5,8 @@ import {
   MAX_RULES,
   type ProgrammeMeeting,
   type ProgrammeNote,
-  type ReadAsk,
   type ReaderResult,
+  type ReadInput,
   type ReportFault,
   shorten,
   Unreadable,
@@ -17,7 +17,7 @@ import { contentLines, textValue } from "./content-lines"
 import { withoutCopies } from "./copies"
 import { type Entry, readEntry } from "./entry"
 import { series, single } from "./expand"
-import { type ExpandAsk, occurrenceAt } from "./starts"
+import { type ExpandInput, occurrenceAt } from "./starts"
 import { timeReader } from "./times"
 import { instantAt } from "./wall"
 import { zoneFinder } from "./zones"
@@ -38,10 +38,10 @@ export function calendarsOf(roots: readonly Component[]): readonly Component[] {
  * by name or defined in the file) or floating. Recurring entries become their occurrences. Tasks, journals and alarms
  * are skipped; whole-day entries count when they take a room or people. Sizes are limited.
  */
-export function readIcs(bytes: Uint8Array, ask: ReadAsk): ReaderResult {
+export function readIcs(bytes: Uint8Array, input: ReadInput): ReaderResult {
   const { tell, faults } = faultList()
   const { lines, encoding } = contentLines(bytes, tell)
-  const { programme, entries } = readCalendars(calendarsOf(componentsOf(lines, tell)), ask, tell)
+  const { programme, entries } = readCalendars(calendarsOf(componentsOf(lines, tell)), input, tell)
   const encodingNotes: ProgrammeNote[] =
     encoding === "gb18030" ? [{ code: "encoding_assumed", line: 1, encoding: "GBK" }] : []
   const notes = [...encodingNotes, ...programme.notes]
@@ -50,7 +50,7 @@ export function readIcs(bytes: Uint8Array, ask: ReadAsk): ReaderResult {
 }
 
 /** The meetings of calendars, and how many entries they came from. */
-export function readCalendars(calendars: readonly Component[], ask: ReadAsk, tell: ReportFault) {
+export function readCalendars(calendars: readonly Component[], input: ReadInput, tell: ReportFault) {
   const notes: ProgrammeNote[] = []
   const head = (name: string) =>
     calendars
@@ -58,18 +58,18 @@ export function readCalendars(calendars: readonly Component[], ask: ReadAsk, tel
       .find((value) => value !== "") ?? ""
   const zoneOf = zoneFinder(calendars)
   const named = head("X-WR-TIMEZONE") === "" ? null : zoneOf(head("X-WR-TIMEZONE"))
-  const times = timeReader(named ?? ask.zone, zoneOf, tell)
+  const times = timeReader(named ?? input.zone, zoneOf, tell)
   const entries = calendars.flatMap((calendar) => {
     const cancelling = property(calendar, "METHOD")?.value.trim().toUpperCase() === "CANCEL"
     const events = calendar.children.filter(({ name }) => name === "VEVENT")
-    return events.flatMap((event) => readEntry(event, { times, tell, notes, cancelling, isRoom: ask.isRoom }) ?? [])
+    return events.flatMap((event) => readEntry(event, { times, tell, notes, cancelling, isRoom: input.isRoom }) ?? [])
   })
   const { line, count } = times.assumed()
-  if (count > 0 && !named) notes.unshift({ code: "zone_assumed", line, zone: ask.zone, count })
+  if (count > 0 && !named) notes.unshift({ code: "zone_assumed", line, zone: input.zone, count })
   const whole = withoutAddresses(withoutCopies(entries, notes)).map((entry) =>
-    wholeDays({ ...entry, ofOnePerson: ask.ofOnePerson }, notes),
+    wholeDays({ ...entry, ofOnePerson: input.ofOnePerson }, notes),
   )
-  const meetings = meetingsOf(whole, ask.window, { tell, notes, failed: { rules: 0 } })
+  const meetings = meetingsOf(whole, input.window, { tell, notes, failed: { rules: 0 } })
   const programme: ReaderResult["programme"] = {
     format: "ics",
     title: head("NAME") || head("X-WR-CALNAME"),
@@ -124,7 +124,7 @@ function withoutAddresses(entries: readonly Entry[]): Entry[] {
   return entries.map((entry) => ({ ...entry, rooms: entry.rooms.map(named) }))
 }
 
-function meetingsOf(entries: readonly Entry[], window: Window | null, ask: ExpandAsk): ProgrammeMeeting[] {
+function meetingsOf(entries: readonly Entry[], window: Window | null, input: ExpandInput): ProgrammeMeeting[] {
   const meetings: ProgrammeMeeting[] = []
   const add = (made: readonly ProgrammeMeeting[]): void => {
     meetings.push(...made)
@@ -141,25 +141,25 @@ function meetingsOf(entries: readonly Entry[], window: Window | null, ask: Expan
     rules += entry.rules.length + entry.exceptRules.length > 0 ? 1 : 0
     if (rules > MAX_RULES) throw new Unreadable({ line: entry.line, code: "too_many_rules", data: { most: MAX_RULES } })
     if (entry.rules.length + entry.added.length > 0) {
-      const made = series(entry, own, window, ask)
+      const made = series(entry, own, window, input)
       if (made === "long") long.push(entry)
       else add(made)
       continue
     }
     const start = instantAt(entry.start.wall, entry.start.zone).minutes
     if (!own.some(({ replaces }) => replaces && occurrenceAt(replaces.time, entry) === start))
-      add(single(entry, undefined, ask))
+      add(single(entry, undefined, input))
   }
   for (const [uid, own] of changes)
     for (const entry of own) {
       const master = masters.get(uid)
       // A change of all following occurrences is part of their series.
       const repeats = master && master.rules.length + master.added.length > 0
-      if (!(repeats && entry.replaces?.following)) add(single(entry, master, ask))
+      if (!(repeats && entry.replaces?.following)) add(single(entry, master, input))
     }
   const usual = usualWindow(meetings, long)
   for (const entry of long) {
-    const made = series(entry, changes.get(entry.uid) ?? [], usual, ask)
+    const made = series(entry, changes.get(entry.uid) ?? [], usual, input)
     if (made !== "long") add(made)
   }
   return meetings

@@ -7,7 +7,7 @@ import { instantAt, readDuration, readStamp, type Wall, wallDay } from "./wall"
 import { wallIn } from "./zones"
 
 /** `failed`: the number of rules that took long or could not be expanded, to protect against malicious files. */
-export type ExpandAsk = { tell: ReportFault; notes: ProgrammeNote[]; failed: { rules: number } }
+export type ExpandInput = { tell: ReportFault; notes: ProgrammeNote[]; failed: { rules: number } }
 
 const MOST_FAILED = 10
 
@@ -15,24 +15,24 @@ const MOST_FAILED = 10
 export type Start = { wall: Wall; zone: IcsTime["zone"]; length: Length }
 
 /** One rule's starts, "long" when only a window ends it, null when it cannot be expanded, which has been reported. */
-function ruled({ start, title }: Entry, line: ContentLine, window: Window | null, ask: ExpandAsk) {
+function ruled({ start, title }: Entry, line: ContentLine, window: Window | null, input: ExpandInput) {
   const values = { title: shorten(title), rule: shorten(line.value, 80) }
-  if (ask.failed.rules >= MOST_FAILED) {
-    ask.tell(line.line, "rule_untried", values)
+  if (input.failed.rules >= MOST_FAILED) {
+    input.tell(line.line, "rule_untried", values)
     return null
   }
   const rule = readRule(line.value, (minutes) => wallIn(start.zone, minutes))
   if (typeof rule === "string") {
-    ask.tell(line.line, rule, values)
+    input.tell(line.line, rule, values)
     return null
   }
   const bounds = window && { from: wallIn(start.zone, window.from), to: wallIn(start.zone, window.to) }
-  if (bounds && mustCount(rule, start.wall, bounds)) ask.failed.rules += 1
+  if (bounds && mustCount(rule, start.wall, bounds)) input.failed.rules += 1
   const found = occurrences(rule, start.wall, bounds)
   if (typeof found === "object") return found
   if (found === "too_many" && window === null) return "long" as const
-  ask.failed.rules += 1
-  ask.tell(line.line, found === "too_many" ? "rule_too_many" : "rule_unreadable", { ...values, most: MAX_IN_WINDOW })
+  input.failed.rules += 1
+  input.tell(line.line, found === "too_many" ? "rule_too_many" : "rule_unreadable", { ...values, most: MAX_IN_WINDOW })
   return null
 }
 
@@ -64,12 +64,12 @@ export function startsOf(
   entry: Entry,
   own: Length,
   window: Window | null,
-  ask: ExpandAsk,
+  input: ExpandInput,
 ): Map<number, Start> | "long" | null {
   const { start, rules, exceptRules, added, left, title } = entry
   const walls = new Set<Wall>(rules.length === 0 ? [start.wall] : [])
   for (const rule of rules) {
-    const found = ruled(entry, rule, window, ask)
+    const found = ruled(entry, rule, window, input)
     if (typeof found !== "object" || found === null) return found
     for (const wall of found) walls.add(wall)
   }
@@ -79,7 +79,7 @@ export function startsOf(
     to: instant({ ...start, wall: sorted.at(-1) ?? 0 }),
   }
   for (const rule of sorted.length === 0 ? [] : exceptRules) {
-    const found = ruled(entry, rule, span, ask)
+    const found = ruled(entry, rule, span, input)
     if (typeof found !== "object" || found === null) return null
     for (const wall of found) walls.delete(wall)
   }
@@ -97,7 +97,7 @@ export function startsOf(
       : [instant(time)].filter((at) => starts.has(at))
     for (const at of gone) starts.delete(at)
     if (gone.length === 0 && [...starts.values()].some((other) => wallDay(other.wall) === day))
-      ask.notes.push({ code: "exception_unmatched", line: time.line, title: shorten(title), day })
+      input.notes.push({ code: "exception_unmatched", line: time.line, title: shorten(title), day })
   }
   return starts
 }

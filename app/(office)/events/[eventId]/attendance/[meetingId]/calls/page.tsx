@@ -3,7 +3,7 @@ import { CallList } from "@/components/day/attendance/call-list"
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { mayKeepDoor } from "@/lib/day/attendance/policy"
 import { rollFor } from "@/lib/day/attendance/queries/book"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { revealPhoneAction } from "../../../people/actions"
@@ -14,13 +14,13 @@ export const generateMetadata = attendanceTitle("calls")
 
 export default async function CallsPage({ params }: { params: Promise<MeetingInEvent> }) {
   const actor = await requireActor()
-  const ask = await params
-  const found = (await rollFor(actor, ask, clock.now())) ?? notFound()
+  const input = await params
+  const found = (await rollFor(actor, input, clock.now())) ?? notFound()
   return (
     <>
       <RegisterHead actor={actor} access={found} here="calls" />
       <CallList
-        {...ask}
+        {...input}
         note={mayKeepDoor(actor, found.membership) ? noteCallAction : null}
         reveal={maySeePersonalData(actor, found.membership) ? revealPhoneAction : null}
       />

@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { EmptyState } from "@/components/ui/panel"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { votingFor } from "@/lib/day/votes/queries"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -14,9 +14,9 @@ export const generateMetadata = attendanceTitle("elections")
 
 export default async function ElectionsPage({ params }: { params: Promise<MeetingInEvent> }) {
   const actor = await requireActor()
-  const ask = await params
-  const voting = await votingFor(actor, ask, clock.now())
-  if (!voting) return <VotingClosed actor={actor} ask={ask} here="elections" />
+  const input = await params
+  const voting = await votingFor(actor, input, clock.now())
+  if (!voting) return <VotingClosed actor={actor} ask={input} here="elections" />
   const t = await getTranslations("votes")
   return (
     <>

@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { Callout, EmptyState } from "@/components/ui/panel"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { pollingFor } from "@/lib/deputies/polls/queries/page"
 import { POLL_KINDS } from "@/lib/deputies/polls/schema/poll"
 import { requireActor } from "@/lib/platform/auth"
@@ -15,9 +15,9 @@ export const generateMetadata = attendanceTitle("polls")
 
 export default async function PollsPage({ params }: { params: Promise<MeetingInEvent> }) {
   const actor = await requireActor()
-  const ask = await params
-  const polling = await pollingFor(actor, ask, clock.now())
-  if (!polling) return <VotingClosed actor={actor} ask={ask} here="polls" />
+  const input = await params
+  const polling = await pollingFor(actor, input, clock.now())
+  if (!polling) return <VotingClosed actor={actor} ask={input} here="polls" />
   const t = await getTranslations("polls")
   const forms = POLL_KINDS.map((kind) => <PollForm key={kind} polling={polling} kind={kind} />)
   return (

@@ -6,7 +6,7 @@ import { Link } from "@/components/ui/link"
 import { Callout } from "@/components/ui/panel"
 import { bookFor, registerWords } from "@/lib/day/attendance/queries/book"
 import { reconciliationTables } from "@/lib/day/attendance/rules/papers"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -16,13 +16,13 @@ export const generateMetadata = attendanceTitle("reconcile")
 
 export default async function ReconcilePage({ params }: { params: Promise<MeetingInEvent> }) {
   const actor = await requireActor()
-  const ask = await params
-  const book = (await bookFor(actor, ask, clock.now())) ?? notFound()
+  const input = await params
+  const book = (await bookFor(actor, input, clock.now())) ?? notFound()
   const words = registerWords(await currentLocale())
   const files = Object.entries({ pdf: "PDF", xlsx: "Excel" }).map(([format, name]) => (
     <FileLink
       key={format}
-      href={paperAddress(ask.eventId, "attendance", { paper: "reconciliation", meeting: ask.meetingId, format })}
+      href={paperAddress(input.eventId, "attendance", { paper: "reconciliation", meeting: input.meetingId, format })}
     >
       {words.t("paper.reconciliation")} {name}
     </FileLink>
@@ -30,7 +30,7 @@ export default async function ReconcilePage({ params }: { params: Promise<Meetin
   const ids = new Map(book.lines.map(({ person }) => [person.name, person.id]))
   const toLog = (name: string | number) => (
     <Link
-      href={`/events/${ask.eventId}/attendance/${ask.meetingId}?person=${ids.get(String(name))}`}
+      href={`/events/${input.eventId}/attendance/${input.meetingId}?person=${ids.get(String(name))}`}
       className="inline-block min-h-6 font-medium text-blue"
     >
       {name}

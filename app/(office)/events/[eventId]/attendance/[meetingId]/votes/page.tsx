@@ -12,7 +12,7 @@ import { SHARES } from "@/lib/core/events/schema/shares"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { neededFor } from "@/lib/day/attendance/rules/quorum"
 import { chairSentence } from "@/lib/day/attendance/rules/tally"
-import type { MeetingInEvent } from "@/lib/day/attendance/schema/asks"
+import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { type Voting, votingFor } from "@/lib/day/votes/queries"
 import { mayVote, voteSentence } from "@/lib/day/votes/rules/vote"
 import { VOTE_METHODS } from "@/lib/day/votes/schema/vote"
@@ -61,9 +61,9 @@ function VoteForm({ voting, ask }: { voting: Voting; ask: MeetingInEvent }) {
 
 export default async function VotesPage({ params }: { params: Promise<MeetingInEvent> }) {
   const actor = await requireActor()
-  const ask = { ...(await params) }
-  const voting = await votingFor(actor, ask, clock.now())
-  if (!voting) return <VotingClosed actor={actor} ask={ask} here="votes" />
+  const input = { ...(await params) }
+  const voting = await votingFor(actor, input, clock.now())
+  if (!voting) return <VotingClosed actor={actor} ask={input} here="votes" />
   const t = await getTranslations("votes")
   const attendance = await getTranslations("attendance")
   const keeps = mayKeepRegister(actor, voting.membership)
@@ -73,7 +73,7 @@ export default async function VotesPage({ params }: { params: Promise<MeetingInE
         actor={actor}
         access={voting}
         here="votes"
-        actions={keeps ? <VoteForm voting={voting} ask={ask} /> : null}
+        actions={keeps ? <VoteForm voting={voting} ask={input} /> : null}
       />
       <div className="flex flex-col gap-4">
         <Callout tone={mayVote(voting.now).ok ? "pine" : "amber"} title={chairSentence(voting.now, attendance)} />
@@ -94,7 +94,7 @@ export default async function VotesPage({ params }: { params: Promise<MeetingInE
               </span>
               <FileLink
                 size="sm"
-                href={paperAddress(ask.eventId, "votes", { paper: "vote", meeting: ask.meetingId, id })}
+                href={paperAddress(input.eventId, "votes", { paper: "vote", meeting: input.meetingId, id })}
               >
                 {t("paper.vote")}
               </FileLink>
@@ -106,7 +106,7 @@ export default async function VotesPage({ params }: { params: Promise<MeetingInE
                   lead={t("annulLead")}
                   submit={t("annul")}
                   action={annulVoteAction}
-                  fixed={{ ...ask, voteId: id }}
+                  fixed={{ ...input, voteId: id }}
                 >
                   <TextField name="reason" label={attendance("book.reason")} required minLength={2} maxLength={200} />
                 </FormDialog>

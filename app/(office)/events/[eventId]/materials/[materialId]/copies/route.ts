@@ -1,5 +1,5 @@
 import { copiesPage, syncCopies } from "@/app/copies-route"
-import { OFFLINE_DOOR, offlineGone } from "@/app/offline-route"
+import { OFFLINE_ROUTE_LIMITS, offlineGone } from "@/app/offline-route"
 import { numberedFor, type OneMaterial } from "@/lib/day/materials/queries/copy-desk"
 import { currentActor } from "@/lib/platform/auth"
 import { route } from "@/lib/platform/route"
@@ -11,7 +11,10 @@ export const GET = route({ signedIn: true }, async (request: Request, { params }
   return actor && (await numberedFor(actor, await params)) ? copiesPage(request) : new Response(null, { status: 404 })
 })
 
-export const POST = route({ ...OFFLINE_DOOR, signedIn: true }, async (request: Request, { params }: Context) => {
-  const actor = await currentActor()
-  return actor && (await numberedFor(actor, await params)) ? syncCopies(request, actor, await params) : offlineGone()
-})
+export const POST = route(
+  { ...OFFLINE_ROUTE_LIMITS, signedIn: true },
+  async (request: Request, { params }: Context) => {
+    const actor = await currentActor()
+    return actor && (await numberedFor(actor, await params)) ? syncCopies(request, actor, await params) : offlineGone()
+  },
+)

@@ -1,9 +1,9 @@
 import { type Engine, workerEngine } from "@/components/ui/worker-engine"
 import { searchLoop } from "./search-loop"
-import type { ArrangeAsk, ArrangeNews } from "./types"
+import type { ArrangeInput, ArrangeNews } from "./types"
 
 /** Runs the search in a worker, or in short slices on the page. */
-export const engineFor = (tell: (news: ArrangeNews) => void): Engine<ArrangeAsk> =>
+export const engineFor = (tell: (news: ArrangeNews) => void): Engine<ArrangeInput> =>
   workerEngine(
     () => new Worker(new URL("./search.worker.ts", import.meta.url)),
     () => {
@@ -11,5 +11,5 @@ export const engineFor = (tell: (news: ArrangeNews) => void): Engine<ArrangeAsk>
       return { ask, end: () => ask({ kind: "stop" }) }
     },
     tell,
-    (ask) => (ask.kind === "start" ? ask : null),
+    (input) => (input.kind === "start" ? input : null),
   )

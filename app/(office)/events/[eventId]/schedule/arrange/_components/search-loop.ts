@@ -2,7 +2,7 @@ import { descend } from "@/lib/schedule/arrangement/rules/descend"
 import { repair } from "@/lib/schedule/arrangement/rules/fewest/repair"
 import { conflictOf } from "@/lib/schedule/arrangement/rules/impossible/stuck"
 import { type Search, search } from "@/lib/schedule/arrangement/rules/search"
-import type { ArrangeAsk, ArrangeNews } from "./types"
+import type { ArrangeInput, ArrangeNews } from "./types"
 
 /** Milliseconds of one slice, and of the pause in between. Short on the page, which must stay responsive. */
 type Pace = { slice: number; pause: number }
@@ -16,11 +16,11 @@ const MOST_STEPS = 500_000
  * Repairs the plan with as few changes as possible, if that is asked for and possible. Else finds a first plan at once, then searches in slices until the time is over or it is stopped, and reports the best
  * plan regularly. Runs in a worker, or on the page where workers are not available.
  */
-export function searchLoop(tell: (news: ArrangeNews) => void, pace: Pace): (ask: ArrangeAsk) => void {
+export function searchLoop(tell: (news: ArrangeNews) => void, pace: Pace): (input: ArrangeInput) => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let finish: (() => void) | null = null
 
-  const start = ({ problem, seed, seconds, from, repairs }: ArrangeAsk & { kind: "start" }) => {
+  const start = ({ problem, seed, seconds, from, repairs }: ArrangeInput & { kind: "start" }) => {
     const begun = performance.now()
     const repaired = repairs && repair(repairs)
     if (repaired?.ok) {
@@ -59,9 +59,9 @@ export function searchLoop(tell: (news: ArrangeNews) => void, pace: Pace): (ask:
     timer = setTimeout(turn, pace.pause)
   }
 
-  return (ask) => {
+  return (input) => {
     clearTimeout(timer)
-    if (ask.kind === "start") start(ask)
+    if (input.kind === "start") start(input)
     else {
       finish?.()
       finish = null

@@ -6,22 +6,22 @@ import type { ProposalEffect } from "@/lib/schedule/arrangement/rules/from-plan/
 import type { MoveReason } from "@/lib/schedule/arrangement/rules/from-plan/reasons"
 import type { ArrangeConflict, Arranged, Assignment, Problem } from "@/lib/schedule/arrangement/schema"
 import type {
-  applyArrangementAsk,
+  applyArrangementInput,
   PlanProblem,
   ProposedMove,
-  undoArrangementAsk,
+  undoArrangementInput,
 } from "@/lib/schedule/arrangement/schema/wishes"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 
 type ServerAction<S extends z.ZodType, T> = (input: z.input<S>) => Promise<Outcome<T>>
 
 export type ArrangeActions = {
-  apply: ServerAction<typeof applyArrangementAsk, { meetings: number; closed: boolean }>
-  undo: ServerAction<typeof undoArrangementAsk, { meetings: number }>
+  apply: ServerAction<typeof applyArrangementInput, { meetings: number; closed: boolean }>
+  undo: ServerAction<typeof undoArrangementInput, { meetings: number }>
 }
 
 /** Messages to the worker. `repairs`: what to repair with as few changes as possible before anything else is tried. */
-export type ArrangeAsk =
+export type ArrangeInput =
   | {
       kind: "start"
       problem: Problem

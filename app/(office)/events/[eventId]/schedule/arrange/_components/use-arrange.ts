@@ -9,12 +9,12 @@ import { problemOf } from "@/lib/schedule/arrangement/rules/from-plan/problem"
 import type { Assignment } from "@/lib/schedule/arrangement/schema"
 import type { PublishedPlace } from "@/lib/schedule/arrangement/schema/wishes"
 import { engineFor } from "./engine"
-import type { ArrangeAsk, ArrangeNews, Run } from "./types"
+import type { ArrangeInput, ArrangeNews, Run } from "./types"
 
 /** Starts, stops, continues and discards a search. Saves nothing. */
 export function useArrange(published: Readonly<Record<string, PublishedPlace>>) {
   const [run, setRun] = useState<Run | null>(null)
-  const engine = useRef<Engine<ArrangeAsk> | null>(null)
+  const engine = useRef<Engine<ArrangeInput> | null>(null)
   const seed = useRef(1)
   useEffect(() => () => engine.current?.end(), [])
 

@@ -24,7 +24,7 @@ const TYPES: Readonly<Record<ExportFormat, string>> = {
   ics: "text/calendar; charset=utf-8",
   xlsx: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 }
-const ask = z.object({ format: z.enum(EXPORT_FORMATS), which: z.enum(EXPORTED).catch("published") })
+const input = z.object({ format: z.enum(EXPORT_FORMATS), which: z.enum(EXPORTED).catch("published") })
 
 type Params = { params: Promise<{ eventId: string; format: string }> }
 
@@ -33,7 +33,10 @@ export const GET = route({}, async (request: Request, { params }: Params) => {
   const actor = await currentActor()
   if (!actor) return new Response(null, { status: 401 })
   const { eventId, format: wanted } = await params
-  const asked = ask.safeParse({ format: wanted, which: new URL(request.url).searchParams.get("which") ?? "published" })
+  const asked = input.safeParse({
+    format: wanted,
+    which: new URL(request.url).searchParams.get("which") ?? "published",
+  })
   if (!asked.success) return new Response(null, { status: 404 })
   const { format, which } = asked.data
   const plan = await exportedPlan(actor, eventId, which, clock.now())

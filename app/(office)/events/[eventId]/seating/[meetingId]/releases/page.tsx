@@ -15,8 +15,8 @@ import type { Locale } from "@/lib/kernel/locale"
 import { requireActor } from "@/lib/platform/auth"
 import { seatingPlanFor } from "@/lib/seating/queries/plan"
 import { READING_ORDERS, type ReadingOrder } from "@/lib/seating/rules/release/read-aloud"
-import { printDesk } from "@/lib/session/documents/queries/desk"
-import { releaseDesk } from "@/lib/session/documents/queries/release-desk"
+import { printPageData } from "@/lib/session/documents/queries/page-data"
+import { releasePageData } from "@/lib/session/documents/queries/release-page-data"
 import { type SeatState, seatState } from "@/lib/session/documents/schema/states"
 import {
   approveReleaseAction,
@@ -41,14 +41,14 @@ export default async function ReleasesPage({ params, searchParams }: Props) {
   const asked = await searchParams
   const stateOf = (value: unknown): SeatState | null => seatState.safeParse(value).data ?? null
   const order: ReadingOrder = READING_ORDERS.find((candidate) => candidate === asked.order) ?? "fromLeft"
-  const desk = await releaseDesk(actor, eventId, meetingId, {
+  const pageData = await releasePageData(actor, eventId, meetingId, {
     from: stateOf(asked.from),
     to: stateOf(asked.to),
     order,
   })
   const t = await getTranslations("releases")
   const planPath = `/events/${eventId}/seating/${meetingId}`
-  if (!desk) {
+  if (!pageData) {
     if (!(await seatingPlanFor(actor, eventId, meetingId))) notFound()
     return (
       <>
@@ -68,22 +68,26 @@ export default async function ReleasesPage({ params, searchParams }: Props) {
       </>
     )
   }
-  const { open, approved } = desk
+  const { open, approved } = pageData
   // What is out of date is held against what was approved: what is still on its way is not printed for real.
   const locale = (await getLocale()) as Locale
-  const printed = approved && (await printDesk(actor, eventId, { release: approved.number }, meetingId, locale))
+  const printed = approved && (await printPageData(actor, eventId, { release: approved.number }, meetingId, locale))
   const compared = asked.from !== undefined && asked.to !== undefined
   return (
     <>
-      <PageHead serif title={`${desk.title} · ${t("title")}`} lead={t(desk.publishes ? "leadPublishes" : "lead")} />
+      <PageHead
+        serif
+        title={`${pageData.title} · ${t("title")}`}
+        lead={t(pageData.publishes ? "leadPublishes" : "lead")}
+      />
       <div className="flex flex-col gap-4">
         <Panel padded>
-          <ReleaseSteps desk={desk} />
+          <ReleaseSteps pageData={pageData} />
           <div className="mt-4 flex flex-wrap items-center gap-3 border-line-2 border-t pt-3">
             <NextStep
               eventId={eventId}
               meetingId={meetingId}
-              plan={desk.plan}
+              plan={pageData.plan}
               open={
                 open && {
                   id: open.id,
@@ -92,12 +96,12 @@ export default async function ReleasesPage({ params, searchParams }: Props) {
                 }
               }
               approved={approved && { number: approved.number }}
-              later={desk.later}
-              maySubmit={desk.maySubmit}
-              checkers={desk.maySubmit ? await checkerChoices(actor, eventId) : []}
-              mayDecide={desk.mayDecide}
-              own={desk.own}
-              publishes={desk.publishes}
+              later={pageData.later}
+              maySubmit={pageData.maySubmit}
+              checkers={pageData.maySubmit ? await checkerChoices(actor, eventId) : []}
+              mayDecide={pageData.mayDecide}
+              own={pageData.own}
+              publishes={pageData.publishes}
               actions={{
                 submit: submitReleaseAction,
                 check: checkReleaseAction,
@@ -108,17 +112,17 @@ export default async function ReleasesPage({ params, searchParams }: Props) {
             />
           </div>
         </Panel>
-        {open && desk.later > 0 ? <Callout tone="amber" title={t("later", { people: desk.later })} /> : null}
+        {open && pageData.later > 0 ? <Callout tone="amber" title={t("later", { people: pageData.later })} /> : null}
         {approved && printed?.sheet ? (
           <StalePanel
             eventId={eventId}
-            zone={desk.event.zone}
+            zone={pageData.event.zone}
             version={`release:${approved.number}`}
             sheet={printed.sheet}
           />
         ) : null}
         <DifferencePanel
-          comparison={desk.comparison}
+          comparison={pageData.comparison}
           actions={
             compared ? (
               <LinkButton size="sm" href={`${planPath}/releases`}>
@@ -127,8 +131,8 @@ export default async function ReleasesPage({ params, searchParams }: Props) {
             ) : undefined
           }
         />
-        <ReadingPanel desk={desk} order={order} here={`${planPath}/releases`} mayPrint={mayTakeFiles(actor)} />
-        <ReleaseHistory desk={desk} />
+        <ReadingPanel pageData={pageData} order={order} here={`${planPath}/releases`} mayPrint={mayTakeFiles(actor)} />
+        <ReleaseHistory pageData={pageData} />
       </div>
     </>
   )

@@ -4,7 +4,7 @@ import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"
-import { documentAsk } from "@/lib/session/documents/schema"
+import { documentInput } from "@/lib/session/documents/schema"
 import { pictureOfDocument } from "@/lib/session/documents/store/picture"
 import { fileAnswer, refusalAnswer } from "../../answer"
 
@@ -18,9 +18,9 @@ export const GET = route(
     const actor = await currentActor()
     const locale = await currentLocale()
     if (!actor) return refusalAnswer("not_signed_in", locale)
-    const ask = documentAsk.safeParse({ ...Object.fromEntries(new URL(request.url).searchParams), kind })
-    if (!ask.success) return refusalAnswer("bad_ask", locale)
-    const drawn = await draw(actor, eventId, ask.data, { now: clock.now(), locale }).catch(refuseUnreadable)
+    const input = documentInput.safeParse({ ...Object.fromEntries(new URL(request.url).searchParams), kind })
+    if (!input.success) return refusalAnswer("bad_ask", locale)
+    const drawn = await draw(actor, eventId, input.data, { now: clock.now(), locale }).catch(refuseUnreadable)
     if (!drawn.ok) return refusalAnswer(drawn.refusal.code, locale)
     if (drawn.value === null) return new Response(null, { status: 204 })
     return fileAnswer({ bytes: drawn.value, fileName: `${kind}.png`, contentType: "image/png" })

@@ -9,7 +9,7 @@ const print = runAside("lib/workflows/late-change/store/papers", { printChange }
 export const GET = route(
   { writes: true },
   async (request: Request, { params }: { params: Promise<{ eventId: string; changeId: string }> }) => {
-    const ask = await params
-    return answerWith(request, (actor, when) => print(actor, ask, when))
+    const input = await params
+    return answerWith(request, (actor, when) => print(actor, input, when))
   },
 )

@@ -2,7 +2,7 @@ import { compileTables } from "@/lib/seating/rules/tables/compile"
 import { advanceSearch } from "@/lib/seating/rules/tables/search"
 import type { TableProblem, TableSearch } from "@/lib/seating/schema/table-search"
 
-export type SearchAsk =
+export type SearchInput =
   | { kind: "start"; problem: TableProblem; search: TableSearch }
   | { kind: "pause" }
   | { kind: "go" }
@@ -17,7 +17,7 @@ const REPORT = 120
  * Searches in slices until paused, and reports progress regularly. Runs in a worker, or on the page where workers are
  * not available. The result depends only on the number of steps, not on speed.
  */
-export function searchLoop(tell: (news: SearchNews) => void, pace: Pace): (ask: SearchAsk) => void {
+export function searchLoop(tell: (news: SearchNews) => void, pace: Pace): (input: SearchInput) => void {
   let compiled: ReturnType<typeof compileTables> | null = null
   let search: TableSearch | null = null
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -36,13 +36,13 @@ export function searchLoop(tell: (news: SearchNews) => void, pace: Pace): (ask: 
     }
     timer = search.done ? undefined : setTimeout(turn, pace.pause)
   }
-  return (ask) => {
+  return (input) => {
     clearTimeout(timer)
-    if (ask.kind === "start") {
-      compiled = compileTables(ask.problem)
-      search = ask.search
+    if (input.kind === "start") {
+      compiled = compileTables(input.problem)
+      search = input.search
     }
-    if (ask.kind === "pause") {
+    if (input.kind === "pause") {
       if (search) tell({ search, resting: true })
       return
     }

@@ -1,5 +1,5 @@
 import "@/components/ui/old-browser"
-import { type SearchAsk, searchLoop } from "./search-loop"
+import { type SearchInput, searchLoop } from "./search-loop"
 
 const ask = searchLoop((news) => postMessage(news), { slice: 60, pause: 0 })
-addEventListener("message", (event: MessageEvent<SearchAsk>) => ask(event.data))
+addEventListener("message", (event: MessageEvent<SearchInput>) => ask(event.data))

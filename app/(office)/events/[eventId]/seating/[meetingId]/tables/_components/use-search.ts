@@ -5,10 +5,10 @@ import { type Engine, workerEngine } from "@/components/ui/worker-engine"
 import type { BuiltTables } from "@/lib/seating/rules/tables/problem"
 import { startSearch } from "@/lib/seating/rules/tables/search"
 import type { TableSearch } from "@/lib/seating/schema/table-search"
-import { type SearchAsk, type SearchNews, searchLoop } from "./search-loop"
+import { type SearchInput, type SearchNews, searchLoop } from "./search-loop"
 
 /** Runs the search in a worker, or in short slices on the page. */
-const engineFor = (tell: (news: SearchNews) => void): Engine<SearchAsk> =>
+const engineFor = (tell: (news: SearchNews) => void): Engine<SearchInput> =>
   workerEngine(
     () => new Worker(new URL("./search.worker.ts", import.meta.url)),
     () => {
@@ -16,7 +16,7 @@ const engineFor = (tell: (news: SearchNews) => void): Engine<SearchAsk> =>
       return { ask, end: () => ask({ kind: "pause" }) }
     },
     tell,
-    (ask, before) => (ask.kind === "start" ? ask : before),
+    (input, before) => (input.kind === "start" ? input : before),
   )
 
 /** The search pauses after this time without improvement (milliseconds). */
@@ -35,7 +35,7 @@ export type TableRun = {
 export function useSearch() {
   const [run, setRun] = useState<TableRun | null>(null)
   const latest = useRef<TableRun | null>(null)
-  const engine = useRef<Engine<SearchAsk> | null>(null)
+  const engine = useRef<Engine<SearchInput> | null>(null)
   const lastNews = useRef(0)
   useEffect(() => () => engine.current?.end(), [])
 

@@ -1,0 +1,23 @@
+import { mayDispatch, maySeeTrips } from "@/lib/cars/cars/policy"
+import { carRuleOf } from "@/lib/cars/cars/queries/rule"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { Actor } from "@/lib/kernel/actor"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
+import { mayKeepAccounts } from "../policy"
+
+/** What the actor may do with the register and the accounts, and the office's day. */
+export type CarAccountAccess = {
+  readonly mayRecord: boolean
+  readonly mayKeep: boolean
+  readonly zone: Zone
+  readonly today: string
+  readonly officeName: string
+}
+
+/** Null for those who do not see the trips. */
+export async function carAccountAccessOf(actor: Actor, now: Date): Promise<CarAccountAccess | null> {
+  if (!maySeeTrips(actor)) return null
+  const [rule, { zone, name }] = await Promise.all([carRuleOf(), officeSettingsOf()])
+  const mayRecord = mayDispatch(actor, rule)
+  return { mayRecord, mayKeep: mayKeepAccounts(actor, rule), zone, today: dayOf(now, zone), officeName: name }
+}

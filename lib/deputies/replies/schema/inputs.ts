@@ -1,0 +1,87 @@
+import { z } from "zod"
+import { calendarDay } from "@/lib/core/events/schema"
+import { reportFormat } from "@/lib/session/documents/schema/report"
+import { RATINGS, REPLY_CLASSES, REPLY_LIMITS, REQUEST_KINDS } from "./kinds"
+
+const id = z
+  .string()
+  .max(64)
+  .regex(/^[\w-]{5,64}$/)
+/** The stores hold a text against its limit, so that the refusal can say by how much it is too long. */
+const typed = z
+  .string()
+  .max(10 * REPLY_LIMITS.text)
+  .transform((text) => text.replace(/\r\n?/g, "\n").trim())
+  .default("")
+const line = z.string().trim().max(REPLY_LIMITS.line).default("")
+const anyDay = calendarDay.or(z.literal("")).default("")
+const year = z.coerce.number().int().min(1979).max(2100)
+/** Of the row that is corrected; none for a new one. */
+const revision = z.coerce.number().int().min(0).max(1e9).optional()
+
+/** `unit`: the name under which the form was opened. `day` counts only when the desk enters something from paper. */
+export const replyInput = z.object({
+  assignmentId: id,
+  replyId: id,
+  revision,
+  unit: z.string().max(200).default(""),
+  replyClass: z.enum([...REPLY_CLASSES, ""]).default(""),
+  text: typed,
+  number: line,
+  signedBy: line,
+  contact: line,
+  promise: typed,
+  promisedBy: anyDay,
+  day: anyDay,
+})
+export type ReplyInput = z.output<typeof replyInput>
+
+/** `rowId`: a reply, a report, a request or a promise of this assignment. */
+export const rowInput = z.object({ assignmentId: id, rowId: id })
+export type RowInput = z.output<typeof rowInput>
+
+/** `revision`: that of the reply or report which was read. */
+export const ratingInput = rowInput.extend({
+  revision,
+  attitude: z.enum(RATINGS).optional(),
+  result: z.enum(RATINGS),
+  reason: typed,
+  day: anyDay,
+})
+export type RatingInput = z.output<typeof ratingInput>
+
+export const requestInput = rowInput.extend({ kind: z.enum(REQUEST_KINDS), reason: typed, proposedUnit: line })
+export const decisionInput = rowInput.extend({
+  granted: z.boolean(),
+  remark: typed,
+  unit: line,
+  addsUnit: z.boolean().default(false),
+})
+
+export const reportInput = rowInput.extend({
+  promiseId: id,
+  revision,
+  progress: z.enum(["underWay", "kept"]),
+  text: typed,
+  day: anyDay,
+})
+export const carryInput = rowInput.extend({ year, dueOn: calendarDay, reason: typed })
+
+/** Without a leader the item is no key suggestion. */
+export const keyInput = z.object({ assignmentId: id, leaderIds: z.array(id).max(1) })
+
+export const HANDLING_VIEWS = ["all", "requests", "open", "overdue", "again", "toRate", "key"] as const
+export type HandlingViewName = (typeof HANDLING_VIEWS)[number]
+
+/** What the address of a list asks for. */
+export const handlingView = z.object({
+  year: year.optional().catch(undefined),
+  view: z.enum(HANDLING_VIEWS).catch("all"),
+  q: z.string().trim().max(60).catch(""),
+  page: z.coerce.number().int().min(1).catch(1),
+})
+export type HandlingView = z.output<typeof handlingView>
+
+export const yearInput = z.object({ year })
+export const letterInput = z.object({ reply: id, format: z.enum(["pdf", "docx"]).default("pdf") })
+export const yearPaperInput = z.object({ paper: z.enum(["ledger", "promises", "report"]), year, format: reportFormat })

@@ -1,0 +1,26 @@
+import type { OfficeSettings } from "@/lib/core/office/schema"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { type BookingFields, type BookingRefusal, MAX_BOOKING_MINUTES } from "../schema"
+import { expandRule, type RuleOccurrence } from "./recurrence"
+import { spokenSlot } from "./slot"
+import { wallBetween, wallOf } from "./wall"
+
+export type SeriesTimes = { occurrences: RuleOccurrence[]; minutes: number }
+
+/**
+ * All occurrences of a recurring booking as entered in the form: the first day and times, repeated by the rule.
+ * Refusals: those of the slot (ends_before_start, meeting_too_long …) and of the rule.
+ */
+export function seriesTimes(
+  input: BookingFields & { rule: string },
+  { zone, bookAhead }: Pick<OfficeSettings, "zone" | "bookAhead">,
+  now: number,
+): Outcome<SeriesTimes, BookingRefusal> {
+  const startsLocal = wallOf(input.day, input.from)
+  const minutes = wallBetween(startsLocal, wallOf(input.endDay || input.day, input.to))
+  // A clock change may skip the time on the first day. That occurrence is then treated like any other.
+  const slot = spokenSlot(input, "UTC", MAX_BOOKING_MINUTES)
+  if (!slot.ok) return slot
+  const found = expandRule({ rule: input.rule, startsLocal, minutes, zone }, { now, days: bookAhead })
+  return found.ok ? accept({ occurrences: found.value, minutes }) : found
+}

@@ -1,0 +1,87 @@
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
+import { seatedPeople } from "@/lib/core/meetings/rules/needs-seat"
+import type { Actor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { db } from "@/lib/platform/db"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+import type { StaleWhole } from "../rules/printed/outdated"
+import type { DocumentInput } from "../schema"
+import type { PrintedRecord, StalePrints } from "../schema/printed"
+import { planToPrint } from "./plan"
+import { type PrintMeeting, type PrintSheet, printSheet } from "./print-sheet"
+import { printedRecords } from "./prints"
+import { stalePrints } from "./stale-prints"
+import { staleWhole } from "./stale-whole"
+
+export type PrintPageData = {
+  event: EventHead
+  /** Published versions, newest first. */
+  versions: readonly { number: number; publishedAt: Date | null }[]
+  /** The version from which documents of the whole event are printed, or null for the draft. */
+  version: number | null
+  meetings: readonly PrintMeeting[]
+  /** What can be printed for the chosen meeting; null when no meeting has a time yet. */
+  sheet: PrintSheet | null
+  /** Everything of the event that has to be printed again. */
+  stale: readonly StalePrints[]
+  staleWhole: StaleWhole
+  prints: readonly PrintedRecord[]
+}
+
+/**
+ * The data of the page 印制: what can be printed from a version (the newest, or the draft when nothing is published
+ * yet) or from a release of the chosen meeting's seating plan. `locale`: the language of seat names. Null = not found.
+ */
+export async function printPageData(
+  actor: Actor,
+  eventId: string,
+  wanted: DocumentInput["version"],
+  meetingId?: string,
+  locale: Locale = DEFAULT_LOCALE,
+): Promise<PrintPageData | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access) return null
+  const published = await db().planVersion.findMany({
+    where: { eventId, status: "PUBLISHED" },
+    orderBy: { number: "desc" },
+    select: { number: true, publishedAt: true },
+  })
+  const versions = published.flatMap(({ number, publishedAt }) => (number === null ? [] : [{ number, publishedAt }]))
+  const usual = versions.length === 0 ? "draft" : "latest"
+  const whole = wanted === "latest" || typeof wanted === "object" ? usual : wanted
+  const found = await planToPrint(actor, eventId, whole)
+  if (!found.ok) return null
+  const meetings = meetingsOf(found.value.plan)
+  const chosen =
+    meetings.find((meeting) => meeting.id === meetingId) ??
+    meetings.find((meeting) => meeting.seated > 0) ??
+    meetings[0]
+  const records = await printedRecords(eventId)
+  const shown = chosen && typeof wanted === "object" ? await planToPrint(actor, eventId, wanted, chosen.id) : found
+  const of = shown.ok ? shown.value : found.value
+  return {
+    event: access.event,
+    versions,
+    version: found.value.version,
+    meetings,
+    sheet: chosen ? await printSheet(of, chosen, records, locale) : null,
+    stale: await stalePrints(access.event),
+    staleWhole: await staleWhole(eventId),
+    prints: records,
+  }
+}
+
+function meetingsOf(plan: PlanSnapshot): PrintMeeting[] {
+  const seated = new Map(plan.seating.map((seating) => [seating.meetingId, seating.seats.length]))
+  return plan.meetings
+    .filter((meeting) => !meeting.cancelled && meeting.startsAt !== null)
+    .map((meeting) => ({
+      id: meeting.id,
+      title: meeting.title,
+      startsAt: meeting.startsAt,
+      seated: seated.get(meeting.id) ?? 0,
+      expected: seatedPeople(meeting).size,
+    }))
+    .sort((a, b) => ((a.startsAt ?? "") < (b.startsAt ?? "") ? -1 : 1))
+}

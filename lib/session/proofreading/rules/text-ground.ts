@@ -1,6 +1,0 @@
-import type { EventPart } from "@/lib/core/findings/rules/details"
-import type { PlanPart } from "@/lib/core/meetings/checks"
-import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import type { CheckedText } from "../schema"
-
-export type TextGround = CheckedText & PlanPart & EventPart & { readonly meeting: MeetingPlan | undefined }

@@ -1,0 +1,163 @@
+import { authorsOf, mayRunEvent } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
+import { groupsOf } from "@/lib/core/people/queries/participants"
+import type { GroupRow } from "@/lib/core/people/schema"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { Actor } from "@/lib/kernel/actor"
+import { actorId } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import type { ChangeInput } from "../schema"
+import type { ChangeLines, ToldLine } from "../schema/lines"
+import { type ChangeRecord, recordFormat } from "../schema/record"
+import { checkersOf } from "./checkers"
+import { toldLine } from "./told"
+import { type WorkedOut, workOut } from "./work-out"
+
+export type ChangePreview = Pick<WorkedOut, "shown" | "subject"> & { lines: ChangeLines & { told: ToldLine } }
+
+/** What there is to choose from when a room, a seat or a time changes. `startsAt`: ISO instant. */
+export type ChangePlaces = {
+  readonly meetings: readonly { readonly id: string; readonly title: string; readonly startsAt: string }[]
+  /** Rooms of the event's meetings. */
+  readonly rooms: readonly { readonly id: string; readonly name: string }[]
+  /** Halls with a seating plan. */
+  readonly halls: readonly { readonly id: string; readonly name: string }[]
+}
+
+export type ChangePageData = {
+  event: EventHead
+  groups: GroupRow[]
+  /** Who approved leave last; offered when the next is entered. "" for nobody. */
+  approver: string
+  /** Whether a version has been published. */
+  published: boolean
+  /** What waits to be checked: other late changes go along, a proposal of the whole draft is withdrawn. */
+  waiting: "changes" | "draft" | null
+  /** Names of those who can check it. */
+  checkers: string[]
+  places: ChangePlaces
+  preview: ChangePreview | null
+}
+
+/**
+ * The desk for late changes. `input`: what is to be worked out; there is no preview without it, or when there is no such
+ * person or day. `compared`: the meeting for which all solutions are compared. Null when the actor does not run the event.
+ */
+export async function changePageData(
+  actor: Actor,
+  eventId: string,
+  input: ChangeInput | null,
+  compared: string | null,
+  now: Date,
+): Promise<ChangePageData | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayRunEvent(actor, access.membership)) return null
+  const { event } = access
+  const [places, groups, approved, versions, worked] = await Promise.all([
+    changePlaces(eventId, now),
+    groupsOf(eventId),
+    db().presence.findFirst({
+      where: { participation: { eventId }, decision: "APPROVED" },
+      orderBy: { decidedAt: "desc" },
+      select: { decidedByName: true },
+    }),
+    db().planVersion.findMany({
+      where: { eventId, status: { in: ["PUBLISHED", "PROPOSED", "CHECKED"] } },
+      distinct: ["status"],
+      select: { status: true, urgent: true, authorId: true, coAuthorIds: true },
+    }),
+    input && workOut(event, input, now, compared),
+  ])
+  const open = versions.find(({ status }) => status !== "PUBLISHED")
+  const authorIds = [actorId(actor), ...(open?.urgent ? authorsOf(open) : [])]
+  return {
+    event,
+    groups,
+    approver: approved?.decidedByName ?? "",
+    published: versions.some(({ status }) => status === "PUBLISHED"),
+    waiting: open ? (open.urgent ? "changes" : "draft") : null,
+    checkers: await checkersOf(eventId, authorIds),
+    places,
+    preview: input &&
+      worked && {
+        lines: { ...worked.lines, told: await toldLine(input.happened, worked) },
+        shown: worked.shown,
+        subject: worked.subject,
+      },
+  }
+}
+
+const ofRoom = { select: { id: true, name: true, venue: { select: { name: true } } } } as const
+
+async function changePlaces(eventId: string, now: Date): Promise<ChangePlaces> {
+  const rows = await db().meeting.findMany({
+    where: { eventId, cancelledAt: null, startsAt: { not: null }, endsAt: { gt: now } },
+    select: { id: true, title: true, startsAt: true, room: ofRoom },
+    orderBy: [{ startsAt: "asc" }, { position: "asc" }, { id: "asc" }],
+  })
+  const plans = await db().seatingPlan.findMany({
+    where: { eventId },
+    distinct: ["hallId"],
+    select: { hall: { select: { id: true, room: ofRoom } } },
+    orderBy: { hallId: "asc" },
+  })
+  const nameOf = ({ name, venue }: { name: string; venue: { name: string } }): string =>
+    roomTitle({ name, venueName: venue.name })
+  const rooms = new Map(rows.flatMap(({ room }) => (room ? [[room.id, { id: room.id, name: nameOf(room) }]] : [])))
+  return {
+    meetings: rows.flatMap(({ id, title, startsAt }) =>
+      startsAt ? { id, title, startsAt: startsAt.toISOString() } : [],
+    ),
+    rooms: [...rooms.values()],
+    halls: plans.map(({ hall }) => ({ id: hall.id, name: nameOf(hall.room) })),
+  }
+}
+
+export type ChangeHead = {
+  id: string
+  record: ChangeRecord
+  at: Date
+  byName: string
+  undoneAt: Date | null
+  undoneByName: string | null
+  /** The newest version that tells of it; null when it was not to be published. */
+  version: {
+    id: string
+    status: string
+    authorId: string
+    coAuthorIds: string[]
+    publishedAt: Date | null
+    number: number | null
+    checkerName: string | null
+    /** What whoever checked it found to be wrong. */
+    returnReason: string | null
+  } | null
+}
+
+/** The late changes of an event, newest first, at most 100. Null when the actor does not run the event. */
+export async function changesOf(
+  actor: Actor,
+  eventId: string,
+  changeId?: string,
+): Promise<{ event: EventHead; changes: ChangeHead[] } | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayRunEvent(actor, access.membership)) return null
+  const rows = await db().lateChange.findMany({
+    where: { eventId, ...(changeId === undefined ? {} : { id: changeId }) },
+    select: { id: true, record: true, at: true, byName: true, undoneAt: true, undoneByName: true },
+    orderBy: [{ at: "desc" }, { id: "desc" }],
+    take: 100,
+  })
+  const versions = await db().planVersion.findMany({
+    where: { eventId, lateChangeIds: { hasSome: rows.map(({ id }) => id) } },
+    omit: { snapshot: true },
+    orderBy: [{ proposedAt: "desc" }, { id: "desc" }],
+  })
+  const changes = rows.map(({ record, ...row }) => ({
+    ...row,
+    record: recordFormat.open(record),
+    version: versions.find(({ lateChangeIds }) => lateChangeIds.includes(row.id)) ?? null,
+  }))
+  return { event: access.event, changes }
+}

@@ -1,0 +1,128 @@
+import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
+import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { Actor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { mayReadVersions } from "@/lib/session/itineraries/policy"
+import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
+import { frozenPlan, publishedPlan, type VersionHead, versionHeads } from "@/lib/session/itineraries/queries/versions"
+import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
+import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
+import { findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
+import { type Readiness, readinessOf } from "../rules/readiness"
+import { toldByLateChanges, unpublishedChanges } from "./late-told"
+
+type PersonChange = { participationId: string; name: string; groupName: string; changes: Change[] }
+
+export type Comparison = {
+  from: number | null
+  /** The compared version; null = the draft or an open proposal. */
+  to: number | null
+  people: PersonChange[]
+  /** The number of people in the newer plan. */
+  listed: number
+}
+
+export type PublishPageData = {
+  event: EventHead
+  mayRun: boolean
+  /** Whether the actor may check the open proposal (never their own). */
+  mayCheck: boolean
+  readiness: Readiness<JudgedFinding>
+  /** A version that is proposed or checked, but not published. */
+  open: VersionHead | null
+  published: VersionHead | null
+  history: VersionHead[]
+  /**
+   * The changes publishing would bring: the open proposal, or else the draft, compared with the latest published
+   * version.
+   */
+  next: Comparison
+  /** Seats of single meetings that are on their own way: approving them publishes them. */
+  releases: { meetingId: string; title: string; status: "SUBMITTED" | "CHECKED"; author: string; at: Date }[]
+}
+
+/** The data of the page 发布; null when the actor may not see the event. */
+export async function publishPageData(actor: Actor, eventId: string): Promise<PublishPageData | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayReadVersions(actor)) return null
+  const { event, membership } = access
+  const history = await versionHeads(db(), eventId)
+  const open = history.find((version) => version.status === "PROPOSED" || version.status === "CHECKED") ?? null
+  const published = history.reduce<VersionHead | null>(
+    (newest, version) => ((version.number ?? 0) > (newest?.number ?? 0) ? version : newest),
+    null,
+  )
+  const draft = await draftPlan(db(), event)
+  const before = published && (await frozenPlan(db(), eventId, published.id))
+  const after = (open && (await frozenPlan(db(), eventId, open.id))) ?? draft
+  const proposal =
+    open && (await db().planVersion.findUnique({ where: { id: open.id }, select: { lateChangeIds: true } }))
+  const changeIds = proposal?.lateChangeIds ?? (await unpublishedChanges(db(), eventId))
+  return {
+    event,
+    mayRun: mayRunEvent(actor, membership),
+    mayCheck: open !== null && mayCheckVersion(actor, membership, authorsOf(open)),
+    readiness: readinessOf((await findingStream(event)).findings),
+    open,
+    published,
+    history,
+    next: compare(before, after, published?.number ?? null, null, await toldByLateChanges(db(), changeIds)),
+    releases: await openReleases(eventId),
+  }
+}
+
+async function openReleases(eventId: string): Promise<PublishPageData["releases"]> {
+  const rows = await db().seatingRelease.findMany({
+    where: { status: { in: ["SUBMITTED", "CHECKED"] }, plan: { eventId } },
+    select: {
+      status: true,
+      authorName: true,
+      submittedAt: true,
+      plan: { select: { meeting: { select: { id: true, title: true } } } },
+    },
+    orderBy: { submittedAt: "asc" },
+  })
+  return rows.map(({ status, authorName: author, submittedAt: at, plan: { meeting } }) => ({
+    meetingId: meeting.id,
+    title: meeting.title,
+    author,
+    at,
+    status: status === "CHECKED" ? "CHECKED" : "SUBMITTED",
+  }))
+}
+
+/** The differences between two published versions; null when the actor may not see one of them. */
+export async function compareVersions(
+  actor: Actor,
+  eventId: string,
+  from: number,
+  to: number,
+): Promise<Comparison | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access || !mayReadVersions(actor)) return null
+  const before = await publishedPlan(db(), eventId, from)
+  const after = await publishedPlan(db(), eventId, to)
+  return before && after && compare(before, after, from, to)
+}
+
+function compare(
+  before: PlanSnapshot | null,
+  after: PlanSnapshot,
+  from: number | null,
+  to: number | null,
+  remarks: ReadonlyMap<string, Change[]> = new Map(),
+): Comparison {
+  const listed = after.people.length
+  if (!before) return { from, to, people: [], listed }
+  const known = new Map([...before.people, ...after.people].map((person) => [person.id, person]))
+  const order = new Map([...after.people, ...before.people].reverse().map((person, index) => [person.id, -index]))
+  const differences = diffSnapshots(before, after)
+  for (const [id, changes] of remarks) differences.set(id, [...(differences.get(id) ?? []), ...changes])
+  const people = [...differences].map(([participationId, changes]) => {
+    const person = known.get(participationId)
+    return { participationId, name: person?.name ?? "", groupName: person?.groupName ?? "", changes }
+  })
+  people.sort((a, b) => (order.get(a.participationId) ?? 0) - (order.get(b.participationId) ?? 0))
+  return { from, to, people, listed }
+}
