@@ -228,6 +228,8 @@ export async function main(argv: readonly string[]): Promise<number> {
     return await command.run(rest)
   } catch (error) {
     if (!(error instanceof LauncherError)) throw error
+    // A command with a usage of its own has put that into the message.
+    if (error instanceof UsageError && rest.includes("--help") && !/usage/i.test(error.message)) return main(["help"])
     console.error(error.message)
     return error instanceof UsageError ? 2 : 1
   }

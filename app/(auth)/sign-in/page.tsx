@@ -1,6 +1,8 @@
 import type { Metadata } from "next"
 import { redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { Callout } from "@/components/ui/panel"
+import { isUnclaimed } from "@/lib/core/accounts/store/claim"
 import { signedInUser } from "@/lib/platform/auth"
 import { identityProvider } from "@/lib/platform/identity-provider"
 import { pathWithin } from "../sign-in-request"
@@ -20,6 +22,11 @@ export default async function SignInPage({ searchParams }: Props) {
   const provider = identityProvider()
   return (
     <>
+      {(await isUnclaimed()) ? (
+        <div className="mb-4">
+          <Callout tone="amber" title={(await getTranslations("accounts"))("signIn.unclaimed")} />
+        </div>
+      ) : null}
       <SignInForm next={wanted} />
       {provider ? (
         <ProviderButton name={provider.name} next={wanted} error={typeof error === "string" ? error : null} />

@@ -4,4 +4,9 @@ export class Undone extends Error {
     super(refusal.code)
     this.name = "Undone"
   }
+
+  /** Pages and route handlers share one queue of tasks, but each of their bundles has this class of its own. */
+  static override [Symbol.hasInstance](error: unknown): error is Undone {
+    return error instanceof Error && error.name === "Undone"
+  }
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { fairTurns } from "@/lib/platform/aside/fair-turns"
+import { Undone } from "@/lib/platform/aside/undone"
 
 /** Tasks that end when told to, and the order in which they began. */
 function tasks() {
@@ -60,4 +61,11 @@ test("who has left gives up the turn, and a failed task frees its place", async 
   expect(await last).toBe("3")
   expect(begun).toEqual(["1", "3"])
   await expect(run("li", task("4"), left.signal)).rejects.toThrow("took_too_long")
+})
+
+test("work that was not done is recognised when the queue belongs to another bundle", async () => {
+  const other = await import("@/lib/platform/aside/undone?another-bundle")
+  expect(other.Undone).not.toBe(Undone)
+  expect(new other.Undone({ code: "too_much_waiting" }) instanceof Undone).toBe(true)
+  expect(new Error("too_much_waiting") instanceof Undone).toBe(false)
 })

@@ -33,10 +33,13 @@ export async function issueClaim(): Promise<{ token: string } | null> {
 
 export type ClaimRefusal = { readonly code: "claim_not_valid" } | PasswordRefusal
 
+/** Whether nobody has made the first account yet. */
+export const isUnclaimed = async (): Promise<boolean> => (await db().user.count()) === 0
+
 /** Whether the token is still valid, for the page before the form is filled in. */
 export async function claimIsOpen(token: string): Promise<boolean> {
   const row = await db().claimToken.findUnique({ where: { tokenHash: hashOf(token) } })
-  return row !== null && !row.usedAt && row.expiresAt > clock.now() && (await db().user.count()) === 0
+  return row !== null && !row.usedAt && row.expiresAt > clock.now() && (await isUnclaimed())
 }
 
 /**
