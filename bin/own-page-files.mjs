@@ -11,7 +11,9 @@ import postcss from "postcss"
 
 /** Where the page's classes are used, seen from app/globals.css. */
 const SOURCES = [
+  "./_link",
   "./p",
+  "./s",
   "./n",
   "./screen",
   "../components/session/itinerary",

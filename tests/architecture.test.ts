@@ -75,7 +75,7 @@ describe("each law notices an offender, and lets the honest one pass", () => {
     ],
     [
       "layers point downwards",
-      { "lib/core/people/store.ts": `import { x } from "../../components/ui/x"` },
+      { "lib/core/people/store.ts": `import { x } from "../../../components/ui/x"` },
       { "components/ui/y.tsx": `import { x } from "./x"` },
     ],
     [

@@ -1,5 +1,5 @@
-// All the script a delegate's pages have. They can be read and answered without it. Served as written, to Chromium 90 and up.
-const { page, rareFont } = document.currentScript.dataset
+// All the script that the pages of links have. They can be read and answered without it. Served as written, to Chromium 90 and up.
+const { page, failed, rareFont } = document.currentScript.dataset
 
 /** Says above a form's fields why it was not taken. What was typed stays, and the same button tries again. */
 function showProblem(form, text) {
@@ -11,13 +11,52 @@ function showProblem(form, text) {
   mark.textContent = "● "
   line.append(mark, text)
   form.prepend(line)
+  line.scrollIntoView({ block: "center" })
 }
 
-async function post(form) {
+// What was typed is kept for this tab until its form has been taken. A browser may refuse to keep anything.
+const draftKey = (form) => `${location.pathname} ${form.dataset.form}`
+const typedIn = (form) =>
+  [...form.elements].filter(({ name, type }) => name && !/hidden|file|submit|password/.test(type))
+const isTick = ({ type }) => type === "checkbox" || type === "radio"
+const fieldKey = (field) => (isTick(field) ? `${field.name}=${field.value}` : field.name)
+
+function withDrafts(work) {
+  try {
+    work(sessionStorage)
+  } catch {}
+}
+
+document.addEventListener("input", ({ target }) => {
+  const { form } = target
+  if (form?.dataset.form === undefined) return
+  withDrafts((drafts) => {
+    const draft = JSON.parse(drafts.getItem(draftKey(form)) ?? "{}")
+    for (const field of typedIn(form).filter(({ name }) => name === target.name))
+      draft[fieldKey(field)] = isTick(field) ? field.checked : field.value
+    drafts.setItem(draftKey(form), JSON.stringify(draft))
+  })
+})
+
+for (const form of document.querySelectorAll("form[data-form]"))
+  withDrafts((drafts) => {
+    const draft = JSON.parse(drafts.getItem(draftKey(form)) ?? "{}")
+    for (const field of typedIn(form).filter((typed) => fieldKey(typed) in draft)) {
+      field[isTick(field) ? "checked" : "value"] = draft[fieldKey(field)]
+      for (let fold = field.closest("details"); fold; fold = fold.parentElement.closest("details")) fold.open = true
+    }
+  })
+
+async function post(form, button) {
   const upload = form.querySelector("[type=file]")
-  if (upload?.files[0]?.size > upload?.dataset.limitMb * 2 ** 20) return { refused: upload.dataset.tooBig }
-  const body = upload ? new FormData(form) : new URLSearchParams(new FormData(form))
-  const response = await fetch(form.action, { method: "POST", headers: { Accept: "application/json" }, body })
+  const isTooBig = [...(upload?.files ?? [])].some(({ size }) => size > upload.dataset.limitMb * 2 ** 20)
+  if (isTooBig) return { refused: upload.dataset.tooBig }
+  const fields = new FormData(form)
+  if (button?.name) fields.append(button.name, button.value)
+  const body = upload ? fields : new URLSearchParams(fields)
+  // Not form.action, which a field of that name would hide.
+  const address = form.getAttribute("action") ?? location.href
+  const response = await fetch(address, { method: "POST", headers: { Accept: "application/json" }, body })
   // The page explains a link that has been withdrawn.
   if (response.status === 404) return { location: page }
   // A form that is too large, or meets no database, is refused with one sentence.
@@ -28,15 +67,20 @@ async function post(form) {
 
 document.addEventListener("submit", async (event) => {
   const form = event.target
-  const { failed } = form.dataset
-  if (failed === undefined) return
+  if (form.dataset.form === undefined) return
   event.preventDefault()
   if (form.hasAttribute("aria-busy")) return
   form.setAttribute("aria-busy", "true")
   form.querySelector("[role=alert]")?.remove()
-  const reply = await post(form).catch(() => ({}))
-  if (reply.location) return window.location.replace(reply.location)
+  const reply = await post(form, event.submitter).catch(() => ({}))
+  if (reply.location) {
+    withDrafts((drafts) => drafts.removeItem(draftKey(form)))
+    return window.location.replace(reply.location)
+  }
   form.removeAttribute("aria-busy")
+  // What an earlier form has done must not stand above this one's refusal.
+  document.querySelector("[data-result]")?.remove()
+  for (const field of typedIn(form)) field.setAttribute("aria-invalid", field.name === reply.input)
   showProblem(form, reply.refused ?? failed)
 })
 
@@ -80,4 +124,4 @@ document.addEventListener("submit", (event) => {
 document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: rareFont }))
 
 // A copy for places without a connection (public/own-page.js). Browsers refuse it on plain http and in private windows.
-navigator.serviceWorker?.register("/own-page.js", { scope: page }).catch(() => {})
+if (page.startsWith("/p/")) navigator.serviceWorker?.register("/own-page.js", { scope: page }).catch(() => {})

@@ -18,13 +18,24 @@ export type DelegateActor = {
   readonly name: string
 }
 
+/** Whoever has opened a standing link: a person or a unit's contact, outside any event. */
+export type LinkActor = { readonly kind: "standingLink"; readonly linkId: string; readonly name: string }
+
+/** Somebody without an account, who has come by a link of either kind. */
+export type LinkHolder = DelegateActor | LinkActor
+
 /** The program itself: start-up, imports from the command line, the outbox. */
 export type SystemActor = { readonly kind: "system"; readonly name: string }
 
-export type Actor = UserActor | DelegateActor | SystemActor
+export type Actor = UserActor | LinkHolder | SystemActor
 
-export const actorId = (actor: Actor): string =>
-  actor.kind === "user" ? actor.id : actor.kind === "delegate" ? `link:${actor.participationId}` : "system"
+export const isLinkHolder = (actor: Actor): actor is LinkHolder =>
+  actor.kind === "delegate" || actor.kind === "standingLink"
+
+export function actorId(actor: Actor): string {
+  if (isLinkHolder(actor)) return `link:${actor.kind === "standingLink" ? actor.linkId : actor.participationId}`
+  return actor.kind === "user" ? actor.id : "system"
+}
 
 /** Who does what the clock sets off. */
 export const THE_PROGRAM: SystemActor = { kind: "system", name: "system" }

@@ -11,7 +11,8 @@ import { Column, NoPage } from "./column"
 import { currentTextSize } from "./text-size"
 import { ownWords } from "./words"
 
-type Head = { title: string; link?: string; status?: number; wide?: boolean }
+/** `home`: the address of the link that has opened the page. */
+type Head = { title: string; home?: string; status?: number; wide?: boolean }
 
 export const pageHeaders = () => ({
   ...policyHeaders(pagePolicy([])),
@@ -20,7 +21,7 @@ export const pageHeaders = () => ({
 })
 
 /** A whole page as plain HTML (docs/design/personal-pages.md). `content` uses no hooks and waits for nothing. */
-export async function htmlPage({ title, link, status = 200, wide }: Head, content: ReactNode): Promise<Response> {
+export async function htmlPage({ title, home, status = 200, wide }: Head, content: ReactNode): Promise<Response> {
   // The framework refuses a static import of it, for fear that it reaches a browser.
   const { renderToStaticMarkup } = await import("react-dom/server")
   const html = renderToStaticMarkup(
@@ -35,10 +36,14 @@ export async function htmlPage({ title, link, status = 200, wide }: Head, conten
         <link rel="stylesheet" href={OWN_PAGE_FILES.styles} />
         <link rel="icon" href="/icon.svg" />
         <link rel="apple-touch-icon" href="/own-page-192.png" />
-        {link ? <link rel="manifest" href={`/p/${link}/manifest.webmanifest`} /> : null}
+        {home?.startsWith("/p/") ? <link rel="manifest" href={`${home}/manifest.webmanifest`} /> : null}
       </head>
       <body>
-        <Column link={link} size={await currentTextSize()} wide={wide}>
+        <Column
+          script={home ? { home, failed: (await ownWords()).t("postFailed") } : undefined}
+          size={await currentTextSize()}
+          wide={wide}
+        >
           {content}
         </Column>
       </body>

@@ -2,6 +2,7 @@ import type { Metadata } from "next"
 import type { ReactNode } from "react"
 import { Column } from "./column"
 import { currentTextSize } from "./text-size"
+import { ownWords } from "./words"
 
 type Props = { children: ReactNode; params: Promise<{ link: string }> }
 
@@ -17,8 +18,9 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 /** The pages below a delegate's own: seat, notice, data. The first page is written by route.ts. */
 export default async function OwnLayout({ children, params }: Props) {
+  const script = { home: `/p/${(await params).link}`, failed: (await ownWords()).t("postFailed") }
   return (
-    <Column link={(await params).link} size={await currentTextSize()}>
+    <Column script={script} size={await currentTextSize()}>
       {children}
     </Column>
   )

@@ -72,7 +72,7 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
   const carsLink = <PageLink href={`/p/${link}/cars`}>{wordsFor(words.locale, "cars")("own.title")}</PageLink>
   const answering = { words, link, part, days, leave, receipt: planReceipt(inbox), now, chosen, came }
   return htmlPage(
-    { title: `${t("title")} · ${event.shortTitle}`, link },
+    { title: `${t("title")} · ${event.shortTitle}`, home: `/p/${link}` },
     <>
       <OwnHead
         words={words}

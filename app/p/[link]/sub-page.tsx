@@ -13,7 +13,7 @@ export const subPage = (
   content: ReactNode,
 ): Promise<Response> =>
   htmlPage(
-    { title, link },
+    { title, home: `/p/${link}` },
     <>
       <p className="m-0 px-4 pt-3">
         <a href={`/p/${link}`} className="inline-flex min-h-9 items-center text-blue">

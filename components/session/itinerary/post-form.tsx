@@ -46,7 +46,7 @@ export function PostForm({ link, name, failed, fields, filesTo, to, className, c
       method="post"
       action={`/p/${link}${filesTo ?? to ?? `/forms/${name}`}`}
       encType={filesTo && "multipart/form-data"}
-      data-failed={failed}
+      data-form={`${name} ${Object.values(fields).join()}`}
       className={className}
     >
       {Object.entries(fields).map(([field, value]) => (

@@ -1,7 +1,7 @@
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 
 /** Venues belong to the office, not to an event. All users may read them, delegates may not. */
-export const mayReadVenues = (actor: Actor): boolean => actor.kind !== "delegate"
+export const mayReadVenues = (actor: Actor): boolean => !isLinkHolder(actor)
 
 /** Administrators and organisers may edit venues, and clerks with the area "venues" in any event. */
 export function mayEditVenues(actor: Actor, clerkOfVenues: boolean): boolean {

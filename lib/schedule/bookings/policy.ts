@@ -1,4 +1,4 @@
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 
 /** The keeper of the room and the person who booked it. Permissions depend on them. */
 export type BookingStanding = { bookedById: string; keeperId: string | null }
@@ -8,7 +8,7 @@ const isChief = (actor: Actor): boolean =>
 const isMe = (actor: Actor, userId: string | null): boolean => actor.kind === "user" && actor.id === userId
 
 /** All users see when rooms are taken, because rooms belong to the office. Delegates do not. */
-export const mayReadBookings = (actor: Actor): boolean => actor.kind !== "delegate"
+export const mayReadBookings = (actor: Actor): boolean => !isLinkHolder(actor)
 
 /** Administrators, organisers and clerks may book rooms. Checkers and door staff may only read. */
 export const mayBook = (actor: Actor): boolean => isChief(actor) || (actor.kind === "user" && actor.role === "CLERK")

@@ -1,6 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
-import { placesInOffice } from "@/lib/core/directory/store/office-list"
+import { staffPlacesInOffice } from "@/lib/core/directory/store/office-list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
@@ -37,7 +37,7 @@ export async function writeWish(
   wish: WishToWrite,
 ): Promise<Outcome<null>> {
   const { id = newId(), text, ownerId, dueDay, roundId, leftOver } = wish
-  const owner = (await placesInOffice(tx, [ownerId])).get(ownerId)
+  const owner = (await staffPlacesInOffice(tx, [ownerId])).get(ownerId)
   const tasks = await openTasks(tx, THE_PROGRAM, OFFICE_ID)
   if (!tasks.ok) return tasks
   const known = await tx.veteranWish.findUnique({ where: { id } })

@@ -16,16 +16,16 @@ const TREE = {
   "tests/rules/day/duty/fit.test.ts": 'import { fit } from "@/lib/day/duty/rules"',
   "tests/store/day/duty/save.test.ts": 'import { save } from "@/lib/day/duty/store"',
   "tests/journeys/day/duty/month.test.ts": "",
-  "tests/journeys/app/pages.test.ts": "",
+  "tests/journeys/app/every-page.test.ts": "",
   "tests/store/day/votes/kill.test.ts": 'runScript("tests/support/scripts/write.ts")',
   "tests/journeys/day/votes/elect.test.ts": "",
 }
-const ALL = "elect fit kill month pages save"
+const ALL = "elect fit kill month page save"
 
 test.each([
-  ["lib/day/duty/rules.ts", "fit month pages save"],
+  ["lib/day/duty/rules.ts", "fit month page save"],
   ["lib/day/duty/schema.ts", "month"],
-  ["app/duty/page.tsx", "month pages"],
+  ["app/duty/page.tsx", "month page"],
   ["lib/day/votes/rules.ts", "elect kill"],
   ["lib/day/votes/templates/ballot.typ", "elect kill"],
   ["messages/en/day/votes.json", "elect kill"],

@@ -10,6 +10,7 @@ const nounOfSource = (file: string): string => (file.startsWith("lib/") ? nounIn
 /** These name every noun, every command or every part of the demo. Whoever uses one needs few of those. */
 const isListOfAll = (file: string): boolean =>
   /^lib\/(?:workflows\/nouns\/|cli\/main\.ts$|cli\/demo\/living\.ts$)/.test(file)
+const isShared = (file: string): boolean => /^components\/(?:ui|shell)\/|^app\/(?:[^/]+\/)?layout\.tsx$/.test(file)
 const ENDINGS = ["", ".ts", ".tsx", ".mjs"]
 
 /** These read the whole tree, and import little of it. */
@@ -82,7 +83,10 @@ export function affectedTests(changed: readonly string[], files: readonly string
   return tests.filter((test) => {
     if (reached.has(test) || (throughLists.has(test) && triesOwnNoun(test))) return true
     if (READ_THE_TREE.test(test)) return changed.some(isProduct)
-    if (nounOf(test) === "app" && projectOf(test) !== "rules") return shown.length > 0
+    if (nounOf(test) === "app" && projectOf(test) === "store") return shown.length > 0
+    // The sweep opens every page. The other journeys there try what all pages share.
+    if (nounOf(test) === "app" && projectOf(test) === "journeys")
+      return test.includes("every-page") ? shown.length > 0 : shown.some((file) => touched.has(file) || isShared(file))
     if (projectOf(test) === "store") return reached.has("tests/support/store-server.ts")
     return projectOf(test) === "journeys" && nounsShown.has(nounOf(test))
   })

@@ -1,6 +1,9 @@
 import { z } from "zod"
+import { answerForm } from "@/app/_link/answer-form"
+import { linkPage } from "@/app/_link/frame"
 import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-parts"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
+import { LinkForm } from "@/components/ui/link-form"
 import { ownCars } from "@/lib/cars/cars/queries/own"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { legsOf, mayLeaveRide } from "@/lib/cars/cars/rules/rides"
@@ -8,13 +11,10 @@ import { oneRequestInput, ownRequestInput, REQUEST_SHAPES } from "@/lib/cars/car
 import { askOwnCar, type LinkedRider, leaveOwnRide } from "@/lib/cars/cars/store/own"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
-import type { Refusal } from "@/lib/kernel/outcome"
-import { messageOfData } from "@/lib/kernel/sentence"
 import { dayAndTime, dayOf, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { wordsFor } from "@/lib/platform/messages"
-import { htmlPage } from "../document"
 import { ownWords } from "../words"
 
 /** Whose page it is, and the address of the link that has opened it. */
@@ -66,10 +66,10 @@ function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Z
       {request.returnReason ? <p className="m-0 py-1 text-ink-2">{request.returnReason}</p> : null}
       {mayLeaveRide(request, toMinutes(clock.now())) ? (
         <Fold title={t("own.leave")}>
-          <form method="post">
+          <LinkForm name={`leave ${request.id}`}>
             <input type="hidden" name="requestId" value={request.id} />
             <Send>{t("own.confirmLeave")}</Send>
-          </form>
+          </LinkForm>
         </Fold>
       ) : null}
     </section>
@@ -80,17 +80,14 @@ function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Z
 export async function carsPage(
   { rider, home }: CarsReader,
   done: string | null,
-  refused?: { refusal: Refusal; typed: Typed },
+  refused?: { words: string; typed: Typed },
 ) {
-  const { locale, refusals, t: own } = await ownWords()
+  const { locale } = await ownWords()
   const t = wordsFor(locale, "cars")
   const { zone, requests, baseId, places } = await ownCars(rider, clock.now())
   const typed = refused?.typed ?? {}
-  const values = Object.fromEntries(
-    Object.entries(refused?.refusal ?? {}).map(([name, value]) => [name, String(value)]),
-  )
   const form = (
-    <form method="post" action={`${home}/cars`}>
+    <LinkForm name="request" action={`${home}/cars`}>
       <Choice name="fromId" label={t("request.from")} value={typed.fromId ?? baseId ?? ""}>
         {namedOptions(places)}
       </Choice>
@@ -116,25 +113,16 @@ export async function carsPage(
       <TimeLine type="time" name="backTime" label={t("own.backTime")} defaultValue={typed.backTime} />
       <Line name="purpose" label={t("request.purpose")} value={typed.purpose ?? ""} required max={100} />
       <Send>{t("request.submit")}</Send>
-    </form>
+    </LinkForm>
   )
-  return htmlPage(
-    { title: t("own.title") },
-    <div className="flex flex-col gap-3 px-4 py-4">
-      <a href={home} className="inline-flex min-h-9 items-center text-blue">
-        ← {own("noticeBack")}
-      </a>
-      <h1 className="m-0 font-bold text-[1.3em]">{t("own.title")}</h1>
-      {refused ? (
-        <p role="alert" className="m-0 rounded-lg border border-seal bg-seal-soft px-4 py-[0.6em]">
-          {messageOfData(refusals, refused.refusal.code, values)}
-        </p>
-      ) : null}
-      {done === "asked" || done === "withdrawn" ? (
-        <p role="status" className="m-0 rounded-lg border border-pine bg-pine-soft px-4 py-[0.6em]">
-          {t(`own.${done}`)}
-        </p>
-      ) : null}
+  return linkPage(
+    {
+      home,
+      title: t("own.title"),
+      done: done === "asked" || done === "withdrawn" ? t(`own.${done}`) : undefined,
+      refused: refused?.words,
+    },
+    <>
       {baseId ? (
         <Fold title={t("request.add")} open={requests.length === 0 || "day" in typed}>
           {form}
@@ -144,7 +132,7 @@ export async function carsPage(
       {requests.map((request) => (
         <OwnRequest key={request.id} request={request} zone={zone} locale={locale} />
       ))}
-    </div>,
+    </>,
   )
 }
 
@@ -166,6 +154,8 @@ export const CARS_ROUTE_LIMITS = { writes: true, bytes: 4000 } as const
 export async function takeCarsForm(reader: CarsReader, request: Request): Promise<Response> {
   const typed = z.record(z.string(), z.string()).parse(Object.fromEntries(new URLSearchParams(await request.text())))
   const outcome = await ("requestId" in typed ? leave : ask)(reader.rider, typed)
-  if (!outcome.ok) return carsPage(reader, null, { refusal: outcome.refusal, typed })
-  return new Response(null, { status: 303, headers: { location: `${reader.home}/cars?said=${outcome.value}` } })
+  return answerForm(request, outcome, {
+    next: (said) => `${reader.home}/cars?said=${said}`,
+    again: (words) => carsPage(reader, null, { words, typed }),
+  })
 }

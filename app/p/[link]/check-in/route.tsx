@@ -42,7 +42,7 @@ async function checkInPage(link: string, search: URLSearchParams): Promise<Respo
   ])
   const picture = await QRCode.toString(code, { type: "svg", margin: 3 })
   return htmlPage(
-    { title: t("checkIn.title"), link },
+    { title: t("checkIn.title"), home: `/p/${link}` },
     <>
       <p className="kept-copy m-0 border-amber border-b bg-amber-soft px-4 py-[0.6em]">{t("checkIn.kept")}</p>
       <p className="m-0 px-4 pt-3">

@@ -52,7 +52,7 @@ async function dayPage(link: string, search: URLSearchParams): Promise<Response>
     ),
   )
   return htmlPage(
-    { title: heading, link },
+    { title: heading, home: `/p/${link}` },
     <>
       <p className="m-0 flex justify-between px-4 pt-3">
         <a href={`/p/${link}`} className={LINK}>

@@ -61,7 +61,7 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
   const isOwn = ({ ownerId }: TaskDto): boolean => ownerId === delegate.participationId
   const waiting = open.filter((task) => isOwn(task) && task.status === "OPEN").length
   return htmlPage(
-    { title: t("mine.tasks"), link },
+    { title: t("mine.tasks"), home: `/p/${link}` },
     <>
       <p className="m-0 flex justify-between px-4 pt-3">
         <a href={`/p/${link}`} className="inline-flex min-h-9 items-center text-blue">

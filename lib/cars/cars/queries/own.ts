@@ -1,5 +1,5 @@
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import type { DelegateActor } from "@/lib/kernel/actor"
+import type { DelegateActor, LinkHolder } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db, type Tx } from "@/lib/platform/db"
@@ -15,7 +15,7 @@ export const personOfDelegate = async ({ participationId }: DelegateActor): Prom
   (await db().participation.findUniqueOrThrow({ where: { id: participationId }, select: { personId: true } })).personId
 
 /** A person's own requests that are not long over, with their cars, and what their form offers. */
-export async function ownCars(rider: DelegateActor & { personId: string }, now: Date) {
+export async function ownCars(rider: LinkHolder & { personId: string }, now: Date) {
   const since = { gt: fromMinutes(toMinutes(now) - DAY / 4) }
   const requests = await servedRequests(db(), {
     riders: { some: { personId: rider.personId } },

@@ -1,4 +1,4 @@
-import type { Actor, DelegateActor } from "@/lib/kernel/actor"
+import type { Actor, LinkHolder } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -11,7 +11,7 @@ import { lockCars } from "./lock"
 import { cancelRequest, changeRequest, makeRequest, requestById } from "./requests"
 
 /** Somebody who has opened a link of their own. */
-export type LinkedRider = DelegateActor & { readonly personId: string }
+export type LinkedRider = LinkHolder & { readonly personId: string }
 
 /** A person asks for a car for themselves. Asking twice for the same makes one request. */
 export const askOwnCar = (rider: LinkedRider, fields: JourneyFields, now: Date) =>

@@ -2,7 +2,7 @@ import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { canEditVenues } from "@/lib/core/venues/queries/access"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { mayIssueLinks } from "../policy"
@@ -22,7 +22,7 @@ async function openEvent(tx: Tx, actor: Actor, eventId: string): Promise<Opened>
 
 /** Links of a room: for those who edit venues, and its keeper. */
 async function openRoom(tx: Tx, actor: Actor, roomId: string): Promise<Opened> {
-  if (actor.kind === "delegate") return missing
+  if (isLinkHolder(actor)) return missing
   const room = await tx.room.findUnique({ where: { id: roomId }, include: { venue: { select: { name: true } } } })
   if (!room) return missing
   const keeper = actor.kind === "user" && room.keeperId === actor.id

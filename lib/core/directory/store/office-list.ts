@@ -1,14 +1,24 @@
-import { enlistPersons } from "@/lib/core/directory/store/enlist"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { openOffice } from "@/lib/core/events/store/office"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
+import { enlistPersons } from "./enlist"
 
-/** Puts staff on the list of the office's container, where they can own a task and get a message. Returns their places by person. */
+/**
+ * Gives persons a place on the list of the office's container, to which their messages and their personal page belong. They are its
+ * guests, and see nothing of its duty. Whoever has a place keeps it as it is. Returns the places by person.
+ */
 export async function placesInOffice(tx: Tx, personIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
   if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
-  const people = personIds.map((personId) => ({ personId, category: "STAFF" as const }))
+  const people = personIds.map((personId) => ({ personId, category: "INVITED" as const }))
   const enlisted = await enlistPersons(tx, THE_PROGRAM, { eventId: OFFICE_ID, people })
   if (!enlisted.ok) throw new Error(`The office's list refused: ${enlisted.refusal.code}`)
   return enlisted.value.ids
+}
+
+/** The same for persons who work for the office: they keep duty or own a task, and its forms offer them as staff. */
+export async function staffPlacesInOffice(tx: Tx, personIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
+  const places = await placesInOffice(tx, personIds)
+  await tx.participation.updateMany({ where: { id: { in: [...places.values()] } }, data: { category: "STAFF" } })
+  return places
 }

@@ -2,13 +2,12 @@ import type { z } from "zod"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { markInName } from "@/lib/kernel/secret-marks"
 import { storable } from "@/lib/kernel/storable"
-import { runAside } from "@/lib/platform/aside"
-import { pdfTexts } from "@/lib/platform/pdf/read"
+import { acceptUpload } from "@/lib/platform/upload"
 import { mayEditMaterials } from "../policy"
 import type { OneMaterial } from "../queries/copy-desk"
 import { materialsOf } from "../queries/materials"
-import { markInName, secretMarkOf } from "../rules/secret-marks"
 import { hasReached } from "../rules/standing"
 import { MATERIAL_LIMITS } from "../schema"
 import type { attachFileInput, newVersionInput, ofVersionInput } from "../schema/inputs"
@@ -16,12 +15,11 @@ import { auditMaterial, type OpenMaterial, withMaterial, writeVersion } from "./
 
 type Upload = { name: string; pages: number; bytes: Uint8Array<ArrayBuffer>; texts: string[] }
 
-const readTexts = runAside("lib/platform/pdf/read", { pdfTexts })
 const input = "file"
 
 /**
  * Reads an upload in memory, before the event is locked. Nothing of it is stored when it is refused: no_such_event, not_allowed,
- * no_such_material, secret_has_no_words, material_file_too_big, file_marked_secret, not_a_pdf, pdf_damaged, pdf_encrypted,
+ * no_such_material, secret_has_no_words, those of acceptUpload, pdf_damaged, pdf_encrypted,
  * pdf_too_heavy, pdf_too_long.
  */
 async function readUpload(actor: Actor, { eventId, materialId }: OneMaterial, file: File): Promise<Outcome<Upload>> {
@@ -31,19 +29,15 @@ async function readUpload(actor: Actor, { eventId, materialId }: OneMaterial, fi
   const [material] = await materialsOf(eventId, undefined, materialId)
   if (!material) return refuse({ code: "no_such_material" })
   if (material.secrecy === "secret") return refuse({ code: "secret_has_no_words" })
-  const named = markInName(file.name)
-  if (named) return refuse({ code: "file_marked_secret", mark: named, page: 0, input })
   const { fileMb, pages: most, pageText } = MATERIAL_LIMITS
-  if (file.size > fileMb * 2 ** 20) return refuse({ code: "material_file_too_big", limitMb: fileMb, input })
-  const bytes = new Uint8Array(await file.arrayBuffer())
-  if (!Buffer.from(bytes.subarray(0, 1024)).includes("%PDF-")) return refuse({ code: "not_a_pdf", input })
-  const read = await readTexts(bytes, most)
+  const upload = await acceptUpload(file, { limitMb: fileMb, kind: "pdf" })
+  if (!upload.ok) return upload
+  const { name, bytes } = upload.value
+  const read = upload.value.pdf ?? "damaged"
   if (typeof read === "string") return refuse({ code: `pdf_${read}`, input })
   if (read.pages > most) return refuse({ code: "pdf_too_long", pages: read.pages, most, input })
-  const marked = secretMarkOf(read.texts)
-  if (marked) return refuse({ code: "file_marked_secret", ...marked, input })
   const texts = read.texts.map((text) => storable(text.slice(0, pageText)))
-  return accept({ name: storable(file.name.slice(-200)) || `${material.number}.pdf`, pages: read.pages, bytes, texts })
+  return accept({ name, pages: read.pages, bytes, texts })
 }
 
 /** Refuses material_files_full. */

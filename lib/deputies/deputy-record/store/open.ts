@@ -1,16 +1,12 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { officeDay } from "@/lib/core/directory/queries/today"
-import { placesInOffice } from "@/lib/core/directory/store/office-list"
-import { eventFor } from "@/lib/core/events/queries/access"
-import { OFFICE_ID } from "@/lib/core/events/schema"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import type { Prisma } from "@/lib/generated/prisma/client"
-import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import type { Actor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { newId } from "@/lib/platform/new-id"
 import { keepsRecordOf, mandatesWhere } from "../queries/deputies"
 import type { RecordWords } from "../rules/words"
 import type { EntryFields } from "../schema/inputs"
@@ -89,13 +85,10 @@ export async function tellDeputy(
   sentence: (t: RecordWords) => string,
   now: Date,
 ): Promise<void> {
-  const to = [...(await placesInOffice(tx, [personId])).values()]
-  const office = await eventFor(THE_PROGRAM, OFFICE_ID, tx)
-  if (!office) throw new Error("The office's container is missing.")
   const words = (locale: Locale) => {
     const t = wordsFor(locale, "deputyRecord")
     return { title: t("title"), body: "", lines: [sentence(t)] }
   }
-  const head = { ...office.event, shortTitle: wordsFor(DEFAULT_LOCALE, "deputyRecord")("title") }
-  await tellPeople(tx, head, { key: `record:${newId()}`, to, words }, now)
+  const topic = wordsFor(DEFAULT_LOCALE, "deputyRecord")("title")
+  await tellPersons(tx, { noun: "record", topic, personIds: [personId], words }, now)
 }

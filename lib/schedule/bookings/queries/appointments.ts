@@ -1,5 +1,5 @@
 import { canEditVenues } from "@/lib/core/venues/queries/access"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { mayCloseRoom, mayReadBookings, maySeeAppointment } from "../policy"
@@ -31,7 +31,7 @@ const inCharge = (actor: Actor) => {
 
 /** 另有安排 in this period, of people whose appointments the actor may edit. Confidential titles are withheld. */
 export async function appointmentsFor(actor: Actor, from: number, to: number): Promise<AppointmentDto[]> {
-  if (actor.kind === "delegate") return []
+  if (isLinkHolder(actor)) return []
   const touching = { from: { lt: fromMinutes(to) }, to: { gt: fromMinutes(from) } }
   const rows = await db().occupancy.findMany({
     where: { cause: "APPOINTMENT", ...touching },

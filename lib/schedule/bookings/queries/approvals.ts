@@ -1,4 +1,4 @@
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { allOf } from "@/lib/kernel/all-of"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
@@ -34,7 +34,7 @@ const requestedOf = (actor: Actor, now: number) =>
  * another one asks again by itself.
  */
 export async function pendingApprovals(actor: Actor, now: number): Promise<PendingApprovals> {
-  if (actor.kind === "delegate") return { bookings: [], meetings: [] }
+  if (isLinkHolder(actor)) return { bookings: [], meetings: [] }
   return allOf({ bookings: bookingDtos(actor, requestedOf(actor, now)), meetings: waitingMeetings(actor, now) })
 }
 

@@ -5,7 +5,7 @@ import { eventsOf } from "@/lib/core/events/queries/list"
 import { kindRules, MEETING_KINDS } from "@/lib/core/meetings/schema/kinds"
 import { roomsFor } from "@/lib/core/venues/queries/rooms"
 import type { Prisma } from "@/lib/generated/prisma/client"
-import { type Actor, actorId, isOfficer } from "@/lib/kernel/actor"
+import { type Actor, actorId, isLinkHolder, isOfficer } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { bookingDtos } from "@/lib/schedule/bookings/queries/dto"
@@ -28,7 +28,7 @@ export async function weeklyItems(
   { from, to, sessions }: { from: number; to: number; sessions: boolean },
   t: Say<"bookings">,
 ): Promise<WeeklyItem[]> {
-  if (actor.kind === "delegate") return []
+  if (isLinkHolder(actor)) return []
   const touching = { startsAt: { lt: fromMinutes(to) }, endsAt: { gt: fromMinutes(from) } }
   const [bookings, rooms, meetings, small] = await Promise.all([
     bookingDtos(actor, { ...touching, status: { in: [...HOLDING] } }),

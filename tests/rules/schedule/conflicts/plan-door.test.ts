@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { readSources } from "@/tests/support/architecture/scan"
 
 const sources = readSources(fileURLToPath(new URL("../../../..", import.meta.url)), ["app"])
-const IMPORTS = /import \{([^}]*)\} from "@\/lib\/(?:meetings|arrangement)\/store\/[\w-]+"/g
+const IMPORTS = /import \{([^}]*)\} from "@\/lib\/(?:core\/meetings|schedule\/arrangement)\/store\/[\w-]+"/g
 
 /** Possible whatever the rules say (docs/design/findings.md): the findings tell afterwards. */
 const NOT_JUDGED: Record<string, string> = {

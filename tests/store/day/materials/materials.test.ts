@@ -170,8 +170,8 @@ test("nothing of a secret is stored, and nothing of a file that cannot be read",
     ["pdf_damaged", named(plainPdf(["名单"]).subarray(0, 400))],
     ["pdf_encrypted", named(plainPdf(["名单"], { encrypted: true }))],
     ["pdf_too_long", pdfFile(Array(500).fill("页"))],
-    ["not_a_pdf", named(Buffer.from("PK"))],
-    ["material_file_too_big", named(Buffer.alloc(10.5 * 2 ** 20))],
+    ["upload_wrong_kind", named(Buffer.from("PK"))],
+    ["upload_too_big", named(Buffer.alloc(10.5 * 2 ** 20))],
   ]
   for (const [code, upload] of bad)
     expect(codeOf(await addVersion(organiser, { eventId, ...open, version: 1, note: "修改", file: upload }))).toBe(code)

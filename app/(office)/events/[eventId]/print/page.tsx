@@ -90,7 +90,7 @@ export default async function PrintPage({ params, searchParams }: Props) {
             <EmptyState title={t("desk.nothing")}>{t("desk.nothingHint")}</EmptyState>
           </Panel>
         )}
-        <WholeEvent eventId={eventId} version={whole} address={env().HUIWU_URL} small={small} />
+        {sheet ? <WholeEvent eventId={eventId} version={whole} address={env().HUIWU_URL} small={small} /> : null}
         <PrintRecords pageData={pageData} />
       </div>
     </>

@@ -85,7 +85,7 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
   )
   if (!paper)
     return htmlPage(
-      { title: t("reading.closed"), link, status: 404 },
+      { title: t("reading.closed"), home: `/p/${link}`, status: 404 },
       <>
         {back}
         <NoPage title={t("reading.closed")}>{t("reading.closedLead")}</NoPage>
@@ -96,7 +96,7 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
   const notes = await ownNotes(reader, paper.id)
   const own = notes.find((note) => note.version === paper.version && note.page === page)
   return htmlPage(
-    { title: paper.title, link, wide: true },
+    { title: paper.title, home: `/p/${link}`, wide: true },
     <>
       {back}
       <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />

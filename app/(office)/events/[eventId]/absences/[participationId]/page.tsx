@@ -26,11 +26,9 @@ export async function generateMetadata() {
   return { title: (await getTranslations("absenceRules"))("records") }
 }
 
-export default async function PersonAbsencesPage({
-  params,
-}: {
-  params: Promise<{ eventId: string; participationId: string }>
-}) {
+type Props = { params: Promise<{ eventId: string; participationId: string }> }
+
+export default async function PersonAbsencesPage({ params }: Props) {
   const actor = await requireActor()
   const { eventId, participationId } = await params
   const pageData = (await absencesFor(actor, eventId, clock.now(), participationId)) ?? notFound()

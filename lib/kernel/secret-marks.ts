@@ -3,7 +3,10 @@ const GRADE = "(?:[绝絕机機秘]\\s*密)"
 const STARRED = new RegExp(`(${GRADE})\\s*[★☆]`)
 const BRACKETED = new RegExp(`[【\\[(〔]\\s*(${GRADE})级?\\s*[】\\])〕]`)
 /** The grade as a word of its own, which a sentence about keeping secrets does not have. */
-const ALONE = new RegExp(`(?:^|[\\s_\\-—:\\d]|密级)(${GRADE})级?(?:文件|材料|资料)?(?=$|[\\s_\\-—*·▲\\d(]|\\.pdf)`, "i")
+const ALONE = new RegExp(
+  `(?:^|[\\s_\\-—:\\d]|密级)(${GRADE})级?(?:文件|材料|资料)?(?=$|[\\s_\\-—*·▲\\d(]|\\.[a-z]{2,4}$)`,
+  "i",
+)
 /** Longer lines are running text. */
 const SHORT_LINE = 24
 
