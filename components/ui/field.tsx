@@ -27,7 +27,7 @@ const bringIntoView = (element: HTMLElement | null): void => void element?.scrol
 type Given = { id?: string; name?: string; required?: boolean }
 
 /** The label, hint and error of a control, connected for screen readers. A required control has a star. */
-function Labelled({
+export function Labelled({
   given,
   label,
   hint,

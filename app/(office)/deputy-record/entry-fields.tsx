@@ -1,6 +1,7 @@
 import { useTranslations } from "next-intl"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { DayField } from "@/components/ui/when-field"
 import { ENTRY_KINDS, type Entry, RECORD_LIMITS } from "@/lib/deputies/deputy-record/schema/record"
 
 /** The fields of an entry. A new one in the page of an earlier year has no day to begin with. */
@@ -12,9 +13,8 @@ export function EntryFields({ entry, year, today }: { entry?: Entry; year: numbe
         <SelectField name="kind" label={t("column.kind")} defaultValue={entry?.kind}>
           {optionsFor(ENTRY_KINDS, (kind) => t(`figure.${kind}`))}
         </SelectField>
-        <TextField
+        <DayField
           name="day"
-          type="date"
           required
           max={today}
           label={t("column.day")}

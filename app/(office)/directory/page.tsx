@@ -2,16 +2,17 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
-import { SelectField, TextField } from "@/components/ui/field"
+import { SelectField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { DayField } from "@/components/ui/when-field"
 import { bodiesOf } from "@/lib/core/directory/queries/bodies"
 import { peoplePage } from "@/lib/core/directory/queries/people"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { addressWith, DirectoryHead, ListSearch, type SearchParams } from "./_components/frame"
+import { DirectoryHead, type SearchParams } from "./_components/frame"
 import { PeopleTable } from "./_components/people-table"
 import { PersonFields } from "./_components/person-fields"
 import { addPersonAction } from "./actions"
@@ -43,7 +44,7 @@ export default async function DirectoryPage({ searchParams }: { searchParams: Se
           <option value="">{t("person.noBody")}</option>
           {options}
         </SelectField>
-        <TextField name="fromDay" type="date" label={t("member.from")} hint={t("member.fromHint")} />
+        <DayField name="fromDay" label={t("member.from")} hint={t("member.fromHint")} />
       </FieldGroup>
     </FormDialog>
   )
@@ -60,27 +61,18 @@ export default async function DirectoryPage({ searchParams }: { searchParams: Se
           </EmptyState>
         </Panel>
       ) : (
-        <>
-          <ListSearch label={t("person.search")} q={view.q}>
-            {bodies.length > 0 ? (
-              <SelectField
-                key={view.body}
-                className="w-1/3"
-                name="body"
-                label={t("parts.bodies")}
-                defaultValue={view.body}
-              >
+        <PeopleTable
+          list={list}
+          empty={t("nothingFound")}
+          filters={
+            bodies.length > 0 ? (
+              <SelectField name="body" label={t("parts.bodies")} defaultValue={view.body}>
                 <option value="">{t("all")}</option>
                 {options}
               </SelectField>
-            ) : null}
-          </ListSearch>
-          <PeopleTable
-            list={list}
-            address={addressWith("/directory", { q: view.q, body: view.body, unit: view.unit })}
-            empty={t("nothingFound")}
-          />
-        </>
+            ) : null
+          }
+        />
       )}
     </>
   )

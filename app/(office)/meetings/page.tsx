@@ -8,10 +8,10 @@ import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Pager } from "@/components/ui/pager"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { idInput } from "@/lib/core/events/schema"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -61,7 +61,7 @@ async function MeetingTable({ lines, label }: { lines: readonly MeetingLine[]; l
   const columns = (["meeting", "time", "place", "people", "notice"] as const).map((column) =>
     t(`list.columns.${column}`),
   )
-  return <PlainTable label={label} columns={columns} rows={rows} />
+  return <List label={label} columns={columns} rows={rows} />
 }
 
 async function CheckerSetting() {

@@ -1,9 +1,9 @@
 import { subDays } from "date-fns"
 import { notFound } from "next/navigation"
 import { LinkButton } from "@/components/ui/button"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { mayKeepNeighbours } from "@/lib/integration/neighbours/policy"
 import { calendar } from "@/lib/integration/neighbours/queries/calendar"
 import { neighbourChoices } from "@/lib/integration/neighbours/queries/neighbours"
@@ -70,7 +70,7 @@ export default async function NeighboursPage() {
                 ) : null,
               ),
             )}
-            <PlainTable
+            <List
               label={t("busy.title")}
               columns={[t("busy.when"), t("busy.who"), t("busy.source")]}
               empty={t("busy.none")}

@@ -1,6 +1,7 @@
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import type { NeighbourChoice } from "@/lib/integration/neighbours/queries/neighbours"
 import type { RequestLine } from "@/lib/integration/neighbours/queries/requests"
 import { typedTimeOf } from "@/lib/integration/neighbours/rules/request-state"
@@ -12,9 +13,9 @@ function TimeFields({ words: { t, zone }, time }: { words: NeighbourWords; time?
   const typed = time ? typedTimeOf(time, zone) : { day: "", from: "09:00", to: "11:00" }
   return (
     <FieldGroup least={130}>
-      <TextField type="date" name="day" label={t("request.day")} required defaultValue={typed.day} />
-      <TextField type="time" name="from" label={t("request.from")} required defaultValue={typed.from} />
-      <TextField type="time" name="to" label={t("request.to")} required defaultValue={typed.to} />
+      <DayField name="day" label={t("request.day")} required defaultValue={typed.day} />
+      <TimeField endField="to" name="from" label={t("request.from")} required defaultValue={typed.from} />
+      <TimeField name="to" label={t("request.to")} required defaultValue={typed.to} />
     </FieldGroup>
   )
 }

@@ -3,6 +3,7 @@ import { Button, buttonClass } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { SelectField, TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
+import { DayField } from "@/components/ui/when-field"
 import type { RoomDto, VenueDto } from "@/lib/core/venues/schema"
 import { type BoardQuery, boardHref, step, VIEWS } from "./board-range"
 
@@ -63,15 +64,7 @@ export async function BoardBar({
       </div>
       <form action="/rooms" className="flex flex-wrap items-end gap-2">
         <input type="hidden" name="view" value={query.view} />
-        <TextField
-          key={day}
-          label={t("board.goTo")}
-          hideLabel
-          type="date"
-          name="day"
-          defaultValue={day}
-          className="w-40"
-        />
+        <DayField key={day} label={t("board.goTo")} hideLabel name="day" defaultValue={day} className="w-40" />
         {query.view === "room" ? (
           <SelectField
             key={room}

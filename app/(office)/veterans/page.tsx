@@ -5,9 +5,9 @@ import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { CheckField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
@@ -122,7 +122,7 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
               </LinkButton>
             }
           >
-            <PlainTable
+            <List
               label={t("paper.roll")}
               columns={(["name", "address", "phone", "spouse", "wishes"] as const).map((field) => t(`fields.${field}`))}
               rows={rows}

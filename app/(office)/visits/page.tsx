@@ -3,10 +3,10 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { z } from "zod"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Pager } from "@/components/ui/pager"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { maySetQuotas } from "@/lib/logistics/costs/policy"
 import { mayCreateVisits, mayReadVisits } from "@/lib/logistics/visits/policy"
@@ -45,7 +45,7 @@ async function VisitTable({ label, lines }: { label: string; lines: readonly Vis
     ],
   }))
   const columns = [t("name"), t("list.kind"), t("days"), t("list.visitors"), t("handler"), t("list.state")]
-  return <PlainTable label={label} columns={columns} rows={rows} />
+  return <List label={label} columns={columns} rows={rows} />
 }
 
 export default async function VisitsPage({ searchParams }: { searchParams: Promise<unknown> }) {

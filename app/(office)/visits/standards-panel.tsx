@@ -1,10 +1,11 @@
 import { useTranslations } from "next-intl"
 import { useYuan, YuanField } from "@/app/(office)/events/[eventId]/costs/_components/money"
 import { FormDialog } from "@/components/ui/action-form"
-import { CheckField, TextField } from "@/components/ui/field"
+import { CheckField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { SHIPPED_STANDARD } from "@/lib/logistics/visits/rules/meals"
 import type { ReceptionStandard } from "@/lib/logistics/visits/schema"
 import { removeReceptionStandardAction, saveReceptionStandardAction } from "./actions"
@@ -23,9 +24,7 @@ function StandardDialogs({ standard, today }: { standard?: ReceptionStandard; to
         fixed={key ?? {}}
         submit={t("save")}
       >
-        {standard ? null : (
-          <TextField name="validFrom" type="date" label={t("standards.validFrom")} defaultValue={today} required />
-        )}
+        {standard ? null : <DayField name="validFrom" label={t("standards.validFrom")} defaultValue={today} required />}
         <FieldGroup legend={t("standards.prices")}>
           <YuanField name="breakfast" label={t("standards.breakfast")} fen={given.breakfastFen} required />
           <YuanField name="lunch" label={t("standards.lunch")} fen={given.lunchFen} required />
@@ -69,7 +68,7 @@ export function StandardsPanel({ standards, maySet, today }: Props) {
   ]
   return (
     <Panel title={t("standards.title")} actions={maySet ? <StandardDialogs today={today} /> : null}>
-      <PlainTable label={t("standards.title")} columns={columns} rows={rows} />
+      <List label={t("standards.title")} columns={columns} rows={rows} />
     </Panel>
   )
 }

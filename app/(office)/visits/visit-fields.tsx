@@ -1,6 +1,7 @@
 import { useTranslations } from "next-intl"
 import { TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { DayField } from "@/components/ui/when-field"
 import type { VisitKind } from "@/lib/logistics/visits/schema"
 import type { VisitFields as Values } from "@/lib/logistics/visits/schema/inputs"
 
@@ -19,8 +20,8 @@ export function VisitFields({ kind, given }: { kind: VisitKind; given?: Values }
         required
       />
       <FieldGroup least={200}>
-        <TextField name="startsOn" type="date" label={t("startsOn")} defaultValue={given?.startsOn} required />
-        <TextField name="endsOn" type="date" label={t("endsOn")} hint={t("endsOnHint")} defaultValue={given?.endsOn} />
+        <DayField name="startsOn" endField="endsOn" label={t("startsOn")} defaultValue={given?.startsOn} required />
+        <DayField name="endsOn" label={t("endsOn")} hint={t("endsOnHint")} defaultValue={given?.endsOn} />
       </FieldGroup>
       <TextField name="contact" label={t("contact")} maxLength={60} defaultValue={given?.contact} />
       <TextField name="title" label={t("name")} hint={t("nameHint")} maxLength={120} defaultValue={given?.title} />

@@ -4,10 +4,11 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { SelectField, TextAreaField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
+import { DayField } from "@/components/ui/when-field"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { WaiverWords } from "@/lib/schedule/conflicts/schema/waiver"
 
@@ -71,13 +72,7 @@ export function WaiveDialog({
             ))}
           </SelectField>
           {end === "day" ? (
-            <TextField
-              type="date"
-              label={t("waiver.untilDay")}
-              value={day}
-              required
-              onChange={(event) => setDay(event.target.value)}
-            />
+            <DayField label={t("waiver.untilDay")} value={day} required onChange={(value) => setDay(value)} />
           ) : null}
         </div>
       </div>

@@ -1,10 +1,10 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
+import { saveTable } from "@/components/ui/save-table"
 import { clauses } from "@/lib/kernel/listed"
 import type { ImportPreview, PreviewRow } from "@/lib/kernel/sheets/import"
 import { useProblemWords } from "./problem-words"
-import { saveTable } from "./save-table"
 import type { WizardField } from "./types"
 
 const isLeftOut = ({ status }: PreviewRow): boolean => status === "error" || status === "skipped"

@@ -5,9 +5,9 @@ import { useState } from "react"
 import type { z } from "zod"
 import { ActionForm } from "@/components/ui/action-form"
 import { Dialog } from "@/components/ui/dialog"
-import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
+import { TimeField } from "@/components/ui/when-field"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { ClosingView, changeStateInput, StateView, stillOpenInput } from "@/lib/workflows/proceedings/schema"
 
@@ -49,7 +49,7 @@ export function useClosing({ view: { eventId, meeting, state, now }, actions }: 
             </ul>
           </section>
         )}
-        <TextField name="time" type="time" label={t("closeTime")} defaultValue={closing.time} required />
+        <TimeField name="time" label={t("closeTime")} defaultValue={closing.time} required />
       </ActionForm>
     </Dialog>
   )

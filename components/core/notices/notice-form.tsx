@@ -8,6 +8,7 @@ import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
+import { DayAndTimeField } from "@/components/ui/when-field"
 import type { AudienceChoices } from "@/lib/core/notices/queries/audience-choices"
 import type { Audience, NoticeInput } from "@/lib/core/notices/schema"
 import type { DryRun } from "@/lib/core/notices/store/rounds"
@@ -99,12 +100,7 @@ export function NoticeForm({
             onChange={(event) => setWants(event.target.checked)}
           />
           {wantsAnswer ? (
-            <TextField
-              type="datetime-local"
-              label={t("new.answerBy")}
-              value={until}
-              onChange={(event) => setUntil(event.target.value)}
-            />
+            <DayAndTimeField label={t("new.answerBy")} value={until} onChange={(value) => setUntil(value)} />
           ) : null}
         </div>
       </Panel>

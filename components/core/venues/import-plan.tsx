@@ -2,10 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import { FileNotes } from "@/components/core/import-wizard/file-notes"
-import { saveTable } from "@/components/core/import-wizard/save-table"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
+import { saveTable } from "@/components/ui/save-table"
 import { Scroller } from "@/components/ui/scroller"
 import { useToast } from "@/components/ui/toasts"
 import { useList } from "@/components/ui/use-list"

@@ -1,5 +1,6 @@
 import { useLocale, useTranslations } from "next-intl"
-import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
+import { CheckField, TextAreaField } from "@/components/ui/field"
+import { DayField } from "@/components/ui/when-field"
 import type { AbsenceSettings } from "@/lib/core/events/schema/attendance"
 import { SHIPPED_RULE_SETS } from "@/lib/day/absence-rules/rules/shipped"
 import { absenceRuleText, conversionTexts } from "@/lib/day/absence-rules/rules/words"
@@ -29,9 +30,8 @@ export function RuleFields({ settings: { ruleSets, ownRules, termFrom } }: { set
           </ul>
         </div>
       ))}
-      <TextField
+      <DayField
         name="settings.termFrom"
-        type="date"
         label={t("rules.termFrom")}
         hint={t("rules.termHint")}
         defaultValue={termFrom}

@@ -5,7 +5,8 @@ import { useMemo, useState } from "react"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import { CheckField, TextField } from "@/components/ui/field"
+import { CheckField } from "@/components/ui/field"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { blocksPublishing } from "@/lib/kernel/severity"
@@ -98,15 +99,9 @@ export function MoveDialog({
         </div>
       ) : null}
       <div className="grid grid-cols-2 gap-3 sm:grid-cols-4">
-        <TextField
-          className="col-span-2"
-          type="date"
-          label={t("form.day")}
-          value={day}
-          onChange={(event) => setDay(event.target.value)}
-        />
-        <TextField type="time" label={t("form.from")} value={from} onChange={(event) => setFrom(event.target.value)} />
-        <TextField type="time" label={t("form.to")} value={to} onChange={(event) => setTo(event.target.value)} />
+        <DayField className="col-span-2" label={t("form.day")} value={day} onChange={setDay} />
+        <TimeField endField="to" label={t("form.from")} value={from} onChange={setFrom} />
+        <TimeField name="to" label={t("form.to")} value={to} onChange={setTo} />
         <RoomChoice scene={scene} held={inHand} value={roomId} onChange={setRoomId} />
         {hasChildren ? (
           <CheckField

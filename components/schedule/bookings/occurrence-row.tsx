@@ -2,7 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { Badge } from "@/components/ui/badge"
-import { inputClass, SelectField, TextField } from "@/components/ui/field"
+import { inputClass, SelectField } from "@/components/ui/field"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Zone } from "@/lib/kernel/zoned"
 import type { OccurrencePreview } from "@/lib/schedule/bookings/schema"
@@ -82,12 +83,11 @@ export function OccurrenceRow({
         {value === "custom" ? (
           <fieldset className="m-0 mt-1.5 grid grid-cols-2 gap-1.5 border-0 p-0">
             <legend className="sr-only">{t("choice.customOf", { when })}</legend>
-            <TextField
+            <DayField
               label={t("fields.day")}
               hideLabel
-              type="date"
               value={custom.day}
-              onChange={(event) => event.target.value && setCustom({ day: event.target.value })}
+              onChange={(value) => value && setCustom({ day: value })}
             />
             <SelectField
               label={t("fields.room")}
@@ -101,19 +101,17 @@ export function OccurrenceRow({
                 </option>
               ))}
             </SelectField>
-            <TextField
+            <TimeField
               label={t("fields.from")}
               hideLabel
-              type="time"
               value={custom.from}
-              onChange={(event) => event.target.value && setCustom({ from: event.target.value })}
+              onChange={(value) => value && setCustom({ from: value })}
             />
-            <TextField
+            <TimeField
               label={t("fields.to")}
               hideLabel
-              type="time"
               value={custom.to === "24:00" ? "00:00" : custom.to}
-              onChange={(event) => setCustom({ to: event.target.value === "00:00" ? "24:00" : event.target.value })}
+              onChange={(value) => setCustom({ to: value === "00:00" ? "24:00" : value })}
             />
           </fieldset>
         ) : null}

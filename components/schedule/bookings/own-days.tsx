@@ -3,7 +3,8 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
-import { SelectField, TextField } from "@/components/ui/field"
+import { SelectField } from "@/components/ui/field"
+import { DayField } from "@/components/ui/when-field"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OfficeSettings } from "@/lib/core/office/schema"
 
@@ -28,13 +29,7 @@ export function OwnDays({
     <>
       <p className="m-0 mb-3 text-[14px] text-ink-2">{t("office.ownDaysLead")}</p>
       <div className="flex flex-wrap items-end gap-2">
-        <TextField
-          label={t("fields.day")}
-          type="date"
-          value={day}
-          onChange={(event) => setDay(event.target.value)}
-          className="w-44"
-        />
+        <DayField label={t("fields.day")} value={day} onChange={(value) => setDay(value)} className="w-44" />
         <SelectField
           label={t("office.thatDay")}
           value={works}

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { SelectField, TextField } from "@/components/ui/field"
+import { DayField } from "@/components/ui/when-field"
 import { EVERY, type Every, type Repeat, repeatFrom } from "@/lib/schedule/bookings/rules/repeat"
 import { WEEKDAYS, type Weekday } from "@/lib/schedule/bookings/rules/weekdays"
 import { MAX_OCCURRENCES } from "@/lib/schedule/bookings/schema"
@@ -82,12 +83,11 @@ export function RepeatFields({
         />
       ) : null}
       {repeat?.end.by === "day" ? (
-        <TextField
+        <DayField
           label={t("repeat.day")}
-          type="date"
           min={day}
           value={repeat.end.day}
-          onChange={(event) => event.target.value && set({ end: { by: "day", day: event.target.value } })}
+          onChange={(value) => value && set({ end: { by: "day", day: value } })}
         />
       ) : null}
       {repeat?.every === "week" ? (

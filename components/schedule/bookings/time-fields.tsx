@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
-import { TextField } from "@/components/ui/field"
+import { DayField, TimeField } from "@/components/ui/when-field"
 
 export type TimeFieldsValue = { day: string; from: string; to: string; endDay: string }
 
@@ -23,40 +23,29 @@ export function TimeFields({
   const lastDay = severalDays || overnight
   return (
     <div className="grid grid-cols-2 gap-3 sm:grid-cols-4">
-      <TextField
-        label={t("fields.day")}
-        type="date"
-        required
-        value={value.day}
-        onChange={(event) => onChange({ day: event.target.value })}
-      />
-      <TextField
+      <DayField label={t("fields.day")} required value={value.day} onChange={(day) => onChange({ day })} />
+      <TimeField
+        endField="to"
         label={t("fields.from")}
-        type="time"
-        step={300}
         required
         value={value.from}
-        onChange={(event) => onChange({ from: event.target.value })}
+        onChange={(from) => onChange({ from })}
       />
       {lastDay ? (
-        <TextField
+        <DayField
           label={t("fields.endDay")}
-          type="date"
           min={value.day}
           value={value.endDay || value.day}
-          onChange={(event) => onChange({ endDay: event.target.value })}
+          onChange={(endDay) => onChange({ endDay })}
         />
       ) : null}
-      <TextField
+      <TimeField
+        name="to"
         label={t("fields.to")}
-        type="time"
-        step={300}
         required
         value={value.to === "24:00" ? "00:00" : value.to}
         // Midnight ends a day, but begins the next one if an end day is given.
-        onChange={(event) =>
-          onChange({ to: event.target.value === "00:00" && value.endDay <= value.day ? "24:00" : event.target.value })
-        }
+        onChange={(typed) => onChange({ to: typed === "00:00" && value.endDay <= value.day ? "24:00" : typed })}
         error={wrong ? t("fields.endsBefore") : undefined}
       />
       {lastDay ? null : (

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useMemo } from "react"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Query } from "./query"
 
@@ -28,13 +29,18 @@ export function QueryFields({
     () => [...new Set([...rooms.flatMap((room) => room.equipment), ...query.equipment])].sort(),
     [rooms, query.equipment],
   )
-  const put = (key: "day" | "from" | "to" | "people" | "layout") => (event: { target: { value: string } }) =>
+  const put = (key: "people" | "layout") => (event: { target: { value: string } }) =>
     onChange({ ...query, [key]: event.target.value })
   return (
     <div className="grid grid-cols-2 gap-3 sm:grid-cols-6">
-      <TextField className="col-span-2" type="date" label={t("day")} value={query.day} onChange={put("day")} />
-      <TextField type="time" label={t("from")} value={query.from} onChange={put("from")} />
-      <TextField type="time" label={t("to")} value={query.to} onChange={put("to")} />
+      <DayField
+        className="col-span-2"
+        label={t("day")}
+        value={query.day}
+        onChange={(day) => onChange({ ...query, day })}
+      />
+      <TimeField label={t("from")} value={query.from} onChange={(from) => onChange({ ...query, from })} />
+      <TimeField label={t("to")} value={query.to} onChange={(to) => onChange({ ...query, to })} />
       <TextField type="number" min={0} label={t("people")} value={query.people} onChange={put("people")} />
       <SelectField label={t("layout")} value={query.layout} onChange={put("layout")}>
         <option value="">{t("anyLayout")}</option>

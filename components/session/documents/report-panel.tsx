@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { ReportTable } from "@/lib/session/documents/schema/report"
 
 /** Rows beyond this are in the file only. */
@@ -27,12 +27,7 @@ export function ReportPanel({
       aside={table.rows.length > SHOWN ? t("firstRows", { shown: SHOWN, count: table.rows.length }) : table.rows.length}
       actions={actions}
     >
-      <PlainTable
-        label={table.title}
-        columns={table.columns.map(({ header }) => header)}
-        rows={rows}
-        empty={t("noRows")}
-      />
+      <List label={table.title} columns={table.columns.map(({ header }) => header)} rows={rows} empty={t("noRows")} />
     </Panel>
   )
 }

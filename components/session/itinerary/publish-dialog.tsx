@@ -4,8 +4,8 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import { TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
+import { DayAndTimeField } from "@/components/ui/when-field"
 import { instantOf } from "@/lib/kernel/zoned"
 import type { PublishActions } from "./publish-types"
 
@@ -50,12 +50,7 @@ export function PublishDialog({ versionId, zone, nextNumber: number, affected, a
       <p className="mt-0">
         {number === 1 ? t("publishFirst", { count: affected }) : t("publishChanged", { count: affected })}
       </p>
-      <TextField
-        type="datetime-local"
-        label={t("answerBy")}
-        value={until}
-        onChange={(event) => setUntil(event.target.value)}
-      />
+      <DayAndTimeField label={t("answerBy")} value={until} onChange={(value) => setUntil(value)} />
     </Dialog>
   )
 }

@@ -5,6 +5,7 @@ import { useState } from "react"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { Provisional } from "@/components/ui/provisional"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { leadDeadline, leadYears } from "@/lib/core/events/rules/lead-time"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { leadTimeOf, MOST_LEAD, type SpokenLead, spokenLead } from "@/lib/session/tasks/rules/lead"
@@ -78,13 +79,8 @@ export function DeadlineFields({
       )}
       {unit === "date" ? (
         <>
-          <TextField name="day" type="date" label={t("fields.dueDay")} defaultValue={due ? dayOf(due, zone) : ""} />
-          <TextField
-            name="time"
-            type="time"
-            label={t("fields.dueTime")}
-            defaultValue={due ? timeOf(due, zone) : USUAL_DUE_TIME}
-          />
+          <DayField name="day" label={t("fields.dueDay")} defaultValue={due ? dayOf(due, zone) : ""} />
+          <TimeField name="time" label={t("fields.dueTime")} defaultValue={due ? timeOf(due, zone) : USUAL_DUE_TIME} />
         </>
       ) : (
         <TextField

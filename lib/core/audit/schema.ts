@@ -14,6 +14,7 @@ export const HAND_OUTS = [
   "document.print",
   "event.export",
   "file.download",
+  "list.export",
   "notice.links",
   "notice.phone_list",
   "people.export",

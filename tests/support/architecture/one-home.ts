@@ -2,6 +2,7 @@ import type { Module } from "./scan"
 
 /** What stands in one place only: how a second copy looks, where the one is, and in which files it is looked for, if not in all. */
 const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp }[] = [
+  { copy: /<(?:TextField|input)\b[^>]*type="(?:date|time|datetime-local)"/, home: "components/ui/when-field.tsx", use: "DayField, TimeField or DayAndTimeField" },
   { copy: /\.join\("、"\)/, home: "lib/kernel/listed.ts", use: "listed() for readers, enumerated() for data" },
   { copy: /\.join\("[；，：]"\)/, home: "lib/kernel/listed.ts", use: "clauses(), phrases() or colonOf()" },
   {

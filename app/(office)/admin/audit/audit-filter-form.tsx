@@ -1,6 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { Button, LinkButton } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
+import { DayField } from "@/components/ui/when-field"
 import type { AuditFilter } from "@/lib/core/audit/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
 
@@ -29,8 +30,8 @@ export async function AuditFilterForm({ filter, nouns, events }: Props) {
           </option>
         ))}
       </SelectField>
-      <TextField className="w-40" name="from" type="date" label={t("filter.from")} defaultValue={filter.from} />
-      <TextField className="w-40" name="to" type="date" label={t("filter.to")} defaultValue={filter.to} />
+      <DayField className="w-40" name="from" label={t("filter.from")} defaultValue={filter.from} />
+      <DayField className="w-40" name="to" label={t("filter.to")} defaultValue={filter.to} />
       <TextField className="w-36" name="text" label={t("filter.text")} defaultValue={filter.text} maxLength={100} />
       <Button type="submit">{t("filter.do")}</Button>
       <LinkButton href="/admin/audit" tone="quiet">

@@ -1,7 +1,7 @@
 import type { Translator } from "next-intl"
 import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
-import { PlainTable } from "@/components/ui/plain-table"
+import { List } from "@/components/ui/list/list"
 import type { WebhookDto, WebhookLog } from "@/lib/core/webhooks/queries"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { sendWebhookAgainAction } from "./actions"
@@ -57,7 +57,7 @@ export function LogTable({ t, hook, rows, moment }: Props) {
     ]
   }
   return (
-    <PlainTable
+    <List
       label={`${t("log.title")} · ${hook.name || hook.url}`}
       columns={[t("log.when"), t("log.what"), t("log.state"), t("log.actions")]}
       rows={rows.map((row) => ({ key: row.id, cells: cellsOf(row) }))}

@@ -7,6 +7,7 @@ import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { forgetTypedWork } from "@/components/ui/typed-work"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { withOutage } from "@/lib/cars/cars/rules/moves"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
@@ -54,15 +55,14 @@ export function OutageDialog({ desk }: { desk: Desk }) {
             </optgroup>
           </SelectField>
           <FieldGroup>
-            <TextField
-              type="time"
+            <TimeField
+              endField="to"
               name="from"
               label={t("outage.from")}
               defaultValue={day === today ? timeOf(fromMinutes(plan.now), plan.zone) : "00:00"}
               required
             />
-            <TextField
-              type="date"
+            <DayField
               name="toDay"
               label={t("outage.toDay")}
               defaultValue={day}
@@ -70,8 +70,7 @@ export function OutageDialog({ desk }: { desk: Desk }) {
               max={dayAfter(day, LONGEST)}
               required
             />
-            <TextField
-              type="time"
+            <TimeField
               name="to"
               label={t("outage.to")}
               defaultValue="23:59"

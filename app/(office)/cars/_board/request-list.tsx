@@ -3,8 +3,8 @@
 import { useTranslations } from "next-intl"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { formOfRequest } from "@/lib/cars/cars/rules/form"
 import { isLive, legsOf, tripOf, whoOf } from "@/lib/cars/cars/rules/rides"
 import type { CarRequest } from "@/lib/cars/cars/schema/request"
@@ -116,7 +116,7 @@ export function RequestList({ desk, requests }: { desk: Desk; requests: readonly
   )
   return (
     <Panel title={t("request.list")} actions={add}>
-      <PlainTable
+      <List
         label={t("request.list")}
         columns={[t("request.riders"), t("request.journey"), t("tabs.board"), t("actions")]}
         empty={t("request.none")}

@@ -9,6 +9,7 @@ import { Button, type ButtonSize, type ButtonTone } from "@/components/ui/button
 import { Dialog } from "@/components/ui/dialog"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import type { RequestChoices } from "@/lib/cars/cars/queries/choices"
 import type { GivenRequest } from "@/lib/cars/cars/rules/form"
 import { REQUEST_SHAPES } from "@/lib/cars/cars/schema/request"
@@ -91,8 +92,8 @@ export function RequestForm(props: Props) {
         ) : null}
       </FieldGroup>
       <FieldGroup least={180}>
-        <TextField type="date" name="day" label={t("request.day")} defaultValue={given.day} required />
-        <TextField type="time" name="time" label={t("request.time")} defaultValue={given.time} required />
+        <DayField name="day" label={t("request.day")} defaultValue={given.day} required />
+        <TimeField name="time" label={t("request.time")} defaultValue={given.time} required />
         <SelectField name="timeIs" label={t("request.timeIs")} defaultValue={given.timeIs}>
           {optionsFor(["leave", "arrive"], (timeIs) => t(`request.${timeIs}`))}
         </SelectField>
@@ -106,14 +107,8 @@ export function RequestForm(props: Props) {
         </SelectField>
         {shape === "ONE_WAY" ? null : (
           <>
-            <TextField
-              type="time"
-              name="backTime"
-              label={t("request.backTime")}
-              defaultValue={given.backTime}
-              required
-            />
-            <TextField type="date" name="backDay" label={t("request.backDay")} defaultValue={given.backDay} />
+            <TimeField name="backTime" label={t("request.backTime")} defaultValue={given.backTime} required />
+            <DayField name="backDay" label={t("request.backDay")} defaultValue={given.backDay} />
           </>
         )}
       </FieldGroup>

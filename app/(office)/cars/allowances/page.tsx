@@ -3,8 +3,8 @@ import { PersonPicker } from "@/components/core/directory/person-picker"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { type AllowanceYear, allowancesFor } from "@/lib/cars/car-accounts/queries/allowances"
 import { payerKey } from "@/lib/cars/car-accounts/schema/money"
 import { warningText } from "@/lib/cars/car-accounts/templates/words"
@@ -89,7 +89,7 @@ async function AllowanceTable({ shown: { allowances, year, progress, today } }: 
     t(`columns.${column}`),
   )
   return (
-    <PlainTable
+    <List
       label={t("allowances.title")}
       columns={columns}
       rows={[...rows, { key: "total", cells: [<b key="total">{t("total")}</b>, "", ...sums] }]}

@@ -3,6 +3,7 @@ import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { DayField } from "@/components/ui/when-field"
 import { licenceFor } from "@/lib/cars/cars/rules/fitness"
 import { type Driver, LICENCES, MOST_SEATS, VEHICLE_KINDS, type Vehicle } from "@/lib/cars/cars/schema/fleet"
 import { saveDriverAction, saveVehicleAction } from "../actions"
@@ -43,18 +44,8 @@ export function VehicleDialog({ vehicle, drivers }: { vehicle?: Vehicle; drivers
           <option value="">{t("fleet.noDriver")}</option>
           {namedOptions(drivers.filter(({ id, retired }) => !retired || id === vehicle?.driverId))}
         </SelectField>
-        <TextField
-          type="date"
-          name="inspectionUntil"
-          label={t("fleet.inspection")}
-          defaultValue={vehicle?.inspectionUntil}
-        />
-        <TextField
-          type="date"
-          name="insuranceUntil"
-          label={t("fleet.insurance")}
-          defaultValue={vehicle?.insuranceUntil}
-        />
+        <DayField name="inspectionUntil" label={t("fleet.inspection")} defaultValue={vehicle?.inspectionUntil} />
+        <DayField name="insuranceUntil" label={t("fleet.insurance")} defaultValue={vehicle?.insuranceUntil} />
       </FieldGroup>
       <TextField name="note" label={t("fleet.note")} defaultValue={vehicle?.note} maxLength={200} />
       <CheckField name="hired" label={t("fleet.hiredVehicle")} defaultChecked={vehicle?.hired} />
@@ -86,12 +77,7 @@ export function DriverDialog({ driver, phone }: { driver?: Driver; phone?: strin
         <SelectField name="licence" label={t("fleet.licence")} defaultValue={driver?.licence ?? "C1"}>
           {optionsFor(LICENCES, String)}
         </SelectField>
-        <TextField
-          type="date"
-          name="licenceUntil"
-          label={t("fleet.licenceUntil")}
-          defaultValue={driver?.licenceUntil}
-        />
+        <DayField name="licenceUntil" label={t("fleet.licenceUntil")} defaultValue={driver?.licenceUntil} />
       </FieldGroup>
       <CheckField name="hired" label={t("fleet.hiredDriver")} defaultChecked={driver?.hired} />
       {driver ? <CheckField name="retired" label={t("fleet.retired")} defaultChecked={driver.retired} /> : null}

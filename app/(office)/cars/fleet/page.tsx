@@ -2,9 +2,9 @@ import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { fleetPageData } from "@/lib/cars/cars/queries/page-data"
 import { hasExpired } from "@/lib/cars/cars/rules/fitness"
 import { DAYS_OF_WARNING } from "@/lib/cars/cars/schema/fleet"
@@ -49,7 +49,7 @@ async function Vehicles({ pageData: { vehicles, drivers, today, mayEdit } }: { p
   )
   return (
     <Panel title={t("fleet.vehicles")} actions={mayEdit ? <VehicleDialog drivers={drivers} /> : null}>
-      <PlainTable
+      <List
         label={t("fleet.vehicles")}
         columns={mayEdit ? [...columns, t("actions")] : columns}
         empty={t("fleet.noVehicles")}
@@ -91,7 +91,7 @@ async function Drivers({ pageData: { drivers, phones, today, mayEdit } }: { page
   const columns = (["driverName", "licence", "licenceUntil"] as const).map((key) => t(`fleet.${key}`))
   return (
     <Panel title={t("fleet.drivers")} actions={mayEdit ? <DriverDialog /> : null}>
-      <PlainTable
+      <List
         label={t("fleet.drivers")}
         columns={mayEdit ? [...columns, t("fleet.phone"), t("actions")] : columns}
         empty={t("fleet.noDrivers")}
@@ -132,7 +132,7 @@ async function Outages({ pageData: { outages, vehicles, drivers, zone, mayEdit }
   const columns = (["subject", "from", "to", "reason"] as const).map((key) => t(`outage.${key}`))
   return (
     <Panel title={t("outage.list")}>
-      <PlainTable
+      <List
         label={t("outage.list")}
         columns={mayEdit ? [...columns, t("actions")] : columns}
         rows={outages.map(({ causeId, subjectId, from, to, title }) => {

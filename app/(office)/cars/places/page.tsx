@@ -2,9 +2,9 @@ import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { placesPageData } from "@/lib/cars/cars/queries/page-data"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
@@ -56,7 +56,7 @@ async function Places({ pageData }: { pageData: Desk }) {
   const columns = (["name", "drive", "otherNames", "address"] as const).map((key) => t(`places.${key}`))
   return (
     <Panel title={t("places.title")} actions={mayEdit ? <PlaceDialog pageData={pageData} /> : null}>
-      <PlainTable
+      <List
         label={t("places.title")}
         columns={mayEdit ? [...columns, t("actions")] : columns}
         empty={t("places.none")}
@@ -113,7 +113,7 @@ async function Distances({ pageData }: { pageData: Desk }) {
       aside={t("places.distancesLead")}
       actions={pageData.mayEdit ? <DistanceDialog pageData={pageData} /> : null}
     >
-      <PlainTable
+      <List
         label={t("places.distances")}
         columns={pageData.mayEdit ? [...columns, t("actions")] : columns}
         empty={t("places.noDistances")}

@@ -6,9 +6,9 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { GetForm } from "@/components/ui/get-form"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Pager } from "@/components/ui/pager"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { payersFor } from "@/lib/cars/car-accounts/queries/payers"
 import { type Register, registerFor } from "@/lib/cars/car-accounts/queries/register"
 import { costOf } from "@/lib/cars/car-accounts/rules/entries"
@@ -86,7 +86,7 @@ async function TripTable({ register: { zone, prices }, trips }: { register: Regi
   const columns = (["time", "ticket", "vehicle", "riders", "route", "readings", "km", "cost", "state"] as const).map(
     (column) => t(`columns.${column}`),
   )
-  return <PlainTable label={t("register.title")} columns={columns} rows={rows} empty={t("register.empty")} />
+  return <List label={t("register.title")} columns={columns} rows={rows} empty={t("register.empty")} />
 }
 
 export default async function RegisterPage({ searchParams }: { searchParams: SearchParams }) {

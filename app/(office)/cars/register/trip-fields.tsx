@@ -3,6 +3,7 @@ import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { SelectField, TextField } from "@/components/ui/field"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import type { Register } from "@/lib/cars/car-accounts/queries/register"
 import { MOST_TRIP_KM } from "@/lib/cars/car-accounts/rules/readings"
 import type { NamedPayer } from "@/lib/cars/car-accounts/schema/money"
@@ -100,10 +101,10 @@ export async function PastTripDialog({
           <option value="">—</option>
           <FleetOptions of={fleet.drivers} />
         </SelectField>
-        <TextField required name="day" type="date" max={today} defaultValue={today} label={t("columns.day")} />
+        <DayField required name="day" max={today} defaultValue={today} label={t("columns.day")} />
         <TextField required name="to" maxLength={60} label={t("columns.to")} />
-        <TextField required name="outTime" type="time" label={t("columns.outAt")} />
-        <TextField name="inTime" type="time" label={t("columns.inAt")} />
+        <TimeField required name="outTime" label={t("columns.outAt")} />
+        <TimeField name="inTime" label={t("columns.inAt")} />
         <PersonPicker name="riderIds" label={t("columns.riders")} />
         <TextField name="groupName" maxLength={40} label={t("register.guests")} />
         <TextField name="purpose" maxLength={100} label={t("columns.purpose")} />

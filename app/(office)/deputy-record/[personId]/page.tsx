@@ -3,9 +3,9 @@ import { getTranslations } from "next-intl/server"
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { othersWithEntries, recordOf } from "@/lib/deputies/deputy-record/queries/records"
 import { summaryTable } from "@/lib/deputies/deputy-record/rules/papers"
 import { mandateText } from "@/lib/deputies/deputy-record/rules/words"
@@ -68,7 +68,7 @@ export default async function DeputyRecordPage({ params, searchParams }: Props) 
           <div className="grid items-start gap-4 xl:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
             <LinesPanel record={record} others={await othersWithEntries(actor, record.lines)} />
             <Panel title={summary.title}>
-              <PlainTable
+              <List
                 label={summary.title}
                 columns={summary.columns.map(({ header }) => header)}
                 rows={summary.rows.map((cells) => ({ key: String(cells[0]), cells }))}

@@ -1,20 +1,24 @@
 import { useLocale, useTranslations } from "next-intl"
+import type { ReactNode } from "react"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { PersonLine } from "@/lib/core/directory/queries/people"
 import type { Paged } from "@/lib/core/directory/schema/inputs"
 import { listed } from "@/lib/kernel/listed"
-import { ListFoot, PersonLink } from "./frame"
+import { PersonLink } from "./frame"
 
-export function PeopleTable({ list, address, empty }: { list: Paged<PersonLine>; address: string; empty: string }) {
+type Props = { list: Paged<PersonLine>; empty: string; filters?: ReactNode }
+
+export function PeopleTable({ list, empty, filters }: Props) {
   const t = useTranslations("directory")
   const fields = useTranslations("people.fields")
   const locale = useLocale()
+  const sortable = (["name", "unit", "post"] as const).map((id) => ({ id, title: fields(id) }))
   return (
     <Panel>
-      <PlainTable
+      <List
         label={t("parts.people")}
-        columns={[fields("name"), fields("unit"), fields("post"), fields("phone"), t("parts.bodies")]}
+        columns={[...sortable, fields("phone"), t("parts.bodies")]}
         rows={list.rows.map((person) => ({
           key: person.personId,
           cells: [
@@ -25,9 +29,10 @@ export function PeopleTable({ list, address, empty }: { list: Paged<PersonLine>;
             listed(person.bodies, locale),
           ],
         }))}
+        paged={{ found: list.total, page: list.page, pages: list.pages }}
+        filters={filters}
         empty={empty}
       />
-      <ListFoot list={list} address={address} />
     </Panel>
   )
 }

@@ -2,8 +2,8 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { BodyFields } from "@/components/core/directory/body-fields"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { bodyLines, keeperChoices } from "@/lib/core/directory/queries/body-pages"
 import { requireActor } from "@/lib/platform/auth"
@@ -32,7 +32,7 @@ export default async function BodiesPage() {
         {bodies.length === 0 ? (
           <EmptyState title={t("empty.bodies")}>{t(mayRun ? "empty.bodiesBody" : "empty.bodiesOfClerk")}</EmptyState>
         ) : (
-          <PlainTable
+          <List
             label={t("parts.bodies")}
             columns={[t("body.name"), t("body.kind"), t("body.term"), t("headcount"), t("body.meetings")]}
             rows={bodies.map(({ id, name, kind, term, archived, members, meetings }) => ({

@@ -1,7 +1,7 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { unitsPage } from "@/lib/core/directory/queries/units"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
@@ -31,7 +31,7 @@ export default async function UnitsPage({ searchParams }: { searchParams: Search
       <DirectoryHead part="units" actions={<UnitDialog />} />
       <ListSearch label={t("unit.name")} q={view.q} />
       <Panel>
-        <PlainTable
+        <List
           label={t("parts.units")}
           columns={[t("unit.name"), t("unit.shortName"), t("headcount"), t("unit.liaison")]}
           rows={list.rows.map(({ name, shortName, people, liaison }) => ({

@@ -9,6 +9,7 @@ import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
+import { DayField } from "@/components/ui/when-field"
 import { copyEventAction } from "./actions"
 
 /** Creates an event with the settings and groups of another one, without its people and meetings. */
@@ -62,8 +63,8 @@ export function CopyEvent({ event }: { event: { id: string; title: string } }) {
             </div>
           ) : null}
           <TextField className="sm:col-span-2" name="title" label={t("field.title")} required maxLength={120} />
-          <TextField name="startsOn" type="date" label={t("field.startsOn")} required />
-          <TextField name="endsOn" type="date" label={t("field.endsOn")} required />
+          <DayField name="startsOn" endField="endsOn" label={t("field.startsOn")} required />
+          <DayField name="endsOn" label={t("field.endsOn")} required />
         </form>
       </Dialog>
     </>

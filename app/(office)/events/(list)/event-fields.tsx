@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { SelectField, TextField } from "@/components/ui/field"
+import { DayField } from "@/components/ui/when-field"
 import type { EventDetails } from "@/lib/core/events/schema"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { ZONES } from "@/lib/kernel/zones"
@@ -30,8 +31,8 @@ export function EventFields({ event }: { event?: EventDetails }) {
         defaultValue={event?.shortTitle}
         maxLength={40}
       />
-      <TextField name="startsOn" type="date" label={t("field.startsOn")} defaultValue={event?.startsOn} required />
-      <TextField name="endsOn" type="date" label={t("field.endsOn")} defaultValue={event?.endsOn} required />
+      <DayField name="startsOn" endField="endsOn" label={t("field.startsOn")} defaultValue={event?.startsOn} required />
+      <DayField name="endsOn" label={t("field.endsOn")} defaultValue={event?.endsOn} required />
       <SelectField name="zone" label={t("field.zone")} hint={t("field.zoneHint")} defaultValue={zone}>
         {zones.map((name) => (
           <option key={name} value={name}>

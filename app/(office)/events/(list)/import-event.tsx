@@ -7,6 +7,7 @@ import { LinkButton } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
 import { useList } from "@/components/ui/use-list"
+import { DayField } from "@/components/ui/when-field"
 import { pick } from "@/lib/kernel/pick"
 import type { ImportedEvent } from "@/lib/workflows/event-file/store/import"
 import { importEventAction } from "./actions"
@@ -27,7 +28,7 @@ export function ImportEvent() {
         onDone={setMade}
       >
         <TextField name="file" type="file" accept=".zip,.json" label={t("title")} hint={t("largeHint")} required />
-        <TextField name="startsOn" type="date" label={t("startsOn")} hint={t("startsOnHint")} />
+        <DayField name="startsOn" label={t("startsOn")} hint={t("startsOnHint")} />
         <TextField name="title" label={t("newTitle")} maxLength={120} />
       </FormDialog>
       {made ? (

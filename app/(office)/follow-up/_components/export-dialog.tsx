@@ -4,8 +4,9 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import { CheckField, TextField } from "@/components/ui/field"
+import { CheckField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
+import { DayField } from "@/components/ui/when-field"
 import { PAPERS } from "./wording"
 
 /** The ledger as it stands, or as it was on a day. */
@@ -20,13 +21,12 @@ export function ExportDialog({ today }: { today: string }) {
       <Button onClick={() => setOpen(true)}>{t("export.open")}</Button>
       <Dialog open={open} onClose={() => setOpen(false)} title={t("export.open")} lead={t("export.lead")}>
         <div className="flex flex-col gap-3">
-          <TextField
-            type="date"
+          <DayField
             label={t("fields.day")}
             hint={t("export.dayHint")}
             max={today}
             value={day}
-            onChange={({ target }) => setDay(target.value)}
+            onChange={(value) => setDay(value)}
           />
           <CheckField label={t("export.all")} checked={isAll} onChange={({ target }) => setAll(target.checked)} />
           <div className="flex flex-wrap gap-2">

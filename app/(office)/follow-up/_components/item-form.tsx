@@ -10,6 +10,7 @@ import { Button } from "@/components/ui/button"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { FieldErrors } from "@/components/ui/refused-fields"
+import { DayField } from "@/components/ui/when-field"
 import { calendarDay } from "@/lib/core/events/schema"
 import type { ItemChoices } from "@/lib/follow-up/follow-up/queries/item-page"
 import { ITEM_LIMITS, type typedItemInput } from "@/lib/follow-up/follow-up/schema/inputs"
@@ -44,9 +45,8 @@ function CheckPointFields({ given }: { given: readonly CheckPoint[] }) {
     <>
       {Array.from({ length: count }, (_, at) => at).map((at) => (
         <div key={at} className={TWO}>
-          <TextField
+          <DayField
             name={`checkPoints.${at}.day`}
-            type="date"
             label={t("form.pointDay", { number: at + 1 })}
             defaultValue={given[at]?.day}
             hint={at === 0 ? t("form.pointHint") : undefined}
@@ -87,7 +87,7 @@ function HelperFields({ item }: { item?: Item }) {
       />
       <div className="flex flex-col gap-3">
         <PersonPicker name="helperIds" label={t("form.helperPeople")} given={people} />
-        <TextField name="helpersDue" type="date" label={t("form.helpersDue")} defaultValue={commonDue(item)} />
+        <DayField name="helpersDue" label={t("form.helpersDue")} defaultValue={commonDue(item)} />
       </div>
     </div>
   )
@@ -206,14 +206,13 @@ export function ItemForm(props: Props) {
         <p className="m-0 text-ink-2 text-sm">{t("form.bySteps")}</p>
       ) : (
         <div className={TWO}>
-          <TextField
+          <DayField
             name="handedOn"
-            type="date"
             label={t("fields.handedOn")}
             defaultValue={handedOn}
             max={today}
             required
-            onChange={({ target }) => setHandedOn(calendarDay.safeParse(target.value).data ?? today)}
+            onChange={(value) => setHandedOn(calendarDay.safeParse(value).data ?? today)}
           />
           <DueField
             label={t(item ? "form.correctDue" : "fields.due")}

@@ -6,6 +6,7 @@ import type { z } from "zod"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
+import { DayField } from "@/components/ui/when-field"
 import type { OwnDays } from "@/lib/core/office/schema"
 import { ITEM_LIMITS, type moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import type { Item, MoveKind } from "@/lib/follow-up/follow-up/schema/item"
@@ -67,7 +68,7 @@ function MoveFields({ kind, item, today, ownDays, units }: Props) {
       ) : null}
       {kind === "progress" || kind === "assist" || kind === "done" ? <EvidenceFields /> : null}
       {kind === "done" ? (
-        <TextField name="day" type="date" label={t("fields.doneOn")} defaultValue={today} max={today} required />
+        <DayField name="day" label={t("fields.doneOn")} defaultValue={today} max={today} required />
       ) : null}
       {kind === "extend" ? (
         <TextField

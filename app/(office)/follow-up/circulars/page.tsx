@@ -1,9 +1,9 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { mayKeepFollowUp } from "@/lib/follow-up/follow-up/policy"
 import { circularsFor } from "@/lib/follow-up/follow-up/queries/circulars"
@@ -48,7 +48,7 @@ export default async function CircularsPage() {
           <DraftForm months={months.map((id) => ({ id, name: monthText(id, locale, "numeric") }))} />
         ) : null}
         <Panel>
-          <PlainTable
+          <List
             label={t("circular.title")}
             columns={[t("circular.heading"), t("fields.day"), t("columns.state")]}
             rows={rows}

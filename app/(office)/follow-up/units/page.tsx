@@ -1,11 +1,11 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { GetForm } from "@/components/ui/get-form"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { ledgerFor } from "@/lib/follow-up/follow-up/queries/pages"
 import { figuresOf } from "@/lib/follow-up/follow-up/rules/figures"
 import { ledgerView } from "@/lib/follow-up/follow-up/schema/views"
@@ -55,11 +55,11 @@ export default async function UnitRatesPage({ searchParams }: { searchParams: Se
       />
       <div className="mb-3">
         <GetForm submit={t("show")}>
-          <TextField key={day} name="day" type="date" label={t("fields.day")} defaultValue={day} />
+          <DayField key={day} name="day" label={t("fields.day")} defaultValue={day} />
         </GetForm>
       </div>
       <Panel>
-        <PlainTable
+        <List
           label={t("units.title")}
           columns={table.columns.map(({ header }) => header)}
           rows={ledger.lines.length > 0 ? rows : []}

@@ -7,6 +7,7 @@ import { Button, LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
@@ -44,24 +45,30 @@ function WhatAndWhen({ form, errors, dayOff, change }: WhenProps) {
     label: t(name),
     value: form[name],
     error: errors[name],
-    onChange: ({ target }: { target: { value: string } }) => change({ [name]: target.value }),
+    onChange: (value: string) => change({ [name]: value }),
   })
   const endsEarlier = form.from !== "" && form.to !== "" && form.to <= form.from
   return (
     <div className="grid grid-cols-2 gap-3 sm:grid-cols-[1.4fr_1fr_1fr]">
-      <TextField {...field("title")} className="col-span-full" required maxLength={120} autoFocus={form.title === ""} />
       <TextField
+        {...field("title")}
+        onChange={({ target }) => change({ title: target.value })}
+        className="col-span-full"
+        required
+        maxLength={120}
+        autoFocus={form.title === ""}
+      />
+      <DayField
         {...field("day")}
         className="col-span-full sm:col-span-1"
-        type="date"
         required
         autoFocus={form.title !== "" && form.day === ""}
         hint={dayOff ? `▲ ${t("dayOff")}` : undefined}
       />
-      <TextField {...field("from")} type="time" required />
-      <TextField {...field("to")} type="time" required />
+      <TimeField {...field("from")} endField="to" required />
+      <TimeField {...field("to")} name="to" required />
       {endsEarlier || form.endDay !== "" ? (
-        <TextField {...field("endDay")} className="col-span-full" type="date" hint={t("endDayHint")} />
+        <DayField {...field("endDay")} className="col-span-full" hint={t("endDayHint")} />
       ) : null}
     </div>
   )

@@ -2,9 +2,9 @@ import type { Metadata } from "next"
 import { getLocale, getTranslations } from "next-intl/server"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { maySeeAllTokens } from "@/lib/integration/tokens/policy"
 import { tokensFor } from "@/lib/integration/tokens/queries"
@@ -79,7 +79,7 @@ export default async function TokensPage() {
     <>
       <PageHead title={t("title")} lead={t("lead")} actions={<NewToken />} />
       <Panel title={t(seesAll ? "ofAll" : "own")} className="mb-4">
-        <PlainTable label={t("title")} columns={columns} rows={rows} empty={t("none")} />
+        <List label={t("title")} columns={columns} rows={rows} empty={t("none")} />
       </Panel>
       <p className="text-ink-2">
         {t("forProgrammers")}{" "}

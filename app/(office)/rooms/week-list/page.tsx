@@ -1,9 +1,10 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { WeekTable } from "@/components/schedule/bookings/week-table"
 import { Button, buttonClass } from "@/components/ui/button"
-import { SelectField, TextField } from "@/components/ui/field"
+import { SelectField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
+import { DayField } from "@/components/ui/when-field"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Locale } from "@/lib/kernel/locale"
@@ -78,11 +79,10 @@ export default async function WeekListPage({
           {move(7, t("board.next.week"), "›")}
         </div>
         <form action={BASE} className="flex flex-wrap items-end gap-2">
-          <TextField
+          <DayField
             key={input.day}
             label={t("board.goTo")}
             hideLabel
-            type="date"
             name="day"
             defaultValue={input.day}
             className="w-40"

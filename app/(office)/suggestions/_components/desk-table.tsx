@@ -5,7 +5,7 @@ import { useState } from "react"
 import { Badge } from "@/components/ui/badge"
 import { CheckField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
-import { PlainTable } from "@/components/ui/plain-table"
+import { List } from "@/components/ui/list/list"
 import type { DeskChoices } from "@/lib/deputies/suggestions/queries/pages"
 import type { DeskLine } from "@/lib/deputies/suggestions/rules/desk-steps"
 import { STATE_TONES } from "@/lib/deputies/suggestions/rules/words"
@@ -62,7 +62,7 @@ export function DeskTable({ rows, choices }: { rows: readonly DeskRow[]; choices
         </span>
         <DeskSteps lines={chosen} choices={choices} />
       </div>
-      <PlainTable
+      <List
         label={t("title")}
         columns={COLUMNS.map((column) => t(`columns.${column}`))}
         rows={rows.map((row) => ({ key: row.line.id, cells: cellsOf(row) }))}

@@ -6,6 +6,7 @@ import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { DayAndTimeField } from "@/components/ui/when-field"
 import { type Intake, LEGAL_SIGNERS } from "@/lib/deputies/suggestions/schema/intake"
 import { fieldOfInstant } from "@/lib/kernel/zoned"
 import { saveIntakeAction } from "../actions"
@@ -75,17 +76,15 @@ function IntakeFields({ intake, sources, zone, thisYear }: Props) {
           required
         />
         {isSession ? (
-          <TextField
+          <DayAndTimeField
             name="motionDeadline"
-            type="datetime-local"
             label={t("intake.motionDeadline")}
             hint={t("intake.motionDeadlineHint")}
             defaultValue={moment(intake?.motionDeadline)}
           />
         ) : null}
-        <TextField
+        <DayAndTimeField
           name="closesAt"
-          type="datetime-local"
           label={t("intake.closesAt")}
           hint={t("intake.closesAtHint")}
           defaultValue={moment(intake?.closesAt)}

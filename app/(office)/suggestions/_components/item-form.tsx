@@ -10,6 +10,7 @@ import { Link } from "@/components/ui/link"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
+import { DayAndTimeField } from "@/components/ui/when-field"
 import type { SimilarLine } from "@/lib/deputies/suggestions/queries/similar"
 import type { ReadItem } from "@/lib/deputies/suggestions/rules/from-document"
 import { shownParts, textLength } from "@/lib/deputies/suggestions/rules/text"
@@ -161,9 +162,9 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
           <FieldGroup least={240}>
             <TextField {...field("delegation")} label={t("fields.delegation")} />
             {!stored || stored.byStaff ? (
-              <TextField
+              <DayAndTimeField
                 {...field("receivedAt")}
-                type="datetime-local"
+                onChange={(receivedAt) => setValues({ ...values, receivedAt })}
                 label={t("fields.receivedAt")}
                 hint={t("entry.receivedHint")}
               />

@@ -1,8 +1,8 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { pageOf } from "@/lib/core/directory/rules/paging"
 import { yearAtDesk } from "@/lib/deputies/replies/queries/pages"
 import { promisesInYear } from "@/lib/deputies/replies/rules/figures"
@@ -74,7 +74,7 @@ export default async function PromisesPage({ searchParams }: { searchParams: Sea
       />
       <YearChoices path={PATH} year={year} years={years} />
       <Panel>
-        <PlainTable label={t("pages.promises")} columns={columns} rows={rows} empty={t("promise.none")} />
+        <List label={t("pages.promises")} columns={columns} rows={rows} empty={t("promise.none")} />
         <ListFoot list={{ ...paging, rows }} address={`${PATH}?year=${year}`} />
       </Panel>
     </>

@@ -1,8 +1,8 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { Fragment } from "react"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { yearAtDesk } from "@/lib/deputies/replies/queries/pages"
 import { yearFigures } from "@/lib/deputies/replies/rules/figures"
 import { handlingView } from "@/lib/deputies/replies/schema/inputs"
@@ -52,7 +52,7 @@ const Section = ({ section: { title, text, charts, tables } }: { section: Report
       </div>
     ) : null}
     {tables.map(({ columns, rows }) => (
-      <PlainTable
+      <List
         key={title}
         label={title}
         columns={columns.map(({ header }) => header)}

@@ -6,6 +6,7 @@ import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { clockText } from "@/lib/kernel/day-minutes"
 import {
   REPEATS,
@@ -40,8 +41,14 @@ function RoundFields({ round, places }: Props) {
           {optionsFor(round ? [round.kind] : ROUND_KINDS, (choice) => t(`kinds.${choice}`))}
         </SelectField>
         <TextField name="title" label={t("round.name")} defaultValue={round?.title} maxLength={60} required />
-        <TextField name="fromDay" type="date" label={t("round.fromDay")} defaultValue={round?.fromDay} required />
-        <TextField name="untilDay" type="date" label={t("round.untilDay")} defaultValue={round?.untilDay} required />
+        <DayField
+          name="fromDay"
+          endField="untilDay"
+          label={t("round.fromDay")}
+          defaultValue={round?.fromDay}
+          required
+        />
+        <DayField name="untilDay" label={t("round.untilDay")} defaultValue={round?.untilDay} required />
       </FieldGroup>
       <FieldGroup key={kind} least={200}>
         <SelectField name="scope" label={t("round.scope")} defaultValue={given.scope}>
@@ -50,8 +57,14 @@ function RoundFields({ round, places }: Props) {
         <SelectField name="repeat" label={t("round.repeat")} defaultValue={given.repeat}>
           {optionsFor(REPEATS, (repeat) => t(`repeats.${repeat}`))}
         </SelectField>
-        <TextField name="start" type="time" label={t("round.start", { checkUp })} defaultValue={given.start} required />
-        <TextField name="end" type="time" label={t("round.end", { checkUp })} defaultValue={given.end} required />
+        <TimeField
+          name="start"
+          endField="end"
+          label={t("round.start", { checkUp })}
+          defaultValue={given.start}
+          required
+        />
+        <TimeField name="end" label={t("round.end", { checkUp })} defaultValue={given.end} required />
         <TextField
           name="stopMinutes"
           type="number"

@@ -4,7 +4,8 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
-import { TextAreaField, TextField } from "@/components/ui/field"
+import { TextAreaField } from "@/components/ui/field"
+import { DayField } from "@/components/ui/when-field"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { LONGEST_WISH } from "@/lib/veterans/schema/phone"
 import { WISH_DAYS, type WishLine } from "@/lib/veterans/schema/round"
@@ -39,9 +40,8 @@ export function WishDialog({ veteran, today, wish, roundId, owner }: Props) {
     >
       <TextAreaField name="text" label={t("wish.text")} defaultValue={wish?.text} maxLength={LONGEST_WISH} required />
       <PersonPicker single name="ownerIds" label={t("wish.owner")} given={given ? [given] : []} />
-      <TextField
+      <DayField
         name="dueDay"
-        type="date"
         label={t("wish.due")}
         defaultValue={wish?.dueDay || dayAfter(today, WISH_DAYS)}
         required

@@ -2,7 +2,7 @@ import { useTranslations } from "next-intl"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { TextAreaField } from "@/components/ui/field"
-import { PlainTable } from "@/components/ui/plain-table"
+import { List } from "@/components/ui/list/list"
 import type { WishLine } from "@/lib/veterans/schema/round"
 import { deleteVeteranWishAction, finishVeteranWishAction } from "../actions"
 import { Aside, VeteranLink } from "./parts"
@@ -74,5 +74,5 @@ export function WishTable({ wishes, today }: { wishes: readonly WishLine[]; toda
     }
   })
   const columns = [t("fields.name"), t("wish.text"), t("wish.owner"), t("wish.due"), t("stop.state"), t("actions")]
-  return <PlainTable label={t("parts.wishes")} columns={columns} rows={rows} empty={t("wish.none")} />
+  return <List label={t("parts.wishes")} columns={columns} rows={rows} empty={t("wish.none")} />
 }

@@ -1,8 +1,8 @@
 import { getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { roundsPage } from "@/lib/veterans/queries/pages"
@@ -59,7 +59,7 @@ export default async function RoundsPage({ searchParams }: { searchParams: Searc
         {list.total === 0 ? (
           <EmptyState title={t("round.none")}>{t("round.noneBody")}</EmptyState>
         ) : (
-          <PlainTable
+          <List
             label={t("parts.rounds")}
             columns={[t("round.name"), t("round.days"), t("stop.state"), t("round.roll"), ...states]}
             rows={rows}

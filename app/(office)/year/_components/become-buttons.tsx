@@ -9,6 +9,7 @@ import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { useAction } from "@/components/ui/use-action"
+import { DayField } from "@/components/ui/when-field"
 import { YEAR_LIMITS } from "@/lib/workflows/year/schema"
 import { followYearLineAction, makeYearLineAction } from "../actions"
 
@@ -63,7 +64,7 @@ export function FollowButton({ lineId, title, unit, due, userId, supervisors }: 
           <SelectField name="supervisorId" label={t("supervisor")} defaultValue={userId}>
             {namedOptions(supervisors)}
           </SelectField>
-          <TextField name="deadline" type="date" label={t("deadline")} defaultValue={due} required />
+          <DayField name="deadline" label={t("deadline")} defaultValue={due} required />
         </ActionForm>
       </Dialog>
     </>

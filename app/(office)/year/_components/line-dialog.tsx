@@ -5,6 +5,7 @@ import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { dayIn, partsOf, periodAround } from "@/lib/workflows/year/rules/periods"
 import { periodWords } from "@/lib/workflows/year/rules/words"
 import { LINE_KINDS, type Line, SPANS, type Span, YEAR_LIMITS } from "@/lib/workflows/year/schema"
@@ -35,13 +36,7 @@ function WhenFields({ line, span, isSitting }: { line: EditedLine; span: Span; i
   }
   return (
     <>
-      <TextField
-        name="day"
-        type="date"
-        label={t(span === "week" ? "dayOfWeek" : "day")}
-        defaultValue={line.day}
-        required
-      />
+      <DayField name="day" label={t(span === "week" ? "dayOfWeek" : "day")} defaultValue={line.day} required />
       {span === "day" ? (
         <TextField
           name="days"
@@ -55,8 +50,8 @@ function WhenFields({ line, span, isSitting }: { line: EditedLine; span: Span; i
       ) : null}
       {span === "day" && isSitting ? (
         <>
-          <TextField name="from" type="time" label={t("from")} defaultValue={line.from ?? "09:00"} required />
-          <TextField name="to" type="time" label={t("to")} defaultValue={line.to ?? "11:00"} required />
+          <TimeField name="from" endField="to" label={t("from")} defaultValue={line.from ?? "09:00"} required />
+          <TimeField name="to" label={t("to")} defaultValue={line.to ?? "11:00"} required />
         </>
       ) : null}
     </>

@@ -1,7 +1,8 @@
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge, type Tone } from "@/components/ui/badge"
-import { TextAreaField, TextField } from "@/components/ui/field"
+import { TextAreaField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
+import { DayField } from "@/components/ui/when-field"
 import type { YearPageData } from "@/lib/workflows/year/queries/page-data"
 import type { WarnedLine } from "@/lib/workflows/year/queries/warned"
 import { periodOfLine } from "@/lib/workflows/year/rules/periods"
@@ -54,7 +55,7 @@ function LineButtons({ line, pageData, words: { t } }: Shown & { line: WarnedLin
           action={tickYearLineAction}
           fixed={{ lineId }}
         >
-          <TextField name="doneOn" type="date" label={t("doneOn")} defaultValue={pageData.today} required />
+          <DayField name="doneOn" label={t("doneOn")} defaultValue={pageData.today} required />
           <TextAreaField name="result" label={t("result")} maxLength={YEAR_LIMITS.note} rows={2} />
         </FormDialog>
       )}

@@ -1,8 +1,9 @@
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
-import { TextAreaField, TextField } from "@/components/ui/field"
+import { TextAreaField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
+import { DayField } from "@/components/ui/when-field"
 import { listed } from "@/lib/kernel/listed"
 import { dayIn, type Period, periodAround, treeOf } from "@/lib/workflows/year/rules/periods"
 import { periodWords } from "@/lib/workflows/year/rules/words"
@@ -25,7 +26,7 @@ function PlanDialog({ pageData: { plan }, words: { t } }: Shown) {
       fixed={{ year, revision }}
     >
       <TextAreaField name="intro" label={t("intro")} defaultValue={intro} maxLength={YEAR_LIMITS.intro} rows={6} />
-      <TextField name="adoptedOn" type="date" label={t("adoptedOn")} hint={t("adoptedHint")} defaultValue={adoptedOn} />
+      <DayField name="adoptedOn" label={t("adoptedOn")} hint={t("adoptedHint")} defaultValue={adoptedOn} />
     </FormDialog>
   )
 }

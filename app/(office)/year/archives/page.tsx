@@ -1,9 +1,9 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { Tabs } from "@/components/ui/tabs"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { mayCreateEvent, mayReadOfficeDuty } from "@/lib/core/events/policy"
@@ -51,11 +51,7 @@ export default async function ArchivesPage({ searchParams }: { searchParams: Sea
         {lines.length === 0 ? (
           <EmptyState title={t("none")}>{t("noneBody")}</EmptyState>
         ) : (
-          <PlainTable
-            label={t("all")}
-            columns={[t("event"), t("columns.day"), t("state"), t("missing")]}
-            rows={lines}
-          />
+          <List label={t("all")} columns={[t("event"), t("columns.day"), t("state"), t("missing")]} rows={lines} />
         )}
       </Panel>
     </>

@@ -1,8 +1,8 @@
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { PlannedBody } from "@/lib/workflows/year/rules/propose"
 import type { YearWords } from "@/lib/workflows/year/rules/words"
 import { MONTHS_APART } from "@/lib/workflows/year/schema"
@@ -70,7 +70,7 @@ export function RhythmPanel({ bodies, words: { t } }: { bodies: readonly Planned
     }))
   return (
     <Panel title={t("rhythm.title")} aside={t("rhythm.aside")}>
-      <PlainTable
+      <List
         label={t("rhythm.title")}
         columns={[t("body"), t("rhythm.often"), t("change")]}
         rows={rows}

@@ -2,7 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { FindInForm } from "@/components/schedule/room-finder/find-in-form"
-import { SelectField, TextField } from "@/components/ui/field"
+import { SelectField } from "@/components/ui/field"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Scene } from "../scene"
 import type { MeetingDraft } from "./use-meeting-form"
@@ -19,28 +20,33 @@ export function PlaceFields({
 }) {
   const t = useTranslations("schedule")
   const { fields, put, bad, arranging, people, without } = form
+  const putWhen = (key: "day" | "from" | "to" | "endDay") => (value: string) => put(key)({ target: { value } })
   const { venues } = scene
   const layouts = venues.flatMap((venue) => venue.rooms).find((room) => room.id === fields.roomId)?.layouts ?? []
   return (
     <>
-      <TextField
+      <DayField
         className="sm:col-span-2"
-        type="date"
         label={t("form.day")}
         hint={t("form.dayHint")}
         value={fields.day}
-        onChange={put("day")}
+        onChange={putWhen("day")}
         error={bad("day")}
       />
-      <TextField type="time" label={t("form.from")} value={fields.from} onChange={put("from")} error={bad("from")} />
-      <TextField type="time" label={t("form.to")} value={fields.to} onChange={put("to")} error={bad("to")} />
-      <TextField
+      <TimeField
+        endField="to"
+        label={t("form.from")}
+        value={fields.from}
+        onChange={putWhen("from")}
+        error={bad("from")}
+      />
+      <TimeField name="to" label={t("form.to")} value={fields.to} onChange={putWhen("to")} error={bad("to")} />
+      <DayField
         className="sm:col-span-2"
-        type="date"
         label={t("form.endDay")}
         hint={t("form.endDayHint")}
         value={fields.endDay}
-        onChange={put("endDay")}
+        onChange={putWhen("endDay")}
         error={bad("endDay")}
       />
       <SelectField className="sm:col-span-3" label={t("form.room")} value={fields.roomId} onChange={put("roomId")}>

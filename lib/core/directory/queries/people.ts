@@ -46,6 +46,9 @@ export async function foundBy(query: string): Promise<Prisma.PersonWhereInput> {
 
 const BY_NAME = [{ name: "asc" }, { id: "asc" }] satisfies Prisma.PersonOrderByWithRelationInput[]
 
+const sortedBy = (sort: DirectoryView["sort"]): Prisma.PersonOrderByWithRelationInput[] =>
+  sort ? [{ [sort.replace("-", "")]: sort.startsWith("-") ? "desc" : "asc" }] : []
+
 /** The first few people whom the actor may see and a query finds, for picking. Whole names come first. */
 export async function findPersons(actor: Actor, query: string, most: number): Promise<DirectoryPerson[]> {
   if (query === "" || !mayOpenDirectory(actor)) return []
@@ -74,7 +77,7 @@ export async function peoplePage(actor: Actor, view: DirectoryView, now: Date): 
     ],
   }
   const { skip, take, ...paging } = pageOf(await db().person.count({ where }), view.page)
-  const people = await db().person.findMany({ where, orderBy: BY_NAME, skip, take })
+  const people = await db().person.findMany({ where, orderBy: [...sortedBy(view.sort), ...BY_NAME], skip, take })
   const memberships = await db().bodyMember.findMany({
     where: { ...current, personId: { in: people.map(({ id }) => id) } },
     select: { personId: true, body: { select: { name: true } } },

@@ -20,6 +20,7 @@ export const directoryView = z.object({
   unit: z.string().max(200).catch(""),
   /** Of a body: those who left, or have yet to begin. */
   former: z.string().max(1).catch(""),
+  sort: z.enum(["", "name", "-name", "unit", "-unit", "post", "-post"]).catch(""),
   page: z.coerce.number().int().min(1).max(100_000).catch(1),
 })
 export type DirectoryView = z.output<typeof directoryView>

@@ -5,8 +5,9 @@ import { LinkButton } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { GetForm } from "@/components/ui/get-form"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { type Statements, statementsFor } from "@/lib/cars/car-accounts/queries/allowances"
 import { payersFor } from "@/lib/cars/car-accounts/queries/payers"
 import type { Statement } from "@/lib/cars/car-accounts/rules/allowance"
@@ -67,7 +68,7 @@ async function Summary({ shown: { statements, month } }: { shown: Statements }) 
   }
   const columns = (["payer", "opening", "added", "spent", "closing"] as const).map((column) => t(`columns.${column}`))
   return (
-    <PlainTable
+    <List
       label={t("statement.summary")}
       columns={columns}
       rows={rows.length > 1 ? [...rows, total] : rows}
@@ -120,7 +121,7 @@ async function Lines({ statement, trips }: { statement: Statement; trips: Statem
   )
   return (
     <Panel title={t("statement.lines")} aside={payerName(t, statement.payer)}>
-      <PlainTable label={t("statement.lines")} columns={columns} rows={rows} empty={t("statement.noLines")} />
+      <List label={t("statement.lines")} columns={columns} rows={rows} empty={t("statement.noLines")} />
     </Panel>
   )
 }
@@ -150,7 +151,7 @@ async function EntryDialog({
           <option value="OTHER">{t("entryKinds.OTHER")}</option>
           <option value="TOP_UP">{t("entryKinds.TOP_UP")}</option>
         </SelectField>
-        <TextField required name="day" type="date" label={t("columns.day")} defaultValue={day} />
+        <DayField required name="day" label={t("columns.day")} defaultValue={day} />
         <TextField required name="fen" maxLength={30} label={t("columns.amount")} />
       </Pair>
       <TextField required name="note" maxLength={200} label={t("columns.text")} />

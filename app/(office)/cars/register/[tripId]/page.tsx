@@ -5,8 +5,8 @@ import { FormDialog } from "@/components/ui/action-form"
 import { FactList } from "@/components/ui/fact-list"
 import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { payersFor } from "@/lib/cars/car-accounts/queries/payers"
 import { type RegisterTrip, registerTripFor } from "@/lib/cars/car-accounts/queries/register"
 import { costOf } from "@/lib/cars/car-accounts/rules/entries"
@@ -95,7 +95,7 @@ async function Corrections({ page: { trip, zone } }: { page: RegisterTrip }) {
   })
   return (
     <Panel title={t("register.corrections")}>
-      <PlainTable
+      <List
         label={t("register.corrections")}
         columns={[t("columns.time"), t("columns.by"), t("register.reason"), t("columns.changes")]}
         rows={rows}

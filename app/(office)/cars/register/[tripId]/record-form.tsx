@@ -1,6 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
+import { DayAndTimeField } from "@/components/ui/when-field"
 import type { RegisterTrip } from "@/lib/cars/car-accounts/queries/register"
 import { tripSeen } from "@/lib/cars/car-accounts/rules/sheet"
 import type { NamedPayer } from "@/lib/cars/car-accounts/schema/money"
@@ -19,10 +20,9 @@ async function RecordFields({ page: { trip, zone } }: { page: RegisterTrip }) {
         {(["outAt", "inAt"] as const).map((name) => {
           const at = record?.[name]
           return (
-            <TextField
+            <DayAndTimeField
               key={name}
               name={name}
-              type="datetime-local"
               label={t(`columns.${name}`)}
               hint={at ? undefined : t("register.timeHint")}
               defaultValue={at ? fieldOfInstant(at, zone) : ""}

@@ -2,9 +2,10 @@ import { getTranslations } from "next-intl/server"
 import { z } from "zod"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
+import { List } from "@/components/ui/list/list"
 import { Pager } from "@/components/ui/pager"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { type VehicleAccounts, vehicleAccountsFor } from "@/lib/cars/car-accounts/queries/vehicle-accounts"
 import type { Expense } from "@/lib/cars/car-accounts/rules/vehicle-account"
 import { EXPENSE_KINDS } from "@/lib/cars/car-accounts/schema/money"
@@ -58,14 +59,7 @@ async function ExpenseDialog({
         <SelectField required name="vehicleId" label={t("columns.vehicle")} defaultValue={expense?.vehicleId}>
           <FleetOptions of={vehicles} chosen={expense?.vehicleId} />
         </SelectField>
-        <TextField
-          required
-          name="day"
-          type="date"
-          max={today}
-          label={t("columns.day")}
-          defaultValue={expense?.day ?? today}
-        />
+        <DayField required name="day" max={today} label={t("columns.day")} defaultValue={expense?.day ?? today} />
         <SelectField name="kind" label={t("columns.expenseKind")} defaultValue={expense?.kind}>
           {EXPENSE_KINDS.map((kind) => (
             <option key={kind} value={kind}>
@@ -126,9 +120,7 @@ async function AccountsTable({ costs }: { costs: VehicleAccounts }) {
       }),
     ],
   }))
-  return (
-    <PlainTable label={t("costs.title")} columns={[...counted, ...spent]} rows={rows} empty={t("costs.noVehicles")} />
-  )
+  return <List label={t("costs.title")} columns={[...counted, ...spent]} rows={rows} empty={t("costs.noVehicles")} />
 }
 
 export default async function VehicleCostsPage({ searchParams }: { searchParams: SearchParams }) {
@@ -191,7 +183,7 @@ export default async function VehicleCostsPage({ searchParams }: { searchParams:
         <AccountsTable costs={costs} />
       </Panel>
       <Panel title={t("statement.lines")}>
-        <PlainTable label={t("statement.lines")} columns={columns} rows={rows} empty={t("costs.empty")} />
+        <List label={t("statement.lines")} columns={columns} rows={rows} empty={t("costs.empty")} />
       </Panel>
       <Pager page={page} pages={pages} address={`${PATH}?year=${costs.year}`} />
     </AccountFrame>

@@ -2,8 +2,9 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { carAccountAccessOf } from "@/lib/cars/car-accounts/queries/access"
 import { pricesOf } from "@/lib/cars/car-accounts/queries/prices"
 import type { Price } from "@/lib/cars/car-accounts/rules/price"
@@ -40,10 +41,9 @@ async function PriceDialog({ price, about, firstDay }: { price?: Price; about?: 
       fixed={{ priceId: price?.id ?? "" }}
     >
       <Pair>
-        <TextField
+        <DayField
           required
           name="validFrom"
-          type="date"
           label={t("columns.validFrom")}
           defaultValue={price?.validFrom ?? firstDay}
         />
@@ -117,7 +117,7 @@ export default async function PricesPage() {
   return (
     <AccountFrame part="prices" lead={t("prices.lead")} actions={actions}>
       <Panel>
-        <PlainTable label={t("prices.title")} columns={columns} rows={rows} empty={t("prices.empty")} />
+        <List label={t("prices.title")} columns={columns} rows={rows} empty={t("prices.empty")} />
       </Panel>
       <p className="m-0 text-ink-2 text-sm">{t("prices.sharing")}</p>
     </AccountFrame>

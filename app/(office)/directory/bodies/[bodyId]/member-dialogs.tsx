@@ -5,6 +5,7 @@ import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { DayField } from "@/components/ui/when-field"
 import type { BodyMemberRow, MemberPlace } from "@/lib/core/directory/schema/body"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { PersonFields } from "../../_components/person-fields"
@@ -40,9 +41,7 @@ function PlaceFields({ place }: { place: Partial<MemberPlace> }) {
 /** Adds people who are in the directory, or one who is not. `fromDay`: the day that is proposed. */
 export function AddMembers({ bodyId, fromDay, isStaff }: { bodyId: string; fromDay: string; isStaff: boolean }) {
   const t = useTranslations("directory")
-  const from = (
-    <TextField name="fromDay" type="date" label={t("member.from")} hint={t("member.fromHint")} defaultValue={fromDay} />
-  )
+  const from = <DayField name="fromDay" label={t("member.from")} hint={t("member.fromHint")} defaultValue={fromDay} />
   return (
     <>
       <FormDialog
@@ -95,16 +94,9 @@ export function MemberActions({ member, today }: { member: BodyMemberRow; today:
             label={t("member.rank")}
             defaultValue={member.rank ?? ""}
           />
-          <TextField
-            name="fromDay"
-            type="date"
-            label={t("member.from")}
-            hint={t("member.fromHint")}
-            defaultValue={member.fromDay}
-          />
-          <TextField
+          <DayField name="fromDay" label={t("member.from")} hint={t("member.fromHint")} defaultValue={member.fromDay} />
+          <DayField
             name="untilDay"
-            type="date"
             label={t("member.until")}
             hint={t("member.untilHint")}
             defaultValue={member.untilDay ?? ""}
@@ -118,7 +110,7 @@ export function MemberActions({ member, today }: { member: BodyMemberRow; today:
         submit={t("save")}
         action={replaceMemberAction}
       >
-        <TextField name="fromDay" type="date" label={t("member.successorFrom")} defaultValue={today} required />
+        <DayField name="fromDay" label={t("member.successorFrom")} defaultValue={today} required />
         <PersonPicker single name="personIds" label={t("member.successor")} except={member.personId} />
         <p className="m-0 font-semibold">{t("member.successorNew")}</p>
         <PersonFields under="person." />
@@ -131,14 +123,7 @@ export function MemberActions({ member, today }: { member: BodyMemberRow; today:
           submit={t("save")}
           action={endMemberAction}
         >
-          <TextField
-            name="untilDay"
-            type="date"
-            label={t("member.until")}
-            min={member.fromDay}
-            defaultValue={today}
-            required
-          />
+          <DayField name="untilDay" label={t("member.until")} min={member.fromDay} defaultValue={today} required />
         </FormDialog>
       ) : null}
       <FormDialog

@@ -1,8 +1,8 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { membersPage } from "@/lib/core/directory/queries/body-pages"
 import { timeOfMember } from "@/lib/core/directory/rules/words"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
@@ -64,7 +64,7 @@ export default async function MembersPage({
         <>
           <ListSearch label={t("person.search")} q={view.q} kept={view.former ? { former: view.former } : {}} />
           <Panel>
-            <PlainTable
+            <List
               label={t(`body.parts.${part}`)}
               columns={[
                 people("fields.name"),

@@ -1,8 +1,8 @@
 import { useTranslations } from "next-intl"
 import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { PersonPage } from "@/lib/core/directory/queries/person"
 import { timeOfMember } from "@/lib/core/directory/rules/words"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -13,7 +13,7 @@ export function MembershipsPanel({ person }: { person: PersonPage }) {
   const t = useTranslations("directory")
   return (
     <Panel title={t("person.memberships")}>
-      <PlainTable
+      <List
         label={t("person.memberships")}
         columns={[t("parts.bodies"), t("member.role"), t("member.rank"), t("member.time")]}
         rows={person.memberships.map((member) => ({
@@ -38,7 +38,7 @@ export function EventsPanel({ person: { personId, events } }: { person: PersonPa
   const people = useTranslations("people")
   return (
     <Panel title={t("person.events")}>
-      <PlainTable
+      <List
         label={t("person.events")}
         columns={[t("person.event"), t("person.day"), people("fields.category")]}
         rows={events.rows.map(({ id, event, category, group, duty }) => ({

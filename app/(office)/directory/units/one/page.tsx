@@ -7,7 +7,7 @@ import { unitFor } from "@/lib/core/directory/queries/units"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { type SearchParams, unitAddress } from "../../_components/frame"
+import type { SearchParams } from "../../_components/frame"
 import { DeleteUnitDialog, UnitDialog } from "../../_components/going-dialogs"
 import { PeopleTable } from "../../_components/people-table"
 import { StandingLinkPanel } from "../../_components/standing-link"
@@ -39,7 +39,7 @@ export default async function UnitPage({ searchParams }: { searchParams: SearchP
         }
       />
       <div className="flex flex-col gap-4">
-        <PeopleTable list={list} address={unitAddress(unit.name)} empty={t("empty.unit")} />
+        <PeopleTable list={list} empty={t("empty.unit")} />
         <StandingLinkPanel actor={actor} holder={{ unit: unit.name }} />
       </div>
     </>

@@ -6,6 +6,7 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Callout } from "@/components/ui/panel"
 import { TickGroups } from "@/components/ui/tick-groups"
+import { DayField } from "@/components/ui/when-field"
 import type { AbsencePageData } from "@/lib/day/absence-rules/queries/page-data"
 import { RECORD_STANDINGS } from "@/lib/day/absence-rules/schema/record"
 import { OCCASIONS } from "@/lib/day/absence-rules/schema/rule-set"
@@ -26,7 +27,7 @@ export function EnterRecords({ pageData: { event, people, today } }: { pageData:
       fixed={fixed}
     >
       <FieldGroup least={240}>
-        <TextField name="date" type="date" label={t("column.date")} max={today} required />
+        <DayField name="date" label={t("column.date")} max={today} required />
         <TextField name="meeting" label={t("column.meeting")} required maxLength={200} />
         <SelectField name="category" label={t("column.category")} defaultValue="activity">
           {optionsFor(OCCASIONS, (occasion) => t(`category.${occasion}`))}

@@ -9,9 +9,9 @@ import { SelectField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { countingTexts, proposalTexts } from "@/lib/day/absence-rules/rules/notes"
@@ -100,7 +100,7 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
       ) : (
         <div className="flex flex-col gap-4">
           <Panel title={t("proposals")} aside={t("proposalsLead")}>
-            <PlainTable
+            <List
               label={t("proposals")}
               columns={[t("column.name"), t("column.rule"), t("column.last"), t("column.action"), t("decide.outcome")]}
               rows={rows}

@@ -1,8 +1,8 @@
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
 import type { ArchivePageData } from "@/lib/workflows/archive/queries/page-data"
@@ -42,7 +42,7 @@ export async function PendingPanel({ pending }: ArchivePageData) {
   if (pending.length === 0) return null
   return (
     <Panel title={t("pending")} aside={t("count", { count: pending.length })}>
-      <PlainTable
+      <List
         label={t("pending")}
         columns={[t("columns.title"), t("columns.period")]}
         rows={pending.map(({ key, title, period }) => ({ key, cells: [title, t(`periods.${period}`)] }))}
@@ -99,7 +99,7 @@ export async function CataloguePanel({
   const columns = (["title", "archiveNumber", "period", "day", "pages"] as const).map((key) => t(`columns.${key}`))
   return (
     <Panel title={t("catalogue")} actions={actions}>
-      <PlainTable label={t("catalogue")} columns={columns} rows={rows} empty={t("empty")} />
+      <List label={t("catalogue")} columns={columns} rows={rows} empty={t("empty")} />
     </Panel>
   )
 }

@@ -4,8 +4,8 @@ import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { Badge } from "@/components/ui/badge"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { BusPageData, fleetChoices } from "@/lib/logistics/buses/queries/page-data"
 import { takenSeats } from "@/lib/logistics/buses/rules/propose"
 import { usualRiders } from "@/lib/logistics/buses/rules/shuttles"
@@ -161,7 +161,7 @@ export function BusList({ pageData, fleet }: Props) {
   return (
     <Panel title={t("fleet")} actions={pageData.mayPlan && <BusForm pageData={pageData} fleet={fleet} />}>
       {rows.length > 0 ? (
-        <PlainTable label={t("fleet")} columns={columns} rows={rows} />
+        <List label={t("fleet")} columns={columns} rows={rows} />
       ) : (
         <EmptyState title={t("noBuses")}>{t("noBusesNext")}</EmptyState>
       )}

@@ -4,8 +4,8 @@ import { Badge } from "@/components/ui/badge"
 import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -153,7 +153,7 @@ export function Timetable({ pageData }: Props) {
   ]
   return (
     <Panel title={t("timetable")} actions={mayPlan && <RunForm pageData={pageData} />}>
-      <PlainTable label={t("timetable")} empty={t("noRuns")} columns={columns} rows={rows} />
+      <List label={t("timetable")} empty={t("noRuns")} columns={columns} rows={rows} />
     </Panel>
   )
 }

@@ -4,10 +4,11 @@ import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { FactList } from "@/components/ui/fact-list"
-import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { CheckField, SelectField, TextAreaField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayAndTimeField, DayField } from "@/components/ui/when-field"
 import type { DutyPageData } from "@/lib/day/duty/queries"
 import { openSwaps, swapChoices } from "@/lib/day/duty/rules/fit"
 import { dutyNow, handOverRows, handOverSeen } from "@/lib/day/duty/rules/on-duty"
@@ -127,11 +128,10 @@ export function ShiftForm({ pageData: { event, leaders }, shift }: Props & { shi
           defaultValue={shift?.holderId ?? ""}
         />
         {(["from", "to"] as const).map((end) => (
-          <TextField
+          <DayAndTimeField
             key={end}
             name={end}
             label={t(end)}
-            type="datetime-local"
             required
             defaultValue={shift && fieldOfInstant(fromMinutes(shift[end]), event.zone)}
           />
@@ -274,11 +274,10 @@ export function DutyLeavePanel({ pageData: { event, facts, leaders, nameOf, now 
           />
           <FieldGroup least={200}>
             {(["from", "to"] as const).map((end) => (
-              <TextField
+              <DayField
                 key={end}
                 name={end}
                 label={t(`days.${end}`)}
-                type="date"
                 required
                 defaultValue={dayOf(fromMinutes(now), event.zone)}
               />
@@ -287,7 +286,7 @@ export function DutyLeavePanel({ pageData: { event, facts, leaders, nameOf, now 
         </TellingDialog>
       }
     >
-      <PlainTable label={t("leave")} empty={t("none")} columns={[t("person"), t("day"), t("endLeave")]} rows={rows} />
+      <List label={t("leave")} empty={t("none")} columns={[t("person"), t("day"), t("endLeave")]} rows={rows} />
     </Panel>
   )
 }

@@ -3,8 +3,8 @@ import type { ReactNode } from "react"
 import { Badge } from "@/components/ui/badge"
 import { classNames } from "@/components/ui/class-names"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { DutyPageData } from "@/lib/day/duty/queries"
 import { dutyLedger, spreadOf } from "@/lib/day/duty/rules/fairness"
 import { type rosterLines, shiftHours } from "@/lib/day/duty/rules/slots"
@@ -61,7 +61,7 @@ export function RosterTable({
     }
   })
   return (
-    <PlainTable
+    <List
       label={t("paper")}
       empty={t("noRoster")}
       columns={[t("day"), t("hours"), ...DUTY_ROLES.map((role) => t(`roles.${role}`))]}
@@ -88,7 +88,7 @@ export function Ledgers({ pageData: { facts, nameOf } }: Props) {
         title={title}
         aside={uneven.length > 0 ? `▲ ${t("uneven", { list: listed(uneven, locale) })}` : `✓ ${t("even")}`}
       >
-        <PlainTable
+        <List
           label={title}
           columns={[t("person"), ...BURDENS.map((burden) => t(`burdens.${burden}`))]}
           rows={[...ledger].map(([id, counts]) => ({

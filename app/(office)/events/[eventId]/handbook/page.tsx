@@ -6,9 +6,9 @@ import { Badge } from "@/components/ui/badge"
 import { CheckField, TextAreaField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { Tabs } from "@/components/ui/tabs"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { momentLabel } from "@/lib/kernel/zoned"
@@ -87,7 +87,7 @@ export default async function HandbookPage({ params, searchParams }: Props) {
           </ol>
         </Panel>
         <Panel title={t("prints")}>
-          <PlainTable label={t("prints")} columns={[t("print"), t("since")]} rows={prints} empty={t("noPrints")} />
+          <List label={t("prints")} columns={[t("print"), t("since")]} rows={prints} empty={t("noPrints")} />
         </Panel>
         {edition.mayChoose ? (
           <Panel title={t("choices")} aside={t("choicesLead")} padded>

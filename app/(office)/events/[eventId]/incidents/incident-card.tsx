@@ -7,6 +7,7 @@ import { CheckField, SelectField, TextAreaField, TextField } from "@/components/
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Callout, Panel } from "@/components/ui/panel"
+import { DayAndTimeField } from "@/components/ui/when-field"
 import type { IncidentsPageData } from "@/lib/day/incidents/queries"
 import { contingencyRows, courseRows, incidentCourse, lineLabel, standingLines } from "@/lib/day/incidents/rules"
 import type { Contingency, IncidentLine, IncidentRecord } from "@/lib/day/incidents/schema"
@@ -35,7 +36,7 @@ export function ReportButton({ pageData, plan }: { pageData: IncidentsPageData; 
       <TextAreaField name="text" label={t("what")} rows={2} maxLength={2000} />
       <FieldGroup least={220}>
         <TextField name="who" label={t("firsts.informed")} maxLength={40} defaultValue={pageData.actor.name} />
-        <TextField name="at" label={t("atOrNow")} type="datetime-local" />
+        <DayAndTimeField name="at" label={t("atOrNow")} />
       </FieldGroup>
       <CheckField name="another" label={t("another")} />
     </TellingDialog>
@@ -67,7 +68,7 @@ function CorrectLine({
     >
       <FieldGroup least={220}>
         <TextField name="who" label={t("who")} required maxLength={40} defaultValue={line.who} />
-        <TextField name="at" label={t("at")} type="datetime-local" required defaultValue={fieldOfInstant(at, zone)} />
+        <DayAndTimeField name="at" label={t("at")} required defaultValue={fieldOfInstant(at, zone)} />
       </FieldGroup>
       <TextAreaField
         name="text"
@@ -155,7 +156,7 @@ export function IncidentCard({ pageData, incident }: { pageData: IncidentsPageDa
                     maxLength={40}
                     defaultValue={kind === "reported" ? "" : pageData.actor.name}
                   />
-                  <TextField name="at" label={t("atOrNow")} type="datetime-local" />
+                  <DayAndTimeField name="at" label={t("atOrNow")} />
                 </FieldGroup>
                 <TextAreaField
                   name="text"

@@ -5,6 +5,7 @@ import { FactList } from "@/components/ui/fact-list"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
+import { DayField } from "@/components/ui/when-field"
 import type { IncidentsPageData } from "@/lib/day/incidents/queries"
 import { contingencyRows } from "@/lib/day/incidents/rules"
 import type { Contingency } from "@/lib/day/incidents/schema"
@@ -76,7 +77,7 @@ export function ContingencyForm({ pageData, plan }: Props) {
           max={1440}
           defaultValue={plan?.reportMinutes ?? USUAL_REPORT_MINUTES}
         />
-        <TextField name="drillOn" label={t("drillOn")} type="date" defaultValue={plan?.drillOn} />
+        <DayField name="drillOn" label={t("drillOn")} defaultValue={plan?.drillOn} />
       </FieldGroup>
       {plan ? <CheckField name="remove" label={t("removePlan")} /> : null}
     </FormDialog>
@@ -112,10 +113,9 @@ export function ContingencyCard({ pageData, plan }: Required<Props>) {
           {pageData.mayEdit ? (
             <>
               <FormDialog {...note} label={t("drill")}>
-                <TextField
+                <DayField
                   name="drilledOn"
                   label={t("drillDay")}
-                  type="date"
                   required
                   defaultValue={dayOf(fromMinutes(pageData.now), event.zone)}
                 />

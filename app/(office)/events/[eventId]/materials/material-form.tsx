@@ -7,6 +7,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { TickGroups } from "@/components/ui/tick-groups"
+import { DayField } from "@/components/ui/when-field"
 import { AUDIENCES, MATERIAL_FORMS, type Material } from "@/lib/day/materials/schema"
 import { removeMaterialAction, saveMaterialAction } from "./actions"
 import type { MaterialChoices } from "./choices"
@@ -135,13 +136,7 @@ function Fields({ choices, material, meetingId = "", secret }: Props) {
           min={0}
           max={90}
         />
-        <TextField
-          name="dueOn"
-          type="date"
-          label={t("fields.dueOn")}
-          hint={t("fields.dueOnHint")}
-          defaultValue={material?.dueOn}
-        />
+        <DayField name="dueOn" label={t("fields.dueOn")} hint={t("fields.dueOnHint")} defaultValue={material?.dueOn} />
         {form === "screen" ? null : (
           <TextField
             name="reserve"

@@ -1,8 +1,8 @@
 import { getTranslations } from "next-intl/server"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 import { isMissing, isReadable, materialStateOf, type Standing } from "@/lib/day/materials/rules/standing"
@@ -94,7 +94,7 @@ export async function MeetingPapers({ pageData, meeting }: { pageData: MaterialP
         />
       }
     >
-      <PlainTable
+      <List
         label={t("papersOf", { title })}
         columns={[t("column.name"), t("column.needed"), t("column.deadline"), t("column.state")]}
         rows={rows}

@@ -2,6 +2,7 @@ import { useLocale, useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -53,8 +54,8 @@ export function PlanMealsForm({ pageData: { event, sittings, context } }: Props)
       fixed={{ eventId: event.id }}
     >
       <FieldGroup least={160}>
-        <TextField name="firstDay" label={t("firstDay")} type="date" required defaultValue={event.startsOn} />
-        <TextField name="lastDay" label={t("lastDay")} type="date" required defaultValue={event.endsOn} />
+        <DayField name="firstDay" label={t("firstDay")} required defaultValue={event.startsOn} />
+        <DayField name="lastDay" label={t("lastDay")} required defaultValue={event.endsOn} />
         <TextField name="place" label={t("place")} maxLength={60} defaultValue={sittings[0]?.place} />
         <TextField
           {...HEADS}
@@ -68,8 +69,8 @@ export function PlanMealsForm({ pageData: { event, sittings, context } }: Props)
         <FieldGroup key={key} legend={t(`usual.${key}`)} least={120}>
           <input type="hidden" name={`meals.${at}.name`} value={t(`usual.${key}`)} />
           <CheckField name={`meals.${at}.wanted`} label={t("wanted")} defaultChecked />
-          <TextField name={`meals.${at}.from`} label={t("from")} type="time" required defaultValue={from} />
-          <TextField name={`meals.${at}.to`} label={t("to")} type="time" required defaultValue={to} />
+          <TimeField name={`meals.${at}.from`} label={t("from")} required defaultValue={from} />
+          <TimeField name={`meals.${at}.to`} label={t("to")} required defaultValue={to} />
           <TextField name={`meals.${at}.price`} label={t("price")} inputMode="decimal" maxLength={20} />
           <SelectField
             name={`meals.${at}.audience`}
@@ -118,14 +119,13 @@ export function SittingForm({ pageData: { event, sittings, context }, sitting }:
           maxLength={40}
           defaultValue={sitting?.name ?? t("usual.lunch")}
         />
-        <TextField
+        <DayField
           name="day"
           label={t("day")}
-          type="date"
           defaultValue={sitting ? dayOf(fromMinutes(sitting.from), zone) : event.startsOn}
         />
-        <TextField name="from" label={t("from")} type="time" defaultValue={clock("from")} />
-        <TextField name="to" label={t("to")} type="time" defaultValue={clock("to")} />
+        <TimeField name="from" label={t("from")} endField="to" defaultValue={clock("from")} />
+        <TimeField name="to" label={t("to")} defaultValue={clock("to")} />
         <TextField name="place" label={t("place")} maxLength={60} defaultValue={sitting?.place} />
         <SelectField name="style" label={t("style")} defaultValue={sitting?.style}>
           {optionsFor(MEAL_STYLES, (style) => t(`styles.${style}`))}

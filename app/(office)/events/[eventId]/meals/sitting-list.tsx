@@ -1,8 +1,8 @@
 import { useLocale, useTranslations } from "next-intl"
 import { Badge } from "@/components/ui/badge"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { MealPageData } from "@/lib/logistics/meals/queries/meals"
 import { differenceOf, orderState } from "@/lib/logistics/meals/rules/orders"
 import { sittingHours, sittingTitle } from "@/lib/logistics/meals/rules/words"
@@ -69,7 +69,7 @@ export function SittingList({ pageData }: { pageData: MealPageData }) {
   return (
     <Panel title={t("plan")} actions={mayPlan && actions}>
       {rows.length > 0 ? (
-        <PlainTable label={t("plan")} columns={columns} rows={rows} />
+        <List label={t("plan")} columns={columns} rows={rows} />
       ) : (
         <EmptyState title={t("none")}>{t("noneNext")}</EmptyState>
       )}

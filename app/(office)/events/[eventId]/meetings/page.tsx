@@ -3,9 +3,9 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PhaseBadge } from "@/components/core/meeting-state/phase-badge"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -27,7 +27,7 @@ export default async function MeetingListPage({ params }: { params: Promise<{ ev
         {meetings.length === 0 ? (
           <EmptyState title={t("none")} />
         ) : (
-          <PlainTable
+          <List
             label={t("title")}
             columns={[t("meeting"), t("time"), t("room"), t("state")]}
             rows={meetings.map(({ id, title, startsAt, room, phase }) => ({

@@ -2,9 +2,9 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { beginsTogether, kindRules } from "@/lib/core/meetings/schema/kinds"
 import { meetingsWithSheets } from "@/lib/day/run-sheet/queries/sheets"
@@ -41,7 +41,7 @@ export default async function RunSheetsPage({ params }: { params: Promise<{ even
         .filter((part) => parts[part].length > 0)
         .map((part) => (
           <Panel key={part} title={t(part)} className="mb-4">
-            <PlainTable
+            <List
               label={t(part)}
               columns={[t("meeting"), live("time"), t("room"), live("title")]}
               rows={parts[part].map(({ id, title, startsAt, room, runSheet }) => ({

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
+import { TimeField } from "@/components/ui/when-field"
 import { minutesOf } from "@/lib/core/events/rules/meal-words"
 import type { MealTime } from "@/lib/core/events/schema"
 import { clockText } from "@/lib/kernel/day-minutes"
@@ -55,14 +56,13 @@ export function MealFields({
             onChange={(changed) => set(meal.key, { name: changed.target.value })}
           />
           {(["from", "to"] as const).map((side) => (
-            <TextField
+            <TimeField
               key={side}
               className="w-36"
-              type="time"
               label={t(`meal.${side}`)}
               value={meal[side]}
               required
-              onChange={(changed) => set(meal.key, { [side]: changed.target.value })}
+              onChange={(value) => set(meal.key, { [side]: value })}
             />
           ))}
           <TextField

@@ -4,9 +4,10 @@ import { getTranslations } from "next-intl/server"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { TextAreaField, TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { mayKeepFollowUp, mayRunFollowUp } from "@/lib/follow-up/follow-up/policy"
 import { circularFor } from "@/lib/follow-up/follow-up/queries/circulars"
 import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
@@ -51,7 +52,7 @@ function WordsForm({ circular }: { circular: Circular }) {
           maxLength={ITEM_LIMITS.short}
           required
         />
-        <TextField name="day" type="date" label={t("fields.day")} defaultValue={circular.day} required />
+        <DayField name="day" label={t("fields.day")} defaultValue={circular.day} required />
         {(["opening", "remarks", "demands"] as const).map((part) => (
           <TextAreaField
             key={part}
@@ -115,7 +116,7 @@ export default async function CircularPage({ params }: { params: Promise<{ month
         {isEdited ? <WordsForm circular={circular} /> : null}
       </div>
       <Panel title={units.title}>
-        <PlainTable
+        <List
           label={units.title}
           columns={units.columns.map(({ header }) => header)}
           rows={units.rows.map((cells, at) => ({ key: `${at} ${cells[0]}`, cells }))}

@@ -3,7 +3,7 @@ import type { ReactNode } from "react"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
-import { PlainTable } from "@/components/ui/plain-table"
+import { List } from "@/components/ui/list/list"
 import { isHard, isOverdue, owesReply, ratingIn, stateOf, waitingRequest } from "@/lib/deputies/replies/rules/state"
 import { listedNumber } from "@/lib/deputies/replies/rules/words"
 import type { Handling } from "@/lib/deputies/replies/schema/handling"
@@ -101,7 +101,7 @@ export function HandlingTable({
   }
   const columns = [t("unit"), t("fields.dueOn"), t("reply.title"), t("state")]
   return (
-    <PlainTable
+    <List
       label={t("pages.handling")}
       columns={ofOneItem ? columns : [t("fields.number"), t("fields.title"), ...columns]}
       rows={rows.map((handling) => ({ key: handling.id, cells: cellsOf(handling) }))}

@@ -3,8 +3,9 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
-import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { SelectField, TextAreaField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
+import { DayField } from "@/components/ui/when-field"
 import type { PromiseReport, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { carryPromiseAction, enterPromiseReportAction } from "../actions"
 
@@ -29,13 +30,7 @@ export function ReportDialog({ assignmentId, promise, today, report }: Props & {
         {optionsFor(["underWay", "kept"], (progress) => t(`promise.progresses.${progress}`))}
       </SelectField>
       <TextAreaField name="text" rows={5} label={t("promise.report")} defaultValue={report?.text} required />
-      <TextField
-        name="day"
-        type="date"
-        label={t("promise.reportedOn")}
-        defaultValue={report?.reportedOn ?? today}
-        required
-      />
+      <DayField name="day" label={t("promise.reportedOn")} defaultValue={report?.reportedOn ?? today} required />
     </FormDialog>
   )
 }
@@ -55,9 +50,8 @@ export function CarryDialog({ assignmentId, promise, year }: Omit<Props, "today"
       action={carryPromiseAction}
       fixed={{ assignmentId, rowId, year }}
     >
-      <TextField
+      <DayField
         name="dueOn"
-        type="date"
         label={t("promise.newDue")}
         defaultValue={dueOn < `${year}-01-01` ? `${year}-06-30` : dueOn}
         required

@@ -5,6 +5,7 @@ import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
+import { DayField } from "@/components/ui/when-field"
 import { classesOf, classText, type ReplyWords } from "@/lib/deputies/replies/rules/words"
 import type { Handling, Rated, Reply } from "@/lib/deputies/replies/schema/handling"
 import { RATINGS, REPLY_LIMITS } from "@/lib/deputies/replies/schema/kinds"
@@ -56,13 +57,7 @@ export function ReplyDialog({ handling, classes, today, reply }: ReplyProps) {
       onDone={() => setNewId(crypto.randomUUID())}
     >
       <div className={PAIR}>
-        <TextField
-          name="day"
-          type="date"
-          label={t("fields.answeredOn")}
-          defaultValue={reply?.answeredOn ?? today}
-          required
-        />
+        <DayField name="day" label={t("fields.answeredOn")} defaultValue={reply?.answeredOn ?? today} required />
         {isOpinion ? null : (
           <SelectField
             name="replyClass"
@@ -93,12 +88,7 @@ export function ReplyDialog({ handling, classes, today, reply }: ReplyProps) {
             defaultValue={reply?.promise?.text}
           />
           <div className={PAIR}>
-            <TextField
-              name="promisedBy"
-              type="date"
-              label={t("promise.due")}
-              defaultValue={reply?.promise?.promisedBy}
-            />
+            <DayField name="promisedBy" label={t("promise.due")} defaultValue={reply?.promise?.promisedBy} />
             {line("signedBy")}
             {line("number")}
             {line("contact")}
@@ -141,7 +131,7 @@ export function RatingDialog({ assignmentId, rated, today, ofReport }: RatingPro
         hint={t("rating.reasonHint")}
         defaultValue={rated.ratingReason}
       />
-      <TextField name="day" type="date" label={t("rating.day")} defaultValue={rated.ratedOn || today} required />
+      <DayField name="day" label={t("rating.day")} defaultValue={rated.ratedOn || today} required />
     </FormDialog>
   )
 }

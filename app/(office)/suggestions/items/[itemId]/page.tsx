@@ -5,9 +5,9 @@ import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { FactList } from "@/components/ui/fact-list"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { withReplyGists } from "@/lib/deputies/replies/queries/gists"
 import { type DeskItem, deskItem } from "@/lib/deputies/suggestions/queries/pages"
 import { similarLines, unitProposals } from "@/lib/deputies/suggestions/queries/similar"
@@ -162,7 +162,7 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
             ))}
           </Panel>
           <Panel title={t("text.signers")}>
-            <PlainTable
+            <List
               label={t("text.signers")}
               columns={(["name", "delegation", "signature"] as const).map((column) => t(`columns.${column}`))}
               rows={signers}

@@ -4,9 +4,10 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { FactList } from "@/components/ui/fact-list"
 import { TextField } from "@/components/ui/field"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { recordLookAtPhone } from "@/lib/core/directory/store/people"
 import { listed } from "@/lib/kernel/listed"
 import { momentLabel } from "@/lib/kernel/zoned"
@@ -42,7 +43,7 @@ async function DeathDialog({ shown: { veteran, today, livingSpouse } }: { shown:
       action={recordDeathAction}
       fixed={{ personId }}
     >
-      <TextField name="day" type="date" label={t("fields.died")} defaultValue={diedOn ?? today} required />
+      <DayField name="day" label={t("fields.died")} defaultValue={diedOn ?? today} required />
       {veteran.standing === "veteran" ? (
         <>
           <TextField
@@ -140,7 +141,7 @@ export default async function VeteranPage({ params }: { params: Promise<{ person
           <WishTable wishes={shown.wishes} today={today} />
         </Panel>
         <Panel title={t("parts.rounds")}>
-          <PlainTable
+          <List
             label={t("parts.rounds")}
             columns={[t("round.name"), t("stop.day"), t("stop.result"), t("stop.note")]}
             rows={stops}

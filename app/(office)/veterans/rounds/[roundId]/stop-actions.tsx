@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { LONGEST_NOTE } from "@/lib/veterans/schema/phone"
 import type { Stop } from "@/lib/veterans/schema/round"
@@ -74,16 +75,14 @@ export function StopActions({ plan, name, stop }: { plan: Plan; name: string; st
             {namedOptions(teams)}
             <option value="">{t("stop.noTeam")}</option>
           </SelectField>
-          <TextField
+          <DayField
             name="day"
-            type="date"
             label={t("stop.day")}
             defaultValue={stop.day && (stop.day >= today || was === "visited") ? stop.day : plan.firstDay}
           />
           {plan.checkUp ? (
-            <TextField
+            <TimeField
               name="time"
-              type="time"
               label={t("stop.arrival")}
               defaultValue={clockText(stop.minute ?? plan.firstMinute)}
             />

@@ -1,7 +1,7 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { Badge, type Tone } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { dayWords, whenWords } from "@/lib/veterans/rules/day-words"
 import { apartFrom, type RoundLine, toursOf } from "@/lib/veterans/rules/lines"
@@ -64,7 +64,7 @@ async function StopTable({ shown: { facts, days }, title, aside, lines, isTour }
   const columns = [t("fields.name"), when, t("fields.address"), ...(checkUp ? [t("ride.title")] : []), t("stop.state")]
   return (
     <Panel title={title} aside={aside ?? t("paper.people", { count: lines.length })}>
-      <PlainTable label={title} columns={round.closed ? columns : [...columns, t("actions")]} rows={rows} />
+      <List label={title} columns={round.closed ? columns : [...columns, t("actions")]} rows={rows} />
     </Panel>
   )
 }

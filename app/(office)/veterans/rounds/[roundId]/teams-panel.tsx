@@ -5,8 +5,8 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import type { Actor } from "@/lib/kernel/actor"
 import { baseUrl } from "@/lib/platform/base-url"
@@ -110,7 +110,7 @@ export async function TeamsPanel({ shown, actor }: ShownRound & { actor: Actor }
   const columns = [t("team.title"), t("team.leader"), t("team.people"), t("team.phone"), t("actions")]
   return (
     <Panel title={t("team.all")} actions={add}>
-      <PlainTable label={t("team.all")} columns={columns} rows={rows} empty={t("team.none")} />
+      <List label={t("team.all")} columns={columns} rows={rows} empty={t("team.none")} />
     </Panel>
   )
 }

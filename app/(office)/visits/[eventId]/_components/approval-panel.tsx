@@ -4,6 +4,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
+import { DayField } from "@/components/ui/when-field"
 import { dayOf } from "@/lib/kernel/zoned"
 import { APPROVER_ROLES } from "@/lib/logistics/visits/policy"
 import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
@@ -82,7 +83,7 @@ function ApprovalDialogs({ pageData: { event, visit, choices, mayDecide, mayEdit
         >
           <FieldGroup least={200}>
             <TextField name="approverName" label={t("approver")} maxLength={40} required />
-            <TextField name="decidedOn" type="date" label={t("decidedOn")} defaultValue={today} required />
+            <DayField name="decidedOn" label={t("decidedOn")} defaultValue={today} required />
           </FieldGroup>
           <TextAreaField name="opinion" label={t("opinion")} rows={2} maxLength={300} />
         </FormDialog>

@@ -3,6 +3,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
+import { DayField } from "@/components/ui/when-field"
 import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { letterText } from "@/lib/logistics/visits/queries/words"
 import { LARGEST_LETTER_MB, LETTER_KINDS, MOST_VISIT_PEOPLE } from "@/lib/logistics/visits/schema"
@@ -37,13 +38,7 @@ function LetterDialogs({ pageData: { event, visit }, today }: Props) {
           required
         />
         <FieldGroup least={200}>
-          <TextField
-            name="datedOn"
-            type="date"
-            label={t("letter.datedOn")}
-            defaultValue={letter?.datedOn ?? today}
-            required
-          />
+          <DayField name="datedOn" label={t("letter.datedOn")} defaultValue={letter?.datedOn ?? today} required />
           <TextField
             name="guests"
             type="number"

@@ -4,8 +4,8 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { SEXES } from "@/lib/core/people/schema/fields"
 import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import type { Side, VisitPerson } from "@/lib/logistics/visits/schema"
@@ -98,7 +98,7 @@ export function PeoplePanel({ pageData, side }: Props) {
       aside={t("people.count", { count: people.length })}
       actions={mayEdit ? <AddDialog pageData={pageData} side={side} /> : null}
     >
-      <PlainTable label={title} columns={columns} rows={rows} empty={t(`people.none.${side}`)} />
+      <List label={title} columns={columns} rows={rows} empty={t(`people.none.${side}`)} />
     </Panel>
   )
 }

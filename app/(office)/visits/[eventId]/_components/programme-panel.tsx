@@ -4,8 +4,9 @@ import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
@@ -90,9 +91,9 @@ function StopDialog({
         required
       />
       <FieldGroup>
-        <TextField name="day" type="date" label={t("day")} defaultValue={day} required />
-        <TextField name="from" type="time" label={t("programme.from")} defaultValue={times.from} required />
-        <TextField name="to" type="time" label={t("programme.to")} defaultValue={times.to} required />
+        <DayField name="day" label={t("day")} defaultValue={day} required />
+        <TimeField name="from" endField="to" label={t("programme.from")} defaultValue={times.from} required />
+        <TimeField name="to" label={t("programme.to")} defaultValue={times.to} required />
       </FieldGroup>
       <TextField name="place" label={t("place")} list="stop-places" maxLength={80} defaultValue={stop?.place} />
       <Proposals id="stop-places" names={choices.placeNames} />
@@ -167,7 +168,7 @@ export function ProgrammePanel({ pageData }: { pageData: VisitPageData }) {
   )
   return (
     <Panel title={t("programme.title")} actions={mayEdit ? adding : null}>
-      <PlainTable label={t("programme.title")} columns={columns} rows={rows} empty={t("programme.none")} />
+      <List label={t("programme.title")} columns={columns} rows={rows} empty={t("programme.none")} />
     </Panel>
   )
 }

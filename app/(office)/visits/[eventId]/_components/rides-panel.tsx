@@ -2,8 +2,9 @@ import { useLocale, useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
@@ -54,17 +55,15 @@ function RideDialog({
       </FieldGroup>
       <Proposals id="car-places" names={choices.carPlaces} />
       <FieldGroup>
-        <TextField
+        <DayField
           name="day"
-          type="date"
           label={t("day")}
           defaultValue={ride ? dayOf(fromMinutes(ride.at), event.zone) : event.startsOn}
           required
         />
-        <TextField name="time" type="time" label={t("rides.time")} defaultValue={clock(ride?.at)} required />
-        <TextField
+        <TimeField name="time" label={t("rides.time")} defaultValue={clock(ride?.at)} required />
+        <TimeField
           name="backTime"
-          type="time"
           label={t("rides.backTime")}
           hint={t("rides.backHint")}
           defaultValue={clock(ride?.backAt)}
@@ -106,7 +105,7 @@ export function RidesPanel({ pageData }: { pageData: VisitPageData }) {
   const columns = [t("time"), t("rides.route"), t("rides.heads"), t("rides.car"), ...(mayEdit ? [t("actions")] : [])]
   return (
     <Panel title={t("rides.title")} actions={mayEdit ? <RideDialog pageData={pageData} /> : null}>
-      <PlainTable label={t("rides.title")} columns={columns} rows={rows} empty={t("rides.none")} />
+      <List label={t("rides.title")} columns={columns} rows={rows} empty={t("rides.none")} />
     </Panel>
   )
 }

@@ -3,8 +3,9 @@ import { useYuan, YuanField } from "@/app/(office)/events/[eventId]/costs/_compo
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { type Lodged, nightCount } from "@/lib/logistics/lodging/rules/nights"
 import { MOST_BEDS } from "@/lib/logistics/lodging/schema"
@@ -64,20 +65,13 @@ function RoomDialog({
           required
         />
         <YuanField name="price" label={t("rooms.price")} fen={like?.room.priceFen} required />
-        <TextField
+        <DayField
           name="arrivesOn"
-          type="date"
           label={t("rooms.arrivesOn")}
           defaultValue={like?.arrivesOn ?? event.startsOn}
           required
         />
-        <TextField
-          name="leavesOn"
-          type="date"
-          label={t("rooms.leavesOn")}
-          defaultValue={like?.leavesOn ?? leavesOn}
-          required
-        />
+        <DayField name="leavesOn" label={t("rooms.leavesOn")} defaultValue={like?.leavesOn ?? leavesOn} required />
       </FieldGroup>
       <Proposals id="hotels" names={choices.hotelNames} />
     </FormDialog>
@@ -124,7 +118,7 @@ export function RoomsPanel({ pageData }: { pageData: VisitPageData }) {
   const columns = [t("people.name"), t("rooms.room"), t("days"), t("rooms.price"), ...(mayEdit ? [t("actions")] : [])]
   return (
     <Panel title={title} actions={mayEdit ? <RoomDialog pageData={pageData} /> : null}>
-      <PlainTable label={title} columns={columns} rows={rows} empty={t("rooms.none")} />
+      <List label={title} columns={columns} rows={rows} empty={t("rooms.none")} />
     </Panel>
   )
 }

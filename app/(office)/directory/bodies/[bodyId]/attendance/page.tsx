@@ -2,8 +2,8 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { ReportPanel } from "@/components/session/documents/report-panel"
 import { LinkButton } from "@/components/ui/button"
+import { List } from "@/components/ui/list/list"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { bodyAttendance } from "@/lib/day/absence-rules/queries/across"
 import { meetingTable, seriesIn, seriesTable } from "@/lib/day/absence-rules/rules/series"
@@ -67,7 +67,7 @@ export default async function BodyAttendancePage({
       <div className="flex flex-col gap-4">
         {leave.length > 0 ? (
           <Panel title={t("series.comingLeave")}>
-            <PlainTable
+            <List
               label={t("series.comingLeave")}
               columns={awayColumns}
               rows={leave.map(({ id, name, date, meeting, approved, reason }) => ({

@@ -5,9 +5,9 @@ import { useState } from "react"
 import { useValueWords } from "@/app/(office)/events/[eventId]/people/value-words"
 import { ImportWizard } from "@/components/core/import-wizard/import-wizard"
 import { LinkButton } from "@/components/ui/button"
-import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
+import { DayField } from "@/components/ui/when-field"
 import type { MembersPreview } from "@/lib/core/directory/queries/import-members"
 import type { MembersImported } from "@/lib/core/directory/store/import-members"
 import { IMPORT_FIELDS } from "@/lib/core/people/rules/import/fields"
@@ -41,13 +41,12 @@ export function MembersImport({ bodyId, proposedDay }: { bodyId: string; propose
       valueWords={useValueWords()}
       aside={({ missing }) => (
         <>
-          <TextField
+          <DayField
             className="max-w-xs"
-            type="date"
             label={t("import.from")}
             hint={t("member.fromHint")}
             value={fromDay}
-            onChange={({ target }) => setFromDay(target.value)}
+            onChange={(value) => setFromDay(value)}
           />
           {missing.length > 0 ? (
             <Callout tone="amber" title={t("import.missing", { count: missing.length })}>

@@ -6,9 +6,10 @@ import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { proposalTexts } from "@/lib/day/absence-rules/rules/notes"
 import { absenceRuleText, knownDate, recordTable } from "@/lib/day/absence-rules/rules/words"
@@ -112,13 +113,7 @@ export default async function PersonAbsencesPage({ params }: Props) {
                   {optionsFor(DECISION_OUTCOMES, (outcome) => t(`outcome.${outcome}`))}
                 </SelectField>
                 <TextField name="deciders" label={t("decide.deciders")} maxLength={200} />
-                <TextField
-                  name="decidedOn"
-                  type="date"
-                  label={t("column.date")}
-                  defaultValue={pageData.today}
-                  required
-                />
+                <DayField name="decidedOn" label={t("column.date")} defaultValue={pageData.today} required />
               </FormDialog>
             }
           >
@@ -128,7 +123,7 @@ export default async function PersonAbsencesPage({ params }: Props) {
         ))}
         {decided.length > 0 ? (
           <Panel title={t("decide.history")}>
-            <PlainTable
+            <List
               label={t("decide.history")}
               columns={[
                 t("column.date"),

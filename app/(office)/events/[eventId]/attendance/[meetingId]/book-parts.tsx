@@ -2,9 +2,10 @@ import { useLocale, useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { TickGroups } from "@/components/ui/tick-groups"
+import { TimeField } from "@/components/ui/when-field"
 import type { bookFor } from "@/lib/day/attendance/queries/book"
 import { takesBack } from "@/lib/day/attendance/rules/fold"
 import type { BookLine } from "@/lib/day/attendance/rules/papers"
@@ -63,7 +64,7 @@ export function BookActions({ book: { roll, lines }, ask, now }: { book: Book; a
       >
         <TickGroups name="participationIds" legend={t("column.group")} things={unsigned} />
         <FieldGroup least={240}>
-          <TextField name="time" type="time" label={t("column.time")} defaultValue={time(roll.startsAt)} required />
+          <TimeField name="time" label={t("column.time")} defaultValue={time(roll.startsAt)} required />
           <ReasonField given={t("book.paperReason")} />
         </FieldGroup>
       </FormDialog>
@@ -129,7 +130,7 @@ export function PersonLog({
         <SelectField name="kind" label={t("column.entry")}>
           {optionsFor(["IN", "OUT"], (kind) => t(`entry.${kind}`))}
         </SelectField>
-        <TextField name="time" type="time" label={t("column.time")} required />
+        <TimeField name="time" label={t("column.time")} required />
       </FieldGroup>
       <ReasonField />
     </FormDialog>
@@ -140,7 +141,7 @@ export function PersonLog({
   ]
   return (
     <Panel title={t("book.logOf", { name })} aside={t("book.logLead")} actions={correct} className="mb-4">
-      <PlainTable label={t("book.logOf", { name })} columns={columns} rows={rows} empty={t("book.noEntries")} />
+      <List label={t("book.logOf", { name })} columns={columns} rows={rows} empty={t("book.noEntries")} />
     </Panel>
   )
 }

@@ -7,8 +7,8 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { keyMatcher } from "@/lib/core/names/rules/search"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { bookFor, headCountsOf, registerWords } from "@/lib/day/attendance/queries/book"
@@ -120,7 +120,7 @@ export default async function RegisterPage({ params, searchParams }: Props) {
             <LinkButton href={address({ page: String(page + 1) })}>{t("book.next")}</LinkButton>
           ) : null}
         </form>
-        <PlainTable
+        <List
           label={t("paper.people")}
           columns={COLUMNS.filter((key) => grouped || key !== "group").map((key) => t(`column.${key}`))}
           rows={rows}

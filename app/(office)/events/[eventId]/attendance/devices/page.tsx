@@ -6,8 +6,8 @@ import { Badge } from "@/components/ui/badge"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { devicesFor } from "@/lib/day/attendance/queries/page-data"
 import { dayAndTime, dayLabel, timeOf } from "@/lib/kernel/zoned"
@@ -70,7 +70,7 @@ export default async function DevicesPage({ params }: { params: Promise<{ eventI
         actions={<NewDevice eventId={eventId} add={addDeviceAction} meetings={meetings} />}
       />
       <Panel title={t("title")} aside={t("lead")} className="mb-4">
-        <PlainTable
+        <List
           label={t("title")}
           columns={[t("door"), t("name"), t("meetings"), t("state"), t("seen"), t("actions")]}
           rows={rows}

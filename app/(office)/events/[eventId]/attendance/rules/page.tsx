@@ -3,8 +3,9 @@ import { useLocale, useTranslations } from "next-intl"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import { SHARES } from "@/lib/core/events/schema/shares"
 import { attendanceRulesFor } from "@/lib/day/attendance/queries/page-data"
 import { deputiesInOffice, MANDATE_CAUSES, outOfOffice } from "@/lib/day/attendance/rules/mandates"
@@ -61,15 +62,15 @@ function Mandates({ found: { event, deputies, mandates }, now }: { found: Found;
         <SelectField name="cause" label={t("mandate.cause")} defaultValue="resigned">
           {optionsFor(MANDATE_CAUSES, (cause) => t(`cause.${cause}`))}
         </SelectField>
-        <TextField name="day" type="date" label={t("mandate.day")} defaultValue={dayOf(now, zone)} required />
-        <TextField name="time" type="time" label={t("column.time")} defaultValue="00:00" required />
+        <DayField name="day" label={t("mandate.day")} defaultValue={dayOf(now, zone)} required />
+        <TimeField name="time" label={t("column.time")} defaultValue="00:00" required />
       </FieldGroup>
       <TextField name="basis" label={t("mandate.basis")} required minLength={2} maxLength={200} />
     </FormDialog>
   )
   return (
     <Panel title={t("mandate.title")} aside={t("mandate.now", { count: inOffice(now) })} actions={add} className="mb-4">
-      <PlainTable
+      <List
         label={t("mandate.title")}
         columns={[
           t("mandate.day"),

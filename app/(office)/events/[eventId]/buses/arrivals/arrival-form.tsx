@@ -3,6 +3,7 @@ import { TellingDialog } from "@/components/core/notices/telling"
 import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { DayAndTimeField } from "@/components/ui/when-field"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { fieldOfInstant } from "@/lib/kernel/zoned"
 import type { BusPageData } from "@/lib/logistics/buses/queries/page-data"
@@ -46,10 +47,9 @@ export function ArrivalForm({
     >
       {given ? null : <OwnerSelect name="participationId" required label={t("name")} empty="" staff={choices} />}
       <FieldGroup least={200}>
-        <TextField
+        <DayAndTimeField
           name="due"
           label={t("arrivals.due")}
-          type="datetime-local"
           required
           defaultValue={given?.due ? fieldOfInstant(fromMinutes(given.due), event.zone) : undefined}
         />

@@ -4,8 +4,8 @@ import { TellingDialog } from "@/components/core/notices/telling"
 import { Badge } from "@/components/ui/badge"
 import { TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
@@ -76,7 +76,7 @@ export function Receipts({ pageData }: Props) {
       aside={t("arrivals.receiptsLead")}
       actions={mayPlan && count(null) + count("no_station") > 0 && take}
     >
-      <PlainTable label={t("arrivals.receipts")} columns={columns} rows={rows} />
+      <List label={t("arrivals.receipts")} columns={columns} rows={rows} />
     </Panel>
   )
 }
@@ -194,7 +194,7 @@ export function Arrivals({ pageData }: Props) {
   ]
   return (
     <Panel title={t("arrivals.list")} actions={mayPlan && actions}>
-      <PlainTable label={t("arrivals.list")} empty={t("arrivals.none")} columns={columns} rows={rows} />
+      <List label={t("arrivals.list")} empty={t("arrivals.none")} columns={columns} rows={rows} />
     </Panel>
   )
 }
@@ -241,7 +241,7 @@ export function PickUps({
   if (rows.length === 0) return null
   return (
     <Panel title={t("arrivals.pickUps")}>
-      <PlainTable
+      <List
         label={t("arrivals.pickUps")}
         columns={[t("arrivals.time"), t("way"), t("riders"), t("heads"), t("arrivals.car")]}
         rows={rows}

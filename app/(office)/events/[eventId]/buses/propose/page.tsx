@@ -3,9 +3,9 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { TellingButton } from "@/components/core/notices/telling"
 import { Button, LinkButton } from "@/components/ui/button"
 import { CheckField } from "@/components/ui/field"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { listed } from "@/lib/kernel/listed"
 import { busesFor } from "@/lib/logistics/buses/queries/page-data"
 import { proposeRiders, splitParties } from "@/lib/logistics/buses/rules/propose"
@@ -90,7 +90,7 @@ export default async function ProposeRidersPage({ params, searchParams }: Props)
             )
           }
         >
-          <PlainTable
+          <List
             label={t("propose.proposal")}
             empty={t("noBuses")}
             columns={[t("bus"), t("seats"), t("propose.added"), t("riders")]}

@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
+import { TimeField } from "@/components/ui/when-field"
 import type { WhatHappened } from "@/lib/workflows/late-change/schema"
 import { Options } from "./happened-fields"
 import type { Choice, PlaceChoices } from "./types"
@@ -69,12 +70,11 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
         <>
           {pick("meetingId", t("place.meeting"), places.meetings)}
           {pick("day", t("place.day"), places.days)}
-          <TextField
-            type="time"
+          <TimeField
             label={t("place.from")}
             value={own.from ?? ""}
             required
-            onChange={(event) => setOwn({ ...own, from: event.target.value })}
+            onChange={(value) => setOwn({ ...own, from: value })}
           />
           {pick("roomId", t("place.room"), places.rooms, t("place.sameRoom"))}
         </>

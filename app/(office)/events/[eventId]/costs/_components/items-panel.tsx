@@ -2,8 +2,8 @@ import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { type CostItem, type CostPart, MEETING_PARTS } from "@/lib/logistics/costs/schema"
 import { removeCostItemAction, saveCostItemAction } from "../actions"
 import { useYuan, YuanField } from "./money"
@@ -80,7 +80,7 @@ export function ItemsPanel({
   const columns = [t("what"), t("part"), t("stages.budget"), t("items.real"), ...(mayChange ? [t("actions")] : [])]
   return (
     <Panel title={t("items.title")} actions={dialogs()}>
-      <PlainTable label={t("items.title")} columns={columns} rows={rows} empty={t("items.none")} />
+      <List label={t("items.title")} columns={columns} rows={rows} empty={t("items.none")} />
     </Panel>
   )
 }

@@ -1,7 +1,7 @@
 import { useLocale, useTranslations } from "next-intl"
 import type { ComponentProps } from "react"
 import { TextField } from "@/components/ui/field"
-import { PlainTable } from "@/components/ui/plain-table"
+import { List } from "@/components/ui/list/list"
 import { yuanText } from "@/lib/kernel/money"
 import { lineWords, shownLines } from "@/lib/logistics/costs/rules/words"
 import { COST_PARTS, type CostLine } from "@/lib/logistics/costs/schema"
@@ -35,5 +35,5 @@ export function LinesTable({ label, lines }: { label: string; lines: readonly Co
     ],
   }))
   const columns = [t("part"), t("what"), t("quantity"), t("sum")]
-  return <PlainTable label={label} columns={columns} rows={rows} empty={t("noLines")} />
+  return <List label={label} columns={columns} rows={rows} empty={t("noLines")} />
 }

@@ -2,8 +2,9 @@ import { useTranslations } from "next-intl"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import type { CostPageData } from "@/lib/logistics/costs/queries/costs"
 import { dailyFen, SHIPPED_QUOTAS } from "@/lib/logistics/costs/rules/quotas"
 import { MEETING_CLASSES, type Quota } from "@/lib/logistics/costs/schema"
@@ -31,7 +32,7 @@ function QuotaDialogs({ quota, firstDay }: { quota?: Quota; firstDay: string }) 
             <SelectField name="meetingClass" label={t("meetingClass")}>
               {optionsFor(MEETING_CLASSES.map(String), (number) => t("classes", { number: Number(number) }))}
             </SelectField>
-            <TextField name="validFrom" type="date" label={t("quotas.validFrom")} defaultValue={firstDay} required />
+            <DayField name="validFrom" label={t("quotas.validFrom")} defaultValue={firstDay} required />
           </FieldGroup>
         )}
         <FieldGroup legend={t("quotas.parts")}>
@@ -98,7 +99,7 @@ export function QuotasPanel({ pageData: { quotas, maySetQuotas, event } }: { pag
       aside={t("quotas.aside")}
       actions={maySetQuotas ? <QuotaDialogs firstDay={firstDay} /> : null}
     >
-      <PlainTable label={t("quotas.title")} columns={columns} rows={rows} />
+      <List label={t("quotas.title")} columns={columns} rows={rows} />
     </Panel>
   )
 }

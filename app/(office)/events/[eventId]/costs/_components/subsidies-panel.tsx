@@ -3,8 +3,8 @@ import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { TickGroups } from "@/components/ui/tick-groups"
 import type { EventCosts } from "@/lib/logistics/costs/queries/costs"
 import { subsidyRows } from "@/lib/logistics/costs/rules/words"
@@ -98,7 +98,7 @@ export function SubsidiesPanel({ eventId, costs }: Props) {
           <Callout tone="amber" title={t("subsidies.noRate")} />
         </div>
       ) : null}
-      <PlainTable label={t("subsidies.title")} columns={columns} rows={rows} empty={t("subsidies.none")} />
+      <List label={t("subsidies.title")} columns={columns} rows={rows} empty={t("subsidies.none")} />
     </Panel>
   )
 }

@@ -8,6 +8,7 @@ import { TextField } from "@/components/ui/field"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { TickGroups } from "@/components/ui/tick-groups"
+import { DayField } from "@/components/ui/when-field"
 import type { DutyPageData } from "@/lib/day/duty/queries"
 import { dutyFor, rosterProposal } from "@/lib/day/duty/queries"
 import { monthAround, monthAsked, rosterPath } from "@/lib/day/duty/rules/places"
@@ -148,7 +149,7 @@ export async function PlanView({ eventId, asked }: Props) {
         </Panel>
         <form className="flex flex-wrap items-end gap-3">
           {(["from", "to"] as const).map((end) => (
-            <TextField key={end} name={end} label={t(`days.${end}`)} type="date" required defaultValue={given[end]} />
+            <DayField key={end} name={end} label={t(`days.${end}`)} required defaultValue={given[end]} />
           ))}
           {DUTY_ROLES.map((role) => (
             <TextField

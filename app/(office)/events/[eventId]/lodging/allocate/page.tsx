@@ -1,9 +1,9 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
+import { List } from "@/components/ui/list/list"
 import { Pager } from "@/components/ui/pager"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
 import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
@@ -71,7 +71,7 @@ export default async function AllocatePage(props: LodgingPageProps) {
       </Callout>
       {shortages.size > 0 ? (
         <Panel title={t("proposal.left")} aside={t("proposal.leftLead")}>
-          <PlainTable
+          <List
             label={t("proposal.left")}
             columns={[t("proposal.why"), t("fields.name")]}
             rows={[...groupedBy(shortages, ([, why]) => words.shortage(why))].map(([why, people]) => ({
@@ -88,7 +88,7 @@ export default async function AllocatePage(props: LodgingPageProps) {
         </Panel>
       ) : null}
       <Panel title={t("proposal.floors")}>
-        <PlainTable
+        <List
           label={t("proposal.floors")}
           columns={[t("fields.group"), t("bill.people"), t("fields.floor")]}
           empty={t("empty.needs")}
@@ -113,7 +113,7 @@ export default async function AllocatePage(props: LodgingPageProps) {
           aside={changes.size}
           actions={<Pager {...paging} address={`${address}?scope=${scope}`} />}
         >
-          <PlainTable
+          <List
             label={t("proposal.changes")}
             columns={[t("fields.name"), t("fields.group"), t("fields.room"), t("need.nights"), t("proposal.why")]}
             rows={shown.map((id) => {

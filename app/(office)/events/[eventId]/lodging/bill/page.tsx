@@ -4,8 +4,9 @@ import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { yuanText } from "@/lib/kernel/money"
 import type { LodgingPageData } from "@/lib/logistics/lodging/queries/page-data"
 import { type BillRow, billRows } from "@/lib/logistics/lodging/rules/bill"
@@ -30,13 +31,7 @@ function BillFields({ rows }: { rows: readonly BillRow[] }) {
       aria-label={row?.night ?? t("bill.line", { line })}
       className="m-0 grid min-w-0 grid-cols-[3fr_2fr_2fr] gap-2 border-0 p-0"
     >
-      <TextField
-        name={`${name}.night`}
-        type="date"
-        label={t("bill.night")}
-        hideLabel={line > 1}
-        defaultValue={row?.night}
-      />
+      <DayField name={`${name}.night`} label={t("bill.night")} hideLabel={line > 1} defaultValue={row?.night} />
       <TextField
         name={`${name}.rooms`}
         type="number"
@@ -124,7 +119,7 @@ function HotelBill({
         </>
       }
     >
-      <PlainTable
+      <List
         label={hotel.name}
         columns={[t("bill.night"), t("bill.people"), t("bill.planned"), t("bill.billed"), t("bill.verdict")]}
         empty={t("nothingYet")}

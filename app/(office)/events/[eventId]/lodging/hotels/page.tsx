@@ -5,8 +5,8 @@ import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { yuanText } from "@/lib/kernel/money"
 import { hotelsElsewhere, type LodgingPageData } from "@/lib/logistics/lodging/queries/page-data"
@@ -133,7 +133,7 @@ function HotelPanel({ pageData, hotel }: { pageData: LodgingPageData; hotel: Hot
         )
       }
     >
-      <PlainTable
+      <List
         label={hotel.name}
         columns={[t("fields.floor"), t("fields.kind"), t("fields.price"), t("fields.room")]}
         rows={rows}

@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { lodgedOf } from "@/lib/logistics/lodging/rules/nights"
 import { LODGING_PAPERS, type LodgingPaper } from "@/lib/logistics/lodging/schema/inputs"
 import { deskOf, LodgingFrame, type LodgingPageProps } from "../_components/frame"
@@ -46,11 +46,7 @@ export default async function ListsPage(props: LodgingPageProps) {
   return (
     <LodgingFrame pageData={pageData} tab="lists">
       <Panel>
-        <PlainTable
-          label={t("tabs.lists")}
-          columns={[t("lists.paper"), t("lists.use"), t("lists.files")]}
-          rows={rows}
-        />
+        <List label={t("tabs.lists")} columns={[t("lists.paper"), t("lists.use"), t("lists.files")]} rows={rows} />
       </Panel>
     </LodgingFrame>
   )

@@ -3,9 +3,9 @@ import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { GetForm } from "@/components/ui/get-form"
+import { List } from "@/components/ui/list/list"
 import { Pager } from "@/components/ui/pager"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { listed } from "@/lib/kernel/listed"
 import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
 import { arrivalIn } from "@/lib/logistics/lodging/rules/arrival"
@@ -102,7 +102,7 @@ export default async function NeedsPage(props: LodgingPageProps) {
         <TextField name="q" type="search" label={t("need.search")} maxLength={50} defaultValue={query} />
       </GetForm>
       <Panel title={t("need.people")} aside={people.length} actions={<Pager {...paging} address={address} />}>
-        <PlainTable
+        <List
           label={t("need.people")}
           columns={[
             t("fields.name"),

@@ -2,8 +2,9 @@ import { useLocale, useTranslations } from "next-intl"
 import { ActionButton, ActionForm, FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField, TimeField } from "@/components/ui/when-field"
 import type { Participant } from "@/lib/core/people/schema"
 import { SEXES } from "@/lib/core/people/schema/fields"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -21,8 +22,8 @@ function NightFields({ arrivesOn, leavesOn }: Nights) {
   const t = useTranslations("lodging")
   return (
     <>
-      <TextField name="arrivesOn" type="date" label={t("need.arrivesOn")} required defaultValue={arrivesOn} />
-      <TextField name="leavesOn" type="date" label={t("need.leavesOn")} required defaultValue={leavesOn} />
+      <DayField name="arrivesOn" label={t("need.arrivesOn")} required defaultValue={arrivesOn} />
+      <DayField name="leavesOn" label={t("need.leavesOn")} required defaultValue={leavesOn} />
     </>
   )
 }
@@ -84,7 +85,7 @@ export function GroupNeeds({ pageData: { event, lodging, mayEdit } }: Props) {
         )
       }
     >
-      <PlainTable
+      <List
         label={t("need.groups")}
         columns={[t("fields.group"), t("bill.people"), t("need.nights"), t("actions")]}
         rows={rows}
@@ -164,7 +165,7 @@ export function NeedForm({ pageData: { event, lodging, situation }, person }: Pr
             {optionsFor(["bed", "none", "usual"] as const, (how) => t(`need.how.${how}`))}
           </SelectField>
           <NightFields arrivesOn={arrivesOn} leavesOn={leavesOn} />
-          <TextField name="arrivesAt" type="time" label={t("need.arrivesAt")} hint={t("need.arrivesAtHint")} />
+          <TimeField name="arrivesAt" label={t("need.arrivesAt")} hint={t("need.arrivesAtHint")} />
           <SelectField
             name="single"
             label={t("fields.single")}

@@ -3,8 +3,8 @@ import { FormDialog } from "@/components/ui/action-form"
 import { buttonClass } from "@/components/ui/button"
 import { TextField } from "@/components/ui/field"
 import { KeepFresh } from "@/components/ui/keep-fresh"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { locatedCopies } from "@/lib/day/materials/queries/copy-desk"
 import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 import { copyNumberText } from "@/lib/day/materials/rules/copies"
@@ -73,7 +73,7 @@ export async function CopiesPanel({
           </>
         }
       >
-        <PlainTable
+        <List
           label={t("copies.title")}
           columns={[t("column.copy"), t("column.person"), t("copies.where"), t("column.remark")]}
           empty={t(out === 0 ? "copies.noneOut" : "desk.allBack")}

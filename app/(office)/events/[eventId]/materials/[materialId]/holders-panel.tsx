@@ -1,7 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { TickGroups } from "@/components/ui/tick-groups"
 import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 import { placedPeople } from "@/lib/day/materials/queries/places"
@@ -112,7 +112,7 @@ export async function HoldersPanel({ material, pageData, standing, people }: Pro
           ▲ {t("holders.spoilt", { number: spoilt.number, printed: spoilt.printed, count: outdated.length })}
         </p>
       ) : null}
-      <PlainTable
+      <List
         label={t("holders.title")}
         columns={[t("holders.what"), t("column.group"), t("column.person"), t("holders.action")]}
         rows={rows}

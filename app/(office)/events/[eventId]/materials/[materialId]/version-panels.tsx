@@ -3,6 +3,7 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
+import { DayAndTimeField } from "@/components/ui/when-field"
 import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 import { currentVersion, hasReached, isReadable } from "@/lib/day/materials/rules/standing"
 import { MATERIAL_LIMITS, type Material } from "@/lib/day/materials/schema"
@@ -158,9 +159,8 @@ export function ReadingPanel({
               action={materialReadingAction}
               fixed={{ ...ask, readable: true }}
             >
-              <TextField
+              <DayAndTimeField
                 name="until"
-                type="datetime-local"
                 label={t("access.until")}
                 hint={t("access.untilHint")}
                 defaultValue={isOpen && until ? fieldOfInstant(until, zone) : ""}

@@ -7,8 +7,8 @@ import { TextField } from "@/components/ui/field"
 import { GetForm } from "@/components/ui/get-form"
 import { KeepFresh } from "@/components/ui/keep-fresh"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { failureWords } from "@/lib/core/channels/rules"
 import { DELIVERY_STATES, deliveriesFor } from "@/lib/core/notices/queries/deliveries"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
@@ -90,7 +90,7 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
                   value={shown.count - waiting}
                 />
               </label>
-              <PlainTable
+              <List
                 label={t("channel")}
                 columns={[t("channel"), ...DELIVERY_STATES.map((state) => t(`states.${state}`))]}
                 rows={[...groupedBy(counts, ({ channel }) => channel)].map(([channel, own]) => ({
@@ -117,7 +117,7 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
                 </GetForm>
               }
             >
-              <PlainTable
+              <List
                 label={t("messages")}
                 columns={[t("person"), t("channel"), t("state"), t("reason")]}
                 rows={pageData.messages.map(({ id, name, channel, state, lastError }) => ({

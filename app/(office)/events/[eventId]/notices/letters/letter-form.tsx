@@ -3,6 +3,7 @@ import type { z } from "zod"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
+import { DayAndTimeField } from "@/components/ui/when-field"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import type { StoredLetter } from "@/lib/session/letters/queries"
 import { tellsOfChange } from "@/lib/session/letters/rules/draft"
@@ -56,7 +57,7 @@ export function LetterForm({ letter, fixed }: { letter: StoredLetter; fixed: z.o
         />
       ))}
       <FieldGroup least={240}>
-        <TextField {...field("answerBy")} type="datetime-local" />
+        <DayAndTimeField {...field("answerBy")} defaultValue={String(field("answerBy").defaultValue)} />
         <TextField {...field("contact")} maxLength={100} />
         <TextField {...field("copiesTo")} maxLength={200} />
         <TextField {...field("leadDays")} hint={t("leadHint")} type="number" min={0} max={90} />

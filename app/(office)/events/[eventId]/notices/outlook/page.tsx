@@ -1,8 +1,8 @@
 import { notFound } from "next/navigation"
 import { Badge } from "@/components/ui/badge"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { leaveWords } from "@/lib/core/notices/rules/leave-words"
 import { TALLY_COLUMNS, tallyByGroup } from "@/lib/core/notices/rules/tally"
 import { dayAndTime } from "@/lib/kernel/zoned"
@@ -36,7 +36,7 @@ export default async function OutlookPage({ params }: NoticePageProps) {
         title={t(`by.${by}`)}
         aside={tallies.length > UNITS_SHOWN && t("mostOpen", { shown: UNITS_SHOWN, count: tallies.length })}
       >
-        <PlainTable
+        <List
           label={t(`by.${by}`)}
           columns={[t(by), ...TALLY_COLUMNS.map((column) => t(`totals.${column}`))]}
           rows={tallies.slice(0, UNITS_SHOWN).map((tally) => ({
@@ -50,7 +50,7 @@ export default async function OutlookPage({ params }: NoticePageProps) {
   return (
     <NoticeTabPage access={pageData} here="outlook" lead={t("outlookLead")}>
       <Panel title={t("forecast")}>
-        <PlainTable
+        <List
           label={t("forecast")}
           empty={t("noForecast")}
           columns={[t("meeting"), t("due"), t("needed"), t("expected"), t("verdict")]}
@@ -72,7 +72,7 @@ export default async function OutlookPage({ params }: NoticePageProps) {
         />
       </Panel>
       <Panel title={t("sinceYesterday")} aside={t("confirmed", { count: pageData.confirmed })}>
-        <PlainTable
+        <List
           label={t("sinceYesterday")}
           empty={t("noChanges")}
           columns={[t("at"), t("fields.name"), t("part"), t("standing"), t("toDo"), t("ordered")]}

@@ -9,8 +9,8 @@ import { optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { GetForm } from "@/components/ui/get-form"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { TALLY_COLUMNS } from "@/lib/core/notices/rules/tally"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -30,7 +30,7 @@ function MemberTable({ unit, members }: { unit: string; members: readonly UnitMe
   const t = useTranslations("unitReceipts")
   const notices = useTranslations("notices")
   return (
-    <PlainTable
+    <List
       label={unit}
       columns={[t("fields.name"), t("fields.post"), t("standing"), t("title")]}
       rows={members.map(({ id, name, post, standing, reply }) => ({
@@ -149,7 +149,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
           </GetForm>
         }
       >
-        <PlainTable
+        <List
           label={t("all")}
           columns={[t("unit"), t("roles.liaison"), ...columns.map((column) => t(`totals.${column}`))]}
           rows={rows}

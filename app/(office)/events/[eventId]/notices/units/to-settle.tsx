@@ -1,8 +1,8 @@
 import { getTranslations } from "next-intl/server"
 import { ActionButton } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import type { EventHead } from "@/lib/core/events/schema"
 import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
 import { memberSeen, replyText } from "@/lib/session/unit-receipts/rules/replies"
@@ -70,11 +70,7 @@ export async function ToSettle({ event, members }: { event: EventHead; members: 
   return (
     rows.length > 0 && (
       <Panel title={t("toDo")} aside={rows.length}>
-        <PlainTable
-          label={t("toDo")}
-          columns={[t("fields.name"), t("standing"), t("toDo")]}
-          rows={rows.slice(0, SHOWN)}
-        />
+        <List label={t("toDo")} columns={[t("fields.name"), t("standing"), t("toDo")]} rows={rows.slice(0, SHOWN)} />
       </Panel>
     )
   )

@@ -4,8 +4,8 @@ import { Counting, RoundBadges } from "@/components/day/votes/counting"
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { electedTo, rulesOf } from "@/lib/day/votes/rules/candidates"
 import { faultRefusal } from "@/lib/day/votes/rules/count"
@@ -40,7 +40,7 @@ function Results({ counted, election }: { counted: ElectionCount; election: Kept
         return (
           <div key={post.id}>
             <h3 className="m-0 mb-1 font-semibold text-[15px]">{table.title}</h3>
-            <PlainTable
+            <List
               label={`${roundTitle(election, words)} ${table.title}`}
               columns={table.columns.map(({ header }) => header)}
               rows={table.rows.map((cells) => ({ key: String(cells[0]), cells }))}

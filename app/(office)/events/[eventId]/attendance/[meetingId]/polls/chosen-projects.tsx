@@ -3,8 +3,9 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Callout } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
+import { DayField } from "@/components/ui/when-field"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import type { ChosenProject } from "@/lib/deputies/polls/queries/projects"
 import { POLL_LIMITS } from "@/lib/deputies/polls/schema/poll"
@@ -33,7 +34,7 @@ function FollowDialog({ actor, polling, poll, projects }: PollProps & { projects
         <SelectField name="supervisorId" required label={t("supervisor")} defaultValue={actor.id}>
           {namedOptions(polling.supervisors)}
         </SelectField>
-        <TextField name="deadline" type="date" required label={t("due")} defaultValue={`${year}-12-31`} />
+        <DayField name="deadline" required label={t("due")} defaultValue={`${year}-12-31`} />
       </FieldGroup>
       {projects.map(({ key, item }, at) => (
         <div key={key} className="grid items-center gap-x-3 border-line-2 border-t pt-2 sm:grid-cols-2">
@@ -89,7 +90,7 @@ export function ChosenProjects(props: PollProps) {
         />
       ) : null}
       {rows.length > 0 ? (
-        <PlainTable
+        <List
           label={t("follow.table", { title: poll.title, number: poll.number })}
           columns={[t("follow.item"), t("column.unit"), t("follow.progress"), t("kind.rating")]}
           rows={rows}

@@ -2,8 +2,8 @@ import { useLocale, useTranslations } from "next-intl"
 import { Counting, RoundBadges } from "@/components/day/votes/counting"
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { FileLink } from "@/components/ui/file-link"
+import { List } from "@/components/ui/list/list"
 import { Callout, Panel } from "@/components/ui/panel"
-import { PlainTable } from "@/components/ui/plain-table"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { faultRefusal } from "@/lib/day/votes/rules/count"
 import { countingStage, electionCount } from "@/lib/day/votes/rules/double-entry"
@@ -18,7 +18,7 @@ import { ChosenProjects } from "./chosen-projects"
 import { askOfPoll, type PollProps, PollSteps } from "./poll-steps"
 
 const Lines = ({ label, table }: { label: string; table: ReportTable }) => (
-  <PlainTable
+  <List
     label={label}
     columns={table.columns.slice(1).map(({ header }) => header)}
     rows={table.rows.map(([number, title, ...rest]) => ({

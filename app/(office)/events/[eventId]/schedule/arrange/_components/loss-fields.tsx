@@ -1,7 +1,8 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { CheckField, SelectField } from "@/components/ui/field"
+import { TimeField } from "@/components/ui/when-field"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { ArrangeForm } from "@/lib/schedule/arrangement/rules/from-plan/asked"
 import { RoomOptions } from "./room-options"
@@ -54,18 +55,12 @@ export function LossFields({
           </option>
         ))}
       </SelectField>
-      <TextField
-        type="time"
-        label={t("loss.from")}
-        value={loss.from}
-        onChange={(event) => put({ from: event.target.value })}
-      />
-      <TextField
-        type="time"
+      <TimeField label={t("loss.from")} value={loss.from} onChange={(value) => put({ from: value })} />
+      <TimeField
         label={t("loss.to")}
         value={loss.to}
         error={loss.roomId !== "" && !valid ? t("loss.bad") : undefined}
-        onChange={(event) => put({ to: event.target.value })}
+        onChange={(value) => put({ to: value })}
       />
       {valid ? (
         <p className="col-span-2 m-0 text-[14px]" aria-live="polite">

@@ -1,9 +1,10 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { CheckField, SelectField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { Segmented } from "@/components/ui/segmented"
+import { TimeField } from "@/components/ui/when-field"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import type { ArrangeForm } from "@/lib/schedule/arrangement/rules/from-plan/asked"
@@ -63,18 +64,8 @@ export function WishesForm({
           </div>
         </fieldset>
         <div className="grid grid-cols-2 gap-3">
-          <TextField
-            type="time"
-            label={t("from")}
-            value={clockText(form.dayFrom)}
-            onChange={(event) => time("dayFrom", event.target.value)}
-          />
-          <TextField
-            type="time"
-            label={t("to")}
-            value={clockText(form.dayTo % DAY)}
-            onChange={(event) => time("dayTo", event.target.value)}
-          />
+          <TimeField label={t("from")} value={clockText(form.dayFrom)} onChange={(value) => time("dayFrom", value)} />
+          <TimeField label={t("to")} value={clockText(form.dayTo % DAY)} onChange={(value) => time("dayTo", value)} />
         </div>
         <SelectField
           label={t("breaks")}

@@ -1,0 +1,35 @@
+import { keyMatcher } from "./search"
+
+/** A person or a unit that a picker offers. */
+export type Candidate = {
+  readonly id: string
+  readonly name: string
+  /** What tells namesakes apart: a unit or a delegation, and a post. */
+  readonly unit?: string
+  readonly post?: string
+  /** From `searchKeyOf`, on the server. Without it a name is not found by its pinyin. */
+  readonly searchKey?: string
+  /** It was not asked for, but its name differs from the query in one character. */
+  readonly near?: boolean
+}
+
+/** Whether one character of a name of three or more is wrong, missing or too many. Names of two differ too often in one. */
+export function isNearName(name: string, typed: string): boolean {
+  const [longer = [], shorter = []] = [[...name], [...typed]].sort((a, b) => b.length - a.length)
+  if (name === typed || longer.length < 3 || longer.length - shorter.length > 1) return false
+  const at = longer.findIndex((sign, place) => sign !== shorter[place])
+  return longer.slice(at + 1).join("") === shorter.slice(longer.length === shorter.length ? at + 1 : at).join("")
+}
+
+/**
+ * The candidates that a query finds by name, initials, pinyin, unit or post, whole names first. Near names follow when nobody has the
+ * whole name. An empty query finds all.
+ */
+export function findCandidates(all: readonly Candidate[], query: string): Candidate[] {
+  const spelt = keyMatcher(query)
+  const named = all.filter(({ name }) => name === query)
+  const isFound = ({ name, unit = "", post = "", searchKey }: Candidate): boolean =>
+    [name, unit, post].some((text) => text.includes(query)) || (searchKey !== undefined && spelt(searchKey))
+  const near = named.length > 0 ? [] : all.filter((other) => !isFound(other) && isNearName(other.name, query))
+  return [...new Set([...named, ...all.filter(isFound)]), ...near.map((other) => ({ ...other, near: true }))]
+}
