@@ -1,4 +1,4 @@
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import type { Area, Membership } from "./schema"
 
 /**
@@ -62,10 +62,15 @@ export function maySeePersonalData(actor: Actor, membership: Membership): boolea
  * What is wrong with a plan in the making is for those who can mend or check it. Door staff go by the plan as it stands, and
  * would be alarmed by what others are working on.
  */
-export const mayReadFindings = (actor: Actor): boolean => !(actor.kind === "user" && actor.role === "DOOR")
+export const mayReadFindings = (actor: Actor): boolean =>
+  !isLinkHolder(actor) && !(actor.kind === "user" && actor.role === "DOOR")
 
-/** Exports and prints of an event they may see. Door staff read on the screen, and take no names with them. */
-export const mayTakeFiles = (actor: Actor): boolean => !(actor.kind === "user" && actor.role === "DOOR")
+/**
+ * Exports and prints of an event they may see. Door staff read on the screen, and take no names with them. A liaison's personal
+ * link takes the unit's receipt.
+ */
+export const mayTakeFiles = (actor: Actor): boolean =>
+  actor.kind !== "standingLink" && !(actor.kind === "user" && actor.role === "DOOR")
 
 /** Administrators and organisers may create and copy events. */
 export const mayCreateEvent = (actor: Actor): boolean =>

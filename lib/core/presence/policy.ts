@@ -1,12 +1,13 @@
 import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
 import type { Membership } from "@/lib/core/events/schema"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 
 /** Those who run the event decide on leave and substitutes. */
 export const mayDecidePresence = (actor: Actor, membership: Membership): boolean => mayRunEvent(actor, membership)
 
 /** Door staff may not see answers. */
-export const mayReadPresence = (actor: Actor): boolean => !(actor.kind === "user" && actor.role === "DOOR")
+export const mayReadPresence = (actor: Actor): boolean =>
+  !isLinkHolder(actor) && !(actor.kind === "user" && actor.role === "DOOR")
 
 /**
  * A reason for leave, and the note of its decision, can tell of somebody's health. They are for those who decide on leave, take

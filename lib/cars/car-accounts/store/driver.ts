@@ -1,7 +1,6 @@
 import { lockCars } from "@/lib/cars/cars/store/lock"
 import { writeAudit } from "@/lib/core/audit/store"
-import { OFFICE_ID } from "@/lib/core/events/schema"
-import type { Actor } from "@/lib/kernel/actor"
+import type { LinkActor } from "@/lib/kernel/actor"
 import type { Received } from "@/lib/kernel/offline"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -61,7 +60,7 @@ export const takeDriverEntry = (
     if ((await tx.driverReport.count({ where: { nonce } })) > 0) return accept(null)
     const trip = await sheetOf(tx, deed.tripId)
     if (!trip || trip.driver?.id !== driver.id) return refuse({ code: "trip_not_yours" })
-    const actor: Actor = { kind: "delegate", participationId: driver.linkId, eventId: OFFICE_ID, name: driver.name }
+    const actor: LinkActor = { kind: "standingLink", linkId: driver.linkId, name: driver.name }
     const done = await carryOut({ tx, actor, now }, trip, deed, at)
     if (!done.ok) return done
     const waits = "note" in deed ? { note: deed.note } : { settledAt: now }

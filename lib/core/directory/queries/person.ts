@@ -4,7 +4,7 @@ import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/que
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { personData } from "@/lib/core/people/store/person-data"
 import type { Person } from "@/lib/generated/prisma/client"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory, mayRunDirectory } from "../policy"
 import { pageOf } from "../rules/paging"
@@ -37,8 +37,9 @@ export async function readOnlyPersons(
   actor: Actor,
   personIds: readonly string[],
 ): Promise<ReadonlySet<string>> {
+  if (isLinkHolder(actor)) return new Set(personIds)
   const kept = await keptElsewhere(tx, actor, "", personIds)
-  if (actor.kind !== "user" || mayRunDirectory(actor)) return kept
+  if (actor.kind === "system" || mayRunDirectory(actor)) return kept
   const editing = { members: { some: { userId: actor.id, areas: { has: "people" } } } }
   const others = await tx.person.findMany({
     where: {
@@ -51,10 +52,10 @@ export async function readOnlyPersons(
   return new Set([...kept, ...others.map(({ id }) => id)])
 }
 
-/** The events of a person that the actor may see, latest first. */
-async function eventsPage(actor: Actor, personId: string, page: number) {
-  const where = { personId, event: { ...visibleEvents(actor), kind: { not: "office" } } }
-  const { skip, take, ...paging } = pageOf(await db().participation.count({ where }), page)
+/** The events of a person that the actor may see and whose title holds `q`, latest first. */
+async function eventsPage(actor: Actor, personId: string, page: number, q: string) {
+  const where = { personId, event: { ...visibleEvents(actor), kind: { not: "office" }, title: { contains: q } } }
+const { skip, take, ...paging } = pageOf(await db().participation.count({ where }), page)
   const rows = await db().participation.findMany({
     where,
     select: {
@@ -72,11 +73,11 @@ async function eventsPage(actor: Actor, personId: string, page: number) {
 }
 
 /** A person across events and bodies, as far as the actor may see those. Null as for `personFor`. */
-export async function personPage(actor: Actor, personId: string, page: number) {
+export async function personPage(actor: Actor, personId: string, page: number, q = "") {
   const person = await personFor(actor, personId)
   if (!person) return null
   const [events, memberships, namesakes, readOnly, whole] = await Promise.all([
-    eventsPage(actor, personId, page),
+    eventsPage(actor, personId, page, q),
     db().bodyMember.findMany({
       where: { personId, body: keptBodies(actor) },
       include: { body: { select: { name: true } } },

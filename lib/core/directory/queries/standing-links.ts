@@ -5,7 +5,7 @@ import { servingOffice } from "@/lib/core/events/queries/office"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import type { Prisma, StandingLink } from "@/lib/generated/prisma/client"
-import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import { type Actor, actorId, type LinkActor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { derivedKey } from "@/lib/platform/secret"
 import { mayRunDirectory } from "../policy"
@@ -95,6 +95,8 @@ export type OpenedLink = {
   /** The events to which it leads; null = all. */
   reach: string[] | null
 }
+
+export const actorOfLink = ({ id, name }: OpenedLink): LinkActor => ({ kind: "standingLink", linkId: id, name })
 
 /** Null for unknown and revoked tokens alike. Looked up by hash, so that response times reveal nothing about similar tokens. */
 export async function standingLinkByToken(token: string): Promise<OpenedLink | null> {

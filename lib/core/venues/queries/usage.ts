@@ -1,4 +1,4 @@
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayReadVenues } from "../policy"
 
@@ -9,8 +9,12 @@ import { mayReadVenues } from "../policy"
 export type RoomUsage = { meetings: number; titles: string[]; otherHolds: number; plans: number; hasHall: boolean }
 
 /** The events the actor may see. Administrators and the program see all. */
-const visible = (actor: Actor) =>
-  actor.kind === "user" && actor.role !== "ADMINISTRATOR" ? { event: { members: { some: { userId: actor.id } } } } : {}
+function visible(actor: Actor) {
+  if (isLinkHolder(actor)) return { id: { in: [] } }
+  return actor.kind === "user" && actor.role !== "ADMINISTRATOR"
+    ? { event: { members: { some: { userId: actor.id } } } }
+    : {}
+}
 
 /** What depends on a room, inside a transaction. Callers check permissions. */
 export async function plainUsage(tx: Tx, actor: Actor, roomId: string): Promise<RoomUsage> {

@@ -1,5 +1,5 @@
 import type { z } from "zod"
-import type { DelegateActor } from "@/lib/kernel/actor"
+import type { LinkHolder } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { entriesWhere } from "../queries/lines"
@@ -8,7 +8,7 @@ import { RECORD_LIMITS } from "../schema/record"
 import { auditedEntry, checkDay, inRecord, type OpenRecord } from "./open"
 
 /** Whoever has opened their link. They write to their own record alone. */
-export type LinkedDeputy = DelegateActor & { readonly personId: string }
+export type LinkedDeputy = LinkHolder & { readonly personId: string }
 
 async function checkRoom({ tx, personId }: OpenRecord): Promise<Outcome<null>> {
   const entries = await tx.deputyEntry.count({ where: { personId, state: "reported" } })

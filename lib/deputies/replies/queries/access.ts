@@ -1,5 +1,4 @@
-import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
-import { OFFICE_ID } from "@/lib/core/events/schema"
+import { actorOfLink, type OpenedLink } from "@/lib/core/directory/queries/standing-links"
 import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import { SIGNED } from "@/lib/deputies/suggestions/queries/filters"
 import { authorOfStandingLink, isMadeAtDesk } from "@/lib/deputies/suggestions/queries/own"
@@ -10,23 +9,21 @@ import type { Handling, HandlingActor, SignerActor, UnitActor } from "../schema/
 export const isUnit = (actor: HandlingActor): actor is UnitActor => "unitId" in actor
 export const isSigner = (actor: HandlingActor): actor is SignerActor => "personId" in actor
 
-/** A standing link belongs to no event, so the audit log names it in the place of a participation. */
-const holderOf = ({ id, name }: OpenedLink) =>
-  ({ kind: "delegate", participationId: id, eventId: OFFICE_ID, name }) as const
-
 /** Whoever made a link knows its address, so it opens only what its maker may read. */
 const reachesDesk = async ({ id, reach }: OpenedLink): Promise<boolean> => reach === null || isMadeAtDesk(id)
 
 /** Null for the link of a person, and for one that was not made at the desk. */
 export async function unitOfLink(link: OpenedLink): Promise<UnitActor | null> {
   const { unitId } = await db().standingLink.findUniqueOrThrow({ where: { id: link.id }, select: { unitId: true } })
-  return unitId !== null && (await reachesDesk(link)) ? { ...holderOf(link), unitId } : null
+  return unitId !== null && (await reachesDesk(link)) ? { ...actorOfLink(link), unitId } : null
 }
 
 /** Whoever opens their own items by this link. The leader of a key suggestion need be no deputy. Null for the link of a unit. */
 export async function signerOfLink(link: OpenedLink): Promise<SignerActor | null> {
   const { personId } = link
-  return personId !== null && (await reachesDesk(link)) ? { ...holderOf(link), personId } : authorOfStandingLink(link)
+  return personId !== null && (await reachesDesk(link))
+    ? { ...actorOfLink(link), personId }
+    : authorOfStandingLink(link)
 }
 
 /** The parts that reply to a deputy. */
@@ -60,9 +57,7 @@ export async function speaksForUnit(
 ): Promise<boolean> {
   if (isUnit(actor)) return true
   if (actor.kind === "user") return (await tx.user.count({ where: { id: actor.id, person: { unit: unitName } } })) > 0
-  if (!isSigner(actor)) return false
-  const isStandingLink = (await tx.standingLink.count({ where: { id: actor.participationId } })) > 0
-  if (isStandingLink) return false
+  if (!isSigner(actor) || actor.kind === "standingLink") return false
   const asAgent = { unit: unitName, role: "liaison", participationId: actor.participationId }
   const asLiaison = { id: unitId ?? "", liaisonId: actor.personId }
   return (await tx.unitAgent.count({ where: asAgent })) + (await tx.unit.count({ where: asLiaison })) > 0

@@ -1,11 +1,11 @@
 import type { CountStep } from "@/lib/core/office/schema/period"
 import type { ItemKind, UnitPart } from "@/lib/deputies/suggestions/schema/item"
-import type { Actor, DelegateActor } from "@/lib/kernel/actor"
+import type { Actor, LinkActor, LinkHolder } from "@/lib/kernel/actor"
 import type { DECISIONS, Rating, ReplyClass, RequestKind } from "./kinds"
 
-/** A unit behind its standing link, and a person behind theirs. */
-export type UnitActor = DelegateActor & { readonly unitId: string }
-export type SignerActor = DelegateActor & { readonly personId: string }
+/** A unit behind its standing link, and a person behind a link of either kind. */
+export type UnitActor = LinkActor & { readonly unitId: string }
+export type SignerActor = LinkHolder & { readonly personId: string }
 export type HandlingActor = Actor | UnitActor | SignerActor
 
 /** The first signer's rating of a reply or of a report. `ratingBy`: the account that entered it from paper. */

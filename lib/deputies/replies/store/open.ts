@@ -2,7 +2,7 @@ import { type AuditRecord, writeAudit } from "@/lib/core/audit/store"
 import { suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
 import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
 import { openBooks } from "@/lib/follow-up/follow-up/store/books"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -92,7 +92,7 @@ export function dayOfEntry(
   earliest: string,
   usual = today,
 ): Outcome<string> {
-  if (asked === "" || actor.kind === "delegate") return accept(usual)
+  if (asked === "" || isLinkHolder(actor)) return accept(usual)
   return asked < earliest || asked > today
     ? refuse({ code: "handling_day_wrong", input: "day", earliest, today })
     : accept(asked)

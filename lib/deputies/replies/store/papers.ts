@@ -3,7 +3,7 @@ import { recordHandOut, recordHandOutOnce } from "@/lib/core/audit/store"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { openOffice } from "@/lib/core/events/store/office"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
@@ -44,7 +44,7 @@ export async function printReply(
   if (!file) return refuse({ code: "nothing_to_print" })
   const subject = { kind: "document", id: reply.id, title: paper.title.join("") }
   const handed = { action: "document.print", subject, people: [], version: null } as const
-  await (actor.kind === "delegate" ? recordHandOutOnce(actor, handed, now) : recordHandOut(actor, handed))
+  await (isLinkHolder(actor) ? recordHandOutOnce(actor, handed, now) : recordHandOut(actor, handed))
   return accept(file)
 }
 

@@ -1,3 +1,4 @@
+import { isLinkHolder } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { handlingsWhere } from "../queries/handlings"
@@ -56,7 +57,7 @@ function checkMoment({ actor, handling }: OpenHandling, input: ReplyInput, known
     const mayStillOpine = handling.part === "assisting" && handling.replies.length === 0
     return owesReply(handling) || mayStillOpine ? accept(null) : refuse({ code: "reply_given" })
   }
-  if (known.result !== null && !(known.text === "" && actor.kind !== "delegate")) return refuse({ code: "reply_rated" })
+  if (known.result !== null && !(known.text === "" && !isLinkHolder(actor))) return refuse({ code: "reply_rated" })
   return input.revision === known.revision ? accept(null) : refuse({ code: "reply_changed" })
 }
 

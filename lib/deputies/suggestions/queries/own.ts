@@ -1,4 +1,4 @@
-import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { actorOfLink, type OpenedLink } from "@/lib/core/directory/queries/standing-links"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -48,11 +48,12 @@ export async function isMadeAtDesk(linkId: string): Promise<boolean> {
   return maker !== null && atDesk({ kind: "user", id: maker.id, name: maker.displayName, role: maker.role })
 }
 
-/** The same for a standing link. It belongs to no event, so the audit log names it in the place of a participation. */
-export async function authorOfStandingLink({ id, name, personId, reach }: OpenedLink): Promise<LinkedAuthor | null> {
+/** The same for a standing link. */
+export async function authorOfStandingLink(link: OpenedLink): Promise<LinkedAuthor | null> {
+  const { id, personId, reach } = link
   if (!personId || !(await isDeputy(personId))) return null
   if (reach && !(await opensItems(reach)) && !(await isMadeAtDesk(id))) return null
-  return { kind: "delegate", participationId: id, eventId: OFFICE_ID, name, personId }
+  return { ...actorOfLink(link), personId }
 }
 
 /** The intakes in which a deputy can hand in now: sessions first. */

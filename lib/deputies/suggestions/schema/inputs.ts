@@ -1,12 +1,12 @@
 import { z } from "zod"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
-import type { DelegateActor } from "@/lib/kernel/actor"
+import type { LinkHolder } from "@/lib/kernel/actor"
 import { reportFormat } from "@/lib/session/documents/schema/report"
 import { ITEM_KINDS, ITEM_LIMITS, ITEM_STATES, MOTION_PROPOSALS } from "./item"
 import { suggestionSettings } from "./settings"
 
 /** A deputy behind a link that opens motions and suggestions. */
-export type LinkedAuthor = DelegateActor & { readonly personId: string }
+export type LinkedAuthor = LinkHolder & { readonly personId: string }
 
 /** The page of a new item names its id, so that a form that is sent twice makes one item. */
 export const itemIdInput = z.uuid()

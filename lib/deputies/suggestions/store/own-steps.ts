@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { isLinkHolder } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { stampOf } from "@/lib/kernel/zoned"
@@ -82,7 +83,7 @@ export async function withdrawItem(writing: Writing, item: Item, reason: string)
   if (!ended.ok) return ended
   await leaveMerges(tx, [item])
   await changeItems(writing, "withdraw", [item], { state: "withdrawn", reason }, { reason })
-  const signers = signedBy(item).filter(({ position }) => position > 0 || actor.kind !== "delegate")
+  const signers = signedBy(item).filter(({ position }) => position > 0 || !isLinkHolder(actor))
   await tellSigners(writing, item, signers, ({ t }) => t("mail.withdrawn"))
   return accept(null)
 }
@@ -93,7 +94,7 @@ export async function turnIntoSuggestion(writing: Writing, item: Item, reason: s
   const data = { kind: "suggestion", wasMotion: item.state !== "draft", state, number: "", serial: null, proposal: "" }
   await leaveMerges(writing.tx, [item])
   await changeItems(writing, "to_suggestion", [item], reason ? { ...data, reason } : data, { reason })
-  const signers = signedBy(item).filter(({ position }) => position > 0 || writing.actor.kind !== "delegate")
+  const signers = signedBy(item).filter(({ position }) => position > 0 || !isLinkHolder(writing.actor))
   await tellSigners(writing, item, signers, ({ t }) => t("mail.toSuggestion"))
 }
 

@@ -1,8 +1,8 @@
-import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { actorOfLink, type OpenedLink } from "@/lib/core/directory/queries/standing-links"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Prisma } from "@/lib/generated/prisma/client"
-import type { DelegateActor } from "@/lib/kernel/actor"
+import type { DelegateActor, LinkHolder } from "@/lib/kernel/actor"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { byUrgency, linesOf } from "../rules/figures"
@@ -12,6 +12,7 @@ import { lastReports } from "./ledger"
 
 /** Whom a link stands for: a unit, or a person with each unit whose liaison they are. */
 export type Holder = {
+  readonly actor: LinkHolder
   readonly id: string
   readonly name: string
   readonly personId: string | null
@@ -23,23 +24,26 @@ const holderWith = async (link: Omit<Holder, "unitIds">, where: Prisma.UnitWhere
   unitIds: (await db().unit.findMany({ where, select: { id: true } })).map(({ id }) => id),
 })
 
-export const holderOfLink = ({ id, name, personId }: OpenedLink): Promise<Holder> =>
-  holderWith({ id, name, personId }, personId ? { liaisonId: personId } : { name })
+export function holderOfLink(link: OpenedLink): Promise<Holder> {
+  const { id, name, personId } = link
+  return holderWith({ actor: actorOfLink(link), id, name, personId }, personId ? { liaisonId: personId } : { name })
+}
 
 /** Reminders carry the personal link of the office's container. The link of an event opens nothing here. */
-export async function holderOfDelegate({ participationId: id, eventId, name }: DelegateActor): Promise<Holder | null> {
+export async function holderOfDelegate(actor: DelegateActor): Promise<Holder | null> {
+  const { participationId: id, eventId, name } = actor
   const place = eventId === OFFICE_ID ? await db().participation.findUnique({ where: { id } }) : null
-  return place && holderWith({ id, name, personId: place.personId }, { liaisonId: place.personId })
+  return place && holderWith({ actor, id, name, personId: place.personId }, { liaisonId: place.personId })
 }
 
 /** The holder as the party of one item. */
-export async function partyIn({ unitIds, ...holder }: Holder, itemId: string): Promise<LinkParty> {
+export async function partyIn({ id, name, personId, unitIds }: Holder, itemId: string): Promise<LinkParty> {
   const item = await db().followUpItem.findUnique({
     where: { id: itemId },
     select: { unitId: true, helpers: { where: { untilOn: null }, select: { unitId: true } } },
   })
   const concerned = [item, ...(item?.helpers ?? [])].map((part) => part?.unitId)
-  return { ...holder, kind: "link", unitId: concerned.find((id) => id && unitIds.includes(id)) ?? null }
+  return { kind: "link", id, name, personId, unitId: concerned.find((unit) => unit && unitIds.includes(unit)) ?? null }
 }
 
 function concerning({ personId, unitIds }: Holder): Prisma.FollowUpItemWhereInput {

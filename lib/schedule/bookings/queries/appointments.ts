@@ -21,7 +21,8 @@ export type AppointmentDto = {
 
 /** The events in which the actor edits people, and may therefore edit their appointments. */
 const inCharge = (actor: Actor) => {
-  if (actor.kind !== "user" || actor.role === "ADMINISTRATOR") return {}
+  if (isLinkHolder(actor)) return { id: { in: [] } }
+  if (actor.kind === "system" || actor.role === "ADMINISTRATOR") return {}
   const charge = actor.role === "CLERK" ? { areas: { has: "people" } } : {}
   const member = { userId: actor.id, ...charge }
   const office = actor.role === "ORGANISER" || actor.role === "CLERK"

@@ -105,7 +105,7 @@ type Touching = { startsAt: { lt: Date }; endsAt: { gt: Date } }
  * comes.
  */
 async function smallMeetings(actor: Actor, touching: Touching, t: Say<"bookings">): Promise<WeeklyItem[]> {
-  if (actor.kind === "user" && isOfficer(actor.role)) return []
+  if (isLinkHolder(actor) || (actor.kind === "user" && isOfficer(actor.role))) return []
   const participations = {
     where: { category: { in: ["DEPUTY", "OBSERVER", "INVITED"] }, standsForId: null },
     orderBy: [{ rank: "asc" }, { id: "asc" }],

@@ -226,7 +226,8 @@ test("every link is tried against every other's parts", async () => {
   const ofUnit = await makeUser("of-unit", "ADMINISTRATOR")
   await db().user.update({ where: { id: ofUnit.id }, data: { person: { create: { name: "局办", unit: "交通局" } } } })
   await db().unit.update({ where: { name: "交通局" }, data: { liaisonId: wang.personId } })
-  const raters = [roads, ofUnit, { ...wang, participationId: "personal-page" }, li]
+  const byPersonalPage = { ...wang, kind: "delegate", participationId: "personal-page", eventId: "office" } as const
+  const raters = [roads, ofUnit, byPersonalPage, li]
   const refused = []
   for (const by of raters) refused.push(codeOf(await rated(by, lead, "2026-04-03")))
   expect(refused).toEqual(["not_allowed", "rating_by_unit", "rating_by_unit", "rating_by_first_signer"])
