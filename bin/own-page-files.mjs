@@ -21,6 +21,7 @@ const SOURCES = [
   "../components/ui/badge.tsx",
   "../components/ui/panel.tsx",
   "../components/ui/fact-list.tsx",
+  "../components/ui/link-fields.tsx",
 ]
 const DOOR_SOURCES = [
   "../components/day/check-in",
@@ -68,7 +69,7 @@ export async function writeOwnPageFiles(at) {
   const fonts = write(Object.fromEntries(rare.map((name) => [name, readFileSync(at(`app/fonts/${name}`))])))
   const page = write({
     "page.css": await styles(at("app/globals.css"), SOURCES),
-    "page.js": readFileSync(at("app/p/script.js")),
+    "page.js": readFileSync(at("app/_link/script.js")),
   })
   const bundle = async (entry, sources) => {
     const files = await bundleFiles(at, entry, sources)

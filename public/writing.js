@@ -1,7 +1,14 @@
 // The form in which a deputy writes a motion or a suggestion. It works without this script, which counts the characters, keeps the
 // draft and shows similar items while they type. Served as written, to Chromium 90 and up.
+let watched = null
+let recount = () => {}
+
 function watchWriting() {
-  const form = document.getElementById("writing")
+  const writing = document.getElementById("writing")
+  const form = writing?.closest("form")
+  if (!form) return
+  if (form === watched) return recount()
+  watched = form
   const [length, kept, similar] = ["length", "kept", "similar"].map((id) => document.getElementById(id))
   /** Milliseconds without a key before the server is asked, and between two questions: a link may send 30 forms a minute. */
   const PAUSE = 800
@@ -19,14 +26,14 @@ function watchWriting() {
   function count() {
     const parts = ["cause", "grounds", "plan"].map((name) => form.elements.namedItem(name)?.value.trim() ?? "")
     const characters = Array.from(parts.join("")).length
-    say(length, form.dataset.length.replace("{length}", characters), characters > Number(form.dataset.most))
+    say(length, writing.dataset.length.replace("{length}", characters), characters > Number(writing.dataset.most))
   }
 
   const fields = () => new URLSearchParams(new FormData(form))
-  const isTooLarge = () => fields().toString().length > Number(form.dataset.largest) - 100
+  const isTooLarge = () => fields().toString().length > Number(writing.dataset.largest) - 100
 
   async function keep() {
-    if (isTooLarge()) return say(kept, form.dataset.tooLong, true)
+    if (isTooLarge()) return say(kept, writing.dataset.tooLong, true)
     askedAt = Date.now()
     const sent = fields().toString()
     try {
@@ -36,9 +43,10 @@ function watchWriting() {
       say(kept, answer.refused ?? answer.kept, answer.refused)
       if (answer.refused) return
       isUnsaved = sent !== fields().toString()
+      if (!isUnsaved) form.dispatchEvent(new Event("texts-saved", { bubbles: true }))
       form.elements.namedItem("seen").value = answer.seen
     } catch {
-      say(kept, form.dataset.notKept, true)
+      say(kept, writing.dataset.notKept, true)
     }
   }
 
@@ -79,17 +87,25 @@ function watchWriting() {
     isUnsaved = isTooLarge()
     if (!isUnsaved) return
     event.preventDefault()
-    say(kept, form.dataset.tooLong, true)
+    say(kept, writing.dataset.tooLong, true)
     kept.scrollIntoView({ block: "center" })
   })
 
   window.addEventListener("beforeunload", (event) => {
-    if (!isUnsaved) return
+    if (!isUnsaved || !form.isConnected) return
     event.preventDefault()
     event.returnValue = ""
   })
-  count()
+  // What the tab has given back is not on the server yet.
+  recount = () => {
+    isUnsaved = [...form.querySelectorAll("textarea")].some(({ value, defaultValue }) => value !== defaultValue)
+    count()
+  }
+  recount()
 }
+
+// From app/_link/script.js: what was typed has been put back, perhaps into a new form.
+document.addEventListener("forms-ready", watchWriting)
 
 // The script stands in the head of the page, and may run before the form is there.
 if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", watchWriting)

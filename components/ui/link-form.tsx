@@ -9,7 +9,7 @@ type Props = {
   children: ReactNode
 }
 
-/** A form of a page that is reached by a link. What was typed survives a lost network, a refusal and a reload (app/p/script.js). */
+/** A form of a page that is reached by a link. What was typed survives a lost network, a refusal and a reload (app/_link/script.js). */
 export const LinkForm = ({ name, action, withFiles, className, children }: Props) => (
   <form
     method="post"

@@ -1,4 +1,5 @@
-import { crashPage } from "@/app/p/[link]/document"
+import { answerForm, typedIn } from "@/app/_link/answer-form"
+import { crashPage } from "@/app/_link/document"
 import { answerInput } from "@/lib/integration/neighbours/schema/inputs"
 import { answerRequest } from "@/lib/integration/neighbours/store/requests"
 import { clock } from "@/lib/platform/clock"
@@ -14,9 +15,11 @@ export const GET = route({}, async (_: Request, { params }: Context) =>
 
 export const POST = route({ writes: true, bytes: 4000 }, async (request: Request, { params }: Context) => {
   const { token } = await params
-  const typed = Object.fromEntries(new URLSearchParams(await request.text()))
+  const typed = typedIn(new URLSearchParams(await request.text()))
   const input = readInput(answerInput, typed)
   const outcome = input.ok ? await answerRequest(token, input.value, clock.now()) : input
-  if (!outcome.ok) return answerPage(token, { refusal: outcome.refusal, typed })
-  return new Response(null, { status: 303, headers: { location: `/n/${token}` } })
+  return answerForm<unknown>(request, outcome, {
+    next: () => `/n/${token}`,
+    again: (refused) => answerPage(token, { ...refused, typed }),
+  })
 })

@@ -1,12 +1,12 @@
 import { gunzipSync, gzipSync } from "node:zlib"
+import { gonePage, pageHeaders } from "@/app/_link/document"
+import { currentTextSize } from "@/app/_link/text-size"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { Recent } from "@/lib/kernel/recent"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { ownPageState } from "@/lib/workflows/personal-page/queries"
-import { gonePage, pageHeaders } from "./document"
 import { ownPage } from "./own-page"
-import { currentTextSize } from "./text-size"
 
 type Kept = { readonly state: string; readonly packed: Uint8Array<ArrayBuffer>; readonly tag: string }
 
@@ -29,7 +29,7 @@ export async function keptPage(link: string, asked: Headers): Promise<Response> 
   const state = `${stored} ${await currentLocale()} ${await currentTextSize()} ${minuteOf(link)}`
   let page = kept.get(link)
   if (page?.state !== state) {
-    const fresh = await ownPage(link, {})
+    const fresh = await ownPage(link, new URLSearchParams())
     if (!fresh.ok) return fresh
     const html = await fresh.text()
     page = kept.set(link, { state, packed: new Uint8Array(gzipSync(html)), tag: `W/"${fingerprint(html)}"` })

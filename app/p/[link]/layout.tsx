@@ -1,8 +1,8 @@
 import type { Metadata } from "next"
 import type { ReactNode } from "react"
-import { Column } from "./column"
-import { currentTextSize } from "./text-size"
-import { ownWords } from "./words"
+import { Column } from "@/app/_link/column"
+import { currentTextSize } from "@/app/_link/text-size"
+import { ownWords } from "@/app/_link/words"
 
 type Props = { children: ReactNode; params: Promise<{ link: string }> }
 

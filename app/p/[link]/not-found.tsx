@@ -1,5 +1,5 @@
 import { getTranslations } from "next-intl/server"
-import { NoPage } from "./column"
+import { NoPage } from "@/app/_link/column"
 
 export default async function LinkNotFound() {
   const t = await getTranslations("delegate")

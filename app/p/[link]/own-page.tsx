@@ -1,10 +1,13 @@
+import { gonePage, htmlPage } from "@/app/_link/document"
+import { ResultNote } from "@/app/_link/parts"
+import { currentTextSize } from "@/app/_link/text-size"
+import { ownWords, resultIn } from "@/app/_link/words"
 import { ChangeNotice } from "@/components/session/itinerary/change-notice"
 import { DayList } from "@/components/session/itinerary/day-list"
 import { Inbox } from "@/components/session/itinerary/inbox"
 import { NowCard } from "@/components/session/itinerary/now-card"
 import { OwnHead } from "@/components/session/itinerary/own-head"
 import { PersonLines } from "@/components/session/itinerary/person-lines"
-import { AnswerMessage } from "@/components/session/itinerary/said"
 import { EmptyState } from "@/components/ui/panel"
 import { carsInUse } from "@/lib/cars/cars/queries/own"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
@@ -12,6 +15,7 @@ import { isSmallMeeting, isVisit } from "@/lib/core/events/schema"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import { inboxOf, planReceipt } from "@/lib/core/notices/queries/inbox"
+import { areasOff } from "@/lib/core/office/queries/areas"
 import { ownRequests } from "@/lib/core/presence/queries/asked"
 import { meetingsCameTo } from "@/lib/day/attendance/queries/own"
 import { isDeputy } from "@/lib/deputies/deputy-record/queries/deputies"
@@ -24,13 +28,8 @@ import { startsOf } from "@/lib/session/itineraries/rules/change-words"
 import { ownDays } from "@/lib/session/itineraries/rules/own-days"
 import { Answering } from "./answering"
 import { CardLinks } from "./card-links"
-import { gonePage, htmlPage } from "./document"
 import { ownLines } from "./own-lines"
 import { seatViews } from "./seat-view"
-import { currentTextSize } from "./text-size"
-import { ownWords } from "./words"
-
-type Search = { said?: string; refused?: string; leave?: string }
 
 const PageLink = ({ href, children }: { href: string; children: string }) => (
   <a
@@ -42,7 +41,7 @@ const PageLink = ({ href, children }: { href: string; children: string }) => (
 )
 
 /** A delegate's own page, from the latest published version only. Works without scripts. */
-export async function ownPage(link: string, { leave: chosen, said, refused }: Search): Promise<Response> {
+export async function ownPage(link: string, search: URLSearchParams): Promise<Response> {
   const delegate = await delegateByToken(link)
   if (!delegate) return gonePage()
   const words = await ownWords()
@@ -69,7 +68,9 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
   ])
   const came = current !== null && cameTo.has(current.entry.meetingId)
   const hasCars = await carsInUse()
+  const off = await areasOff()
   const carsLink = <PageLink href={`/p/${link}/cars`}>{wordsFor(words.locale, "cars")("own.title")}</PageLink>
+  const chosen = search.get("leave") ?? undefined
   const answering = { words, link, part, days, leave, receipt: planReceipt(inbox), now, chosen, came }
   return htmlPage(
     { title: `${t("title")} · ${event.shortTitle}`, home: `/p/${link}` },
@@ -85,7 +86,7 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
         now={now}
         zone={zone}
       />
-      <AnswerMessage words={words} said={said} refused={refused} />
+      <ResultNote {...resultIn(search, words)} className="mx-3 mt-3 mb-0" />
       <PersonLines label={t("lines.leading")} lines={lines.leading} />
       {changes.length > 0 ? (
         <ChangeNotice
@@ -102,7 +103,7 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
       {part.category === "STAFF" ? (
         <PageLink href={`/p/${link}/tasks`}>{wordsFor(words.locale, "tasks")("mine.tasks")}</PageLink>
       ) : null}
-      {part.category === "STAFF" || delegate.keepsDuty ? (
+      {(part.category === "STAFF" || delegate.keepsDuty) && !(off.includes("duty") && event.kind === "office") ? (
         <PageLink href={`/p/${link}/day`}>
           {event.kind === "office" ? wordsFor(words.locale, "duty")("office.own") : t("onTheDay")}
         </PageLink>
@@ -139,7 +140,7 @@ export async function ownPage(link: string, { leave: chosen, said, refused }: Se
       <PersonLines label={t("lines.later")} lines={lines.later} />
       <DayList {...{ words, link, zone, now, days, views, leave, stateOf, cameTo }} asks={version !== null} />
       {inbox.length > 0 ? <Inbox words={words} link={link} items={inbox} zone={zone} /> : null}
-      {(await isDeputy({ participations: { some: { id: delegate.participationId } } })) ? (
+      {!off.includes("deputies") && (await isDeputy({ participations: { some: { id: delegate.participationId } } })) ? (
         <PageLink href={`/p/${link}/record`}>{wordsFor(words.locale, "deputyRecord")("own.title")}</PageLink>
       ) : null}
       {hasCars && event.kind !== "office" ? carsLink : null}

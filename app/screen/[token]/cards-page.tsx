@@ -1,6 +1,6 @@
-import { htmlPage } from "@/app/p/[link]/document"
-import { Choice, Line, Send } from "@/components/session/itinerary/form-parts"
+import { htmlPage } from "@/app/_link/document"
 import { optionsFor } from "@/components/ui/field-group"
+import { Choice, Line, Send } from "@/components/ui/link-fields"
 import { Callout } from "@/components/ui/panel"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { CARD_DAYS_AHEAD, CARD_PIXELS, cardLookInput } from "@/lib/integration/screens/schema"

@@ -21,13 +21,7 @@ export function ChangeNotice({ words, link, version, changes, starts, publishedA
   const { t, changes: changeWords, locale } = words
   return (
     <section aria-labelledby="changes" className="mx-3 mt-3 rounded-lg border border-seal bg-seal-soft px-4 py-[0.7em]">
-      <PostForm
-        link={link}
-        name="acknowledge"
-        failed={t("postFailed")}
-        fields={{ version }}
-        className="no-print float-right ml-3"
-      >
+      <PostForm link={link} name="acknowledge" fields={{ version }} className="no-print float-right ml-3">
         <button type="submit" className="min-h-9 rounded-md border border-seal bg-white px-3 text-[0.95em] text-seal">
           {t("acknowledge")}
         </button>

@@ -1,8 +1,8 @@
 import { optionsFor } from "@/components/ui/field-group"
+import { Choice, Line, Send } from "@/components/ui/link-fields"
 import type { AttendanceSettings } from "@/lib/core/events/schema/attendance"
 import type { LeaveDay } from "@/lib/core/presence/rules/scope"
 import { dayLabel, instantOf, timeOf } from "@/lib/kernel/zoned"
-import { Choice, Line, Send } from "./form-parts"
 import type { OwnWords } from "./own-words"
 import { PostForm } from "./post-form"
 
@@ -20,7 +20,7 @@ type Props = {
 /** 请假: from one meeting, for half a day, a day, or from the whole event. */
 export function LeaveForm({ words: { t, locale }, link, version, zone, days, chosen, rules }: Props) {
   return (
-    <PostForm link={link} name="leave" failed={t("postFailed")} fields={{ version }}>
+    <PostForm link={link} name="leave" fields={{ version }}>
       <Choice name="scope" label={t("leave.scope")} value={chosen ?? ""}>
         <option value="" disabled>
           {t("leave.choose")}

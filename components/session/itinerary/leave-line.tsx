@@ -18,13 +18,7 @@ export function LeaveLine({ words, link, leave, what }: Props) {
       </StandingBadge>
       {leave.decisionNote === "" ? null : <span>{t("decisionNote", { note: leave.decisionNote })}</span>}
       {isOpen(standing) ? null : (
-        <PostForm
-          link={link}
-          name="withdraw-leave"
-          failed={t("postFailed")}
-          fields={{ presenceId: leave.id }}
-          className="no-print"
-        >
+        <PostForm link={link} name="withdraw-leave" fields={{ presenceId: leave.id }} className="no-print">
           <button type="submit" className="min-h-7 border-0 bg-transparent px-1 text-blue underline">
             {t("leave.withdraw")}
           </button>

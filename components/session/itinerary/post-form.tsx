@@ -1,4 +1,6 @@
 import type { ReactNode } from "react"
+import { Hidden } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
 
 /** The forms of a delegate's pages. */
 export type FormName =
@@ -27,8 +29,6 @@ export type FormName =
 type Props = {
   link: string
   name: FormName
-  /** What to say when the post did not arrive. */
-  failed: string
   /** Values nobody types. */
   fields: Readonly<Record<string, string | number>>
   /** A form with a file goes to this page of the link, whose door is wide enough. */
@@ -39,20 +39,21 @@ type Props = {
   children: ReactNode
 }
 
-/** A plain form. With the page's script (app/p/script.js) it survives a failed post. */
-export function PostForm({ link, name, failed, fields, filesTo, to, className, children }: Props) {
+/** These change while a form stays the same one, so its draft is not named by them. */
+const PASSING = ["version", "revision", "seen", "lines", "page"]
+
+/** A LinkForm for one of the forms of a delegate's pages. */
+export function PostForm({ link, name, fields, filesTo, to, className, children }: Props) {
+  const about = Object.entries(fields).filter(([field]) => !PASSING.includes(field))
   return (
-    <form
-      method="post"
+    <LinkForm
+      name={[name, ...about.map(([, value]) => value)].join(" ")}
       action={`/p/${link}${filesTo ?? to ?? `/forms/${name}`}`}
-      encType={filesTo && "multipart/form-data"}
-      data-form={`${name} ${Object.values(fields).join()}`}
+      withFiles={filesTo !== undefined}
       className={className}
     >
-      {Object.entries(fields).map(([field, value]) => (
-        <input key={field} type="hidden" name={field} value={value} />
-      ))}
+      <Hidden values={fields} />
       {children}
-    </form>
+    </LinkForm>
   )
 }

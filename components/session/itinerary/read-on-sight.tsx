@@ -1,6 +1,8 @@
 "use client"
 
 import { useEffect } from "react"
+import { Send } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
 
 /** How long a notice must be in view before it counts as read. */
 const LOOKED_MS = 3000
@@ -27,11 +29,9 @@ export function ReadOnSight({ address, children }: { address: string; children: 
   }, [address])
   return (
     <noscript>
-      <form method="post" action={address} className="border-line-2 border-t px-4 py-[0.8em]">
-        <button type="submit" className="min-h-11 w-full rounded-md border border-line bg-white px-4 font-medium">
-          {children}
-        </button>
-      </form>
+      <LinkForm name="read" action={address} className="border-line-2 border-t px-4 py-[0.8em]">
+        <Send isPlain>{children}</Send>
+      </LinkForm>
     </noscript>
   )
 }

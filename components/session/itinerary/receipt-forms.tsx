@@ -1,9 +1,9 @@
 import type { ComponentProps, ReactNode } from "react"
 import { Badge, type Tone } from "@/components/ui/badge"
+import { Fold, Line, Send } from "@/components/ui/link-fields"
 import type { InboxItem } from "@/lib/core/notices/queries/inbox"
 import { isOpen, type Standing } from "@/lib/core/presence/rules/answer"
 import { dayLabel, timeOf } from "@/lib/kernel/zoned"
-import { Fold, Line, Send } from "./form-parts"
 import { LeaveForm } from "./leave-form"
 import type { OwnWords } from "./own-words"
 import { PostForm } from "./post-form"
@@ -127,17 +127,10 @@ function Answers(props: Props) {
   )
 }
 
-function AnswerForm({
-  words: { t },
-  link,
-  version,
-  item,
-  given,
-  children,
-}: Props & { given: string; children: ReactNode }) {
+function AnswerForm({ link, version, item, given, children }: Props & { given: string; children: ReactNode }) {
   const fields = { version, recipientId: item.recipientId, answer: given }
   return (
-    <PostForm link={link} name="answer" failed={t("postFailed")} fields={fields}>
+    <PostForm link={link} name="answer" fields={fields}>
       {children}
     </PostForm>
   )

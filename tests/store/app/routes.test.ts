@@ -26,7 +26,7 @@ vi.mock("next-intl/server", () => ({
 freshDatabase()
 
 const routes = await discoverRoutes()
-const { doorOf } = await import("@/lib/platform/route")
+const { limitsOf } = await import("@/lib/platform/route")
 const HOST = "http://10.0.0.8:3000"
 const each = (list: readonly FoundRoute[]) => list.map((route) => [route.name, route] as const)
 const posts = routes.filter(({ method }) => method !== "GET")
@@ -77,7 +77,7 @@ const signIn = async (): Promise<void> => {
 
 describe("every route handler", () => {
   it.each(each(routes))("%s passes the door, and has a row", (name, route) => {
-    expect(doorOf(route.run), `${name} is not made by route() of lib/platform/route.ts`).toBeDefined()
+    expect(limitsOf(route.run), `${name} is not made by route() of lib/platform/route.ts`).toBeDefined()
     expect(ROUTES[name], `${name} is not tried yet: add a line to tests/support/routes/rows.ts`).toBeDefined()
   })
 
@@ -210,7 +210,7 @@ describe("ids of any shape find nothing", () => {
 
 describe("what is posted", () => {
   it("passes only doors that know other sites", () => {
-    expect(posts.filter(({ run }) => !doorOf(run)?.writes).map(({ name }) => name)).toEqual([])
+    expect(posts.filter(({ run }) => !limitsOf(run)?.writes).map(({ name }) => name)).toEqual([])
   })
 
   it.each(each(posts))("%s is refused from other sites", async (_, route) => {
@@ -231,7 +231,7 @@ describe("what is posted", () => {
     await signIn()
     const { body, taken, ended } = endless()
     expect((await ask(route, { headers: { origin: HOST }, body })).status).toBe(413)
-    expect(taken()).toBeLessThanOrEqual((doorOf(route.run)?.bytes ?? 0) + 2 * 65_536)
+    expect(taken()).toBeLessThanOrEqual((limitsOf(route.run)?.bytes ?? 0) + 2 * 65_536)
     await ended
   })
 

@@ -1,7 +1,7 @@
-import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-parts"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
 import { Badge } from "@/components/ui/badge"
+import { Choice, Fold, Line, LongText, Send } from "@/components/ui/link-fields"
 import {
   type BulletinPageData,
   type Delegation,
@@ -60,22 +60,8 @@ export function RecorderPart({ delegation, openDay, ...common }: Common & { dele
             open={day === openDay || bulletin?.state === "returned"}
           >
             {bulletin ? <Standing {...common} bulletin={bulletin} /> : null}
-            <PostForm
-              link={link}
-              name="write-bulletin"
-              to={`/bulletins?day=${day}`}
-              failed={words.t("postFailed")}
-              fields={fields}
-            >
-              <label className="block">
-                <span className="mb-1 block text-[0.9em] text-ink-2">{t("bulletins.text")}</span>
-                <textarea
-                  name="text"
-                  rows={12}
-                  defaultValue={bulletin?.text}
-                  className="w-full rounded-md border border-line bg-white px-2.5 py-2 text-[1em]"
-                />
-              </label>
+            <PostForm link={link} name="write-bulletin" to={`/bulletins?day=${day}`} fields={fields}>
+              <LongText name="text" rows={12} label={t("bulletins.text")} value={bulletin?.text} />
               <p className="mt-0 mb-2 text-[0.85em] text-ink-2">
                 {t("bulletins.textHint", { most: MINUTES_LIMITS.bulletin })} {bulletin ? t("bulletins.editLead") : null}
               </p>
@@ -102,7 +88,7 @@ export function HeadPart({ delegation, ...common }: Common & { delegation: Deleg
   if (sent.length === 0) return <p className="m-0">{t("bulletins.nothingSent", { delegation: delegation.name })}</p>
   return sent.map((bulletin) => {
     const { id: bulletinId, revision, state, day, text } = bulletin
-    const form = { link, name: "answer-bulletin", failed: words.t("postFailed") } as const
+    const form = { link, name: "answer-bulletin" } as const
     return (
       <section key={bulletinId} className="flex flex-col gap-2 rounded-lg border border-line bg-white p-3">
         <h2 className="m-0 font-semibold text-[1em]">{`${delegation.name} · ${day}`}</h2>

@@ -1,3 +1,6 @@
+import { crashPage, gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { ownWords, resultIn } from "@/app/_link/words"
 import { EmptyState } from "@/components/ui/panel"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { calendarDay } from "@/lib/core/events/schema"
@@ -7,10 +10,8 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { crashPage, gonePage } from "../document"
+import type { LinkContext } from "../context"
 import { takeForm } from "../forms/take-form"
-import { type LinkContext, subPage } from "../sub-page"
-import { ownWords } from "../words"
 import { HeadPart, RecorderPart } from "./parts"
 
 async function bulletinsPage(link: string, search: URLSearchParams): Promise<Response> {
@@ -24,11 +25,8 @@ async function bulletinsPage(link: string, search: URLSearchParams): Promise<Res
   const openDay =
     pageData.days.find((day) => day === search.get("day")) ??
     nearestDay(pageData.days, dayOf(clock.now(), pageData.event.zone))
-  return subPage(
-    link,
-    words,
-    t("bulletins.title"),
-    search,
+  return linkPage(
+    { home: `/p/${link}`, title: t("bulletins.title"), ...resultIn(search, words) },
     <>
       {recorded.length + headed.length === 0 ? <EmptyState title={t("bulletins.noPart")} /> : null}
       {headed.map((delegation) => (

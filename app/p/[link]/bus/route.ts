@@ -1,3 +1,4 @@
+import { gonePage } from "@/app/_link/document"
 import { OFFLINE_ROUTE_LIMITS, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { boardingDeed } from "@/lib/logistics/buses/schema/inputs"
@@ -5,7 +6,6 @@ import { markBoarding } from "@/lib/logistics/buses/store/boarding"
 import { leaderView, leadsBus } from "@/lib/logistics/buses/store/leader"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { gonePage } from "../document"
 
 type Context = { params: Promise<{ link: string }> }
 

@@ -1,8 +1,9 @@
-import { z } from "zod"
-import { answerForm } from "@/app/_link/answer-form"
+import { answerForm, type RefusedForm, typedIn } from "@/app/_link/answer-form"
 import { linkPage } from "@/app/_link/frame"
-import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-parts"
+import { CARD, LINK } from "@/app/_link/parts"
+import { ownWords } from "@/app/_link/words"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
+import { Choice, DayOrTime, Fold, Hidden, Line, Send } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
 import { ownCars } from "@/lib/cars/cars/queries/own"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
@@ -15,35 +16,15 @@ import { dayAndTime, dayOf, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { wordsFor } from "@/lib/platform/messages"
-import { ownWords } from "../words"
 
 /** Whose page it is, and the address of the link that has opened it. */
 export type CarsReader = { readonly rider: LinkedRider; readonly home: string }
-type Typed = Readonly<Record<string, string>>
-
-const FIELD = "min-h-11 w-full rounded-md border border-line bg-white px-2.5 text-[1em]"
-
-const TimeLine = ({
-  label,
-  ...input
-}: {
-  label: string
-  type: "date" | "time"
-  name: string
-  defaultValue?: string
-  required?: boolean
-}) => (
-  <label className="mb-2 block">
-    <span className="mb-1 block text-[0.9em] text-ink-2">{label}</span>
-    <input {...input} className={FIELD} />
-  </label>
-)
 
 function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Zone; locale: Locale }) {
   const t = wordsFor(locale, "cars")
   const when = (minute: number): string => dayAndTime(fromMinutes(minute), zone, locale)
   return (
-    <section className="rounded-lg border border-line bg-white px-4 py-3">
+    <section className={CARD}>
       <h2 className="m-0 font-semibold text-[1em]">
         {request.fromName} → {request.toName}
       </h2>
@@ -56,7 +37,7 @@ function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Z
             {t(`legs.${leg}`)} {when(ride?.pickUpAt ?? wanted)} ·{" "}
             {ride ? [ride.vehicleName, ride.plate, ride.driverName].filter(Boolean).join(" ") : lacking}{" "}
             {ride?.driverPhone ? (
-              <a href={`tel:${ride.driverPhone}`} className="inline-flex min-h-9 items-center text-blue">
+              <a href={`tel:${ride.driverPhone}`} className={LINK}>
                 {ride.driverPhone}
               </a>
             ) : null}
@@ -67,7 +48,7 @@ function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Z
       {mayLeaveRide(request, toMinutes(clock.now())) ? (
         <Fold title={t("own.leave")}>
           <LinkForm name={`leave ${request.id}`}>
-            <input type="hidden" name="requestId" value={request.id} />
+            <Hidden values={{ requestId: request.id }} />
             <Send>{t("own.confirmLeave")}</Send>
           </LinkForm>
         </Fold>
@@ -77,11 +58,7 @@ function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Z
 }
 
 /** A person's own rides, and the form by which they ask for a car. A form that was refused comes back as it was typed. */
-export async function carsPage(
-  { rider, home }: CarsReader,
-  done: string | null,
-  refused?: { words: string; typed: Typed },
-) {
+export async function carsPage({ rider, home }: CarsReader, done: string | null, refused?: RefusedForm) {
   const { locale } = await ownWords()
   const t = wordsFor(locale, "cars")
   const { zone, requests, baseId, places } = await ownCars(rider, clock.now())
@@ -96,21 +73,21 @@ export async function carsPage(
         {namedOptions(places)}
       </Choice>
       <Line name="toName" label={t("request.toName")} value={typed.toName ?? ""} max={60} />
-      <TimeLine
+      <DayOrTime
         type="date"
         name="day"
         label={t("request.day")}
-        defaultValue={typed.day ?? dayOf(clock.now(), zone)}
+        value={typed.day ?? dayOf(clock.now(), zone)}
         required
       />
-      <TimeLine type="time" name="time" label={t("request.time")} defaultValue={typed.time} required />
+      <DayOrTime type="time" name="time" label={t("request.time")} value={typed.time} required />
       <Choice name="timeIs" label={t("request.timeIs")} value={typed.timeIs}>
         {optionsFor(["leave", "arrive"], (timeIs) => t(`request.${timeIs}`))}
       </Choice>
       <Choice name="shape" label={t("request.shape")} value={typed.shape}>
         {optionsFor(REQUEST_SHAPES, (shape) => t(`shapes.${shape}`))}
       </Choice>
-      <TimeLine type="time" name="backTime" label={t("own.backTime")} defaultValue={typed.backTime} />
+      <DayOrTime type="time" name="backTime" label={t("own.backTime")} value={typed.backTime} />
       <Line name="purpose" label={t("request.purpose")} value={typed.purpose ?? ""} required max={100} />
       <Send>{t("request.submit")}</Send>
     </LinkForm>
@@ -152,10 +129,10 @@ export const CARS_ROUTE_LIMITS = { writes: true, bytes: 4000 } as const
 
 /** Takes either form of the page. */
 export async function takeCarsForm(reader: CarsReader, request: Request): Promise<Response> {
-  const typed = z.record(z.string(), z.string()).parse(Object.fromEntries(new URLSearchParams(await request.text())))
+  const typed = typedIn(new URLSearchParams(await request.text()))
   const outcome = await ("requestId" in typed ? leave : ask)(reader.rider, typed)
   return answerForm(request, outcome, {
-    next: (said) => `${reader.home}/cars?said=${said}`,
-    again: (words) => carsPage(reader, null, { words, typed }),
+    next: (done) => `${reader.home}/cars?said=${done}`,
+    again: (refused) => carsPage(reader, null, { ...refused, typed }),
   })
 }

@@ -1,8 +1,8 @@
+import { gonePage } from "@/app/_link/document"
 import { personOfDelegate } from "@/lib/cars/cars/queries/own"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { route } from "@/lib/platform/route"
-import { gonePage } from "../document"
-import type { LinkContext } from "../sub-page"
+import type { LinkContext } from "../context"
 import { CARS_ROUTE_LIMITS, type CarsReader, carsPage, takeCarsForm } from "./cars-page"
 
 async function readerOf({ params }: LinkContext): Promise<CarsReader | null> {

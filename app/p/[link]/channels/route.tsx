@@ -1,16 +1,16 @@
-import { Choice, Send } from "@/components/session/itinerary/form-parts"
+import { gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { ownWords, resultIn } from "@/app/_link/words"
 import { PostForm } from "@/components/session/itinerary/post-form"
 import { optionsFor } from "@/components/ui/field-group"
+import { Choice, Send } from "@/components/ui/link-fields"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { ownChannels } from "@/lib/core/channels/queries"
 import { chooseChannels } from "@/lib/core/channels/store"
 import { accept } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { gonePage } from "../document"
-import type { LinkContext } from "../sub-page"
-import { subPage } from "../sub-page"
-import { ownWords } from "../words"
+import type { LinkContext } from "../context"
 
 /** By which channels somebody wants to be told, and in which order. */
 export const GET = route({}, async (request: Request, { params }: LinkContext) => {
@@ -20,15 +20,12 @@ export const GET = route({}, async (request: Request, { params }: LinkContext) =
   const words = await ownWords()
   const t = wordsFor(words.locale, "channels")
   const { offered, route: own } = await ownChannels(delegate)
-  return subPage(
-    link,
-    words,
-    t("own"),
-    new URL(request.url).searchParams,
+  return linkPage(
+    { home: `/p/${link}`, title: t("own"), ...resultIn(new URL(request.url).searchParams, words) },
     <>
       <p className="m-0 text-ink-2">{t(offered.length > 0 ? "ownLead" : "noneOffered")}</p>
       {offered.length > 0 ? (
-        <PostForm link={link} failed={words.t("postFailed")} name="channels" fields={{}}>
+        <PostForm link={link} name="channels" fields={{}}>
           {offered.map((kind, at) => (
             <Choice key={kind} optional name={`${at}`} label={t("choice", { number: at + 1 })} value={own[at] ?? ""}>
               <option value="">{t("unused")}</option>

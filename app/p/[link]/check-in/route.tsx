@@ -1,8 +1,10 @@
 import QRCode from "qrcode"
 import type { ReactNode } from "react"
-import { Line, Send } from "@/components/session/itinerary/form-parts"
+import { crashPage, gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { ownWords, resultIn } from "@/app/_link/words"
 import { PostForm } from "@/components/session/itinerary/post-form"
-import { AnswerMessage } from "@/components/session/itinerary/said"
+import { Line, Send } from "@/components/ui/link-fields"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { ownAttendance } from "@/lib/day/absence-rules/queries/records"
 import { recordTally } from "@/lib/day/absence-rules/rules/statistics"
@@ -13,11 +15,9 @@ import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
 import { ownPart } from "@/lib/session/itineraries/queries/own"
-import { crashPage, gonePage, htmlPage } from "../document"
-import { ownWords } from "../words"
 
 const Part = ({ title, children }: { title: string; children: ReactNode }) => (
-  <section className="border-line-2 border-t px-4 py-3">
+  <section className="border-line-2 border-t pt-3">
     <h2 className="m-0 mb-1 font-semibold text-[1em]">{title}</h2>
     {children}
   </section>
@@ -41,18 +41,12 @@ async function checkInPage(link: string, search: URLSearchParams): Promise<Respo
     ownAttendance(delegate, zone, now),
   ])
   const picture = await QRCode.toString(code, { type: "svg", margin: 3 })
-  return htmlPage(
-    { title: t("checkIn.title"), home: `/p/${link}` },
+  return linkPage(
+    { home: `/p/${link}`, title: t("checkIn.title"), ...resultIn(search, words) },
     <>
-      <p className="kept-copy m-0 border-amber border-b bg-amber-soft px-4 py-[0.6em]">{t("checkIn.kept")}</p>
-      <p className="m-0 px-4 pt-3">
-        <a href={`/p/${link}`} className="inline-flex min-h-9 items-center text-blue">
-          ← {t("noticeBack")}
-        </a>
-      </p>
-      <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />
-      <div className="px-4 pb-3 text-center">
-        <h1 className="m-0 font-bold text-[2em]">{part.name}</h1>
+      <p className="kept-copy m-0 border-amber border-y bg-amber-soft px-4 py-[0.6em]">{t("checkIn.kept")}</p>
+      <div className="text-center">
+        <h2 className="m-0 font-bold text-[2em]">{part.name}</h2>
         <p className="m-0">{part.groupName}</p>
         {/* biome-ignore lint/performance/noImgElement: the page is written without the framework */}
         <img
@@ -74,7 +68,7 @@ async function checkInPage(link: string, search: URLSearchParams): Promise<Respo
         {today.length === 0 ? t("checkIn.nothingToday") : null}
       </Part>
       <Part title={t("checkIn.self")}>
-        <PostForm link={link} name="check-in" failed={t("postFailed")} fields={{}}>
+        <PostForm link={link} name="check-in" fields={{}}>
           <Line name="code" label={t("checkIn.doorCode")} value="" required max={10} digits />
           <Send>{t("checkIn.send")}</Send>
         </PostForm>

@@ -1,9 +1,9 @@
 import type { Metadata } from "next"
+import { ownWords } from "@/app/_link/words"
 import { auditWords } from "@/lib/core/audit/queries/words"
 import { wordsFor } from "@/lib/platform/messages"
 import { heldForDelegate } from "@/lib/workflows/privacy/queries/held"
 import { requireDelegate } from "../who"
-import { ownWords } from "../words"
 
 type Props = { params: Promise<{ link: string }> }
 

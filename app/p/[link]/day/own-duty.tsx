@@ -1,8 +1,8 @@
-import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-parts"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
 import { FactList } from "@/components/ui/fact-list"
 import { namedOptions } from "@/components/ui/field-group"
+import { Choice, Fold, Line, Send } from "@/components/ui/link-fields"
 import type { DutyPageData } from "@/lib/day/duty/queries"
 import { isAhead, openSwaps, swapChoices } from "@/lib/day/duty/rules/fit"
 import { dutyNow, handOverRows, handOverSeen } from "@/lib/day/duty/rules/on-duty"
@@ -18,7 +18,6 @@ const SWAPPABLE = 8
 export function OwnDuty({ pageData, link, words }: { pageData: DutyPageData; link: string; words: OwnWords }) {
   const { facts, now, me, nameOf, event, incidents } = pageData
   const t = wordsFor(words.locale, "duty")
-  const form = { link, failed: words.t("postFailed") }
   const named = (shift: Shift): string => `${nameOf(shift.holderId)} ${shiftTime(shift, event.zone, words.locale)}`
   const own = facts.shifts.filter(
     (shift) => shift.holderId === me && (isAhead(shift, now) || dutyNow(facts.shifts, shift.role, now).held === shift),
@@ -36,7 +35,7 @@ export function OwnDuty({ pageData, link, words }: { pageData: DutyPageData; lin
         .map(({ shift, other }) => (
           <PostForm
             key={shift.id}
-            {...form}
+            link={link}
             name="answer-swap"
             fields={{ shiftId: shift.id, otherId: other.id }}
             className="rounded-md border border-amber bg-amber-soft p-3"
@@ -57,7 +56,7 @@ export function OwnDuty({ pageData, link, words }: { pageData: DutyPageData; lin
             <h3 className="m-0 font-semibold text-[1em]">{shiftTime(shift, event.zone, words.locale)}</h3>
             {due.includes(shift) ? (
               <PostForm
-                {...form}
+                link={link}
                 name="take-over"
                 fields={{ ...fields, seen: handOverSeen(held, incidents) }}
                 className="flex flex-col gap-2"
@@ -67,14 +66,14 @@ export function OwnDuty({ pageData, link, words }: { pageData: DutyPageData; lin
               </PostForm>
             ) : null}
             {held === shift ? (
-              <PostForm {...form} name="shift-note" fields={fields}>
+              <PostForm link={link} name="shift-note" fields={fields}>
                 <Line name="note" label={t("note")} value={shift.note} required max={2000} />
                 <Send>{t("save")}</Send>
               </PostForm>
             ) : null}
             {choices.length > 0 ? (
               <Fold title={t("askSwap")}>
-                <PostForm {...form} name="ask-swap" fields={fields}>
+                <PostForm link={link} name="ask-swap" fields={fields}>
                   <Choice name="otherId" label={t("swapWith")}>
                     {namedOptions(choices.map((choice) => ({ id: choice.id, name: named(choice) })))}
                   </Choice>

@@ -1,9 +1,12 @@
 import type { ReactNode } from "react"
-import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-parts"
+import { crashPage, gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { LINK } from "@/app/_link/parts"
+import { ownWords, resultIn } from "@/app/_link/words"
 import { PostForm } from "@/components/session/itinerary/post-form"
-import { AnswerMessage } from "@/components/session/itinerary/said"
 import { FactList } from "@/components/ui/fact-list"
 import { namedOptions } from "@/components/ui/field-group"
+import { Choice, Fold, Line, Send, Tick } from "@/components/ui/link-fields"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { dutyFor } from "@/lib/day/duty/queries"
 import { incidentFactsOf } from "@/lib/day/incidents/queries"
@@ -15,14 +18,10 @@ import { baseUrl } from "@/lib/platform/base-url"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { crashPage, gonePage, htmlPage } from "../document"
-import { ownWords } from "../words"
 import { OwnDuty } from "./own-duty"
 
-const LINK = "inline-flex min-h-9 items-center text-blue"
-
 const Part = ({ id, title, children }: { id: string; title: string; children: ReactNode }) => (
-  <section id={id} className="flex flex-col gap-2 border-line border-t px-4 py-3">
+  <section id={id} className="flex flex-col gap-2 border-line border-t pt-3">
     <h2 className="m-0 font-bold text-[1.1em]">{title}</h2>
     {children}
   </section>
@@ -51,19 +50,12 @@ async function dayPage(link: string, search: URLSearchParams): Promise<Response>
       []
     ),
   )
-  return htmlPage(
-    { title: heading, home: `/p/${link}` },
+  return linkPage(
+    { home: `/p/${link}`, title: heading, ...resultIn(search, words) },
     <>
-      <p className="m-0 flex justify-between px-4 pt-3">
-        <a href={`/p/${link}`} className={LINK}>
-          ← {words.t("noticeBack")}
-        </a>
-        <a href="#incidents" className={LINK}>
-          {t("report")}
-        </a>
-      </p>
-      <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />
-      <h1 className="m-0 px-4 py-2 font-bold text-[1.3em]">{heading}</h1>
+      <a href="#incidents" className={LINK}>
+        {t("report")}
+      </a>
       {called.length > 0 ? (
         <Part id="live" title={wordsFor(locale, "live")("title")}>
           {called}
@@ -81,16 +73,13 @@ async function dayPage(link: string, search: URLSearchParams): Promise<Response>
             ● {t("open")} · {title} · {place}
           </p>
         ))}
-        <PostForm link={link} failed={words.t("postFailed")} name="report-incident" fields={{}}>
+        <PostForm link={link} name="report-incident" fields={{}}>
           <Choice name="planId" label={t("kind")}>
             {namedOptions([...plans.map(({ id, title }) => ({ id, name: title })), { id: "other", name: t("other") }])}
           </Choice>
           <Line name="place" label={t("place")} value="" required max={60} />
           <Line name="text" label={t("what")} value="" max={2000} />
-          <label className="flex min-h-11 items-center gap-2">
-            <input type="checkbox" name="another" />
-            {t("another")}
-          </label>
+          <Tick name="another">{t("another")}</Tick>
           <Send>{t("report")}</Send>
         </PostForm>
         {plans.map((plan) => (

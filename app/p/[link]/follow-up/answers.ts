@@ -1,5 +1,6 @@
+import { answerForm, typedIn } from "@/app/_link/answer-form"
+import { crashPage } from "@/app/_link/document"
 import { fileAnswer, refusalAnswer } from "@/app/api/events/[eventId]/documents/answer"
-import { OFFICE_ID } from "@/lib/core/events/schema"
 import { type Holder, ownCount, partyIn } from "@/lib/follow-up/follow-up/queries/own"
 import { correctStepInput, moveInput, oneItemInput, oneStepInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import type { LinkParty } from "@/lib/follow-up/follow-up/schema/item"
@@ -7,13 +8,12 @@ import { type LetterInput, letterInput } from "@/lib/follow-up/follow-up/schema/
 import { correctStep, removeStep } from "@/lib/follow-up/follow-up/store/corrections"
 import { moveItem } from "@/lib/follow-up/follow-up/store/items"
 import { itemOfPaper, printItemPaper } from "@/lib/follow-up/follow-up/store/papers"
-import type { DelegateActor } from "@/lib/kernel/actor"
+import type { LinkHolder } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { isStorable } from "@/lib/kernel/storable"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { currentLocale } from "@/lib/platform/i18n"
-import { crashPage } from "../document"
 import { ownItemPage } from "./item-page"
 import { type ItemsReader, itemsPage } from "./list-page"
 
@@ -37,7 +37,7 @@ export function answerGet(reader: ItemsReader, request: Request): Promise<Respon
   )
 }
 
-type Sender = DelegateActor & { readonly party: LinkParty }
+type Sender = LinkHolder & { readonly party: LinkParty }
 const saved = async (written: Promise<Outcome<unknown>>): Promise<Outcome<string>> => {
   const outcome = await written
   return outcome.ok ? accept("saved") : outcome
@@ -56,20 +56,17 @@ const remove = delegateForm("delegate.item_remove", oneStepInput, ({ party }: Se
 export async function answerPost(reader: ItemsReader, request: Request): Promise<Response> {
   const { holder, home } = reader
   const form = await request.formData().catch(() => new FormData())
-  const typed: Record<string, string> = {}
-  for (const [name, value] of form) if (typeof value === "string") typed[name] = value.replaceAll("\r\n", "\n")
+  const typed = typedIn(form)
   const { itemId } = oneItemInput.safeParse(typed).data ?? {}
   if (!itemId || !isStorable(itemId)) return new Response(null, { status: 400 })
   const files = form.getAll("files").filter((file) => file instanceof File && file.size > 0)
   const party = await partyIn(holder, itemId)
-  const sender: Sender = { kind: "delegate", participationId: holder.id, eventId: OFFICE_ID, name: holder.name, party }
+  const sender: Sender = { ...holder.actor, party }
   const take = typed.kind === "correct" ? correct : typed.kind === "remove" ? remove : move
   const seen = typed.seen === undefined ? undefined : Number(typed.seen)
   const outcome = await take(sender, { ...typed, files, seen, dropFileIds: form.getAll("dropFileIds") })
-  if (!outcome.ok)
-    return ownItemPage(reader, itemId, { refused: { refusal: outcome.refusal, typed, hadFiles: files.length > 0 } })
-  return new Response(null, {
-    status: 303,
-    headers: { location: `${home}/follow-up?item=${encodeURIComponent(itemId)}&saved` },
+  return answerForm(request, outcome, {
+    next: () => `${home}/follow-up?item=${encodeURIComponent(itemId)}&saved`,
+    again: (refused) => ownItemPage(reader, itemId, { refused: { ...refused, typed }, hadFiles: files.length > 0 }),
   })
 }

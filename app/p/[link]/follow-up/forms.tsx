@@ -1,12 +1,13 @@
 import type { ReactNode } from "react"
-import { Fold, Line, Send } from "@/components/session/itinerary/form-parts"
+import type { Typed } from "@/app/_link/answer-form"
+import { Fold, Hidden, Line, LongText, Send, Tick, Upload } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
 import type { Wording } from "@/lib/follow-up/follow-up/rules/words"
 import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
 import { MOVE_KINDS, type MoveKind, type ShownStep, type WholeItem } from "@/lib/follow-up/follow-up/schema/item"
 import { newId } from "@/lib/platform/new-id"
 import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 
-type Typed = Readonly<Record<string, string>>
 /** `typed`: the fields of the form that was refused. */
 export type FormContext = {
   readonly item: WholeItem
@@ -15,40 +16,13 @@ export type FormContext = {
   readonly typed: Typed
 }
 
-const FIELD = "w-full rounded-md border border-line bg-white px-2.5 py-2 text-[1em]"
-const LABEL = "mb-1 block text-[0.9em] text-ink-2"
+type FormProps = { name: string; context: FormContext; fields: Typed; children: ReactNode }
 
-const Lines = ({
-  name,
-  label,
-  value,
-  required = true,
-}: {
-  name: string
-  label: string
-  value?: string
-  required?: boolean
-}) => (
-  <label className="mb-2 block">
-    <span className={LABEL}>{label}</span>
-    <textarea
-      name={name}
-      rows={4}
-      defaultValue={value}
-      required={required}
-      maxLength={ITEM_LIMITS.text}
-      className={FIELD}
-    />
-  </label>
-)
-
-const Form = ({ context, fields, children }: { context: FormContext; fields: Typed; children: ReactNode }) => (
-  <form method="post" action={`${context.address}?item=${context.item.id}`} encType="multipart/form-data">
-    {Object.entries({ ...fields, itemId: context.item.id }).map(([name, value]) => (
-      <input key={name} type="hidden" name={name} value={value} />
-    ))}
+const Form = ({ name, context: { address, item }, fields, children }: FormProps) => (
+  <LinkForm name={`${name} ${item.id}`} action={`${address}?item=${item.id}`} withFiles>
+    <Hidden values={{ ...fields, itemId: item.id }} />
     {children}
-  </form>
+  </LinkForm>
 )
 
 /** The text of a step, with its reply and its evidence where it has them. */
@@ -63,14 +37,20 @@ function WordFields({
 }) {
   return (
     <>
-      <Lines name="text" label={t(`texts.${kind}`)} value={given.text} required={kind !== "extend"} />
-      {kind === "done" ? <Lines name="reply" label={t("fields.reply")} value={given.reply} /> : null}
+      <LongText
+        rows={4}
+        max={ITEM_LIMITS.text}
+        name="text"
+        label={t(`texts.${kind}`)}
+        value={given.text}
+        required={kind !== "extend"}
+      />
+      {kind === "done" ? (
+        <LongText required rows={4} max={ITEM_LIMITS.text} name="reply" label={t("fields.reply")} value={given.reply} />
+      ) : null}
       {kind === "progress" || kind === "assist" || kind === "done" ? (
         <>
-          <label className="mb-2 block">
-            <span className={LABEL}>{`${t("fields.files")} · ${t("form.filesHint", TASK_FILE_LIMITS)}`}</span>
-            <input type="file" name="files" multiple className={FIELD} />
-          </label>
+          <Upload multiple name="files" label={`${t("fields.files")} · ${t("form.filesHint", TASK_FILE_LIMITS)}`} />
           <Line
             name="evidence"
             label={`${t("fields.evidence")} · ${t("form.evidenceHint")}`}
@@ -92,7 +72,7 @@ export function MoveForm({ kind, context }: { kind: MoveKind; context: FormConte
   const fields = { kind, stepId: newId(), seen: String(item.steps.length) }
   if (kind === "accept")
     return (
-      <Form context={context} fields={fields}>
+      <Form name={kind} context={context} fields={fields}>
         {item.owner === "" ? (
           <Line
             name="ownerName"
@@ -107,7 +87,7 @@ export function MoveForm({ kind, context }: { kind: MoveKind; context: FormConte
     )
   return (
     <Fold title={t(kind === "extend" ? "moves.grant" : `moves.${kind}`)} open={isRefused}>
-      <Form context={context} fields={fields}>
+      <Form name={kind} context={context} fields={fields}>
         {item.owner === "" && (kind === "progress" || kind === "done" || kind === "askExtension") ? (
           <Line
             name="ownerName"
@@ -152,26 +132,25 @@ export function CorrectForm({
     <details open={isRefused}>
       <summary className="inline-flex min-h-9 items-center text-[0.9em] text-blue">{t("correct")}</summary>
       {kind === "accept" ? null : (
-        <Form context={context} fields={{ kind: "correct", stepId: step.id }}>
+        <Form name={`correct ${step.id}`} context={context} fields={{ kind: "correct", stepId: step.id }}>
           <WordFields
             kind={kind}
             given={isRefused ? typed : { text: step.text, reply: step.reply, evidence: step.evidence }}
             words={words}
           />
           {step.files.map(({ id, name }) => (
-            <label key={id} className="mb-2 flex min-h-9 items-center gap-2">
-              <input type="checkbox" name="dropFileIds" value={id} />
+            <Tick key={id} name="dropFileIds" value={id}>
               {t("dropFile", { name })}
-            </label>
+            </Tick>
           ))}
           <Send>{t("save")}</Send>
         </Form>
       )}
       {isRemovable ? (
-        <Form context={context} fields={{ kind: "remove", stepId: step.id }}>
-          <button type="submit" className="mt-2 min-h-11 w-full rounded-md border border-line bg-white px-4">
-            {t("takeBack")}
-          </button>
+        <Form name={`remove ${step.id}`} context={context} fields={{ kind: "remove", stepId: step.id }}>
+          <div className="mt-2">
+            <Send isPlain>{t("takeBack")}</Send>
+          </div>
         </Form>
       ) : null}
     </details>

@@ -1,3 +1,7 @@
+import type { RefusedForm } from "@/app/_link/answer-form"
+import { linkPage } from "@/app/_link/frame"
+import { CARD, LINK } from "@/app/_link/parts"
+import { ownWords } from "@/app/_link/words"
 import { ItemBadge, LAMP_INK } from "@/components/follow-up/state-badge"
 import { Timeline } from "@/components/follow-up/timeline"
 import { FactList } from "@/components/ui/fact-list"
@@ -7,53 +11,37 @@ import { itemPage } from "@/lib/follow-up/follow-up/queries/item-page"
 import { partyIn } from "@/lib/follow-up/follow-up/queries/own"
 import { dayText, factsOf, lampText, numberText } from "@/lib/follow-up/follow-up/rules/words"
 import { isStillOpen, type ShownStep } from "@/lib/follow-up/follow-up/schema/item"
-import type { Refusal } from "@/lib/kernel/outcome"
-import { messageOfData } from "@/lib/kernel/sentence"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
-import { htmlPage } from "../document"
-import { ownWords } from "../words"
 import { CorrectForm, MoveForm } from "./forms"
-import { CARD, type ItemsReader, WAY } from "./list-page"
+import type { ItemsReader } from "./list-page"
 
-type Answer = {
-  readonly isSaved?: boolean
-  readonly refused?: { refusal: Refusal; typed: Readonly<Record<string, string>>; hadFiles: boolean }
-}
-
-const ALERT = "m-0 rounded-lg border border-seal bg-seal-soft px-4 py-[0.6em]"
+/** `hadFiles`: the refused form had files, which a page cannot give back. */
+type Answer = { readonly isSaved?: boolean; readonly refused?: RefusedForm; readonly hadFiles?: boolean }
 
 /** One item with its history, and the forms that the holder may send. Another's item reads as not found. */
 export async function ownItemPage(
   { holder, home }: ItemsReader,
   itemId: string,
-  { isSaved, refused }: Answer,
+  { isSaved, refused, hadFiles }: Answer,
 ): Promise<Response> {
-  const { locale, refusals } = await ownWords()
+  const { locale } = await ownWords()
   const t = wordsFor(locale, "followUp")
   const address = `${home}/follow-up`
-  const back = (
-    <a href={address} className={WAY}>
-      ← {t("own.title")}
-    </a>
-  )
+  const typed = refused?.typed ?? {}
+  const unsent = [typed.text, typed.reply].filter(Boolean).join("\n")
+  const frame = {
+    home,
+    back: { href: address, label: t("own.title") },
+    done: isSaved ? t("saved") : undefined,
+    refused: refused && (hadFiles ? `${refused.words} ${t("own.filesAgain")}` : refused.words),
+  }
   const page = await itemPage(await partyIn(holder, itemId), itemId, clock.now())
-  if (!page)
-    return htmlPage(
-      { title: t("own.title"), status: 404 },
-      <div className="flex flex-col gap-3 px-4 py-4">
-        {back}
-        <h1 className="m-0 font-bold text-[1.3em]">{t("own.gone")}</h1>
-      </div>,
-    )
+  if (!page) return linkPage({ ...frame, title: t("own.gone"), done: undefined, unsent, status: 404 }, null)
   const { item, today, ownDays } = page
   const words = { t, locale, today }
-  const typed = refused?.typed ?? {}
   const context = { item, words, address, typed }
   const moves = page.moves.filter((kind) => kind !== "extend" || item.askedDue !== null)
-  const values = Object.fromEntries(
-    Object.entries(refused?.refusal ?? {}).map(([name, value]) => [name, String(value)]),
-  )
   const hasForm = moves.some((kind) => kind === typed.kind) || page.correctable.includes(typed.stepId ?? "")
   const office = wordsFor(locale, "office")
   const belowStep = (step: ShownStep) => (
@@ -75,31 +63,16 @@ export async function ownItemPage(
       ) : null}
     </>
   )
-  return htmlPage(
-    { title: item.title },
-    <div className="flex flex-col gap-3 px-4 py-4">
-      {back}
-      <h1 className="m-0 break-words font-bold text-[1.3em]">{item.title}</h1>
-      {refused ? (
-        <p role="alert" className={ALERT}>
-          {messageOfData(refusals, refused.refusal.code, values)} {refused.hadFiles ? t("own.filesAgain") : ""}
-          {hasForm ? null : (
-            <span className="block whitespace-pre-line">{[typed.text, typed.reply].filter(Boolean).join("\n")}</span>
-          )}
-        </p>
-      ) : null}
-      {isSaved ? (
-        <p role="status" className="m-0 rounded-lg border border-pine bg-pine-soft px-4 py-[0.6em]">
-          {t("saved")}
-        </p>
-      ) : null}
+  return linkPage(
+    { ...frame, title: item.title, unsent: hasForm ? undefined : unsent },
+    <>
       <div className={CARD}>
         <p className="mt-0 mb-2">
           <ItemBadge line={item} t={t} />{" "}
           {item.lamp ? <span className={LAMP_INK[item.lamp.colour]}>{lampText(item.lamp, t)}</span> : null}
         </p>
         <FactList rows={[[t("fields.number"), numberText(item, t)], ...factsOf(item, words)]} />
-        <a href={`${address}?paper=notice&id=${item.id}`} className={WAY}>
+        <a href={`${address}?paper=notice&id=${item.id}`} className={LINK}>
           {t("paper.notice")}
         </a>
       </div>
@@ -123,6 +96,6 @@ export async function ownItemPage(
       <div className={CARD}>
         <Timeline steps={item.steps} words={words} papers={address} more={belowStep} />
       </div>
-    </div>,
+    </>,
   )
 }

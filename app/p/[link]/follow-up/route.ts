@@ -1,8 +1,8 @@
+import { gonePage } from "@/app/_link/document"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { holderOfDelegate } from "@/lib/follow-up/follow-up/queries/own"
 import { route } from "@/lib/platform/route"
-import { gonePage } from "../document"
-import type { LinkContext } from "../sub-page"
+import type { LinkContext } from "../context"
 import { answerGet, answerPost, ITEMS_ROUTE_LIMITS } from "./answers"
 import type { ItemsReader } from "./list-page"
 

@@ -1,11 +1,11 @@
 import { NextResponse } from "next/server"
+import { isTextSize, SIZE_COOKIE } from "@/app/_link/text-size"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { chooseDelegateLanguage } from "@/lib/core/accounts/store/language"
 import { isLocale } from "@/lib/kernel/locale"
 import { secureCookies } from "@/lib/platform/base-url"
 import { LOCALE_COOKIE } from "@/lib/platform/locale-cookie"
 import { route } from "@/lib/platform/route"
-import { isTextSize, SIZE_COOKIE } from "../text-size"
 
 /** Stores the text size or language chosen by a plain link (?size= or ?language=) and returns to the page. */
 export const GET = route(

@@ -96,13 +96,7 @@ export function NoteList({
             )}
             <p className="m-0 whitespace-pre-wrap break-words">{text}</p>
             {isOpen ? null : (
-              <PostForm
-                link={link}
-                failed={words.t("postFailed")}
-                name="save-note"
-                to={to}
-                fields={{ materialId, version, page, text: "" }}
-              >
+              <PostForm link={link} name="save-note" to={to} fields={{ materialId, version, page, text: "" }}>
                 <button type="submit" className={BUTTON}>
                   {t("reading.removeNote")}
                 </button>

@@ -1,3 +1,6 @@
+import { crashPage, gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { ownWords, resultIn } from "@/app/_link/words"
 import { Badge } from "@/components/ui/badge"
 import { EmptyState } from "@/components/ui/panel"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
@@ -7,10 +10,8 @@ import { dayAndTime } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { crashPage, gonePage } from "../document"
+import type { LinkContext } from "../context"
 import { takeForm } from "../forms/take-form"
-import { type LinkContext, subPage } from "../sub-page"
-import { ownWords } from "../words"
 import { NoteList, pagePath, searchPart } from "./parts"
 
 async function papersPage(link: string, search: URLSearchParams): Promise<Response> {
@@ -19,11 +20,8 @@ async function papersPage(link: string, search: URLSearchParams): Promise<Respon
   const words = await ownWords()
   const t = wordsFor(words.locale, "materials")
   const { papers, zone } = await readingOf(reader, clock.now())
-  return subPage(
-    link,
-    words,
-    t("reading.title"),
-    search,
+  return linkPage(
+    { home: `/p/${link}`, title: t("reading.title"), ...resultIn(search, words) },
     <>
       {papers.length === 0 ? (
         <EmptyState title={t("reading.none")}>{t("reading.noneLead")}</EmptyState>

@@ -1,7 +1,11 @@
-import type { ReactNode } from "react"
-import { Fold } from "@/components/session/itinerary/form-parts"
+import type { RefusedForm } from "@/app/_link/answer-form"
+import { gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { CARD, LINK, Section } from "@/app/_link/parts"
+import { ownWords } from "@/app/_link/words"
 import { Badge } from "@/components/ui/badge"
 import { FactList } from "@/components/ui/fact-list"
+import { Fold } from "@/components/ui/link-fields"
 import { type DeputyRecord, recordOf } from "@/lib/deputies/deputy-record/queries/records"
 import { countOf, hasPoints, totalPoints } from "@/lib/deputies/deputy-record/rules/figures"
 import { lineTitle, type RecordWords } from "@/lib/deputies/deputy-record/rules/words"
@@ -10,26 +14,14 @@ import { FIGURES } from "@/lib/deputies/deputy-record/schema/record"
 import type { LinkedDeputy } from "@/lib/deputies/deputy-record/store/own"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
-import { gonePage, htmlPage } from "../document"
-import { ownWords } from "../words"
-import { CorrectionForm, EntryForm, TakeBackForm, type Typed } from "./record-forms"
+import { CorrectionForm, EntryForm, TakeBackForm } from "./record-forms"
 
 /** Whose record it is, and the address of the link that has opened it. */
 export type RecordReader = { readonly deputy: LinkedDeputy; readonly home: string }
-/** A form that comes back as it was typed. */
-export type RefusedForm = { readonly sentence: string; readonly typed: Typed; readonly wrong: readonly string[] }
 type Props = { record: DeputyRecord; action: string; refused?: RefusedForm; t: RecordWords }
 
-const CARD = "flex flex-col gap-1 whitespace-pre-line break-words rounded-lg border border-line bg-white px-4 py-3"
-const LINK = "mr-6 inline-flex min-h-9 items-center text-blue"
+const ENTRY = `${CARD} whitespace-pre-line *:block [&>*+*]:mt-1`
 const SAID = ["reported", "asked", "takenBack"] as const
-
-const Section = ({ title, children }: { title: string; children: ReactNode }) => (
-  <section className="flex flex-col gap-2">
-    <h2 className="m-0 font-semibold text-[1em] text-ink-2">{title}</h2>
-    {children}
-  </section>
-)
 
 function Unconfirmed({ record, action, refused, t }: Props) {
   if (record.unconfirmed.length === 0) return null
@@ -39,7 +31,7 @@ function Unconfirmed({ record, action, refused, t }: Props) {
         const own = refused?.typed.entryId === id ? refused : undefined
         const typed = own?.typed ?? { entryId: id, kind, day, title, note, withheld: withheld ? "on" : "" }
         return (
-          <div key={id} className={CARD}>
+          <div key={id} className={ENTRY}>
             <span className="text-ink-2">{`${day} ${t(`figure.${kind}`)}`}</span>
             <span className="font-semibold">{title}</span>
             <span className={state === "returned" ? "text-seal" : "text-ink-2"}>
@@ -63,7 +55,7 @@ function Requests({ record: { corrections }, action, t }: Props) {
   return (
     <Section title={t("correction.title")}>
       {corrections.map(({ id, year, about, text, state, answer }) => (
-        <div key={id} className={CARD}>
+        <div key={id} className={ENTRY}>
           <span className="text-ink-2">{about || t("correction.missingIn", { year: String(year) })}</span>
           <span>{text}</span>
           <span className="font-semibold">{[t(`correction.state.${state}`), answer].filter(Boolean).join(" · ")}</span>
@@ -95,7 +87,7 @@ function Year({ record: { lines, points, year, inOffice }, t }: Props) {
       </Section>
       <Section title={t("details")}>
         {lines.toReversed().map((line) => (
-          <div key={line.key} className={CARD}>
+          <div key={line.key} className={ENTRY}>
             <span className="text-ink-2">
               {line.day}{" "}
               <Badge tone={line.figure === "absent" ? "amber" : "neutral"}>{t(`figure.${line.figure}`)}</Badge>
@@ -122,7 +114,7 @@ export async function recordPage(
   const asked = Object.fromEntries(new URL(request.url).searchParams)
   const record = await recordOf(deputy.personId, recordView.parse(asked), null, clock.now())
   if (!record) return gonePage()
-  const { locale, t: own } = await ownWords()
+  const { locale } = await ownWords()
   const t = wordsFor(locale, "deputyRecord")
   const { year, today, unconfirmed } = record
   const props = { record, action: `${home}/record?year=${year}`, refused, t }
@@ -136,23 +128,15 @@ export async function recordPage(
   const isNewEntry = "title" in typed && !unconfirmed.some(({ id }) => id === typed.entryId)
   const entryForm = formOf(isNewEntry)
   const done = SAID.find((key) => key === asked.said)
-  return htmlPage(
-    { title: t("own.title") },
-    <div className="flex flex-col gap-3 px-4 py-4">
-      <a href={home} className={LINK}>
-        ← {own("noticeBack")}
-      </a>
-      <h1 className="m-0 font-bold text-[1.3em]">{t("titleOf", { name: record.deputy.name, year: String(year) })}</h1>
-      {refused ? (
-        <p role="alert" className="m-0 rounded-lg border border-seal bg-seal-soft px-4 py-[0.6em]">
-          {refused.sentence}
-        </p>
-      ) : null}
-      {done ? (
-        <p role="status" className="m-0 rounded-lg border border-pine bg-pine-soft px-4 py-[0.6em]">
-          {t(`own.${done}`)}
-        </p>
-      ) : null}
+  return linkPage(
+    {
+      home,
+      title: t("own.title"),
+      heading: t("titleOf", { name: record.deputy.name, year: String(year) }),
+      done: done && t(`own.${done}`),
+      refused: refused?.words,
+    },
+    <>
       <Fold title={t("own.add")} open={isNewEntry}>
         <EntryForm {...entryForm} typed={{ ...entryForm.typed, entryId: "" }} />
       </Fold>
@@ -171,6 +155,6 @@ export async function recordPage(
             </a>
           ))}
       </p>
-    </div>,
+    </>,
   )
 }

@@ -1,8 +1,8 @@
+import { crashPage, gonePage } from "@/app/_link/document"
 import { personOfDelegate } from "@/lib/cars/cars/queries/own"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { route } from "@/lib/platform/route"
-import { crashPage, gonePage } from "../document"
-import type { LinkContext } from "../sub-page"
+import type { LinkContext } from "../context"
 import { type RecordReader, recordPage } from "./record-page"
 import { RECORD_ROUTE_LIMITS, takeRecordForm } from "./take-form"
 

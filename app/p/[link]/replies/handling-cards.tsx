@@ -1,7 +1,8 @@
+import { CARD, Section } from "@/app/_link/parts"
 import { isOverdue, owesReply, stateOf } from "@/lib/deputies/replies/rules/state"
 import { itemText } from "@/lib/deputies/replies/rules/words"
 import type { Handling } from "@/lib/deputies/replies/schema/handling"
-import { CARD, type LinkWords } from "./link-parts"
+import type { LinkWords } from "./link-parts"
 
 type Props = {
   title: string
@@ -14,8 +15,7 @@ type Props = {
 export function HandlingCards({ title, handlings, hrefOf, words: { t, today } }: Props) {
   if (handlings.length === 0) return null
   return (
-    <section className="flex flex-col gap-2">
-      <h2 className="m-0 font-semibold text-[1em] text-ink-2">{title}</h2>
+    <Section title={title}>
       {handlings.map((handling) => {
         const { id, item, unitName, part, dueOn } = handling
         const line = [
@@ -27,13 +27,13 @@ export function HandlingCards({ title, handlings, hrefOf, words: { t, today } }:
           owesReply(handling) && t("command.due", { due: dueOn }),
         ]
         return (
-          <a key={id} href={hrefOf(handling)} className={`block no-underline ${CARD}`}>
+          <a key={id} href={hrefOf(handling)} className={CARD}>
             <span className="block break-words font-semibold text-blue">{itemText(item, t)}</span>
             <span className="text-ink-2">{line.filter(Boolean).join(" · ")}</span>
             {isOverdue(handling, today) ? <span className="block font-semibold text-seal">{t("overdue")}</span> : null}
           </a>
         )
       })}
-    </section>
+    </Section>
   )
 }

@@ -1,9 +1,10 @@
 import type { ReactNode } from "react"
+import { LINK } from "@/app/_link/parts"
 import { repliesToItems } from "@/lib/deputies/replies/queries/own"
 import { stateOf } from "@/lib/deputies/replies/rules/state"
 import { classText, type ReplyWords } from "@/lib/deputies/replies/rules/words"
 import type { Handling } from "@/lib/deputies/replies/schema/handling"
-import { Card, LINK, linkWords } from "./link-parts"
+import { Card, linkWords } from "./link-parts"
 
 /** A unit's latest reply as any reader of the item sees it: without the rating, and without whom to call. */
 function ReplyText({ handling, words }: { handling: Handling; words: ReplyWords }) {

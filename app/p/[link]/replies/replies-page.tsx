@@ -1,6 +1,11 @@
 import type { ReactNode } from "react"
-import { Choice, Fold, Send } from "@/components/session/itinerary/form-parts"
+import { answerForm, type RefusedForm, type Typed, typedIn } from "@/app/_link/answer-form"
+import { gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { LINK } from "@/app/_link/parts"
 import { optionsFor } from "@/components/ui/field-group"
+import { Choice, Fold, Hidden, LongText, Send } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
 import { ownHandlings } from "@/lib/deputies/replies/queries/own"
 import { handlingFacts, promiseFacts, replyFacts, reportFacts } from "@/lib/deputies/replies/rules/shown"
 import { awaitsRatingBy, ratableBy, stateOf } from "@/lib/deputies/replies/rules/state"
@@ -11,23 +16,8 @@ import { RATINGS } from "@/lib/deputies/replies/schema/kinds"
 import { rate } from "@/lib/deputies/replies/store/ratings"
 import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
-import { gonePage } from "../document"
 import { HandlingCards } from "./handling-cards"
-import {
-  Card,
-  Hidden,
-  LINK,
-  type LinkWords,
-  LongText,
-  letterAnswer,
-  linkPage,
-  linkWords,
-  type Refused,
-  Shown,
-  seeOther,
-  type Typed,
-  typedIn,
-} from "./link-parts"
+import { Card, type LinkWords, lastFormWords, letterAnswer, linkWords, Shown } from "./link-parts"
 
 /** Whose page it is, and the address of the link that has opened it. */
 export type RepliesReader = { readonly signer: SignerActor; readonly home: string }
@@ -53,7 +43,7 @@ function RatingForm({ handling, rated, ofReport, action, typed, words: { t } }: 
       title={t(rated.result ? "link.changeRating" : "link.rate")}
       open={rated.result === null || typed !== undefined}
     >
-      <form method="post" action={action}>
+      <LinkForm name={`rating ${rated.id}`} action={action}>
         <Hidden values={{ assignmentId: handling.id, rowId: rated.id, revision: rated.revision }} />
         {ofReport ? null : choice("attitude")}
         {choice("result")}
@@ -64,7 +54,7 @@ function RatingForm({ handling, rated, ofReport, action, typed, words: { t } }: 
           value={typed?.reason ?? rated.ratingReason}
         />
         <Send>{t("link.sendRating")}</Send>
-      </form>
+      </LinkForm>
     </Fold>
   )
 }
@@ -73,13 +63,17 @@ async function replyPage(
   { signer, home }: RepliesReader,
   id: string,
   done: string | null,
-  refused?: Refused,
+  refused?: RefusedForm,
 ): Promise<Response> {
   const [handling] = await ownHandlings(signer, id)
   const words = await linkWords()
   const { t, today } = words
   const back = `${home}/replies`
-  if (!handling) return refused ? linkPage({ title: t("link.replies"), back, words, refused }, null) : gonePage()
+  const frame = { home, back: { href: back } }
+  if (!handling)
+    return refused
+      ? linkPage({ ...frame, title: t("link.replies"), ...lastFormWords({ refused }, words) }, null)
+      : gonePage()
   const ratable = ratableBy(handling, signer.personId)
   const formOf = (rated: Rated, ofReport?: boolean): ReactNode => {
     const typed = refused?.typed.rowId === rated.id ? refused.typed : undefined
@@ -90,7 +84,7 @@ async function replyPage(
   const isFormShown = ratable.some((rated) => rated.id === refused?.typed.rowId)
   const isOwn = handling.item.signers.some(({ personId }) => personId === signer.personId)
   return linkPage(
-    { title: itemText(handling.item, t), back, words, done, refused, isFormShown },
+    { ...frame, title: itemText(handling.item, t), ...lastFormWords({ done, refused, isFormShown }, words) },
     <>
       <Card title={t(`states.${stateOf(handling)}`)}>
         <Shown facts={handlingFacts(handling, words)} />
@@ -133,7 +127,7 @@ async function listPage({ signer, home }: RepliesReader): Promise<Response> {
   const others = all.filter((handling) => !toRate.includes(handling) && !supervised.includes(handling))
   const hrefOf = ({ id }: Handling): string => `${home}/replies?id=${id}`
   return linkPage(
-    { title: t("link.replies"), back: home, words },
+    { home, title: t("link.replies") },
     <>
       {all.length === 0 ? <p className="m-0 text-ink-2">{t("link.noReplies")}</p> : null}
       <HandlingCards title={t("link.toRate")} handlings={toRate} hrefOf={hrefOf} words={words} />
@@ -159,9 +153,10 @@ const takeRating = delegateForm("delegate.rate_reply", ratingInput, (signer: Sig
 
 /** Takes a rating. One that is refused comes back as it was typed. */
 export async function takeRatingForm(reader: RepliesReader, request: Request): Promise<Response> {
-  const typed = await typedIn(request)
+  const typed = typedIn(new URLSearchParams(await request.text()))
   const id = typed.assignmentId ?? ""
-  const outcome = await takeRating(reader.signer, typed)
-  if (outcome.ok) return seeOther(`${reader.home}/replies?id=${id}&said=${outcome.value}`)
-  return replyPage(reader, /^[\w-]+$/.test(id) ? id : "", null, { refusal: outcome.refusal, typed })
+  return answerForm(request, await takeRating(reader.signer, typed), {
+    next: (done) => `${reader.home}/replies?id=${id}&said=${done}`,
+    again: (refused) => replyPage(reader, /^[\w-]+$/.test(id) ? id : "", null, { ...refused, typed }),
+  })
 }

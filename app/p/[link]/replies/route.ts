@@ -1,8 +1,8 @@
+import { gonePage } from "@/app/_link/document"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { authorOfDelegate } from "@/lib/deputies/suggestions/queries/own"
 import { route } from "@/lib/platform/route"
-import { gonePage } from "../document"
-import type { LinkContext } from "../sub-page"
+import type { LinkContext } from "../context"
 import { REPLIES_ROUTE_LIMITS } from "./link-parts"
 import { type RepliesReader, repliesAnswer, takeRatingForm } from "./replies-page"
 

@@ -1,3 +1,5 @@
+import { answerForm, answerWithPage, type RefusedForm, seeOther } from "@/app/_link/answer-form"
+import { refusalWords } from "@/app/_link/words"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { itemForAuthor, openIntakesOf } from "@/lib/deputies/suggestions/queries/own"
 import { ownSteps } from "@/lib/deputies/suggestions/rules/own-steps"
@@ -12,7 +14,6 @@ import {
 import { ITEM_KINDS, type Item, type ItemKind } from "@/lib/deputies/suggestions/schema/item"
 import { saveOwnDraft } from "@/lib/deputies/suggestions/store/own-draft"
 import { takeOwnStep } from "@/lib/deputies/suggestions/store/own-steps"
-import type { Refusal } from "@/lib/kernel/outcome"
 import { accept } from "@/lib/kernel/outcome"
 import { timeOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
@@ -21,10 +22,10 @@ import { readInput } from "@/lib/platform/input"
 import { jsonAnswer } from "@/lib/platform/json-answer"
 import { LARGEST_FORM } from "@/lib/platform/request-body"
 import { itemPage, noItemPage } from "./item-page"
-import { pageWords, refusalText } from "./parts"
+import { pageWords } from "./parts"
 import type { SuggestionsReader } from "./reader"
 import { similarList } from "./similar-list"
-import { type Typed, writePage } from "./write-page"
+import { type Written, writePage } from "./write-page"
 
 export const ITEM_ROUTE_LIMITS = { writes: true, bytes: LARGEST_FORM } as const
 
@@ -40,7 +41,6 @@ const takeStep = delegateForm("delegate.suggestion_step", ownStepInput, async (a
 })
 
 const kindNamed = (name: string | null): ItemKind | undefined => ITEM_KINDS.find((kind) => kind === name)
-const leadTo = (location: string): Response => new Response(null, { status: 303, headers: { location } })
 
 /** The draft that this deputy is writing under this id. */
 async function ownDraft({ author }: SuggestionsReader, itemId: string): Promise<Item | undefined> {
@@ -70,11 +70,11 @@ export async function openItemAddress(reader: SuggestionsReader, itemId: string,
   if (!kind || (await itemForAuthor(reader.author, itemId, now)))
     return itemPage(reader, itemId, { done: search.get("said") })
   if (!itemIdInput.safeParse(itemId).success) return noItemPage(reader)
-  if ((await openIntakesOf(reader.author, now)).length === 0) return leadTo(`${reader.home}/suggestions`)
-  return writePage(reader, { ...typedIn(new URLSearchParams(), itemId), kind, intakeId: search.get("intake") ?? "" })
+  if ((await openIntakesOf(reader.author, now)).length === 0) return seeOther(`${reader.home}/suggestions`)
+  return writePage(reader, { ...writtenIn(new URLSearchParams(), itemId), kind, intakeId: search.get("intake") ?? "" })
 }
 
-function typedIn(form: URLSearchParams, itemId: string): Typed {
+function writtenIn(form: URLSearchParams, itemId: string): Written {
   const text = (name: string): string => form.get(name) ?? ""
   return {
     itemId,
@@ -90,7 +90,7 @@ function typedIn(form: URLSearchParams, itemId: string): Typed {
 }
 
 /** What the page's script asks while the deputy types: the draft is kept, nobody is invited, and similar items are found. */
-async function keepTyping(reader: SuggestionsReader, author: Arrival, typed: Typed, seen: string): Promise<Response> {
+async function keepTyping(reader: SuggestionsReader, author: Arrival, typed: Written, seen: string): Promise<Response> {
   const words = await pageWords()
   const saved = await saveDraft(author, { ...typed, seen, invited: undefined })
   const asked = readInput(likeTextInput, typed)
@@ -98,30 +98,38 @@ async function keepTyping(reader: SuggestionsReader, author: Arrival, typed: Typ
   // The framework refuses a static import of it, for fear that it reaches a browser.
   const { renderToStaticMarkup } = await import("react-dom/server")
   const similar = asked.ok && !isTooOften ? renderToStaticMarkup(await similarList(reader, asked.value, words)) : null
-  if (!saved.ok) return jsonAnswer({ similar, refused: refusalText(saved.refusal, words.locale) })
+  if (!saved.ok) return jsonAnswer({ similar, refused: refusalWords(saved.refusal, words.locale) })
   const time = timeOf(author.arrived, (await officeSettingsOf()).zone)
   return jsonAnswer({ similar, seen: saved.value, kept: words.t("own.kept", { time }) })
 }
 
 /** Takes the form of a draft, or that of a step. A draft is saved before it is handed in, so a refusal costs nothing that was typed. */
-export async function takeItemForm(reader: SuggestionsReader, itemId: string, form: URLSearchParams, arrived: Date) {
+export async function takeItemForm(
+  reader: SuggestionsReader,
+  itemId: string,
+  request: Request,
+  arrived: Date,
+): Promise<Response> {
+  const form = new URLSearchParams(await request.text())
   const author = { ...reader.author, arrived }
   const list = `${reader.home}/suggestions`
   const address = `${list}/${encodeURIComponent(itemId)}`
-  if (form.has("step")) {
-    const made = await takeStep(author, { ...Object.fromEntries(form), itemId })
-    if (!made.ok) return itemPage(reader, itemId, { refusal: made.refusal })
-    return leadTo(`${made.value === "delete" || made.value === "decline" ? list : address}?said=${made.value}`)
-  }
-  const typed = typedIn(form, itemId)
+  if (form.has("step"))
+    return answerForm(request, await takeStep(author, { ...Object.fromEntries(form), itemId }), {
+      next: (step) => `${step === "delete" || step === "decline" ? list : address}?said=${step}`,
+      again: ({ words }) => itemPage(reader, itemId, { refused: words }),
+    })
+  const typed = writtenIn(form, itemId)
   const seen = form.get("seen") ?? ""
   const then = form.get("then")
   if (then === "type") return keepTyping(reader, author, typed, seen)
-  const again = async (refusal?: Refusal) => writePage(reader, typed, await ownDraft(reader, itemId), refusal)
+  const again = async (refused?: Omit<RefusedForm, "typed">): Promise<Response> =>
+    writePage(reader, typed, await ownDraft(reader, itemId), refused)
   const saved = await saveDraft(author, { ...typed, seen })
-  if (!saved.ok) return again(kindNamed(then) && saved.refusal.code === "suggestion_empty" ? undefined : saved.refusal)
-  if (kindNamed(then)) return leadTo(`${address}?write=${typed.kind}`)
-  if (then !== "handIn") return leadTo(`${address}?said=saved`)
-  const made = await takeStep(author, { itemId, step: "handIn" })
-  return made.ok ? leadTo(`${address}?said=handIn`) : again(made.refusal)
+  if (!saved.ok && kindNamed(then) && saved.refusal.code === "suggestion_empty")
+    return answerWithPage(request, await again())
+  const made = saved.ok && then === "handIn" ? await takeStep(author, { itemId, step: "handIn" }) : saved
+  const search = kindNamed(then) ? `write=${typed.kind}` : `said=${then === "handIn" ? then : "saved"}`
+  // Saving changes the mark of the text that the form carries.
+  return answerForm(request, made, { next: () => `${address}?${search}`, again, isSpent: true })
 }

@@ -1,5 +1,8 @@
-import { Fold } from "@/components/session/itinerary/form-parts"
+import { linkPage } from "@/app/_link/frame"
+import { CARD, Section } from "@/app/_link/parts"
 import { FactList } from "@/components/ui/fact-list"
+import { Fold, Hidden, Line, PLAIN_BUTTON, Send } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
 import { Callout } from "@/components/ui/panel"
 import { itemForAuthor } from "@/lib/deputies/suggestions/queries/own"
 import { ownSteps } from "@/lib/deputies/suggestions/rules/own-steps"
@@ -17,13 +20,11 @@ import {
 import type { OwnStep } from "@/lib/deputies/suggestions/schema/inputs"
 import { ITEM_LIMITS, type Item, type ItemKind, type ItemText } from "@/lib/deputies/suggestions/schema/item"
 import { colonOf } from "@/lib/kernel/listed"
-import type { Refusal } from "@/lib/kernel/outcome"
 import { stampOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
-import { htmlPage } from "../document"
 import { itemReplies } from "../replies/item-replies"
-import { CARD, Done, FIELD, Frame, MAIN_BUTTON, PLAIN_BUTTON, Problem, pageWords, refusalText, Section } from "./parts"
+import { doneWords, pageWords } from "./parts"
 import type { SuggestionsReader } from "./reader"
 import { similarList } from "./similar-list"
 
@@ -42,21 +43,13 @@ function StepForm({ item, step, address, words: { t } }: { item: Item; step: Own
   const label = t(`own.steps.${step}`)
   const isPlain = step === "handIn" || step === "sign"
   const form = (
-    <form method="post" action={address} className="flex flex-col gap-2">
-      <input type="hidden" name="step" value={step} />
-      <input type="hidden" name="seen" value={textMark(item.text)} />
+    <LinkForm name={step} action={address} className="flex flex-col gap-2">
+      <Hidden values={{ step, seen: textMark(item.text) }} />
       {step === "sign" ? <p className="m-0 text-ink-2">{t("own.signHint")}</p> : null}
       {isPlain ? null : <p className="m-0">{t(`own.confirm.${step}`)}</p>}
-      {step === "withdraw" ? (
-        <label className="block">
-          <span className="mb-1 block text-[0.9em] text-ink-2">{t("fields.reason")}</span>
-          <input name="reason" maxLength={ITEM_LIMITS.reason} className={FIELD} />
-        </label>
-      ) : null}
-      <button type="submit" className={MAIN_BUTTON}>
-        {isPlain ? label : t("own.confirmed", { step: label })}
-      </button>
-    </form>
+      {step === "withdraw" ? <Line name="reason" label={t("fields.reason")} max={ITEM_LIMITS.reason} /> : null}
+      <Send>{isPlain ? label : t("own.confirmed", { step: label })}</Send>
+    </LinkForm>
   )
   return isPlain ? form : <Fold title={label}>{form}</Fold>
 }
@@ -64,12 +57,9 @@ function StepForm({ item, step, address, words: { t } }: { item: Item; step: Own
 /** For an item that does not exist, and alike for one that this deputy may not read. */
 export async function noItemPage({ home }: SuggestionsReader): Promise<Response> {
   const words = await pageWords()
-  const title = words.t("title")
-  return htmlPage(
-    { title, status: 404 },
-    <Frame title={title} back={`${home}/suggestions`} words={words}>
-      <p className="m-0">{wordsFor(words.locale, "refusals")("no_such_suggestion")}</p>
-    </Frame>,
+  return linkPage(
+    { home, title: words.t("title"), back: { href: `${home}/suggestions` }, status: 404 },
+    <p className="m-0">{wordsFor(words.locale, "refusals")("no_such_suggestion")}</p>,
   )
 }
 
@@ -77,7 +67,7 @@ export async function noItemPage({ home }: SuggestionsReader): Promise<Response>
 export async function itemPage(
   reader: SuggestionsReader,
   itemId: string,
-  { done = null, refusal }: { done?: string | null; refusal?: Refusal },
+  { done = null, refused }: { done?: string | null; refused?: string },
 ): Promise<Response> {
   const { author, home } = reader
   const now = clock.now()
@@ -102,10 +92,9 @@ export async function itemPage(
     [t("fields.handedOverOn"), item.handedOverOn],
   ] as const
   const isShort = count !== undefined && fallsShort(count)
-  return htmlPage(
-    { title },
-    <Frame title={title} back={`${home}/suggestions`} words={words}>
-      {refusal ? <Problem>{refusalText(refusal, locale)}</Problem> : <Done done={done} words={words} />}
+  return linkPage(
+    { home, title, back: { href: `${home}/suggestions` }, done: doneWords(done, words), refused },
+    <>
       <div className={CARD}>
         <FactList rows={facts.filter(([, value]) => value !== "")} />
         {isLead && !done && !isShort ? <p className="mt-2 mb-0">{t(`own.next.${item.state}`)}</p> : null}
@@ -161,6 +150,6 @@ export async function itemPage(
       {isWriting ? (
         <Section title={t("similar.title")}>{await similarList(reader, { ...item.text, itemId }, words)}</Section>
       ) : null}
-    </Frame>,
+    </>,
   )
 }

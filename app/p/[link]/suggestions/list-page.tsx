@@ -1,3 +1,6 @@
+import { linkPage } from "@/app/_link/frame"
+import { CARD, Section } from "@/app/_link/parts"
+import { CONTROL, MAIN_BUTTON, PLAIN_BUTTON } from "@/components/ui/link-fields"
 import { ownOverview } from "@/lib/deputies/suggestions/queries/own"
 import { ownSteps } from "@/lib/deputies/suggestions/rules/own-steps"
 import { fallsShort, takesMotions } from "@/lib/deputies/suggestions/rules/signers"
@@ -8,8 +11,7 @@ import type { Item, ItemKind } from "@/lib/deputies/suggestions/schema/item"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { newId } from "@/lib/platform/new-id"
-import { htmlPage } from "../document"
-import { CARD, Done, FIELD, Frame, ItemCard, MAIN_BUTTON, PLAIN_BUTTON, pageWords, Section } from "./parts"
+import { doneWords, ItemCard, pageWords } from "./parts"
 import type { SuggestionsReader } from "./reader"
 
 type IntakeProps = { intake: Intake; home: string; zone: string; now: Date; words: Words }
@@ -61,10 +63,9 @@ export async function listPage({ author, home }: SuggestionsReader, search: URLS
     )
   }
   const address = `${home}/suggestions`
-  return htmlPage(
-    { title: t("title") },
-    <Frame title={t("title")} back={home} words={words}>
-      <Done done={search.get("said")} words={words} />
+  return linkPage(
+    { home, title: t("title"), done: doneWords(search.get("said"), words) },
+    <>
       {toSign.length > 0 ? <Section title={t("own.toSign")}>{toSign.map(card)}</Section> : null}
       {intakes.map((intake) => (
         <OpenIntake key={intake.id} intake={intake} home={home} zone={zone} now={now} words={words} />
@@ -82,9 +83,9 @@ export async function listPage({ author, home }: SuggestionsReader, search: URLS
               defaultValue={q}
               maxLength={60}
               aria-label={t("own.search")}
-              className={FIELD}
+              className={CONTROL}
             />
-            <button type="submit" className={`${PLAIN_BUTTON} whitespace-nowrap`}>
+            <button type="submit" className={`${PLAIN_BUTTON} flex-1 whitespace-nowrap`}>
               {t("own.find")}
             </button>
           </form>
@@ -99,6 +100,6 @@ export async function listPage({ author, home }: SuggestionsReader, search: URLS
           ) : null}
         </Section>
       ) : null}
-    </Frame>,
+    </>,
   )
 }

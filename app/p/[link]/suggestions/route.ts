@@ -1,4 +1,4 @@
-import { crashPage, gonePage } from "@/app/p/[link]/document"
+import { crashPage, gonePage } from "@/app/_link/document"
 import { route } from "@/lib/platform/route"
 import { listPage } from "./list-page"
 import { readerOfPersonalLink } from "./reader"

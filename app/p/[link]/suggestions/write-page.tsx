@@ -1,5 +1,8 @@
-import type { ReactNode } from "react"
-import { Choice, Fold } from "@/components/session/itinerary/form-parts"
+import type { RefusedForm } from "@/app/_link/answer-form"
+import { linkPage } from "@/app/_link/frame"
+import { Section } from "@/app/_link/parts"
+import { Choice, Fold, Hidden, Line, LongText, Send, Tick } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
 import { Callout } from "@/components/ui/panel"
 import { writingChoices } from "@/lib/deputies/suggestions/queries/own"
 import { coSignersOf, takesMotions } from "@/lib/deputies/suggestions/rules/signers"
@@ -8,46 +11,21 @@ import { partWords, signerWords, type Words } from "@/lib/deputies/suggestions/r
 import type { ListedDeputy } from "@/lib/deputies/suggestions/schema/intake"
 import type { Item, ItemKind, ItemText, Signer } from "@/lib/deputies/suggestions/schema/item"
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Refusal } from "@/lib/kernel/outcome"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { LARGEST_FORM } from "@/lib/platform/request-body"
-import { htmlPage } from "../document"
-import { FIELD, Frame, MAIN_BUTTON, PLAIN_BUTTON, Problem, pageWords, refusalText, Section } from "./parts"
+import { pageWords } from "./parts"
 import type { SuggestionsReader } from "./reader"
 import { similarList } from "./similar-list"
 
 /** What stands in the form. */
-export type Typed = ItemText & {
+export type Written = ItemText & {
   readonly itemId: string
   readonly intakeId: string
   readonly kind: ItemKind
   readonly contact: string
   readonly invited: readonly string[]
 }
-
-type FieldProps = { name: string; label: string; value: string; rows: number; problem: string | null }
-
-/** It has no `maxLength`, which would cut off what is pasted without a word. */
-function Written({ name, label, value, rows, problem }: FieldProps) {
-  const refused = problem ? { autoFocus: true, "aria-invalid": true, "aria-describedby": `${name}-problem` } : {}
-  return (
-    <div className="flex flex-col gap-1">
-      <label htmlFor={name} className="font-medium">
-        {label}
-      </label>
-      {problem ? <Problem id={`${name}-problem`}>{problem}</Problem> : null}
-      <textarea id={name} name={name} rows={rows} defaultValue={value} className={FIELD} {...refused} />
-    </div>
-  )
-}
-
-const Tick = ({ personId, isTicked, children }: { personId: string; isTicked: boolean; children: ReactNode }) => (
-  <label className="flex min-h-11 items-center gap-2">
-    <input type="checkbox" name="invited" value={personId} defaultChecked={isTicked} className="h-5 w-5 shrink-0" />
-    <span>{children}</span>
-  </label>
-)
 
 type InviteProps = {
   deputies: readonly ListedDeputy[]
@@ -71,7 +49,12 @@ function Invite({ deputies, ownId, asked, invited, words }: InviteProps) {
     <fieldset className="m-0 flex min-w-0 flex-col gap-2 border-0 p-0">
       <legend className="mb-1 p-0 font-medium">{t("own.invite")}</legend>
       {asked.map((signer) => (
-        <Tick key={signer.id} personId={signer.personId ?? ""} isTicked={invited.includes(signer.personId ?? "")}>
+        <Tick
+          key={signer.id}
+          name="invited"
+          value={signer.personId ?? ""}
+          isTicked={invited.includes(signer.personId ?? "")}
+        >
           {signer.name}{" "}
           <span className="text-[0.9em] text-ink-2">
             {inOffice.some(({ personId }) => personId === signer.personId)
@@ -90,7 +73,7 @@ function Invite({ deputies, ownId, asked, invited, words }: InviteProps) {
             >
               <div className="grid grid-cols-2 gap-x-2">
                 {members.map(({ personId, name, unit }) => (
-                  <Tick key={personId} personId={personId} isTicked={invited.includes(personId)}>
+                  <Tick key={personId} name="invited" value={personId} isTicked={invited.includes(personId)}>
                     {name}
                     {(namesakes.get(name)?.length ?? 0) > 1 ? (
                       <span className="block text-[0.8em] text-ink-2">{unit}</span>
@@ -107,7 +90,12 @@ function Invite({ deputies, ownId, asked, invited, words }: InviteProps) {
 }
 
 /** The form of a draft. One that was refused comes back as it was typed. public/writing.js saves it and asks for similar items meanwhile. */
-export async function writePage(reader: SuggestionsReader, typed: Typed, draft?: Item, refusal?: Refusal) {
+export async function writePage(
+  reader: SuggestionsReader,
+  typed: Written,
+  draft?: Item,
+  refused?: Omit<RefusedForm, "typed">,
+) {
   const { author, home } = reader
   const { itemId, kind } = typed
   const now = clock.now()
@@ -117,33 +105,20 @@ export async function writePage(reader: SuggestionsReader, typed: Typed, draft?:
   const asked = draft ? coSignersOf(draft).filter(({ personId }) => personId !== null) : []
   const signed = asked.filter(({ answer }) => answer === "signed").length
   const fields = ["title", ...shownParts(kind, typed)] as const
-  const problem = refusal ? refusalText(refusal, locale) : null
   const otherKind = kind === "motion" ? "suggestion" : intake && takesMotions(intake, now) ? "motion" : null
   const deadline = kind === "motion" && intake?.motionDeadline
   const title = t(`own.write.${kind}`)
-  return htmlPage(
-    { title },
-    <Frame title={title} back={`${home}/suggestions`} words={words}>
-      {problem && !fields.some((field) => field === refusal?.input) ? <Problem>{problem}</Problem> : null}
+  return linkPage(
+    { home, title, back: { href: `${home}/suggestions` }, refused: refused?.words },
+    <>
       <p className="m-0 text-ink-2">{t(`own.hints.${kind}`, { needed: intake?.signersNeeded ?? 0 })}</p>
       {deadline ? <p className="m-0">{t("own.deadline", { time: dayAndTime(deadline, zone, locale) })}</p> : null}
       {draft?.state === "sentBack" ? (
         <Callout tone="amber" title={t("mail.sentBack", { reason: draft.reason })} />
       ) : null}
       {signed > 0 ? <Callout tone="amber" title={t("own.signedWarning", { count: signed })} /> : null}
-      <form
-        id="writing"
-        method="post"
-        action={`${home}/suggestions/${itemId}?write=${kind}`}
-        className="flex flex-col gap-3"
-        data-length={t("text.length", { length: "{length}", most: longestText })}
-        data-most={longestText}
-        data-not-kept={t("own.notKept")}
-        data-largest={LARGEST_FORM}
-        data-too-long={t("own.tooLong")}
-      >
-        <input type="hidden" name="kind" value={kind} />
-        <input type="hidden" name="seen" value={draft ? textMark(draft.text) : ""} />
+      <LinkForm name="writing" action={`${home}/suggestions/${itemId}?write=${kind}`} className="flex flex-col gap-3">
+        <Hidden values={{ kind, seen: draft ? textMark(draft.text) : "" }} />
         {intakes.length > 1 ? (
           <Choice name="intakeId" label={t("fields.intake")} value={intake?.id}>
             {intakes.map(({ id, title: name }) => (
@@ -153,19 +128,27 @@ export async function writePage(reader: SuggestionsReader, typed: Typed, draft?:
             ))}
           </Choice>
         ) : (
-          <input type="hidden" name="intakeId" value={intake?.id ?? typed.intakeId} />
+          <Hidden values={{ intakeId: intake?.id ?? typed.intakeId }} />
         )}
         {fields.map((field) => (
-          <Written
+          <LongText
             key={field}
             name={field}
             label={field === "title" ? t("fields.title") : partWords(kind, field, words)}
             value={typed[field]}
             rows={field === "title" || field === "cause" ? 2 : 7}
-            problem={refusal?.input === field ? problem : null}
+            isWrong={refused?.wrong.includes(field)}
           />
         ))}
-        <div className="text-[0.9em] text-ink-2">
+        <div
+          id="writing"
+          className="text-[0.9em] text-ink-2"
+          data-length={t("text.length", { length: "{length}", most: longestText })}
+          data-most={longestText}
+          data-not-kept={t("own.notKept")}
+          data-largest={LARGEST_FORM}
+          data-too-long={t("own.tooLong")}
+        >
           <p id="length" className="m-0">
             {t("text.most", { most: longestText })}
           </p>
@@ -176,17 +159,14 @@ export async function writePage(reader: SuggestionsReader, typed: Typed, draft?:
             {await similarList(reader, typed, words)}
           </div>
         </Section>
-        <label className="block">
-          <span className="mb-1 block text-[0.9em] text-ink-2">{t("own.contactHint")}</span>
-          <input type="tel" name="contact" defaultValue={typed.contact} maxLength={40} className={FIELD} />
-        </label>
+        <Line type="tel" name="contact" label={t("own.contactHint")} value={typed.contact} max={40} />
         <Invite deputies={deputies} ownId={author.personId} asked={asked} invited={typed.invited} words={words} />
-        <button type="submit" name="then" value="save" className={PLAIN_BUTTON}>
+        <Send isPlain name="then" value="save">
           {t("own.saveDraft")}
-        </button>
-        <button type="submit" name="then" value="handIn" className={MAIN_BUTTON}>
+        </Send>
+        <Send name="then" value="handIn">
           {t("own.steps.handIn")}
-        </button>
+        </Send>
         {otherKind ? (
           <button
             type="submit"
@@ -197,8 +177,8 @@ export async function writePage(reader: SuggestionsReader, typed: Typed, draft?:
             {t(`own.as.${otherKind}`)}
           </button>
         ) : null}
-      </form>
+      </LinkForm>
       <script async src="/writing.js" />
-    </Frame>,
+    </>,
   )
 }

@@ -1,8 +1,11 @@
-import { Fold, Line, Send, Upload } from "@/components/session/itinerary/form-parts"
+import { crashPage, gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { LINK } from "@/app/_link/parts"
+import { ownWords, resultIn } from "@/app/_link/words"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
-import { AnswerMessage } from "@/components/session/itinerary/said"
 import { Badge } from "@/components/ui/badge"
+import { Fold, Line, Send, Upload } from "@/components/ui/link-fields"
 import { EmptyState } from "@/components/ui/panel"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { listed } from "@/lib/kernel/listed"
@@ -16,10 +19,8 @@ import { ownTasks, provisionalYearsIn } from "@/lib/session/tasks/queries/tasks"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
 import { dueText } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
-import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
-import { crashPage, gonePage, htmlPage } from "../document"
+import { PICTURE_TYPES, TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { takeForm } from "../forms/take-form"
-import { ownWords } from "../words"
 
 function FinishForm({ task: { id: taskId, proof }, link, words }: { task: TaskDto; link: string; words: OwnWords }) {
   const t = wordsFor(words.locale, "tasks")
@@ -28,20 +29,15 @@ function FinishForm({ task: { id: taskId, proof }, link, words }: { task: TaskDt
   const withFile = proof !== "tick"
   return (
     <Fold title={t("finish")}>
-      <PostForm
-        link={link}
-        failed={words.t("postFailed")}
-        name="finish-task"
-        fields={{ taskId }}
-        filesTo={withFile ? "/tasks" : undefined}
-      >
+      <PostForm link={link} name="finish-task" fields={{ taskId }} filesTo={withFile ? "/tasks" : undefined}>
         <Line name="result" label={t("result")} value="" required={withFile && !photo} max={2000} />
         {withFile ? (
           <Upload
             label={t("mine.fileLimit", { label: t(photo ? "proofs.photo" : "attachment"), limitMb })}
-            photo={photo}
-            limitMb={limitMb}
-            tooBig={messageOfData(words.refusals, "task_file_too_big", TASK_FILE_LIMITS)}
+            name="file"
+            required={photo}
+            accept={photo ? PICTURE_TYPES : undefined}
+            limit={{ mb: limitMb, tooBig: messageOfData(words.refusals, "upload_too_big", TASK_FILE_LIMITS) }}
           />
         ) : null}
         <Send>{t("tick")}</Send>
@@ -60,40 +56,30 @@ async function tasksPage(link: string, search: URLSearchParams): Promise<Respons
   const years = await provisionalYearsIn(delegate.eventId, open)
   const isOwn = ({ ownerId }: TaskDto): boolean => ownerId === delegate.participationId
   const waiting = open.filter((task) => isOwn(task) && task.status === "OPEN").length
-  return htmlPage(
-    { title: t("mine.tasks"), home: `/p/${link}` },
+  return linkPage(
+    {
+      home: `/p/${link}`,
+      title: t("mine.tasks"),
+      heading: t("sheet.title", { name: part.name }),
+      ...resultIn(search, words, TASK_FILE_LIMITS),
+    },
     <>
-      <p className="m-0 flex justify-between px-4 pt-3">
-        <a href={`/p/${link}`} className="inline-flex min-h-9 items-center text-blue">
-          ← {words.t("noticeBack")}
-        </a>
-        <a
-          href={`webcal://${new URL(baseUrl()).host}/p/${link}/tasks.ics`}
-          className="inline-flex min-h-9 items-center text-blue"
-        >
-          {words.t("subscribe")}
-        </a>
-      </p>
-      <AnswerMessage
-        words={words}
-        said={search.get("said") ?? ""}
-        refused={search.get("refused") ?? ""}
-        values={TASK_FILE_LIMITS}
-      />
-      <h1 className="m-0 px-4 py-2 font-bold text-[1.3em]">{t("sheet.title", { name: part.name })}</h1>
+      <a href={`webcal://${new URL(baseUrl()).host}/p/${link}/tasks.ics`} className={LINK}>
+        {words.t("subscribe")}
+      </a>
       {years.length > 0 ? (
-        <p className="m-0 px-4 pb-3 text-[0.9em] text-amber">
+        <p className="m-0 text-[0.9em] text-amber">
           ▲ {wordsFor(words.locale, "holidays")("provisional", { years: listed(years, words.locale) })}
         </p>
       ) : null}
       {waiting > 0 ? (
-        <PostForm link={link} failed={words.t("postFailed")} name="accept-tasks" fields={{}} className="px-4 pb-3">
+        <PostForm link={link} name="accept-tasks" fields={{}}>
           <Send>{t("mine.acceptAll", { count: waiting })}</Send>
         </PostForm>
       ) : null}
       {open.length === 0 ? <EmptyState title={t("mine.none")} /> : null}
       {[...open.filter(isOwn), ...open.filter((task) => !isOwn(task))].map((task) => (
-        <section key={task.id} className="border-line-2 border-t px-4 py-3">
+        <section key={task.id} className="border-line-2 border-t pt-3">
           <h2 className="m-0 font-semibold text-[1em]">
             {task.title}{" "}
             {isOverdue(task, clock.now()) ? (

@@ -1,9 +1,11 @@
-import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-parts"
+import { LINK } from "@/app/_link/parts"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
 import { Badge } from "@/components/ui/badge"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
-import { leaveWords } from "@/lib/core/notices/rules/leave-words"
+import { Choice, Fold, Line, LongText, Send, Tick, Upload } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
+import { leaveWords } from "@/lib/core/leave/rules/words"
 import { isOpen, mayBeRepresented } from "@/lib/core/presence/rules/answer"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import { ANSWERS } from "@/lib/core/presence/schema"
@@ -16,7 +18,6 @@ import type { ReplyLine, UnitMember } from "@/lib/session/unit-receipts/schema"
 import { COUNTED_FIELDS } from "@/lib/session/unit-receipts/schema"
 
 type Props = { link: string; words: OwnWords }
-const LINK = "inline-flex min-h-9 items-center text-blue"
 const LONGEST = {
   reason: 500,
   substituteName: 50,
@@ -36,7 +37,7 @@ export function MemberForm({ link, words, member: { id, category, reply } }: Pro
       <Line key={name} name={name} label={t(`fields.${name}`)} value={reply?.[name] ?? ""} max={LONGEST[name]} />
     ))
   return (
-    <PostForm link={link} failed={words.t("postFailed")} name="unit-reply" fields={{ participationId: id }}>
+    <PostForm link={link} name="unit-reply" fields={{ participationId: id }}>
       <Choice name="answer" label={t("fields.answer")} value={reply?.answer}>
         {optionsFor(
           ANSWERS.filter((answer) => represented || answer !== "SUBSTITUTE"),
@@ -61,10 +62,9 @@ export function MemberForm({ link, words, member: { id, category, reply } }: Pro
           <option value="">—</option>
           {optionsFor(["halal", "vegetarian"] as const, (diet) => t(`values.${diet}`))}
         </Choice>
-        <label className="flex items-center gap-2">
-          <input type="checkbox" name="wheelchair" defaultChecked={reply?.wheelchair} />
+        <Tick name="wheelchair" isTicked={reply?.wheelchair}>
           {t("fields.wheelchair")}
-        </label>
+        </Tick>
       </div>
       {lines("remark")}
       <Send>{t("save")}</Send>
@@ -75,39 +75,27 @@ export function MemberForm({ link, words, member: { id, category, reply } }: Pro
 /** Sends lines that the liaison has seen. */
 export const LinesForm = ({
   link,
-  words,
   lines,
   label,
-}: Props & { lines: readonly Partial<ReplyLine>[]; label: string }) => (
-  <PostForm
-    link={link}
-    failed={words.t("postFailed")}
-    name="unit-replies"
-    fields={{ lines: JSON.stringify(lines, (_, value) => value || undefined) }}
-  >
+}: {
+  link: string
+  lines: readonly Partial<ReplyLine>[]
+  label: string
+}) => (
+  <PostForm link={link} name="unit-replies" fields={{ lines: JSON.stringify(lines, (_, value) => value || undefined) }}>
     <Send>{label}</Send>
   </PostForm>
 )
 
-export function UploadForm({ link, words }: Props) {
+/** It is named like the form that confirms its lines, so that a pasted text is kept until then. */
+export function UploadForm({ link, words, text }: Props & { text?: string }) {
   const t = wordsFor(words.locale, "unitReceipts")
   return (
-    <form method="post" action={`/p/${link}/unit`} encType="multipart/form-data">
-      <label className="mb-2 block">
-        {t("file")}
-        <input
-          type="file"
-          name="file"
-          accept={LIST_ENDINGS}
-          className="block min-h-11 w-full rounded-md border border-line bg-white p-2"
-        />
-      </label>
-      <label className="mb-2 block">
-        {wordsFor(words.locale, "import")("paste.instead")}
-        <textarea name="text" rows={4} wrap="off" className="block w-full rounded-md border border-line bg-white p-2" />
-      </label>
+    <LinkForm name="unit-replies" action={`/p/${link}/unit`} withFiles>
+      <Upload name="file" label={t("file")} accept={LIST_ENDINGS} />
+      <LongText isTable name="text" rows={4} label={wordsFor(words.locale, "import")("paste.instead")} value={text} />
       <Send>{t("preview")}</Send>
-    </form>
+    </LinkForm>
   )
 }
 
@@ -148,7 +136,6 @@ export function MemberList({ link, words, members }: Props & { members: readonly
       {silent.length > 0 ? (
         <LinesForm
           link={link}
-          words={words}
           label={t("restAttend", { count: silent.length })}
           lines={silent.map(({ id, reply }) => ({
             ...(reply && needsOfReply(reply)),
@@ -168,7 +155,6 @@ export function HeadPart({
   pageData: { event, led, requests },
 }: Props & { pageData: NonNullable<Awaited<ReturnType<typeof headPageData>>> }) {
   const t = wordsFor(words.locale, "unitReceipts")
-  const form = { link, failed: words.t("postFailed") }
   return (
     <>
       <h2 className="m-0 font-semibold text-[1em]">
@@ -179,7 +165,7 @@ export function HeadPart({
         return (
           <PostForm
             key={request.id}
-            {...form}
+            link={link}
             name="endorse"
             fields={{ presenceId: request.id }}
             className="rounded-md border border-amber bg-amber-soft p-3"
@@ -209,7 +195,7 @@ export function HeadPart({
       })}
       {led ? (
         <Fold title={t("name.approver")}>
-          <PostForm {...form} name="name-approver" fields={{ unit: led.unit, role: "approver" }}>
+          <PostForm link={link} name="name-approver" fields={{ unit: led.unit, role: "approver" }}>
             <Choice optional name="participationId" label={t("roles.approver")} value={led.actingId}>
               <option value="">{t("nobody")}</option>
               {namedOptions(led.people)}
@@ -227,7 +213,7 @@ export function NoticeReplyForm({ link, words, notice: { id, title, silent } }: 
   const t = wordsFor(words.locale, "unitReceipts")
   return (
     <Fold title={`${title} · ${t("totals.open")} ${silent.length}`}>
-      <PostForm link={link} failed={words.t("postFailed")} name="notice-reply" fields={{ noticeId: id }}>
+      <PostForm link={link} name="notice-reply" fields={{ noticeId: id }}>
         <Choice name="participationId" label={t("fields.name")}>
           {namedOptions([...silent, { id: "all", name: t("allSilent") }])}
         </Choice>

@@ -1,9 +1,11 @@
+import { answerForm, answerWithPage } from "@/app/_link/answer-form"
+import { gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { ownWords, resultIn } from "@/app/_link/words"
 import { fileAnswer } from "@/app/api/events/[eventId]/documents/answer"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { actorId } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
-import type { Refusal } from "@/lib/kernel/outcome"
-import { messageOfData } from "@/lib/kernel/sentence"
 import { pastedFile } from "@/lib/kernel/sheets/list-files"
 import { askedBy } from "@/lib/platform/asker"
 import { clock } from "@/lib/platform/clock"
@@ -13,10 +15,7 @@ import { reportFormat } from "@/lib/session/documents/schema/report"
 import { openNoticesOf } from "@/lib/session/unit-receipts/queries/open-notices"
 import { answerableBy, headPageData, previewUpload } from "@/lib/session/unit-receipts/queries/units"
 import { printReceipt } from "@/lib/session/unit-receipts/store/replies"
-import { gonePage } from "../document"
-import type { LinkContext } from "../sub-page"
-import { subPage } from "../sub-page"
-import { ownWords } from "../words"
+import type { LinkContext } from "../context"
 import { HeadPart, LinesForm, MemberForm, MemberList, NoticeReplyForm, UploadForm } from "./parts"
 /** The page of a liaison, or of a head of delegation. With `format`, the unit's receipt as a file. */
 export const GET = route({}, async (request: Request, { params }: LinkContext) => {
@@ -34,12 +33,17 @@ export const GET = route({}, async (request: Request, { params }: LinkContext) =
   }
   const [own, pageData] = await Promise.all([answerableBy(delegate, eventId), headPageData(delegate)])
   const member = own?.members.find(({ id }) => id === search.get("person"))
-  if (member) return subPage(link, words, member.name, search, <MemberForm link={link} words={words} member={member} />)
-  return subPage(
-    link,
-    words,
-    own ? listed(own.units, words.locale) : words.t("forUnit"),
-    search,
+  if (member)
+    return linkPage(
+      { home: `/p/${link}`, title: member.name, ...resultIn(search, words) },
+      <MemberForm link={link} words={words} member={member} />,
+    )
+  return linkPage(
+    {
+      home: `/p/${link}`,
+      title: own ? listed(own.units, words.locale) : words.t("forUnit"),
+      ...resultIn(search, words),
+    },
     <>
       {pageData && (pageData.led || pageData.requests.length > 0 || !own) ? (
         <HeadPart link={link} words={words} pageData={pageData} />
@@ -65,30 +69,23 @@ export const POST = route({ writes: true, bytes: 1_000_000 }, async (request: Re
   await askedBy(actorId(delegate))
   const words = await ownWords()
   const t = wordsFor(words.locale, "unitReceipts")
-  const inWords = ({ code, ...data }: Refusal): string =>
-    messageOfData(
-      words.refusals,
-      code,
-      Object.fromEntries(Object.entries(data).map(([key, value]) => [key, String(value)])),
-    )
   const pasted = pastedFile(typeof text === "string" ? text : "", wordsFor(words.locale, "import")("paste.title"))
   const file = chosen instanceof File && chosen.size > 0 ? chosen : pasted
   const read = await previewUpload(delegate, delegate.eventId, file, words.locale)
-  const { title, said, lines } = read.ok
-    ? read.value
-    : { title: t("unreadableFile"), said: [inWords(read.refusal)], lines: [] }
-  return subPage(
-    link,
-    words,
-    title,
-    new URLSearchParams(),
+  const home = `/p/${link}`
+  const uploadForm = <UploadForm link={link} words={words} text={typeof text === "string" ? text : ""} />
+  if (!read.ok)
+    return answerForm(request, read, {
+      next: () => `${home}/unit`,
+      again: (refused) => linkPage({ home, title: t("unreadableFile"), refused: refused.words }, uploadForm),
+    })
+  const { title, said, lines } = read.value
+  const preview = await linkPage(
+    { home, title },
     <>
       <p className="m-0 whitespace-pre-line">{said.join("\n")}</p>
-      {lines.length > 0 ? (
-        <LinesForm link={link} words={words} lines={lines} label={t("confirm")} />
-      ) : (
-        <UploadForm link={link} words={words} />
-      )}
+      {lines.length > 0 ? <LinesForm link={link} lines={lines} label={t("confirm")} /> : uploadForm}
     </>,
   )
+  return answerWithPage(request, preview)
 })

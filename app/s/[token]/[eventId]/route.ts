@@ -1,4 +1,4 @@
-import { gonePage } from "@/app/p/[link]/document"
+import { gonePage } from "@/app/_link/document"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { followStandingLink } from "@/lib/core/directory/store/standing-links"
 import { route } from "@/lib/platform/route"

@@ -1,4 +1,6 @@
-import { crashPage, gonePage, htmlPage } from "@/app/p/[link]/document"
+import { crashPage, gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { CARD, LINK, Section } from "@/app/_link/parts"
 import { FactList } from "@/components/ui/fact-list"
 import { Callout } from "@/components/ui/panel"
 import { statementsOfMonth } from "@/lib/cars/car-accounts/queries/allowances"
@@ -12,9 +14,6 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-
-const LINK = "mr-6 inline-flex min-h-9 items-center text-blue"
-const CARD = "rounded-lg border border-line bg-white px-4 py-3"
 
 async function allowancePage(token: string, asked: string | undefined): Promise<Response> {
   const link = await standingLinkByToken(token)
@@ -33,18 +32,14 @@ async function allowancePage(token: string, asked: string | undefined): Promise<
     return fen === null ? [] : [[t(`columns.${column}`), yuan(fen)] as const]
   })
   const title = `${allowance.payer.name} · ${t("allowances.title")}`
-  return htmlPage(
-    { title },
-    <div className="flex flex-col gap-4 px-4 py-4">
-      <h1 className="m-0 font-bold text-[1.3em]">{title}</h1>
+  return linkPage(
+    { home: `/s/${token}`, title },
+    <>
       {allowance.warning ? <Callout tone="amber" title={warningText(t, allowance, locale)} /> : null}
       <div className={CARD}>
         <FactList rows={figures} />
       </div>
-      <section className="flex flex-col gap-2">
-        <h2 className="m-0 font-semibold text-[1em] text-ink-2">
-          {t("statement.paper", { month: monthText(month, locale) })}
-        </h2>
+      <Section title={t("statement.paper", { month: monthText(month, locale) })}>
         {lines.length === 0 ? <p className="m-0">{t("statement.noLines")}</p> : null}
         {lines.map(({ entry, text, balance }) => (
           <div key={entry.id} className={CARD}>
@@ -56,7 +51,7 @@ async function allowancePage(token: string, asked: string | undefined): Promise<
             <span className="text-ink-2">{t("allowances.left", { yuan: yuan(balance) })}</span>
           </div>
         ))}
-      </section>
+      </Section>
       <p className="m-0 flex flex-wrap">
         {months
           .filter((other) => other !== month && other <= today)
@@ -66,10 +61,7 @@ async function allowancePage(token: string, asked: string | undefined): Promise<
             </a>
           ))}
       </p>
-      <a href={`/s/${token}`} className={LINK}>
-        {t("back")}
-      </a>
-    </div>,
+    </>,
   )
 }
 

@@ -1,6 +1,6 @@
+import { gonePage } from "@/app/_link/document"
 import { CARS_ROUTE_LIMITS, type CarsReader, carsPage, takeCarsForm } from "@/app/p/[link]/cars/cars-page"
-import { gonePage } from "@/app/p/[link]/document"
-import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
+import { actorOfLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { route } from "@/lib/platform/route"
 
 type Context = { params: Promise<{ token: string }> }
@@ -9,10 +9,7 @@ async function readerOf({ params }: Context): Promise<CarsReader | null> {
   const { token } = await params
   const link = await standingLinkByToken(token)
   if (!link?.personId) return null
-  return {
-    rider: { kind: "standingLink", linkId: link.id, name: link.name, personId: link.personId },
-    home: `/s/${token}`,
-  }
+  return { rider: { ...actorOfLink(link), personId: link.personId }, home: `/s/${token}` }
 }
 
 /** The rides of whoever has this standing link. */

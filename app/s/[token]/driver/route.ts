@@ -1,5 +1,5 @@
+import { crashPage, gonePage } from "@/app/_link/document"
 import { OFFLINE_ROUTE_LIMITS, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
-import { crashPage, gonePage } from "@/app/p/[link]/document"
 import { driverOfLink, driverView } from "@/lib/cars/car-accounts/queries/links"
 import { driverDeed } from "@/lib/cars/car-accounts/schema/driver"
 import { takeDriverEntry } from "@/lib/cars/car-accounts/store/driver"

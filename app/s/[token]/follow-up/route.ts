@@ -1,4 +1,4 @@
-import { gonePage } from "@/app/p/[link]/document"
+import { gonePage } from "@/app/_link/document"
 import { answerGet, answerPost, ITEMS_ROUTE_LIMITS } from "@/app/p/[link]/follow-up/answers"
 import type { ItemsReader } from "@/app/p/[link]/follow-up/list-page"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"

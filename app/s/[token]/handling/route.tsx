@@ -1,6 +1,7 @@
-import { gonePage } from "@/app/p/[link]/document"
+import { gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
 import { HandlingCards } from "@/app/p/[link]/replies/handling-cards"
-import { Card, linkPage, linkWords } from "@/app/p/[link]/replies/link-parts"
+import { Card, linkWords } from "@/app/p/[link]/replies/link-parts"
 import { givenBackBy, ownHandlings } from "@/lib/deputies/replies/queries/own"
 import { keptOn, owesReply, promisesOf } from "@/lib/deputies/replies/rules/state"
 import { itemText } from "@/lib/deputies/replies/rules/words"
@@ -28,7 +29,7 @@ export const GET = route({}, async (_request: Request, { params }: { params: Pro
   const givenBack = await givenBackBy(unit, dayAfter(today, -GIVEN_BACK_SHOWN))
   const hrefOf = ({ id }: Handling): string => `${home}/handling/${id}`
   return linkPage(
-    { title: `${unit.name} · ${t("link.handling")}`, back: home, words },
+    { home, title: `${unit.name} · ${t("link.handling")}` },
     <>
       {all.length === 0 ? <p className="m-0 text-ink-2">{t("link.nothingHanded")}</p> : null}
       <HandlingCards title={t("link.owed")} handlings={owed} hrefOf={hrefOf} words={words} />

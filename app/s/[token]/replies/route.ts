@@ -1,4 +1,4 @@
-import { gonePage } from "@/app/p/[link]/document"
+import { gonePage } from "@/app/_link/document"
 import { REPLIES_ROUTE_LIMITS } from "@/app/p/[link]/replies/link-parts"
 import { type RepliesReader, repliesAnswer, takeRatingForm } from "@/app/p/[link]/replies/replies-page"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"

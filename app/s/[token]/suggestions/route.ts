@@ -1,4 +1,4 @@
-import { crashPage, gonePage } from "@/app/p/[link]/document"
+import { crashPage, gonePage } from "@/app/_link/document"
 import { listPage } from "@/app/p/[link]/suggestions/list-page"
 import { readerOfStandingLink } from "@/app/p/[link]/suggestions/reader"
 import { route } from "@/lib/platform/route"

@@ -1,17 +1,16 @@
-import { Send } from "@/components/session/itinerary/form-parts"
+import { crashPage, gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { ownWords, resultIn } from "@/app/_link/words"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
-import { AnswerMessage } from "@/components/session/itinerary/said"
 import { Badge } from "@/components/ui/badge"
+import { LongText, Send } from "@/components/ui/link-fields"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { type OwnPaper, ownNotes, readingOf } from "@/lib/day/materials/queries/reading"
 import { MATERIAL_LIMITS } from "@/lib/day/materials/schema"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
-import { NoPage } from "../../column"
-import { crashPage, gonePage, htmlPage } from "../../document"
-import { ownWords } from "../../words"
 import { BUTTON, INPUT, NoteList, pagePath, searchPart } from "../parts"
 
 type Params = { link: string; materialId: string }
@@ -49,23 +48,8 @@ function NoteForm({ link, words, paper, page, text }: AtPage & { text: string })
   const t = wordsFor(words.locale, "materials")
   const fields = { materialId: paper.id, version: paper.version, page }
   return (
-    <PostForm
-      link={link}
-      failed={words.t("postFailed")}
-      name="save-note"
-      to={`/materials?paper=${paper.id}&page=${page}`}
-      fields={fields}
-    >
-      <label className="block">
-        <span className="block font-semibold">{t("reading.note")}</span>
-        <textarea
-          name="text"
-          rows={4}
-          maxLength={MATERIAL_LIMITS.note}
-          defaultValue={text}
-          className={`${INPUT} w-full py-2`}
-        />
-      </label>
+    <PostForm link={link} name="save-note" to={`/materials?paper=${paper.id}&page=${page}`} fields={fields}>
+      <LongText name="text" rows={4} label={t("reading.note")} max={MATERIAL_LIMITS.note} value={text} />
       <p className="mt-0 mb-2 text-[0.85em] text-ink-2">{t("reading.noteHint")}</p>
       <Send>{t("reading.saveNote")}</Send>
     </PostForm>
@@ -78,32 +62,25 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
   const words = await ownWords()
   const t = wordsFor(words.locale, "materials")
   const paper = (await readingOf(reader, clock.now())).papers.find(({ id }) => id === materialId)
-  const back = (
-    <a href={`/p/${link}/materials`} className="mx-4 mt-2 inline-flex min-h-9 items-center text-blue">
-      ← {t("reading.title")}
-    </a>
-  )
+  const frame = { home: `/p/${link}`, back: { href: `/p/${link}/materials`, label: t("reading.title") } }
   if (!paper)
-    return htmlPage(
-      { title: t("reading.closed"), home: `/p/${link}`, status: 404 },
-      <>
-        {back}
-        <NoPage title={t("reading.closed")}>{t("reading.closedLead")}</NoPage>
-      </>,
+    return linkPage(
+      { ...frame, title: t("reading.closed"), status: 404 },
+      <p className="m-0 text-ink-2">{t("reading.closedLead")}</p>,
     )
   const page = Math.min(paper.pages, Math.max(1, Math.trunc(Number(search.get("page"))) || 1))
   const at = { link, words, paper, page }
   const notes = await ownNotes(reader, paper.id)
   const own = notes.find((note) => note.version === paper.version && note.page === page)
-  return htmlPage(
-    { title: paper.title, home: `/p/${link}`, wide: true },
+  const heading = (
     <>
-      {back}
-      <AnswerMessage words={words} said={search.get("said") ?? ""} refused={search.get("refused") ?? ""} />
-      <div className="flex flex-col gap-1 px-4 py-2">
-        <h1 className="m-0 break-words font-bold font-serif text-[1.15em]">
-          {paper.title} {paper.isInternal ? <Badge tone="amber">{t("secrecies.internal")}</Badge> : null}
-        </h1>
+      {paper.title} {paper.isInternal ? <Badge tone="amber">{t("secrecies.internal")}</Badge> : null}
+    </>
+  )
+  return linkPage(
+    { ...frame, title: paper.title, heading, wide: true, ...resultIn(search, words) },
+    <>
+      <div className="flex flex-col gap-1">
         {paper.version > 1 ? (
           <p className="m-0 text-[0.9em] text-ink-2">
             {t("versionOf", { number: paper.version })} · {paper.changes}
@@ -111,7 +88,7 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
         ) : null}
         {await searchPart({ link, words }, [paper], search, page)}
       </div>
-      <div>
+      <div className="-mx-4">
         {/* biome-ignore lint/performance/noImgElement: plain HTML, and the picture must not pass through a cache */}
         <img
           src={`/p/${link}/materials/${paper.id}/picture?page=${page}`}
@@ -122,7 +99,7 @@ async function readingPage({ link, materialId }: Params, search: URLSearchParams
         />
         <Turning {...at} />
       </div>
-      <div className="flex flex-col gap-3 px-4 pt-3">
+      <div className="flex flex-col gap-3">
         <NoteForm {...at} text={own?.text ?? ""} />
         <form data-go-to className="flex items-center gap-2">
           <label className="flex flex-1 items-center justify-between gap-2">

@@ -1,12 +1,12 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
+import { ownWords } from "@/app/_link/words"
 import { ReadOnSight } from "@/components/session/itinerary/read-on-sight"
 import { ReceiptForms } from "@/components/session/itinerary/receipt-forms"
 import { noticeOf } from "@/lib/core/notices/queries/inbox"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { ownLetter } from "@/lib/session/letters/queries"
 import { ownPlan, requireDelegate } from "../../who"
-import { ownWords } from "../../words"
 
 type Props = { params: Promise<{ link: string; recipientId: string }> }
 

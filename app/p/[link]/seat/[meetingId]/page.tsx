@@ -1,5 +1,6 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
+import { ownWords } from "@/app/_link/words"
 import { SeatMark } from "@/components/session/itinerary/seat-mark"
 import { wayWords } from "@/components/session/itinerary/seat-plan"
 import { dayLabel, spanLabel } from "@/lib/kernel/zoned"
@@ -9,7 +10,6 @@ import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { seatWay } from "@/lib/session/itineraries/rules/mini-map"
 import { seatViews } from "../../seat-view"
 import { ownPlan, requireDelegate } from "../../who"
-import { ownWords } from "../../words"
 
 type Props = { params: Promise<{ link: string; meetingId: string }> }
 

@@ -1,4 +1,4 @@
-import { crashPage, gonePage } from "@/app/p/[link]/document"
+import { crashPage, gonePage } from "@/app/_link/document"
 import { clock } from "@/lib/platform/clock"
 import { route } from "@/lib/platform/route"
 import { ITEM_ROUTE_LIMITS, openItemAddress, takeItemForm } from "../forms"
@@ -17,5 +17,5 @@ export const POST = route(ITEM_ROUTE_LIMITS, async (request: Request, { params }
   const arrived = clock.now()
   const { link, itemId } = await params
   const reader = await readerOfPersonalLink(link)
-  return reader ? takeItemForm(reader, itemId, new URLSearchParams(await request.text()), arrived) : gonePage()
+  return reader ? takeItemForm(reader, itemId, request, arrived) : gonePage()
 })

@@ -1,5 +1,6 @@
-import { gonePage } from "@/app/p/[link]/document"
-import { letterAnswer, REPLIES_ROUTE_LIMITS, seeOther, typedIn } from "@/app/p/[link]/replies/link-parts"
+import { answerForm, typedIn } from "@/app/_link/answer-form"
+import { gonePage } from "@/app/_link/document"
+import { letterAnswer, REPLIES_ROUTE_LIMITS } from "@/app/p/[link]/replies/link-parts"
 import type { UnitActor } from "@/lib/deputies/replies/schema/handling"
 import { replyInput, reportInput, requestInput, rowInput } from "@/lib/deputies/replies/schema/inputs"
 import { reportOnPromise } from "@/lib/deputies/replies/store/promises"
@@ -42,10 +43,11 @@ export const GET = route({}, async (request: Request, { params }: Context) => {
 export const POST = route(REPLIES_ROUTE_LIMITS, async (request: Request, { params }: Context) => {
   const { token, assignmentId } = await params
   const reader = await unitReader(token)
-  const typed = await typedIn(request)
+  const typed = typedIn(new URLSearchParams(await request.text()))
   const take = FORMS.get(typed.form?.split(":")[0] ?? "")
   if (!reader || !take) return gonePage()
-  const outcome = await take(reader.unit, { ...typed, assignmentId })
-  if (!outcome.ok) return unitPage(reader, assignmentId, null, { refusal: outcome.refusal, typed })
-  return seeOther(`${reader.home}/handling/${assignmentId}?said=${outcome.value}`)
+  return answerForm(request, await take(reader.unit, { ...typed, assignmentId }), {
+    next: (done) => `${reader.home}/handling/${assignmentId}?said=${done}`,
+    again: (refused) => unitPage(reader, assignmentId, null, { ...refused, typed }),
+  })
 })

@@ -1,6 +1,8 @@
-import { FIELD, Hidden, LABEL, type LinkWords, LongText, type Typed } from "@/app/p/[link]/replies/link-parts"
-import { Choice, Fold, Line, Send } from "@/components/session/itinerary/form-parts"
+import type { Typed } from "@/app/_link/answer-form"
+import type { LinkWords } from "@/app/p/[link]/replies/link-parts"
 import { optionsFor } from "@/components/ui/field-group"
+import { Choice, DayOrTime, Fold, Hidden, Line, LongText, Send } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
 import { classesOf, classText } from "@/lib/deputies/replies/rules/words"
 import type { Handling, PromiseReport, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { REPLY_LIMITS, type RequestKind } from "@/lib/deputies/replies/schema/kinds"
@@ -27,7 +29,7 @@ export function replyForm({ handling, words, typedFor }: UnitForms, reply?: Repl
   const title = t(reply ? "reply.correct" : isOpinion ? "link.opine" : "link.reply")
   return (
     <Fold title={title} open={!reply || typed !== undefined}>
-      <form method="post">
+      <LinkForm name={form}>
         <Hidden values={{ form, replyId: reply?.id ?? newId(), revision: reply?.revision, unit: handling.unitName }} />
         {isOpinion ? null : (
           <Choice name="replyClass" label={t("fields.replyClass")} value={typed?.replyClass ?? reply?.replyClass ?? ""}>
@@ -51,22 +53,19 @@ export function replyForm({ handling, words, typedFor }: UnitForms, reply?: Repl
               hint={t("promise.hint")}
               value={typed?.promise ?? reply?.promise?.text ?? ""}
             />
-            <label className="mb-2 block">
-              <span className={LABEL}>{t("promise.due")}</span>
-              <input
-                type="date"
-                name="promisedBy"
-                defaultValue={typed?.promisedBy ?? reply?.promise?.promisedBy}
-                className={FIELD}
-              />
-            </label>
+            <DayOrTime
+              type="date"
+              name="promisedBy"
+              label={t("promise.due")}
+              value={typed?.promisedBy ?? reply?.promise?.promisedBy}
+            />
             {line("signedBy")}
             {line("number")}
             {line("contact")}
           </>
         )}
         <Send>{t(isOpinion ? "link.sendOpinion" : "link.sendReply")}</Send>
-      </form>
+      </LinkForm>
     </Fold>
   )
 }
@@ -76,7 +75,7 @@ export function requestForm({ handling, words: { t }, typedFor }: UnitForms, kin
   const typed = typedFor(form)
   return (
     <Fold key={kind} title={t(`request.${kind}`)} open={typed !== undefined}>
-      <form method="post">
+      <LinkForm name={form}>
         <Hidden values={{ form, kind, rowId: newId() }} />
         <p className="m-0 mb-2 text-ink-2">{t("link.requestLead", { kind, day: handling.giveBackBy })}</p>
         <LongText required name="reason" label={t("request.reason")} value={typed?.reason ?? ""} />
@@ -89,7 +88,7 @@ export function requestForm({ handling, words: { t }, typedFor }: UnitForms, kin
           />
         ) : null}
         <Send>{t("link.sendRequest")}</Send>
-      </form>
+      </LinkForm>
     </Fold>
   )
 }
@@ -101,7 +100,7 @@ export function reportForm({ words: { t }, typedFor }: UnitForms, promise: Reply
   return (
     <div className="mt-2">
       <Fold title={t(report ? "promise.correctReport" : "link.report")} open={typed !== undefined}>
-        <form method="post">
+        <LinkForm name={form}>
           <Hidden values={{ form, promiseId: promise.id, rowId: report?.id ?? newId(), revision: report?.revision }} />
           <Choice
             name="progress"
@@ -118,7 +117,7 @@ export function reportForm({ words: { t }, typedFor }: UnitForms, promise: Reply
             value={typed?.text ?? report?.text ?? ""}
           />
           <Send>{t("link.sendReport")}</Send>
-        </form>
+        </LinkForm>
       </Fold>
     </div>
   )

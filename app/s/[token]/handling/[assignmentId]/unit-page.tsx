@@ -1,7 +1,11 @@
 import type { ReactNode } from "react"
-import { gonePage } from "@/app/p/[link]/document"
-import { Card, Hidden, LINK, linkPage, linkWords, type Refused, Shown } from "@/app/p/[link]/replies/link-parts"
-import { Fold, Send } from "@/components/session/itinerary/form-parts"
+import type { RefusedForm } from "@/app/_link/answer-form"
+import { gonePage } from "@/app/_link/document"
+import { linkPage } from "@/app/_link/frame"
+import { LINK } from "@/app/_link/parts"
+import { Card, lastFormWords, linkWords, Shown } from "@/app/p/[link]/replies/link-parts"
+import { Fold, Hidden, Send } from "@/components/ui/link-fields"
+import { LinkForm } from "@/components/ui/link-form"
 import { countStepText } from "@/lib/core/office/rules/count-words"
 import { type UnitHandling, unitHandling } from "@/lib/deputies/replies/queries/own"
 import { type Facts, handlingFacts, promiseFacts, replyFacts, reportFacts } from "@/lib/deputies/replies/rules/shown"
@@ -102,10 +106,10 @@ function requestsCard({ handling, words: { t } }: UnitForms): ReactNode {
       ))}
       {waiting ? (
         <Fold title={t("link.withdraw")}>
-          <form method="post">
+          <LinkForm name="withdraw">
             <Hidden values={{ form: "withdraw", rowId: waiting.id }} />
             <Send>{t("link.confirmWithdraw")}</Send>
-          </form>
+          </LinkForm>
         </Fold>
       ) : null}
     </Card>
@@ -117,13 +121,16 @@ export async function unitPage(
   { unit, home }: UnitReader,
   id: string,
   done: string | null,
-  refused?: Refused,
+  refused?: RefusedForm,
 ): Promise<Response> {
   const found = await unitHandling(unit, id)
   const words = await linkWords()
   const { t, today } = words
-  const back = `${home}/handling`
-  if (!found) return refused ? linkPage({ title: t("link.handling"), back, words, refused }, null) : gonePage()
+  const frame = { home, back: { href: `${home}/handling` } }
+  if (!found)
+    return refused
+      ? linkPage({ ...frame, title: t("link.handling"), ...lastFormWords({ refused }, words) }, null)
+      : gonePage()
   const { handling } = found
   const shownForms = new Set<string | undefined>()
   const typedFor: UnitForms["typedFor"] = (key) => {
@@ -149,5 +156,6 @@ export async function unitPage(
     </>
   )
   const isFormShown = shownForms.has(refused?.typed.form)
-  return linkPage({ title: itemText(handling.item, t), back, words, done, refused, isFormShown }, content)
+  const lastForm = lastFormWords({ done, refused, isFormShown }, words)
+  return linkPage({ ...frame, title: itemText(handling.item, t), ...lastForm }, content)
 }

@@ -1,5 +1,5 @@
+import { gonePage } from "@/app/_link/document"
 import { OFFLINE_ROUTE_LIMITS, offlineGone, offlinePage, offlineSync } from "@/app/offline-route"
-import { gonePage } from "@/app/p/[link]/document"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"

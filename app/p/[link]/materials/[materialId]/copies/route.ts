@@ -1,9 +1,9 @@
+import { gonePage } from "@/app/_link/document"
 import { copiesPage, syncCopies } from "@/app/copies-route"
 import { OFFLINE_ROUTE_LIMITS, offlineGone } from "@/app/offline-route"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { numberedFor } from "@/lib/day/materials/queries/copy-desk"
 import { route } from "@/lib/platform/route"
-import { gonePage } from "../../../document"
 
 type Context = { params: Promise<{ link: string; materialId: string }> }
 

@@ -14,49 +14,81 @@ function showProblem(form, text) {
   line.scrollIntoView({ block: "center" })
 }
 
-// What was typed is kept for this tab until its form has been taken. A browser may refuse to keep anything.
-const draftKey = (form) => `${location.pathname} ${form.dataset.form}`
+// What was typed is kept for this tab until its form has been taken. The pages of a paper share one form for their notes.
+const draftKey = (form) => [location.pathname, form.dataset.form, form.querySelector("[name=page]")?.value].join(" ")
 const typedIn = (form) =>
   [...form.elements].filter(({ name, type }) => name && !/hidden|file|submit|password/.test(type))
 const isTick = ({ type }) => type === "checkbox" || type === "radio"
 const fieldKey = (field) => (isTick(field) ? `${field.name}=${field.value}` : field.name)
 
-function withDrafts(work) {
+/** Lets `work` read and change the draft of a form. A browser may refuse to keep anything. */
+function withDraft(form, work) {
   try {
-    work(sessionStorage)
+    const key = draftKey(form)
+    const draft = JSON.parse(sessionStorage.getItem(key) ?? "{}")
+    work(draft)
+    if (Object.keys(draft).length > 0) sessionStorage.setItem(key, JSON.stringify(draft))
+    else sessionStorage.removeItem(key)
   } catch {}
 }
+
+const forget = (form, fields) =>
+  withDraft(form, (draft) => {
+    for (const key of fields?.map(fieldKey) ?? Object.keys(draft)) delete draft[key]
+  })
 
 document.addEventListener("input", ({ target }) => {
   const { form } = target
   if (form?.dataset.form === undefined) return
-  withDrafts((drafts) => {
-    const draft = JSON.parse(drafts.getItem(draftKey(form)) ?? "{}")
+  withDraft(form, (draft) => {
     for (const field of typedIn(form).filter(({ name }) => name === target.name))
       draft[fieldKey(field)] = isTick(field) ? field.checked : field.value
-    drafts.setItem(draftKey(form), JSON.stringify(draft))
   })
 })
 
-for (const form of document.querySelectorAll("form[data-form]"))
-  withDrafts((drafts) => {
-    const draft = JSON.parse(drafts.getItem(draftKey(form)) ?? "{}")
-    for (const field of typedIn(form).filter((typed) => fieldKey(typed) in draft)) {
-      field[isTick(field) ? "checked" : "value"] = draft[fieldKey(field)]
-      for (let fold = field.closest("details"); fold; fold = fold.parentElement.closest("details")) fold.open = true
-    }
-  })
+// From public/writing.js: the server has the texts of this form. A copy here would hide what is later written elsewhere.
+document.addEventListener("texts-saved", ({ target }) =>
+  forget(
+    target,
+    typedIn(target).filter((field) => !isTick(field)),
+  ),
+)
+
+function restoreDrafts() {
+  for (const form of document.querySelectorAll("form[data-form]"))
+    withDraft(form, (draft) => {
+      for (const field of typedIn(form).filter((typed) => fieldKey(typed) in draft)) {
+        const part = isTick(field) ? "checked" : "value"
+        const kept = draft[fieldKey(field)]
+        const isOffered = !field.options || [...field.options].some(({ value }) => value === kept)
+        if (field[part] === kept || !isOffered) continue
+        field[part] = kept
+        for (let fold = field.closest("details"); fold; fold = fold.parentElement.closest("details")) fold.open = true
+      }
+    })
+  document.dispatchEvent(new Event("forms-ready"))
+}
+
+// The script stands in the head of the page, and may run before the forms are there.
+if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", restoreDrafts)
+else restoreDrafts()
+
+/** Milliseconds after which a network that says nothing counts as lost. Files may take as long as they need. */
+const PATIENCE = 30_000
 
 async function post(form, button) {
   const upload = form.querySelector("[type=file]")
-  const isTooBig = [...(upload?.files ?? [])].some(({ size }) => size > upload.dataset.limitMb * 2 ** 20)
-  if (isTooBig) return { refused: upload.dataset.tooBig }
+  const files = [...(upload?.files ?? [])]
+  if (files.some(({ size }) => size > upload.dataset.limitMb * 2 ** 20)) return { refused: upload.dataset.tooBig }
   const fields = new FormData(form)
   if (button?.name) fields.append(button.name, button.value)
   const body = upload ? fields : new URLSearchParams(fields)
+  const waiting = new AbortController()
+  if (files.length === 0) setTimeout(() => waiting.abort(), PATIENCE)
   // Not form.action, which a field of that name would hide.
   const address = form.getAttribute("action") ?? location.href
-  const response = await fetch(address, { method: "POST", headers: { Accept: "application/json" }, body })
+  const headers = { Accept: "application/json" }
+  const response = await fetch(address, { method: "POST", headers, body, signal: waiting.signal })
   // The page explains a link that has been withdrawn.
   if (response.status === 404) return { location: page }
   // A form that is too large, or meets no database, is refused with one sentence.
@@ -65,22 +97,36 @@ async function post(form, button) {
     : response.json()
 }
 
+/** Shows a page that has no address of its own: a preview, or a refusal above what has changed meanwhile. */
+function showPage(html) {
+  const next = new DOMParser().parseFromString(html, "text/html")
+  document.title = next.title
+  document.querySelector("main").replaceWith(next.querySelector("main"))
+  restoreDrafts()
+  window.scrollTo(0, 0)
+}
+
+// Safari before 15.4 does not say which button has sent a form.
+let pressed = null
+document.addEventListener("click", ({ target }) => (pressed = target.closest("[type=submit]")), true)
+
 document.addEventListener("submit", async (event) => {
   const form = event.target
-  if (form.dataset.form === undefined) return
+  if (form.dataset.form === undefined || event.defaultPrevented) return
   event.preventDefault()
   if (form.hasAttribute("aria-busy")) return
   form.setAttribute("aria-busy", "true")
   form.querySelector("[role=alert]")?.remove()
-  const reply = await post(form, event.submitter).catch(() => ({}))
+  const reply = await post(form, event.submitter ?? (form.contains(pressed) ? pressed : null)).catch(() => ({}))
   if (reply.location) {
-    withDrafts((drafts) => drafts.removeItem(draftKey(form)))
+    forget(form)
     return window.location.replace(reply.location)
   }
+  if (reply.html) return showPage(reply.html)
   form.removeAttribute("aria-busy")
   // What an earlier form has done must not stand above this one's refusal.
   document.querySelector("[data-result]")?.remove()
-  for (const field of typedIn(form)) field.setAttribute("aria-invalid", field.name === reply.input)
+  for (const field of typedIn(form)) field.setAttribute("aria-invalid", reply.wrong?.includes(field.name) ?? false)
   showProblem(form, reply.refused ?? failed)
 })
 
@@ -100,7 +146,9 @@ function turnTo(number) {
   paper.alt = paper.alt.replace(/\d+/, number)
   paper.scrollIntoView()
   document.querySelector("[data-shown]").textContent = number
-  for (const field of document.querySelectorAll("[name=page]")) field.value = number
+  // A form that removes an earlier note names the page of that note.
+  for (const field of document.querySelectorAll("[name=page]"))
+    if (!field.form.querySelector("[type=hidden][name=text]")) field.value = number
   for (const form of document.querySelectorAll("form[action]")) form.action = atPage(form.action, number)
   for (const link of document.querySelectorAll("[data-turn]")) {
     const to = number + Number(link.dataset.turn)
@@ -108,6 +156,7 @@ function turnTo(number) {
     link.classList.toggle("invisible", to < 1 || to > pages)
   }
   history.replaceState(null, "", address)
+  restoreDrafts()
   return true
 }
 

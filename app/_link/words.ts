@@ -1,0 +1,42 @@
+import type { OwnWords } from "@/components/session/itinerary/own-words"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import type { Refusal } from "@/lib/kernel/outcome"
+import { refusalText } from "@/lib/kernel/refusal-text"
+import { messageOfData } from "@/lib/kernel/sentence"
+import { currentLocale } from "@/lib/platform/i18n"
+import { wordsFor } from "@/lib/platform/messages"
+import type { FormResult } from "./parts"
+
+/** The words of this request's language. */
+export async function ownWords(): Promise<OwnWords> {
+  const locale = await currentLocale()
+  return {
+    locale,
+    t: wordsFor(locale, "delegate"),
+    changes: wordsFor(locale, "changes"),
+    venues: wordsFor(locale, "venues"),
+    refusals: wordsFor(locale, "refusals"),
+  }
+}
+
+export const refusalWords = (refusal: Refusal, locale: Locale): string =>
+  refusalText(refusal, {
+    refusals: wordsFor(locale, "refusals"),
+    findings: wordsFor(locale, "findings.titles"),
+    list: (things) => listed(things, locale),
+  })
+
+/** The result that an address names by `said` or `refused`. Unknown codes are ignored. `limits`: the values that the page's refusals name. */
+export function resultIn(
+  search: URLSearchParams,
+  { t, refusals }: OwnWords,
+  limits: Readonly<Record<string, number>> = { most: 0 },
+): FormResult {
+  const done = search.get("said")
+  const refused = search.get("refused")
+  // An address does not say where in a file a mark of secrecy was found.
+  const values = { page: "unknown", ...limits }
+  if (refused && refusals.has(refused)) return { refused: messageOfData(refusals, refused, values) }
+  return done && t.has(`said.${done}`) ? { done: messageOfData(t, `said.${done}`) } : {}
+}

@@ -1,0 +1,1 @@
+export type LinkContext = { params: Promise<{ link: string }> }
