@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url"
 import { describe, expect, test } from "vitest"
 import { chainFrom, NEEDS } from "./support/architecture/areas"
 import { LAWS } from "./support/architecture/laws"
+import { OWN_TABLES, withOwnTable } from "./support/architecture/own-tables"
 import { importsOf, modulesOf, readSources } from "./support/architecture/scan"
 
 const root = fileURLToPath(new URL("..", import.meta.url))
@@ -58,6 +59,10 @@ describe("the laws of the house", () => {
   test.each(LAWS.map((law) => [law.name, law] as const))("%s", (_, law) => {
     expect(law.broken(house)).toEqual([])
   })
+})
+
+test("each file that may have its own table still has one", () => {
+  expect(withOwnTable(house)).toEqual(expect.arrayContaining(Object.keys(OWN_TABLES)))
 })
 
 describe("each law notices an offender, and lets the honest one pass", () => {
@@ -140,6 +145,11 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "lib/day/run-sheet/rules.ts": `import type { Task } from "@/lib/session/tasks/schema"` },
     ],
     [
+      "what cuts across names no noun",
+      { "lib/workflows/today/queries.ts": `import { rides } from "@/lib/cars/cars/queries/rides"` },
+      { "lib/workflows/today/queries.ts": `import { plan } from "@/lib/core/meetings/queries/plan"` },
+    ],
+    [
       "only actions.ts revalidates",
       { "lib/core/people/store.ts": `import { revalidatePath } from "next/cache"` },
       { "app/(office)/people/actions.ts": `import { revalidatePath } from "next/cache"` },
@@ -185,6 +195,11 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "components/a/b.tsx": copy },
       { "components/a/b.tsx": call },
     ]),
+    [
+      "a list of records is a List",
+      { "components/a/b.tsx": "const b = <table></table>" },
+      { "components/a/b.tsx": "const b = <List />" },
+    ],
     [
       "no file is longer than 300 lines",
       { "lib/core/people/store.ts": "\n".repeat(301) },

@@ -3,6 +3,7 @@ import type { ReactNode } from "react"
 import { OfficeShell } from "@/components/shell/office-shell"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { eventStage } from "@/lib/core/events/queries/stage"
+import { areasOff } from "@/lib/core/office/queries/areas"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { instantOf, shortDay } from "@/lib/kernel/zoned"
@@ -26,7 +27,11 @@ export async function EventFrame({
   }
   const days = t("list.span", { from: day(event.startsOn), to: day(event.endsOn) })
   return (
-    <OfficeShell actor={actor} event={{ id: event.id, shortTitle: event.shortTitle, days, stage, membership }}>
+    <OfficeShell
+      actor={actor}
+      areasOff={await areasOff()}
+      event={{ id: event.id, shortTitle: event.shortTitle, days, stage, membership }}
+    >
       <ServerTroubles actor={actor} />
       {children}
     </OfficeShell>

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react"
 import { OfficeShell } from "@/components/shell/office-shell"
+import { areasOff } from "@/lib/core/office/queries/areas"
 import { requireActor } from "@/lib/platform/auth"
 import { ServerTroubles } from "./server-troubles"
 
@@ -9,7 +10,7 @@ type Props = { wayBack?: { href: string; title: string }; children: ReactNode }
 export async function PlainFrame({ wayBack, children }: Props) {
   const actor = await requireActor()
   return (
-    <OfficeShell actor={actor} wayBack={wayBack}>
+    <OfficeShell actor={actor} areasOff={await areasOff()} wayBack={wayBack}>
       <ServerTroubles actor={actor} />
       {children}
     </OfficeShell>

@@ -1,4 +1,5 @@
 import type { Membership } from "@/lib/core/events/schema"
+import type { AreasOff } from "@/lib/core/office/schema/areas"
 import type { UserActor } from "@/lib/kernel/actor"
 import {
   EVENT_PAGES,
@@ -13,11 +14,11 @@ import {
 /** A page of the menu that is shown. */
 export type MenuPage = { key: EventPage | OfficePage; entry: MenuEntry; href: string }
 
-export const officeMenuOf = (actor: UserActor): MenuPage[] =>
-  officePagesOf(actor).map((key) => ({ key, entry: OFFICE_PAGES[key].entry, href: OFFICE_PAGES[key].path }))
+export const officeMenuOf = (actor: UserActor, off?: AreasOff): MenuPage[] =>
+  officePagesOf(actor, off).map((key) => ({ key, entry: OFFICE_PAGES[key].entry, href: OFFICE_PAGES[key].path }))
 
-export const eventMenuOf = (actor: UserActor, eventId: string, membership: Membership): MenuPage[] =>
-  eventPagesOf(actor, membership).map((key) => ({
+export const eventMenuOf = (actor: UserActor, eventId: string, membership: Membership, off?: AreasOff): MenuPage[] =>
+  eventPagesOf(actor, membership, off).map((key) => ({
     key,
     entry: EVENT_PAGES[key].entry,
     href: `/events/${eventId}${EVENT_PAGES[key].path}`,

@@ -2,7 +2,10 @@ import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { Link } from "@/components/ui/link"
 import type { Membership } from "@/lib/core/events/schema"
+import { mayEditOffice } from "@/lib/core/office/policy"
+import type { AreasOff } from "@/lib/core/office/schema/areas"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
+import { AreaOff } from "./area-off"
 import { LanguageSwitch } from "./language-switch"
 import { MarksLoader } from "./marks"
 import { eventMenuOf, officeMenuOf } from "./menu"
@@ -17,6 +20,7 @@ export async function OfficeShell({
   actor,
   event,
   wayBack,
+  areasOff,
   children,
 }: {
   actor: UserActor
@@ -24,10 +28,13 @@ export async function OfficeShell({
   event?: NavEvent & { id: string; membership: Membership }
   /** Stands above the page in place of the tabs, on the pages of a small meeting. */
   wayBack?: { href: string; title: string }
+  areasOff: AreasOff
   children: ReactNode
 }) {
   const t = await getTranslations("shell")
-  const pages = event ? eventMenuOf(actor, event.id, event.membership) : officeMenuOf(actor)
+  const menuOf = (off: AreasOff) =>
+    event ? eventMenuOf(actor, event.id, event.membership, off) : officeMenuOf(actor, off)
+  const pages = menuOf(areasOff)
   const flat = isOfficer(actor.role)
   const named = event && { shortTitle: event.shortTitle, days: event.days, stage: event.stage }
   return (
@@ -71,6 +78,7 @@ export async function OfficeShell({
           ) : flat ? null : (
             <PartTabs pages={pages} />
           )}
+          {areasOff.length > 0 ? <AreaOff shown={pages} all={menuOf([])} maySwitch={mayEditOffice(actor)} /> : null}
           {children}
         </main>
       </MarksLoader>

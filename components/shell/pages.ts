@@ -1,5 +1,6 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import type { Area, Membership } from "@/lib/core/events/schema"
+import type { AreasOff, OptionalArea } from "@/lib/core/office/schema/areas"
 import { isOfficer, type Officer, type UserActor } from "@/lib/kernel/actor"
 import { mayBook } from "@/lib/schedule/bookings/policy"
 
@@ -144,21 +145,45 @@ export const OFFICE_PAGES = {
 } as const satisfies Record<string, OfficeEntry>
 export type OfficePage = keyof typeof OFFICE_PAGES
 
+/** The pages that go with an area when it is switched off. */
+const PAGES_OF_AREA: Readonly<Record<OptionalArea, readonly (EventPage | OfficePage)[]>> = {
+  "follow-up": ["followUpLedger", "followUpDigest", "followUpUnits", "followUpCirculars", "bulletins"],
+  duty: ["duty", "incidents", "officeDuty", "officePlans"],
+  deputies: [
+    "suggestionDesk",
+    "suggestionHandling",
+    "suggestionPromises",
+    "suggestionReport",
+    "suggestionSettings",
+    "deputyRecord",
+  ],
+  logistics: ["buses", "lodging", "meals", "costs", "visits"],
+  cars: ["cars", "carRegister", "carAllowances", "carFleet", "carPlaces"],
+  veterans: ["veteranRoll", "veteranRounds", "veteranWishes"],
+  year: ["yearPlan", "archives", "archive", "lessons"],
+  integration: ["neighbours", "neighbourSettings", "screens", "webhooks", "tokens"],
+}
+
+const isOff = (page: EventPage | OfficePage, off: AreasOff): boolean =>
+  off.some((area) => PAGES_OF_AREA[area].includes(page))
+
 const isRunning = (actor: UserActor): boolean => actor.role === "ADMINISTRATOR" || actor.role === "ORGANISER"
 
 /** The pages of an event that this actor may use, in order. */
-export const eventPagesOf = (actor: UserActor, membership: Membership): EventPage[] =>
+export const eventPagesOf = (actor: UserActor, membership: Membership, off: AreasOff = []): EventPage[] =>
   (Object.keys(EVENT_PAGES) as EventPage[]).filter((key) => {
     const { area, office, runs }: Page = EVENT_PAGES[key]
+    if (isOff(key, off)) return false
     if (runs) return isRunning(actor)
     if (office && actor.role === "DOOR") return false
     return !area || actor.role !== "CLERK" || (membership?.areas.includes(area) ?? false)
   })
 
 /** The office's pages that this actor may use, in order. */
-export const officePagesOf = (actor: UserActor): OfficePage[] =>
+export const officePagesOf = (actor: UserActor, off: AreasOff = []): OfficePage[] =>
   (Object.keys(OFFICE_PAGES) as OfficePage[]).filter((key) => {
     const page: OfficeEntry = OFFICE_PAGES[key]
+    if (isOff(key, off)) return false
     if (isOfficer(actor.role)) return page.officer === actor.role || page.officer === "all"
     if (page.administrators) return actor.role === "ADMINISTRATOR"
     if (page.mayPlan) return mayBook(actor)

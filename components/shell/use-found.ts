@@ -11,8 +11,8 @@ const QUIET = 60
 
 type Answer = { query: string; found: readonly FoundLink[]; failed?: boolean }
 
-/** The server's results for a query; `only`: of this kind. Outdated answers are ignored. */
-export function useFound(query: string, eventId: string | null, only?: "people"): Answer | null {
+/** The server's results for a query. Outdated answers are ignored. */
+export function useFound(query: string, eventId: string | null): Answer | null {
   const [answer, setAnswer] = useState<Answer | null>(null)
   useEffect(() => {
     if (query === "") {
@@ -21,7 +21,7 @@ export function useFound(query: string, eventId: string | null, only?: "people")
     }
     const asked = new AbortController()
     const ask = async () => {
-      const words = new URLSearchParams({ q: query, ...(eventId ? { event: eventId } : {}), ...(only ? { only } : {}) })
+      const words = new URLSearchParams({ q: query, ...(eventId ? { event: eventId } : {}) })
       try {
         const response = await fetch(`/api/search?${words}`, { signal: asked.signal })
         setAnswer(response.ok ? { query, found: await response.json() } : { query, found: [], failed: true })
@@ -34,6 +34,6 @@ export function useFound(query: string, eventId: string | null, only?: "people")
       clearTimeout(timer)
       asked.abort()
     }
-  }, [query, eventId, only])
+  }, [query, eventId])
   return answer
 }

@@ -1,19 +1,22 @@
 import { redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { AreasForm } from "@/components/core/office/areas-form"
 import { officerHome } from "@/components/shell/pages"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { mayCreateEvent } from "@/lib/core/events/policy"
-import { officeDutyUntil } from "@/lib/day/duty/queries/today"
+import { mayEditOffice } from "@/lib/core/office/policy"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { USUAL_AREAS } from "@/lib/core/office/schema/areas"
 import { isOfficer } from "@/lib/kernel/actor"
-import { listed } from "@/lib/kernel/listed"
 import { dayLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { todayFor } from "@/lib/workflows/today/queries/today"
+import { chooseAreasAction } from "../(settings)/rooms/settings/actions"
 import { EventsPanel, WeekStrip } from "./ahead-panels"
 import { LeadersPanel, MeetingsPanel } from "./day-panels"
 import { WaitingPanel } from "./waiting-panel"
@@ -36,9 +39,9 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   const mayCreate = mayCreateEvent(actor)
   const keepsDoors = actor.role === "DOOR"
   const [next] = events
-  const onDuty = await officeDutyUntil(actor, now, found.span.to)
+  const asksForAreas = mayEditOffice(actor) && (await officeSettingsOf()).asksForAreas
   const lead = [
-    ...onDuty.map(({ role, names }) => t(`onDuty.${role}`, { names: listed(names, locale) })),
+    ...found.phrases,
     ...(next ? [t("countdown", { event: next.shortTitle, days: Math.max(0, next.daysLeft) })] : []),
   ].join(" · ")
   const newMeeting = (
@@ -79,6 +82,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           )}
         </Panel>
       ) : null}
+      {asksForAreas ? <AreasForm on={USUAL_AREAS} save={chooseAreasAction} className="mb-4" /> : null}
       <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
         <div className="contents min-w-0 flex-col gap-4 xl:flex xl:flex-[5]">
           {keepsDoors && items.length === 0 ? null : (

@@ -9,6 +9,8 @@ import {
 import type { FoundLink } from "@/components/shell/use-found"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { areasOff } from "@/lib/core/office/queries/areas"
+import { findListed } from "@/lib/core/people/queries/search"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -28,7 +30,13 @@ export async function foundLinks(
 ): Promise<FoundLink[]> {
   const access = eventId === null ? null : await eventFor(actor, eventId)
   const t = wordsFor(locale, "shell")
+  const off = await areasOff()
   const base = access ? `/events/${access.event.id}` : ""
+  if (only === "people")
+    return (access ? await findListed(access.event, q) : []).map(({ id, name, unit = "", near }) => {
+      // A link for the search, and a candidate for a picker.
+      return { key: id, text: name, aside: unit, href: `${base}/people/${id}`, id, name, unit, near }
+    })
   const page = (key: string, name: string, kind: "page" | "action", href: string) => ({
     key: `${kind} ${key}`,
     text: name,
@@ -39,7 +47,7 @@ export async function foundLinks(
   const pages = [
     ...(access
       ? [
-          ...eventPagesOf(actor, access.membership).map((key) =>
+          ...eventPagesOf(actor, access.membership, off).map((key) =>
             page(key, t(`nav.${key}`), "page", `${base}${EVENT_PAGES[key].path}`),
           ),
           ...eventActionsOf(actor, access.membership).map((key) =>
@@ -47,7 +55,7 @@ export async function foundLinks(
           ),
         ]
       : []),
-    ...officePagesOf(actor).map((key) => page(key, t(`nav.${key}`), "page", OFFICE_PAGES[key].path)),
+    ...officePagesOf(actor, off).map((key) => page(key, t(`nav.${key}`), "page", OFFICE_PAGES[key].path)),
   ]
   const happened = access && mayRunEvent(actor, access.membership) ? happenedIn(q) : null
   if (happened) {
@@ -63,6 +71,6 @@ export async function foundLinks(
       }))
   }
   const hits = await searchFor(actor, eventId, q, locale)
-  const found = only === "people" ? hits.filter(({ kind }) => kind === "person") : [...hits, ...best(pages, q, PAGES)]
+  const found = [...hits, ...best(pages, q, PAGES)]
   return found.map(({ key, text, aside, href }) => ({ key, text, aside, href }))
 }

@@ -23,6 +23,9 @@ export type Noun = {
   /** Its tables. The event file, erasure, anonymising and next year's copy are derived from them (lib/kernel/tables/). */
   readonly tables?: Tables
 
+  /** What no page would have let anybody enter, in the rows of an event file: "Task.#.afterIds" → the first such row, or -1. */
+  readonly faultsInFile?: (rows: never) => Readonly<Record<string, number>>
+
   /** What it adds to the stream of findings. */
   readonly checks?: readonly CheckSet<never>[]
 

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { SEVERITY_CHOICES } from "@/lib/kernel/severity"
 import { knownZone } from "@/lib/kernel/zones"
+import { OPTIONAL_AREAS } from "./schema/areas"
 
 const months = z.number().int().min(0).max(600).default(0)
 const minuteOfDay = z.number().int().min(0).max(1440)
@@ -36,6 +37,10 @@ export const officeSettings = z.object({
     .default({}),
   /** The account that checks a small meeting before its notice goes out; "" = nobody does. A body may say otherwise. */
   meetingCheckerId: z.string().max(64).default(""),
+  /** The areas that the office does without. */
+  areasOff: z.array(z.enum(OPTIONAL_AREAS)).max(OPTIONAL_AREAS.length).default([]),
+  /** A new installation has not been told yet which areas the office needs. */
+  asksForAreas: z.boolean().default(false),
   /** Lists show phones as 138****5678; whoever wants the whole number is recorded. */
   maskPhones: z.boolean().default(true),
   /** Months after which entries of the audit log are removed, six at least; 0 = never. */
@@ -49,6 +54,9 @@ export const officeSettings = z.object({
     .default(""),
 })
 export type OfficeSettings = z.output<typeof officeSettings>
+
+export const areasInput = z.object({ on: z.array(z.enum(OPTIONAL_AREAS)).max(OPTIONAL_AREAS.length) })
+export type AreasInput = z.output<typeof areasInput>
 
 /** Names a key of back-ups without giving it away (lib/cli/backup-key.ts). */
 export const keyKeptInput = z.object({ fingerprint: z.string().regex(/^[0-9a-f]{32}$/) })

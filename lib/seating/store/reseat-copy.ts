@@ -19,7 +19,7 @@ function hasGaps({ plan, hall, attendIds, participants }: SeatingSituation, abse
  * Arranges the plans of next year's copy anew that have gaps from last time, when `absentIds` were away. Locked seats stay, and so
  * do all other plans. Returns the titles of their meetings.
  */
-export async function reseatCopy(
+export async function afterCopy(
   tx: Tx,
   actor: Actor,
   eventId: string,

@@ -5,6 +5,7 @@ import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
 import { meetingsOnDay } from "@/lib/core/meetings/rules/on-day"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { answersInUse } from "@/lib/core/office/queries/areas"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -31,9 +32,7 @@ export async function readColumns(
   day: Interval | null,
   when: When,
 ): Promise<ReadColumn[]> {
-  const columns = Object.values(COVERAGE)
-    .flat()
-    .sort((a, b) => a.order - b.order)
+  const columns = (await answersInUse(COVERAGE)).flat().sort((a, b) => a.order - b.order)
   return Promise.all(
     columns.map(async (column) => ({ column, covered: await column.read({ event, day, ...when }, snapshot) })),
   )

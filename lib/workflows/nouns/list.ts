@@ -9,6 +9,7 @@ import { directory } from "@/lib/core/directory/noun"
 import { events } from "@/lib/core/events/noun"
 import { findings } from "@/lib/core/findings/noun"
 import { holds } from "@/lib/core/holds/noun"
+import { leave } from "@/lib/core/leave/noun"
 import { meetingState } from "@/lib/core/meeting-state/noun"
 import { meetings } from "@/lib/core/meetings/noun"
 import { names } from "@/lib/core/names/noun"
@@ -88,6 +89,7 @@ export const DECLARED = [
   seating,
   channels,
   notices,
+  leave,
   bookings,
   neighbours,
   itineraries,

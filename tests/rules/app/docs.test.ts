@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { expect, test } from "vitest"
-import { NOUNS } from "@/lib/workflows/nouns/list"
+import { NOUN_FOLDERS } from "@/tests/support/architecture/place"
 
 const root = path.resolve(import.meta.dirname, "../../..")
 const read = (page: string): string => readFileSync(path.join(root, page), "utf8")
@@ -25,9 +25,14 @@ const anchorsOf = (page: string): string[] =>
       .replaceAll(" ", "-"),
   )
 
-test("docs/architecture.md has a line for every noun, in the order of the list", () => {
-  const lines = [...read("docs/architecture.md").matchAll(/^\* `([a-z-]+)`: /gm)].map(([, name]) => name)
-  expect(lines).toEqual(NOUNS.map(({ name }) => name))
+test("docs/architecture.md has a line for every noun, under its area", () => {
+  const areas = read("docs/architecture.md")
+    .split(/^\*\*(?=[a-z-]+\*\*$)/m)
+    .slice(1)
+  const lines = areas.flatMap((text) =>
+    [...text.matchAll(/^\* `([a-z-]+)`: /gm)].map(([, noun]) => [text.split("*")[0], noun]),
+  )
+  expect(lines.sort()).toEqual(NOUN_FOLDERS.map((folder) => [folder.split("/")[1], folder.split("/").at(-1)]).sort())
 })
 
 test("every relative link of the docs leads to a file, and to a heading if it names one", () => {

@@ -9,9 +9,12 @@ import { type DemoAccess, demoUsers } from "@/lib/cli/demo-data"
 import { bodyLines } from "@/lib/core/directory/queries/body-pages"
 import { unitsPage } from "@/lib/core/directory/queries/units"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { eventsOf } from "@/lib/core/events/queries/list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
+import { OPTIONAL_AREAS } from "@/lib/core/office/schema/areas"
+import { chooseAreas } from "@/lib/core/office/store/areas"
 import { bodyAttendance } from "@/lib/day/absence-rules/queries/across"
 import { registersFor } from "@/lib/day/attendance/queries/page-data"
 import { dutyFor } from "@/lib/day/duty/queries"
@@ -56,6 +59,8 @@ import { archivePageData } from "@/lib/workflows/archive/queries/page-data"
 import { beginGathering } from "@/lib/workflows/archive/store/archive"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { findingStream } from "@/lib/workflows/readiness/queries/stream"
+import { searchFor } from "@/lib/workflows/search/queries/search"
 import { meetingListPage } from "@/lib/workflows/small-meetings/queries/list"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { standingOfYear } from "@/lib/workflows/year/queries/lines"
@@ -116,11 +121,11 @@ test("the office's pages have something to show", async () => {
     plans: (await incidentsPageData(actor, OFFICE_ID, now))?.plans,
     followUp: (await ledgerPage(actor, ledgerView.parse({}), now))?.list.rows,
     promises: (await yearAtDesk(actor, 2026, now))?.handlings.flatMap(promisesOf).filter(({ carriedTo }) => carriedTo),
-    checkUps: (await roundsPage(actor, 1, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
+    checkUps: (await roundsPage(actor, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
     shortMotions: [...((await deskPage(actor, deskView.parse({}), now))?.list?.counts.values() ?? [])].filter(
       fallsShort,
     ),
-    closedRounds: (await roundsPage(actor, 1, now))?.rows.filter(({ round }) => round.closed),
+    closedRounds: (await roundsPage(actor, now))?.rows.filter(({ round }) => round.closed),
   }
   for (const [page, rows] of Object.entries(pages)) expect.soft(rows?.length, page).toBeGreaterThan(0)
   const bodies = (await bodyLines(actor, now))?.filter(({ members, meetings }) => members > 0 && meetings > 0)
@@ -190,8 +195,8 @@ test("the coming session has 150 people lodged, and nobody without a bed", async
 
 test("visits are settled, waiting and approved, and last year's costs are settled", async () => {
   const actor = as("ORGANISER")
-  const lists = await Promise.all([visitList(actor, "open", 1), visitList(actor, "closed", 1)])
-  expect(lists.flatMap(({ lines }) => lines.map(({ state, visitors }) => `${state} ${visitors}`))).toEqual([
+  const lists = await Promise.all([visitList(actor, "open"), visitList(actor, "closed")])
+  expect(lists.flat().map(({ state, visitors }) => `${state} ${visitors}`)).toEqual([
     "asked 3",
     "approved 8",
     "settled 4",
@@ -219,4 +224,39 @@ test("nothing waits to be sent, and loading again changes nothing", async () => 
   const events = await db().event.count()
   expect(await loadLivingDemo()).toEqual(access)
   expect(await db().event.count()).toBe(events)
+})
+
+test("with all areas off, nothing that waits, is found or is checked leads to them; switched on again, all is as before", async () => {
+  const actor = as("ORGANISER")
+  const events = await db().event.findMany({ where: { kind: "event" }, select: { id: true } })
+  const words = [
+    await db().vehicle.findFirstOrThrow(),
+    (await db().veteran.findFirstOrThrow({ include: { person: true } })).person,
+  ]
+  const shown = async () => {
+    const paths = (await waitingFor(actor, clock.now())).map(({ href }) => href)
+    for (const { name } of words) paths.push(...(await searchFor(actor, null, name)).map(({ href }) => href))
+    for (const { id } of events) {
+      const { event } = await eventFor(as("ADMINISTRATOR"), id)
+      paths.push(...(await findingStream(event)).findings.map(({ mendPath }) => `/${mendPath}`))
+    }
+    return paths
+  }
+  const optional = (paths) => [
+    ...new Set(
+      paths.flatMap(
+        (path) =>
+          /\/(cars|veterans|follow-up|suggestions|lodging|buses|meals|visits|duty|incidents|year)\b/.exec(path)?.[1] ??
+          [],
+      ),
+    ),
+  ]
+  const before = await shown()
+  expect(optional(before)).toEqual(expect.arrayContaining(["cars", "veterans", "follow-up", "suggestions"]))
+  await chooseAreas(as("ADMINISTRATOR"), { on: [] })
+  const off = await shown()
+  expect(optional(off)).toEqual([])
+  expect(off.length).toBeGreaterThan(0)
+  await chooseAreas(as("ADMINISTRATOR"), { on: [...OPTIONAL_AREAS] })
+  expect(await shown()).toEqual(before)
 })

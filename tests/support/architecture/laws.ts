@@ -1,10 +1,9 @@
 import { NEEDS } from "./areas"
-import { functionsOf, unexplainedProps } from "./functions"
 import { vagueNames } from "./names"
 import { secondCopies } from "./one-home"
-import { FIRST_TO_ASK, floorOf, type Place, PURE_ROOMS, placeOf, ROOMS } from "./place"
+import { OWN_TABLES, withOwnTable } from "./own-tables"
+import { FIRST_TO_ASK, floorOf, type Place, PURE_ROOMS, placeOf } from "./place"
 import type { Import, Module } from "./scan"
-import { STILL_TOO_LONG } from "./still-too-long"
 
 type Law = { readonly name: string; readonly broken: (modules: readonly Module[]) => string[] }
 
@@ -80,6 +79,17 @@ const areas = eachImport("an area imports only the areas that it needs", (from, 
   if (!from.area || !to.area || to.tier === "generated" || from.area === to.area) return null
   if (NEEDS.get(from.area)?.includes(to.area)) return null
   return `lib/${from.area}/area.json does not name “${to.area}”; move what both need down`
+})
+
+/** Of the nouns outside core, these may use only one another and the stream of findings. */
+const NAME_NO_NOUN = ["today", "inbox", "search", "privacy", "event-file", "jobs"]
+
+const across = eachImport("what cuts across names no noun", (from, file, _, to) => {
+  const cuts = NAME_NO_NOUN.includes(from.noun) || file === "app/s/[token]/route.tsx"
+  if (!cuts || to.tier !== "noun" || to.area === "core") return null
+  return [...NAME_NO_NOUN, "readiness", "personal-page"].includes(to.noun)
+    ? null
+    : "ask a list of lib/workflows/nouns/answers"
 })
 
 const revalidation = eachImport("only actions.ts revalidates", (_, file, used) => {
@@ -185,6 +195,14 @@ const plain: Law = {
   broken: (modules) => modules.flatMap(({ file, source }) => (PACKED.test(source) ? [file] : [])),
 }
 
+const lists: Law = {
+  name: "a list of records is a List",
+  broken: (modules) =>
+    withOwnTable(modules)
+      .filter((file) => !(file in OWN_TABLES))
+      .map((file) => `${file} has its own <table>: use List, or give the reason in own-tables.ts`),
+}
+
 export const LAWS: readonly Law[] = [
   plain,
   layers,
@@ -192,6 +210,7 @@ export const LAWS: readonly Law[] = [
   prisma,
   nouns,
   areas,
+  across,
   revalidation,
   auth,
   components,
@@ -200,6 +219,7 @@ export const LAWS: readonly Law[] = [
   functions,
   severities,
   homes,
+  lists,
   names,
   counts,
   cycles,

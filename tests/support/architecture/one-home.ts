@@ -2,7 +2,18 @@ import type { Module } from "./scan"
 
 /** What stands in one place only: how a second copy looks, where the one is, and in which files it is looked for, if not in all. */
 const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp }[] = [
-  { copy: /<(?:TextField|input)\b[^>]*type="(?:date|time|datetime-local)"/, home: "components/ui/when-field.tsx", use: "DayField, TimeField or DayAndTimeField" },
+  {
+    copy: /<(?:TextField|input)\b[^>]*type="(?:date|time|datetime-local)"/,
+    home: "components/ui/when-field.tsx",
+    use: "DayField, TimeField or DayAndTimeField",
+  },
+  {
+    copy: /role="combobox"/,
+    // The others search: the whole office, the seats of a requirement, and the hall of the seat editor.
+    within: /^(app|components)\/(?!shell\/search-dialog|ui\/pick-box|seating\/seat-editor\/search-box)/,
+    home: "components/core/directory/picker.tsx",
+    use: "Picker, for people and units",
+  },
   { copy: /\.join\("、"\)/, home: "lib/kernel/listed.ts", use: "listed() for readers, enumerated() for data" },
   { copy: /\.join\("[；，：]"\)/, home: "lib/kernel/listed.ts", use: "clauses(), phrases() or colonOf()" },
   {
@@ -34,6 +45,24 @@ const HOMES: readonly { copy: RegExp; home: string; use: string; within?: RegExp
     within: /^(app|lib)\//,
     home: "lib/platform/next-request.ts",
     use: "nextRequestOf(): Node.js 24 cannot copy the proxy that a route handler is given",
+  },
+  {
+    copy: /<form\s[^>]*method="post"/,
+    within: /^(app\/([psn]|_link)|components\/(session\/itinerary|follow-up))\//,
+    home: "components/ui/link-form.tsx",
+    use: "LinkForm, which keeps what was typed",
+  },
+  {
+    copy: /(?<!request|response|answer)\.(arrayBuffer|bytes|stream)\(\)|\b(file|photo|upload)\.text\(\)/,
+    within: /^(app|lib)\//,
+    home: "lib/platform/upload.ts",
+    use: "acceptUpload() for a file that is kept, importUpload() for one that is read",
+  },
+  {
+    copy: /\bplacesInOffice\b/,
+    within: /^(app|lib)\/(?!core\/directory\/store\/office-list\.ts)/,
+    home: "lib/core/notices/store/tell-persons.ts",
+    use: "tellPersons(), or staffPlacesInOffice() for those who work there",
   },
   { copy: /[`']notice:/, home: "lib/core/notices/rules/mail-key.ts", use: "noticeRound()" },
   { copy: /\.\.\.[\w.]*coAuthorIds|coAuthorIds\.includes/, home: "lib/core/events/policy.ts", use: "authorsOf()" },

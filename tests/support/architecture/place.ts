@@ -30,6 +30,7 @@ const ACROSS = [
   "personal-page",
   "privacy",
   "event-file",
+  "whole-archive",
   "search",
   "inbox",
   "today",

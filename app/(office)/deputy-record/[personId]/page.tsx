@@ -69,6 +69,7 @@ export default async function DeputyRecordPage({ params, searchParams }: Props) 
             <LinesPanel record={record} others={await othersWithEntries(actor, record.lines)} />
             <Panel title={summary.title}>
               <List
+                fixed
                 label={summary.title}
                 columns={summary.columns.map(({ header }) => header)}
                 rows={summary.rows.map((cells) => ({ key: String(cells[0]), cells }))}

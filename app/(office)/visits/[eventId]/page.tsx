@@ -5,6 +5,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { dayOf } from "@/lib/kernel/zoned"
 import { visitFor } from "@/lib/logistics/visits/queries/visit"
 import { outgrewApproval } from "@/lib/logistics/visits/rules/approval"
@@ -83,8 +84,8 @@ export default async function VisitPage({ params }: Props) {
           <PeoplePanel pageData={pageData} side="host" />
         </div>
         <ProgrammePanel pageData={pageData} />
-        <PromisesPanel actor={actor} eventId={eventId} now={now} />
-        <RidesPanel pageData={pageData} />
+        {(await isAreaOn("follow-up")) ? <PromisesPanel actor={actor} eventId={eventId} now={now} /> : null}
+        {(await isAreaOn("cars")) ? <RidesPanel pageData={pageData} /> : null}
         <RoomsPanel pageData={pageData} />
         <CostsPanel pageData={pageData} today={today} />
       </div>

@@ -1,3 +1,4 @@
+import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { DelegateActor, LinkHolder } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
@@ -9,7 +10,7 @@ import { carRuleOf } from "./rule"
 
 /** Whether the office gives out cars at all. */
 export const carsInUse = async (tx: Tx = db()): Promise<boolean> =>
-  (await tx.carRule.count({ where: { baseId: { not: null } } })) > 0
+  (await isAreaOn("cars", tx)) && (await tx.carRule.count({ where: { baseId: { not: null } } })) > 0
 
 export const personOfDelegate = async ({ participationId }: DelegateActor): Promise<string> =>
   (await db().participation.findUniqueOrThrow({ where: { id: participationId }, select: { personId: true } })).personId

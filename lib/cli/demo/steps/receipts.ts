@@ -1,4 +1,4 @@
-import { decidePresence } from "@/lib/core/notices/store/decide"
+import { decidePresence } from "@/lib/core/leave/store/decide"
 import { db } from "@/lib/platform/db"
 import { repliesInput } from "@/lib/session/unit-receipts/schema"
 import { takeReplies } from "@/lib/session/unit-receipts/store/replies"

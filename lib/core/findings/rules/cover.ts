@@ -30,3 +30,7 @@ export function coverAmong<C extends Cover>(covers: readonly C[]): (finding: Fin
           cover.findingKey.startsWith(`${finding.code}:`) && marksOf(finding).every((mark) => setOf(cover).has(mark)),
       ))
 }
+
+/** True while a waiver is valid. From its end on, the finding is open again. `until` null = without end. */
+export const inForce = (waiver: { until: Date | null }, now: Date): boolean =>
+  waiver.until === null || now.getTime() < waiver.until.getTime()

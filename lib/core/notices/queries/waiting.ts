@@ -8,7 +8,6 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { maySendNotices } from "../policy"
 import { GIVEN_UP } from "./notices"
-import { waitingLeave } from "./waiting-leave"
 
 /** A notice period is listed from so many days before it runs out. */
 const DAYS_AHEAD = 7
@@ -78,4 +77,4 @@ const failedDeliveries: Waiting = async ({ actor, now, locale, zone, events }) =
 }
 
 export const waiting: Waiting = async (input) =>
-  (await Promise.all([waitingLeave(input), noticesDue(input), failedDeliveries(input)])).flat()
+  (await Promise.all([noticesDue(input), failedDeliveries(input)])).flat()

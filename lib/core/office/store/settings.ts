@@ -41,6 +41,8 @@ export const updateOfficeSettings = (actor: Actor, asked: OfficeSettings): Promi
       ...asked,
       ownDays,
       meetingCheckerId: before.meetingCheckerId,
+      areasOff: before.areasOff,
+      asksForAreas: before.asksForAreas,
       eraseSince: eraseSince(before, asked, clock.now()),
     }
     await storeOfficeSettings(tx, input)

@@ -1,5 +1,6 @@
 import { type ServedRequest, servedRequests } from "@/lib/cars/cars/queries/requests"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -25,19 +26,22 @@ export async function busesFor(actor: Actor, eventId: string, now: Date) {
     coming: stillToCome(buses.shuttles, toMinutes(now)),
     nameOf: (id: string | null): string => names.get(id ?? "") ?? "",
     mayPlan: mayPlanLogistics(actor, membership),
+    hasCars: await isAreaOn("cars"),
     seesNeeds: maySeeNeeds(actor, membership),
   }
 }
 export type BusPageData = NonNullable<Awaited<ReturnType<typeof busesFor>>>
 
 /** The vehicles that a planner can choose, largest first, and the one of each bus. */
-export async function fleetChoices({ mayPlan, event }: BusPageData) {
+export async function fleetChoices({ mayPlan, event, hasCars }: BusPageData) {
   const buses = mayPlan
     ? await db().bus.findMany({ where: { eventId: event.id }, select: { id: true, vehicleId: true } })
     : []
+  // A bus that has one of the office's vehicles keeps it while the cars are switched off.
+  const offered = hasCars ? [{ retired: false }] : []
   const vehicles = mayPlan
     ? await db().vehicle.findMany({
-        where: { OR: [{ retired: false }, { buses: { some: { eventId: event.id } } }] },
+        where: { OR: [...offered, { buses: { some: { eventId: event.id } } }] },
         select: { id: true, name: true, plate: true, seats: true },
         orderBy: [{ seats: "desc" }, { name: "asc" }],
       })

@@ -1,8 +1,8 @@
+import { inForce } from "@/lib/core/findings/rules/cover"
 import type { Cover } from "@/lib/core/findings/schema"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { readOncePerPage } from "@/lib/platform/read-once"
-import { inForce } from "../rules/waiver"
 
 /** Who waived a finding, why, when, and until when (null = without end). */
 export type WaivedBy = Cover & { reason: string; userName: string; at: Date; until: Date | null }

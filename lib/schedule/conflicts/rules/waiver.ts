@@ -2,10 +2,6 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import type { Zone } from "@/lib/kernel/zoned"
 import { instantOn } from "./clock-days"
 
-/** True while a waiver is valid. From its end on, the finding is open again. `until` null = without end. */
-export const inForce = (waiver: { until: Date | null }, now: Date): boolean =>
-  waiver.until === null || now.getTime() < waiver.until.getTime()
-
 /** The instant (minutes) at which a local day ("2027-01-14") ends. */
 const endOfDay = (day: string, zone: Zone): number =>
   instantOn(Date.parse(`${day}T00:00:00Z`) / 86_400_000 + 1, 0, zone)

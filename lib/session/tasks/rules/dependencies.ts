@@ -52,3 +52,9 @@ export function criticalPath<T extends Node & Pick<TaskRecord, "dueAt" | "status
       .sort((a, b) => unfinished(b) - unfinished(a))[0] ?? []
   )
 }
+
+/** The first task of a file that waits for itself. */
+export function taskFaults({ Task: tasks }: { Task: readonly Node[] }): Record<string, number> {
+  const [inCircle] = circleAmong(tasks)
+  return { "Task.#.afterIds": inCircle ? tasks.indexOf(inCircle) : -1 }
+}

@@ -1,10 +1,10 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { awaitingHeads } from "@/lib/core/leave/queries/marks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { saidAbout } from "@/lib/core/notices/queries/receipts"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { isHead } from "@/lib/core/people/rules/heads"
-import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
@@ -18,6 +18,7 @@ import { runAside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { importUpload } from "@/lib/platform/upload"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { readTables } from "@/lib/platform/xlsx"
 import { unitMembers } from "../rules/members"
@@ -119,10 +120,10 @@ export type RepliesPreview = { lines: ReplyLine[]; title: string; said: string[]
 const previewAside = runAside("lib/session/unit-receipts/queries/units", { previewReplies })
 
 /** The same for a file from a browser, beside the web server. */
-export const previewUpload = async (
+export const previewUpload = (
   actor: Actor,
   eventId: string,
   file: File,
   locale: Locale,
 ): Promise<Outcome<RepliesPreview>> =>
-  previewAside(actor, eventId, { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }, locale)
+  importUpload(file, (sent): Promise<Outcome<RepliesPreview>> => previewAside(actor, eventId, sent, locale))

@@ -42,7 +42,7 @@ async function readBoard(event: EventHead, now: Date): Promise<CommandNews> {
   return {
     ...rooms,
     now: minute,
-    duty: DUTY_ROLES.map((role) => {
+    duty: (snapshot.office.areasOff.includes("duty") ? [] : DUTY_ROLES).map((role) => {
       const { held, next, late } = dutyNow(snapshot.duty.shifts, role, minute)
       return {
         role,

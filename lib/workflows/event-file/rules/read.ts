@@ -11,7 +11,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { oncePer } from "@/lib/kernel/recent"
 import { unstorable } from "@/lib/kernel/storable"
 import { type AnyRow, type AnyRows, referencesOf } from "@/lib/kernel/tables/table"
-import { circleAmong } from "@/lib/session/tasks/rules/dependencies"
+import { NOUNS } from "@/lib/workflows/nouns/list"
 import { type EventFile, eventFile, FILE_VERSION } from "../schema/file"
 import { FILE_TABLES, type FileTables, TABLE_SCHEMAS, tablesSchema } from "../schema/tables"
 import { COMMAND_LIMITS } from "./bulk"
@@ -53,29 +53,10 @@ function repeatedKey(tables: FileTables): string | undefined {
   return undefined
 }
 
-const spanOf = ({ startsAt, endsAt }: FileTables["DutyShift"][number]) => ({
-  from: Date.parse(startsAt),
-  to: Date.parse(endsAt),
-})
-
-/** The first shift without length, or that begins before the last one of its role has ended; -1 for none. */
-function overlappingShift(shifts: FileTables["DutyShift"]): number {
-  const ends = new Map<string, number>()
-  const wrong = [...shifts]
-    .sort((a, b) => spanOf(a).from - spanOf(b).from)
-    .find((shift) => {
-      const { from, to } = spanOf(shift)
-      const free = ends.get(shift.role) ?? from
-      ends.set(shift.role, to)
-      return from >= to || from < free
-    })
-  return wrong ? shifts.indexOf(wrong) : -1
-}
-
 /** Where the file says something that no page would have let anybody enter. */
-function impossible({ Event, Meeting, Task, Hall, Presence, DutyShift }: FileTables): string | undefined {
+function impossible(tables: FileTables): string | undefined {
+  const { Event, Meeting, Hall, Presence } = tables
   const rings = ringsIn(Meeting)
-  const [inCircle] = circleAmong(Task)
   const length = ({ startsAt, endsAt }: (typeof Meeting)[number]) =>
     (Date.parse(endsAt ?? "") - Date.parse(startsAt ?? "")) / 60_000
   const faults = {
@@ -85,14 +66,15 @@ function impossible({ Event, Meeting, Task, Hall, Presence, DutyShift }: FileTab
         (meeting.startsAt ?? meeting.endsAt) !== null && !(length(meeting) >= 1 && length(meeting) <= 366 * DAY),
     ),
     "Meeting.#.parentId": Meeting.findIndex(({ id }) => rings.has(id)),
-    "Task.#.afterIds": inCircle ? Task.indexOf(inCircle) : -1,
     "Presence.#.participationId": repeatedIn(Presence, ({ endedAt, participationId, meetingId, noticeId, from, to }) =>
       endedAt ? [null] : [participationId, meetingId ?? noticeId ?? "", Date.parse(from ?? ""), Date.parse(to ?? "")],
     ),
-    "DutyShift.#.startsAt": overlappingShift(DutyShift),
     "Hall.#.description": Hall.findIndex(({ description }) => !parseHall(JSON.stringify(description)).ok),
   }
-  return Object.entries(faults).flatMap(([place, at]) => (at < 0 ? [] : place.replace("#", String(at))))[0]
+  const ofNouns = NOUNS.flatMap(({ faultsInFile }) => Object.entries(faultsInFile?.(tables as never) ?? {}))
+  return [...Object.entries(faults), ...ofNouns].flatMap(([place, at]) =>
+    at < 0 ? [] : place.replace("#", String(at)),
+  )[0]
 }
 
 /** From so many rows on, compiling the schema of a table takes less time than it saves. */

@@ -11,8 +11,6 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
-import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/print"
-import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { withoutPersonalData } from "../rules/anonymous"
@@ -77,8 +75,13 @@ export async function exportEvent(
 export async function downloadEvent(
   actor: UserActor,
   { eventId, personal }: z.output<typeof exportEventInput>,
-  { now }: PrintMoment,
-): Promise<Outcome<PrintedFile, PrintRefusal>> {
+  { now }: { readonly now: Date },
+): Promise<
+  Outcome<
+    { bytes: Buffer; fileName: string; contentType: string },
+    { code: "no_such_event" } | { code: "too_large_to_read_back" }
+  >
+> {
   const made = await exportEvent(actor, eventId, { personalData: personal === "yes", packed: true }, now)
   if (!made) return refuse({ code: "no_such_event" })
   return made.readable

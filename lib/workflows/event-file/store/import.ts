@@ -14,7 +14,7 @@ import { columnList } from "@/lib/kernel/tables/selection"
 import type { Tx } from "@/lib/platform/db"
 import { isRefusedData } from "@/lib/platform/db-errors"
 import { newId } from "@/lib/platform/new-id"
-import { reseatCopy } from "@/lib/seating/store/reseat-copy"
+import { AFTER_COPY } from "@/lib/workflows/nouns/answers/after-copy"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { readEventFile } from "../queries/unpack"
@@ -102,7 +102,13 @@ async function startAfresh(
   await keepCheckers(tx, actor, last.Event[0]?.id ?? "", event.id)
   const wereAway = new Set(last.Presence.flatMap((row) => (row.answer === "ATTEND" ? [] : row.participationId)))
   const absent = stored.Participation.filter((_, at) => wereAway.has(copied.Participation[at]?.id ?? ""))
-  return reseatCopy(tx, actor, event.id, new Set(absent.map(({ id }) => id)))
+  const titles: string[] = []
+  for (const afterCopy of Object.values(AFTER_COPY)) {
+    const done = await afterCopy(tx, actor, event.id, new Set(absent.map(({ id }) => id)))
+    if (!done.ok) return done
+    titles.push(...done.value)
+  }
+  return accept(titles)
 }
 
 /** `renamed`: rooms that were added beside one of the same name with other seats. `reseated`: meetings that were seated anew. */

@@ -1,5 +1,6 @@
 import type { HandbookPart } from "@/lib/core/contracts/handbook"
 import { mayEditArea, mayTakeFiles } from "@/lib/core/events/policy"
+import { answersInUse } from "@/lib/core/office/queries/areas"
 import type { Category } from "@/lib/core/people/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -39,7 +40,7 @@ export async function editionFor(actor: UserActor, eventId: string, readers: Cat
   ])
   const { notes, off } = chosen ?? { notes: t("usualNotes"), off: [] }
   const ofNouns = await Promise.all(
-    Object.values(HANDBOOK_PARTS).map((partsOf) => partsOf({ event, locale, readers }, snapshot)),
+    (await answersInUse(HANDBOOK_PARTS)).map((partsOf) => partsOf({ event, locale, readers }, snapshot)),
   )
   const parts = withRows([...planParts(paper, t, readers, notes), ...ofNouns.flat()])
   const isOn = ({ key }: HandbookPart): boolean => !off.some((other) => other === key)

@@ -1,5 +1,6 @@
 import type { WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { currentEvents } from "@/lib/core/events/queries/current"
+import { answersInUse } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
@@ -31,7 +32,7 @@ async function load(actor: UserActor, now: Date, locale: Locale): Promise<Listed
   const personId = user?.personId ?? null
   const input: WaitingInput = { actor, now, locale, zone, personId, events: new Map(events.map((e) => [e.id, e])) }
   // Retention erases from all nouns, so it is not in their list.
-  const lists = await Promise.all([...Object.values(WAITING), erasure].map((waiting) => waiting(input)))
+  const lists = await Promise.all([...(await answersInUse(WAITING)), erasure].map((waiting) => waiting(input)))
   return lists
     .flat()
     .map((item) => ({ ...item, event: (item.eventId && input.events.get(item.eventId)?.shortTitle) || "" }))

@@ -5,6 +5,7 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { answersInUse } from "@/lib/core/office/queries/areas"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
@@ -51,7 +52,7 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   const { from, to } = meeting
   const { phase } = from === null || to === null ? state : phaseAt(state, { from, to }, now.getTime())
   const input = { ...access, actor, meeting, phase, locale }
-  const answering = meeting.cancelled ? [] : Object.values(MEETING_LINES)
+  const answering = meeting.cancelled ? [] : await answersInUse(MEETING_LINES)
   const answers = await Promise.all(answering.map((linesOf) => linesOf(input, snapshot)))
   const mayPlan = mayReadFindings(actor) && !meeting.cancelled
   const t = wordsFor(locale, "meetingPage")

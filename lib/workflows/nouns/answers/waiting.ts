@@ -3,6 +3,7 @@ import { waiting as cars } from "@/lib/cars/cars/queries/waiting"
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import type { Waiting } from "@/lib/core/contracts/waiting"
 import { waiting as directory } from "@/lib/core/directory/queries/waiting"
+import { waiting as leave } from "@/lib/core/leave/queries/waiting"
 import { waiting as notices } from "@/lib/core/notices/queries/waiting"
 import { waiting as absenceRules } from "@/lib/day/absence-rules/queries/waiting"
 import { waiting as duty } from "@/lib/day/duty/queries/waiting"
@@ -36,6 +37,7 @@ export const WAITING: ByNoun<Waiting> = {
   directory,
   seating,
   notices,
+  leave,
   bookings,
   neighbours,
   tasks,

@@ -5,7 +5,7 @@ import { Recent } from "@/lib/kernel/recent"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
-import { unarchivedEvents } from "@/lib/workflows/archive/queries/list"
+import { ERASURES } from "@/lib/workflows/nouns/answers/erasure"
 
 /** Days between the announcement and the first erasure. */
 const ANNOUNCED_DAYS = 30
@@ -59,7 +59,8 @@ export async function dueToErase(now: Date): Promise<Due> {
     WHERE until < ${today}::date + ${ANNOUNCED_DAYS}::int
       AND NOT EXISTS (SELECT 1 FROM "User" account WHERE account."personId" = kept."personId")
     ORDER BY until, "personId"`
-  const unarchived = reached.length > 0 ? await unarchivedEvents(today) : []
+  const unarchived =
+    reached.length > 0 ? (await Promise.all(Object.values(ERASURES).map(({ spares }) => spares(today)))).flat() : []
   const places = await db().$queryRaw<{ personId: string; eventId: string }[]>`
     SELECT "personId", "eventId" FROM "Participation" WHERE "eventId" = ANY(${unarchived.map(({ id }) => id)})
       AND "personId" = ANY(${reached.map(({ personId }) => personId)}) AND category NOT IN ('STAFF', 'PRESS')`

@@ -10,7 +10,7 @@ import type { Erased } from "@/lib/kernel/tables/erased"
 import { eraseLookups } from "@/lib/platform/channels/members"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { sealArchives } from "@/lib/workflows/archive/store/archive"
+import { ERASURES } from "@/lib/workflows/nouns/answers/erasure"
 import { formerPlaces } from "../queries/former-places"
 import { handOutsAbout } from "../queries/hand-outs"
 import { type PersonRefusal, type WholePerson, wholePersonFor } from "../queries/person"
@@ -93,7 +93,7 @@ async function erase(
   const { who, details } = await tracesOf(tx, person)
   // The office's own tasks name people who are on no list of it.
   const searched = [...new Set([...eventIds, OFFICE_ID])]
-  await sealArchives(tx, eventIds)
+  for (const { erasing } of Object.values(ERASURES)) await erasing(tx, eventIds)
   await eraseFromRecords(tx, searched, who, { byRule: actor === THE_PROGRAM })
   await forgetPerson(tx, person.personId)
   await eraseSteps(tx, searched, who, [...who.ids, ...details])

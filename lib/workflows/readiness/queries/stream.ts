@@ -3,6 +3,7 @@ import { coverAmong } from "@/lib/core/findings/rules/cover"
 import { findAll } from "@/lib/core/findings/rules/find"
 import type { Finding } from "@/lib/core/findings/schema"
 import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
+import { areasOff } from "@/lib/core/office/queries/areas"
 import { severitiesOf } from "@/lib/core/office/queries/settings"
 import { oncePer, Recent } from "@/lib/kernel/recent"
 import { chosenFor } from "@/lib/kernel/severity"
@@ -10,7 +11,7 @@ import { clock } from "@/lib/platform/clock"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 import { perRequest } from "@/lib/platform/per-request"
 import { type WaivedBy, waiversInForce } from "@/lib/schedule/conflicts/queries/waivers"
-import { CHECKS, type EventSnapshot } from "../rules/registry"
+import { checksInUse, type EventSnapshot } from "../rules/registry"
 import { draftSnapshot, scheduleSnapshot } from "./draft"
 import { snapshotOf } from "./snapshot"
 
@@ -18,7 +19,7 @@ export type JudgedFinding = Finding & { readonly waived: WaivedBy | null }
 export type FindingStream = { readonly snapshot: EventSnapshot; readonly findings: readonly JudgedFinding[] }
 
 const findingsOf = oncePer((snapshot: EventSnapshot): readonly Finding[] =>
-  findAll(CHECKS, snapshot, chosenFor(snapshot.office, snapshot.event.settings)),
+  findAll(checksInUse(snapshot.office.areasOff), snapshot, chosenFor(snapshot.office, snapshot.event.settings)),
 )
 
 /**
@@ -91,7 +92,7 @@ export async function scheduleFindings(event: EventHead, tx: Tx, read?: KnownPla
 }
 
 async function judged(event: EventHead, snapshot: Partial<EventSnapshot>, tx: Tx): Promise<JudgedFinding[]> {
-  const findings = findAll(CHECKS, snapshot, await severitiesOf(event, tx))
+  const findings = findAll(checksInUse(await areasOff(tx)), snapshot, await severitiesOf(event, tx))
   return withWaivers(findings, await waiversInForce(event.id, tx))
 }
 

@@ -2,6 +2,7 @@ import type { Facts } from "@/lib/core/contracts/facts"
 import type { Noun } from "@/lib/core/contracts/noun"
 import type { EventPart, NowPart, OfficePart } from "@/lib/core/findings/rules/details"
 import type { CheckSet, MendPages } from "@/lib/core/findings/schema"
+import { type AreasOff, isNounOff } from "@/lib/core/office/schema/areas"
 import type { FontPart } from "@/lib/core/people/facts"
 import type { WordsPart } from "@/lib/session/documents/facts"
 import { DECLARED, NOUNS } from "@/lib/workflows/nouns/list"
@@ -31,8 +32,11 @@ export const snapshotBegun = (given: Given): EventSnapshot => ({ ...given }) as 
 const pages: MendPages = Object.assign({}, ...NOUNS.map(({ mendPages }) => mendPages))
 const placeOf = ({ checkOrder = Number.MAX_SAFE_INTEGER }: Noun): number => checkOrder
 
-/** All checks. This does not compile when one reads what the facts of no noun give. */
-export const CHECKS: readonly CheckSet<EventSnapshot>[] = [...DECLARED]
-  .sort((a, b) => placeOf(a) - placeOf(b))
-  .flatMap((noun): readonly CheckSet<EventSnapshot>[] => ("checks" in noun ? noun.checks : []))
-  .map((set) => ({ ...set, pages }))
+/** The checks of the areas that are switched on. This does not compile when one reads what the facts of no noun give. */
+export const checksInUse = (off: AreasOff): readonly CheckSet<EventSnapshot>[] =>
+  DECLARED.filter(({ name }) => !isNounOff(name, off))
+    .sort((a, b) => placeOf(a) - placeOf(b))
+    .flatMap((noun): readonly CheckSet<EventSnapshot>[] => ("checks" in noun ? noun.checks : []))
+    .map((set) => ({ ...set, pages }))
+
+export const CHECKS = checksInUse([])

@@ -1,11 +1,11 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { type DraftRefusal, lockDraft } from "@/lib/core/events/store/draft"
-import { coverOf } from "@/lib/core/findings/rules/cover"
+import { coverOf, inForce } from "@/lib/core/findings/rules/cover"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
-import { inForce, waiverEnd } from "@/lib/schedule/conflicts/rules/waiver"
+import { waiverEnd } from "@/lib/schedule/conflicts/rules/waiver"
 import type { unwaiveInput, waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
 import { findingStream } from "../queries/stream"
 

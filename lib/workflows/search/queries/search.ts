@@ -1,5 +1,6 @@
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { answersInUse } from "@/lib/core/office/queries/areas"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import type { UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
@@ -27,6 +28,6 @@ export async function searchFor(
       return best(keyed, query, most).map(({ item }) => item)
     },
   }
-  const searches = Object.values(SEARCHES).sort((a, b) => a.order - b.order)
+  const searches = (await answersInUse(SEARCHES)).sort((a, b) => a.order - b.order)
   return (await Promise.all(searches.map(({ search }) => search(question)))).flat()
 }

@@ -1,18 +1,19 @@
 import type { OfficeEntry } from "@/lib/core/contracts/calendar"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { answersInUse } from "@/lib/core/office/queries/areas"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
-import { bookingDtos } from "@/lib/schedule/bookings/queries/dto"
 import { CALENDARS } from "@/lib/workflows/nouns/answers/calendar"
+import { TODAY_PARTS } from "@/lib/workflows/nouns/answers/today"
 import type { CalendarEntry } from "../schema"
 
 /** What the nouns have in the office's calendar in a period, beside meetings and bookings. */
 export async function officeEntries(actor: UserActor, period: Interval, locale?: Locale): Promise<OfficeEntry[]> {
-  const lists = await Promise.all(Object.values(CALENDARS).map((calendar) => calendar(actor, period, locale)))
+  const lists = await Promise.all((await answersInUse(CALENDARS)).map((calendar) => calendar(actor, period, locale)))
   return lists.flat()
 }
 
@@ -34,7 +35,9 @@ export async function calendarOf(actor: UserActor, { from, to }: Interval, local
       },
       orderBy: [{ position: "asc" }, { id: "asc" }],
     }),
-    bookingDtos(actor, { ...touching, status: "CONFIRMED" }),
+    answersInUse(TODAY_PARTS).then((parts) =>
+      Promise.all(parts.map(({ inRooms }) => inRooms?.(actor, { from, to }) ?? [])),
+    ),
     db().room.findMany({ select: { id: true, name: true } }),
     officeEntries(actor, { from, to }, locale),
   ])
@@ -45,19 +48,17 @@ export async function calendarOf(actor: UserActor, { from, to }: Interval, local
     const isMeal = kindRules(kind).meal === "isMeal"
     return [{ ...meeting, ...times, room: roomNames.get(roomId) ?? "", heading: parent, isMeal, personIds: [] }]
   })
-  const ofBookings = bookings.map(
-    (booking): CalendarEntry => ({
-      id: booking.id,
-      title: booking.title,
-      from: booking.from,
-      to: booking.to,
-      room: roomNames.get(booking.roomId) ?? "",
-      eventId: null,
-      heading: null,
-      isMeal: false,
-      personIds: booking.people.map(({ personId }) => personId),
-    }),
-  )
+  const ofBookings = bookings
+    .flat()
+    .map(
+      ({ roomId, ...booking }): CalendarEntry => ({
+        ...booking,
+        room: roomNames.get(roomId) ?? "",
+        eventId: null,
+        heading: null,
+        isMeal: false,
+      }),
+    )
   const ofOthers = others.map(
     (entry): CalendarEntry => ({
       ...pick(entry, ["id", "title", "from", "to", "isMeal", "elsewhere", "href"]),

@@ -1,14 +1,16 @@
 import { holdsOn } from "@/lib/core/directory/queries/bodies"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
+import { answersInUse } from "@/lib/core/office/queries/areas"
 import { keptBodies } from "@/lib/core/people/queries/joinable"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { comingNumbers } from "@/lib/core/presence/rules/meeting-lists"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
-import { appointmentsFor } from "@/lib/schedule/bookings/queries/appointments"
-import { peopleAt } from "@/lib/schedule/conflicts/rules/prepare"
+import { TODAY_PARTS } from "@/lib/workflows/nouns/answers/today"
 import type { CalendarEntry, LeaderDay } from "../schema"
 
 const MOST_LEADERS = 8
@@ -27,7 +29,7 @@ export async function personsAt(entries: readonly CalendarEntry[]): Promise<Map<
       ])
       const roster = indexRoster(participants)
       for (const meeting of meetings) {
-        const numbers = [...peopleAt(meeting, roster, presence).people]
+        const numbers = [...comingNumbers(resolveNumbers(meeting.scopes, roster), meeting, roster, presence)]
         persons.set(
           meeting.id,
           numbers.flatMap((number) => roster.people[number]?.personId ?? []),
@@ -66,14 +68,16 @@ type Day = {
 export async function leaderDays(actor: UserActor, day: Day): Promise<LeaderDay[]> {
   const [leaders, appointments] = await Promise.all([
     leadersOf(actor, day.today, day.eventId),
-    appointmentsFor(actor, day.span.from, day.span.to),
+    answersInUse(TODAY_PARTS).then((parts) =>
+      Promise.all(parts.map((part) => part.appointments?.(actor, day.span) ?? [])),
+    ),
   ])
   return leaders.map(({ personId, person: { name } }) => ({
     personId,
     name,
     blocks: [
       ...day.entries.filter(({ id }) => day.persons.get(id)?.includes(personId)),
-      ...appointments.filter((appointment) => appointment.personId === personId),
+      ...appointments.flat().filter((appointment) => appointment.personId === personId),
     ]
       .map(({ id, title, from, to }) => ({ id, title, from, to }))
       .sort((a, b) => a.from - b.from),

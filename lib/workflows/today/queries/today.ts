@@ -1,16 +1,17 @@
+import type { TodayPart } from "@/lib/core/contracts/today"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
+import { answersInUse } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Interval, overlaps, toMinutes } from "@/lib/kernel/interval"
-import type { Locale } from "@/lib/kernel/locale"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { dayAfter, weekdayOf } from "@/lib/kernel/when/days"
 import { dayOf, daysLater, midnightOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
-import { mayReadTasks } from "@/lib/session/tasks/policy"
-import { STILL_TO_DO } from "@/lib/session/tasks/queries/tasks"
+import { TODAY_PARTS } from "@/lib/workflows/nouns/answers/today"
 import { foldParallel } from "../rules"
 import { calendarOf } from "./calendar"
 import { leaderDays, personsAt } from "./leaders"
@@ -18,7 +19,7 @@ import { leaderDays, personsAt } from "./leaders"
 const MOST_EVENTS = 5
 
 /** The next few events that are not over, with how far their tasks are. */
-async function eventsAhead(actor: UserActor, today: string) {
+async function eventsAhead(actor: UserActor, today: string, parts: readonly TodayPart[]) {
   const events = await db().event.findMany({
     where: { kind: "event", archivedAt: null, endsOn: { gte: today }, ...visibleEvents(actor) },
     select: { id: true, shortTitle: true, startsOn: true },
@@ -27,12 +28,12 @@ async function eventsAhead(actor: UserActor, today: string) {
   })
   return Promise.all(
     events.map(async (event) => {
-      const where = { eventId: event.id }
-      const [people, done, open] = await Promise.all([
-        db().participation.count({ where }),
-        mayReadTasks(actor) ? db().task.count({ where: { ...where, status: "DONE" } }) : 0,
-        mayReadTasks(actor) ? db().task.count({ where: { ...where, ...STILL_TO_DO } }) : 0,
+      const [people, progress] = await Promise.all([
+        db().participation.count({ where: { eventId: event.id } }),
+        Promise.all(parts.flatMap((part) => part.progress?.(actor, event.id) ?? [])),
       ])
+      const done = progress.reduce((sum, part) => sum + part.done, 0)
+      const open = progress.reduce((sum, part) => sum + part.open, 0)
       const daysLeft = (Date.parse(event.startsOn) - Date.parse(today)) / 86_400_000
       return { ...event, daysLeft, people, done, tasks: done + open }
     }),
@@ -43,7 +44,8 @@ async function eventsAhead(actor: UserActor, today: string) {
 const SATURDAY = 5
 
 /** All of the first screen but what waits: today's meetings, the leaders' day, the events ahead, and the week from Monday. */
-export async function todayFor(actor: UserActor, now: Date, locale?: Locale) {
+export async function todayFor(actor: UserActor, now: Date, locale: Locale = DEFAULT_LOCALE) {
+  const parts = await answersInUse(TODAY_PARTS)
   const { zone } = await officeSettingsOf()
   const today = dayOf(now, zone)
   const weekday = (weekdayOf(today) + 6) % 7
@@ -55,7 +57,7 @@ export async function todayFor(actor: UserActor, now: Date, locale?: Locale) {
   })
   const [calendar, events, anyEvent] = await Promise.all([
     calendarOf(actor, spanOf(Math.min(0, -sinceMonday), Math.max(7, 7 - sinceMonday)), locale),
-    eventsAhead(actor, today),
+    eventsAhead(actor, today, parts),
     db().event.findFirst({ where: { kind: { not: "office" }, ...visibleEvents(actor) }, select: { id: true } }),
   ])
   const span = spanOf(0, 1)
@@ -82,6 +84,7 @@ export async function todayFor(actor: UserActor, now: Date, locale?: Locale) {
     leaders: mayCreateEvent(actor)
       ? await leaderDays(actor, { today, span, entries, persons, eventId: events[0]?.id })
       : [],
+    phrases: (await Promise.all(parts.map((part) => part.phrases?.(actor, now, span.to, locale) ?? []))).flat(),
     events,
     week,
   }

@@ -1,6 +1,6 @@
 /**
  * What the law asks of a standing committee in a year. `month` is where it is usually put, within `from` and `until`. An item of an agenda
- * that fits `words` settles it. The articles are named in messages/<language>/year.json.
+ * that fits `words` settles it. The articles are named in messages/<language>/workflows/year.json.
  */
 export const LAW_TOPICS = [
   { key: "supervisionPlan", body: "chairpersons", month: 2, from: 1, until: 12, words: /监督.{0,2}计划/ },

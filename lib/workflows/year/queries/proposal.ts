@@ -1,4 +1,5 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
+import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { provisionalYears, workingDay } from "@/lib/core/office/rules/working-day"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -24,6 +25,7 @@ export type Moment = { readonly now: Date; readonly locale: Locale }
 
 /** Last year's rounds for festivals, on this year's days. Those that recur more often are made by themselves. */
 async function roundsAgain(tx: Tx, actor: UserActor, year: number): Promise<ProposalContext["rounds"]> {
+  if (!(await isAreaOn("veterans", tx))) return []
   const rows = await tx.round.findMany({
     where: {
       roll: keptRoll(actor),

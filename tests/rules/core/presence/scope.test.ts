@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { leaveWords } from "@/lib/core/notices/rules/leave-words"
+import { leaveWords } from "@/lib/core/leave/rules/words"
 import { leaveChoices, leaveSpan, scopeCovers } from "@/lib/core/presence/rules/scope"
 import { leavePart } from "@/lib/core/presence/schema"
 import { instantOf } from "@/lib/kernel/zoned"

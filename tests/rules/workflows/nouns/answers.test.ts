@@ -6,19 +6,23 @@ const read = (file: string): string => readFileSync(file, "utf8")
 
 /** What a module exports when it answers the question of a list. */
 const EXPORTS = {
+  "after-copy": "afterCopy",
   "after-restore": "afterRestore",
   archive: "archivePart",
   calendar: "calendar",
   coverage: "coverage",
+  erasure: "erasure",
   handbook: "handbookParts",
   installation: "installation",
   jobs: "jobs",
+  "link-cards": "linkCards",
   "meeting-lines": "meetingLines",
   "meeting-state": "stillOpen",
   "on-change": "onChange",
   "person-lines": "lines",
   "personal-copy": "personalCopy",
   search: "search",
+  today: "todayPart",
   turn: "turn",
   waiting: "waiting",
 }

@@ -1,7 +1,7 @@
 import { addMinutes } from "date-fns"
 import { Webhook } from "standardwebhooks"
 import { beforeAll, beforeEach, expect, it } from "vitest"
-import { decidePresence } from "@/lib/core/notices/store/decide"
+import { decidePresence } from "@/lib/core/leave/store/decide"
 import { webhookLog, webhooksFor } from "@/lib/core/webhooks/queries"
 import { registerWebhookInput } from "@/lib/core/webhooks/schema/inputs"
 import { webhookBody } from "@/lib/core/webhooks/schema/kinds"

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto"
-import { askLeave } from "@/lib/core/presence/store/leave"
+import { askLeave } from "@/lib/core/leave/store/request"
 import { bookFor } from "@/lib/day/attendance/queries/book"
 import { type SentEntry, type SyncInput, syncInput } from "@/lib/day/attendance/schema/inputs"
 import { addDevice, pairDevice } from "@/lib/day/attendance/store/devices"

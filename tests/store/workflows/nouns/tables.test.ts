@@ -7,7 +7,7 @@ import { NOUNS } from "@/lib/workflows/nouns/list"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 import { freshDatabase } from "@/tests/support/database"
 
-// The declarations in lib/<noun>/tables.ts against the catalogue of the database. Each test lists what has to be written.
+// The declarations in lib/<area>/<noun>/tables.ts against the catalogue of the database. Each test lists what has to be written.
 
 freshDatabase()
 const declared: Tables = TABLES
@@ -46,7 +46,7 @@ const faultsOf = (faults: (column: Stored) => [applies: unknown, advice: string]
 test("every table is declared by one noun", () => {
   expect(
     NOUNS.flatMap(({ tables = {} }) => Object.keys(tables)).sort(),
-    "declare a table in lib/<noun>/tables.ts as planTable, recordTable or localTable, and name `tables` in noun.ts",
+    "declare a table in lib/<area>/<noun>/tables.ts as planTable, recordTable or localTable, and name `tables` in noun.ts",
   ).toEqual([...new Set(stored.map(({ table }) => table))].sort())
 })
 

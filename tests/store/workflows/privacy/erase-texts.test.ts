@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { beforeEach, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { decidePresence } from "@/lib/core/notices/store/decide"
+import { decidePresence } from "@/lib/core/leave/store/decide"
 import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
 import { addUsualPlans } from "@/lib/day/incidents/store/plans"

@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { AreasForm } from "@/components/core/office/areas-form"
 import { OfficeForm } from "@/components/schedule/bookings/office-form"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
@@ -9,17 +10,19 @@ import { checkLines } from "@/lib/core/findings/rules/find"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { provisionalYears } from "@/lib/core/office/rules/working-day"
+import { OPTIONAL_AREAS } from "@/lib/core/office/schema/areas"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { CHECKS } from "@/lib/workflows/readiness/rules/registry"
+import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
 import { updateOfficeSettingsAction } from "../../../rooms/actions"
+import { chooseAreasAction } from "./actions"
 
 /** The notice of the next year usually appears in its last two months. */
 const DAYS_AHEAD = 70
 
-const TOPICS = ["office", "ownDays", "kindNames", "privacy", "severities"] as const
+const TOPICS = ["office", "areas", "ownDays", "kindNames", "privacy", "severities"] as const
 
 export async function generateMetadata() {
   return { title: (await getTranslations("shell"))("nav.officeSettings") }
@@ -50,13 +53,21 @@ export default async function OfficeSettingsPage({ searchParams }: { searchParam
         }))}
       />
       <Provisional years={provisionalYears(today, dayAfter(today, DAYS_AHEAD), settings.ownDays)} className="mb-3" />
-      <OfficeForm
-        key={topic}
-        topic={topic}
-        settings={settings}
-        checks={topic === "severities" ? checkLines(CHECKS) : []}
-        save={updateOfficeSettingsAction}
-      />
+      {topic === "areas" ? (
+        <AreasForm
+          on={OPTIONAL_AREAS.filter((area) => !settings.areasOff.includes(area))}
+          save={chooseAreasAction}
+          className="max-w-4xl"
+        />
+      ) : (
+        <OfficeForm
+          key={topic}
+          topic={topic}
+          settings={settings}
+          checks={topic === "severities" ? checkLines(checksInUse(settings.areasOff)) : []}
+          save={updateOfficeSettingsAction}
+        />
+      )}
     </>
   )
 }

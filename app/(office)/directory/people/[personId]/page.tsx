@@ -9,6 +9,7 @@ import { Panel } from "@/components/ui/panel"
 import { personPage } from "@/lib/core/directory/queries/person"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { recordLookAtPhone } from "@/lib/core/directory/store/people"
+import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { fieldText } from "@/lib/core/people/rules/field-text"
 import { PERSON_FIELDS } from "@/lib/core/people/schema/fields"
@@ -40,14 +41,18 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
   const actor = await requireActor()
   const { personId } = await params
   const asked = await searchParams
-  const person = (await personPage(actor, personId, directoryView.parse(asked).page)) ?? notFound()
+  const view = directoryView.parse(asked)
+  const person = (await personPage(actor, personId, view.page, view.q)) ?? notFound()
   const { details } = person
   const now = clock.now()
   const { maskPhones, zone } = await officeSettingsOf()
   if (maskPhones && details.phone !== "") await recordLookAtPhone(actor, personId, details.name, now)
   const year = yearIn(asked.year, dayOf(now, zone))
   const records = await personAttendance(actor, personId, year, now)
-  const recordLabel = (await keepsRecordOf(actor, personId)) && (await getTranslations("deputyRecord"))("ofPerson")
+  const recordLabel =
+    (await isAreaOn("deputies")) &&
+    (await keepsRecordOf(actor, personId)) &&
+    (await getTranslations("deputyRecord"))("ofPerson")
   const t = await getTranslations("directory")
   const people = await getTranslations("people")
   const absences = wordsFor(await currentLocale(), "absenceRules")

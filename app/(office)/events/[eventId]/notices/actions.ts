@@ -3,6 +3,7 @@
 import { refresh } from "next/cache"
 import { chooseChannelsInput } from "@/lib/core/channels/schema"
 import { chooseChannels } from "@/lib/core/channels/store"
+import { decidePresence } from "@/lib/core/leave/store/decide"
 import {
   dryRunOf,
   enterAnswerInput,
@@ -13,7 +14,6 @@ import {
   steerRoundInput,
 } from "@/lib/core/notices/schema"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
-import { decidePresence } from "@/lib/core/notices/store/decide"
 import { remindOpen } from "@/lib/core/notices/store/remind"
 import { retryMail } from "@/lib/core/notices/store/retry-mail"
 import { dryRun, saveNoticeSettings, steerRound } from "@/lib/core/notices/store/rounds"

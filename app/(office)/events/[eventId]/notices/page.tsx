@@ -16,6 +16,7 @@ import { offeredChannels } from "@/lib/core/channels/rules"
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { isSmallMeeting } from "@/lib/core/events/schema"
+import { leaveMarks } from "@/lib/core/leave/queries/marks"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { receiptPageData } from "@/lib/core/notices/queries/page-data"
 import { tallyReach } from "@/lib/core/notices/rules/reach"
@@ -23,7 +24,6 @@ import { reminderPreview } from "@/lib/core/notices/rules/reminder"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
 import { receiptQuery, receiptView } from "@/lib/core/notices/schema/receipt-view"
 import { askedIn } from "@/lib/core/presence/queries/asked"
-import { leaveMarks } from "@/lib/core/presence/queries/leave-rules"
 import type { Locale } from "@/lib/kernel/locale"
 import { requireActor } from "@/lib/platform/auth"
 import { revealPhoneAction } from "../people/actions"
@@ -138,7 +138,6 @@ export default async function NoticesPage({ params, searchParams }: Props) {
           <div id="people">
             <Panel title={t("list.title")}>
               <ReceiptList
-                base={base}
                 view={view}
                 list={list}
                 groups={groups}

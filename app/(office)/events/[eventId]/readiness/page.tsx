@@ -10,6 +10,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { checkLines } from "@/lib/core/findings/rules/find"
+import { areasOff } from "@/lib/core/office/queries/areas"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { timeOf } from "@/lib/kernel/zoned"
@@ -19,7 +20,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { readinessFor } from "@/lib/workflows/readiness/queries/readiness"
 import { isRed } from "@/lib/workflows/readiness/rules/board"
 import { CELL_LIGHTS, rowTime, rowTitle } from "@/lib/workflows/readiness/rules/board-words"
-import { CHECKS } from "@/lib/workflows/readiness/rules/registry"
+import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
 import { CellPanel } from "./cell-panel"
 import { type BoardProps, CauseCards, WAIVING } from "./finding-card"
 import { GateBar } from "./gate-bar"
@@ -74,7 +75,7 @@ export default async function ReadinessPage({ params, searchParams }: Props) {
   const red = findings.filter(isRed).length
   const waived = findings.filter((finding) => finding.waived).length
   const lead = t("lead", {
-    checks: checkLines(CHECKS).length,
+    checks: checkLines(checksInUse(await areasOff())).length,
     red,
     amber: findings.length - red - waived,
     waived,

@@ -6,9 +6,10 @@ import { Panel } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
 import { eventAdministration } from "@/lib/core/events/queries/settings"
 import { checkLines } from "@/lib/core/findings/rules/find"
+import { areasOff } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { requireActor } from "@/lib/platform/auth"
-import { CHECKS } from "@/lib/workflows/readiness/rules/registry"
+import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
 import { CustomsForm } from "./customs-form"
 import { DetailsForm } from "./details-form"
 import { EndOfEvent } from "./end-of-event"
@@ -63,7 +64,7 @@ export default async function SettingsPage({ params, searchParams }: Props) {
             <RulesForm
               eventId={event.id}
               settings={event.settings}
-              checks={checkLines(CHECKS, (await officeSettingsOf()).severities)}
+              checks={checkLines(checksInUse(await areasOff()), (await officeSettingsOf()).severities)}
             />
           </Panel>
         )}

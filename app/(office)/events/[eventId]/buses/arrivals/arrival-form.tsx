@@ -1,9 +1,10 @@
 import { useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { TellingDialog } from "@/components/core/notices/telling"
-import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { CheckField, TextField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { DayAndTimeField } from "@/components/ui/when-field"
+import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { fieldOfInstant } from "@/lib/kernel/zoned"
 import type { BusPageData } from "@/lib/logistics/buses/queries/page-data"
@@ -34,7 +35,7 @@ export function ArrivalForm({
   const entered = new Set(pageData.arrivals.map(({ participationId }) => participationId))
   const choices = (given ? [] : pageData.context.participants)
     .filter(({ id }) => !entered.has(id))
-    .map((person) => ({ id: person.id, name: nameOf(person.id), groupName: partyName(person, people), duty: "" }))
+    .map((person) => ({ id: person.id, name: nameOf(person.id), groupName: partyName(person, people) }))
   return (
     <TellingDialog
       size="sm"
@@ -45,7 +46,7 @@ export function ArrivalForm({
       action={saveArrivalAction}
       fixed={{ eventId: event.id, ...(given && { participationId: given.participationId }) }}
     >
-      {given ? null : <OwnerSelect name="participationId" required label={t("name")} empty="" staff={choices} />}
+      {given ? null : <Picker name="participationId" required label={t("name")} from={searchablePeople(choices)} />}
       <FieldGroup least={200}>
         <DayAndTimeField
           name="due"

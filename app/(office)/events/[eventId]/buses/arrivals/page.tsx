@@ -28,7 +28,7 @@ export default async function ArrivalsPage({ params }: { params: Promise<{ event
     <>
       <PageHead
         title={t("title")}
-        lead={t("arrivals.lead")}
+        lead={pageData.hasCars ? t("arrivals.lead") : undefined}
         actions={
           pageData.arrivals.some(({ fetched }) => fetched) && (
             <>
@@ -47,7 +47,7 @@ export default async function ArrivalsPage({ params }: { params: Promise<{ event
       <div className="flex flex-col gap-4">
         {pageData.receipts.length > 0 ? <Receipts pageData={pageData} /> : null}
         <Arrivals pageData={pageData} />
-        <PickUps pageData={pageData} requests={requests} seesBoard={maySeeTrips(actor)} />
+        {pageData.hasCars ? <PickUps pageData={pageData} requests={requests} seesBoard={maySeeTrips(actor)} /> : null}
       </div>
       <PageFindings actor={actor} eventId={eventId} page="here" mendedAt={["arrivals"]} />
     </>

@@ -69,7 +69,12 @@ export function Receipts({ pageData }: Props) {
       ) : null}
     </TellingDialog>
   )
-  const columns = [t("name"), t("arrivals.receiptText"), t("arrivals.read"), ...(mayPlan ? [t("actions")] : [])]
+  const columns = [
+    t("name"),
+    t("arrivals.receiptText"),
+    t("arrivals.read"),
+    ...(mayPlan ? [{ title: t("actions"), actions: true }] : []),
+  ]
   return (
     <Panel
       title={t("arrivals.receipts")}
@@ -142,6 +147,7 @@ export function Arrivals({ pageData }: Props) {
   }
   const rows = pageData.arrivals.map((arrival) => ({
     key: arrival.participationId,
+    values: [arrival.at],
     cells: [
       <span key="time">
         {dayAndTime(fromMinutes(arrival.at), event.zone, locale)}{" "}
@@ -161,7 +167,7 @@ export function Arrivals({ pageData }: Props) {
   const actions = (
     <>
       <ArrivalForm pageData={pageData} label={t("arrivals.add")} />
-      {waiting.length > 0 ? (
+      {waiting.length > 0 && pageData.hasCars ? (
         <TellingDialog
           size="sm"
           tone="primary"
@@ -190,7 +196,7 @@ export function Arrivals({ pageData }: Props) {
     t("name"),
     t("arrivals.station"),
     t("arrivals.state"),
-    ...(mayPlan ? [t("actions")] : []),
+    ...(mayPlan ? [{ title: t("actions"), actions: true }] : []),
   ]
   return (
     <Panel title={t("arrivals.list")} actions={mayPlan && actions}>
@@ -220,6 +226,7 @@ export function PickUps({
       : `▲ ${open}`
     return {
       key,
+      values: [at],
       cells: [
         dayAndTime(fromMinutes(at), zone, locale),
         `${station} → ${destination}`,

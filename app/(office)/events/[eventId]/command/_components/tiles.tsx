@@ -93,6 +93,8 @@ export function AlarmTiles({ news, eventId, when }: Props) {
   const t = useTranslations("commandBoard")
   const duty = useTranslations("duty")
   const incidents = useTranslations("incidents")
+  // The office has switched duty and incidents off.
+  if (news.duty.length === 0) return null
   return (
     <>
       <Tile

@@ -3,7 +3,7 @@ import { Badge } from "@/components/ui/badge"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { leaveWords } from "@/lib/core/notices/rules/leave-words"
+import { leaveWords } from "@/lib/core/leave/rules/words"
 import { TALLY_COLUMNS, tallyByGroup } from "@/lib/core/notices/rules/tally"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -18,8 +18,6 @@ import type { NoticePageProps } from "../notice-tabs"
 import { NoticeTabPage, titleOfTab } from "../notice-tabs"
 export const generateMetadata = titleOfTab("outlook")
 
-const UNITS_SHOWN = 60
-
 export default async function OutlookPage({ params }: NoticePageProps) {
   const [actor, { eventId }, locale] = await Promise.all([requireActor(), params, currentLocale()])
   const pageData = (await outlookFor(actor, eventId, clock.now())) ?? notFound()
@@ -32,14 +30,11 @@ export default async function OutlookPage({ params }: NoticePageProps) {
       members.map((member) => ({ groupId: nameOf(member), standing: member.standing })),
     ).sort((a, b) => b.open - a.open)
     return (
-      <Panel
-        title={t(`by.${by}`)}
-        aside={tallies.length > UNITS_SHOWN && t("mostOpen", { shown: UNITS_SHOWN, count: tallies.length })}
-      >
+      <Panel title={t(`by.${by}`)}>
         <List
           label={t(`by.${by}`)}
           columns={[t(by), ...TALLY_COLUMNS.map((column) => t(`totals.${column}`))]}
-          rows={tallies.slice(0, UNITS_SHOWN).map((tally) => ({
+          rows={tallies.map((tally) => ({
             key: tally.groupId ?? "",
             cells: [tally.groupId, ...TALLY_COLUMNS.map((column) => tally[column])],
           }))}
@@ -51,6 +46,7 @@ export default async function OutlookPage({ params }: NoticePageProps) {
     <NoticeTabPage access={pageData} here="outlook" lead={t("outlookLead")}>
       <Panel title={t("forecast")}>
         <List
+          fixed
           label={t("forecast")}
           empty={t("noForecast")}
           columns={[t("meeting"), t("due"), t("needed"), t("expected"), t("verdict")]}
@@ -78,6 +74,7 @@ export default async function OutlookPage({ params }: NoticePageProps) {
           columns={[t("at"), t("fields.name"), t("part"), t("standing"), t("toDo"), t("ordered")]}
           rows={pageData.changes.map(({ id, at, name, part, title, standing, seatsHeld, ordered }) => ({
             key: id,
+            values: [at.getTime()],
             cells: [
               dayAndTime(at, zone, locale),
               name,

@@ -4,12 +4,10 @@ import { Badge } from "@/components/ui/badge"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import type { EventHead } from "@/lib/core/events/schema"
-import { awaitingHeads } from "@/lib/core/presence/queries/leave-rules"
+import { awaitingHeads } from "@/lib/core/leave/queries/marks"
 import { memberSeen, replyText } from "@/lib/session/unit-receipts/rules/replies"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
 import { endorseLeaveAction, settleReplyAction } from "../actions"
-
-const SHOWN = 50
 
 /** What waits for the office: answers that differ, needs to adopt, and leave that a head has yet to agree to. */
 export async function ToSettle({ event, members }: { event: EventHead; members: readonly UnitMember[] }) {
@@ -70,7 +68,11 @@ export async function ToSettle({ event, members }: { event: EventHead; members: 
   return (
     rows.length > 0 && (
       <Panel title={t("toDo")} aside={rows.length}>
-        <List label={t("toDo")} columns={[t("fields.name"), t("standing"), t("toDo")]} rows={rows.slice(0, SHOWN)} />
+        <List
+          label={t("toDo")}
+          columns={[t("fields.name"), t("standing"), { title: t("toDo"), actions: true }]}
+          rows={rows}
+        />
       </Panel>
     )
   )

@@ -1,9 +1,9 @@
 import type { Translator } from "next-intl"
 import type { EventHead } from "@/lib/core/events/schema"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { tellPeople } from "./tell-people"
 
 type Told = {
   participationId: string

@@ -2,11 +2,11 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { isHead } from "@/lib/core/people/rules/heads"
+import { mayDecidePresence } from "@/lib/core/presence/policy"
+import { judgeLeave } from "@/lib/core/presence/rules/leave-rules"
+import { scopeOf } from "@/lib/core/presence/rules/scope"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx } from "@/lib/platform/db"
-import { mayDecidePresence } from "../policy"
-import { judgeLeave } from "../rules/leave-rules"
-import { scopeOf } from "../rules/scope"
 
 /** The users who may decide on leave in an event. Callers check permissions. */
 export async function leaveApprovers(eventId: string, tx: Tx = db()): Promise<{ id: string; name: string }[]> {

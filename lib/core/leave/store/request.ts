@@ -1,10 +1,10 @@
+import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
+import { type PresenceScope, scopeOfPart, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
+import { answerFields, type LeaveFields, type LeavePart } from "@/lib/core/presence/schema"
+import { endPresence, lockPresence, sayPresence } from "@/lib/core/presence/store/say"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import type { AnswerRefusal } from "../rules/answer"
-import { type PresenceScope, scopeOfPart, WHOLE_EVENT } from "../rules/scope"
-import { answerFields, type LeaveFields, type LeavePart } from "../schema"
-import { endPresence, lockPresence, sayPresence } from "./say"
 
 export type LeaveRefusal =
   | AnswerRefusal

@@ -2,14 +2,14 @@ import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/wa
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
-import { leaveMarks } from "@/lib/core/presence/queries/leave-rules"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clauses } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { leaveWords } from "../rules/leave-words"
+import { leaveWords } from "../rules/words"
 import { decidePresence } from "../store/decide"
+import { leaveMarks } from "./marks"
 
 type Request = {
   id: string
@@ -27,7 +27,7 @@ type Request = {
 }
 
 /** Requests for leave or a substitute that this user can approve as they stand. */
-export const waitingLeave: Waiting = async (input) => {
+export const waiting: Waiting = async (input) => {
   const eventIds = idsWhere(input.events, ({ membership }) => mayDecidePresence(input.actor, membership))
   if (eventIds.length === 0) return []
   const requests = await db().$queryRaw<Request[]>`

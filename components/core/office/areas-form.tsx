@@ -1,0 +1,47 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { ActionForm } from "@/components/ui/action-form"
+import { Panel } from "@/components/ui/panel"
+import type { AreasInput } from "@/lib/core/office/schema"
+import { AREA_NEEDS, OPTIONAL_AREAS, type OptionalArea } from "@/lib/core/office/schema/areas"
+import type { Outcome } from "@/lib/kernel/outcome"
+
+type Props = { on: readonly OptionalArea[]; save: (input: AreasInput) => Promise<Outcome<null>>; className?: string }
+
+/** A switch for each area that an office may do without. An area takes with it what it needs, and what needs it. */
+export function AreasForm({ on: stored, save, className }: Props) {
+  const t = useTranslations("office.areas")
+  const [on, setOn] = useState([...stored])
+  const toggle = (area: OptionalArea): void =>
+    setOn(
+      on.includes(area)
+        ? on.filter((other) => other !== area && AREA_NEEDS[other] !== area)
+        : OPTIONAL_AREAS.filter((other) => on.includes(other) || other === area || other === AREA_NEEDS[area]),
+    )
+  return (
+    <Panel title={t("title")} aside={t("aside")} className={className} padded>
+      <ActionForm action={save} fixed={{ on }} submit={t("save")} done={t("saved")}>
+        <div className="grid gap-x-8 sm:grid-cols-2">
+          {OPTIONAL_AREAS.map((area) => (
+            <label key={area} className="flex cursor-pointer items-center gap-3 border-line-2 border-b py-2.5">
+              <input
+                type="checkbox"
+                role="switch"
+                className="switch"
+                checked={on.includes(area)}
+                aria-checked={on.includes(area)}
+                onChange={() => toggle(area)}
+              />
+              <span className="min-w-0">
+                <span className="block font-semibold">{t(`names.${area}`)}</span>
+                <span className="block text-ink-2 text-sm">{t(`holds.${area}`)}</span>
+              </span>
+            </label>
+          ))}
+        </div>
+      </ActionForm>
+    </Panel>
+  )
+}

@@ -1,0 +1,37 @@
+/** What an office can switch off, in the order of its settings. Stored settings hold these names. */
+export const OPTIONAL_AREAS = [
+  "follow-up",
+  "duty",
+  "deputies",
+  "logistics",
+  "cars",
+  "veterans",
+  "year",
+  "integration",
+] as const
+export type OptionalArea = (typeof OPTIONAL_AREAS)[number]
+export type AreasOff = readonly OptionalArea[]
+
+/** The nouns that fall silent with each. Tokens and webhooks are not among them: other programs rely on those. */
+export const NOUNS_OF_AREA: Readonly<Record<OptionalArea, readonly string[]>> = {
+  "follow-up": ["follow-up", "minutes"],
+  duty: ["duty", "incidents"],
+  deputies: ["suggestions", "replies", "deputy-record"],
+  logistics: ["lodging", "buses", "meals", "costs", "visits"],
+  cars: ["dispatch", "cars", "car-accounts"],
+  veterans: ["veterans"],
+  year: ["year", "lessons", "archive"],
+  integration: ["neighbours", "screens"],
+}
+
+/** What an area cannot work without: the deadlines of suggestions are watched as items of follow-up, and veterans ride to their check-up. */
+export const AREA_NEEDS: Readonly<Partial<Record<OptionalArea, OptionalArea>>> = {
+  deputies: "follow-up",
+  veterans: "cars",
+}
+
+/** What a new installation is offered as switched on. */
+export const USUAL_AREAS: readonly OptionalArea[] = ["follow-up", "duty"]
+
+export const isNounOff = (noun: string, off: AreasOff): boolean =>
+  off.some((area) => NOUNS_OF_AREA[area].includes(noun))

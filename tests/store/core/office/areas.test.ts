@@ -1,0 +1,67 @@
+import { expect, test, vi } from "vitest"
+import { claimAdministrator, issueClaim } from "@/lib/core/accounts/store/claim"
+import { completeSettings, officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { officeSettings } from "@/lib/core/office/schema"
+import { NOUNS_OF_AREA, OPTIONAL_AREAS } from "@/lib/core/office/schema/areas"
+import { chooseAreas } from "@/lib/core/office/store/areas"
+import { updateOfficeSettings } from "@/lib/core/office/store/settings"
+import { db } from "@/lib/platform/db"
+import { allJobs } from "@/lib/workflows/jobs/store"
+import { JOBS } from "@/lib/workflows/nouns/answers/jobs"
+import { NOUNS } from "@/lib/workflows/nouns/list"
+import { NOUN_FOLDERS } from "@/tests/support/architecture/place"
+import { freshDatabase } from "@/tests/support/database"
+import { makeUser } from "@/tests/support/users"
+
+freshDatabase()
+
+const without = (...off) => ({ on: OPTIONAL_AREAS.filter((area) => !off.includes(area)) })
+
+test("an upgraded installation has everything on and is not asked; a new one is asked until it has answered", async () => {
+  expect(completeSettings({ name: "县人大办" })).toMatchObject({ areasOff: [], asksForAreas: false })
+  const { token } = await issueClaim()
+  await claimAdministrator({ token, loginName: "zhou", displayName: "周海燕", password: "qing-chuan-2027-hw" })
+  const admin = await makeUser("first", "ADMINISTRATOR")
+  await updateOfficeSettings(admin, officeSettings.parse({ name: "县人大办" }))
+  expect(await officeSettingsOf()).toMatchObject({ areasOff: [], asksForAreas: true })
+  await chooseAreas(admin, without("veterans"))
+  await updateOfficeSettings(admin, officeSettings.parse({ name: "县人大常委会办公室" }))
+  expect(await officeSettingsOf()).toMatchObject({ areasOff: ["veterans"], asksForAreas: false })
+  expect(await db().auditEntry.count({ where: { after: { equals: { areasOff: ["veterans"] } } } })).toBe(1)
+})
+
+test("only an administrator chooses, and nothing is left on without what it needs", async () => {
+  const admin = await makeUser("second", "ADMINISTRATOR")
+  expect(await chooseAreas(await makeUser("zuzhi", "ORGANISER"), without())).toMatchObject({
+    refusal: { code: "not_allowed" },
+  })
+  for (const needed of ["cars", "follow-up"])
+    expect(await chooseAreas(admin, without(needed))).toMatchObject({ refusal: { code: "area_needed" } })
+})
+
+test("the repeated work of an area rests while it is off, and that of the others goes on", async () => {
+  const admin = await makeUser("third", "ADMINISTRATOR")
+  const [veterans, duty] = [JOBS.veterans[0], JOBS.duty[0]]
+  const spies = [veterans, duty].map((job) => vi.spyOn(job, "run").mockResolvedValue(undefined))
+  const round = async () => {
+    for (const job of allJobs().filter(({ name }) => [veterans.name, duty.name].includes(name)))
+      await job.run(new Date())
+    return spies.map((spy) => spy.mock.calls.length)
+  }
+  try {
+    await chooseAreas(admin, without("veterans"))
+    expect(await round()).toEqual([0, 1])
+    await chooseAreas(admin, without())
+    expect(await round()).toEqual([1, 2])
+  } finally {
+    for (const spy of spies) spy.mockRestore()
+  }
+})
+
+test("every noun of an optional folder falls silent with it, except those that stay for a reason", () => {
+  const named = Object.values(NOUNS_OF_AREA).flat()
+  expect(named.filter((noun) => !NOUNS.some(({ name }) => name === noun))).toEqual([])
+  const inOptional = NOUN_FOLDERS.map((folder) => folder.split("/")).filter(([, area]) => area in NOUNS_OF_AREA)
+  // Other programs rely on tokens, and a poll is a vote of a meeting.
+  expect(inOptional.map((parts) => parts.at(-1)).filter((noun) => !named.includes(noun))).toEqual(["tokens", "polls"])
+})

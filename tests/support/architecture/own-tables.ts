@@ -1,0 +1,34 @@
+import type { Module } from "./scan"
+
+const EVENT = "app/(office)/events/[eventId]"
+
+/** The office's tables that are no lists of records, each with its reason. */
+export const OWN_TABLES: Readonly<Record<string, string>> = {
+  "components/ui/list/grid.tsx": "draws every list",
+  [`${EVENT}/change/_components/row-strip.tsx`]: "a drawing of a row of seats",
+  [`${EVENT}/costs/_components/sums-panel.tsx`]: "a matrix of sums by budget and settlement",
+  [`${EVENT}/coverage/table.tsx`]: "a matrix of groups and needs, whose rows unfold",
+  [`${EVENT}/schedule/arrange/_components/proposal-list.tsx`]: "a form in which each move is accepted or left out",
+  [`${EVENT}/seating/[meetingId]/tables/_components/table-list.tsx`]:
+    "the editor of banquet tables, with a heading for each",
+  "components/core/findings/readiness-matrix.tsx": "a matrix of meetings and checks",
+  "components/core/import-wizard/preview-table.tsx":
+    "a form in which a row of the file takes several lines and asks questions",
+  "components/core/people-table/people-grid.tsx": "an editable grid",
+  "components/core/venues/travel-matrix.tsx": "an editable matrix of venues",
+  "components/schedule/board/week-grid.tsx": "a calendar",
+  "components/schedule/bookings/occurrence-table.tsx": "a form in which each clash of a series is decided",
+  "components/schedule/bookings/rooms-week.tsx": "a calendar",
+  "components/schedule/bookings/week-table.tsx": "a calendar, whose days span rows as on paper",
+  "components/seating/rotation/effect-panel.tsx": "a matrix of measures and plans",
+  "components/seating/rotation/term-panel.tsx": "a drawing of the hall in each session",
+  "components/seating/seat-editor/plan-table.tsx":
+    "the seat editor's second view, whose ticks are the seats chosen in the drawing",
+  "components/session/tasks/task-views.tsx": "a matrix of people and days",
+}
+
+/** The files of the office's pages that draw a table themselves. */
+export const withOwnTable = (modules: readonly Module[]): string[] =>
+  modules
+    .filter(({ file, source }) => /^(app\/\(office\)|components)\//.test(file) && /(?<!\/)<table[\s>]/.test(source))
+    .map(({ file }) => file)
