@@ -4,7 +4,7 @@ import { useRouter } from "next/navigation"
 import { useLocale, useTranslations } from "next-intl"
 import { type ReactNode, useEffect, useRef } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
-import { inputClass } from "@/components/ui/field"
+import { DayField } from "@/components/ui/when-field"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
@@ -42,13 +42,9 @@ function HeadButtons({ desk }: { desk: Desk }) {
         <LinkButton href={`/cars?day=${dayAfter(day, 1)}`} aria-label={t("board.dayAfter")}>
           ›
         </LinkButton>
-        <input
-          type="date"
-          aria-label={t("board.goTo")}
-          className={inputClass}
-          defaultValue={day}
-          onChange={({ target }) => /^2\d{3}-/.test(target.value) && router.push(`/cars?day=${target.value}`)}
-        />
+        <form onSubmit={(event) => { event.preventDefault(); router.push(`/cars?day=${new FormData(event.currentTarget).get("day")}`) }}>
+          <DayField key={day} name="day" label={t("board.goTo")} hideLabel required defaultValue={day} submits />
+        </form>
       </div>
       {mayDispatch && plan.vehicles.length > 0 ? (
         <>

@@ -1,0 +1,109 @@
+"use client"
+
+import { format } from "date-fns"
+import { useTranslations } from "next-intl"
+import { useEffect, useRef, useState } from "react"
+import { flushSync } from "react-dom"
+import { endAfterMove, readTyped, type WhenKind } from "@/lib/kernel/when/typed"
+
+export type WhenValue = {
+  /** These, and what `onChange` and the form get, are "2027-01-12", "09:30" or "2027-01-12T09:30"; "" for nothing. */
+  value?: string
+  /** For a field that keeps its own value. */
+  defaultValue?: string
+  /** The earliest value that is allowed. */
+  min?: string
+  /** The latest value that is allowed. */
+  max?: string
+  /** Gets "" while what is typed cannot be read. */
+  onChange?: (value: string) => void
+  /** The name of the field that holds the end of what begins here. It moves along, so that the length stays. */
+  endField?: string
+}
+
+/** The event by which a start tells its end where to go. */
+const FOLLOW = "followstart"
+
+export const shown = (value: string): string => value.replace("T", " ")
+
+/** Keeps the text that the user sees (`text`) and the value that the form gets (`sent`) in step. */
+export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChange, endField }: WhenValue) {
+  const t = useTranslations("shell.when")
+  const text = useRef<HTMLInputElement>(null)
+  const sent = useRef<HTMLInputElement>(null)
+  const given = value ?? defaultValue ?? ""
+  const [current, setCurrent] = useState(given)
+  /** The start and the end when the user came to the field. */
+  const before = useRef({ from: given, to: "" })
+  const end = () =>
+    sent.current?.closest("form, [role=dialog], main")?.querySelector<HTMLInputElement>(`[name="${endField}"]`)
+
+  const hold = (next: string, rewrite: boolean): void => {
+    // At once, because a form that listens to changes reads its fields before React draws again.
+    if (sent.current) sent.current.value = next
+    if (text.current && rewrite) text.current.value = shown(next)
+    setCurrent(next)
+  }
+  const take = (next: string, rewrite: boolean): void => {
+    const changed = next !== sent.current?.value
+    hold(next, rewrite)
+    if (!changed) return
+    const detail = endField && endAfterMove(kind, before.current, next)
+    if (!detail) {
+      onChange?.(next)
+      return
+    }
+    // The end's handler must see the state that the start's has left.
+    flushSync(() => onChange?.(next))
+    end()?.dispatchEvent(new CustomEvent(FOLLOW, { detail }))
+  }
+  const read = (): string | null => {
+    const today = format(new Date(), "yyyy-MM-dd")
+    const near = (kind !== "time" && (before.current.from || min)?.slice(0, 10)) || today
+    return readTyped(kind, text.current?.value ?? "", { today, near })
+  }
+  const check = (): void => {
+    const typed = text.current?.value.trim() ? read() : ""
+    const outside =
+      typed &&
+      (min && typed < min
+        ? t("earliest", { at: shown(min) })
+        : max && typed > max
+          ? t("latest", { at: shown(max) })
+          : "")
+    text.current?.setCustomValidity(typed === null ? t(`unreadable.${kind}`) : outside || "")
+  }
+  const arrive = (): void => {
+    before.current = { from: sent.current?.value ?? "", to: end()?.value ?? "" }
+  }
+  const settle = (): void => {
+    const typed = read()
+    if (typed) take(typed, true)
+    // Its owner has not let it become empty.
+    else if (value && !text.current?.value) hold(value, true)
+  }
+
+  const latest = useRef({ given, hold, take, settle })
+  latest.current = { given, hold, take, settle }
+  // What was typed before the page's scripts had arrived.
+  useEffect(() => latest.current.settle(), [])
+  const lastGiven = useRef(given)
+  useEffect(() => {
+    const isNews = given !== lastGiven.current && given !== sent.current?.value
+    const isHalfTyped = document.activeElement === text.current && sent.current?.value === ""
+    if (isNews && !isHalfTyped && (value !== undefined || sent.current?.value === lastGiven.current)) hold(given, true)
+    lastGiven.current = given
+    check()
+  })
+  useEffect(() => {
+    const ending = new AbortController()
+    const { signal } = ending
+    sent.current?.addEventListener(FOLLOW, (event) => latest.current.take((event as CustomEvent).detail, true), {
+      signal,
+    })
+    sent.current?.form?.addEventListener("reset", () => latest.current.hold(latest.current.given, true), { signal })
+    return () => ending.abort()
+  }, [])
+
+  return { text, sent, given, current, read, take, check, arrive, settle }
+}
