@@ -1,11 +1,6 @@
-import { placesInOffice } from "@/lib/core/directory/store/office-list"
-import { eventFor } from "@/lib/core/events/queries/access"
-import { OFFICE_ID } from "@/lib/core/events/schema"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
-import { newId } from "@/lib/platform/new-id"
 import { dayWords } from "../rules/day-words"
 import type { Veteran } from "../schema/veteran"
 import type { OpenRoll } from "./open"
@@ -20,21 +15,14 @@ export async function tellTeams(
     where: { personId, result: "", day: { gte: today } },
     select: { day: true, team: { select: { leaderId: true } }, round: { select: { title: true } } },
   })
+  const topic = wordsFor(DEFAULT_LOCALE, "veterans")("title")
   for (const { day, team, round } of stops) {
     if (!team?.leaderId) continue
-    const to = [...(await placesInOffice(tx, [team.leaderId])).values()]
-    const office = await eventFor(THE_PROGRAM, OFFICE_ID, tx)
-    if (!office) throw new Error("The office's container is missing.")
     const words = (locale: Locale) => {
       const line = wordsFor(locale, "veterans")(`mail.${what}`, { name, day: dayWords(day, locale) })
       return { title: round.title, body: "", lines: [line] }
     }
-    const head = { ...office.event, shortTitle: wordsFor(DEFAULT_LOCALE, "veterans")("title") }
-    await tellPeople(
-      tx,
-      head,
-      { key: `veterans:${newId()}`, to, words, urgentBy: day === today ? actor.name : undefined },
-      now,
-    )
+    const urgentBy = day === today ? actor.name : undefined
+    await tellPersons(tx, { noun: "veterans", topic, personIds: [team.leaderId], words, urgentBy }, now)
   }
 }

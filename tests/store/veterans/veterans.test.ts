@@ -5,6 +5,7 @@ import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { saveDistance } from "@/lib/cars/cars/store/places"
 import { cancelRequest, changeRequest, makeRequest } from "@/lib/cars/cars/store/requests"
+import { tellAboutCars } from "@/lib/cars/cars/store/tell"
 import { smallFleet } from "@/lib/cli/demo/parts/cars"
 import { membersOn } from "@/lib/core/directory/queries/bodies"
 import { standingLinkByToken, standingLinksFor } from "@/lib/core/directory/queries/standing-links"
@@ -16,7 +17,7 @@ import { sendNotice } from "@/lib/core/notices/store/send"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { stampOf } from "@/lib/kernel/zoned"
-import { db, inTransaction } from "@/lib/platform/db"
+import { db, inTransaction, transaction } from "@/lib/platform/db"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
 import { installation } from "@/lib/veterans/queries/dead-on-list"
@@ -38,6 +39,7 @@ import { closeRound, deleteRound, keepRounds, reopenRound, saveRound } from "@/l
 import { arrangeStop, markStop, shareOutRound, undoPlan } from "@/lib/veterans/store/stops"
 import { saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, saveVeteran } from "@/lib/veterans/store/veterans"
+import { saveWish } from "@/lib/veterans/store/wishes"
 import { heldAbout } from "@/lib/workflows/privacy/queries/held"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 import { freshDatabase } from "@/tests/support/database"
@@ -356,4 +358,18 @@ test("a death stops the messages that wait, new notices and name cards, until it
   expect(await reached()).toContain(email)
   expect(await cards()).toContain("李龚")
   expect(await membersOn(administrator, committee.id, "2027-06-01")).toHaveLength(1)
+})
+
+test("somebody who is on the office's list as a car's rider can own a wish", async () => {
+  const rider = await db().person.create({ data: { name: "乘车人" } })
+  await transaction((tx) => tellAboutCars(tx, { personIds: [rider.id], lines: () => ["已派车"] }, NOW))
+  const place = () =>
+    db().participation.findFirstOrThrow({
+      where: { eventId: OFFICE_ID, personId: rider.id },
+      select: { category: true, ownedTasks: { select: { title: true } } },
+    })
+  expect(await place()).toEqual({ category: "INVITED", ownedTasks: [] })
+  const wish = { wishId: "of-a-rider", roundId: "", ownerIds: [rider.id], text: "换灯泡", dueDay: "2027-01-20" }
+  accepted(await saveWish(administrator, { ...wish, personId: await idOf("周桂芳") }, NOW))
+  expect(await place()).toEqual({ category: "STAFF", ownedTasks: [{ title: "换灯泡" }] })
 })

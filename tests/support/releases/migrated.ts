@@ -1,3 +1,5 @@
+import { OFFICE_ID } from "@/lib/core/events/schema"
+
 /** "Table.column" → SQL that gives its old value from today's tables, where the row is `t`. Null: it is not compared. */
 export type Migrated = Readonly<Record<string, string | null>>
 
@@ -38,6 +40,11 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
         answered(`"${name}"`, "''"),
       ]),
     ]),
+  },
+  // On the office's list, `imported` still has the category in which somebody came.
+  "0065": {
+    "Participation.category": `CASE WHEN "eventId" = '${OFFICE_ID}' AND category = 'INVITED'
+      THEN coalesce(imported->>'category', 'STAFF') ELSE category::text END`,
   },
 }
 

@@ -1,16 +1,10 @@
-import { enlistPersons } from "@/lib/core/directory/store/enlist"
-import { eventFor } from "@/lib/core/events/queries/access"
-import { OFFICE_ID } from "@/lib/core/events/schema"
-import { openOffice } from "@/lib/core/events/store/office"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { newId } from "@/lib/platform/new-id"
 import { newsOf, peopleTold, type RideChange, type TripChange } from "../rules/effects"
 import { ridersOn } from "../rules/judge"
 import { requestIn } from "../rules/rides"
@@ -27,22 +21,14 @@ type Telling = {
 }
 
 /** Puts a message about cars to each of these persons into the outbox. Returns the names of those whom no channel reaches. */
-export async function tellAboutCars(tx: Tx, { personIds, lines, urgentBy }: Telling, now: Date): Promise<string[]> {
-  if (personIds.length === 0) return []
-  if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
-  // Messages and personal pages belong to a list. As guests of the office they see nothing of its duty.
-  const people = personIds.map((personId) => ({ personId, category: "INVITED" as const }))
-  const enlisted = await enlistPersons(tx, THE_PROGRAM, { eventId: OFFICE_ID, people })
-  const office = await eventFor(THE_PROGRAM, OFFICE_ID, tx)
-  if (!enlisted.ok || !office) throw new Error("Riders and drivers could not be put on the office's list.")
-  const persons = new Map([...enlisted.value.ids].map(([personId, id]) => [id, personId]))
-  const words = (locale: Locale, id: string) => ({
+export function tellAboutCars(tx: Tx, { personIds, lines, urgentBy }: Telling, now: Date): Promise<string[]> {
+  const words = (locale: Locale, personId: string) => ({
     title: wordsFor(locale, "cars")("mail.title"),
     body: "",
-    lines: lines(locale, persons.get(id) ?? ""),
+    lines: lines(locale, personId),
   })
-  const head = { ...office.event, shortTitle: wordsFor(DEFAULT_LOCALE, "cars")("mail.sender") }
-  return (await tellPeople(tx, head, { key: `cars:${newId()}`, to: [...persons.keys()], words, urgentBy }, now)).toCall
+  const topic = wordsFor(DEFAULT_LOCALE, "cars")("mail.sender")
+  return tellPersons(tx, { noun: "cars", topic, personIds, words, urgentBy }, now)
 }
 
 const whenOf = (plan: CarPlan, minute: number, locale: Locale): string =>

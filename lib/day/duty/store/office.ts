@@ -1,12 +1,12 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
-import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import { staffPlacesInOffice } from "@/lib/core/directory/store/office-list"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { openOffice } from "@/lib/core/events/store/office"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
-import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { dutyFor, rosterProposal } from "../queries"
@@ -33,12 +33,7 @@ export async function addOfficePeople(
     if (wanted.length > MOST_MEMBERS) return refuse({ code: "too_many_records", most: MOST_MEMBERS })
     const seen = await tx.person.count({ where: { id: { in: wanted }, AND: await joinablePersons(tx, actor) } })
     if (seen < wanted.length) return refuse({ code: "no_such_person" })
-    // The container's list is open to no organiser, so the program writes it.
-    const people = wanted.map((personId) => ({ personId, category: "STAFF" as const }))
-    const enlisted = await enlistPersons(tx, THE_PROGRAM, { eventId: OFFICE_ID, people })
-    if (!enlisted.ok) return enlisted
-    const { ids } = enlisted.value
-    await tx.participation.updateMany({ where: { id: { in: [...ids.values()] } }, data: { category: "STAFF" } })
+    const ids = await staffPlacesInOffice(tx, wanted)
     const inOffice = { participation: { eventId: OFFICE_ID } }
     if (role) {
       const picked = personIds.flatMap((personId) => ids.get(personId) ?? [])

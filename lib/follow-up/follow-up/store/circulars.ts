@@ -11,7 +11,7 @@ import { mayKeepFollowUp, mayRunFollowUp } from "../policy"
 import { monthText } from "../rules/words"
 import type { Circular, circularInput, circularRevisionInput, oneCircularInput } from "../schema/views"
 import { type Books, openBooks } from "./books"
-import { tellPersons } from "./tell"
+import { tellAboutItems } from "./tell"
 
 type Seen = z.output<typeof circularRevisionInput>
 
@@ -81,7 +81,7 @@ async function tellUnits(books: Books, { title, day }: Circular, what: "circular
   const inYear = { knownOn: { lte: day }, OR: [{ endedOn: null }, { endedOn: { gte: day.slice(0, 4) } }] }
   const units = await books.tx.unit.findMany({ where: { followUpItems: { some: inYear } } })
   const liaisons = units.map(({ liaisonId }) => liaisonId).filter((id) => id !== null)
-  await tellPersons(
+  await tellAboutItems(
     books,
     liaisons.map((to) => ({ to, line: ({ t }) => t(`mail.${what}`, { title }) })),
   )

@@ -15,7 +15,7 @@ import { appendStep, auditItem, type Books, latest, openBooks, settleItem } from
 import { keepEvidence } from "./evidence"
 import { seesPersons } from "./items"
 import { checkSupervisor, writeCheckPoints, writeHelpers } from "./parts"
-import { audiencesOf, noticeAbout, remindOfItems, tellPersons } from "./tell"
+import { audiencesOf, noticeAbout, remindOfItems, tellAboutItems } from "./tell"
 
 type Change = z.output<typeof changeItemInput>
 
@@ -111,7 +111,7 @@ export const deleteItem = (actor: Actor, { itemId }: z.output<typeof oneItemInpu
     const { doers, helpers } = (await audiencesOf(books, [item]))(item)
     const hearers = item.endedOn === null ? [...doers, ...helpers] : []
     const ended = { ...item, endedOn: books.today }
-    await tellPersons(
+    await tellAboutItems(
       books,
       hearers.map((to) => noticeAbout(ended, to, ({ t }) => [t("mail.deleted")])),
     )
@@ -176,7 +176,7 @@ export const removeStep = (party: Party, { stepId }: z.output<typeof oneStepInpu
     const after = { ...item, ...(await settleItem(books, item.id)) }
     const hearers = hearersOf(step, item, (await audiencesOf(books, [item]))(item))
     const before = item.steps.slice(0, item.steps.indexOf(step))
-    await tellPersons(
+    await tellAboutItems(
       books,
       hearers.map((to) =>
         noticeAbout(after, to, (words) => [words.t("mail.takenBack", { step: stepText(step, before, words) })]),

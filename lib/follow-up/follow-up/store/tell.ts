@@ -1,16 +1,13 @@
 import { z } from "zod"
-import { placesInOffice } from "@/lib/core/directory/store/office-list"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { quietMinutesLeft } from "@/lib/core/events/rules/quiet"
 import { eventSettings, OFFICE_ID } from "@/lib/core/events/schema"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { NO_GUEST } from "@/lib/core/people/queries/joinable"
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
-import { newId } from "@/lib/platform/new-id"
 import { wholeItemsWhere } from "../queries/items"
 import { lampOf } from "../rules/lamp"
 import { type Audience, hearersOf, remindersOf } from "../rules/reminders"
@@ -26,25 +23,15 @@ const marks = z.record(z.string(), z.number())
 const QUOTED = 200
 
 /** Puts one message for each person into the outbox, with the link to their own page. */
-export async function tellPersons({ tx, now, today }: Books, notices: readonly Notice[]): Promise<void> {
+export async function tellAboutItems({ tx, now, today }: Books, notices: readonly Notice[]): Promise<void> {
   const byPerson = groupedBy(notices, ({ to }) => to)
-  if (byPerson.size === 0) return
-  const where = { id: { in: [...byPerson.keys()] }, death: null, AND: NO_GUEST }
-  const people = await tx.person.findMany({ where, select: { id: true } })
-  const places = await placesInOffice(
-    tx,
-    people.map(({ id }) => id),
-  )
-  const office = await eventFor(THE_PROGRAM, OFFICE_ID, tx)
-  if (!office) throw new Error("The office's container is missing.")
-  const byPlace = new Map([...places].map(([personId, place]) => [place, byPerson.get(personId) ?? []]))
-  const words = (locale: Locale, place: string) => {
+  const words = (locale: Locale, personId: string) => {
     const t = wordsFor(locale, "followUp")
-    const lines = [...new Set(byPlace.get(place)?.map(({ line }) => line({ t, locale, today })))]
+    const lines = [...new Set(byPerson.get(personId)?.map(({ line }) => line({ t, locale, today })))]
     return { title: t("mail.title"), body: t("mail.body"), lines }
   }
-  const head = { ...office.event, shortTitle: wordsFor(DEFAULT_LOCALE, "followUp")("word") }
-  await tellPeople(tx, head, { key: `follow-up:${newId()}`, to: [...byPlace.keys()], words }, now)
+  const topic = wordsFor(DEFAULT_LOCALE, "followUp")("word")
+  await tellPersons(tx, { noun: "follow-up", topic, personIds: [...byPerson.keys()], words }, now)
 }
 
 /** A line about an item: what is new, and what its deadline is. */
@@ -122,5 +109,5 @@ export async function remindOfItems(books: Books, where: Prisma.FollowUpItemWher
     if (reminders.length > 0)
       await tx.followUpItem.update({ where: { id: item.id }, data: { told: toldAt }, select: { id: true } })
   }
-  await tellPersons(books, notices)
+  await tellAboutItems(books, notices)
 }
