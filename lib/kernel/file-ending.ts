@@ -1,5 +1,5 @@
 /** `zip` and `compound` are the newer and the older files of Word, Excel and WPS, among others. */
-type FileContent = "picture" | "pdf" | "zip" | "compound" | "other"
+export type FileContent = "picture" | "pdf" | "zip" | "compound" | "other"
 
 /** Kinds of content by their first bytes, each with the endings that fit it, the usual one first. */
 const CONTENTS: readonly {
@@ -24,14 +24,15 @@ const CONTENTS: readonly {
 /** Endings under which programs also export plain text, HTML and RTF. */
 const LOOSE = ["doc", "xls", "wps", "et", "bin"]
 
+/** A PDF may have other bytes before its header. */
 function contentBegun(bytes: Uint8Array): (typeof CONTENTS)[number] | undefined {
   const head = [...bytes.subarray(0, 12)].map((byte) => byte.toString(16).padStart(2, "0")).join("")
-  return CONTENTS.find(({ begins }) => begins.test(head))
+  const hasPdfHeader = String.fromCharCode(...bytes.subarray(0, 1024)).includes("%PDF-")
+  return CONTENTS.find(({ begins }) => begins.test(head)) ?? CONTENTS.find(({ kind }) => kind === "pdf" && hasPdfHeader)
 }
 
-/** What a file is, whatever its name says. A PDF may have other bytes before its header. */
-export const contentOf = (bytes: Uint8Array): FileContent =>
-  contentBegun(bytes)?.kind ?? (String.fromCharCode(...bytes.subarray(0, 1024)).includes("%PDF-") ? "pdf" : "other")
+/** What a file is, whatever its name says. */
+export const contentOf = (bytes: Uint8Array): FileContent => contentBegun(bytes)?.kind ?? "other"
 
 /**
  * A file's name with an ending that is true: a picture called "b.html" is "b.png". Unknown content keeps its name, and gets

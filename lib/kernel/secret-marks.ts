@@ -1,10 +1,10 @@
 const GRADE = "(?:[绝絕机機秘]\\s*密)"
-/** 秘密★1年 is how a state secret is marked (GB/T 9704-2012 §7.2.2), wherever it stands. */
-const STARRED = new RegExp(`(${GRADE})\\s*[★☆]`)
+/** 秘密★1年 is how a state secret is marked (GB/T 9704-2012 §7.2.2), wherever it stands. A star in the next cell or line is none. */
+const STARRED = new RegExp(`(${GRADE})[^\\S\\r\\n\\t]*[★☆]`)
 const BRACKETED = new RegExp(`[【\\[(〔]\\s*(${GRADE})级?\\s*[】\\])〕]`)
 /** The grade as a word of its own, which a sentence about keeping secrets does not have. */
 const ALONE = new RegExp(
-  `(?:^|[\\s_\\-—:\\d]|密级)(${GRADE})级?(?:文件|材料|资料)?(?=$|[\\s_\\-—*·▲\\d(]|\\.[a-z]{2,4}$)`,
+  `(?:^|[\\s_\\-—:\\d]|密级)(${GRADE})级?(?:文?件|材料|资料|函)?(?=$|[\\s_\\-—*·▲\\d(]|\\.[a-z]{2,4}$)`,
   "i",
 )
 /** Longer lines are running text. */

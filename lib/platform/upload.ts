@@ -1,22 +1,24 @@
-import { contentOf, nameByContent } from "@/lib/kernel/file-ending"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { contentOf, type FileContent, nameByContent } from "@/lib/kernel/file-ending"
+import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { markInName, secretMarkOf } from "@/lib/kernel/secret-marks"
 import { storable } from "@/lib/kernel/storable"
 import { runAside } from "./aside"
 import { pdfTexts } from "./pdf/read"
 import { markInDocument } from "./upload/texts"
+import { MAX_FILE_BYTES } from "./xlsx/limits"
 
-/** What a form may ask for, each with the contents that fit it. Its words are in the refusal `upload_wrong_kind`. */
+/** The pictures that pages show. */
+const PICTURES = ["jpg", "jpeg", "png", "webp"]
+/** What a form may ask for, each with the true endings that fit it. Its words are in the refusal `upload_wrong_kind`. */
 const KINDS = {
   pdf: ["pdf"],
-  picture: ["picture"],
-  scan: ["pdf", "picture", "zip", "compound"],
-  any: ["pdf", "picture", "zip", "compound", "other"],
+  picture: PICTURES,
+  document: ["pdf", "ofd", "docx", "xlsx", "pptx", "doc", "xls", "ppt", "wps", "et", "dps", ...PICTURES],
 } as const
 
 export type UploadRules = {
   readonly limitMb: number
-  readonly kind: keyof typeof KINDS
+  readonly kind: keyof typeof KINDS | "any"
   /** The field of the form at which a refusal is shown; "file" by default. */
   readonly input?: string
 }
@@ -36,26 +38,59 @@ const MOST_PAGES = 2000
 const readPdf = runAside("lib/platform/pdf/read", { pdfTexts })
 const readMark = runAside("lib/platform/upload/texts", { markInDocument })
 
+type Marked = { readonly code: "file_marked_secret"; readonly mark: string; readonly page: "name" | "text" }
+
+function markedName({ name }: File): Marked | null {
+  const mark = markInName(name)
+  return mark ? { code: "file_marked_secret", mark, page: "name" } : null
+}
+
+/** For all but PDFs and pictures. */
+async function markedText(bytes: Uint8Array, content: FileContent): Promise<Marked | null> {
+  const mark = content === "pdf" || content === "picture" ? null : await readMark(bytes, content)
+  return mark ? { code: "file_marked_secret", mark, page: "text" } : null
+}
+
 /**
- * The one check of every file that a user sends, to be kept or to be imported: its size, its kind by its content, and marks of secrecy in
- * its name and its text (保守国家秘密法 art. 29 and 31). Pictures are not read. It may take seconds, so call it after the check of rights
- * and before the transaction. Refusals: file_empty, upload_too_big, upload_wrong_kind, file_marked_secret.
+ * The one check of a file that a user sends to be kept: its size, its kind by its content, and marks of secrecy in its name and its
+ * text (保守国家秘密法 art. 29 and 31). Pictures are not read. It may take seconds, so call it after the check of rights and before
+ * the transaction. Refusals: file_empty, upload_too_big, upload_wrong_kind, file_marked_secret.
  */
 export async function acceptUpload(
   file: File,
   { limitMb, kind, input = "file" }: UploadRules,
 ): Promise<Outcome<Upload>> {
-  const named = markInName(file.name)
-  if (named) return refuse({ code: "file_marked_secret", mark: named, page: "name", input })
+  const named = markedName(file)
+  if (named) return refuse({ ...named, input })
   if (file.size === 0) return refuse({ code: "file_empty", input })
   if (file.size > limitMb * 2 ** 20) return refuse({ code: "upload_too_big", limitMb, input })
   const bytes = new Uint8Array(await file.arrayBuffer())
   const content = contentOf(bytes)
-  if (!KINDS[kind].some((fitting) => fitting === content)) return refuse({ code: "upload_wrong_kind", kind, input })
+  const name = storable([...nameByContent(file.name, bytes)].slice(-LONGEST_NAME).join(""))
+  const fits =
+    kind === "any" || (content !== "other" && KINDS[kind].some((ending) => name.toLowerCase().endsWith(`.${ending}`)))
+  if (!fits) return refuse({ code: "upload_wrong_kind", kind, input })
   const pdf = content === "pdf" ? await readPdf(bytes, MOST_PAGES) : null
   const onPage = pdf && typeof pdf !== "string" ? secretMarkOf(pdf.texts) : null
   if (onPage) return refuse({ code: "file_marked_secret", ...onPage, input })
-  const mark = content === "pdf" || content === "picture" ? null : await readMark(bytes, content)
-  if (mark) return refuse({ code: "file_marked_secret", mark, page: "text", input })
-  return accept({ name: storable([...nameByContent(file.name, bytes)].slice(-LONGEST_NAME).join("")), bytes, pdf })
+  const marked = await markedText(bytes, content)
+  return marked ? refuse({ ...marked, input }) : accept({ name, bytes, pdf })
+}
+
+/** Characters of an imported file's name that its reader gets, from the start: they title its sheet. */
+const LONGEST_TITLE = 200
+
+/**
+ * Hands a file that a user sends to be imported to `read`, unless it is marked as secret. Its size and kind are judged by that reader,
+ * which refuses the same files with the same codes on the command line. Refusals: file_marked_secret, and those of `read`.
+ */
+export async function importUpload<T, R extends Refusal>(
+  file: File,
+  read: (file: Pick<Upload, "name" | "bytes">) => Promise<Outcome<T, R>>,
+): Promise<Outcome<T, R | Marked>> {
+  const bytes = new Uint8Array(await file.arrayBuffer())
+  // Only the reader of event files takes more, and their text is not searched.
+  const isSearched = bytes.length <= MAX_FILE_BYTES
+  const marked = markedName(file) ?? (isSearched ? await markedText(bytes, contentOf(bytes)) : null)
+  return marked ? refuse(marked) : read({ name: storable(file.name.slice(0, LONGEST_TITLE)), bytes })
 }

@@ -34,6 +34,7 @@ import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
 import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 
 export const createBodyAction = timedAction("directory.body_create", createBodyInput, createBody)
@@ -54,18 +55,14 @@ const upload = addMembersInput
   .extend({ file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/core/directory/queries/import-members", { encodedMembersPreview })
 const confirm = runAside("lib/core/directory/store/import-members", { importMembers }, { writes: true })
-const bytesOf = async (file: File) => ({
-  name: file.name.slice(0, 200),
-  bytes: new Uint8Array(await file.arrayBuffer()),
-})
 
-export const previewMembersAction = timedAction("directory.member_preview", upload, async (actor, input, now) =>
-  preview(actor, { ...input, file: await bytesOf(input.file) }, now),
+export const previewMembersAction = timedAction("directory.member_preview", upload, (actor, input, now) =>
+  importUpload(input.file, (file) => preview(actor, { ...input, file }, now)),
 )
 export const importMembersAction = timedAction(
   "directory.member_import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, input, now) => confirm(actor, { ...input, file: await bytesOf(input.file) }, now),
+  (actor, input, now) => importUpload(input.file, (file) => confirm(actor, { ...input, file }, now)),
 )
 
 export const addPersonAction = timedAction("directory.person_add", addPersonInput, addPerson, refresh)

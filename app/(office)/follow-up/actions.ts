@@ -26,6 +26,7 @@ import { accept } from "@/lib/kernel/outcome"
 import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 
 export const openItemAction = timedAction("follow_up.open", typedItemInput, async (actor, input, now) => {
   const opened = await openItem(actor, input, now)
@@ -64,16 +65,12 @@ export const deleteCircularAction = timedAction("follow_up.circular_delete", cir
 const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/follow-up/follow-up/queries/import", { encodedLedgerPreview })
 const confirm = runAside("lib/follow-up/follow-up/store/import", { importLedger }, { writes: true })
-const bytesOf = async (file: File) => ({
-  name: file.name.slice(0, 200),
-  bytes: new Uint8Array(await file.arrayBuffer()),
-})
 
-export const previewItemsAction = timedAction("follow_up.preview", upload, async (actor, input, now) =>
-  preview(actor, { ...input, file: await bytesOf(input.file) }, now),
+export const previewItemsAction = timedAction("follow_up.preview", upload, (actor, input, now) =>
+  importUpload(input.file, (file) => preview(actor, { ...input, file }, now)),
 )
 export const importItemsAction = timedAction(
   "follow_up.import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, input, now) => confirm(actor, { ...input, file: await bytesOf(input.file) }, now),
+  (actor, input, now) => importUpload(input.file, (file) => confirm(actor, { ...input, file }, now)),
 )

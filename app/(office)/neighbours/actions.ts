@@ -17,8 +17,8 @@ import { importBusyFile, matchName, refreshFeed, removeFeed, subscribe } from "@
 import { saveJoint } from "@/lib/integration/neighbours/store/joint"
 import { removeNeighbour, saveNeighbour, setShareLink, shareWith } from "@/lib/integration/neighbours/store/neighbours"
 import { saveRequest, withdrawRequest } from "@/lib/integration/neighbours/store/requests"
-import { storable } from "@/lib/kernel/storable"
 import { timedAction } from "@/lib/platform/action"
+import { importUpload } from "@/lib/platform/upload"
 
 export const saveNeighbourAction = timedAction("neighbour.save", saveNeighbourInput, saveNeighbour, refresh)
 export const removeNeighbourAction = timedAction("neighbour.delete", neighbourInput, removeNeighbour, refresh)
@@ -32,10 +32,8 @@ export const matchNeighbourNameAction = timedAction("neighbour.match", matchName
 export const importBusyFileAction = timedAction(
   "neighbour.import",
   neighbourInput.extend({ file: z.instanceof(File) }),
-  async (actor, { neighbourId, file }, now) => {
-    const bytes = new Uint8Array(await file.arrayBuffer())
-    return importBusyFile(actor, { neighbourId, name: storable(file.name.slice(0, 200)), bytes }, now)
-  },
+  (actor, { neighbourId, file }, now) =>
+    importUpload(file, (sent) => importBusyFile(actor, { ...sent, neighbourId }, now)),
   refresh,
 )
 

@@ -43,6 +43,7 @@ import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
+import { importUpload } from "@/lib/platform/upload"
 
 export const saveIntakeAction = timedAction("suggestions.intake", intakeInput, saveIntake, refresh)
 export const deleteIntakeAction = timedAction("suggestions.intake_delete", oneIntakeInput, deleteIntake, refresh)
@@ -58,8 +59,7 @@ const readFile = runAside("lib/deputies/suggestions/store/staff-entry", { readIt
 export const readSuggestionFileAction = formAction(
   "suggestions.read_file",
   z.object({ file: z.instanceof(File) }),
-  async (actor, { file }) =>
-    readFile(actor, { name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) }),
+  (actor, { file }) => importUpload(file, (sent) => readFile(actor, sent)),
 )
 export const findSimilarSuggestionsAction = formAction("suggestions.similar", likeTextInput, async (actor, input) => {
   const locale = await currentLocale()

@@ -23,6 +23,7 @@ import { setTravel } from "@/lib/core/venues/store/travel"
 import { deleteVenue, saveVenue } from "@/lib/core/venues/store/venue"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 
 export const saveVenueAction = formAction("venue.save", venueInput, saveVenue, () => refresh())
 export const deleteVenueAction = formAction("venue.delete", saveVenueInput, deleteVenue, () => refresh())
@@ -42,20 +43,18 @@ export const saveHallAction = formAction(
 const sketch = runAside("lib/core/venues/store/sketch", { readSketchFile })
 const previewRooms = runAside("lib/core/venues/store/import", { previewRoomsFile })
 const importRooms = runAside("lib/core/venues/store/import", { importRoomsFile }, { writes: true })
-const bytesOf = async (file: File): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer())
 
-export const readSketchAction = formAction("hall.sketch", sketchInput, async (actor, { file }) =>
-  sketch(actor, await bytesOf(file), file.name),
+export const readSketchAction = formAction("hall.sketch", sketchInput, (actor, { file }) =>
+  importUpload(file, ({ bytes, name }) => sketch(actor, bytes, name)),
 )
-export const previewRoomsAction = formAction(
-  "venues.preview",
-  roomsFileInput,
-  async (actor, { file, mappings, sheets }) => previewRooms(actor, await bytesOf(file), file.name, mappings, sheets),
+export const previewRoomsAction = formAction("venues.preview", roomsFileInput, (actor, { file, mappings, sheets }) =>
+  importUpload(file, ({ bytes, name }) => previewRooms(actor, bytes, name, mappings, sheets)),
 )
 export const importRoomsAction = formAction(
   "venues.import",
   roomsFileInput,
-  async (actor, { file, mappings, sheets }) => importRooms(actor, await bytesOf(file), file.name, mappings, sheets),
+  (actor, { file, mappings, sheets }) =>
+    importUpload(file, ({ bytes, name }) => importRooms(actor, bytes, name, mappings, sheets)),
   () => refresh(),
 )
 

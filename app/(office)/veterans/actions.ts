@@ -5,6 +5,7 @@ import { z } from "zod"
 import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 import { encodedRollPreview } from "@/lib/veterans/queries/import"
 import {
   arrangeStopInput,
@@ -59,18 +60,14 @@ export const saveHealthAction = timedAction("veterans.health_write", healthInput
 const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/veterans/queries/import", { encodedRollPreview })
 const confirm = runAside("lib/veterans/store/import", { importRoll }, { writes: true })
-const bytesOf = async (file: File) => ({
-  name: file.name.slice(0, 200),
-  bytes: new Uint8Array(await file.arrayBuffer()),
-})
 
-export const previewRollAction = timedAction("veterans.preview", upload, async (actor, input, now) =>
-  preview(actor, { ...input, file: await bytesOf(input.file) }, now),
+export const previewRollAction = timedAction("veterans.preview", upload, (actor, input, now) =>
+  importUpload(input.file, (file) => preview(actor, { ...input, file }, now)),
 )
 export const importRollAction = timedAction(
   "veterans.import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, input, now) => confirm(actor, { ...input, file: await bytesOf(input.file) }, now),
+  (actor, input, now) => importUpload(input.file, (file) => confirm(actor, { ...input, file }, now)),
 )
 
 const shareOut = runAside("lib/veterans/store/stops", { shareOutRound }, { writes: true })

@@ -230,3 +230,20 @@ describe("allowed to an administrator or the delegate: so the inputs above are r
     expect(led).toContain(refusals[form] ? `refused=${refusals[form]}` : "said=")
   })
 })
+
+describe("a file that is marked as secret is refused, and nothing is changed", () => {
+  // The seeded event has no paper to attach a file to; tests/store/day/materials tries that.
+  const withFile = known
+    .filter((action) => Object(trialOf(action).input).file instanceof File)
+    .filter(({ name }) => name !== "attachMaterialFileAction")
+
+  it("is tried on the importers", () => expect(withFile.length).toBeGreaterThan(25))
+
+  it.each(withFile.map((action) => [action.name, action]))("%s", async (_name, action) => {
+    await signIn(ADMINISTRATOR)
+    const input = trialOf(action).input as { file: File }
+    const file = new File([input.file], `机密★1年 ${input.file.name}`)
+    expect(await outcomeOf(action, { ...input, file })).toBe("file_marked_secret")
+    expect(await world.changedTables()).toEqual([])
+  })
+})

@@ -33,6 +33,7 @@ import { answerDoubts, recordTrip, withdrawRecord } from "@/lib/cars/car-account
 import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 
 export const recordTripAction = timedAction("car_register.record", recordInput, recordTrip, refresh)
 export const answerDoubtsAction = timedAction("car_register.answer", answerInput, answerDoubts, refresh)
@@ -54,16 +55,12 @@ export const reverseCarEntryAction = timedAction("car_account.reverse", oneEntry
 const upload = z.object({ list: z.enum(IMPORTED_LISTS), file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/cars/car-accounts/queries/import", { encodedListPreview })
 const confirm = runAside("lib/cars/car-accounts/store/import", { importList }, { writes: true })
-const bytesOf = async (file: File) => ({
-  name: file.name.slice(0, 200),
-  bytes: new Uint8Array(await file.arrayBuffer()),
-})
 
-export const previewCarListAction = timedAction("car_register.preview", upload, async (actor, input, now) =>
-  preview(actor, { ...input, file: await bytesOf(input.file) }, now),
+export const previewCarListAction = timedAction("car_register.preview", upload, (actor, input, now) =>
+  importUpload(input.file, (file) => preview(actor, { ...input, file }, now)),
 )
 export const importCarListAction = timedAction(
   "car_register.import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, input, now) => confirm(actor, { ...input, file: await bytesOf(input.file) }, now),
+  (actor, input, now) => importUpload(input.file, (file) => confirm(actor, { ...input, file }, now)),
 )

@@ -6,6 +6,7 @@ import { copyEventInput, eventDetails } from "@/lib/core/events/schema"
 import { copyEvent, createEvent } from "@/lib/core/events/store/create"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 import { importEventInput } from "@/lib/workflows/event-file/schema/file"
 import { uploadEvent } from "@/lib/workflows/event-file/store/import"
 
@@ -22,6 +23,6 @@ const uploadAside = runAside("lib/workflows/event-file/store/import", { uploadEv
 export const importEventAction = timedAction(
   "event.import",
   importEventInput,
-  async (actor, { file, ...next }, now) => uploadAside(actor, new Uint8Array(await file.arrayBuffer()), next, now),
+  (actor, { file, ...next }, now) => importUpload(file, ({ bytes }) => uploadAside(actor, bytes, next, now)),
   refresh,
 )

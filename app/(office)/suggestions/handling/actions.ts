@@ -23,6 +23,7 @@ import { askOfDesk, decideRequest, removeRequest } from "@/lib/deputies/replies/
 import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 
 export const enterReplyAction = timedAction("replies.reply", replyInput, saveReply, refresh)
 export const removeReplyAction = timedAction("replies.remove", rowInput, removeReply, refresh)
@@ -40,16 +41,12 @@ export const closeAcceptedRepliesAction = timedAction("replies.close", yearInput
 const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/deputies/replies/queries/import", { encodedLedgerPreview })
 const confirm = runAside("lib/deputies/replies/store/import", { importLedger }, { writes: true })
-const bytesOf = async (file: File) => ({
-  name: file.name.slice(0, 200),
-  bytes: new Uint8Array(await file.arrayBuffer()),
-})
 
-export const previewSuggestionLedgerAction = timedAction("replies.preview", upload, async (actor, input, now) =>
-  preview(actor, { ...input, file: await bytesOf(input.file) }, now),
+export const previewSuggestionLedgerAction = timedAction("replies.preview", upload, (actor, input, now) =>
+  importUpload(input.file, (file) => preview(actor, { ...input, file }, now)),
 )
 export const importSuggestionLedgerAction = timedAction(
   "replies.import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, input, now) => confirm(actor, { ...input, file: await bytesOf(input.file) }, now),
+  (actor, input, now) => importUpload(input.file, (file) => confirm(actor, { ...input, file }, now)),
 )

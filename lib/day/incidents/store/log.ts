@@ -22,10 +22,11 @@ import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
+import { acceptUpload, type Upload } from "@/lib/platform/upload"
 import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { mayReadTasks } from "@/lib/session/tasks/policy"
 import { eventOfHelper, staffChoices } from "@/lib/session/tasks/queries/staff"
-import { blankTask, changedTask, pictureType } from "@/lib/session/tasks/rules/task"
+import { blankTask, changedTask } from "@/lib/session/tasks/rules/task"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
 import { finishTasksIn } from "@/lib/session/tasks/store/work"
 import { workerIn } from "@/lib/session/tasks/store/worker"
@@ -33,7 +34,7 @@ import { writeTasks } from "@/lib/session/tasks/store/write"
 import { handledIncidents, incidentFactsOf } from "../queries"
 import { officePlansIn, ownersIn } from "../queries/office-plans"
 import { incidentCourse, standingLines } from "../rules"
-import type { Contingency } from "../schema"
+import type { Contingency, IncidentRecord } from "../schema"
 import { type incidentEntryInput, type reportIncidentInput, USUAL_REPORT_MINUTES } from "../schema"
 
 export const MOST_INCIDENTS = 500
@@ -156,23 +157,52 @@ export const reportIncident = (
     return accept({ incidentId: id, toCall })
   })
 
+/** Refusals: no_such_incident, not_allowed. */
+async function handledIncident(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  incidentId: string,
+  now: Date,
+): Promise<Outcome<IncidentRecord>> {
+  const facts = await incidentFactsOf(eventId, tx)
+  const incident = facts.incidents.find(({ id }) => id === incidentId)
+  const access = await eventOrOfficeFor(actor, eventId, tx)
+  if (!incident || !access) return refuse({ code: "no_such_incident" })
+  const handled = await handledIncidents(actor, access, facts, now, tx)
+  return handled.has(incidentId) ? accept(incident) : refuse({ code: "not_allowed" })
+}
+
+async function acceptPhoto(
+  actor: Actor,
+  eventId: string,
+  incidentId: string,
+  file: File,
+  now: Date,
+): Promise<Outcome<Upload>> {
+  const handled = await inEventOrOfficeAs(actor, eventId, mayReadTasks, (tx) =>
+    handledIncident(tx, actor, eventId, incidentId, now),
+  )
+  return handled.ok ? acceptUpload(file, { limitMb: LARGEST_PHOTO_MB, kind: "picture", input: "photo" }) : handled
+}
+
 /**
  * Adds a line to the log of an incident that the actor handles, or one that corrects another. Refusals: not_allowed,
- * no_such_incident, changed_meanwhile, incident_tasks_open, bad_time, time_in_future, before_incident, incident_photo_wrong,
- * too_many_records.
+ * no_such_incident, changed_meanwhile, incident_tasks_open, bad_time, time_in_future, before_incident, too_many_files,
+ * too_many_records, and those of `acceptUpload`.
  */
 export async function addIncidentEntry(
   actor: Actor,
   { eventId, incidentId, photo: file, openTasks, ...line }: z.output<typeof incidentEntryInput>,
   now: Date,
 ): Promise<Outcome<null>> {
-  const photo = file && new Uint8Array(await file.arrayBuffer())
+  const upload = file && (await acceptPhoto(actor, eventId, incidentId, file, now))
+  if (upload && !upload.ok) return upload
+  const photo = upload?.value.bytes
   return inEventOrOfficeAs(actor, eventId, mayReadTasks, async (tx, event) => {
-    const facts = await incidentFactsOf(eventId, tx)
-    const incident = facts.incidents.find(({ id }) => id === incidentId)
-    const access = await eventOrOfficeFor(actor, eventId, tx)
-    if (!incident || !access) return refuse({ code: "no_such_incident" })
-    if (!(await handledIncidents(actor, access, facts, now, tx)).has(incidentId)) return refuse({ code: "not_allowed" })
+    const handled = await handledIncident(tx, actor, eventId, incidentId, now)
+    if (!handled.ok) return handled
+    const incident = handled.value
     const { began, ended } = incidentCourse(incident, toMinutes(now))
     const standing = standingLines(incident.entries)
     const wrong = standing.find(({ id, kind }) => id === line.correctsId && kind === line.kind)
@@ -191,13 +221,8 @@ export async function addIncidentEntry(
       // The log is for those who handle the incident, so none of its words go into the tasks.
       await finishTasksIn(tx, actor, eventId, incident.taskIds, now)
     }
-    if (
-      photo &&
-      (!pictureType(photo) ||
-        photo.length > LARGEST_PHOTO_MB * 2 ** 20 ||
-        (await tx.incidentEntry.count({ where: { incidentId, photo: { not: null } } })) >= MOST_PHOTOS)
-    )
-      return refuse({ code: "incident_photo_wrong", limitMb: LARGEST_PHOTO_MB, most: MOST_PHOTOS })
+    if (photo && (await tx.incidentEntry.count({ where: { incidentId, photo: { not: null } } })) >= MOST_PHOTOS)
+      return refuse({ code: "too_many_files", most: MOST_PHOTOS })
     await tx.incidentEntry.create({
       data: { ...line, incidentId, photo, at: at.value, authorName: actor.name },
       select: { id: true },

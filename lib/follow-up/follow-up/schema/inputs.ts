@@ -105,14 +105,15 @@ export const move = z.object({
   approver: text(ITEM_LIMITS.name),
   deadline: deadline.default(""),
   helperId: perhapsId,
-  files: z.array(z.file()).max(TASK_FILE_LIMITS.most).default([]),
 })
 export type Move = z.output<typeof move>
 export type MoveDraft = z.input<typeof move>
 
+const files = z.array(z.file()).max(TASK_FILE_LIMITS.most).default([])
+
 export const oneItemInput = z.object({ itemId: idInput })
 /** `seen`: how many steps the sender has seen. With it, a decision about an item that has moved on since is refused. */
-export const moveInput = move.extend({ itemId: idInput, seen: z.int().min(0).max(ITEM_LIMITS.steps).optional() })
+export const moveInput = move.extend({ itemId: idInput, files, seen: z.int().min(0).max(ITEM_LIMITS.steps).optional() })
 export type MoveInput = z.output<typeof moveInput>
 
 /** `deadline` and `handedOn` correct a slip, and are "" otherwise. */
@@ -125,5 +126,5 @@ export const changeItemInput = itemDetails.extend({
 
 export const oneStepInput = z.object({ stepId: idInput })
 export const correctStepInput = move
-  .pick({ text: true, evidence: true, reply: true, approver: true, files: true })
-  .extend({ stepId: idInput, dropFileIds: z.array(idInput).max(TASK_FILE_LIMITS.most).default([]) })
+  .pick({ text: true, evidence: true, reply: true, approver: true })
+  .extend({ stepId: idInput, files, dropFileIds: z.array(idInput).max(TASK_FILE_LIMITS.most).default([]) })

@@ -12,7 +12,7 @@ import { stepText } from "../rules/words"
 import type { changeItemInput, correctStepInput, oneItemInput, oneStepInput } from "../schema/inputs"
 import { MOVE_KINDS, type Party, type ShownStep, type Who, type WholeItem } from "../schema/item"
 import { appendStep, auditItem, type Books, latest, openBooks, settleItem } from "./books"
-import { keepEvidence } from "./evidence"
+import { acceptEvidence, keepEvidence } from "./evidence"
 import { seesPersons } from "./items"
 import { checkSupervisor, writeCheckPoints, writeHelpers } from "./parts"
 import { audiencesOf, noticeAbout, remindOfItems, tellAboutItems } from "./tell"
@@ -136,14 +136,20 @@ async function openStep(tx: Tx, party: Party, stepId: string, now: Date): Promis
     : refuse({ code: "not_allowed" })
 }
 
-/** Corrects the words and the files of a step. Its days stay. Refusals: as `openStep`, `checkWords` and `keepEvidence`. */
-export const correctStep = (party: Party, input: z.output<typeof correctStepInput>, now: Date) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+/** Corrects the words and the files of a step. Its days stay. Refusals: as `openStep`, `acceptEvidence`, `checkWords` and `keepEvidence`. */
+export async function correctStep(
+  party: Party,
+  input: z.output<typeof correctStepInput>,
+  now: Date,
+): Promise<Outcome<null>> {
+  const uploads = await acceptEvidence(input.files, () => inTransaction((tx) => openStep(tx, party, input.stepId, now)))
+  if (!uploads.ok) return uploads
+  return inTransaction<Outcome<null>>(async (tx) => {
     const opened = await openStep(tx, party, input.stepId, now)
     if (!opened.ok) return opened
     const { books, item, step } = opened.value
     await tx.followUpFile.deleteMany({ where: { stepId: step.id, id: { in: input.dropFileIds } } })
-    const kept = await keepEvidence(books, step.id, input.files)
+    const kept = await keepEvidence(books, step.id, uploads.value)
     if (!kept.ok) return kept
     const kind = MOVE_KINDS.find((each) => each === step.kind) ?? "urge"
     const worded = checkWords(kind, { ...input, files: await tx.followUpFile.count({ where: { stepId: step.id } }) })
@@ -157,6 +163,7 @@ export const correctStep = (party: Party, input: z.output<typeof correctStepInpu
     await auditItem(books, "follow_up.step_correct", item, { before: { note: step.text }, after: { note: input.text } })
     return accept(null)
   })
+}
 
 /** Takes a step out that was entered by mistake, and tells those who heard of it. Refusals: as `openStep`, item_step_stays, item_in_circular. */
 export const removeStep = (party: Party, { stepId }: z.output<typeof oneStepInput>, now: Date) =>

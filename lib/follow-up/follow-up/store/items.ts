@@ -6,6 +6,7 @@ import { isVisit } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { Upload } from "@/lib/platform/upload"
 import { mayKeepFollowUp } from "../policy"
 import { itemFor } from "../queries/items"
 import { hasPartIn } from "../rules/doers"
@@ -13,6 +14,7 @@ import { helpersThatAre, isMadeElsewhere, mayMove } from "../rules/moves"
 import type { ItemDraft, itemInput, MoveInput, typedItemInput } from "../schema/inputs"
 import { type Item, type Party, SUPERVISOR_MOVES, type WholeItem } from "../schema/item"
 import { actorOf, type Books, openBooks } from "./books"
+import { acceptEvidence } from "./evidence"
 import { openItemIn } from "./open-item"
 import { stepIn } from "./step"
 import { remindOfItems } from "./tell"
@@ -44,7 +46,13 @@ export async function openItemAs(tx: Tx, actor: Actor, draft: ItemDraft, now: Da
  * Refusals: no_such_item,
  * not_allowed, item_answered_elsewhere, changed_meanwhile, no_such_person, and as that.
  */
-async function stepAs(tx: Tx, party: Party, input: MoveInput, now: Date): Promise<Outcome<WholeItem>> {
+async function stepAs(
+  tx: Tx,
+  party: Party,
+  input: MoveInput,
+  uploads: readonly Upload[],
+  now: Date,
+): Promise<Outcome<WholeItem>> {
   const books = await openBooks(tx, party, now)
   const found = await itemFor(party, input.itemId, tx)
   if (!found) return refuse({ code: "no_such_item" })
@@ -64,7 +72,7 @@ async function stepAs(tx: Tx, party: Party, input: MoveInput, now: Date): Promis
   const byLink = { helperId: helpersThatAre(who, item)[0]?.id ?? null, day: undefined, approver: "" }
   const entered =
     party.kind === "link" ? { ...input, ...byLink } : decides || isOwnWork ? { ...input, day: undefined } : input
-  return announced(books, await stepIn(tx, party, item.id, entered, now))
+  return announced(books, await stepIn(tx, party, item.id, entered, now, uploads))
 }
 
 type Source = Pick<ItemDraft, "sourceId" | "sourcePath" | "sourceText">
@@ -93,5 +101,9 @@ export const openItem = (actor: Actor, input: z.output<typeof itemInput> & Parti
     return source.ok ? openItemAs(tx, actor, { ...input, ...source.value }, now) : source
   })
 
-export const moveItem = (party: Party, input: MoveInput, now: Date): Promise<Outcome<WholeItem>> =>
-  inTransaction((tx) => stepAs(tx, party, input, now))
+export async function moveItem(party: Party, input: MoveInput, now: Date): Promise<Outcome<WholeItem>> {
+  const uploads = await acceptEvidence(input.files, async () =>
+    (await itemFor(party, input.itemId)) ? accept(null) : refuse({ code: "no_such_item" }),
+  )
+  return uploads.ok ? inTransaction((tx) => stepAs(tx, party, input, uploads.value, now)) : uploads
+}

@@ -3,6 +3,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { readInput } from "@/lib/platform/input"
+import type { Upload } from "@/lib/platform/upload"
 import { whoIs, wholeItem } from "../queries/items"
 import { type Due, readDue } from "../rules/deadline"
 import { checkMove, checkWords } from "../rules/moves"
@@ -75,6 +76,7 @@ export async function stepIn(
   itemId: string,
   draft: MoveDraft,
   now: Date,
+  uploads: readonly Upload[] = [],
 ): Promise<Outcome<WholeItem>> {
   const read = readInput(move, draft)
   if (!read.ok) return read
@@ -97,7 +99,7 @@ export async function stepIn(
   const earliest = latest(item.assignedOn, returnedOn ?? "", item.doneOn ?? "")
   if (input.day !== undefined && day < earliest) return refuse({ code: "item_day_early", input: "day", day: earliest })
   const text = input.text || (kind === "extend" && lastRequest(item)?.text) || ""
-  const worded = checkWords(kind, { text, evidence, reply, files: input.files.filter(({ size }) => size > 0).length })
+  const worded = checkWords(kind, { text, evidence, reply, files: uploads.length })
   if (!worded.ok) return worded
   const counted = dueOf(books, item, input, day)
   if (!counted.ok) return counted
@@ -119,7 +121,7 @@ export async function stepIn(
     byUserId: who.userId,
     byPersonId: who.personId,
   })
-  const kept = await keepEvidence(books, id, input.files)
+  const kept = await keepEvidence(books, id, uploads)
   if (!kept.ok) return kept
   if (kind === "close") await recordWebhooks(tx, [{ kind: "item.closed", data: { followUpItemId: itemId } }], now)
   const after = await wholeItem(tx, itemId)

@@ -1,14 +1,13 @@
 import type { z } from "zod"
+import { mayRunEvent } from "@/lib/core/events/policy"
+import { inEventAs } from "@/lib/core/events/store/lock"
 import type { UserActor } from "@/lib/kernel/actor"
-import { accept, refuse } from "@/lib/kernel/outcome"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
+import { acceptUpload, type Upload } from "@/lib/platform/upload"
 import { LARGEST_LETTER_MB, type VisitLetter } from "../schema"
 import type { letterInput, visitInput } from "../schema/inputs"
 import { inVisit } from "./open"
-
-const SCAN = /\.(?:pdf|ofd|jpe?g|png|docx?|wps)$/i
-const CLASSIFIED = /[秘机绝]密/
-const LONGEST_NAME = 120
 
 const audited = ({ number, guests, fileName }: Pick<VisitLetter, "number" | "guests" | "fileName">) => ({
   code: number,
@@ -16,18 +15,23 @@ const audited = ({ number, guests, fileName }: Pick<VisitLetter, "number" | "gue
   file: fileName,
 })
 
-/** Enters the letter, with its scan if one is sent. Refusals: visit_scan_wrong, visit_scan_classified. */
-export const saveLetter = (actor: UserActor, input: z.output<typeof letterInput>, now: Date) =>
-  inVisit(actor, input.eventId, now, async ({ tx, visit, audit }) => {
-    const { eventId, file } = input
-    if (file && (!SCAN.test(file.name) || file.size === 0 || file.size > LARGEST_LETTER_MB * 2 ** 20))
-      return refuse({ code: "visit_scan_wrong", limitMb: LARGEST_LETTER_MB, input: "file" })
-    if (file && CLASSIFIED.test(file.name)) return refuse({ code: "visit_scan_classified", input: "file" })
-    const scan = file
-      ? { fileName: [...file.name].slice(-LONGEST_NAME).join(""), file: new Uint8Array(await file.arrayBuffer()) }
-      : input.dropFile
-        ? { fileName: "", file: null }
-        : {}
+async function acceptScan(actor: UserActor, eventId: string, file: File): Promise<Outcome<Upload>> {
+  const allowed = await inEventAs(actor, eventId, mayRunEvent, async () => accept(null))
+  return allowed.ok ? acceptUpload(file, { limitMb: LARGEST_LETTER_MB, kind: "document" }) : allowed
+}
+
+/** Enters the letter, with its scan if one is sent. Refuses as `inVisit` and `acceptUpload`. */
+export async function saveLetter(
+  actor: UserActor,
+  input: z.output<typeof letterInput>,
+  now: Date,
+): Promise<Outcome<null>> {
+  const { eventId, file } = input
+  const upload = file && (await acceptScan(actor, eventId, file))
+  if (upload && !upload.ok) return upload
+  return inVisit(actor, eventId, now, async ({ tx, visit, audit }) => {
+    const dropped = input.dropFile ? { fileName: "", file: null } : {}
+    const scan = upload ? { fileName: upload.value.name, file: upload.value.bytes } : dropped
     const data = { ...pick(input, ["kind", "number", "datedOn", "guests"]), ...scan }
     const stored = await tx.visitLetter.upsert({
       where: { eventId },
@@ -38,6 +42,7 @@ export const saveLetter = (actor: UserActor, input: z.output<typeof letterInput>
     await audit("visit.letter", { before: visit.letter && audited(visit.letter), after: audited(stored) })
     return accept(null)
   })
+}
 
 export const removeLetter = (actor: UserActor, { eventId }: z.output<typeof visitInput>, now: Date) =>
   inVisit(actor, eventId, now, async ({ tx, visit, audit }) => {

@@ -156,27 +156,3 @@ export function annexTables(
   }
   return LETTER_ANNEXES.filter((annex) => letter.annexes.includes(annex)).map((annex) => tables[annex]())
 }
-
-const ZIP = "PK\x03\x04"
-const COMPOUND = "\xd0\xcf\x11\xe0"
-const BEGINS: Readonly<Record<string, string>> = {
-  pdf: "%PDF",
-  png: "\x89PNG",
-  jpg: "\xff\xd8\xff",
-  jpeg: "\xff\xd8\xff",
-  docx: ZIP,
-  xlsx: ZIP,
-  pptx: ZIP,
-  ofd: ZIP,
-  doc: COMPOUND,
-  xls: COMPOUND,
-  ppt: COMPOUND,
-  wps: COMPOUND,
-}
-
-/** Whether a file is a PDF, an office file or a picture, by both its name and its first bytes. That says nothing of viruses. */
-export const isAnnexFile = (name: string, bytes: Uint8Array): boolean =>
-  Object.entries(BEGINS).some(
-    ([ending, begins]) =>
-      name.toLowerCase().endsWith(`.${ending}`) && String.fromCharCode(...bytes.subarray(0, 4)).startsWith(begins),
-  )

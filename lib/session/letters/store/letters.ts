@@ -17,10 +17,10 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
-import { storable } from "@/lib/kernel/storable"
 import { dayOf, instantOfField } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { inTransaction } from "@/lib/platform/db"
+import { acceptUpload, type Upload } from "@/lib/platform/upload"
 import { latestPublished, publishedPlan } from "@/lib/session/itineraries/queries/versions"
 import { unitAgentsOf } from "@/lib/session/unit-receipts/queries/units"
 import { unitsOfPerson } from "@/lib/session/unit-receipts/rules/replies"
@@ -36,7 +36,7 @@ import {
   staleParts,
   tellsOfChange,
 } from "../rules/draft"
-import { isAnnexFile, letterBody } from "../rules/paper"
+import { letterBody } from "../rules/paper"
 import {
   type draftLetterInput,
   type editLetterInput,
@@ -103,24 +103,22 @@ export async function writeDraft(
   return accept({ letterId: id })
 }
 
-/** Changes a letter, which takes its signature away; its number stays. `refill` replaces the parts that the plan has changed. Refuses annex_refused, letter_too_long. */
+async function acceptAnnex(actor: Actor, input: Ask, file: File): Promise<Outcome<Upload>> {
+  const open = await inTransaction<Outcome<unknown>>((tx) => openLetter(tx, actor, input))
+  return open.ok ? acceptUpload(file, { limitMb: LARGEST_FILE_MB, kind: "document" }) : open
+}
+
+/** Changes a letter, which takes its signature away; its number stays. `refill` replaces the parts that the plan has changed. Refuses too_many_files, letter_too_long, and as `acceptUpload`. */
 export async function editLetter(actor: Actor, input: z.output<typeof editLetterInput>): Promise<Outcome<null>> {
-  const upload = input.edit === "attach" && {
-    name: storable(input.file.name.slice(-100)),
-    bytes: new Uint8Array(await input.file.arrayBuffer()),
-  }
+  const annex = input.edit === "attach" ? await acceptAnnex(actor, input, input.file) : null
+  if (annex && !annex.ok) return annex
+  const upload = annex && pick(annex.value, ["name", "bytes"])
   return inTransaction<Outcome<null>>(async (tx) => {
     const open = await openLetter(tx, actor, input)
     if (!open.ok) return open
     const { letter, ground } = open.value
     const { id } = letter
-    if (
-      upload &&
-      (!isAnnexFile(upload.name, upload.bytes) ||
-        upload.bytes.length > LARGEST_FILE_MB * 2 ** 20 ||
-        letter.files >= MOST_FILES)
-    )
-      return refuse({ code: "annex_refused", limitMb: LARGEST_FILE_MB, most: MOST_FILES })
+    if (upload && letter.files >= MOST_FILES) return refuse({ code: "too_many_files", most: MOST_FILES })
     if (upload) await tx.letterFile.create({ data: { ...upload, letterId: id }, select: { id: true } })
     if (input.edit === "detach") await tx.letterFile.deleteMany({ where: { id: input.fileId, letterId: id } })
     const planned = plannedParts(ground, letter.meetingId)

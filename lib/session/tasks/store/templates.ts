@@ -11,6 +11,7 @@ import type { Sentence } from "@/lib/kernel/sentence"
 import { notesOfTables } from "@/lib/kernel/sheets/import-sheets"
 import { aside } from "@/lib/platform/aside"
 import { newId } from "@/lib/platform/new-id"
+import { importUpload } from "@/lib/platform/upload"
 import { areaLeadsOf } from "../queries/tasks"
 import { taskTemplates } from "../queries/templates"
 import { tasksOfTemplate } from "../rules/apply-template"
@@ -39,15 +40,14 @@ export const applyTemplate = (actor: Actor, { eventId, name, meetingId }: z.outp
 
 /**
  * Keeps a workbook as a template of the whole office, or removes one. For those who run an event. Refusals: template_not_found,
- * those of `readTables` and `lockForDay`.
+ * those of `importUpload`, `readTables` and `lockForDay`.
  */
 export async function saveTemplate(
   actor: Actor,
   { eventId, name, file }: z.output<typeof saveTemplateInput>,
 ): Promise<Outcome<{ tasks: number; notes: Sentence[]; fileNotes?: FileNote[] }>> {
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
-  const tables =
-    file && (await aside("readTables", { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }))
+  const tables = file && (await importUpload(file, (sent) => aside("readTables", sent)))
   const rows = tables?.ok ? templateRows(tables.value) : tables
   if (rows && !rows.ok) return rows
   return inEventAs(actor, eventId, mayRunEvent, async (tx) => {

@@ -1,20 +1,40 @@
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
+import type { EventHead } from "@/lib/core/events/schema"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { acceptUpload, type Upload } from "@/lib/platform/upload"
 import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
-import { checkEvidence, evidenceName } from "../rules/evidence"
+import { checkEvidence } from "../rules/evidence"
 import { checkResult, pictureType, worksOn } from "../rules/task"
 import type { FinishTaskInput, TaskInput, TemplateInput } from "../schema"
+import { TASK_FILE_LIMITS } from "../schema/choices"
 import { workerIn } from "./worker"
 
 type Next = Pick<Prisma.TaskUncheckedCreateInput, "status" | "result" | "acceptedAt" | "doneAt" | "doneBy">
 
-/** A step of the work on a task, by its owner, backup or helpers, or by those who plan tasks. `decide` returns null when it is made already. */
+/** A task for its owner, backup or helpers, or for those who plan tasks. Refusals: no_such_task, not_allowed, task_without_owner. */
+async function openTask(
+  tx: Tx,
+  actor: Actor,
+  { eventId, taskId: id }: TaskInput,
+): Promise<Outcome<{ task: Prisma.TaskModel; event: EventHead }>> {
+  const worker = await workerIn(tx, actor, eventId)
+  if (!worker.ok) return worker
+  const task = await tx.task.findFirst({ where: { id, eventId }, include: { helpers: true } })
+  if (!task) return refuse({ code: "no_such_task" })
+  const theirs = worksOn({ ...task, helperIds: task.helpers.map((helper) => helper.participationId) }, worker.value.id)
+  if (!theirs && !worker.value.mayPlan)
+    return refuse({ code: actor.kind === "delegate" ? "no_such_task" : "not_allowed" })
+  if (!task.ownerId) return refuse({ code: "task_without_owner", title: task.title })
+  return accept({ task, event: worker.value.event })
+}
+
+/** A step of the work on a task. `decide` returns null when it is made already. */
 const step = (
   action: string,
   actor: Actor,
@@ -22,24 +42,16 @@ const step = (
   decide: (task: Prisma.TaskModel, tx: Tx) => Promise<Outcome<Next | null>>,
 ) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    const worker = await workerIn(tx, actor, eventId)
-    if (!worker.ok) return worker
-    const task = await tx.task.findFirst({ where: { id, eventId }, include: { helpers: true } })
-    if (!task) return refuse({ code: "no_such_task" })
-    const theirs = worksOn(
-      { ...task, helperIds: task.helpers.map((helper) => helper.participationId) },
-      worker.value.id,
-    )
-    if (!theirs && !worker.value.mayPlan)
-      return refuse({ code: actor.kind === "delegate" ? "no_such_task" : "not_allowed" })
-    if (!task.ownerId) return refuse({ code: "task_without_owner", title: task.title })
+    const open = await openTask(tx, actor, { eventId, taskId: id })
+    if (!open.ok) return open
+    const { task, event } = open.value
     const next = await decide(task, tx)
     if (!next.ok || !next.value) return next.ok ? accept(null) : next
     const { status, result } = await tx.task.update({
       where: { id },
       data: { ...next.value, revision: { increment: 1 } },
     })
-    if (task.status === "DONE") await recountLeadTimes(tx, worker.value.event, { only: new Set([id]) })
+    if (task.status === "DONE") await recountLeadTimes(tx, event, { only: new Set([id]) })
     await writeAudit(tx, actor, {
       eventId,
       action,
@@ -84,8 +96,7 @@ async function keepFile(
   tx: Tx,
   actor: Actor,
   { eventId, taskId }: TaskInput,
-  name: string,
-  bytes: Uint8Array<ArrayBuffer>,
+  { name, bytes }: Upload,
 ): Promise<Outcome<null>> {
   const sender = actor.kind === "delegate" ? actor.participationId : null
   const [sent] = await tx.$queryRaw<{ bytes: number }[]>`
@@ -94,24 +105,30 @@ async function keepFile(
   const fits = checkEvidence(bytes, await tx.taskFile.count({ where: { taskId } }), sent?.bytes ?? 0)
   if (!fits.ok) return fits
   await tx.taskFile.create({
-    data: { taskId, name: evidenceName(name, bytes), bytes, sender },
+    data: { taskId, name, bytes, sender },
     select: { id: true },
   })
   return accept(null)
 }
 
-/** 办结, with what the task asks for. Refuses task_file_too_big, link_files_full, changed_meanwhile, and as `checkResult`. */
+async function acceptTaskFile(actor: Actor, input: TaskInput, file: File): Promise<Outcome<Upload>> {
+  const open = await inTransaction((tx) => openTask(tx, actor, input))
+  return open.ok ? acceptUpload(file, { limitMb: TASK_FILE_LIMITS.limitMb, kind: "any" }) : open
+}
+
+/** 办结, with what the task asks for. Refuses changed_meanwhile, and as `acceptUpload`, `checkResult` and `checkEvidence`. */
 export async function finishTask(
   actor: Actor,
   { result, file, ...ask }: FinishTaskInput,
   now: Date,
 ): Promise<Outcome<null>> {
-  const bytes = file && new Uint8Array(await file.arrayBuffer())
+  const upload = file && (await acceptTaskFile(actor, ask, file))
+  if (upload && !upload.ok) return upload
   return step("task.finish", actor, ask, async ({ proof, status }, tx) => {
     if (status === "DONE") return refuse({ code: "changed_meanwhile" })
-    const sound = checkResult(proof, result, bytes !== undefined && pictureType(bytes) !== null)
+    const sound = checkResult(proof, result, upload !== undefined && pictureType(upload.value.bytes) !== null)
     if (!sound.ok) return sound
-    const kept = file && bytes && (await keepFile(tx, actor, ask, file.name, bytes))
+    const kept = upload && (await keepFile(tx, actor, ask, upload.value))
     if (kept && !kept.ok) return kept
     return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
   })

@@ -124,7 +124,7 @@ test.each([true, false])(
     await send(Buffer.from("no picture"))
     await seeText(phone, "该任务须附照片")
     await send(Buffer.concat([picture], 9 * 2 ** 20))
-    await seeText(phone, "每个文件不超过 8 MB")
+    await seeText(phone, "文件超过 8 MB")
     if (javaScriptEnabled) await lookAt(phone, "hand-in")
     const large = Buffer.concat([picture], 3 * 2 ** 20)
     await send(large)

@@ -19,6 +19,7 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { markedPhoto } from "@/tests/support/marked-files"
 import { makeUser } from "@/tests/support/users"
 import { EVE, sessionOnDuty, toldByMail } from "../run-sheet/session"
 
@@ -104,6 +105,15 @@ test("a log is read and continued only by those who handle the incident", async 
   })
 })
 
+test("a photograph that is marked as secret is refused with its line, after the check of rights", async () => {
+  const { eventId, organiser, outsider, report } = await withPlans()
+  const { incidentId } = accepted(await reportIncident(organiser, report, when))
+  const line = { eventId, incidentId, kind: "reported", who: "秘书长", text: "见照片", photo: markedPhoto() }
+  expect(codeOf(await addIncidentEntry(outsider, incidentEntryInput.parse(line), LATER))).toBe("no_such_event")
+  expect(codeOf(await addIncidentEntry(organiser, incidentEntryInput.parse(line), LATER))).toBe("file_marked_secret")
+  expect(await db().incidentEntry.count({ where: { incidentId, text: "见照片" } })).toBe(0)
+})
+
 test("a log takes only possible times and real photographs, and a revised plan keeps its old text", async () => {
   const { eventId, organiser, outsider, plan, report } = await withPlans()
   const { incidentId } = accepted(await reportIncident(organiser, report, when))
@@ -120,7 +130,7 @@ test("a log takes only possible times and real photographs, and a revised plan k
       await add({ photo: new File(["<svg/>"], "a.png") }),
       await add({}, outsider),
     ].map(codeOf),
-  ).toEqual(["before_incident", "time_in_future", "incident_photo_wrong", "no_such_event"])
+  ).toEqual(["before_incident", "time_in_future", "upload_wrong_kind", "no_such_event"])
   accepted(await add({ at: "2027-01-13T09:10" }))
   const revised = saveContingencyInput.parse({
     ...plan,

@@ -10,6 +10,7 @@ import { figuresOf } from "@/lib/follow-up/follow-up/rules/figures"
 import { stepText } from "@/lib/follow-up/follow-up/rules/words"
 import {
   changeItemInput,
+  correctStepInput,
   type ItemDraft,
   itemInput,
   type MoveDraft,
@@ -18,7 +19,7 @@ import {
 import { type LinkParty, MOVE_KINDS, type Party } from "@/lib/follow-up/follow-up/schema/item"
 import { ledgerView } from "@/lib/follow-up/follow-up/schema/views"
 import { draftCircular, issueCircular } from "@/lib/follow-up/follow-up/store/circulars"
-import { changeItem, deleteItem, removeStep } from "@/lib/follow-up/follow-up/store/corrections"
+import { changeItem, correctStep, deleteItem, removeStep } from "@/lib/follow-up/follow-up/store/corrections"
 import { importLedger } from "@/lib/follow-up/follow-up/store/import"
 import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
 import { chaseItems } from "@/lib/follow-up/follow-up/store/jobs"
@@ -30,6 +31,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { enterHolidayNotice } from "@/lib/workflows/holidays/store"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { markedPdf } from "@/tests/support/marked-files"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { makeUser } from "@/tests/support/users"
 
@@ -51,7 +53,7 @@ const open = async (day: string, more: Partial<ItemDraft> = {}) => {
   }
   return openItem(administrator, itemInput.parse({ ...usual, ownerId, ...more }), on(day))
 }
-const enter = (party: Party, itemId: string, day: string, move: MoveDraft) =>
+const enter = (party: Party, itemId: string, day: string, move: MoveDraft & { files?: File[] }) =>
   moveItem(party, moveInput.parse({ text: "情况", reply: "已答复", evidence: "验收单", ...move, itemId }), on(day))
 const linkOf = (unitId: string): LinkParty => ({
   kind: "link",
@@ -215,4 +217,18 @@ test("a search goes by deadline, deputies are no leaders, a clerk's acceptance s
     accepted: `县水利局 程子杰接收（${administrator.name}代录）`,
     named: expect.stringContaining("加固东堤（督〔2019〕1号），由县水利局承办，期限2019年12月20日，"),
   })
+})
+
+test("evidence that is marked as secret is refused with its step or correction, and no file of it is stored", async () => {
+  const day = "2026-11-02"
+  const { id, unitId } = accepted(await open(day))
+  const unit = linkOf(unitId)
+  const files = [new File(["已排查"], "清单.txt"), markedPdf()]
+  const stepId = "with-evidence"
+  expect(codeOf(await enter(unit, id, day, { kind: "progress", stepId, files }))).toBe("file_marked_secret")
+  expect(await db().followUpStep.count({ where: { id: stepId } })).toBe(0)
+  accepted(await enter(clerk, id, day, { kind: "progress", stepId }))
+  const correction = correctStepInput.parse({ stepId, text: "情况", files })
+  expect(codeOf(await correctStep(clerk, correction, on(day)))).toBe("file_marked_secret")
+  expect(await db().followUpFile.count({ where: { stepId } })).toBe(0)
 })

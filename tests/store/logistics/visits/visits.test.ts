@@ -36,8 +36,10 @@ import { searchFor } from "@/lib/workflows/search/queries/search"
 import { officeEntries } from "@/lib/workflows/today/queries/calendar"
 import { freshDatabase } from "@/tests/support/database"
 import { expectFileAgrees } from "@/tests/support/file-agrees"
+import { markedPdf } from "@/tests/support/marked-files"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { makeUser } from "@/tests/support/users"
+import { wordFile } from "@/tests/support/word-file"
 
 freshDatabase()
 
@@ -97,10 +99,8 @@ test("a reception needs its letter and its approval, and once settled changes on
   const ask = () => askApproval(clerk, { eventId, approverId: checker.id }, BEFORE)
   expect(await ask()).toMatchObject({ refusal: { code: "visit_breaks_rule", kind: "visit_without_letter" } })
   await expectFileAgrees(eventId)
-  expect(codeOf(await saveLetter(clerk, { ...letter, file: new File(["x"], "机密函.pdf") }, BEFORE))).toBe(
-    "visit_scan_classified",
-  )
-  must("letter", await saveLetter(clerk, { ...letter, file: new File(["scan"], "公函.pdf") }, BEFORE))
+  const scan = new File([new Uint8Array(wordFile(["兹有四人前往考察"]))], "公函.docx")
+  must("letter", await saveLetter(clerk, { ...letter, file: scan }, BEFORE))
   must("request", await ask())
   expect(await waits(checker, eventId, BEFORE)).toEqual(["visit_to_decide"])
   const first = await seen(eventId)
@@ -143,7 +143,7 @@ test("a reception needs its letter and its approval, and once settled changes on
   expect(await paper("list")).toMatch(/顾明远.*倪建业.*644\.00/s)
   must("overpayment", await correctCosts(clerk, { ...payment, after: 3 }, AFTER))
   expect(await paper("list")).toMatch(/应退还来宾\s*300\.00/)
-  expect(await paper("letter")).toBe("scan")
+  expect(await paper("letter")).toContain("兹有四人前往考察")
   must("erasure", await erasePerson(admin, { eventId, participationId: (await read(eventId)).visit.visitors[0].id }))
   expect(await paper("list")).not.toContain("顾明远")
 })
@@ -246,4 +246,11 @@ test("hosts, beds and cars follow the visit when it changes, is copied, is calle
   must("cancelling", await cancelVisit(clerk, { eventId, cancelled: true }, BEFORE))
   must("deleting", await deleteVisit(clerk, { eventId }, BEFORE))
   expect(await db().person.count({ where: { id: { in: visit.visitors.map(({ personId }) => personId) } } })).toBe(0)
+})
+
+test("a scan that is marked as secret, in its name or on a page, is refused with its letter", async () => {
+  const { eventId, letter } = await reception("望江县人大常委会")
+  for (const file of [new File(["%PDF-1.7"], "机密函.pdf"), markedPdf()])
+    expect(codeOf(await saveLetter(clerk, { ...letter, file }, BEFORE))).toBe("file_marked_secret")
+  expect(await db().visitLetter.count({ where: { eventId } })).toBe(0)
 })

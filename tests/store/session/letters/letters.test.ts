@@ -12,6 +12,7 @@ import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publis
 import { at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { markedPdf } from "@/tests/support/marked-files"
 import { textOf } from "@/tests/support/pdf-text"
 
 freshDatabase({ forEachTest: true })
@@ -109,15 +110,15 @@ it.each([
   expect((await seen(id)).dueAt).toBe(toMinutes(at(day, "23:59")))
 })
 
-it("takes an annex only when name and content agree, and hands it on unchanged", async () => {
+it("takes only a document of its size as an annex, and hands it on unchanged", async () => {
   const id = await draft()
   const attach = async (name: string, content: string) =>
     codeOf(await edit(id, { edit: "attach", file: new File([content], name) }))
   expect([
     await attach("a.pdf", "<html>"),
-    await attach("a.pdf.exe", "%PDF"),
+    await attach("a.zip", "PK\x03\x04"),
     await attach("a.pdf", "%PDF".repeat(2 ** 21 + 1)),
-  ]).toEqual(Array(3).fill("annex_refused"))
+  ]).toEqual(["upload_wrong_kind", "upload_wrong_kind", "upload_too_big"])
   expect(await attach("报告.pdf", "%PDF-1.7")).toBe("accepted")
   const fileId = (await seen(id)).uploads[0]?.id ?? ""
   expect(await letterFile(id, fileId)).toMatchObject({
@@ -125,6 +126,13 @@ it("takes an annex only when name and content agree, and hands it on unchanged",
     contentType: "application/octet-stream",
   })
   expect(await letterFile(await draft(), fileId)).toBeNull()
+})
+
+it("refuses an annex that is marked as secret, and stores nothing", async () => {
+  const id = await draft()
+  for (const file of [new File(["%PDF-1.7"], "机密★1年 人事安排.pdf"), markedPdf()])
+    expect(codeOf(await edit(id, { edit: "attach", file }))).toBe("file_marked_secret")
+  expect(await db().letterFile.count({ where: { letterId: id } })).toBe(0)
 })
 
 it("tells namesakes of one delegation apart in its list of seats", async () => {

@@ -1,11 +1,19 @@
-import { expect, test } from "vitest"
-import { POST } from "@/app/p/[link]/tasks/route"
+import { afterAll, expect, test, vi } from "vitest"
+import { GET, POST } from "@/app/p/[link]/tasks/route"
 import { db } from "@/lib/platform/db"
 import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 import { finishTask } from "@/lib/session/tasks/store/work"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { markedPdf, markedPhoto } from "@/tests/support/marked-files"
 import { plenaryWithStaff } from "./stage"
+
+// Files share their modules: what is replaced here must be loaded anew, before and after.
+vi.hoisted(() => vi.resetModules())
+afterAll(() => {
+  vi.resetModules()
+})
+vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
 
 freshDatabase()
 const MB = 2 ** 20
@@ -50,7 +58,9 @@ test.each([
     () => new File(["<html>"], "a.png", { type: "image/png" }),
     "refused=result_needs_photo",
   ],
-  ["a byte too many", () => photo(TASK_FILE_LIMITS.limitMb * MB + 1), "refused=task_file_too_big"],
+  ["a byte too many", () => photo(TASK_FILE_LIMITS.limitMb * MB + 1), "refused=upload_too_big"],
+  ["a photograph that is marked as secret", markedPhoto, "refused=file_marked_secret"],
+  ["a paper that is marked as secret", markedPdf, "refused=file_marked_secret"],
 ])("%s leaves the task open", async (_, file, answer) => {
   const { owner, addTask } = await plenaryWithStaff()
   const taskId = await addTask("检查会标", { proof: "photo" })
@@ -58,11 +68,28 @@ test.each([
   expect(await stored(taskId)).toEqual({ status: "OPEN", files: [] })
 })
 
+test("the page says in words why a marked file was refused", async () => {
+  const { owner, addTask } = await plenaryWithStaff()
+  const body = new FormData()
+  const fields = { taskId: await addTask("订车"), result: "已订", file: markedPdf() }
+  for (const [name, value] of Object.entries(fields)) body.set(name, value)
+  const context = { params: Promise.resolve({ link: owner.link }) }
+  const address = `http://localhost/p/${owner.link}/tasks`
+  const scripted = await POST(
+    new Request(address, { method: "POST", body, headers: { accept: "application/json" } }),
+    context,
+  )
+  expect((await scripted.json()).refused).toContain("文件未保存")
+  expect(await (await GET(new Request(`${address}?refused=file_marked_secret`), context)).text()).toContain(
+    "文件标有密级",
+  )
+})
+
 test("somebody else's task is not found, and a body that is no form is bad input", async () => {
   const { owner, addTask, addStaff } = await plenaryWithStaff()
   const taskId = await addTask("检查会标", { proof: "photo" })
   for (const { link } of [await addStaff("郭勇"), (await plenaryWithStaff()).owner])
-    expect(await handIn(link, taskId, photo())).toBe("refused=no_such_task")
+    expect(await handIn(link, taskId, markedPhoto())).toBe("refused=no_such_task")
   expect(await post(owner.link, "no form")).toBe("refused=bad_input")
   expect(await stored(taskId)).toEqual({ status: "OPEN", files: [] })
 })

@@ -12,14 +12,14 @@ import { decideAbsence, saveAbsenceSettings } from "@/lib/day/absence-rules/stor
 import { enterRecords, importRecords, removeRecord } from "@/lib/day/absence-rules/store/enter"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 
 const importAside = runAside("lib/day/absence-rules/store/enter", { importRecords }, { writes: true })
 
 export const importRecordsAction = timedAction(
   "attendance.import",
   importRecordsInput,
-  async (actor, { eventId, file }, now) =>
-    importAside(actor, eventId, { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }, now),
+  (actor, { eventId, file }, now) => importUpload(file, (sent) => importAside(actor, eventId, sent, now)),
   refresh,
 )
 export const enterRecordsAction = timedAction("attendance.create", enterRecordsInput, enterRecords, refresh)

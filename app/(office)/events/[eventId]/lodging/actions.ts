@@ -24,11 +24,11 @@ import { endGroupNeed, saveGroupNeed, saveNeed, saveSingleRule } from "@/lib/log
 import { adoptAllocation, moveGuests, restoreStays } from "@/lib/logistics/lodging/store/stays"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 
 const adopt = runAside("lib/logistics/lodging/store/stays", { adoptAllocation }, { writes: true })
 const preview = runAside("lib/logistics/lodging/queries/import", { encodedPreview })
 const confirm = runAside("lib/logistics/lodging/store/import", { importLodgingFile }, { writes: true })
-const read = async (file: File) => ({ name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) })
 
 export const saveHotelAction = timedAction("lodging.hotel", saveHotelInput, saveHotel, refresh)
 export const copyHotelAction = timedAction("lodging.copy_hotel", hotelInput, copyHotel, refresh)
@@ -44,14 +44,12 @@ export const moveGuestsAction = timedAction("lodging.place", moveGuestsInput, mo
 export const restoreStaysAction = timedAction("lodging.restore", restoreStaysInput, restoreStays, refresh)
 export const saveHotelBillAction = timedAction("lodging.bill", saveBillInput, saveBill, refresh)
 
-export const previewLodgingFileAction = timedAction(
-  "lodging.import_preview",
-  lodgingFileInput,
-  async (actor, input, now) => preview(actor, { ...input, file: await read(input.file) }, now),
+export const previewLodgingFileAction = timedAction("lodging.import_preview", lodgingFileInput, (actor, input, now) =>
+  importUpload(input.file, (file) => preview(actor, { ...input, file }, now)),
 )
 export const importLodgingFileAction = timedAction(
   "lodging.import",
   lodgingFileInput.extend({ digest: z.string().length(64) }),
-  async (actor, input, now) => confirm(actor, { ...input, file: await read(input.file) }, now),
+  (actor, input, now) => importUpload(input.file, (file) => confirm(actor, { ...input, file }, now)),
   refresh,
 )

@@ -15,6 +15,7 @@ import { importChoices } from "@/lib/kernel/sheets/import"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
+import { importUpload } from "@/lib/platform/upload"
 
 const inEvent = z.object({ eventId: idInput })
 const ids = z.array(idInput).min(1).max(20_000)
@@ -22,22 +23,16 @@ const upload = inEvent.extend({ file: z.instanceof(File), choices: importChoices
 
 const preview = runAside("lib/core/people/queries/import-preview", { encodedPreview })
 const confirm = runAside("lib/core/people/store/import", { confirmImport }, { writes: true })
-const bytesOf = async (file: File) => ({
-  name: file.name.slice(0, 200),
-  bytes: new Uint8Array(await file.arrayBuffer()),
-})
 
 /** Reads no stored data: checks the file sent with the request. */
-export const previewImportAction = formAction(
-  "people.import_preview",
-  upload,
-  async (actor, { eventId, file, choices }) => preview(actor, eventId, await bytesOf(file), choices),
+export const previewImportAction = formAction("people.import_preview", upload, (actor, { eventId, file, choices }) =>
+  importUpload(file, (sent) => preview(actor, eventId, sent, choices)),
 )
 export const confirmImportAction = formAction(
   "people.import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, { eventId, file, choices, digest }) =>
-    confirm(actor, { eventId, file: await bytesOf(file), choices, digest }),
+  (actor, { eventId, file, choices, digest }) =>
+    importUpload(file, (sent) => confirm(actor, { eventId, file: sent, choices, digest })),
   () => refresh(),
 )
 

@@ -4,7 +4,7 @@ import { refresh } from "next/cache"
 import { getTranslations } from "next-intl/server"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
-import type { SpreadsheetFile } from "@/lib/platform/xlsx"
+import { importUpload } from "@/lib/platform/upload"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import { previewHall } from "@/lib/workflows/start/queries/files"
 import {
@@ -26,18 +26,14 @@ import { saveOrdinal } from "@/lib/workflows/start/store/session"
 const preview = runAside("lib/workflows/start/queries/files", { previewHall })
 const place = runAside("lib/workflows/start/store/hall", { placeHall }, { writes: true })
 const seat = runAside("lib/workflows/start/store/seats", { seatMeetings }, { writes: true })
-const contentOf = async (file: File): Promise<SpreadsheetFile> => ({
-  name: file.name.slice(0, 200),
-  bytes: new Uint8Array(await file.arrayBuffer()),
-})
 
-export const previewHallFileAction = formAction("start.hall_preview", hallFileInput, async (actor, { file, sheet }) =>
-  preview(actor, await contentOf(file), sheet),
+export const previewHallFileAction = formAction("start.hall_preview", hallFileInput, (actor, { file, sheet }) =>
+  importUpload(file, (sent) => preview(actor, sent, sheet)),
 )
 export const placeHallFileAction = formAction(
   "start.hall",
   placeHallInput,
-  async (actor, { file, sheet, roomId }) => place(actor, await contentOf(file), sheet, roomId),
+  (actor, { file, sheet, roomId }) => importUpload(file, (sent) => place(actor, sent, sheet, roomId)),
   refresh,
 )
 

@@ -7,26 +7,22 @@ import { encodedPreview, importAny } from "@/lib/core/meetings/store/import-any"
 import { importChoices } from "@/lib/kernel/sheets/import"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 
 const upload = z.object({ eventId: idInput, file: z.instanceof(File), choices: importChoices.nullable() })
 
 const preview = runAside("lib/core/meetings/store/import-any", { encodedPreview })
 const confirm = runAside("lib/core/meetings/store/import-any", { importAny }, { writes: true })
-const bytesOf = async (file: File) => ({
-  name: file.name.slice(0, 200),
-  bytes: new Uint8Array(await file.arrayBuffer()),
-})
 
 /** Reads no stored data: checks the file sent with the request. */
-export const previewScheduleAction = formAction(
-  "meeting.import_preview",
-  upload,
-  async (actor, { eventId, file, choices }) => preview(actor, eventId, await bytesOf(file), choices),
+export const previewScheduleAction = formAction("meeting.import_preview", upload, (actor, { eventId, file, choices }) =>
+  importUpload(file, (sent) => preview(actor, eventId, sent, choices)),
 )
 
 export const confirmScheduleAction = formAction(
   "meeting.import",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, { eventId, file, choices, digest }) => confirm(actor, eventId, await bytesOf(file), choices, digest),
+  (actor, { eventId, file, choices, digest }) =>
+    importUpload(file, (sent) => confirm(actor, eventId, sent, choices, digest)),
   () => refresh(),
 )

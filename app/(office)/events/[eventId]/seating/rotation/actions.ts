@@ -6,6 +6,7 @@ import { idInput } from "@/lib/core/events/schema"
 import { importChoices } from "@/lib/kernel/sheets/import"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
+import { importUpload } from "@/lib/platform/upload"
 import { encodedPreview } from "@/lib/seating/queries/history-import"
 import { keepHistoryInput } from "@/lib/seating/schema/history"
 import { keepHistory } from "@/lib/seating/store/history"
@@ -14,19 +15,16 @@ import { confirmHistory } from "@/lib/seating/store/history-import"
 const upload = z.object({ eventId: idInput, file: z.instanceof(File), choices: importChoices.nullable() })
 const preview = runAside("lib/seating/queries/history-import", { encodedPreview })
 const confirm = runAside("lib/seating/store/history-import", { confirmHistory }, { writes: true })
-const read = async (file: File) => ({ name: file.name.slice(0, 200), bytes: new Uint8Array(await file.arrayBuffer()) })
 
 export const keepHistoryAction = formAction("seating.keep_history", keepHistoryInput, keepHistory, () => refresh())
 
 /** Reads no stored data: checks the file sent with the request. */
-export const previewHistoryAction = formAction(
-  "seating.history_preview",
-  upload,
-  async (actor, { eventId, file, choices }) => preview(actor, eventId, await read(file), choices),
+export const previewHistoryAction = formAction("seating.history_preview", upload, (actor, { eventId, file, choices }) =>
+  importUpload(file, (sent) => preview(actor, eventId, sent, choices)),
 )
 export const confirmHistoryAction = formAction(
   "seating.import_history",
   upload.extend({ digest: z.string().length(64) }),
-  async (actor, { file, ...ask }) => confirm(actor, { ...ask, file: await read(file) }),
+  (actor, { file, ...ask }) => importUpload(file, (sent) => confirm(actor, { ...ask, file: sent })),
   () => refresh(),
 )
