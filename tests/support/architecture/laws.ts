@@ -1,9 +1,11 @@
 import { NEEDS } from "./areas"
+import { functionsOf, unexplainedProps } from "./functions"
 import { vagueNames } from "./names"
 import { secondCopies } from "./one-home"
 import { OWN_TABLES, withOwnTable } from "./own-tables"
-import { FIRST_TO_ASK, floorOf, type Place, PURE_ROOMS, placeOf } from "./place"
+import { FIRST_TO_ASK, floorOf, type Place, PURE_ROOMS, placeOf, ROOMS } from "./place"
 import type { Import, Module } from "./scan"
+import { STILL_TOO_LONG } from "./still-too-long"
 
 type Law = { readonly name: string; readonly broken: (modules: readonly Module[]) => string[] }
 
