@@ -1,5 +1,6 @@
 "use client"
 
+import type { Ref } from "react"
 import { classNames } from "./class-names"
 
 export type Option = { key: string; text: string; aside: string }
@@ -17,6 +18,7 @@ export function OptionList<O extends Option>({
   none,
   onChoose,
   className,
+  ref,
 }: {
   id: string
   label: string
@@ -27,26 +29,30 @@ export function OptionList<O extends Option>({
   none: string
   onChoose: (option: O) => void
   className?: string
+  ref?: Ref<HTMLDivElement>
 }) {
   const line = "px-3 py-1.5 text-[14px]"
   return (
     <div
       id={`${id}-list`}
+      ref={ref}
       role="listbox"
+      tabIndex={-1}
       aria-label={label}
       hidden={!open}
+      onMouseDown={(event) => event.preventDefault()}
       className={classNames("mt-1 overflow-hidden rounded-md border border-line bg-white", className)}
     >
       {options.map((option, index) => (
         // biome-ignore lint/a11y/useKeyWithClickEvents: the keys are the input's
         <div
           key={option.key}
+          data-key={option.key}
           id={`${id}-${index}`}
           role="option"
           tabIndex={-1}
           aria-selected={index === at}
           className={classNames("flex cursor-pointer justify-between gap-2", line, index === at && "bg-paper-3")}
-          onMouseDown={(event) => event.preventDefault()}
           onClick={() => onChoose(option)}
         >
           <span>{option.text}</span>

@@ -1,176 +1,200 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from "react"
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react"
+import { classNames } from "@/components/ui/class-names"
 import { Labelled } from "@/components/ui/field"
-import { optionKeys } from "@/components/ui/option-keys"
 import { OptionList } from "@/components/ui/option-list"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
-import { type CandidateSource, useCandidates } from "./use-candidates"
+import { useFloatingList } from "./use-floating-list"
+import { type Offer, type OfferInput, useOffer } from "./use-offer"
 
-export type PickerProps = {
+/** A candidate, or an id that is looked up in `from`. An empty one is no choice. */
+type Choice = Candidate | string | null | undefined
+
+type PickerProps = Pick<OfferInput, "from" | "pasted"> & {
   label: string
   hideLabel?: boolean
+  /** The name for screen readers, where several fields have one label. */
+  "aria-label"?: string
   hint?: ReactNode
   className?: string
-  from: CandidateSource
+  /** What it means that nothing is chosen. */
+  empty?: string
   /** The form gets the ids under this name: one value, or a list when it ends in "[]". */
   name?: string
   /** Several can be chosen. Otherwise a new choice replaces the old one. */
   many?: boolean
   required?: boolean
-  /** What is chosen, for an owner that keeps it. Ids are looked up in `from`. */
-  value?: readonly (Candidate | string)[]
+  autoFocus?: boolean
+  /** The choice only says what the page shows, so leaving the page loses no work. */
+  searches?: boolean
+  /** What is chosen, for an owner that keeps it. */
+  value?: readonly Choice[]
   /** What is chosen at first, where the picker keeps it. */
-  given?: readonly (Candidate | string)[]
+  given?: readonly Choice[]
   onChange?: (chosen: Candidate[]) => void
   /** Ids that are not offered. */
   except?: readonly string[]
-  /** Offers to take what was typed as a new record, below the near names. Its id is "", and the form gets its name in this field. */
+  /** Offers what was typed as a new record, below the near names. Its id is "". The form gets its name in this field, which may be `name`. */
   newName?: string
+  /** The form gets true in this field once a new record is chosen. */
+  newFlag?: string
+  /** What was typed is kept as a bare name, and no record is made. */
+  outsider?: boolean
 }
-
-/** So many are offered at once; typing more finds the others. */
-const SHOWN = 8
 
 const asideOf = ({ unit, post }: Candidate): string => [unit, post].filter(Boolean).join(" ")
 const keyOf = ({ id, name }: Candidate): string => id || `new ${name}`
+const isNew = ({ id }: Candidate): boolean => id === ""
 
 /** The one way to choose people or units: by name, initials or pinyin, with unit and post beside each. Keys: arrows, Enter, Escape. */
-export function Picker({
-  from,
-  name,
-  many,
-  required,
-  value,
-  given = [],
-  onChange,
-  except = [],
-  newName,
-  ...labelled
-}: PickerProps) {
+export function Picker(props: PickerProps) {
+  const { from, pasted, name, many, required, value, given = [], except = [], newName, newFlag } = props
+  const { label, hideLabel, hint, className } = props
   const t = useTranslations("directory.picker")
   const field = useRef<HTMLInputElement>(null)
   const [own, setOwn] = useState<readonly Candidate[] | null>(null)
-  const [typed, setTyped] = useState("")
-  const [browsing, setBrowsing] = useState(false)
-  const [at, setAt] = useState(0)
-  const query = typed.trim()
-  const answer = useCandidates(from, query)
-  const chosen = (value ?? own ?? given).flatMap((choice) =>
-    typeof choice !== "string" ? choice : (typeof from !== "string" && from.find(({ id }) => id === choice)) || [],
-  )
-  const found = typeof answer === "string" ? [] : answer
-  const free = found.filter(({ id }) => !except.includes(id) && !(many && chosen.some((other) => other.id === id)))
-  const isNew =
-    newName !== undefined && query !== "" && typeof answer !== "string" && !found.some((other) => other.name === query)
-  const offered: Candidate[] = [...free.slice(0, SHOWN), ...(isNew ? [{ id: "", name: query }] : [])]
-  const isOpen = query !== "" || (browsing && offered.length > 0)
-  const close = (): void => {
-    setTyped("")
-    setBrowsing(false)
-    setAt(0)
-  }
+  const known = typeof from === "string" ? [] : from
+  const chosen = (value ?? own ?? given)
+    .filter((choice): choice is Candidate | string => Boolean(choice))
+    .map((choice) =>
+      typeof choice === "string" ? (known.find(({ id }) => id === choice) ?? { id: choice, name: t("gone") }) : choice,
+    )
   const set = (next: Candidate[]): void => {
+    // A choice by mouse is unsaved work too (typed-work.ts).
+    field.current?.dispatchEvent(new Event("input", { bubbles: true }))
     setOwn(next)
-    onChange?.(next)
+    props.onChange?.(next)
   }
-  const choose = (choice: Candidate | undefined): void => {
-    if (!choice) return
-    set([...(many ? chosen : []), choice])
-    close()
+  const offer = useOffer({
+    from,
+    pasted,
+    except: many ? [...except, ...chosen.map(({ id }) => id)] : except,
+    offersNew: newName !== undefined,
+    onChoose: (choice) => set([...(many ? chosen.filter((other) => keyOf(other) !== keyOf(choice)) : []), choice]),
+  })
+  const remove = (gone: Candidate): void => {
+    set(chosen.filter((choice) => choice !== gone))
+    field.current?.focus()
   }
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.nativeEvent.isComposing) return
-    if (!isOpen && event.key === "ArrowDown") setBrowsing(true)
-    if (!isOpen) return
-    optionKeys(offered.length, setAt, () => choose(offered[at]), close)(event)
-    if (event.defaultPrevented) event.stopPropagation()
-  }
-  const problem = query !== "" ? t("unpicked") : required && chosen.length === 0 ? t("missing") : ""
+  const problem = offer.query !== "" ? t("unpicked") : required && chosen.length === 0 ? t("missing") : ""
   useEffect(() => field.current?.setCustomValidity(problem), [problem])
   useEffect(() => {
-    const ending = new AbortController()
-    field.current?.form?.addEventListener("reset", () => setOwn(null), { signal: ending.signal })
-    return () => ending.abort()
+    const form = field.current?.form
+    const reset = (): void => setOwn(null)
+    form?.addEventListener("reset", reset)
+    return () => form?.removeEventListener("reset", reset)
   }, [])
-  const options = offered.map((choice) => ({
-    choice,
-    key: keyOf(choice),
-    text: choice.id ? choice.name : t("asNew", { name: choice.name }),
-    aside: [asideOf(choice), choice.near && t("near")].filter(Boolean).join(" · "),
-  }))
+  const newNames = chosen.filter(isNew).map((choice) => choice.name)
   return (
-    <Labelled given={{ name: name?.replace("[]", ""), required }} {...labelled}>
-      {(control) => (
-        <>
-          <Tags chosen={chosen} onRemove={(gone) => set(chosen.filter((choice) => choice !== gone))} />
+    <Labelled given={{ name: name?.replace("[]", ""), required }} {...{ label, hideLabel, hint, className }}>
+      {({ className: _, ...control }) => (
+        <div
+          data-picker
+          className={classNames(
+            "flex min-h-9 items-center gap-1 rounded-md border bg-white p-0.5",
+            control["aria-invalid"] ? "border-seal" : "border-line",
+            many && "flex-wrap",
+          )}
+        >
+          <Tags id={`${control.id}-chosen`} chosen={chosen} marksNew={!props.outsider} onRemove={remove} />
           <input
             {...control}
+            {...offer.handlers}
             ref={field}
             role="combobox"
             autoComplete="off"
-            aria-expanded={isOpen}
-            aria-controls={`${control.id}-list`}
-            aria-activedescendant={isOpen && offered[at] ? `${control.id}-${at}` : undefined}
-            placeholder={t(!many && chosen.length > 0 ? "another" : "placeholder")}
-            value={typed}
-            onChange={({ target }) => {
-              setTyped(target.value)
-              setAt(0)
-            }}
-            onClick={() => setBrowsing(true)}
-            onBlur={() => setBrowsing(false)}
-            onKeyDown={onKeyDown}
+            // biome-ignore lint/a11y/noAutofocus: only for a page that is opened to name somebody
+            autoFocus={props.autoFocus}
+            data-searches={props.searches || undefined}
+            aria-label={props["aria-label"]}
+            aria-required={required}
+            aria-autocomplete="list"
+            aria-expanded={offer.isOpen}
+            aria-controls={offer.isOpen ? `${control.id}-list` : undefined}
+            aria-activedescendant={offer.offered[offer.at] ? `${control.id}-${offer.at}` : undefined}
+            aria-describedby={
+              classNames(chosen.length > 0 && `${control.id}-chosen`, control["aria-describedby"]) || undefined
+            }
+            className={classNames(
+              "min-h-7 flex-1 border-0 bg-transparent px-2 text-base text-ink placeholder:text-ink-2",
+              many ? "w-32" : "w-8 min-w-8",
+            )}
+            placeholder={chosen.length === 0 ? props.empty || t("placeholder") : undefined}
           />
-          <OptionList
-            id={control.id}
-            label={labelled.label}
-            open={isOpen}
-            options={isOpen ? options : []}
-            at={at}
-            none={t(typeof answer === "string" ? answer : "none")}
-            onChoose={({ choice }) => choose(choice)}
-          />
-          <Sent name={name} values={chosen.map(({ id }) => id)} />
-          <Sent name={newName} values={chosen.filter(({ id }) => id === "").map((choice) => choice.name)} />
-        </>
+          {offer.isOpen ? <Offered id={control.id} outsider={props.outsider} {...{ label, field, offer }} /> : null}
+          <Sent name={name} values={[...chosen.map(({ id }) => id), ...(newName === name ? newNames : [])]} />
+          {newName === name ? null : <Sent name={newName} values={newNames} />}
+          {newFlag && own?.some(isNew) ? <input type="checkbox" name={newFlag} hidden checked readOnly /> : null}
+        </div>
       )}
     </Labelled>
+  )
+}
+
+type OfferedProps = Pick<PickerProps, "label" | "outsider"> & {
+  id: string
+  field: RefObject<HTMLInputElement | null>
+  offer: Offer
+}
+
+function Offered({ id, label, outsider, field, offer: { offered, at, state, choose } }: OfferedProps) {
+  const t = useTranslations("directory.picker")
+  const list = useFloatingList(field, at)
+  const options = offered.map((choice) => ({
+    choice,
+    key: keyOf(choice),
+    text: isNew(choice) ? t(outsider ? "asOutsider" : "asNew", { name: choice.name }) : choice.name,
+    aside: [asideOf(choice), choice.near && t("near")].filter(Boolean).join(" · "),
+  }))
+  return (
+    <OptionList
+      {...{ id, label, options, at }}
+      ref={list}
+      open
+      none={t(state)}
+      onChoose={({ choice }) => choose(choice)}
+      className="fixed z-50 shadow-float"
+    />
   )
 }
 
 /** What the form gets. An empty value stands for no choice, so that a list is sent also when it is empty. */
 function Sent({ name, values }: { name?: string; values: readonly string[] }) {
   if (!name) return null
-  const sent = name.endsWith("[]") ? [...new Set(["", ...values])] : [values[0] ?? ""]
+  const sent = name.endsWith("[]") ? [...new Set(["", ...values])] : [values.find(Boolean) ?? ""]
   return sent.map((value) => <input key={value} type="hidden" name={name} value={value} />)
 }
 
-function Tags({ chosen, onRemove }: { chosen: readonly Candidate[]; onRemove: (gone: Candidate) => void }) {
+type TagsProps = { id: string; chosen: readonly Candidate[]; marksNew: boolean; onRemove: (gone: Candidate) => void }
+
+function Tags({ id, chosen, marksNew, onRemove }: TagsProps) {
   const t = useTranslations("directory.picker")
   if (chosen.length === 0) return null
   return (
-    <ul className="m-0 mb-1.5 flex list-none flex-wrap gap-1.5 p-0">
+    <span id={id} className="flex min-w-0 flex-wrap gap-1">
       {chosen.map((choice) => {
-        const text = [choice.name, asideOf(choice)].filter(Boolean).join(" · ")
+        const text = [choice.name, marksNew && isNew(choice) ? t("isNew") : asideOf(choice)].filter(Boolean).join(" · ")
         return (
-          <li
+          <span
             key={keyOf(choice)}
-            className="inline-flex items-center rounded-sm border border-line bg-paper-2 text-[14px]"
+            className="inline-flex min-w-0 max-w-full items-center rounded-sm bg-paper-3 text-sm"
           >
-            <span className="pl-2">{text}</span>
+            <span title={text} className="truncate pl-2">
+              {text}
+            </span>
             <button
               type="button"
               aria-label={t("takeOut", { name: text })}
-              className="h-7 w-7 border-0 bg-transparent text-ink-2 hover:text-seal"
+              className="h-7 w-7 shrink-0 border-0 bg-transparent text-ink-2 hover:text-seal"
               onClick={() => onRemove(choice)}
             >
               ×
             </button>
-          </li>
+          </span>
         )
       })}
-    </ul>
+    </span>
   )
 }

@@ -7,6 +7,9 @@ import { type Candidate, findCandidates } from "@/lib/core/names/rules/candidate
 /** All that can be chosen, or the route that answers `?q=` with a list of candidates. */
 export type CandidateSource = readonly Candidate[] | string
 
+/** The source of all people on an event's list, for pages that do not hold their search keys. */
+export const peopleOfEvent = (eventId: string): CandidateSource => `/api/search?only=people&event=${eventId}`
+
 const text = z.string().optional()
 const answer = z.array(
   z
@@ -18,25 +21,27 @@ const PAUSE = 150
 
 /** What a query finds. The answer to an earlier query is never returned, so Enter cannot take it. */
 export function useCandidates(source: CandidateSource, query: string): readonly Candidate[] | "asking" | "failed" {
-  const route = typeof source === "string" ? source : null
-  const [last, setLast] = useState<{ query: string; found: Candidate[] | "failed" } | null>(null)
+  const address =
+    typeof source === "string" && query !== ""
+      ? `${source}${source.includes("?") ? "&" : "?"}q=${encodeURIComponent(query)}`
+      : null
+  const [last, setLast] = useState<{ address: string; found: Candidate[] | "failed" } | null>(null)
   useEffect(() => {
-    if (route === null || query === "") return
+    if (address === null) return
     const outdated = new AbortController()
     const load = async (): Promise<void> => {
-      const address = `${route}${route.includes("?") ? "&" : "?"}q=${encodeURIComponent(query)}`
-      setLast({ query, found: answer.parse(await (await fetch(address, { signal: outdated.signal })).json()) })
+      setLast({ address, found: answer.parse(await (await fetch(address, { signal: outdated.signal })).json()) })
     }
     const timer = setTimeout(
-      () => load().catch(() => outdated.signal.aborted || setLast({ query, found: "failed" })),
+      () => load().catch(() => outdated.signal.aborted || setLast({ address, found: "failed" })),
       PAUSE,
     )
     return () => {
       clearTimeout(timer)
       outdated.abort()
     }
-  }, [query, route])
+  }, [address])
   if (typeof source !== "string") return findCandidates(source, query)
   if (query === "") return []
-  return last?.query === query ? last.found : "asking"
+  return last?.address === address ? last.found : "asking"
 }

@@ -1,3 +1,4 @@
+import { isNearName } from "@/lib/core/names/rules/candidates"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { keyMatcher } from "@/lib/core/names/rules/search"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -27,39 +28,74 @@ async function namesSpelt(query: string): Promise<string[]> {
   return names.map(({ name }) => name).filter((name) => matches(knownSearchKey(name)))
 }
 
+const IN_LETTERS = /^[a-z][a-z\s']*$/i
+/** Longer queries are no names. */
+const LONGEST_NAME = 20
+
+const literally = (text: string): string => text.replace(/[\\%_]/g, "\\$&")
+
+/** The names that differ from the query in one character. The database compares them, and returns only these. */
+async function namesNear(query: string): Promise<string[]> {
+  const signs = [...query].map(literally)
+  if (signs.length < 2 || signs.length > LONGEST_NAME || IN_LETTERS.test(query)) return []
+  const edited = (at: number, dropped: number, put: string): string =>
+    [...signs.slice(0, at), put, ...signs.slice(at + dropped)].join("")
+  const patterns = [...signs, ""].flatMap((_, at) => [edited(at, 1, "_"), edited(at, 0, "_"), edited(at, 1, "")])
+  const names = await db().$queryRaw<
+    { name: string }[]
+  >`SELECT DISTINCT name FROM "Person" WHERE name LIKE ANY(${patterns})`
+  return names.map(({ name }) => name).filter((name) => isNearName(name, query))
+}
+
 /** A filter for a part of a text. The signs that the database reads as patterns stand for themselves. */
 const containing = (query: string): Prisma.StringFilter => ({
-  contains: query.replace(/[\\%_]/g, "\\$&"),
+  contains: literally(query),
   // Folding the case of every row is slow, and changes nothing in Chinese.
   mode: /[a-z]/i.test(query) ? "insensitive" : "default",
 })
 
-/** A filter for the people whom a query finds: by a part of name, unit or post, by pinyin, or by the whole phone number. */
-export async function foundBy(query: string): Promise<Prisma.PersonWhereInput> {
-  if (query === "") return {}
-  const spelt = /^[a-z][a-z\s']*$/i.test(query) ? await namesSpelt(query) : []
+/** A filter for the people whom a query finds by a part of name, unit or post, or by pinyin. */
+export async function foundByWords(query: string): Promise<Prisma.PersonWhereInput> {
+  const spelt = IN_LETTERS.test(query) ? await namesSpelt(query) : []
   const name = containing(splitAnnotation(query).name || query)
-  return {
-    OR: [{ name }, { name: { in: spelt } }, { unit: containing(query) }, { post: containing(query) }, { phone: query }],
-  }
+  return { OR: [{ name }, { name: { in: spelt } }, { unit: containing(query) }, { post: containing(query) }] }
 }
+
+/** The same, or by the whole phone number. An empty query finds all. */
+export const foundBy = async (query: string): Promise<Prisma.PersonWhereInput> =>
+  query === "" ? {} : { OR: [await foundByWords(query), { phone: query }] }
 
 const BY_NAME = [{ name: "asc" }, { id: "asc" }] satisfies Prisma.PersonOrderByWithRelationInput[]
 
 const sortedBy = (sort: DirectoryView["sort"]): Prisma.PersonOrderByWithRelationInput[] =>
   sort ? [{ [sort.replace("-", "")]: sort.startsWith("-") ? "desc" : "asc" }] : []
 
-/** The first few people whom the actor may see and a query finds, for picking. Whole names come first. */
-export async function findPersons(actor: Actor, query: string, most: number): Promise<DirectoryPerson[]> {
+/** `near`: the query does not find this person, but differs from the name in one character. */
+export type FoundPerson = DirectoryPerson & { near?: true }
+
+/** The first few of the `visible` people who are `found`, whole names first. Near names follow when none of them has the whole name. */
+export async function findAmong(
+  visible: Prisma.PersonWhereInput,
+  found: Prisma.PersonWhereInput,
+  query: string,
+  most: number,
+): Promise<FoundPerson[]> {
+  const first = async (wanted: Prisma.PersonWhereInput): Promise<DirectoryPerson[]> => {
+    const rows = await db().person.findMany({ where: { AND: [visible, wanted] }, orderBy: BY_NAME, take: most })
+    return rows.map(({ id, name, unit, post }) => ({ personId: id, name, unit, post }))
+  }
+  const named = await first({ name: query })
+  const people = [...named, ...(await first({ AND: [found, { name: { not: query } }] }))]
+  const names = named.length > 0 || people.length >= most ? [] : await namesNear(query)
+  const id = { notIn: people.map(({ personId }) => personId) }
+  const near = names.length > 0 ? await first({ name: { in: names }, id }) : []
+  return [...people, ...near.map((person): FoundPerson => ({ ...person, near: true }))].slice(0, most)
+}
+
+/** The first few people whom the actor may see and a query finds, for picking. */
+export async function findPersons(actor: Actor, query: string, most: number): Promise<FoundPerson[]> {
   if (query === "" || !mayOpenDirectory(actor)) return []
-  const visible = await joinablePersons(db(), actor)
-  const first = (found: Prisma.PersonWhereInput) =>
-    db().person.findMany({ where: { AND: [visible, found] }, orderBy: BY_NAME, take: most })
-  const rows = [
-    ...(await first({ name: query })),
-    ...(await first({ ...(await foundBy(query)), name: { not: query } })),
-  ]
-  return rows.slice(0, most).map(({ id, name, unit, post }) => ({ personId: id, name, unit, post }))
+  return findAmong(await joinablePersons(db(), actor), await foundBy(query), query, most)
 }
 
 export type PersonLine = DirectoryPerson & { phone: string; bodies: string[] }

@@ -15,7 +15,7 @@ export async function search({ actor, event, query, locale, best }: SearchQuesti
     where: { eventId: event?.id ?? "", personId: { in: found.map(({ personId }) => personId) } },
     select: { personId: true },
   })
-  const people = found.filter(({ personId }) => !listed.some((place) => place.personId === personId))
+  const people = found.filter(({ personId, near }) => !near && !listed.some((place) => place.personId === personId))
   return [
     ...people.map(({ personId, name, unit }) => {
       const aside = [t("title"), unit].filter(Boolean).join(" · ")

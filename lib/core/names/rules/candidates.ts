@@ -13,6 +13,20 @@ export type Candidate = {
   readonly near?: boolean
 }
 
+/** Candidates for a form that sends names in the place of ids. Empty names are left out. */
+export const candidatesNamed = (names: readonly (string | undefined)[]): Candidate[] =>
+  [...new Set(names)].filter((name): name is string => Boolean(name)).map((name) => ({ id: name, name }))
+
+/** Without what tells namesakes apart: 王伟（城关） is 王伟. */
+const bareName = ({ name }: Candidate): string => name.replace(/(?!^)（.*）$/u, "")
+
+export const hasName = (candidate: Candidate, name: string): boolean =>
+  candidate.name === name || bareName(candidate) === name
+
+/** Whether Enter may take the first that was found. It takes neither a near name nor one of two namesakes. */
+export const isFirstMeant = ([first, second]: readonly Candidate[]): boolean =>
+  first !== undefined && !first.near && (second === undefined || bareName(first) !== bareName(second))
+
 /** Whether one character of a name of three or more is wrong, missing or too many. Names of two differ too often in one. */
 export function isNearName(name: string, typed: string): boolean {
   const [longer = [], shorter = []] = [[...name], [...typed]].sort((a, b) => b.length - a.length)
@@ -27,9 +41,9 @@ export function isNearName(name: string, typed: string): boolean {
  */
 export function findCandidates(all: readonly Candidate[], query: string): Candidate[] {
   const spelt = keyMatcher(query)
-  const named = all.filter(({ name }) => name === query)
+  const named = all.filter((other) => hasName(other, query))
   const isFound = ({ name, unit = "", post = "", searchKey }: Candidate): boolean =>
     [name, unit, post].some((text) => text.includes(query)) || (searchKey !== undefined && spelt(searchKey))
-  const near = named.length > 0 ? [] : all.filter((other) => !isFound(other) && isNearName(other.name, query))
+  const near = named.length > 0 ? [] : all.filter((other) => !isFound(other) && isNearName(bareName(other), query))
   return [...new Set([...named, ...all.filter(isFound)]), ...near.map((other) => ({ ...other, near: true }))]
 }

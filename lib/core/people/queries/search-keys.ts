@@ -1,3 +1,4 @@
+import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import { searchKeyOf } from "@/lib/core/names/rules/search-key"
 
 const KEPT = 20_000
@@ -12,3 +13,15 @@ export function knownSearchKey(name: string): string {
   known.set(name, key)
   return key
 }
+
+/** The same things, which a picker can now find by pinyin. */
+export const withSearchKeys = <T extends { readonly name: string }>(
+  named: readonly T[],
+): (T & { searchKey: string })[] => named.map((thing) => ({ ...thing, searchKey: knownSearchKey(thing.name) }))
+
+/** What a picker offers where the form sends names, such as those of units. */
+export const searchableNames = (names: readonly string[]): Candidate[] => withSearchKeys(candidatesNamed(names))
+
+/** What a picker offers of people on an event's list: name and delegation, and nothing else of them. */
+export const searchablePeople = (people: readonly { id: string; name: string; groupName?: string }[]): Candidate[] =>
+  withSearchKeys(people.map(({ id, name, groupName = "" }) => ({ id, name, unit: groupName })))

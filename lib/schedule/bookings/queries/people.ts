@@ -1,3 +1,5 @@
+import { findAmong, foundByWords } from "@/lib/core/directory/queries/people"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { keptBodies, NO_GUEST } from "@/lib/core/people/queries/joinable"
 import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
@@ -24,16 +26,9 @@ export async function nameablePeople(actor: Actor, personIds: readonly string[],
   return new Set(rows.map((row) => row.id))
 }
 
-export type NameablePerson = { id: string; name: string; unit: string; post: string }
-
-/** Finds people by part of their name or unit. Returns at most `most`. */
-export async function findPeople(actor: Actor, text: string, most = 30): Promise<NameablePerson[]> {
+/** The first few people whom the actor may add and a query finds. Not by phone number, which the actor may not be allowed to see. */
+export async function findPeople(actor: Actor, query: string, most: number): Promise<Candidate[]> {
   if (isLinkHolder(actor)) return []
-  const like = { contains: text.trim(), mode: "insensitive" as const }
-  return db().person.findMany({
-    where: { AND: [within(actor), NO_GUEST, text.trim() === "" ? {} : { OR: [{ name: like }, { unit: like }] }] },
-    orderBy: [{ name: "asc" }, { id: "asc" }],
-    select: { id: true, name: true, unit: true, post: true },
-    take: most,
-  })
+  const found = await findAmong({ AND: [within(actor), NO_GUEST] }, await foundByWords(query), query, most)
+  return found.map(({ personId, ...person }) => ({ id: personId, ...person }))
 }
