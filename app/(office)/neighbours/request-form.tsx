@@ -1,7 +1,9 @@
+import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { DayField, TimeField } from "@/components/ui/when-field"
+import { searchableNames } from "@/lib/core/people/queries/search-keys"
 import type { NeighbourChoice } from "@/lib/integration/neighbours/queries/neighbours"
 import type { RequestLine } from "@/lib/integration/neighbours/queries/requests"
 import { typedTimeOf } from "@/lib/integration/neighbours/rules/request-state"
@@ -53,12 +55,14 @@ export function NewRequest({ words, neighbours, meeting }: NewProps) {
       <SelectField name="neighbourId" label={t("request.neighbour")} required>
         {namedOptions(neighbours)}
       </SelectField>
-      <TextField name="leaderName" label={t("request.leader")} required maxLength={50} list="known-leaders" />
-      <datalist id="known-leaders">
-        {[...names].map((name) => (
-          <option key={name} value={name} />
-        ))}
-      </datalist>
+      <Picker
+        name="leaderName"
+        newName="leaderName"
+        outsider
+        required
+        label={t("request.leader")}
+        from={searchableNames([...names])}
+      />
       <MatterField t={t} value={meeting?.title.slice(0, 200)} />
       {meeting ? null : <TimeFields words={words} />}
     </FormDialog>

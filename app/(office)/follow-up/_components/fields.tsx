@@ -1,10 +1,11 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useId, useState } from "react"
-import { PersonPicker } from "@/components/core/directory/person-picker"
+import { useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { HowCounted } from "@/components/core/office/how-counted"
 import { TextField } from "@/components/ui/field"
+import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
 import { type DueContext, readDue } from "@/lib/follow-up/follow-up/rules/deadline"
 import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
@@ -39,42 +40,30 @@ type PersonProps = { part: "owner" | "asker"; given?: { id: string | null; name:
 /** Somebody of the directory, or else a name. The form gets `ownerIds` and `ownerName`, or the same for `asker`. */
 export function PersonOrName({ part, given }: PersonProps) {
   const t = useTranslations("followUp")
-  const known = given?.id ? [{ personId: given.id, name: given.name, unit: "", post: "" }] : []
+  const known = given?.name ? [{ id: given.id ?? "", name: given.name }] : []
   return (
-    <div className="grid items-start gap-3 sm:grid-cols-2">
-      <PersonPicker single name={`${part}Ids`} label={t(`fields.${part}`)} given={known} />
-      <TextField
-        name={`${part}Name`}
-        label={t(`form.${part}Name`)}
-        defaultValue={given?.id ? "" : given?.name}
-        maxLength={ITEM_LIMITS.name}
-      />
-    </div>
+    <Picker
+      name={`${part}Ids[]`}
+      newName={`${part}Name`}
+      outsider
+      label={t(`fields.${part}`)}
+      from="/directory/find"
+      given={known}
+    />
   )
 }
 
-export function UnitField({ units, given }: { units: readonly string[]; given?: string }) {
+export function UnitField({ units, given }: { units: readonly Candidate[]; given?: string }) {
   const t = useTranslations("followUp")
-  const listId = useId()
-  const [typed, setTyped] = useState(given ?? "")
   return (
-    <div>
-      <TextField
-        name="unit"
-        label={t("fields.unit")}
-        hint={t(typed === "" || units.includes(typed) ? "form.unitHint" : "form.newUnit")}
-        list={listId}
-        defaultValue={given}
-        maxLength={ITEM_LIMITS.name}
-        autoComplete="off"
-        onChange={({ target }) => setTyped(target.value.trim())}
-      />
-      <datalist id={listId}>
-        {units.map((name) => (
-          <option key={name} value={name} />
-        ))}
-      </datalist>
-    </div>
+    <Picker
+      name="unit"
+      newName="unit"
+      label={t("fields.unit")}
+      hint={t("form.unitHint")}
+      from={units}
+      given={candidatesNamed([given])}
+    />
   )
 }
 

@@ -5,6 +5,7 @@ import { useTranslations } from "next-intl"
 import { useContext, useState } from "react"
 import type { z } from "zod"
 import { PersonPicker } from "@/components/core/directory/person-picker"
+import { Picker } from "@/components/core/directory/picker"
 import { ActionForm } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
@@ -12,6 +13,7 @@ import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { FieldErrors } from "@/components/ui/refused-fields"
 import { DayField } from "@/components/ui/when-field"
 import { calendarDay } from "@/lib/core/events/schema"
+import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import type { ItemChoices } from "@/lib/follow-up/follow-up/queries/item-page"
 import { ITEM_LIMITS, type typedItemInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import { type CheckPoint, type Item, itemPath, type SourceKind } from "@/lib/follow-up/follow-up/schema/item"
@@ -71,19 +73,20 @@ function CheckPointFields({ given }: { given: readonly CheckPoint[] }) {
 
 const commonDue = (item?: Item): string => item?.helpers.find(({ due }) => due)?.due ?? ""
 
-function HelperFields({ item }: { item?: Item }) {
+function HelperFields({ item, units }: { item?: Item; units: readonly Candidate[] }) {
   const t = useTranslations("followUp")
   const helpers = item?.helpers ?? []
   const people = helpers.flatMap(({ personId, name }) => (personId ? [{ personId, name, unit: "", post: "" }] : []))
-  const units = helpers.filter(({ unitId }) => unitId).map(({ name }) => name)
+  const helping = helpers.filter(({ unitId }) => unitId).map(({ name }) => name)
   return (
     <div className={TWO}>
-      <TextAreaField
-        name="helperUnits"
-        data-lines
+      <Picker
+        many
+        name="helperUnits[]"
+        newName="helperUnits[]"
         label={t("form.helperUnits")}
-        hint={t("form.helperUnitsHint")}
-        defaultValue={units.join("\n")}
+        from={units}
+        given={candidatesNamed(helping)}
       />
       <div className="flex flex-col gap-3">
         <PersonPicker name="helperIds" label={t("form.helperPeople")} given={people} />
@@ -222,7 +225,7 @@ export function ItemForm(props: Props) {
           />
         </div>
       )}
-      <HelperFields item={item} />
+      <HelperFields item={item} units={choices.units} />
       <CheckPointFields given={item?.checkPoints ?? []} />
     </ActionForm>
   )

@@ -7,6 +7,7 @@ import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { DayField } from "@/components/ui/when-field"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import type { OwnDays } from "@/lib/core/office/schema"
 import { ITEM_LIMITS, type moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import type { Item, MoveKind } from "@/lib/follow-up/follow-up/schema/item"
@@ -19,7 +20,7 @@ type MoveContext = {
   readonly seen: number
   readonly today: string
   readonly ownDays: OwnDays
-  readonly units: readonly string[]
+  readonly units: readonly Candidate[]
   readonly isSupervisor: boolean
 }
 type Props = MoveContext & { kind: MoveKind; primary: boolean }

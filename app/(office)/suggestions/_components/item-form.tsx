@@ -2,7 +2,8 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { useEffect, useId, useState } from "react"
+import { useEffect, useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { ActionForm } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
@@ -11,13 +12,13 @@ import { Callout, Panel } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
 import { DayAndTimeField } from "@/components/ui/when-field"
+import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import type { SimilarLine } from "@/lib/deputies/suggestions/queries/similar"
 import type { ReadItem } from "@/lib/deputies/suggestions/rules/from-document"
 import { shownParts, textLength } from "@/lib/deputies/suggestions/rules/text"
 import { ITEM_KINDS, type ItemKind, type ItemText } from "@/lib/deputies/suggestions/schema/item"
 import { findSimilarSuggestionsAction, readSuggestionFileAction, saveSuggestionAction } from "../actions"
 import { SimilarLines } from "./similar-lines"
-import { NameList } from "./unit-fields"
 
 export type ItemValues = Omit<ReadItem, "rest"> & { readonly delegation: string; readonly receivedAt: string }
 
@@ -26,7 +27,7 @@ type Props = {
   /** The item that is corrected, with the mark of its text. */
   stored?: { id: string; seen: string; values: ItemValues; isDraft: boolean; byStaff: boolean; byLink: boolean }
   kinds: readonly ItemKind[]
-  deputies: readonly string[]
+  deputies: readonly Candidate[]
   longestText: number
 }
 
@@ -64,12 +65,30 @@ function useSimilar(itemId: string, { title, cause, grounds, plan }: ItemText): 
   return lines
 }
 
+type LeadProps = Pick<Props, "deputies"> & { lead: string; onChange: (lead: string) => void }
+
+/** Without a list of deputies any name is taken. */
+function LeadField({ deputies, lead, onChange }: LeadProps) {
+  const t = useTranslations("suggestions")
+  return (
+    <Picker
+      name="lead"
+      label={t("fields.lead")}
+      required
+      from={deputies}
+      outsider
+      newName={deputies.length === 0 ? "lead" : undefined}
+      value={candidatesNamed([lead])}
+      onChange={([deputy]) => onChange(deputy?.name ?? "")}
+    />
+  )
+}
+
 /** The form in which staff enter an item for a deputy, or correct one. After a new item it is empty for the next. */
 export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Props) {
   const t = useTranslations("suggestions")
   const router = useRouter()
   const refusalWords = useRefusalWords()
-  const list = useId()
   const [newId, setNewId] = useState(() => crypto.randomUUID())
   const [values, setValues] = useState(stored?.values ?? BLANK)
   const [rest, setRest] = useState<readonly string[]>([])
@@ -143,7 +162,7 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
             >
               {optionsFor(kinds, (name) => t(`kinds.${name}`))}
             </SelectField>
-            <TextField {...field("lead")} label={t("fields.lead")} list={list} autoComplete="off" required />
+            <LeadField deputies={deputies} lead={values.lead} onChange={(lead) => setValues({ ...values, lead })} />
             <TextField {...field("contact")} label={t("fields.contact")} />
           </FieldGroup>
           <TextField {...field("title")} label={t("fields.title")} />
@@ -172,7 +191,6 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
           </FieldGroup>
           {!stored || stored.isDraft ? <CheckField name="asDraft" label={t("entry.asDraft")} /> : null}
           {stored?.byLink ? <CheckField name="wordingOnly" label={t("entry.wordingOnly")} /> : null}
-          <NameList id={list} names={deputies} />
         </ActionForm>
       </Panel>
       <Panel padded title={t("similar.title")}>

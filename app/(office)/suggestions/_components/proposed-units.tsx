@@ -1,22 +1,21 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useId, useState } from "react"
+import { useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { ActionForm } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import { CheckField, TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
+import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import type { UnitProposal } from "@/lib/deputies/suggestions/queries/similar"
 import { planEachUnitAction, proposeUnitsAction } from "../actions"
-import { NameList } from "./unit-fields"
 
-type Props = { label: string; itemIds: string[]; units: readonly string[] }
+type Props = { label: string; itemIds: string[]; units: readonly Candidate[] }
 
 /** Asks for the units that similar items went to, and lets a person confirm or change each. */
 export function ProposedUnits({ label, itemIds, units }: Props) {
   const t = useTranslations("suggestions")
-  const list = useId()
   const [proposals, setProposals] = useState<UnitProposal[] | null>(null)
   const { run, busy } = useAction(proposeUnitsAction, { onDone: setProposals, previews: true })
   const close = () => setProposals(null)
@@ -36,23 +35,21 @@ export function ProposedUnits({ label, itemIds, units }: Props) {
           {proposals?.map(({ itemId, title, unit, because }, at) => (
             <div key={itemId}>
               <input type="hidden" name={`plans.${at}.itemId`} value={itemId} />
-              <TextField
+              <Picker
                 name={`plans.${at}.unit`}
+                newName={`plans.${at}.unit`}
+                newFlag="addsUnits"
                 label={title}
                 hint={
                   because
                     ? t("handling.because", { year: String(because.year), title: because.title })
                     : t("handling.noPrecedent")
                 }
-                defaultValue={unit}
-                list={list}
-                maxLength={100}
-                autoComplete="off"
+                from={units}
+                given={candidatesNamed([unit])}
               />
             </div>
           ))}
-          <CheckField name="addsUnits" label={t("handling.addsUnits")} />
-          <NameList id={list} names={units} />
         </ActionForm>
       </Dialog>
     </>

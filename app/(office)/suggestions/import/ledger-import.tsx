@@ -1,11 +1,10 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { ImportWizard } from "@/components/core/import-wizard/import-wizard"
 import type { Choosing, WizardField } from "@/components/core/import-wizard/types"
 import { LinkButton } from "@/components/ui/button"
-import { SelectField } from "@/components/ui/field"
-import { optionsFor } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import type { LedgerPreview } from "@/lib/deputies/replies/queries/import"
 import { RATINGS } from "@/lib/deputies/replies/schema/kinds"
@@ -22,20 +21,18 @@ function UnknownUnits({ preview: { unknownUnits, units }, choosing }: { preview:
   if (unknownUnits.length === 0) return null
   return (
     <Panel padded title={t("import.unknown", { count: unknownUnits.length })} aside={t("import.unknownLead")}>
-      <div className="grid gap-3 sm:grid-cols-2 lg:grid-cols-3">
+      <fieldset disabled={choosing.busy} className="m-0 grid min-w-0 gap-3 border-0 p-0 sm:grid-cols-2 lg:grid-cols-3">
         {unknownUnits.slice(0, OFFERED).map(({ key, name }) => (
-          <SelectField
+          <Picker
             key={key}
             label={name}
-            value={choosing.choices[key] ?? ""}
-            disabled={choosing.busy}
-            onChange={({ target }) => choosing.choose(key, target.value)}
-          >
-            <option value="">{t("import.newUnit")}</option>
-            {optionsFor(units, (unit) => unit)}
-          </SelectField>
+            empty={t("import.newUnit")}
+            from={units}
+            value={[choosing.choices[key]]}
+            onChange={([unit]) => choosing.choose(key, unit?.id ?? "")}
+          />
         ))}
-      </div>
+      </fieldset>
     </Panel>
   )
 }

@@ -1,6 +1,8 @@
 import { matchNames } from "@/lib/core/directory/queries/match-names"
 import { officeDay } from "@/lib/core/directory/queries/today"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { folded } from "@/lib/core/names/rules/folded"
+import { searchableNames } from "@/lib/core/people/queries/search-keys"
 import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
@@ -18,7 +20,7 @@ import { unitNames } from "./pages"
 
 export type LedgerFile = { file: SpreadsheetFile; choices: ImportChoices | null }
 /** `units`: the known ones, which are offered for the unknown. */
-export type LedgerPreview = ImportPreview & { unknownUnits: readonly UnknownUnit[]; units: readonly string[] }
+export type LedgerPreview = ImportPreview & { unknownUnits: readonly UnknownUnit[]; units: readonly Candidate[] }
 
 async function situationFor(
   tx: Tx,
@@ -79,7 +81,13 @@ export async function previewLedger(actor: Actor, input: LedgerFile, now: Date):
   if (!planned.ok) return planned
   const { plan, ...rest } = planned.value
   const { rows, digest, unknownUnits } = plan
-  return accept({ ...rest, rows, digest, unknownUnits, units: unknownUnits.length > 0 ? await unitNames() : [] })
+  return accept({
+    ...rest,
+    rows,
+    digest,
+    unknownUnits,
+    units: unknownUnits.length > 0 ? searchableNames(await unitNames()) : [],
+  })
 }
 
 /** previewLedger for the way to the browser. */

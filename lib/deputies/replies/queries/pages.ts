@@ -1,7 +1,9 @@
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { pageOf } from "@/lib/core/directory/rules/paging"
 import type { Paged } from "@/lib/core/directory/schema/inputs"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { folded } from "@/lib/core/names/rules/folded"
+import { searchableNames } from "@/lib/core/people/queries/search-keys"
 import { atDesk, suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
 import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
 import type { Actor } from "@/lib/kernel/actor"
@@ -98,7 +100,7 @@ export async function unitNames(tx: Tx = db()): Promise<string[]> {
   return [...new Set([...entered.map(({ name }) => name), ...ofPeople.map(({ unit }) => unit)])].sort()
 }
 
-export type HandlingPage = HandlingContext & { handling: Handling; others: Handling[]; units: string[] }
+export type HandlingPage = HandlingContext & { handling: Handling; others: Handling[]; units: Candidate[] }
 
 /** One unit's part at the desk, with the item's other parts. Null when there is none, or the actor does not work there. */
 export async function handlingPage(actor: Actor, id: string, now: Date): Promise<HandlingPage | null> {
@@ -106,6 +108,6 @@ export async function handlingPage(actor: Actor, id: string, now: Date): Promise
   const parts = await handlingsWhere(db(), { suggestion: { assignments: { some: { id } } } })
   const handling = parts.find((part) => part.id === id)
   if (!handling) return null
-  const units = waitingRequest(handling)?.kind === "giveBack" ? await unitNames() : []
+  const units = waitingRequest(handling)?.kind === "giveBack" ? searchableNames(await unitNames()) : []
   return { ...(await contextOf(now)), handling, others: parts.filter((part) => part !== handling), units }
 }

@@ -3,6 +3,7 @@ import { keeperChoices } from "@/lib/core/directory/queries/body-pages"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { searchableNames } from "@/lib/core/people/queries/search-keys"
 import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
@@ -45,7 +46,7 @@ async function deskChoices(actor: Actor, now: Date) {
     zone,
     today: dayOf(now, zone),
     subjects,
-    units: await unitNames(db(), actor),
+    units: searchableNames(await unitNames(db(), actor)),
     supervisors: await supervisorsFor(actor),
     userId: actorId(actor),
   }
@@ -149,7 +150,9 @@ export async function deskForm(actor: Actor, { itemId, intakeId }: { itemId?: st
     intake,
     lead: lead ? labelOf(lead) : "",
     signers: onPaper.map(labelOf),
-    deputies: deputies.filter(({ inOffice }) => inOffice).map((deputy) => deputyLabel(deputy, deputies)),
+    deputies: searchableNames(
+      deputies.filter(({ inOffice }) => inOffice).map((deputy) => deputyLabel(deputy, deputies)),
+    ),
     longestText: (await suggestionSettingsOf()).longestText,
     zone: (await officeSettingsOf()).zone,
   }

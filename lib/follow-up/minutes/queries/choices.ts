@@ -2,6 +2,7 @@ import { deadAmong } from "@/lib/core/directory/queries/deaths"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
 import type { CountStep } from "@/lib/core/office/schema/period"
+import { searchableNames, withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -29,7 +30,8 @@ export async function decisionChoices(actor: Actor, { speakers, day }: MinutesPa
   return {
     supervisors,
     shown,
-    units: units.map(({ name }) => name),
-    people: speakers.filter(({ id }) => !dead.has(id)).map(({ name }) => name),
+    units: searchableNames(units.map(({ name }) => name)),
+    people: withSearchKeys(speakers),
+    deadIds: [...dead],
   }
 }

@@ -3,6 +3,9 @@ import { groupedBy } from "@/lib/kernel/grouped"
 /** Somebody who may have spoken. `name` has what tells namesakes apart: 王伟（城关）. `isNear`: called to this meeting, or of this delegation. */
 export type Speaker = { readonly id: string; readonly name: string; readonly isNear: boolean }
 
+/** A speaker whom a picker finds by pinyin. */
+export type SearchableSpeaker = Speaker & { readonly searchKey: string }
+
 /** 张三：, 张三代表说：, 张三代表建议， and 张三、李四代表：. */
 const OPENING = /^([^：:，,。]{2,60}?)(?:：|:|(?:说|认为|建议|指出|提出|表示|强调)[：:，,])/u
 const TITLES = /(?:等)?(?:代表|委员|同志|副?主任|副?团长)$/u

@@ -9,7 +9,6 @@ import { openDecisionsBefore } from "@/lib/follow-up/minutes/queries/open-decisi
 import { minutesPath } from "@/lib/follow-up/minutes/schema/minutes"
 import { dayOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
-import { ChoiceLists } from "./_components/choice-lists"
 import { MinutesFrame, type MinutesPageProps, openPage, titleOfPage } from "./_components/frame"
 import { HeadPanel } from "./_components/head-panel"
 import { ItemEditor } from "./_components/item-editor"
@@ -51,7 +50,7 @@ export default async function MinutesPage(props: MinutesPageProps) {
       </MinutesFrame>
     )
   }
-  const { supervisors, shown, people, units } = await decisionChoices(actor, pageData)
+  const { supervisors, shown, people, units, deadIds } = await decisionChoices(actor, pageData)
   const lastSupervisorId =
     written.items.flatMap(({ decisions }) => decisions).findLast(({ supervisorId }) => supervisorId)?.supervisorId ?? ""
   const path = minutesPath(meetingId)
@@ -68,7 +67,7 @@ export default async function MinutesPage(props: MinutesPageProps) {
         address={`${path}/sync`}
         outline={row.outline}
         editable={editable}
-        people={pageData.speakers}
+        people={people}
       >
         {mayWrite && (stage === "signed" || stage === "issued") ? <Callout title={t(`locked.${stage}`)} /> : null}
         {opening}
@@ -80,13 +79,12 @@ export default async function MinutesPage(props: MinutesPageProps) {
               stored={{ blocks, revision }}
               votes={votes}
               decisions={answering.map(shown)}
-              place={{ meetingId, partId, supervisors, lastSupervisorId }}
+              place={{ meetingId, partId, supervisors, lastSupervisorId, units, deadIds }}
             />
           </ItemPanel>
         ))}
         <Lines title={t("votes")} lines={written.votes} />
         {editable ? <MoreItems pageData={pageData} /> : null}
-        {editable ? <ChoiceLists people={people} units={units} /> : null}
       </Writing>
     </MinutesFrame>
   )

@@ -1,9 +1,11 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useId, useState } from "react"
+import { useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
-import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
+import { TextAreaField, TextField } from "@/components/ui/field"
+import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import type { HandlingRequest } from "@/lib/deputies/replies/schema/handling"
 import { REPLY_LIMITS, type RequestKind } from "@/lib/deputies/replies/schema/kinds"
 import { decideHandlingRequestAction, enterHandlingRequestAction } from "../actions"
@@ -30,12 +32,11 @@ export function RequestDialog({ assignmentId, kind }: { assignmentId: string; ki
   )
 }
 
-type DecisionProps = { assignmentId: string; request: HandlingRequest; units: readonly string[] }
+type DecisionProps = { assignmentId: string; request: HandlingRequest; units: readonly Candidate[] }
 
 /** Grants a request, or refuses it with a reason. */
 export function DecisionDialogs({ assignmentId, request, units }: DecisionProps) {
   const t = useTranslations("replies")
-  const listId = useId()
   const { id: rowId, kind, proposedUnit } = request
   const common = { size: "sm", done: t("saved"), action: decideHandlingRequestAction } as const
   return (
@@ -49,22 +50,16 @@ export function DecisionDialogs({ assignmentId, request, units }: DecisionProps)
         fixed={{ assignmentId, rowId, granted: true }}
       >
         {kind === "giveBack" ? (
-          <TextField
+          <Picker
             name="unit"
-            list={listId}
+            newName="unit"
+            newFlag="addsUnit"
             label={t("request.newUnit")}
             hint={t("request.newUnitHint")}
-            defaultValue={proposedUnit}
-            maxLength={REPLY_LIMITS.line}
-            autoComplete="off"
+            from={units}
+            given={candidatesNamed([proposedUnit])}
           />
         ) : null}
-        {kind === "giveBack" ? <CheckField name="addsUnit" label={t("request.addsUnit")} /> : null}
-        <datalist id={listId}>
-          {units.map((name) => (
-            <option key={name} value={name} />
-          ))}
-        </datalist>
         <TextAreaField name="remark" label={t("request.remark")} />
       </FormDialog>
       <FormDialog

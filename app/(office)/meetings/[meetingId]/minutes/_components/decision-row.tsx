@@ -1,17 +1,20 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
+import { useContext } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { HowCounted } from "@/components/core/office/how-counted"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { Link } from "@/components/ui/link"
+import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import type { ShownDecision } from "@/lib/follow-up/minutes/queries/choices"
 import { listed } from "@/lib/kernel/listed"
+import { WritingContext } from "./../_editor/writing"
 import { minutesDecisionAction } from "../actions"
-import { CHOICE_LISTS } from "./choice-lists"
 
 export type DecisionPlace = {
   readonly meetingId: string
@@ -19,15 +22,36 @@ export type DecisionPlace = {
   readonly supervisors: readonly { id: string; name: string }[]
   /** Proposed for a decision whose form has never been saved. */
   readonly lastSupervisorId: string
+  readonly units: readonly Candidate[]
+  /** People of the list who are not offered as owners. */
+  readonly deadIds: readonly string[]
 }
 type Props = { place: DecisionPlace; blockId: string; text: string; decision?: ShownDecision; editable: boolean }
 
 /** So many characters tell one decision from another. */
 const SHORT = 16
 
+/** Somebody on the event's list, or anybody else. The form gets the name. */
+function OwnerField({ given, deadIds }: { given?: string; deadIds: readonly string[] }) {
+  const t = useTranslations("minutes")
+  const from = useContext(WritingContext)
+    .people.filter(({ id }) => !deadIds.includes(id))
+    .map(({ name, searchKey }) => ({ id: name, name, searchKey }))
+  return (
+    <Picker
+      name="owner"
+      newName="owner"
+      outsider
+      label={t("decision.owner")}
+      from={from}
+      given={candidatesNamed([given])}
+    />
+  )
+}
+
 /** Who answers for one decision, what it still lacks, and the form for both. */
 export function DecisionRow({
-  place: { supervisors, lastSupervisorId, ...place },
+  place: { supervisors, lastSupervisorId, units, deadIds, ...place },
   blockId,
   text,
   decision,
@@ -73,22 +97,14 @@ export function DecisionRow({
           action={minutesDecisionAction}
           fixed={{ ...place, blockId }}
         >
-          <TextField
-            name="owner"
-            label={t("decision.owner")}
-            list={CHOICE_LISTS.people}
-            autoComplete="off"
-            maxLength={100}
-            defaultValue={decision?.owner}
-          />
-          <TextField
+          <OwnerField given={decision?.owner} deadIds={deadIds} />
+          <Picker
             name="unit"
+            newName="unit"
             label={t("decision.unit")}
             hint={t("decision.unitHint")}
-            list={CHOICE_LISTS.units}
-            autoComplete="off"
-            maxLength={100}
-            defaultValue={decision?.unit}
+            from={units}
+            given={candidatesNamed([decision?.unit])}
           />
           <SelectField
             name="supervisorId"

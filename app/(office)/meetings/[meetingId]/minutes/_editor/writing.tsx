@@ -4,12 +4,16 @@ import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { createContext, type ReactNode, useEffect, useState } from "react"
 import { jsonWithin } from "@/components/ui/live/fetch-within"
-import type { Speaker } from "@/lib/follow-up/minutes/rules/speakers"
+import type { SearchableSpeaker } from "@/lib/follow-up/minutes/rules/speakers"
 import { keptSaves } from "./kept-saves"
 import { SaveState } from "./save-state"
 import { Writer, type WriterState } from "./writer"
 
-type Shared = { readonly writer: Writer | null; readonly editable: boolean; readonly people: readonly Speaker[] }
+type Shared = {
+  readonly writer: Writer | null
+  readonly editable: boolean
+  readonly people: readonly SearchableSpeaker[]
+}
 export const WritingContext = createContext<Shared>({ writer: null, editable: false, people: [] })
 
 /** Milliseconds: between two saves, between two looks for the typing of others, and until an answer counts as lost. */
