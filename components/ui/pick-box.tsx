@@ -4,9 +4,9 @@ import { type KeyboardEvent, useId, useState } from "react"
 import { inputClass } from "./field"
 import { OptionList } from "./option-list"
 
-export type Choice = { id: string; text: string; aside: string }
+type Choice = { id: string; text: string; aside: string }
 
-/** A search field with the selected items as removable tags. Keys: arrows, Enter, Escape. */
+/** A search field for things that are neither people nor units, with the selected ones as removable tags. Keys: arrows, Enter, Escape. */
 export function PickBox({
   label,
   placeholder,
@@ -16,8 +16,6 @@ export function PickBox({
   takeOut,
   onAdd,
   onRemove,
-  mustChoose,
-  unpicked,
 }: {
   label: string
   placeholder: string
@@ -27,10 +25,6 @@ export function PickBox({
   takeOut: (what: string) => string
   onAdd: (id: string) => void
   onRemove: (id: string) => void
-  /** Whether Enter takes nothing for this query until an option is chosen with the arrows. */
-  mustChoose?: (query: string) => boolean
-  /** Keeps the form from being sent, with these words, while something is typed and not picked. */
-  unpicked?: string
 }) {
   const id = useId()
   const [query, setQuery] = useState("")
@@ -84,12 +78,10 @@ export function PickBox({
         aria-activedescendant={found[at] ? `${id}-${at}` : undefined}
         className={inputClass}
         placeholder={placeholder}
-        pattern={unpicked && "\\s*"}
-        title={unpicked}
         value={query}
         onChange={(event) => {
           setQuery(event.target.value)
-          setAt(mustChoose?.(event.target.value.trim()) ? -1 : 0)
+          setAt(0)
         }}
         onKeyDown={onKeyDown}
       />

@@ -3,10 +3,13 @@
 import { usePathname, useRouter, useSearchParams } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useMemo } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import type { Why } from "@/lib/core/people/rules/why"
 import { unpackTables } from "@/lib/kernel/packed"
-import { NamePicker, type Pickable } from "./name-picker"
+
 import { WhyAnswer } from "./why-answer"
+
+type Pickable = { id: string; listedName: string; groupShortName: string; searchKey: string }
 
 /** Explains the order of any two people. The pair is stored in the URL. */
 export function AskPair({
@@ -25,9 +28,15 @@ export function AskPair({
   const path = usePathname()
   const query = useSearchParams()
   const [first, second] = pair.map((id) => people.find((person) => person.id === id))
-  const ask = (name: "a" | "b", person: Pickable) => {
+  const from = people.map(({ id, listedName, groupShortName, searchKey }) => ({
+    id,
+    name: listedName,
+    unit: groupShortName,
+    searchKey,
+  }))
+  const ask = (name: "a" | "b", id = "") => {
     const next = new URLSearchParams(query.toString())
-    next.set(name, person.id)
+    next.set(name, id)
     router.replace(`${path}?${next.toString()}`, { scroll: false })
   }
   const front = first && why?.firstId === first.id ? first : second
@@ -35,8 +44,8 @@ export function AskPair({
   return (
     <div className="grid gap-x-6 gap-y-3 md:grid-cols-[260px_1fr]">
       <div className="grid content-start gap-3">
-        <NamePicker label={t("first")} people={people} chosen={first} onChoose={(person) => ask("a", person)} />
-        <NamePicker label={t("second")} people={people} chosen={second} onChoose={(person) => ask("b", person)} />
+        <Picker label={t("first")} from={from} value={[first?.id]} onChange={([person]) => ask("a", person?.id)} />
+        <Picker label={t("second")} from={from} value={[second?.id]} onChange={([person]) => ask("b", person?.id)} />
       </div>
       {why && front && behind ? (
         <WhyAnswer why={why} first={front.listedName} second={behind.listedName} />

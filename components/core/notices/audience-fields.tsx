@@ -1,8 +1,9 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { type ReactNode, useId, useState } from "react"
-import { CheckField, inputClass } from "@/components/ui/field"
+import type { ReactNode } from "react"
+import { Picker } from "@/components/core/directory/picker"
+import { CheckField } from "@/components/ui/field"
 import type { AudienceChoices } from "@/lib/core/notices/queries/audience-choices"
 import type { Audience } from "@/lib/core/notices/schema"
 
@@ -57,7 +58,13 @@ export function AudienceFields({ choices, audience, onChange }: Props) {
           />
         ))}
       </Choice>
-      <SinglePeople choices={choices} audience={audience} onChange={onChange} />
+      <Picker
+        many
+        label={t("new.people")}
+        from={choices.people}
+        value={audience.participationIds}
+        onChange={(chosen) => set({ participationIds: chosen.map(({ id }) => id) })}
+      />
     </div>
   )
 }
@@ -68,58 +75,5 @@ function Choice({ title, tall, children }: { title: string; tall?: boolean; chil
       <legend className="mb-1 p-0 text-[14px] text-ink-2">{title}</legend>
       <div className={`flex flex-wrap gap-x-4 gap-y-1 ${tall ? "max-h-48 overflow-y-auto" : ""}`}>{children}</div>
     </fieldset>
-  )
-}
-
-function SinglePeople({ choices, audience, onChange }: Props) {
-  const t = useTranslations("notices")
-  const id = useId()
-  const [typed, setTyped] = useState("")
-  const words = (person: AudienceChoices["people"][number]): string =>
-    [person.name, person.groupName].filter(Boolean).join(" · ")
-  const add = (text: string): void => {
-    const found = choices.people.find(
-      (person) => words(person) === text && !audience.participationIds.includes(person.id),
-    )
-    setTyped(found ? "" : text)
-    if (found) onChange({ ...audience, participationIds: [...audience.participationIds, found.id] })
-  }
-  const chosen = choices.people.filter((person) => audience.participationIds.includes(person.id))
-  return (
-    <div>
-      <label htmlFor={id} className="mb-1 block text-[14px] text-ink-2">
-        {t("new.people")}
-      </label>
-      <input
-        id={id}
-        list={`${id}-people`}
-        value={typed}
-        placeholder={t("new.addPerson")}
-        onChange={(event) => add(event.target.value)}
-        className={inputClass}
-      />
-      <datalist id={`${id}-people`}>
-        {choices.people.map((person) => (
-          <option key={person.id} value={words(person)} />
-        ))}
-      </datalist>
-      <ul className="mt-2 mb-0 flex list-none flex-wrap gap-2 p-0">
-        {chosen.map((person) => (
-          <li key={person.id} className="inline-flex items-center gap-1 rounded-md border border-line bg-paper-2 pl-2">
-            {words(person)}
-            <button
-              type="button"
-              aria-label={t("new.remove", { name: person.name })}
-              className="h-7 w-7 border-0 bg-transparent text-ink-2"
-              onClick={() =>
-                onChange({ ...audience, participationIds: toggled(audience.participationIds, person.id, false) })
-              }
-            >
-              ×
-            </button>
-          </li>
-        ))}
-      </ul>
-    </div>
   )
 }

@@ -3,15 +3,15 @@ import { useTranslations } from "next-intl"
 import type { ComponentProps } from "react"
 import { useRef } from "react"
 import type { z } from "zod"
-import { OwnerSelect } from "@/components/session/tasks/owner-select"
+import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import type { editSheetInput, RunContent, ShownStep } from "@/lib/day/run-sheet/schema"
 import { CREW_POSTS, STAGE_NOTES } from "@/lib/day/run-sheet/schema/choices"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { StaffChoice } from "@/lib/session/tasks/queries/staff"
 
 /** What all forms of a sheet share. `shown`: its steps as they are read. */
 export type SheetEditing = {
@@ -19,7 +19,7 @@ export type SheetEditing = {
   readonly fixed: MeetingInEvent & { readonly revision: number }
   readonly sheet: RunContent
   readonly shown: readonly Pick<ShownStep, "id" | "title">[]
-  readonly people: readonly StaffChoice[]
+  readonly people: readonly Candidate[]
   readonly fields: readonly string[]
   readonly early: number
 }
@@ -81,13 +81,7 @@ export function StepForm({
           {...minutesField}
           defaultValue={step?.minutes ?? ""}
         />
-        <OwnerSelect
-          name="step.whoId"
-          label={live("who")}
-          empty={t("byPlan")}
-          staff={people}
-          defaultValue={step?.whoId ?? ""}
-        />
+        <Picker name="step.whoId" label={live("who")} empty={t("byPlan")} from={people} given={[step?.whoId]} />
         <SelectField
           name="afterId"
           label={t("after")}
@@ -117,12 +111,12 @@ export function StepForm({
             maxLength={100}
             defaultValue={step?.cues[place]?.text}
           />
-          <OwnerSelect
+          <Picker
             name={`step.cues.${place}.personId`}
             label={live("who")}
             empty={live("nobody")}
-            staff={people}
-            defaultValue={step?.cues[place]?.personId ?? ""}
+            from={people}
+            given={[step?.cues[place]?.personId]}
           />
           <TextField
             name={`step.cues.${place}.before`}
@@ -155,31 +149,25 @@ export function CrewForm({ editing: { action, fixed, sheet, people, early } }: P
   const live = useTranslations("live")
   return (
     <PartDialog about={live("crew")} action={action} fixed={{ ...fixed, edit: "people" }}>
-      <OwnerSelect
-        name="chairId"
-        label={t("chair")}
-        empty={t("byPlan")}
-        staff={people}
-        defaultValue={sheet.chairId ?? ""}
-      />
+      <Picker name="chairId" label={t("chair")} empty={t("byPlan")} from={people} given={[sheet.chairId]} />
       {CREW_POSTS.map((post, at) => {
         const own = sheet.crew.find((member) => member.post === post)
         return (
           <FieldGroup key={post} least={240} legend={live(`posts.${post}`)}>
             <input type="hidden" name={`crew.${at}.post`} value={post} />
-            <OwnerSelect
+            <Picker
               name={`crew.${at}.personId`}
               label={live("who")}
               empty={live("nobody")}
-              staff={people}
-              defaultValue={own?.personId ?? ""}
+              from={people}
+              given={[own?.personId]}
             />
-            <OwnerSelect
+            <Picker
               name={`crew.${at}.backupId`}
               label={live("backup")}
               empty={live("nobody")}
-              staff={people}
-              defaultValue={own?.backupId ?? ""}
+              from={people}
+              given={[own?.backupId]}
             />
             <TextField
               name={`crew.${at}.early`}
@@ -222,12 +210,12 @@ export function WaitingForm({ editing: { action, fixed, sheet, people } }: Props
             {...minutesField}
             defaultValue={sheet.waiting[at]?.after ?? 10}
           />
-          <OwnerSelect
+          <Picker
             name={`waiting.${at}.personId`}
             label={live("who")}
             empty={live("nobody")}
-            staff={people}
-            defaultValue={sheet.waiting[at]?.personId ?? ""}
+            from={people}
+            given={[sheet.waiting[at]?.personId]}
           />
         </FieldGroup>
       ))}

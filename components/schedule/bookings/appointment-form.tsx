@@ -2,11 +2,12 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { Button } from "@/components/ui/button"
-import { classNames } from "@/components/ui/class-names"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { useAction } from "@/components/ui/use-action"
-import { type FoundPerson, PersonSearch } from "./people-field"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
+import { NAMEABLE_PEOPLE } from "./people-field"
 import { TimeFields } from "./time-fields"
 import type { Act } from "./types"
 
@@ -37,7 +38,7 @@ export function AppointmentForm({
 }) {
   const t = useTranslations("bookings")
   const empty = { title: "", note: "", venueId: "", day, from: "08:30", endDay: "", to: "11:30" }
-  const [person, setPerson] = useState<Pick<FoundPerson, "id" | "name"> | null>(given)
+  const [person, setPerson] = useState<Candidate | null>(given)
   const [fields, setFields] = useState(empty)
   const [tentative, setTentative] = useState(false)
   const [confidential, setConfidential] = useState(false)
@@ -56,12 +57,13 @@ export function AppointmentForm({
       }}
     >
       <div className="grid gap-3 sm:grid-cols-2">
-        <div>
-          <PersonSearch label={t("fields.person")} onChoose={({ id, name }) => setPerson({ id, name })} />
-          <p className={classNames("m-0 mt-1 text-[13px]", !person && "text-ink-2")} role="status">
-            {person ? t("appointments.chosen", { name: person.name }) : t("appointments.choose")}
-          </p>
-        </div>
+        <Picker
+          label={t("fields.person")}
+          from={NAMEABLE_PEOPLE}
+          required
+          value={[person]}
+          onChange={([chosen]) => setPerson(chosen ?? null)}
+        />
         <TextField
           label={t("appointments.what")}
           placeholder={t("appointments.whatHint")}

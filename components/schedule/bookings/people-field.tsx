@@ -1,99 +1,13 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { useEffect, useId, useState } from "react"
-import { inputClass } from "@/components/ui/field"
-import { optionKeys } from "@/components/ui/option-keys"
-import { OptionList } from "@/components/ui/option-list"
+import { Picker } from "@/components/core/directory/picker"
 import { useList } from "@/components/ui/use-list"
 
-export type FoundPerson = { id: string; name: string; unit: string; post: string }
 export type NamedPerson = { personId: string; name: string; required: boolean }
 
-const PAUSE_MS = 200
-
-/** Searches people while typing; null = empty query. Outdated answers are ignored. */
-function useFound(query: string): readonly FoundPerson[] | null {
-  const [found, setFound] = useState<{ query: string; people: readonly FoundPerson[] } | null>(null)
-  const wanted = query.trim()
-  useEffect(() => {
-    if (wanted === "") return
-    const stop = new AbortController()
-    const timer = setTimeout(async () => {
-      try {
-        const answer = await fetch(`/rooms/people?search=${encodeURIComponent(wanted)}`, { signal: stop.signal })
-        if (answer.ok) setFound({ query: wanted, people: (await answer.json()) as FoundPerson[] })
-      } catch {
-        // The query has changed or the network is down: keep the list.
-      }
-    }, PAUSE_MS)
-    return () => {
-      clearTimeout(timer)
-      stop.abort()
-    }
-  }, [wanted])
-  return wanted !== "" && found?.query === wanted ? found.people : null
-}
-
-/** A combobox for people: arrow keys and Enter select, Escape closes. */
-export function PersonSearch({ label, onChoose }: { label: string; onChoose: (person: FoundPerson) => void }) {
-  const t = useTranslations("bookings")
-  const id = useId()
-  const [query, setQuery] = useState("")
-  const [at, setAt] = useState(0)
-  const found = useFound(query)
-  const choose = (person: FoundPerson | undefined) => {
-    if (!person) return
-    setQuery("")
-    onChoose(person)
-  }
-  const onKeyDown = optionKeys(
-    found?.length ?? 0,
-    setAt,
-    () => choose(found?.[at]),
-    query === "" ? null : () => setQuery(""),
-  )
-  return (
-    <div className="relative">
-      <label htmlFor={id} className="mb-1 block text-[14px] text-ink-2">
-        {label}
-      </label>
-      <input
-        id={id}
-        role="combobox"
-        autoComplete="off"
-        aria-expanded={found !== null}
-        aria-controls={`${id}-list`}
-        aria-activedescendant={found?.[at] ? `${id}-${at}` : undefined}
-        className={inputClass}
-        placeholder={t("people.placeholder")}
-        value={query}
-        maxLength={40}
-        onChange={(event) => {
-          setQuery(event.target.value)
-          setAt(0)
-        }}
-        onBlur={() => setQuery("")}
-        onKeyDown={onKeyDown}
-      />
-      <OptionList
-        id={id}
-        label={label}
-        open={found !== null}
-        options={(found ?? []).slice(0, 8).map((person) => ({
-          key: person.id,
-          text: person.name,
-          aside: [person.unit, person.post].filter(Boolean).join(" · "),
-          person,
-        }))}
-        at={at}
-        none={t("people.nobody")}
-        onChoose={({ person }) => choose(person)}
-        className="absolute z-30 w-full shadow-float"
-      />
-    </div>
-  )
-}
+/** The route that finds the people whom the user may add to a booking, an appointment or a meeting. */
+export const NAMEABLE_PEOPLE = "/rooms/people"
 
 /** The people of a booking, each required or optional, with their other entries at that time. */
 export function PeopleField({
@@ -113,11 +27,13 @@ export function PeopleField({
   return (
     <fieldset className="m-0 min-w-0 border-0 p-0">
       <legend className="sr-only">{t("people.legend")}</legend>
-      <PersonSearch
+      <Picker
         label={t("people.add")}
-        onChoose={({ id, name }) =>
-          people.some((person) => person.personId === id) ||
-          onChange([...people, { personId: id, name, required: true }])
+        from={NAMEABLE_PEOPLE}
+        value={[]}
+        except={people.map(({ personId }) => personId)}
+        onChange={(added) =>
+          onChange([...people, ...added.map(({ id, name }) => ({ personId: id, name, required: true }))])
         }
       />
       {people.length > 0 ? (

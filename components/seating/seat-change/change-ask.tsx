@@ -2,8 +2,11 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
+import { personCandidate } from "@/lib/seating/rules/person-candidate"
+import type { SeatingPerson } from "@/lib/seating/schema"
 import type { SeatChange } from "@/lib/seating/schema/change"
 import type { LateChangePanelProps } from "./panel-props"
 
@@ -104,7 +107,7 @@ function Substitute({
   candidates,
   onChoose,
 }: {
-  candidates: readonly { id: string; shownName: string; groupName: string; unit: string }[]
+  candidates: readonly SeatingPerson[]
   onChoose: (participationId: string, takes: "seat" | "rank") => void
 }) {
   const t = useTranslations("seatChange")
@@ -113,13 +116,12 @@ function Substitute({
   if (candidates.length === 0) return <p className="mt-3 mb-0 text-[14px] text-ink-2">{t("substitute.none")}</p>
   return (
     <div className="mt-3 grid gap-2">
-      <SelectField label={t("substitute.who")} value={who} onChange={(event) => setWho(event.target.value)}>
-        {candidates.map((person) => (
-          <option key={person.id} value={person.id}>
-            {[person.shownName, person.groupName || person.unit].filter(Boolean).join(" · ")}
-          </option>
-        ))}
-      </SelectField>
+      <Picker
+        label={t("substitute.who")}
+        from={candidates.map(personCandidate)}
+        value={[who]}
+        onChange={([person]) => setWho(person?.id ?? "")}
+      />
       <SelectField
         label={t("substitute.takes")}
         value={takes}
@@ -128,7 +130,7 @@ function Substitute({
         <option value="seat">{t("substitute.seat")}</option>
         <option value="rank">{t("substitute.place")}</option>
       </SelectField>
-      <Button size="sm" onClick={() => onChoose(who, takes)}>
+      <Button size="sm" disabled={who === ""} onClick={() => onChoose(who, takes)}>
         {t("substitute.ok")}
       </Button>
     </div>

@@ -1,9 +1,10 @@
 "use client"
 
+import { Picker } from "@/components/core/directory/picker"
 import { SelectField, TextField } from "@/components/ui/field"
+import { personCandidate } from "@/lib/seating/rules/person-candidate"
 import { type Constraint, NEAR_TARGETS } from "@/lib/seating/schema/constraint"
 import type { ConstraintsDto } from "@/lib/seating/schema/constraints-page"
-import { PeoplePick } from "./people-pick"
 import { TickList } from "./tick-list"
 import { useConstraintWords } from "./use-constraint-words"
 import { WhereFields } from "./where-fields"
@@ -63,11 +64,12 @@ export function KindFields({ plan, value, onChange }: Props) {
   if (value.kind === "together" || value.kind === "apart") {
     return (
       <>
-        <PeoplePick
-          plan={plan}
+        <Picker
+          many
+          from={plan.people.map(personCandidate)}
           label={t("form.people")}
           value={value.people}
-          onChange={(people) => onChange({ ...value, people })}
+          onChange={(chosen) => onChange({ ...value, people: chosen.map(({ id }) => id) })}
         />
         {value.kind === "apart"
           ? figure(t("form.distance"), value.distance, 1, 20, (distance) => onChange({ ...value, distance }))
@@ -78,17 +80,19 @@ export function KindFields({ plan, value, onChange }: Props) {
   if (value.kind === "tellers") {
     return (
       <>
-        <PeoplePick
-          plan={plan}
+        <Picker
+          many
+          from={plan.people.map(personCandidate)}
           label={t("form.tellers")}
           value={value.people}
-          onChange={(people) => onChange({ ...value, people })}
+          onChange={(chosen) => onChange({ ...value, people: chosen.map(({ id }) => id) })}
         />
-        <PeoplePick
-          plan={plan}
+        <Picker
+          many
+          from={plan.people.map(personCandidate)}
           label={t("form.candidates")}
           value={value.candidates}
-          onChange={(candidates) => onChange({ ...value, candidates })}
+          onChange={(chosen) => onChange({ ...value, candidates: chosen.map(({ id }) => id) })}
         />
         {figure(t("form.within"), value.within, 1, 40, (within) => onChange({ ...value, within }))}
       </>

@@ -1,10 +1,11 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { CATEGORIES } from "@/lib/core/people/schema"
+import { personCandidate } from "@/lib/seating/rules/person-candidate"
 import { TRAITS, type Who } from "@/lib/seating/schema/constraint"
 import type { ConstraintsDto } from "@/lib/seating/schema/constraints-page"
-import { PeoplePick } from "./people-pick"
 import { TickList } from "./tick-list"
 import { useConstraintWords } from "./use-constraint-words"
 
@@ -23,11 +24,12 @@ export function WhoFields({
   return (
     <fieldset className="m-0 grid min-w-0 gap-3 border-0 p-0">
       <legend className="mb-1 font-semibold text-[15px]">{t("form.who")}</legend>
-      <PeoplePick
-        plan={plan}
+      <Picker
+        many
+        from={plan.people.map(personCandidate)}
         label={t("form.people")}
         value={value.people}
-        onChange={(people) => onChange({ ...value, people })}
+        onChange={(chosen) => onChange({ ...value, people: chosen.map(({ id }) => id) })}
       />
       <TickList
         legend={t("form.categories")}

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { UndoButtons } from "@/components/core/undo/undo-buttons"
 import { useHistory } from "@/components/core/undo/use-history"
 import { useUndoKeys } from "@/components/core/undo/use-undo-keys"
@@ -19,7 +20,6 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { TaskDto } from "@/lib/session/tasks/schema"
 import { CalledOff } from "./called-off"
 import { filteredTasks, SHOWS, type Show, type TaskFilter } from "./filter"
-import { OwnerSelect } from "./owner-select"
 import { QuickAdd } from "./quick-add"
 import { TaskForm } from "./task-form"
 import { TaskTable } from "./task-table"
@@ -50,22 +50,22 @@ function HandOver({ scene: { eventId, staff, tasks, calledOff, actions } }: { sc
       action={actions.handOver}
       fixed={{ eventId }}
     >
-      <OwnerSelect
+      <Picker
         name="fromId"
         label={t("handOver.from")}
         empty={t("chooseOwner")}
-        staff={staff}
-        value={fromId}
-        onChange={setFrom}
+        from={staff}
+        value={[fromId]}
+        onChange={([person]) => setFrom(person?.id ?? "")}
         required
       />
-      <OwnerSelect
+      <Picker
         name="toId"
         label={t("handOver.to")}
         empty={t("handOver.toBackups")}
-        staff={staff}
-        value={toId}
-        onChange={setTo}
+        from={staff}
+        value={[toId]}
+        onChange={([person]) => setTo(person?.id ?? "")}
         hint={list([...heirs].map(([name, own]) => t("handOver.gets", { name, count: own.length })))}
       />
       <TextField name="reason" label={t("handOver.reason")} required minLength={2} maxLength={200} />
@@ -131,12 +131,12 @@ export function TaskDesk({ scene, undoable }: { scene: TaskScene; undoable: Undo
           >
             {optionsFor(SHOWS, (value) => t(`filters.${value}`))}
           </SelectField>
-          <OwnerSelect
+          <Picker
             label={t("person")}
             empty={t("everybody")}
-            staff={staff}
-            value={filter.ownerId}
-            onChange={(ownerId) => put({ ownerId })}
+            from={staff}
+            value={[filter.ownerId]}
+            onChange={([owner]) => put({ ownerId: owner?.id ?? "" })}
             className="w-44"
           />
           <TextField

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import type { z } from "zod"
+import { Picker } from "@/components/core/directory/picker"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
@@ -15,7 +16,6 @@ import { blankTask } from "@/lib/session/tasks/rules/task"
 import type { createTaskInput, TaskDto, TaskRecord } from "@/lib/session/tasks/schema"
 import { TASK_PROOFS, USUAL_DUE_TIME } from "@/lib/session/tasks/schema/choices"
 import { DeadlineFields, type TypedDeadline } from "./deadline-fields"
-import { OwnerSelect } from "./owner-select"
 import type { TaskScene } from "./types"
 
 type Typed = Omit<z.input<typeof createTaskInput>, "dueAt" | "priority"> & TypedDeadline & { priority: string }
@@ -110,26 +110,20 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
           maxLength={1000}
         />
         <FieldGroup least={230}>
-          <OwnerSelect
-            name="ownerId"
-            label={t("fields.owner")}
-            empty={t("noOwner")}
-            staff={staff}
-            defaultValue={given.ownerId ?? ""}
-          />
-          <OwnerSelect
+          <Picker name="ownerId" label={t("fields.owner")} empty={t("noOwner")} from={staff} given={[given.ownerId]} />
+          <Picker
             name="backupId"
             label={t("fields.backup")}
             empty={t("nobody")}
-            staff={staff}
-            defaultValue={given.backupId ?? ""}
+            from={staff}
+            given={[given.backupId]}
           />
-          <OwnerSelect
+          <Picker
             name="leaderId"
             label={t("fields.leader")}
             empty={t("nobody")}
-            staff={leaders}
-            defaultValue={given.leaderId ?? ""}
+            from={leaders}
+            given={[given.leaderId]}
           />
         </FieldGroup>
         <DeadlineFields scene={scene} given={given} />
@@ -138,7 +132,7 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
           <TickGroups
             name="helperIds"
             legend={t("fields.helpers")}
-            things={staff.map(({ id, name, groupName }) => ({ id, name, group: groupName || "—" }))}
+            things={staff.map(({ id, name, unit }) => ({ id, name, group: unit || "—" }))}
             given={given.helperIds}
           />
         </Folded>

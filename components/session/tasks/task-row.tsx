@@ -1,12 +1,12 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { useAction } from "@/components/ui/use-action"
 import { dueText } from "@/lib/session/tasks/rules/task"
 import type { TaskDto } from "@/lib/session/tasks/schema"
-import { OwnerSelect } from "./owner-select"
 import { TaskBadge, TaskSteps, TaskWords } from "./task-parts"
 import type { TaskScene } from "./types"
 
@@ -31,13 +31,13 @@ export function TaskRow({ task, scene: { zone, now, editable, staff, actions }, 
       <TaskWords task={task} />
       <div className="w-40">
         {task.status !== "DONE" && editable ? (
-          <OwnerSelect
+          <Picker
             label={t("ownerOf", { title: task.title })}
             hideLabel
             empty={t("noOwner")}
-            staff={staff}
-            value={task.ownerId ?? ""}
-            onChange={(ownerId) => assign.run({ eventId: task.eventId, taskIds: [task.id], ownerId })}
+            from={staff}
+            value={[task.ownerId]}
+            onChange={([owner]) => assign.run({ eventId: task.eventId, taskIds: [task.id], ownerId: owner?.id ?? "" })}
           />
         ) : (
           task.ownerName || <span className="text-seal">● {t("noOwner")}</span>

@@ -2,6 +2,7 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
@@ -13,7 +14,6 @@ import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { dayLabel } from "@/lib/kernel/zoned"
 import type { TaskDto } from "@/lib/session/tasks/schema"
-import { OwnerSelect } from "./owner-select"
 import { TaskRow } from "./task-row"
 import type { TaskScene } from "./types"
 
@@ -35,18 +35,18 @@ function ChosenTasks({
   const common = { action: actions.edit, onDone, lead: t("bulk.count", { count: taskIds.length }) }
   return (
     <>
-      <OwnerSelect
+      <Picker
         label={t("assignChosen", { count: taskIds.length })}
         empty={t("chooseOwner")}
-        staff={staff}
-        value=""
-        onChange={(ownerId) => ownerId && assign.run({ eventId, taskIds, ownerId })}
+        from={staff}
+        value={[]}
+        onChange={([owner]) => owner && assign.run({ eventId, taskIds, ownerId: owner.id })}
         className="w-52"
       />
       <FormDialog {...common} label={t("bulk.edit")} submit={t("save")} done={t("saved")} fixed={{ eventId, taskIds }}>
         <FieldGroup least={220}>
-          <OwnerSelect name="backupId" label={t("fields.backup")} empty={t("bulk.same")} staff={staff} />
-          <OwnerSelect name="leaderId" label={t("fields.leader")} empty={t("bulk.same")} staff={leaders} />
+          <Picker name="backupId" label={t("fields.backup")} empty={t("bulk.same")} from={staff} />
+          <Picker name="leaderId" label={t("fields.leader")} empty={t("bulk.same")} from={leaders} />
           <SelectField name="area" label={t("fields.area")}>
             {optionsFor(["", ...WORK_AREAS], (area) => (area ? t(`areas.${area}`) : t("bulk.same")))}
           </SelectField>

@@ -1,6 +1,7 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { SelectField, TextField } from "@/components/ui/field"
 import type { LinkablePerson } from "@/lib/core/accounts/queries/accounts"
 import { type PlainRole, ROLES, type Role } from "@/lib/kernel/actor"
@@ -13,8 +14,6 @@ export function AccountFields({ account, people }: { account?: Values; people: r
   const t = useTranslations("accounts")
   const locale = useLocale()
   const roles = useTranslations("shell")
-  const person = account?.person
-  const known = person && !people.some((other) => other.id === person.id) ? [person, ...people] : people
   return (
     <>
       <TextField
@@ -32,14 +31,14 @@ export function AccountFields({ account, people }: { account?: Values; people: r
           </option>
         ))}
       </SelectField>
-      <SelectField name="personId" label={t("page.person")} hint={t("personHint")} defaultValue={person?.id ?? ""}>
-        <option value="">{t("noPerson")}</option>
-        {known.map((other) => (
-          <option key={other.id} value={other.id}>
-            {other.unit ? `${other.name} · ${other.unit}` : other.name}
-          </option>
-        ))}
-      </SelectField>
+      <Picker
+        name="personId"
+        label={t("page.person")}
+        hint={t("personHint")}
+        empty={t("noPerson")}
+        from={people}
+        given={[account?.person]}
+      />
     </>
   )
 }

@@ -1,7 +1,8 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { PersonSearch } from "@/components/schedule/bookings/people-field"
+import { Picker } from "@/components/core/directory/picker"
+import { NAMEABLE_PEOPLE } from "@/components/schedule/bookings/people-field"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextAreaField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
@@ -66,14 +67,13 @@ function Invitees({ form, preview: { people: all, busy }, change }: Listed) {
             ))}
           </ol>
           <div className="grid items-end gap-3 sm:grid-cols-2">
-            <SelectField label={t("chair")} value={chair} onChange={({ target }) => change({ chair: target.value })}>
-              {people.map(({ key, name, unit }) => (
-                <option key={key} value={key}>
-                  {`${name} ${unit}`.trim()}
-                </option>
-              ))}
-              <option value={NO_CHAIR}>{t("noChair")}</option>
-            </SelectField>
+            <Picker
+              label={t("chair")}
+              empty={t("noChair")}
+              from={people.map(({ key, name, unit, post, searchKey }) => ({ id: key, name, unit, post, searchKey }))}
+              value={chair === NO_CHAIR ? [] : [chair]}
+              onChange={([person]) => change({ chair: person?.id ?? NO_CHAIR })}
+            />
             <CheckField
               label={t("asListed")}
               checked={form.asListed}
@@ -128,7 +128,12 @@ export function PeopleField({ form, bodies, preview, isCurrent, error, change }:
             ))}
           </SelectField>
         ) : null}
-        <PersonSearch label={t("pick")} onChoose={({ id }) => pick(id)} />
+        <Picker
+          label={t("pick")}
+          from={NAMEABLE_PEOPLE}
+          value={[]}
+          onChange={([person]) => person && pick(person.id)}
+        />
       </div>
       {bodies.length > 0 && form.bodyId !== "" ? (
         <CheckField

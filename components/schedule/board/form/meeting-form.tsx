@@ -10,8 +10,8 @@ import type { Placement } from "../board-geometry"
 import type { Scene } from "../scene"
 import type { ScheduleActions } from "../types"
 import { ArrangingFields } from "./arranging-fields"
-import { PeoplePicker } from "./people-picker"
 import { PlaceFields } from "./place-fields"
+import { SinglePeople } from "./single-people"
 import { type MeetingDraft, useMeetingForm } from "./use-meeting-form"
 
 /** The form with all data of a meeting. */
@@ -81,7 +81,8 @@ export function MeetingForm({
           maxLength={200}
           onChange={put("chairText")}
         />
-        <PeoplePicker
+        <SinglePeople
+          eventId={scene.eventId}
           people={scene.plan.participants}
           picked={form.people}
           onChange={form.setPeople}

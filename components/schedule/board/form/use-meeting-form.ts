@@ -11,7 +11,7 @@ import type { Scene } from "../scene"
 import type { ScheduleActions } from "../types"
 import { arrangingOf } from "./arranging"
 import { askOfFields, fieldsOf, type MeetingFields } from "./fields"
-import type { Picked } from "./people-picker"
+import type { Picked } from "./single-people"
 
 /** The state of a meeting's form, and saving. */
 export function useMeetingForm(

@@ -1,3 +1,4 @@
+import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import type { Actor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -40,15 +41,16 @@ export async function accountsFor(actor: Actor): Promise<AccountRow[] | null> {
   return [...accounts.filter((a) => !a.disabled), ...accounts.filter((a) => a.disabled)]
 }
 
-export type LinkablePerson = { id: string; name: string; unit: string }
+export type LinkablePerson = { id: string; name: string; unit: string; searchKey?: string }
 
 /** People who can be linked to an account: the staff of any event. */
 export async function linkablePeople(actor: Actor): Promise<LinkablePerson[]> {
   if (!mayManageAccounts(actor)) return []
-  return db().person.findMany({
+  const people = await db().person.findMany({
     where: { OR: [{ participations: { some: { category: "STAFF" } } }, { users: { some: {} } }] },
     orderBy: [{ name: "asc" }, { unit: "asc" }],
     select: { id: true, name: true, unit: true },
     take: 2000,
   })
+  return withSearchKeys(people)
 }

@@ -1,6 +1,8 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { groupsOf, participantsOf } from "@/lib/core/people/queries/participants"
+import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { CATEGORIES, type Category } from "@/lib/core/people/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -13,7 +15,7 @@ export type AudienceChoices = {
   categories: { category: Category; count: number }[]
   groups: { id: string; name: string; count: number }[]
   meetings: { id: string; title: string; when: string }[]
-  people: { id: string; name: string; groupName: string }[]
+  people: Candidate[]
 }
 
 /** The possible recipients of a notice. Null when the actor may not see the event or send notices in it. */
@@ -43,6 +45,6 @@ export async function audienceChoices(actor: Actor, eventId: string, locale: Loc
         title: meeting.title,
         when: meeting.from === null ? "" : dayAndTime(fromMinutes(meeting.from), zone, locale),
       })),
-    people: people.map((person) => ({ id: person.id, name: person.name, groupName: person.groupName })),
+    people: searchablePeople(people),
   }
 }

@@ -2,14 +2,18 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { servingOffice } from "@/lib/core/events/queries/office"
 import type { EventHead } from "@/lib/core/events/schema"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { participantsOf } from "@/lib/core/people/queries/participants"
+import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
 import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
-export type StaffChoice = { id: string; name: string; groupName: string; duty: string }
+
+/** `unit` is the work group or delegation, and `post` the duty in it. */
+type StaffChoice = Candidate & { readonly unit: string; readonly post: string }
 
 /** Whom forms offer. `leaders` has the staff, everybody with a rank, and `named`. Callers check permissions. */
 export async function staffChoices(eventId: string, named: readonly (string | null)[] = [], tx: Tx = db()) {
@@ -25,7 +29,13 @@ export async function staffChoices(eventId: string, named: readonly (string | nu
   )
   const names = displayNames(people)
   const nameOf = (id: string | null | undefined): string => names.get(id ?? "") ?? ""
-  const choice = ({ id, groupName, duty }: Participant): StaffChoice => ({ id, name: nameOf(id), groupName, duty })
+  const choice = ({ id, name, groupName, duty }: Participant): StaffChoice => ({
+    id,
+    name: nameOf(id),
+    unit: groupName,
+    post: duty,
+    searchKey: knownSearchKey(name),
+  })
   return {
     nameOf,
     staff: people.filter(({ category }) => category === "STAFF").map(choice),

@@ -57,7 +57,7 @@ export async function taskPageData(eventId: string) {
     db().taskFile.findMany({ where: { task: { eventId } }, omit: { bytes: true }, orderBy: { id: "asc" } }),
   ])
   const { nameOf, staff, leaders } = await staffChoices(eventId, records.flatMap(peopleOfTask))
-  const groups = new Map(leaders.map(({ id, groupName }) => [id, groupName]))
+  const groups = new Map(leaders.map(({ id, unit }) => [id, unit]))
   const meetings = rows.map((meeting) => ({ ...meeting, cancelled: meeting.cancelledAt !== null }))
   const meetingsById = new Map(meetings.map((meeting) => [meeting.id, meeting]))
   const meetingOf = ({ meetingId }: TaskRecord) => meetingsById.get(meetingId ?? "")

@@ -46,7 +46,9 @@ export async function printTasks(
           size: "a5",
           blocks: notebookBlocks(
             tasks,
-            staff.filter(({ id }) => of === "" || id === of),
+            staff
+              .filter(({ id }) => of === "" || id === of)
+              .map(({ id, name, unit }) => ({ id, name, groupName: unit })),
             words,
           ),
         } as const)

@@ -3,6 +3,7 @@ import { WITHHELD } from "@/lib/core/holds/rules/room-taken"
 import { slotOf } from "@/lib/core/meetings/rules/meeting-time"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { OfficeSettings } from "@/lib/core/office/schema"
+import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -28,7 +29,8 @@ import { smallMeetingFor } from "./meeting"
 /** What stands in the way of a room at the typed time; it is free when it has no entry. `by`, `from`, `to`: what holds it. */
 type RoomClash = { state: "closed" } | ({ state: "taken"; by: string } & Interval)
 
-export type MeetingPreview = Invited & {
+export type MeetingPreview = Omit<Invited, "people"> & {
+  people: readonly (Invited["people"][number] & { searchKey: string })[]
   /** Null until day and times are complete and in order. */
   slot: Interval | null
   dayOff: boolean
@@ -112,9 +114,10 @@ export async function previewMeeting(
     : []
   const invited = await invitedBy(actor, input, { day, alsoIds: listed.map(({ personId }) => personId) }, db())
   if (!invited.ok) return invited
+  const shown = { ...invited.value, people: withSearchKeys(invited.value.people) }
   const typed = slotOf(input, settings.zone)
   if (!typed.ok || typed.value.from === null || typed.value.to === null)
-    return accept({ ...invited.value, slot: null, dayOff: false, clashes: {}, offers: [], busy: {} })
+    return accept({ ...shown, slot: null, dayOff: false, clashes: {}, offers: [], busy: {} })
   const slot = { from: typed.value.from, to: typed.value.to }
   const without = [own?.meeting.id ?? "", input.bookingId].filter((id) => id !== "")
   const count = invited.value.people.length
@@ -122,5 +125,5 @@ export async function previewMeeting(
     roomsAt(actor, { slot, count, roomId: input.roomId, without, settings, now }),
     busyAt(slot, invited.value, without, { zone: settings.zone, locale }),
   ])
-  return accept({ ...invited.value, ...rooms, slot, busy, dayOff: onDayOff(slot, settings.zone, settings.ownDays) })
+  return accept({ ...shown, ...rooms, slot, busy, dayOff: onDayOff(slot, settings.zone, settings.ownDays) })
 }

@@ -6,6 +6,8 @@ import { checkerChoices } from "@/lib/core/events/queries/checkers"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { CheckerChoice } from "@/lib/core/events/schema/checker"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
+import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -13,7 +15,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { blocksPublishing } from "@/lib/kernel/severity"
 import { db } from "@/lib/platform/db"
 import { situationsIn } from "@/lib/seating/queries/situation"
-import { type StaffChoice, staffChoices } from "@/lib/session/tasks/queries/staff"
+import { staffChoices } from "@/lib/session/tasks/queries/staff"
 import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
 import { KEY_TASK_AREAS } from "@/lib/session/tasks/rules/task"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
@@ -34,7 +36,7 @@ export type Guide = {
   body: { name: string; isOwn: boolean } | null
   /** `open`: key tasks of the area that are missing or have no owner. */
   areas: { area: WorkArea; ownerId: string; open: number }[]
-  staff: StaffChoice[]
+  staff: Candidate[]
   /** Findings that block publishing, besides key tasks without an owner. */
   blockers: JudgedFinding[]
   /** `faulty`: its seats block publishing. */
@@ -101,7 +103,7 @@ export async function guideFor(actor: UserActor, eventId: string): Promise<Guide
   }
 }
 
-export type RankLine = { id: string; name: string; groupName: string; about: string; rank: number | null }
+export type RankLine = { id: string; name: string; searchKey: string; about: string; rank: number | null }
 
 /** The page on which ranks are entered: who has or needs one, and everybody else. Null when the actor may not see it. */
 export async function rankListFor(
@@ -116,7 +118,7 @@ export async function rankListFor(
   const lineOf = ({ id, name, groupName, presidiumDuty, unit, post, rank }: Participant): RankLine => ({
     id,
     name: names.get(id) ?? name,
-    groupName,
+    searchKey: knownSearchKey(name),
     about: [presidiumDuty, groupName, unit, post].filter(Boolean).join(" · "),
     rank,
   })

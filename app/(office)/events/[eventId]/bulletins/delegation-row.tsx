@@ -1,10 +1,11 @@
 import { useLocale, useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge, type Tone } from "@/components/ui/badge"
-import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
-import { namedOptions } from "@/components/ui/field-group"
+import { TextAreaField, TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
+import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import {
   type BulletinPageData,
   type Delegation,
@@ -50,10 +51,13 @@ function Forms({ pageData: { event, living }, day, delegation, bulletin }: Props
         action={appointRecorderAction}
         fixed={{ eventId, groupId }}
       >
-        <SelectField name="participationId" label={t("bulletins.recorder")} defaultValue={recorder?.id ?? ""}>
-          <option value="">{t("bulletins.nobody")}</option>
-          {namedOptions(candidates.map(({ id, name, groupName }) => ({ id, name: `${name} ${groupName}` })))}
-        </SelectField>
+        <Picker
+          name="participationId"
+          label={t("bulletins.recorder")}
+          empty={t("bulletins.nobody")}
+          from={searchablePeople(candidates)}
+          given={[recorder?.id]}
+        />
       </FormDialog>
       <FormDialog
         wide

@@ -1,6 +1,6 @@
 import { useLocale, useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { TellingDialog } from "@/components/core/notices/telling"
-import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { Badge } from "@/components/ui/badge"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
@@ -73,13 +73,13 @@ function BusForm({ pageData, fleet, bus }: Props & { bus?: Bus }) {
           maxLength={60}
           defaultValue={bus?.stop ?? last?.stop ?? hotel}
         />
-        <OwnerSelect
+        <Picker
           name="leaderId"
           label={t("leader")}
           hint={t("leaderHint")}
           empty={t("noLeader")}
-          staff={leaders}
-          defaultValue={bus?.leaderId ?? ""}
+          from={leaders}
+          given={[bus?.leaderId]}
         />
       </FieldGroup>
       {fleet.vehicles.length > 0 ? (
@@ -156,7 +156,7 @@ export function BusList({ pageData, fleet }: Props) {
     t("leader"),
     t("driver"),
     t("riders"),
-    ...(pageData.mayPlan ? [t("actions")] : []),
+    ...(pageData.mayPlan ? [{ title: t("actions"), actions: true }] : []),
   ]
   return (
     <Panel title={t("fleet")} actions={pageData.mayPlan && <BusForm pageData={pageData} fleet={fleet} />}>

@@ -1,6 +1,6 @@
 import { useLocale, useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { TellingButton, TellingDialog } from "@/components/core/notices/telling"
-import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { FactList } from "@/components/ui/fact-list"
@@ -120,13 +120,7 @@ export function ShiftForm({ pageData: { event, leaders }, shift }: Props & { shi
         <SelectField name="role" label={t("role")}>
           {optionsFor(shift ? [shift.role] : DUTY_ROLES, (role) => t(`roles.${role}`))}
         </SelectField>
-        <OwnerSelect
-          name="holderId"
-          label={t("person")}
-          empty={t("nobody")}
-          staff={leaders}
-          defaultValue={shift?.holderId ?? ""}
-        />
+        <Picker name="holderId" label={t("person")} empty={t("nobody")} from={leaders} given={[shift?.holderId]} />
         {(["from", "to"] as const).map((end) => (
           <DayAndTimeField
             key={end}
@@ -237,6 +231,7 @@ export function DutyLeavePanel({ pageData: { event, facts, leaders, nameOf, now 
     id && to > now
       ? {
           key: id,
+          values: [undefined, from],
           cells: [
             nameOf(participationId),
             `${day(from)}–${day(to - 1)}`,
@@ -265,12 +260,11 @@ export function DutyLeavePanel({ pageData: { event, facts, leaders, nameOf, now 
           action={dutyLeaveAction}
           fixed={{ eventId: event.id }}
         >
-          <OwnerSelect
+          <Picker
             name="participationId"
             required
             label={t("person")}
-            empty=""
-            staff={leaders.filter(({ id }) => keeping.has(id))}
+            from={leaders.filter(({ id }) => keeping.has(id))}
           />
           <FieldGroup least={200}>
             {(["from", "to"] as const).map((end) => (
@@ -286,7 +280,12 @@ export function DutyLeavePanel({ pageData: { event, facts, leaders, nameOf, now 
         </TellingDialog>
       }
     >
-      <List label={t("leave")} empty={t("none")} columns={[t("person"), t("day"), t("endLeave")]} rows={rows} />
+      <List
+        label={t("leave")}
+        empty={t("none")}
+        columns={[t("person"), t("day"), { title: t("endLeave"), actions: true }]}
+        rows={rows}
+      />
     </Panel>
   )
 }

@@ -1,5 +1,5 @@
 import { useLocale, useTranslations } from "next-intl"
-import { OwnerSelect } from "@/components/session/tasks/owner-select"
+import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { FactList } from "@/components/ui/fact-list"
 import { CheckField, TextAreaField, TextField } from "@/components/ui/field"
@@ -20,20 +20,8 @@ export function PlanPeople({ pageData, plan }: Props) {
   const t = useTranslations("incidents")
   return (
     <FieldGroup>
-      <OwnerSelect
-        name="ownerId"
-        label={t("owner")}
-        empty={t("unset")}
-        staff={pageData.staff}
-        defaultValue={plan?.ownerId ?? ""}
-      />
-      <OwnerSelect
-        name="backupId"
-        label={t("backup")}
-        empty={t("unset")}
-        staff={pageData.staff}
-        defaultValue={plan?.backupId ?? ""}
-      />
+      <Picker name="ownerId" label={t("owner")} empty={t("unset")} from={pageData.staff} given={[plan?.ownerId]} />
+      <Picker name="backupId" label={t("backup")} empty={t("unset")} from={pageData.staff} given={[plan?.backupId]} />
       <TextField
         name="phone"
         label={t("phone")}

@@ -1,11 +1,13 @@
 import { useLocale, useTranslations } from "next-intl"
 import { useYuan, YuanField } from "@/app/(office)/events/[eventId]/costs/_components/money"
+import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
-import { SelectField, TextField } from "@/components/ui/field"
-import { FieldGroup, namedOptions } from "@/components/ui/field-group"
+import { TextField } from "@/components/ui/field"
+import { FieldGroup } from "@/components/ui/field-group"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
+import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { type Lodged, nightCount } from "@/lib/logistics/lodging/rules/nights"
 import { MOST_BEDS } from "@/lib/logistics/lodging/schema"
@@ -40,9 +42,13 @@ function RoomDialog({
       submit={t("save")}
     >
       {stay ? null : (
-        <SelectField name="participationId" label={t("people.name")}>
-          {namedOptions(without)}
-        </SelectField>
+        <Picker
+          name="participationId"
+          label={t("people.name")}
+          required
+          from={searchablePeople(without)}
+          given={[without[0]?.id]}
+        />
       )}
       <FieldGroup least={200}>
         <TextField
@@ -105,6 +111,7 @@ export function RoomsPanel({ pageData }: { pageData: VisitPageData }) {
     const nights = t("rooms.nights", { days, count: nightCount(stay) })
     return {
       key: id,
+      values: [undefined, undefined, stay.arrivesOn, stay.room.priceFen],
       cells: [
         name,
         `${stay.hotel.name} ${stay.room.number}`,
@@ -115,7 +122,13 @@ export function RoomsPanel({ pageData }: { pageData: VisitPageData }) {
     }
   })
   const title = t(`rooms.titles.${visit.kind}`)
-  const columns = [t("people.name"), t("rooms.room"), t("days"), t("rooms.price"), ...(mayEdit ? [t("actions")] : [])]
+  const columns = [
+    t("people.name"),
+    t("rooms.room"),
+    t("days"),
+    t("rooms.price"),
+    ...(mayEdit ? [{ title: t("actions"), actions: true }] : []),
+  ]
   return (
     <Panel title={title} actions={mayEdit ? <RoomDialog pageData={pageData} /> : null}>
       <List label={title} columns={columns} rows={rows} empty={t("rooms.none")} />

@@ -1,14 +1,15 @@
 import { notFound } from "next/navigation"
+import { Picker } from "@/components/core/directory/picker"
 import { NewDevice } from "@/components/day/attendance/new-device"
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
-import { SelectField, TextField } from "@/components/ui/field"
-import { namedOptions } from "@/components/ui/field-group"
+import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { mayIssueLinks } from "@/lib/core/accounts/policy"
+import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { devicesFor } from "@/lib/day/attendance/queries/page-data"
 import { dayAndTime, dayLabel, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -35,6 +36,7 @@ export default async function DevicesPage({ params }: { params: Promise<{ eventI
   }))
   const rows = found.devices.map(({ id, name, door, meetingIds, seenAt, state }) => ({
     key: id,
+    values: [undefined, undefined, undefined, undefined, seenAt?.getTime()],
     cells: [
       <strong key="door">{door}</strong>,
       name,
@@ -72,7 +74,7 @@ export default async function DevicesPage({ params }: { params: Promise<{ eventI
       <Panel title={t("title")} aside={t("lead")} className="mb-4">
         <List
           label={t("title")}
-          columns={[t("door"), t("name"), t("meetings"), t("state"), t("seen"), t("actions")]}
+          columns={[t("door"), t("name"), t("meetings"), t("state"), t("seen"), { title: t("actions"), actions: true }]}
           rows={rows}
           empty={t("none")}
         />
@@ -91,10 +93,7 @@ export default async function DevicesPage({ params }: { params: Promise<{ eventI
             action={bindCardAction}
             fixed={{ eventId }}
           >
-            <SelectField name="participationId" label={t("holder")} required>
-              <option value="" />
-              {namedOptions(found.people)}
-            </SelectField>
+            <Picker name="participationId" label={t("holder")} required from={searchablePeople(found.people)} />
             <TextField
               name="card"
               label={t("card")}

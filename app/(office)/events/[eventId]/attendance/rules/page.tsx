@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { useLocale, useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
@@ -7,6 +8,7 @@ import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import { SHARES } from "@/lib/core/events/schema/shares"
+import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { attendanceRulesFor } from "@/lib/day/attendance/queries/page-data"
 import { deputiesInOffice, MANDATE_CAUSES, outOfOffice } from "@/lib/day/attendance/rules/mandates"
 import { BODIES, LEGAL_QUORUM } from "@/lib/day/attendance/rules/quorum"
@@ -55,10 +57,7 @@ function Mandates({ found: { event, deputies, mandates }, now }: { found: Found;
       fixed={{ eventId }}
     >
       <FieldGroup least={200}>
-        <SelectField name="participationId" label={t("column.name")} required>
-          <option value="" />
-          {namedOptions(deputies)}
-        </SelectField>
+        <Picker name="participationId" label={t("column.name")} required from={searchablePeople(deputies)} />
         <SelectField name="cause" label={t("mandate.cause")} defaultValue="resigned">
           {optionsFor(MANDATE_CAUSES, (cause) => t(`cause.${cause}`))}
         </SelectField>
@@ -71,6 +70,7 @@ function Mandates({ found: { event, deputies, mandates }, now }: { found: Found;
   return (
     <Panel title={t("mandate.title")} aside={t("mandate.now", { count: inOffice(now) })} actions={add} className="mb-4">
       <List
+        fixed
         label={t("mandate.title")}
         columns={[
           t("mandate.day"),
@@ -78,7 +78,7 @@ function Mandates({ found: { event, deputies, mandates }, now }: { found: Found;
           t("mandate.cause"),
           t("mandate.basis"),
           t("mandate.after"),
-          t("devices.actions"),
+          { title: t("devices.actions"), actions: true },
         ]}
         rows={rows}
         empty={t("mandate.none")}

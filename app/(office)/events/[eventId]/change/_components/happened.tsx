@@ -1,12 +1,13 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
+import { peopleOfEvent } from "@/components/core/directory/use-candidates"
 import { SelectField, TextField } from "@/components/ui/field"
 import { isOfPlace } from "@/lib/workflows/late-change/schema"
 import { JoinsFields, Options, TypedFields, type TypedWords } from "./happened-fields"
 import { PlaceFields } from "./place-fields"
 import type { ChangeDeskProps, Choice } from "./types"
-import { WhoField } from "./who-field"
 
 type Props = Pick<
   ChangeDeskProps,
@@ -33,11 +34,13 @@ export function HappenedFields({ eventId, what, address, preview, words, onWords
   if (isOfPlace(what)) return <PlaceFields {...{ what, address, places, scopes }} onShow={show} />
   return (
     <div className="grid gap-3 sm:grid-cols-2 lg:grid-cols-4">
-      <WhoField
-        eventId={eventId}
-        name={preview?.subject.name ?? ""}
-        group={preview?.subject.group ?? ""}
-        onChoose={(who) => show({ who })}
+      <Picker
+        label={t("who")}
+        from={peopleOfEvent(eventId)}
+        searches
+        autoFocus={!preview}
+        given={[preview && { id: address.who ?? "", name: preview.subject.name, unit: preview.subject.group }]}
+        onChange={([person]) => show({ who: person?.id ?? "" })}
       />
       {what === "leave" || what === "substitute" ? (
         <SelectField

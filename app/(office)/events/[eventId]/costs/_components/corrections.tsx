@@ -1,7 +1,9 @@
 import { useLocale, useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
-import { namedOptions, optionsFor } from "@/components/ui/field-group"
+import { optionsFor } from "@/components/ui/field-group"
+import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { momentLabel, type Zone } from "@/lib/kernel/zoned"
 import type { CostPart, CostStatement } from "@/lib/logistics/costs/schema"
 import { correctCostsAction } from "../actions"
@@ -31,10 +33,7 @@ export function CorrectionDialog({ eventId, settlement, parts, deputies = [] }: 
         {optionsFor(parts, (part) => t(`parts.${part}`))}
       </SelectField>
       {deputies.length > 0 ? (
-        <SelectField name="participationId" label={t("correction.deputy")}>
-          <option value="">—</option>
-          {namedOptions(deputies.map(({ id, name, groupName }) => ({ id, name: `${name} ${groupName}` })))}
-        </SelectField>
+        <Picker name="participationId" label={t("correction.deputy")} from={searchablePeople(deputies)} />
       ) : null}
       <YuanField name="amount" label={t("amount")} hint={t("correction.amountHint")} required />
       <TextField name="reason" label={t("correction.reason")} maxLength={120} required />

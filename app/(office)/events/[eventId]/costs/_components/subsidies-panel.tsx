@@ -1,11 +1,12 @@
 import { useTranslations } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { FormDialog } from "@/components/ui/action-form"
-import { SelectField, TextField } from "@/components/ui/field"
-import { namedOptions } from "@/components/ui/field-group"
+import { TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { List } from "@/components/ui/list/list"
 import { Callout, Panel } from "@/components/ui/panel"
 import { TickGroups } from "@/components/ui/tick-groups"
+import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import type { EventCosts } from "@/lib/logistics/costs/queries/costs"
 import { subsidyRows } from "@/lib/logistics/costs/rules/words"
 import { setSubsidyClaimsAction, setSubsidyDaysAction } from "../actions"
@@ -41,9 +42,12 @@ function SubsidyDialogs({ eventId, costs: { participants, claims } }: Props) {
           fixed={{ eventId }}
           submit={t("save")}
         >
-          <SelectField name="participationId" label={t("subsidies.name")}>
-            {namedOptions(claiming.map(({ id, name, group }) => ({ id, name: `${name} ${group}` })))}
-          </SelectField>
+          <Picker
+            name="participationId"
+            label={t("subsidies.name")}
+            required
+            from={searchablePeople(participants.filter(({ id }) => known.includes(id)))}
+          />
           <TextField
             name="days"
             type="number"
@@ -68,6 +72,7 @@ export function SubsidiesPanel({ eventId, costs }: Props) {
   const rows = subsidyRows((signed.settlement ?? present.settlement).lines, participants).map(
     ({ id, name, group, days, fen }) => ({
       key: id,
+      values: [undefined, undefined, undefined, days, fen],
       cells: [name, group, planned.get(id) ?? 0, byHand.has(id) ? t("subsidies.byHand", { days }) : days, yuan(fen)],
     }),
   )
@@ -81,14 +86,9 @@ export function SubsidiesPanel({ eventId, costs }: Props) {
         <>
           {signed.settlement ? null : <SubsidyDialogs eventId={eventId} costs={costs} />}
           {rows.length > 0 ? (
-            <>
-              <FileLink href={paper} size="sm">
-                {t("print.subsidies")}
-              </FileLink>
-              <FileLink href={`${paper}&format=xlsx`} size="sm">
-                {t("excel")}
-              </FileLink>
-            </>
+            <FileLink href={paper} size="sm">
+              {t("print.subsidies")}
+            </FileLink>
           ) : null}
         </>
       }
@@ -98,7 +98,14 @@ export function SubsidiesPanel({ eventId, costs }: Props) {
           <Callout tone="amber" title={t("subsidies.noRate")} />
         </div>
       ) : null}
-      <List label={t("subsidies.title")} columns={columns} rows={rows} empty={t("subsidies.none")} />
+      <List
+        alwaysTools
+        exportTo={`${paper}&format=xlsx`}
+        label={t("subsidies.title")}
+        columns={columns}
+        rows={rows}
+        empty={t("subsidies.none")}
+      />
     </Panel>
   )
 }

@@ -100,7 +100,7 @@ export async function PlanView({ eventId, asked }: Props) {
   const given = wish ?? { from: days.from, to: days.to, leader: "08:00", staff: "08:00 20:00" }
   const members = (role: DutyRole): string[] =>
     facts.members.flatMap((member) => (member.role === role ? member.id : []))
-  const things = pageData.leaders.map(({ id, name, groupName }) => ({
+  const things = pageData.leaders.map(({ id, name, unit: groupName }) => ({
     id,
     name,
     group: pageData.staff.some((member) => member.id === id)

@@ -65,7 +65,7 @@ export default async function NoticeSettingsPage({ params }: NoticePageProps) {
               <TickGroups
                 name="participationIds"
                 legend={t("person")}
-                things={people.map(({ id, name, groupName }) => ({ id, name, group: groupName || "—" }))}
+                things={people.map(({ id, name, unit }) => ({ id, name, group: unit || "—" }))}
               />
               <FieldGroup>
                 {offered.map((kind, at) => (

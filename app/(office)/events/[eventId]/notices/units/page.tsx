@@ -1,14 +1,14 @@
 import { notFound } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { getTranslations } from "next-intl/server"
+import { Picker } from "@/components/core/directory/picker"
 import { RepliesImport } from "@/components/core/notices/replies-import"
 import { TellingDialog } from "@/components/core/notices/telling"
-import { OwnerSelect } from "@/components/session/tasks/owner-select"
 import { SelectField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
-import { GetForm } from "@/components/ui/get-form"
 import { Link } from "@/components/ui/link"
+import { PageFilters } from "@/components/ui/list/filters"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { mayRunEvent } from "@/lib/core/events/policy"
@@ -117,12 +117,12 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
                     action={unitAgentAction}
                     fixed={{ eventId, unit, role }}
                   >
-                    <OwnerSelect
+                    <Picker
                       name="participationId"
                       label={t(`roles.${role}`)}
                       empty={t("nobody")}
-                      staff={[...leaders.filter(({ id }) => members.some((member) => member.id === id)), ...staff]}
-                      defaultValue={agentOf(unit, role)}
+                      from={leaders.filter(({ id }) => [...members, ...staff].some((person) => person.id === id))}
+                      given={[agentOf(unit, role)]}
                     />
                   </TellingDialog>
                 ))}
@@ -142,11 +142,12 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
       <Panel
         title={t("all")}
         actions={
-          <GetForm submit={t("open")}>
-            <SelectField name="unit" hideLabel label={t("unit")} defaultValue={unit}>
+          <PageFilters>
+            <SelectField key={unit} name="unit" hideLabel label={t("unit")} defaultValue={unit}>
+              <option value="">{t("all")}</option>
               {optionsFor([...byUnit.keys()], (name) => name)}
             </SelectField>
-          </GetForm>
+          </PageFilters>
         }
       >
         <List

@@ -3,9 +3,9 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
 import { ActionForm } from "@/components/ui/action-form"
-import { SelectField, TextField } from "@/components/ui/field"
-import { namedOptions } from "@/components/ui/field-group"
+import { TextField } from "@/components/ui/field"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { RankLine } from "@/lib/workflows/start/queries/guide"
 import { saveRanksAction } from "./actions"
@@ -57,10 +57,7 @@ export function RanksForm({ eventId, listed, others, mayEdit, afterwards }: Prop
   if (!mayEdit) return fields
   const ranks = lines.filter(({ rank, wanted }) => rank !== wanted).map(({ id, wanted }) => ({ id, rank: wanted }))
   const next = 1 + lines.reduce((last, { wanted }) => Math.max(last, wanted ?? 0), 0)
-  const offered = groupedBy(
-    others.filter(({ id }) => !typed.has(id)),
-    ({ groupName }) => groupName,
-  )
+  const offered = others.map(({ id, name, about, searchKey }) => ({ id, name, unit: about, searchKey }))
   return (
     <ActionForm
       action={saveRanksAction}
@@ -70,20 +67,15 @@ export function RanksForm({ eventId, listed, others, mayEdit, afterwards }: Prop
       onDone={() => (afterwards ? router.push(afterwards) : setTyped(new Map()))}
     >
       {lines.length > 0 ? fields : <p className="m-0 text-ink-2">{t("nobody")}</p>}
-      <SelectField
+      <Picker
         className="max-w-sm"
         label={t("add")}
         hint={t("addHint")}
-        value=""
-        onChange={({ target }) => type(target.value, String(next))}
-      >
-        <option value="">{t("pick")}</option>
-        {[...offered].map(([group, people]) => (
-          <optgroup key={group} label={group || "—"}>
-            {namedOptions(people)}
-          </optgroup>
-        ))}
-      </SelectField>
+        from={offered}
+        except={[...typed.keys()]}
+        value={[]}
+        onChange={([person]) => person && type(person.id, String(next))}
+      />
     </ActionForm>
   )
 }

@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
-import { OwnerSelect } from "@/components/session/tasks/owner-select"
+import { Picker } from "@/components/core/directory/picker"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
@@ -32,15 +32,21 @@ export function OwnersStep({ eventId, areas, staff, hasMeetings }: Props) {
           done={t("saved")}
         >
           <div className="grid gap-3 sm:grid-cols-2 lg:grid-cols-4">
-            <OwnerSelect label={t("all")} empty={t("byArea")} staff={staff} value={shared} onChange={pickForAll} />
+            <Picker
+              label={t("all")}
+              empty={t("byArea")}
+              from={staff}
+              value={[shared]}
+              onChange={([person]) => pickForAll(person?.id ?? "")}
+            />
             {owners.map(({ area, ownerId }) => (
-              <OwnerSelect
+              <Picker
                 key={area}
                 label={tasks(`areas.${area}`)}
                 empty={t("unchanged")}
-                staff={staff}
-                value={ownerId}
-                onChange={(id) => setPicked({ ...picked, [area]: id })}
+                from={staff}
+                value={[ownerId]}
+                onChange={([person]) => setPicked({ ...picked, [area]: person?.id ?? "" })}
               />
             ))}
           </div>

@@ -1,8 +1,10 @@
 import { getTranslations } from "next-intl/server"
+import { Picker } from "@/components/core/directory/picker"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
-import { SelectField, TextField } from "@/components/ui/field"
+import { TextField } from "@/components/ui/field"
 import { sessionIn } from "@/lib/core/events/rules/next-session"
+import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { RANKS_PATH } from "@/lib/core/people/rules/ranks-path"
 import type { Guide } from "@/lib/workflows/start/queries/guide"
 import { congressIn } from "@/lib/workflows/start/rules/title"
@@ -69,14 +71,7 @@ export async function HeadsStep({ guide: { event, delegations } }: { guide: Guid
       <ActionForm action={nameHeadsAction} fixed={{ eventId: event.id }} submit={t("save")}>
         <div className="grid gap-3 sm:grid-cols-2 lg:grid-cols-3">
           {headless.map(({ name, deputies }) => (
-            <SelectField key={name} name="ids[]" label={name}>
-              <option value="">{t("undecided")}</option>
-              {deputies.map((deputy) => (
-                <option key={deputy.id} value={deputy.id}>
-                  {deputy.name}
-                </option>
-              ))}
-            </SelectField>
+            <Picker key={name} name="ids[]" label={name} empty={t("undecided")} from={searchablePeople(deputies)} />
           ))}
         </div>
       </ActionForm>

@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { OwnerSelect } from "@/components/session/tasks/owner-select"
+import { Picker } from "@/components/core/directory/picker"
 import { ActionForm } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
@@ -40,19 +40,19 @@ export default async function TemplatesPage({ params }: { params: Promise<{ even
         <Panel padded title={t("leads.title")} aside={t("leads.lead")}>
           <ActionForm action={areaLeadsAction} fixed={{ eventId }} submit={t("leads.save")} done={t("leads.saved")}>
             {WORK_AREAS.map((area, at) => (
-              <div key={area} className="grid grid-cols-3 items-end gap-x-2 sm:grid-cols-[7em_1fr_1fr_1fr]">
-                <strong className="col-span-3 py-1.5 sm:col-span-1">{t(`areas.${area}`)}</strong>
+              <div key={area} className="grid items-end gap-x-2 gap-y-1 sm:grid-cols-[7em_1fr_1fr_1fr]">
+                <strong className="py-1.5">{t(`areas.${area}`)}</strong>
                 <input type="hidden" name={`leads.${at}.area`} value={area} />
                 {(["owner", "backup", "leader"] as const).map((role) => (
-                  <OwnerSelect
+                  <Picker
                     key={role}
                     name={`leads.${at}.${role}Id`}
                     label={t(`paper.columns.${role}`)}
                     aria-label={`${t(`areas.${area}`)} ${t(`paper.columns.${role}`)}`}
                     hideLabel={at > 0}
-                    empty={t("nobody")}
-                    staff={role === "leader" ? found.leaders : found.staff}
-                    defaultValue={leads.find((lead) => lead.area === area)?.[`${role}Id`] ?? ""}
+                    empty={t(`paper.columns.${role}`)}
+                    from={role === "leader" ? found.leaders : found.staff}
+                    given={[leads.find((lead) => lead.area === area)?.[`${role}Id`]]}
                   />
                 ))}
               </div>

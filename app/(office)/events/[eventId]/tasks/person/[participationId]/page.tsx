@@ -1,6 +1,7 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
 import { PrintButton } from "@/components/session/tasks/print-button"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { Provisional } from "@/components/ui/provisional"
@@ -31,7 +32,7 @@ export default async function PersonSheetPage({ params }: Props) {
     <>
       <PageHead
         title={t("sheet.title", { name: found.person.name })}
-        lead={[found.event.title, found.person.groupName, found.person.duty].filter(Boolean).join(" · ")}
+        lead={[found.event.title, found.person.unit, found.person.post].filter(Boolean).join(" · ")}
         actions={<PrintButton label={t("mine.print")} />}
       />
       <Provisional years={await provisionalYearsIn(eventId, found.tasks)} className="mb-2 text-sm" />
@@ -39,48 +40,39 @@ export default async function PersonSheetPage({ params }: Props) {
         {found.tasks.length === 0 ? (
           <EmptyState title={t("sheet.none")} />
         ) : (
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-          <section className="overflow-x-auto" tabIndex={0} aria-label={t("list")}>
-            <table className="sheet-table">
-              <thead>
-                <tr>
-                  <th scope="col">{t("sheet.due")}</th>
-                  <th scope="col">{t("sheet.task")}</th>
-                  <th scope="col">{t("sheet.role")}</th>
-                  <th scope="col">{t("sheet.state")}</th>
-                  <th scope="col">{t("sheet.sign")}</th>
-                </tr>
-              </thead>
-              <tbody>
-                {found.tasks.map((task) => (
-                  <tr key={task.id}>
-                    <td className="whitespace-nowrap">
-                      {task.dueAt
-                        ? `${dayLabel(new Date(task.dueAt), zone, locale as Locale)} ${timeOf(new Date(task.dueAt), zone)}`
-                        : t("noDue")}
-                    </td>
-                    <td>
-                      <span className="font-medium">{task.title}</span>
-                      <span className="block text-[13px] text-ink-2">
-                        {[task.meetingTitle, task.standard].filter(Boolean).join(" · ")}
-                      </span>
-                    </td>
-                    <td className="whitespace-nowrap">
-                      {task.ownerId === found.person.id ? t("sheet.owner") : t("sheet.helper")}
-                    </td>
-                    <td className="whitespace-nowrap">
-                      {isOverdue(task, now) ? (
-                        <span className="text-seal">● {t("overdue")}</span>
-                      ) : (
-                        t(`statuses.${task.status}`)
-                      )}
-                    </td>
-                    <td className="w-32" />
-                  </tr>
-                ))}
-              </tbody>
-            </table>
-          </section>
+          <List
+            fixed
+            label={t("list")}
+            columns={[
+              { title: t("sheet.due"), className: "whitespace-nowrap" },
+              t("sheet.task"),
+              { title: t("sheet.role"), className: "whitespace-nowrap" },
+              { title: t("sheet.state"), className: "whitespace-nowrap" },
+              { title: t("sheet.sign"), className: "sm:w-32" },
+            ]}
+            rows={found.tasks.map((task) => ({
+              key: task.id,
+              cells: [
+                task.dueAt
+                  ? `${dayLabel(new Date(task.dueAt), zone, locale as Locale)} ${timeOf(new Date(task.dueAt), zone)}`
+                  : t("noDue"),
+                <div key="task">
+                  <span className="font-medium">{task.title}</span>
+                  <span className="block text-[13px] text-ink-2">
+                    {[task.meetingTitle, task.standard].filter(Boolean).join(" · ")}
+                  </span>
+                </div>,
+                task.ownerId === found.person.id ? t("sheet.owner") : t("sheet.helper"),
+                isOverdue(task, now) ? (
+                  <span key="state" className="text-seal">
+                    ● {t("overdue")}
+                  </span>
+                ) : (
+                  t(`statuses.${task.status}`)
+                ),
+              ],
+            }))}
+          />
         )}
       </Panel>
     </>

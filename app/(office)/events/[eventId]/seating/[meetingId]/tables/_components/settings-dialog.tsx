@@ -9,7 +9,7 @@ import type { TableRing } from "@/lib/seating/rules/tables/ring"
 import type { SeatingPerson } from "@/lib/seating/schema"
 import { DIETS, type Diet, type TablePerson, type TableSettings } from "@/lib/seating/schema/table"
 import { DietTables } from "./diet-tables"
-import { PeoplePicker } from "./people-picker"
+import { OrderedPeople } from "./ordered-people"
 import { useTableWords } from "./use-words"
 
 const asList = (id: string | null): string[] => (id === null ? [] : [id])
@@ -76,7 +76,7 @@ export function SettingsDialog({
               ))}
             </div>
           </fieldset>
-          <PeoplePicker
+          <OrderedPeople
             label={t("settings.tableHosts")}
             hint={t("settings.tableHostsHint")}
             people={people}
@@ -124,7 +124,7 @@ function MainTable({
       </legend>
       {main ? (
         <div className="grid gap-3">
-          <PeoplePicker
+          <OrderedPeople
             label={t("settings.host")}
             hint={draft.host === null ? t("settings.hostHint") : undefined}
             people={people}
@@ -132,14 +132,14 @@ function MainTable({
             most={1}
             onChange={([id]) => set({ host: id ?? null })}
           />
-          <PeoplePicker
+          <OrderedPeople
             label={t("settings.deputyHost")}
             people={people}
             value={asList(draft.deputyHost)}
             most={1}
             onChange={([id]) => set({ deputyHost: id ?? null })}
           />
-          <PeoplePicker
+          <OrderedPeople
             label={t("settings.guests", { count: draft.guests.length, room: Math.max(0, room) })}
             hint={t("settings.guestsHint")}
             people={people}
