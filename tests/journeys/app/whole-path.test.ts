@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { pick } from "@/tests/journeys/steps/pick"
 import { axe } from "@/tests/support/axe"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { product } from "@/tests/support/product"
@@ -186,7 +187,7 @@ async function giveTasks(page: Page, event: string): Promise<void> {
   const boxes = page.getByRole("checkbox", { name: /^选中“/ })
   await boxes.nth(5).waitFor()
   for (const box of await boxes.all()) await box.check()
-  await page.getByLabel("将选中的 6 项任务交由").selectOption({ label: "陶慧 · 组长" })
+  await pick(page.getByRole("combobox", { name: "将选中的 6 项任务交由" }), "陶慧", "组长")
   await page.getByText("无负责人 0 项").waitFor()
   await axe(page)
 }

@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { pick } from "@/tests/journeys/steps/pick"
 import { axe } from "@/tests/support/axe"
 import { PHONE, useBrowser } from "@/tests/support/browser"
 import { rows, sample } from "../steps/database"
@@ -174,9 +175,7 @@ test("a substitute sits down, a rank changes", async () => {
   await seat(page, place).click()
   await page.getByRole("heading", { name }).waitFor()
   await page.getByRole("button", { name: "更换人员" }).click()
-  const who = page.getByLabel("替换人员")
-  const option = await who.locator("option").filter({ hasText: stands }).getAttribute("value")
-  await who.selectOption(option ?? "")
+  await pick(page.getByRole("combobox", { name: "替换人员" }), stands)
   // axe takes the part of the drawing that is cut off by its frame for lying over the buttons: it looks at the whole hall.
   await page.getByRole("button", { name: "全图" }).click()
   await axe(page)

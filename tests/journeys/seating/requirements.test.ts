@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core"
 import { beforeAll, expect, test } from "vitest"
+import { pick } from "@/tests/journeys/steps/pick"
 import { axe } from "@/tests/support/axe"
 import { DESK, PHONE, useBrowser } from "@/tests/support/browser"
 import { sample } from "../steps/database"
@@ -28,7 +29,11 @@ async function begin(page: Page, kind: string) {
   return dialog
 }
 
-async function pick(page: Page, box: string, query: string): Promise<void> {
+const addPerson = (page: Page, name: string): Promise<void> =>
+  pick(page.getByRole("dialog").getByRole("combobox", { name: "按姓名添加人员" }), name)
+
+async function addSeat(page: Page, query: string): Promise<void> {
+  const box = "单个座位"
   const field = page.getByRole("dialog").getByRole("combobox", { name: box })
   await field.fill(query)
   await page.getByRole("dialog").getByRole("listbox", { name: box }).getByRole("option").first().waitFor()
@@ -46,8 +51,8 @@ test("a requirement is written as a sentence by keys, weighed, judged, followed 
   const dialog = await begin(page, "排除座位区域")
   const keep = dialog.getByRole("button", { name: "保存" })
   expect(await keep.isDisabled()).toBe(true)
-  await pick(page, "按姓名添加人员", name)
-  await pick(page, "单个座位", "6排23座")
+  await addPerson(page, name)
+  await addSeat(page, "6排23座")
   await dialog.getByText(`${name}不坐${place}`).waitFor()
   await dialog.getByRole("combobox", { name: "权重" }).selectOption({ label: "尽量" })
   await dialog.getByRole("textbox", { name: "原因（选填）" }).fill("正对立柱")
@@ -80,12 +85,12 @@ test("what cannot hold together is said in words, with the smallest set; a secon
 
   const second = await signedIn("admin", requirements())
   const other = await begin(second, "排除座位区域")
-  await pick(second, "按姓名添加人员", name)
-  await pick(second, "单个座位", "9排1座")
+  await addPerson(second, name)
+  await addSeat(second, "9排1座")
 
   await begin(page, "指定座位区域")
-  await pick(page, "按姓名添加人员", name)
-  await pick(page, "单个座位", "9排1座")
+  await addPerson(page, name)
+  await addSeat(page, "9排1座")
   await saved(page, () => page.getByRole("dialog").getByRole("button", { name: "保存" }).click())
   await line(page, `${name}坐在9 排 1 座`).waitFor()
 

@@ -8,6 +8,7 @@ import { collisions, textOf } from "@/tests/support/pdf-text"
 import { product } from "@/tests/support/product"
 import { ALL_ROUNDS } from "@/tests/support/rounds"
 import { pageRoutes } from "@/tests/support/routes/page-routes"
+import { fillField } from "./pick"
 import { fitsWidth } from "./sign-in"
 
 /** A folder in which to keep what the journeys look at, for people to look at too. */
@@ -80,11 +81,7 @@ export async function sendDialog(
   refused?: string,
 ): Promise<void> {
   const form = page.getByRole("dialog").locator("form")
-  for (const [name, value] of Object.entries(fields)) {
-    const field = form.locator(`[name="${name}"]`)
-    if (await field.evaluate((element) => element.tagName === "SELECT")) await field.selectOption(String(value))
-    else await field.fill(String(value))
-  }
+  for (const [name, value] of Object.entries(fields)) await fillField(form.locator(`[name="${name}"]`), String(value))
   await form.locator("[type=submit]").press("Enter")
   await (refused ? form.getByText(refused).waitFor() : form.waitFor({ state: "detached" }))
 }

@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
+import { pick } from "@/tests/journeys/steps/pick"
 import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { rows } from "../steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "../steps/look"
@@ -82,9 +83,7 @@ test("42 veterans are fetched for their check-up, with one refusal, one move and
   await sendDialog(page, {}, "仍有42人未落实")
   await page.keyboard.press("Escape")
   await pressButton(page, "添加小组")
-  await page.getByRole("dialog").getByRole("combobox").fill("苏波")
-  await page.getByRole("option", { name: "苏波" }).first().waitFor()
-  await page.keyboard.press("Enter")
+  await pick(page.getByRole("dialog").getByRole("combobox"), "苏波")
   await sendDialog(page)
   await pressButton(page, "自动安排")
   await sendDialog(page)

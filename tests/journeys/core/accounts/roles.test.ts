@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
+import { pick } from "@/tests/journeys/steps/pick"
 import { fillSignIn, fitsWidth, passwordOf, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
@@ -102,7 +103,7 @@ test("a clerk with the tasks edits tasks, and sees the rest only", async () => {
   await dialog.getByRole("button", { name: "保存" }).click()
   const row = page.getByRole("listitem").filter({ hasText: "准备签到台的笔", has: page.getByRole("combobox") })
   await row.waitFor()
-  await row.getByRole("combobox").selectOption({ label: (await row.getByRole("option").nth(1).textContent()) ?? "" })
+  await pick(row.getByRole("combobox"))
   await row.getByRole("button", { name: "办结" }).click()
   await page.getByRole("dialog").getByLabel("办理结果").fill("二十支，已放好")
   await page.getByRole("dialog").getByRole("button", { name: "办结" }).click()
@@ -152,8 +153,7 @@ test("a new account changes its first password before anything else", async () =
   await page.getByText("刘莹 · 会务负责人").waitFor()
 
   await admin.goto("/admin/audit")
-  await admin.getByLabel("对象").fill("liu.ying")
-  await admin.getByRole("button", { name: "查询", exact: true }).click()
+  await admin.getByRole("searchbox").fill("liu.ying")
   await admin.waitForURL(/text=/)
   const lines = admin.locator("tbody tr")
   await lines.first().waitFor()

@@ -4,6 +4,7 @@ import { expect, test } from "vitest"
 import { BEFORE_OPENING, doorSays, sampleOpening, scanWithGun } from "@/tests/journeys/steps/check-in"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { fillField } from "@/tests/journeys/steps/pick"
 import { phoneOf } from "@/tests/journeys/steps/read-back"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
@@ -14,7 +15,7 @@ type Opening = Awaited<ReturnType<typeof sampleOpening>>
 async function pairedPhone(office: Page, { base, deputy }: Opening): Promise<Page> {
   await office.goto(`${base}/devices`)
   await pressButton(office, "登记签到卡")
-  await office.getByLabel("持卡人").selectOption(deputy(2).id)
+  await fillField(office.getByRole("dialog").locator("[name=participationId]"), deputy(2).id)
   await office.getByLabel("卡号").pressSequentially("0012345678\n")
   await seeText(office, "已登记签到卡 1 张")
   await office.keyboard.press("Escape")

@@ -4,6 +4,7 @@ import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { dayOf } from "@/lib/kernel/zoned"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { fillField } from "@/tests/journeys/steps/pick"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 
@@ -31,11 +32,7 @@ async function phoneOf(holder: "Unit" | "Person", name: string, letter: string):
 async function send(page: Page, button: string, fields: Record<string, string>): Promise<void> {
   const submit = page.getByRole("button", { name: button })
   const form = page.locator("form").filter({ has: submit })
-  for (const [name, value] of Object.entries(fields)) {
-    const field = form.locator(`[name="${name}"]`)
-    if (await field.evaluate((element) => element.tagName === "SELECT")) await field.selectOption(value)
-    else await field.fill(value)
-  }
+  for (const [name, value] of Object.entries(fields)) await fillField(form.locator(`[name="${name}"]`), value)
   await submit.press("Enter")
 }
 

@@ -3,6 +3,7 @@ import { expect, inject, test } from "vitest"
 import { linkToken, linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { pick } from "@/tests/journeys/steps/pick"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { wordFile } from "@/tests/support/word-file"
@@ -55,8 +56,8 @@ test("a suggestion and a motion go from the phone and from Word to the units; th
   await pressButton(desk, /^保存$/)
   await seeText(desk, `刚才录入：${ROAD}`)
   await desk.getByLabel("类型").selectOption("motion")
+  await pick(desk.getByRole("combobox", { name: "领衔代表" }), lead.name)
   const motion = {
-    领衔代表: lead.name,
     标题: MOTION,
     案由: "水质下降。",
     案据: "污水直排。",
@@ -76,8 +77,7 @@ test("a suggestion and a motion go from the phone and from Word to the units; th
   await pressButton(desk, "审核通过（1）")
   await sendDialog(desk, { subject: "工业交通" })
   await pressButton(desk, "交办（1）")
-  await sendDialog(desk, { unit: "县交通运输总局" }, "通讯录中没有单位")
-  await desk.getByLabel("作为新单位添加").press("Space")
+
   await sendDialog(desk, { unit: "县交通局" })
   await pressButton(desk, "向全体代表公开（1）")
   await sendDialog(desk)

@@ -2,6 +2,7 @@ import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { fillField } from "@/tests/journeys/steps/pick"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 
@@ -30,7 +31,7 @@ test("an item is extended, sent back, closed and reopened, another is red, and t
   await follow(page, "查看台账")
   await follow(page, "立项")
   await page.locator("[name=title]").fill("北塘乡饮水管网维修")
-  await page.locator("[name=unit]").fill("县水利局")
+  await fillField(page.locator("[name=unit]"), "县水利局")
   await page.locator("[name=deadline]").fill("15个工作日")
   await seeText(page, "如何计算")
   await lookAt(page, "follow-up-new")

@@ -5,6 +5,7 @@ import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { closeDb } from "@/lib/platform/db"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { pick } from "@/tests/journeys/steps/pick"
 import { fillSignIn, passwordOf, signedIn } from "@/tests/journeys/steps/sign-in"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { expectPageConsole, openPage, PHONE, useBrowser } from "@/tests/support/browser"
@@ -98,8 +99,7 @@ test("a meeting is recorded while the network drops and the sign-in expires, and
   await editorOf(page).click()
   await page.keyboard.press("Control+End")
   await pressButton(page, "发言人")
-  await page.getByRole("combobox", { name: "姓名" }).fill("苏波")
-  await page.keyboard.press("Enter")
+  await pick(page.getByRole("combobox", { name: "姓名" }), "苏波")
   await editorOf(page).getByText("苏波：").waitFor()
   await page.keyboard.insertText("同意。")
   await expect.poll(() => stored(meetingId), PATIENT).toContain("苏波：同意。")

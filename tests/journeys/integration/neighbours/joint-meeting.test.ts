@@ -8,6 +8,7 @@ import { ready, serve, stopServing } from "@/lib/cli/serve"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { pick } from "@/tests/journeys/steps/pick"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 import { makeDatabase } from "@/tests/support/clone"
@@ -53,9 +54,7 @@ async function share(page: Page, neighbour: string, leader: string): Promise<str
   await pressButton(page, "添加单位")
   await sendDialog(page, { name: neighbour, liaisonName: "林晓岚", liaisonPhone: "8302" })
   await pressButton(page, "选择人员")
-  await page.getByRole("dialog").getByRole("combobox").fill(leader)
-  await page.getByRole("option", { name: leader }).first().waitFor()
-  await page.keyboard.press("Enter")
+  await pick(page.getByRole("dialog").getByRole("combobox"), leader)
   await sendDialog(page)
   await pressButton(page, "生成链接")
   return (await page.getByLabel("把此链接交给对方订阅").inputValue()).replace("localhost", "127.0.0.1")

@@ -5,6 +5,7 @@ import path from "node:path"
 import type { Page } from "playwright-core"
 import { afterAll, beforeAll, expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
+import { pick } from "@/tests/journeys/steps/pick"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
@@ -202,13 +203,7 @@ test("by keyboard alone: a free stretch leads to the form, a person is found, th
   const [{ name } = { name: "" }] = await rows<{ name: string }>(
     `select q.name from "Person" q join "Participation" p on p."personId" = q.id group by q.name having count(*) = 1 order by q.name limit 1`,
   )
-  await page.getByRole("combobox", { name: "添加参加人员" }).focus()
-  await page.keyboard.type(name)
-  await page
-    .getByRole("option", { name: new RegExp(name) })
-    .first()
-    .waitFor()
-  await page.keyboard.press("Enter")
+  await pick(page.getByRole("combobox", { name: "添加参加人员" }), name)
   await page.getByLabel(`${name}可不参加`).waitFor()
   await page.getByText("可用，布置和清场时间充足。").waitFor()
   await page.getByRole("button", { name: "预订", exact: true }).focus()

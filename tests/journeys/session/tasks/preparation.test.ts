@@ -13,6 +13,7 @@ import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { fillField } from "@/tests/journeys/steps/pick"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { phoneOf, staffId } from "@/tests/journeys/steps/staff"
 import { useBrowser } from "@/tests/support/browser"
@@ -26,8 +27,8 @@ const HEADS = ["陆翔", "苏波", "田思旭", "郭勇", "贾蓉"]
 async function applyWithOwners(page: Page, base: string): Promise<void> {
   await page.goto(`${base}/tasks/templates`)
   for (const at of WORK_AREAS.keys()) {
-    await page.locator(`[name="leads.${at}.ownerId"]`).selectOption(await staffId(HEADS[at % HEADS.length]))
-    await page.locator(`[name="leads.${at}.backupId"]`).selectOption(await staffId("蒋毅"))
+    await fillField(page.locator(`[name="leads.${at}.ownerId"]`), await staffId(HEADS[at % HEADS.length]))
+    await fillField(page.locator(`[name="leads.${at}.backupId"]`), await staffId("蒋毅"))
   }
   await pressButton(page, "保存分工")
   await seeText(page, "分工已保存")

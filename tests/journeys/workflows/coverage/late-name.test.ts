@@ -2,6 +2,7 @@ import type { Locator, Page } from "playwright-core"
 import { beforeAll, expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText } from "@/tests/journeys/steps/look"
+import { pick } from "@/tests/journeys/steps/pick"
 import { sendAndCheck } from "@/tests/journeys/steps/read-back"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { useBrowser } from "@/tests/support/browser"
@@ -82,8 +83,7 @@ test("a late name is complete in six clicks, her absence leaves nothing behind, 
   await seeText(page, "此人没有缺项")
 
   await page.goto(`${event}/change`)
-  await page.getByRole("combobox", { name: "人员" }).fill("韩雪梅")
-  await page.getByRole("listbox", { name: "人员" }).getByRole("option", { name: "韩雪梅" }).first().click()
+  await pick(page.getByRole("combobox", { name: "人员" }), "韩雪梅")
   await page.getByLabel("原因").fill("因病住院")
   await page.getByLabel("批准人").fill("李秋实")
   await sendAndCheck(page, "韩雪梅：请假")

@@ -3,6 +3,7 @@ import { beforeAll, expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
 import { storedSeats } from "@/tests/journeys/steps/late-change"
 import { lookAt, lookInBoth } from "@/tests/journeys/steps/look"
+import { pick } from "@/tests/journeys/steps/pick"
 import { checkOnPhone, ownPage, paperText, phoneOf, sendAndCheck, signInSheet } from "@/tests/journeys/steps/read-back"
 import { fitsWidth, signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
@@ -46,9 +47,9 @@ async function deskFor(kind: string): Promise<{ page: Page; expectFewClicks: () 
 }
 
 async function nameWho(page: Page, name: string): Promise<void> {
-  await type(page.getByRole("combobox", { name: "人员" }), name)
-  await page.getByRole("listbox", { name: "人员" }).getByRole("option", { name }).first().waitFor()
-  await page.keyboard.press("Enter")
+  const field = page.getByRole("combobox", { name: "人员" })
+  await type(field, name)
+  await pick(field, name)
   await page.waitForURL(/who=/)
 }
 

@@ -5,6 +5,7 @@ import { migrate } from "@/lib/platform/migrate"
 import { grantToProgram } from "@/lib/platform/postgres/grants"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, seeText } from "@/tests/journeys/steps/look"
+import { pick } from "@/tests/journeys/steps/pick"
 import { fillSignIn, signedIn } from "@/tests/journeys/steps/sign-in"
 import { openPage, useBrowser } from "@/tests/support/browser"
 import { countClicks } from "@/tests/support/clicks"
@@ -58,10 +59,10 @@ async function dropFiles(page: Page): Promise<void> {
 }
 
 async function settleAll(page: Page): Promise<string> {
-  // The browser's own list is out of the counter's reach: opening it and picking are two presses.
-  const everyArea = page.getByLabel("全部交由")
+  // The step uses the keyboard. With a mouse, opening the list and picking are two presses.
+  const everyArea = page.getByRole("combobox", { name: "全部交由" })
   for (const _ of ["open", "pick"]) await everyArea.dispatchEvent("pointerdown")
-  await everyArea.selectOption({ index: 1 })
+  await pick(everyArea)
   await pressButton(page, "保存负责人")
   await seeText(page, "没有缺少负责人的关键任务")
   const problems = step(page, "须解决的问题")
