@@ -51,7 +51,7 @@ const OFFICE_WORDS: readonly (readonly [use: string, not: RegExp])[] = [
 const NAMES = new Set(
   [
     "Word doc docx wps rtf et txt Excel WPS JavaScript pretix frab Pentabarf iCalendar huiwu seat",
-    "PDF SVG PNG JSON XML UTF GB KB MB DOCTYPE BEGIN END VCALENDAR RANGE PT pdf json xml xls xlsx csv ics hall",
+    "PDF OFD SVG JPG PNG WebP JSON XML UTF GB KB MB DOCTYPE BEGIN END VCALENDAR RANGE PT pdf json xml xls xlsx csv ics hall",
     "Exchange Online IP PEM",
     "Esc Ctrl Alt Shift Tab Delete PageUp PageDown schedule index strokes points travel null wd",
   ].flatMap((line) => line.split(" ")),
