@@ -21,7 +21,7 @@ export function ListGrid({ label, columns, rows, foot, busy, head }: Props) {
         <td
           key={column.title}
           className={column.className}
-          data-column={typeof cells[at] === "number" ? column.title : undefined}
+          data-column={typeof cells[at] === "number" || (column.named && cells[at]) ? column.title : undefined}
         >
           {cells[at]}
         </td>

@@ -9,6 +9,8 @@ export type ListColumn = {
   readonly id?: string
   /** For buttons: it is neither sorted nor exported. */
   readonly actions?: boolean
+  /** On phones, where there are no headings, its cells name it also when they are no numbers. */
+  readonly named?: boolean
   readonly className?: string
 }
 
@@ -17,6 +19,10 @@ export type ListRow = {
   readonly cells: readonly ReactNode[]
   /** By column, for a cell whose text cannot be read from its children, or that is not in order as a text (3月5日, ￥1,200). */
   readonly values?: readonly (CellValue | undefined)[]
+  /** Further words by which the filter finds the row, such as the pinyin of a name. */
+  readonly terms?: string
+  /** What its check box calls it, where its first cell does not tell it from the others. */
+  readonly name?: string
   readonly className?: string
 }
 
@@ -51,8 +57,8 @@ export const compareValues = (a: CellValue, b: CellValue): number =>
 const plain = (text: string): string => text.normalize("NFKC").toLowerCase()
 
 /** Whether each word of the query stands in some cell of the row. */
-export function rowMatches({ texts }: ReadRow, query: string): boolean {
-  const all = plain(texts.map((text) => String(text).replace(/\s/g, "")).join("\n"))
+export function rowMatches({ texts, terms = "" }: ReadRow, query: string): boolean {
+  const all = plain([...texts.map((text) => String(text).replace(/\s/g, "")), terms].join("\n"))
   return plain(query)
     .split(/\s+/)
     .every((word) => all.includes(word))

@@ -2,13 +2,14 @@
 
 import { useTranslations } from "next-intl"
 import { createContext, type ReactNode, useContext, useState } from "react"
-import { Button } from "../button"
 import { TextField } from "../field"
 import { ExportButton } from "./export-button"
+import { Filters } from "./filters"
 import { ListGrid } from "./grid"
 import { type ListModel, useListModel } from "./model"
+import { Pages } from "./pages"
 import type { ListColumn, ReadRow } from "./rows"
-import { type ListViewState, useOwnView, useServerView } from "./use-list-view"
+import { type ListView, type ListViewState, useOwnView, useServerView } from "./use-list-view"
 
 export type LongListProps = {
   label: string
@@ -23,6 +24,8 @@ export type LongListProps = {
   forChosen?: ReactNode
   /** Where the server exports the list as it is filtered. A list that the server pages is exported only so. */
   exportTo?: string
+  /** Stands in the empty filter, and says by what it finds a row. */
+  hint?: string
 }
 
 type Chosen = { readonly keys: readonly string[]; readonly clear: () => void }
@@ -30,8 +33,8 @@ const ChosenRows = createContext<Chosen>({ keys: [], clear: () => undefined })
 export const useChosenRows = (): Chosen => useContext(ChosenRows)
 
 /** A list whose rows are all in the browser. */
-export function OwnList({ name, ...props }: LongListProps & { name: string }) {
-  const state = useOwnView(name)
+export function OwnList({ name, opensAt, ...props }: LongListProps & { name: string; opensAt?: Partial<ListView> }) {
+  const state = useOwnView(name, opensAt)
   const server = useServerView("")
   const model = useListModel(props.columns, props.rows, state.view)
   const sortIds = props.columns.map(({ id, actions }, at) =>
@@ -40,11 +43,12 @@ export function OwnList({ name, ...props }: LongListProps & { name: string }) {
   return <LongList {...props} {...{ state, server, model, sortIds }} count={model.found.length} exported />
 }
 
-type Paged = { found: number; page: number; pages: number; queryName?: string }
+/** `queryName` is null where the server cannot search: the list then has no field for it. */
+export type Paged = { found: number; page: number; pages: number; queryName?: string | null }
 
 /** One page of a list that the server filters, sorts and pages. */
 export function ServerList({ found, page, pages, queryName = "q", ...props }: LongListProps & Paged) {
-  const state = useServerView(queryName)
+  const state = useServerView(queryName ?? "")
   const model = { found: props.rows, shown: props.rows, page, pages }
   const sortIds = props.columns.map(({ id }) => id)
   return (
@@ -53,6 +57,7 @@ export function ServerList({ found, page, pages, queryName = "q", ...props }: Lo
       {...{ state, model, sortIds }}
       server={state}
       count={found}
+      unsearched={queryName === null}
       exported={Boolean(props.exportTo)}
     />
   )
@@ -67,6 +72,7 @@ type Working = {
   sortIds: readonly (string | undefined)[]
   count: number
   exported: boolean
+  unsearched?: boolean
 }
 
 function LongList({ label, columns, state, server, model, sortIds, count, ...props }: LongListProps & Working) {
@@ -98,20 +104,22 @@ function LongList({ label, columns, state, server, model, sortIds, count, ...pro
   }
   const withTick = (row: ReadRow) => ({
     ...row,
-    cells: [tick(t("choose", { row: row.texts[0] ?? "" }), [row]), ...row.cells],
+    cells: [tick(t("choose", { row: row.name ?? row.texts[0] ?? "" }), [row]), ...row.cells],
   })
   return (
     <>
       <div className="no-print flex flex-wrap items-end gap-x-3 gap-y-2 border-line-2 border-b px-4 py-2">
-        <TextField
-          type="search"
-          label={t("filterOf", { list: label })}
-          hideLabel
-          placeholder={t("filter")}
-          className="w-52"
-          value={view.q}
-          onChange={({ target }) => change({ q: target.value })}
-        />
+        {props.unsearched ? null : (
+          <TextField
+            type="search"
+            label={t("filterOf", { list: label })}
+            hideLabel
+            placeholder={props.hint ?? t("filter")}
+            className={props.hint ? "w-72 max-w-full" : "w-52"}
+            value={view.q}
+            onChange={({ target }) => change({ q: target.value })}
+          />
+        )}
         {props.filters ? <Filters change={server.change}>{props.filters}</Filters> : null}
         <span aria-live="polite" className="ml-auto self-center text-[14px] text-ink-2">
           {t("count", { found: count })}
@@ -140,52 +148,7 @@ function LongList({ label, columns, state, server, model, sortIds, count, ...pro
           foot={view.q === "" && props.foot ? [...(first ? [null] : []), ...props.foot] : undefined}
         />
       )}
-      {model.pages > 1 ? <Pages label={label} {...model} turnTo={(page) => change({ page })} /> : null}
+      <Pages label={label} {...model} turnTo={(page) => change({ page })} />
     </>
-  )
-}
-
-function Filters({ change, children }: { change: ListViewState["change"]; children: ReactNode }) {
-  const apply = (form: HTMLFormElement): void => {
-    const names = [...form.querySelectorAll<HTMLInputElement>("[name]")].map(({ name }) => name)
-    const values = new FormData(form)
-    change(Object.fromEntries(names.map((name) => [name, String(values.get(name) ?? "")])))
-  }
-  return (
-    <form
-      className="flex flex-wrap items-end gap-x-3 gap-y-2"
-      onChange={({ currentTarget }) => apply(currentTarget)}
-      onSubmit={(event) => event.preventDefault()}
-    >
-      {children}
-    </form>
-  )
-}
-
-function Pages({
-  label,
-  page,
-  pages,
-  turnTo,
-}: {
-  label: string
-  page: number
-  pages: number
-  turnTo: (page: number) => void
-}) {
-  const t = useTranslations("shell.pager")
-  return (
-    <nav
-      aria-label={`${label} · ${t("pages")}`}
-      className="no-print flex items-center justify-end gap-2 border-line-2 border-t px-4 py-2"
-    >
-      <Button size="sm" disabled={page <= 1} onClick={() => turnTo(page - 1)}>
-        {t("earlier")}
-      </Button>
-      {t("page", { page, pages })}
-      <Button size="sm" disabled={page >= pages} onClick={() => turnTo(page + 1)}>
-        {t("later")}
-      </Button>
-    </nav>
   )
 }

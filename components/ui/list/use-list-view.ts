@@ -15,10 +15,10 @@ export type ListViewState = {
 }
 
 /** The view of a list whose rows are all in the browser. It stands in the address under `<name>.q`, `.sort` and `.page`. */
-export function useOwnView(name: string): ListViewState {
-  const [q, setQ] = useAddressChoice<string>(`${name}.q`, "")
-  const [sort, setSort] = useAddressChoice<string>(`${name}.sort`, "")
-  const [page, setPage] = useAddressChoice<string>(`${name}.page`, "1")
+export function useOwnView(name: string, opensAt: Partial<ListView> = {}): ListViewState {
+  const [q, setQ] = useAddressChoice<string>(`${name}.q`, opensAt.q ?? "")
+  const [sort, setSort] = useAddressChoice<string>(`${name}.sort`, opensAt.sort ?? "")
+  const [page, setPage] = useAddressChoice<string>(`${name}.page`, String(opensAt.page ?? 1))
   const change: ListViewState["change"] = (next) => {
     setQ(String(next.q ?? q))
     setSort(String(next.sort ?? sort))
