@@ -118,7 +118,7 @@ export function RequestList({ desk, requests }: { desk: Desk; requests: readonly
     <Panel title={t("request.list")} actions={add}>
       <List
         label={t("request.list")}
-        columns={[t("request.riders"), t("request.journey"), t("tabs.board"), t("actions")]}
+        columns={[t("request.riders"), t("request.journey"), t("tabs.board"), { title: t("actions"), actions: true }]}
         empty={t("request.none")}
         rows={requests.map((request) => {
           const back = request.backAt !== null && t("board.backAt", { time: words.time(request.backAt) })

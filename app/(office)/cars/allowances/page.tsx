@@ -46,6 +46,7 @@ async function AllowanceTable({ shown: { allowances, year, progress, today } }: 
     const payer = payerKey(own.payer)
     return {
       key: payer,
+      values: [undefined, undefined, ...FIGURES.map((column) => own[column] ?? undefined)],
       cells: [
         <Link
           key="name"
@@ -85,16 +86,11 @@ async function AllowanceTable({ shown: { allowances, year, progress, today } }: 
   const sums = FIGURES.map((column) =>
     figure(column, column === "forecast" ? null : allowances.reduce((sum, own) => sum + own[column], 0)),
   )
-  const columns = (["payer", "progress", ...FIGURES, "warning", "change"] as const).map((column) =>
-    t(`columns.${column}`),
-  )
-  return (
-    <List
-      label={t("allowances.title")}
-      columns={columns}
-      rows={[...rows, { key: "total", cells: [<b key="total">{t("total")}</b>, "", ...sums] }]}
-    />
-  )
+  const columns = (["payer", "progress", ...FIGURES, "warning", "change"] as const).map((column) => ({
+    title: t(`columns.${column}`),
+    actions: column === "change",
+  }))
+  return <List label={t("allowances.title")} columns={columns} rows={rows} foot={[t("total"), "", ...sums]} />
 }
 
 export default async function AllowancesPage({ searchParams }: { searchParams: SearchParams }) {

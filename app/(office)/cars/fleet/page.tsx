@@ -51,10 +51,11 @@ async function Vehicles({ pageData: { vehicles, drivers, today, mayEdit } }: { p
     <Panel title={t("fleet.vehicles")} actions={mayEdit ? <VehicleDialog drivers={drivers} /> : null}>
       <List
         label={t("fleet.vehicles")}
-        columns={mayEdit ? [...columns, t("actions")] : columns}
+        columns={mayEdit ? [...columns, { title: t("actions"), actions: true }] : columns}
         empty={t("fleet.noVehicles")}
         rows={vehicles.map((vehicle) => ({
           key: vehicle.id,
+          values: [undefined, undefined, undefined, undefined, vehicle.inspectionUntil, vehicle.insuranceUntil],
           cells: [
             <span key="name">
               <b>{vehicle.name}</b>{" "}
@@ -93,10 +94,11 @@ async function Drivers({ pageData: { drivers, phones, today, mayEdit } }: { page
     <Panel title={t("fleet.drivers")} actions={mayEdit ? <DriverDialog /> : null}>
       <List
         label={t("fleet.drivers")}
-        columns={mayEdit ? [...columns, t("fleet.phone"), t("actions")] : columns}
+        columns={mayEdit ? [...columns, t("fleet.phone"), { title: t("actions"), actions: true }] : columns}
         empty={t("fleet.noDrivers")}
         rows={drivers.map((driver) => ({
           key: driver.id,
+          values: [undefined, undefined, driver.licenceUntil],
           cells: [
             <span key="name">
               <b>{driver.name}</b>{" "}
@@ -134,7 +136,7 @@ async function Outages({ pageData: { outages, vehicles, drivers, zone, mayEdit }
     <Panel title={t("outage.list")}>
       <List
         label={t("outage.list")}
-        columns={mayEdit ? [...columns, t("actions")] : columns}
+        columns={mayEdit ? [...columns, { title: t("actions"), actions: true }] : columns}
         rows={outages.map(({ causeId, subjectId, from, to, title }) => {
           const name = [...vehicles, ...drivers].find(({ id }) => id === subjectId)?.name
           const times = [from, to].map((minute) => dayAndTime(fromMinutes(minute), zone, locale))
@@ -149,7 +151,7 @@ async function Outages({ pageData: { outages, vehicles, drivers, zone, mayEdit }
               done={t("saved")}
             />
           )
-          return { key: causeId, cells: [name, ...times, title, end] }
+          return { key: causeId, cells: [name, ...times, title, end], values: [undefined, from, to] }
         })}
       />
     </Panel>

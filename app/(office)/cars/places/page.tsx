@@ -58,7 +58,7 @@ async function Places({ pageData }: { pageData: Desk }) {
     <Panel title={t("places.title")} actions={mayEdit ? <PlaceDialog pageData={pageData} /> : null}>
       <List
         label={t("places.title")}
-        columns={mayEdit ? [...columns, t("actions")] : columns}
+        columns={mayEdit ? [...columns, { title: t("actions"), actions: true }] : columns}
         empty={t("places.none")}
         rows={pageData.places.map((place) => {
           const drive = distances.find(({ fromId, toId }) => fromId === rule.baseId && toId === place.id)
@@ -115,7 +115,7 @@ async function Distances({ pageData }: { pageData: Desk }) {
     >
       <List
         label={t("places.distances")}
-        columns={pageData.mayEdit ? [...columns, t("actions")] : columns}
+        columns={pageData.mayEdit ? [...columns, { title: t("actions"), actions: true }] : columns}
         empty={t("places.noDistances")}
         rows={between.map((distance) => {
           const { fromId, toId, minutes, metres } = distance

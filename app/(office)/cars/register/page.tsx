@@ -1,13 +1,12 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import type { ReactNode } from "react"
 import { z } from "zod"
 import { LinkButton } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
-import { GetForm } from "@/components/ui/get-form"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
-import { Pager } from "@/components/ui/pager"
 import { Callout, Panel } from "@/components/ui/panel"
 import { payersFor } from "@/lib/cars/car-accounts/queries/payers"
 import { type Register, registerFor } from "@/lib/cars/car-accounts/queries/register"
@@ -15,23 +14,15 @@ import { costOf } from "@/lib/cars/car-accounts/rules/entries"
 import { routeOf } from "@/lib/cars/car-accounts/rules/phone"
 import { lacksPrice, metresDriven, purposeOf, whoRides } from "@/lib/cars/car-accounts/rules/sheet"
 import { monthInput } from "@/lib/cars/car-accounts/schema/money"
-import type { TripSheet } from "@/lib/cars/car-accounts/schema/register"
 import { monthText, sharesText } from "@/lib/cars/car-accounts/templates/words"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { shortDay, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import {
-  AccountFrame,
-  accountWords,
-  ExportLinks,
-  Figure,
-  FleetOptions,
-  type SearchParams,
-} from "../_components/account-parts"
+import { addressWith } from "../../directory/_components/frame"
+import { AccountFrame, accountWords, Figure, FleetOptions, type SearchParams } from "../_components/account-parts"
 import { PastTripDialog, TripBadges } from "./trip-fields"
 
-const A_PAGE = 100
 const registerView = z.object({
   month: monthInput.optional().catch(undefined),
   vehicle: z.string().max(64).catch(""),
@@ -42,15 +33,23 @@ export async function generateMetadata() {
   return { title: (await getTranslations("carAccounts"))("register.title") }
 }
 
-async function TripTable({ register: { zone, prices }, trips }: { register: Register; trips: readonly TripSheet[] }) {
+type TableProps = { register: Register; filters: ReactNode; exportTo: string; page: number }
+
+async function TripTable({ register: { zone, prices, trips }, filters, exportTo, page }: TableProps) {
   const { t, locale, yuan } = await accountWords()
   const below = (text: string) => <span className="block text-ink-2">{text}</span>
-  const rows = trips.map((trip) => {
+  const rows = trips.toReversed().map((trip) => {
     const { id, record, vehicle, driver } = trip
     const from = fromMinutes(trip.from)
     const metres = metresDriven(trip)
     return {
       key: id,
+      values: [
+        trip.from,
+        ...Array<undefined>(6),
+        trip.state === "DONE" ? costOf(trip.entries) : undefined,
+        t(`states.${trip.state}`),
+      ],
       cells: [
         <span key="when" className="whitespace-nowrap">{`${shortDay(from, zone, locale)} ${timeOf(from, zone)}`}</span>,
         <Link key="ticket" href={`/cars/register/${id}`} className="whitespace-nowrap font-medium text-blue">
@@ -86,7 +85,17 @@ async function TripTable({ register: { zone, prices }, trips }: { register: Regi
   const columns = (["time", "ticket", "vehicle", "riders", "route", "readings", "km", "cost", "state"] as const).map(
     (column) => t(`columns.${column}`),
   )
-  return <List label={t("register.title")} columns={columns} rows={rows} empty={t("register.empty")} />
+  return (
+    <List
+      filters={filters}
+      exportTo={exportTo}
+      opensAt={{ page }}
+      label={t("register.title")}
+      columns={columns}
+      rows={rows}
+      empty={t("register.empty")}
+    />
+  )
 }
 
 export default async function RegisterPage({ searchParams }: { searchParams: SearchParams }) {
@@ -105,11 +114,10 @@ export default async function RegisterPage({ searchParams }: { searchParams: Sea
   }
   const doubted = trips.filter(({ doubts }) => doubts.length > 0).length
   const unpriced = trips.filter((trip) => lacksPrice(trip, prices)).length
-  const pages = Math.ceil(trips.length / A_PAGE)
-  const page = Math.min(view.page, Math.max(1, pages))
+  const paper = addressWith("/cars/export", { list: "register", period, vehicle: view.vehicle })
   const actions = (
     <>
-      <ExportLinks ask={{ list: "register", period, vehicle: view.vehicle }} />
+      <FileLink href={`${paper}&format=pdf`}>{t("print")}</FileLink>
       {register.mayRecord ? (
         <>
           <FileLink href={`/cars/export?list=requests&period=${period}`}>{t("exportRequests")}</FileLink>
@@ -120,17 +128,17 @@ export default async function RegisterPage({ searchParams }: { searchParams: Sea
       ) : null}
     </>
   )
-  const bar = (
-    <GetForm submit={t("show")}>
+  const filters = (
+    <>
       <TextField name="month" type="month" label={t("month")} defaultValue={period} />
       <SelectField name="vehicle" label={t("columns.vehicle")} defaultValue={view.vehicle}>
         <option value="">{t("all")}</option>
         <FleetOptions of={fleet.vehicles.map((vehicle) => ({ ...vehicle, retired: false }))} />
       </SelectField>
-    </GetForm>
+    </>
   )
   return (
-    <AccountFrame part="register" lead={t("register.sums", sums)} actions={actions} bar={bar}>
+    <AccountFrame part="register" lead={t("register.sums", sums)} actions={actions}>
       {doubted > 0 ? <Callout tone="amber" title={t("toDo.doubted", { count: doubted })} /> : null}
       {unpriced > 0 && register.mayKeep ? (
         <Callout
@@ -143,13 +151,8 @@ export default async function RegisterPage({ searchParams }: { searchParams: Sea
         />
       ) : null}
       <Panel>
-        <TripTable register={register} trips={trips.toReversed().slice((page - 1) * A_PAGE, page * A_PAGE)} />
+        <TripTable register={register} filters={filters} exportTo={paper} page={view.page} />
       </Panel>
-      <Pager
-        page={page}
-        pages={pages}
-        address={`/cars/register?${new URLSearchParams({ month: period, vehicle: view.vehicle })}`}
-      />
     </AccountFrame>
   )
 }

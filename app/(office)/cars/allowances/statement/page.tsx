@@ -3,8 +3,8 @@ import { z } from "zod"
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
-import { GetForm } from "@/components/ui/get-form"
 import { Link } from "@/components/ui/link"
+import { PageFilters } from "@/components/ui/list/filters"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
@@ -44,6 +44,7 @@ async function Summary({ shown: { statements, month } }: { shown: Statements }) 
   )
   const rows = statements.map(({ payer, hasAllowance, opening, granted, used, closing }) => ({
     key: payerKey(payer),
+    values: hasAllowance ? [undefined, opening, granted, used, closing] : [undefined, undefined, undefined, used],
     cells: [
       <Link key="name" href={`${PATH}?month=${month}&payer=${payerKey(payer)}`} className="font-medium text-blue">
         {payerName(t, payer)}
@@ -54,24 +55,22 @@ async function Summary({ shown: { statements, month } }: { shown: Statements }) 
       hasAllowance && figure("closing", closing),
     ],
   }))
-  const total = {
-    key: "total",
-    cells: [
-      <b key="total">{t("total")}</b>,
-      "",
-      "",
-      figure(
-        "spent",
-        statements.reduce((sum, { used }) => sum + used, 0),
-      ),
-    ],
-  }
+  const total = [
+    t("total"),
+    "",
+    "",
+    figure(
+      "spent",
+      statements.reduce((sum, { used }) => sum + used, 0),
+    ),
+  ]
   const columns = (["payer", "opening", "added", "spent", "closing"] as const).map((column) => t(`columns.${column}`))
   return (
     <List
       label={t("statement.summary")}
       columns={columns}
-      rows={rows.length > 1 ? [...rows, total] : rows}
+      rows={rows}
+      foot={rows.length > 1 ? total : undefined}
       empty={t("statement.noLines")}
     />
   )
@@ -116,12 +115,13 @@ async function Lines({ statement, trips }: { statement: Statement; trips: Statem
       ),
     ],
   }))
-  const columns = (["day", "ticket", "text", "amount", "balance", "change"] as const).map((column) =>
-    t(`columns.${column}`),
-  )
+  const columns = (["day", "ticket", "text", "amount", "balance", "change"] as const).map((column) => ({
+    title: t(`columns.${column}`),
+    actions: column === "change",
+  }))
   return (
     <Panel title={t("statement.lines")} aside={payerName(t, statement.payer)}>
-      <List label={t("statement.lines")} columns={columns} rows={rows} empty={t("statement.noLines")} />
+      <List fixed label={t("statement.lines")} columns={columns} rows={rows} empty={t("statement.noLines")} />
     </Panel>
   )
 }
@@ -179,9 +179,9 @@ export default async function StatementPage({ searchParams }: { searchParams: Se
   )
   const bar = (
     <>
-      <GetForm submit={t("show")} kept={payer ? { payer } : {}}>
-        <TextField name="month" type="month" label={t("month")} defaultValue={month} />
-      </GetForm>
+      <PageFilters>
+        <TextField name="month" type="month" required min="1900-01" label={t("month")} defaultValue={month} />
+      </PageFilters>
       {payer ? <LinkButton href={`${PATH}?month=${month}`}>{t("statement.everybody")}</LinkButton> : null}
     </>
   )

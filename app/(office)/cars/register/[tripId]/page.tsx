@@ -96,6 +96,7 @@ async function Corrections({ page: { trip, zone } }: { page: RegisterTrip }) {
   return (
     <Panel title={t("register.corrections")}>
       <List
+        fixed
         label={t("register.corrections")}
         columns={[t("columns.time"), t("columns.by"), t("register.reason"), t("columns.changes")]}
         rows={rows}

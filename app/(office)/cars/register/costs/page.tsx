@@ -3,12 +3,12 @@ import { z } from "zod"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextField } from "@/components/ui/field"
 import { List } from "@/components/ui/list/list"
-import { Pager } from "@/components/ui/pager"
 import { Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
 import { type VehicleAccounts, vehicleAccountsFor } from "@/lib/cars/car-accounts/queries/vehicle-accounts"
 import type { Expense } from "@/lib/cars/car-accounts/rules/vehicle-account"
 import { EXPENSE_KINDS } from "@/lib/cars/car-accounts/schema/money"
+import { pageOf } from "@/lib/core/directory/rules/paging"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import {
@@ -27,8 +27,12 @@ import {
 import { deleteCarExpenseAction, saveCarExpenseAction } from "../actions"
 
 const PATH = "/cars/register/costs"
-const A_PAGE = 30
-const costsView = z.object({ year: yearIn, page: z.coerce.number().int().min(1).catch(1) })
+
+const costsView = z.object({
+  year: yearIn,
+  q: z.string().trim().max(60).catch(""),
+  page: z.coerce.number().int().min(1).catch(1),
+})
 
 export async function generateMetadata() {
   return { title: (await getTranslations("carAccounts"))("costs.title") }
@@ -100,6 +104,10 @@ async function AccountsTable({ costs }: { costs: VehicleAccounts }) {
   ]
   const rows = costs.accounts.map((own) => ({
     key: own.vehicle.id,
+    values: [
+      ...counted.map(() => undefined),
+      ...[...own.byKind, own.tolls, own.total, own.fenPerKm].map((fen) => fen ?? undefined),
+    ],
     cells: [
       <b key="name" className="whitespace-nowrap">
         {own.vehicle.name}
@@ -128,12 +136,15 @@ export default async function VehicleCostsPage({ searchParams }: { searchParams:
   const costs = await vehicleAccountsFor(await requireActor(), view.year, clock.now())
   if (!costs) return <NotKeeper part="costs" />
   const { t, yuan } = await accountWords()
-  const pages = Math.ceil(costs.expenses.length / A_PAGE)
-  const page = Math.min(view.page, Math.max(1, pages))
-  const rows = costs.expenses.slice((page - 1) * A_PAGE, page * A_PAGE).map((expense) => {
+  const nameOf = (vehicleId: string): string | undefined => costs.vehicles.find(({ id }) => id === vehicleId)?.name
+  const aboutOf = ({ day, kind, vehicleId }: Expense): string =>
+    `${day} ${nameOf(vehicleId)} ${t(`expenseKinds.${kind}`)}`
+  const found = costs.expenses.filter((expense) => `${aboutOf(expense)} ${expense.note}`.includes(view.q))
+  const { skip, take, total, page, pages } = pageOf(found.length, view.page)
+  const rows = found.slice(skip, skip + take).map((expense) => {
     const { id, day, kind, fen, millilitres, note } = expense
-    const vehicle = costs.vehicles.find((known) => known.id === expense.vehicleId)?.name
-    const about = `${day} ${vehicle} ${t(`expenseKinds.${kind}`)}`
+    const vehicle = nameOf(expense.vehicleId)
+    const about = aboutOf(expense)
     const change = (
       <span key="change" className="flex gap-2">
         <ExpenseDialog costs={costs} expense={expense} about={about} />
@@ -163,9 +174,10 @@ export default async function VehicleCostsPage({ searchParams }: { searchParams:
       ],
     }
   })
-  const columns = (["day", "vehicle", "expenseKind", "amount", "litres", "note", "change"] as const).map((column) =>
-    t(`columns.${column}`),
-  )
+  const columns = (["day", "vehicle", "expenseKind", "amount", "litres", "note", "change"] as const).map((column) => ({
+    title: t(`columns.${column}`),
+    actions: column === "change",
+  }))
   const actions = (
     <>
       <ExportLinks ask={{ list: "costs", period: String(costs.year) }} />
@@ -183,9 +195,14 @@ export default async function VehicleCostsPage({ searchParams }: { searchParams:
         <AccountsTable costs={costs} />
       </Panel>
       <Panel title={t("statement.lines")}>
-        <List label={t("statement.lines")} columns={columns} rows={rows} empty={t("costs.empty")} />
+        <List
+          paged={{ found: total, page, pages }}
+          label={t("statement.lines")}
+          columns={columns}
+          rows={rows}
+          empty={t("costs.empty")}
+        />
       </Panel>
-      <Pager page={page} pages={pages} address={`${PATH}?year=${costs.year}`} />
     </AccountFrame>
   )
 }

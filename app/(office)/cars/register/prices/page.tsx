@@ -79,6 +79,7 @@ export default async function PricesPage() {
     const about = `${price.validFrom} ${pricedVehicles(t, price)}`
     return {
       key: price.id,
+      values: [undefined, undefined, ...AMOUNTS.map(([name]) => price[name])],
       cells: [
         price.validFrom,
         pricedVehicles(t, price),
@@ -105,7 +106,7 @@ export default async function PricesPage() {
   })
   const columns = (
     ["validFrom", "vehicles", "perKm", "perTrip", "perHour", ...(access.mayKeep ? (["change"] as const) : [])] as const
-  ).map((column) => t(`columns.${column}`))
+  ).map((column) => ({ title: t(`columns.${column}`), actions: column === "change" }))
   const actions = (
     <>
       <ExportLinks ask={{ list: "prices" }} />
