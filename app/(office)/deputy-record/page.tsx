@@ -1,9 +1,10 @@
 import { getTranslations } from "next-intl/server"
 import { ReportPanel } from "@/components/session/documents/report-panel"
-import { Button, LinkButton } from "@/components/ui/button"
+import { LinkButton } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
+import { PageFilters } from "@/components/ui/list/filters"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState } from "@/components/ui/panel"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
@@ -41,7 +42,7 @@ function Filter({
   t: RecordWords
 }) {
   return (
-    <form key={[body.id, year, view.delegation, view.q].join()} className="flex flex-wrap items-end gap-2">
+    <PageFilters>
       {congresses.length > 1 ? (
         <SelectField name="body" label={t("congress")} defaultValue={body.id}>
           {congresses.map(({ id, name, term }) => (
@@ -53,6 +54,7 @@ function Filter({
       ) : null}
       <TextField
         className="w-24"
+        required
         name="year"
         type="number"
         min={1950}
@@ -60,7 +62,12 @@ function Filter({
         label={t("year")}
         defaultValue={year}
       />
-      <SelectField name="delegation" label={t("column.delegation")} defaultValue={view.delegation}>
+      <SelectField
+        key={view.delegation}
+        name="delegation"
+        label={t("column.delegation")}
+        defaultValue={view.delegation}
+      >
         <option value="">{t("allDelegations")}</option>
         {optionsFor(delegations, (name) => name)}
       </SelectField>
@@ -72,8 +79,7 @@ function Filter({
         label={t("column.name")}
         defaultValue={view.q}
       />
-      <Button type="submit">{t("show")}</Button>
-    </form>
+    </PageFilters>
   )
 }
 

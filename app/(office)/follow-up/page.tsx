@@ -16,7 +16,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { monthsAfter } from "@/lib/kernel/when/period"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { addressWith, ListFoot, ListSearch, type SearchParams } from "../directory/_components/frame"
+import { addressWith, type SearchParams } from "../directory/_components/frame"
 import { ExportDialog } from "./_components/export-dialog"
 import { DraftButton } from "./_components/going"
 import { InView } from "./_components/in-view"
@@ -119,13 +119,13 @@ export default async function FollowUpPage({ searchParams }: { searchParams: Sea
             <LineTable
               lines={list.rows}
               today={ledger.today}
-              empty={t(q ? "empty.search" : counts.open === 0 && view !== "ended" ? "empty.open" : `empty.${view}`)}
+              empty={t(counts.open === 0 && view !== "ended" ? "empty.open" : `empty.${view}`)}
               hrefOf={(item) => address({ page: list.page > 1 ? String(list.page) : "", item })}
               chosen={asked.item}
+              paged={{ found: list.total, page: list.page, pages: list.pages }}
             />
-            <ListFoot list={list} address={address({})} />
           </Panel>
-          <ListSearch label={t("search")} q={q} kept={{ order }} />
+
           <MonthChart months={ledger.months} />
           <details className="text-ink-2 text-sm">
             <summary className="cursor-pointer text-blue">{t("rule.title")}</summary>

@@ -23,7 +23,7 @@ import { clauses } from "@/lib/kernel/listed"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { addressWith, ListFoot, ListSearch, NameLink, type SearchParams } from "../directory/_components/frame"
+import { addressWith, NameLink, type SearchParams } from "../directory/_components/frame"
 import { type DeskRow, DeskTable } from "./_components/desk-table"
 import { IntakeChoice } from "./_components/intake-choice"
 import { IntakeDialog } from "./_components/intake-dialog"
@@ -142,35 +142,30 @@ export default async function SuggestionsPage({ searchParams }: { searchParams: 
     <>
       <PageHead title={t("title")} lead={lead.filter(Boolean).join(" · ")} actions={actions} />
       <ShortMotions list={list} words={words} />
-      <div className="flex flex-wrap items-end justify-between gap-x-4">
-        <div className="min-w-0 flex-1 basis-80">
-          <ListSearch label={t("desk.search")} q={view.q} kept={{ intake: intake.id }} />
-        </div>
-        <div className="mb-3 flex flex-wrap items-end gap-2">
-          {intakes.length > 1 ? (
-            <IntakeChoice intakes={intakes.map(({ id, title }) => ({ id, name: title }))} chosen={intake.id} />
-          ) : null}
-          <IntakeDialog key={intake.id} {...dialog} intake={intake} />
-          {mayRun ? <IntakeDialog {...dialog} /> : null}
-          {mayRun && total === 0 ? (
-            <FormDialog
-              size="sm"
-              label={t("intake.delete")}
-              lead={t("intake.deleteLead")}
-              submit={t("intake.delete")}
-              action={deleteIntakeAction}
-              fixed={{ intakeId: intake.id }}
-            />
-          ) : null}
-        </div>
+      <div className="mb-3 flex flex-wrap items-end gap-2">
+        {intakes.length > 1 ? (
+          <IntakeChoice intakes={intakes.map(({ id, title }) => ({ id, name: title }))} chosen={intake.id} />
+        ) : null}
+        <IntakeDialog key={intake.id} {...dialog} intake={intake} />
+        {mayRun ? <IntakeDialog {...dialog} /> : null}
+        {mayRun && total === 0 ? (
+          <FormDialog
+            size="sm"
+            label={t("intake.delete")}
+            lead={t("intake.deleteLead")}
+            submit={t("intake.delete")}
+            action={deleteIntakeAction}
+            fixed={{ intakeId: intake.id }}
+          />
+        ) : null}{" "}
       </div>
       <Tabs label={t("columns.state")} tabs={tabs} />
       <DeskTable
         key={`${intake.id} ${view.state}`}
         rows={list.rows.map((item) => rowOf(item, list, words))}
         choices={choices}
+        paged={{ found: list.total, page: list.page, pages: list.pages }}
       />
-      <ListFoot list={list} address={address(view.state)} />
     </>
   )
 }

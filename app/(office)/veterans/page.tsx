@@ -5,6 +5,7 @@ import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { CheckField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
+import { FileLink } from "@/components/ui/file-link"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
@@ -15,9 +16,9 @@ import { clock } from "@/lib/platform/clock"
 import { rollPage } from "@/lib/veterans/queries/pages"
 import { goneWords } from "@/lib/veterans/rules/words"
 import { rollView } from "@/lib/veterans/schema/veteran"
-import { addressWith, ListFoot, ListSearch, type SearchParams } from "../directory/_components/frame"
+import type { SearchParams } from "../directory/_components/frame"
 import { NoRoll, SetUpRoll } from "./_components/no-roll"
-import { Aside, PaperLinks, VeteranLink } from "./_components/parts"
+import { Aside, VeteranLink } from "./_components/parts"
 import { VeteranDialog } from "./_components/veteran-dialog"
 import { addKnownVeteransAction, healthReadersAction } from "./actions"
 
@@ -61,9 +62,10 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
   const { counts, today, body } = roll
   const rows = roll.rows.map((veteran) => ({
     key: veteran.personId,
+    terms: `${veteran.searchKey} ${veteran.area}`,
     cells: [
       <div key="name">
-        <VeteranLink veteran={veteran} />{" "}
+        <VeteranLink personId={veteran.personId}>{veteran.name}</VeteranLink>{" "}
         {veteran.standing === "spouse" ? <Badge tone="blue">{t("standings.spouse")}</Badge> : null}
         <Aside>{goneWords(veteran, today, t) || veteran.post}</Aside>
       </div>,
@@ -79,7 +81,7 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
   }))
   const actions = (
     <>
-      {counts.living > 0 ? <PaperLinks search="paper=roll" /> : null}
+      {counts.living > 0 ? <FileLink href="/veterans/paper?paper=roll">{t("paper.print")}</FileLink> : null}
       <FormDialog
         label={t("roll.addKnown")}
         submit={t("save")}
@@ -112,25 +114,25 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
           <EmptyState title={t("roll.empty")}>{t("roll.emptyBody")}</EmptyState>
         </Panel>
       ) : (
-        <>
-          <ListSearch label={t("roll.search")} q={view.q} kept={view.former ? { former: view.former } : {}} />
-          <Panel
-            title={t(view.former ? "roll.former" : "roll.present")}
-            actions={
-              <LinkButton size="sm" tone="quiet" href={view.former ? "/veterans" : "/veterans?former=1"}>
-                {`${t(view.former ? "roll.present" : "roll.former")} ${view.former ? counts.living : counts.all - counts.living}`}
-              </LinkButton>
-            }
-          >
-            <List
-              label={t("paper.roll")}
-              columns={(["name", "address", "phone", "spouse", "wishes"] as const).map((field) => t(`fields.${field}`))}
-              rows={rows}
-              empty={t("roll.nobodyFound")}
-            />
-            <ListFoot list={roll} address={addressWith("/veterans", { q: view.q, former: view.former })} />
-          </Panel>
-        </>
+        <Panel
+          title={t(view.former ? "roll.former" : "roll.present")}
+          actions={
+            <LinkButton size="sm" tone="quiet" href={view.former ? "/veterans" : "/veterans?former=1"}>
+              {`${t(view.former ? "roll.present" : "roll.former")} ${view.former ? counts.living : counts.all - counts.living}`}
+            </LinkButton>
+          }
+        >
+          <List
+            alwaysTools
+            opensAt={{ q: view.q, page: view.page }}
+            hint={t("roll.search")}
+            exportTo={view.former ? undefined : "/veterans/paper?paper=roll&format=xlsx"}
+            label={t("paper.roll")}
+            columns={(["name", "address", "phone", "spouse", "wishes"] as const).map((field) => t(`fields.${field}`))}
+            rows={rows}
+            empty={t("roll.nobodyFound")}
+          />
+        </Panel>
       )}
     </>
   )

@@ -5,7 +5,6 @@ import { z } from "zod"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
-import { Pager } from "@/components/ui/pager"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { maySetQuotas } from "@/lib/logistics/costs/policy"
@@ -29,10 +28,11 @@ export async function generateMetadata(): Promise<Metadata> {
   return { title: (await getTranslations("visits"))("title") }
 }
 
-async function VisitTable({ label, lines }: { label: string; lines: readonly VisitLine[] }) {
+async function VisitTable({ label, lines, page }: { label: string; lines: readonly VisitLine[]; page: number }) {
   const [t, locale] = await Promise.all([getTranslations("visits"), currentLocale()])
   const rows = lines.map((line) => ({
     key: line.id,
+    values: [undefined, undefined, line.startsOn, undefined, undefined, t(`states.${line.state}`)],
     cells: [
       <Link key="title" href={`/visits/${line.id}`} className="font-medium text-blue">
         {line.title}
@@ -45,7 +45,7 @@ async function VisitTable({ label, lines }: { label: string; lines: readonly Vis
     ],
   }))
   const columns = [t("name"), t("list.kind"), t("days"), t("list.visitors"), t("handler"), t("list.state")]
-  return <List label={label} columns={columns} rows={rows} />
+  return <List opensAt={{ page }} label={label} columns={columns} rows={rows} />
 }
 
 export default async function VisitsPage({ searchParams }: { searchParams: Promise<unknown> }) {
@@ -55,8 +55,8 @@ export default async function VisitsPage({ searchParams }: { searchParams: Promi
   const openPage = turnsClosed ? 1 : page
   const closedPage = turnsClosed ? page : 1
   const [open, closed, standards, today, t] = await Promise.all([
-    visitList(actor, "open", openPage),
-    visitList(actor, "closed", closedPage),
+    visitList(actor, "open"),
+    visitList(actor, "closed"),
     standardsOf(),
     officeDay(clock.now()),
     getTranslations("visits"),
@@ -77,19 +77,16 @@ export default async function VisitsPage({ searchParams }: { searchParams: Promi
         }
       />
       <div className="grid gap-4">
-        <Panel title={t("list.open")} actions={<Pager page={openPage} pages={open.pages} address="/visits" />}>
-          {open.lines.length > 0 ? (
-            <VisitTable label={t("list.open")} lines={open.lines} />
+        <Panel title={t("list.open")}>
+          {open.length > 0 ? (
+            <VisitTable label={t("list.open")} lines={open} page={openPage} />
           ) : (
             <EmptyState title={t("list.none")}>{t(mayCreate ? "list.noneHint" : "list.noneAsk")}</EmptyState>
           )}
         </Panel>
-        {closed.pages > 0 ? (
-          <Panel
-            title={t("list.closed")}
-            actions={<Pager page={closedPage} pages={closed.pages} address="/visits?closed=1" />}
-          >
-            <VisitTable label={t("list.closed")} lines={closed.lines} />
+        {closed.length > 0 ? (
+          <Panel title={t("list.closed")}>
+            <VisitTable label={t("list.closed")} lines={closed} page={closedPage} />
           </Panel>
         ) : null}
         <StandardsPanel standards={standards} maySet={maySetQuotas(actor)} today={today} />

@@ -64,11 +64,11 @@ export function StandardsPanel({ standards, maySet, today }: Props) {
     t("standards.validFrom"),
     t("standards.meals"),
     t("atTable.reception"),
-    ...(maySet ? [t("actions")] : []),
+    ...(maySet ? [{ title: t("actions"), actions: true }] : []),
   ]
   return (
     <Panel title={t("standards.title")} actions={maySet ? <StandardDialogs today={today} /> : null}>
-      <List label={t("standards.title")} columns={columns} rows={rows} />
+      <List fixed label={t("standards.title")} columns={columns} rows={rows} />
     </Panel>
   )
 }

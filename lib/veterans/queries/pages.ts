@@ -1,8 +1,6 @@
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { standingLinksFor } from "@/lib/core/directory/queries/standing-links"
 import { officeDay } from "@/lib/core/directory/queries/today"
-import { pageOf } from "@/lib/core/directory/rules/paging"
-import { keyMatcher } from "@/lib/core/names/rules/search"
 import { searchKeyOf } from "@/lib/core/names/rules/search-key"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
@@ -13,7 +11,7 @@ import { nextRound } from "../rules/repeat"
 import { isOnRoll, livingSpouse } from "../rules/roll"
 import { STOP_RESULTS } from "../schema/phone"
 import { placements, type Round, type Team } from "../schema/round"
-import { ROLL_ID, type Veteran } from "../schema/veteran"
+import { ROLL_ID } from "../schema/veteran"
 import { leadsToRounds } from "./own"
 import { healthReaderChoices, readsHealth, rollFor, veteranOf, veteransOf } from "./roll"
 import { readRound, roundContext, roundOf } from "./round"
@@ -28,20 +26,15 @@ const LISTED_LOOKS = 20
 const placeNames = async (): Promise<string[]> =>
   (await db().place.findMany({ select: { name: true }, orderBy: { name: "asc" } })).map(({ name }) => name)
 
-export async function rollPage(actor: Actor, view: { q: string; former: string; page: number }, now: Date) {
+export async function rollPage(actor: Actor, view: { former: string }, now: Date) {
   const body = await rollFor(actor)
   if (!body) return null
   const today = await officeDay(now)
   const all = await veteransOf(db())
   const living = all.filter((veteran) => isOnRoll(veteran, today))
-  const matches = keyMatcher(view.q)
-  const isFound = ({ name, address, area, spouse, phone }: Veteran): boolean =>
-    [address, area, spouse, phone].some((text) => text.includes(view.q)) || matches(searchKeyOf(name))
-  const found = (view.former ? all.filter((veteran) => !isOnRoll(veteran, today)) : living).filter(isFound)
-  const { skip, take, ...paging } = pageOf(found.length, view.page)
+  const found = view.former ? all.filter((veteran) => !isOnRoll(veteran, today)) : living
   return {
-    ...paging,
-    rows: found.slice(skip, skip + take),
+    rows: found.map((veteran) => ({ ...veteran, searchKey: searchKeyOf(veteran.name) })),
     today,
     body,
     counts: {
@@ -92,13 +85,11 @@ export async function veteranPage(actor: Actor, personId: string, now: Date) {
   }
 }
 
-/** Open rounds first, and then the latest, each with its count. Without a `page`: all of them. */
-export async function roundsPage(actor: Actor, page: number | null, now: Date) {
+/** Open rounds first, and then the latest, each with its count. */
+export async function roundsPage(actor: Actor, now: Date) {
   if (!(await rollFor(actor))) return null
-  const { skip, take, ...paging } = pageOf(await db().round.count(), page ?? 1)
   const found = await db().round.findMany({
     orderBy: [{ closedAt: { sort: "desc", nulls: "first" } }, { fromDay: "asc" }, { id: "asc" }],
-    ...(page === null ? {} : { skip, take }),
   })
   const context = await roundContext(db(), now)
   const rows: { round: Round; tally: Tally }[] = []
@@ -106,7 +97,7 @@ export async function roundsPage(actor: Actor, page: number | null, now: Date) {
     const { facts, lines } = await readRound(db(), row, context)
     rows.push({ round: facts.round, tally: tallyOf(lines) })
   }
-  return { ...paging, rows, today: context.today, places: await placeNames() }
+  return { rows, today: context.today, places: await placeNames() }
 }
 
 /** By team: whether its responsible person has a standing link, whether that leads to the rounds, and its path if the actor may know it. */
@@ -133,9 +124,8 @@ export async function roundPage(actor: Actor, roundId: string, now: Date) {
   }
 }
 
-export async function wishesPage(actor: Actor, page: number, now: Date) {
+export async function wishesPage(actor: Actor, now: Date) {
   if (!(await rollFor(actor))) return null
   const { zone } = await officeSettingsOf()
-  const { skip, take, ...paging } = pageOf(await db().veteranWish.count(), page)
-  return { ...paging, rows: await wishesOf(db(), zone, {}, { skip, take }), today: dayOf(now, zone) }
+  return { rows: await wishesOf(db(), zone, {}), today: dayOf(now, zone) }
 }

@@ -5,12 +5,7 @@ import type { StopCard } from "../schema/phone"
 import type { WishLine } from "../schema/round"
 
 /** Open ones first, and then the latest. Callers check the right. */
-export async function wishesOf(
-  tx: Tx,
-  zone: string,
-  where: Prisma.VeteranWishWhereInput,
-  page: { skip?: number; take?: number } = {},
-): Promise<WishLine[]> {
+export async function wishesOf(tx: Tx, zone: string, where: Prisma.VeteranWishWhereInput): Promise<WishLine[]> {
   const rows = await tx.veteranWish.findMany({
     where,
     include: {
@@ -21,7 +16,6 @@ export async function wishesOf(
       },
     },
     orderBy: [{ task: { doneAt: { sort: "desc", nulls: "first" } } }, { taskId: "desc" }],
-    ...page,
   })
   return rows.map(({ id, personId, person, round, task }) => ({
     id,

@@ -63,7 +63,7 @@ async function paperOf(
     return { report: wishesPaper(wishes, words), people: idsOf(wishes) }
   }
   if (input.paper === "rounds")
-    return { report: roundsPaper((await roundsPage(actor, null, now))?.rows ?? [], words), people: [] }
+    return { report: roundsPaper((await roundsPage(actor, now))?.rows ?? [], words), people: [] }
   const pageData = await roundPageData(db(), input.round, now)
   if (!pageData) return null
   if (input.paper === "routes") return routes(pageData, input.team, words)

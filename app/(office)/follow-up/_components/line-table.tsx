@@ -1,8 +1,16 @@
 import { ItemBadge, LAMP_INK } from "@/components/follow-up/state-badge"
 import { Link } from "@/components/ui/link"
-import { Scroller } from "@/components/ui/scroller"
+import { List } from "@/components/ui/list/list"
+import type { Paged } from "@/components/ui/list/tools"
 import { isDueToLookAgain, type Line } from "@/lib/follow-up/follow-up/rules/figures"
-import { dayText, firstDueText, lampText, sourceText, type Wording } from "@/lib/follow-up/follow-up/rules/words"
+import {
+  dayText,
+  firstDueText,
+  lampText,
+  sourceText,
+  stateText,
+  type Wording,
+} from "@/lib/follow-up/follow-up/rules/words"
 import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import { useWording } from "./wording"
 
@@ -40,62 +48,51 @@ type Props = {
   chosen?: string
   /** A further line under a title. */
   newsOf?: (line: Line) => string
+  /** The lines are one page of the ledger. */
+  paged?: Paged
 }
 
 /** Items with their colours and the reasons for them. */
-export function LineTable({ lines, today, empty, hrefOf = itemPath, chosen, newsOf }: Props) {
+export function LineTable({ lines, today, empty, hrefOf = itemPath, chosen, newsOf, paged }: Props) {
   const words = useWording(today)
   const { t } = words
-  if (lines.length === 0) return <p className="m-0 px-4 py-4 text-ink-2">{empty}</p>
+  const rows = lines.map((line) => ({
+    key: line.id,
+    className: line.id === chosen ? "bg-paper-2" : undefined,
+    values: [stateText(line, t), undefined, undefined, line.due],
+    cells: [
+      <ItemBadge key="state" line={line} t={t} />,
+      <div key="matter">
+        <Link
+          href={hrefOf(line.id)}
+          scroll={chosen === undefined}
+          aria-current={line.id === chosen ? "true" : undefined}
+          className="inline-block min-h-6 font-semibold text-ink no-underline hover:underline"
+        >
+          {line.title}
+        </Link>
+        <span className={SECOND}>{sourceText(line, t)}</span>
+        {newsOf ? <span className="block whitespace-pre-line text-sm">{newsOf(line)}</span> : null}
+      </div>,
+      <div key="doers">
+        {line.unit}
+        <span className={SECOND}>{ownerText(line, words)}</span>
+      </div>,
+      <div key="due">
+        {dayText(line.due, words)}
+        {line.lamp ? (
+          <span className={`block text-sm ${LAMP_INK[line.lamp.colour]}`}>{lampText(line.lamp, t)}</span>
+        ) : null}
+        {remarksOf(line, words).map((remark) => (
+          <span key={remark} className={SECOND}>
+            {remark}
+          </span>
+        ))}
+      </div>,
+    ],
+  }))
+  const columns = (["state", "matter", "doers", "due"] as const).map((column) => t(`columns.${column}`))
   return (
-    <Scroller label={t("title")}>
-      <table className="sheet-table phone-rows">
-        <thead>
-          <tr>
-            {(["state", "matter", "doers", "due"] as const).map((column) => (
-              <th key={column} scope="col">
-                {t(`columns.${column}`)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {lines.map((line) => (
-            <tr key={line.id} className={line.id === chosen ? "bg-paper-2" : undefined}>
-              <td>
-                <ItemBadge line={line} t={t} />
-              </td>
-              <td>
-                <Link
-                  href={hrefOf(line.id)}
-                  scroll={chosen === undefined}
-                  aria-current={line.id === chosen ? "true" : undefined}
-                  className="inline-block min-h-6 font-semibold text-ink no-underline hover:underline"
-                >
-                  {line.title}
-                </Link>
-                <span className={SECOND}>{sourceText(line, t)}</span>
-                {newsOf ? <span className="block whitespace-pre-line text-sm">{newsOf(line)}</span> : null}
-              </td>
-              <td>
-                {line.unit}
-                <span className={SECOND}>{ownerText(line, words)}</span>
-              </td>
-              <td>
-                {dayText(line.due, words)}
-                {line.lamp ? (
-                  <span className={`block text-sm ${LAMP_INK[line.lamp.colour]}`}>{lampText(line.lamp, t)}</span>
-                ) : null}
-                {remarksOf(line, words).map((remark) => (
-                  <span key={remark} className={SECOND}>
-                    {remark}
-                  </span>
-                ))}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </Scroller>
+    <List label={t("title")} columns={columns} rows={rows} empty={empty} paged={paged} hint={paged && t("search")} />
   )
 }

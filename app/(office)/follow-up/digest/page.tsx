@@ -3,7 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { SelectField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
-import { GetForm } from "@/components/ui/get-form"
+import { PageFilters } from "@/components/ui/list/filters"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { DIGEST_DAYS, digestFor } from "@/lib/follow-up/follow-up/queries/pages"
@@ -42,11 +42,11 @@ export default async function DigestPage({ searchParams }: { searchParams: Searc
       />
       {leaders.length > 0 ? (
         <div className="mb-3">
-          <GetForm submit={t("show")}>
-            <SelectField key={name} name="leader" label={t("fields.asker")} defaultValue={name}>
+          <PageFilters>
+            <SelectField name="leader" label={t("fields.asker")} defaultValue={name}>
               {optionsFor(leaders, (leader) => leader)}
             </SelectField>
-          </GetForm>
+          </PageFilters>
         </div>
       ) : null}
       <Panel title={name && t("digest.of", { name })} aside={digestText(digest, words)}>

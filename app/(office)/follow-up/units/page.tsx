@@ -1,7 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { FileLink } from "@/components/ui/file-link"
-import { GetForm } from "@/components/ui/get-form"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
@@ -28,16 +27,12 @@ export default async function UnitRatesPage({ searchParams }: { searchParams: Se
   const t = await getTranslations("followUp")
   const words = { t, locale: await currentLocale(), today: ledger.day }
   const table = unitsTable(ledger, words)
-  const rows = table.rows.map(([name, ...figures], at) => {
-    const href = addressWith("/follow-up", { q: String(name).slice(0, 60) })
-    const unit =
-      at === table.rows.length - 1 ? (
-        <b key="total">{name}</b>
-      ) : (
-        <NameLink key="unit" href={href}>
-          {name}
-        </NameLink>
-      )
+  const rows = table.rows.slice(0, -1).map(([name, ...figures], at) => {
+    const unit = (
+      <NameLink key="unit" href={addressWith("/follow-up", { q: String(name).slice(0, 60) })}>
+        {name}
+      </NameLink>
+    )
     return { key: `${at} ${name}`, cells: [unit, ...figures] }
   })
   const paper = `${PAPERS}?paper=units&day=${day}`
@@ -46,20 +41,14 @@ export default async function UnitRatesPage({ searchParams }: { searchParams: Se
       <PageHead
         title={t("units.title")}
         lead={`${t("asOf", { day: ledger.day })} · ${figuresText(figuresOf(ledger), words)}`}
-        actions={
-          <>
-            <FileLink href={paper}>{t("export.print")}</FileLink>
-            <FileLink href={`${paper}&format=xlsx`}>{t("export.sheet")}</FileLink>
-          </>
-        }
+        actions={<FileLink href={paper}>{t("export.print")}</FileLink>}
       />
-      <div className="mb-3">
-        <GetForm submit={t("show")}>
-          <DayField key={day} name="day" label={t("fields.day")} defaultValue={day} />
-        </GetForm>
-      </div>
+
       <Panel>
         <List
+          foot={table.rows.at(-1)}
+          filters={<DayField name="day" label={t("fields.day")} defaultValue={day} />}
+          exportTo={`${paper}&format=xlsx`}
           label={t("units.title")}
           columns={table.columns.map(({ header }) => header)}
           rows={ledger.lines.length > 0 ? rows : []}

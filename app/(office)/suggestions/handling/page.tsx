@@ -7,7 +7,7 @@ import { handlingList } from "@/lib/deputies/replies/queries/pages"
 import { handlingView } from "@/lib/deputies/replies/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { addressWith, ListFoot, ListSearch, type SearchParams } from "../../directory/_components/frame"
+import { addressWith, type SearchParams } from "../../directory/_components/frame"
 import { NotAtDesk } from "../_components/not-at-desk"
 import { Choices, HandlingTable, YearChoices, YearPapers } from "./_components/parts"
 import { closeAcceptedRepliesAction } from "./actions"
@@ -64,11 +64,13 @@ export default async function HandlingListPage({ searchParams }: { searchParams:
         </Panel>
       ) : (
         <>
-          <ListSearch label={t("list.search")} q={ask.q} kept={kept} />
           <Choices label={t("state")} choices={views} />
           <Panel>
-            <HandlingTable rows={list.rows} today={today} />
-            <ListFoot list={list} address={addressWith(PATH, { ...kept, q: ask.q })} />
+            <HandlingTable
+              rows={list.rows}
+              today={today}
+              paged={{ found: list.total, page: list.page, pages: list.pages }}
+            />
           </Panel>
         </>
       )}

@@ -3,7 +3,6 @@ import { Badge } from "@/components/ui/badge"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { pageOf } from "@/lib/core/directory/rules/paging"
 import { yearAtDesk } from "@/lib/deputies/replies/queries/pages"
 import { promisesInYear } from "@/lib/deputies/replies/rules/figures"
 import { keptOn } from "@/lib/deputies/replies/rules/state"
@@ -11,7 +10,7 @@ import { itemText, promiseDueText, promiseStateText, ratingText } from "@/lib/de
 import { handlingView } from "@/lib/deputies/replies/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { ListFoot, NameLink, type SearchParams } from "../../directory/_components/frame"
+import { NameLink, type SearchParams } from "../../directory/_components/frame"
 import { NotAtDesk } from "../_components/not-at-desk"
 import { Aside, handlingPath, YearChoices, YearPapers } from "../handling/_components/parts"
 import { PromiseActions } from "../handling/_components/promise-actions"
@@ -31,12 +30,13 @@ export default async function PromisesPage({ searchParams }: { searchParams: Sea
   const t = await getTranslations("replies")
   const words = { t, classes, locale: await getLocale() }
   const lines = promisesInYear(found.handlings, year, today)
-  const { skip, take, ...paging } = pageOf(lines.length, input.page)
-  const rows = lines.slice(skip, skip + take).map(({ handling, promise }) => {
+
+  const rows = lines.map(({ handling, promise }) => {
     const { item, unitName } = handling
     const report = promise.reports.at(-1)
     return {
       key: promise.id,
+      values: [undefined, undefined, promise.dueOn],
       cells: [
         <div key="promise">
           <span className="whitespace-pre-line break-words">{promise.text}</span>{" "}
@@ -64,7 +64,14 @@ export default async function PromisesPage({ searchParams }: { searchParams: Sea
       ],
     }
   })
-  const columns = [t("promise.text"), t("unit"), t("promise.due"), t("promise.latest"), t("state"), t("actions")]
+  const columns = [
+    t("promise.text"),
+    t("unit"),
+    t("promise.due"),
+    t("promise.latest"),
+    t("state"),
+    { title: t("actions"), actions: true },
+  ]
   return (
     <>
       <PageHead
@@ -74,8 +81,13 @@ export default async function PromisesPage({ searchParams }: { searchParams: Sea
       />
       <YearChoices path={PATH} year={year} years={years} />
       <Panel>
-        <List label={t("pages.promises")} columns={columns} rows={rows} empty={t("promise.none")} />
-        <ListFoot list={{ ...paging, rows }} address={`${PATH}?year=${year}`} />
+        <List
+          opensAt={{ page: input.page }}
+          label={t("pages.promises")}
+          columns={columns}
+          rows={rows}
+          empty={t("promise.none")}
+        />
       </Panel>
     </>
   )

@@ -53,6 +53,7 @@ const Section = ({ section: { title, text, charts, tables } }: { section: Report
     ) : null}
     {tables.map(({ columns, rows }) => (
       <List
+        fixed
         key={title}
         label={title}
         columns={columns.map(({ header }) => header)}

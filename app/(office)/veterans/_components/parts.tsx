@@ -3,9 +3,9 @@ import type { ReactNode } from "react"
 import { FileLink } from "@/components/ui/file-link"
 import { NameLink } from "../../directory/_components/frame"
 
-export const VeteranLink = ({ veteran }: { veteran: { personId: string; name: string } }) => (
+export const VeteranLink = ({ personId, children }: { personId: string; children: string }) => (
   <span className="whitespace-nowrap">
-    <NameLink href={`/veterans/people/${veteran.personId}`}>{veteran.name}</NameLink>
+    <NameLink href={`/veterans/people/${personId}`}>{children}</NameLink>
   </span>
 )
 

@@ -49,7 +49,17 @@ function WishActions({ wish, today }: { wish: WishLine; today: string }) {
 }
 
 /** What veterans have asked for, each with the state of its task. */
-export function WishTable({ wishes, today }: { wishes: readonly WishLine[]; today: string }) {
+export function WishTable({
+  wishes,
+  today,
+  page,
+  exportTo,
+}: {
+  wishes: readonly WishLine[]
+  today: string
+  page?: number
+  exportTo?: string
+}) {
   const t = useTranslations("veterans")
   const rows = wishes.map((wish) => {
     const isLate = !wish.done && wish.dueDay < today
@@ -57,7 +67,7 @@ export function WishTable({ wishes, today }: { wishes: readonly WishLine[]; toda
       key: wish.id,
       cells: [
         <div key="name">
-          <VeteranLink veteran={wish} />
+          <VeteranLink personId={wish.personId}>{wish.name}</VeteranLink>
           <Aside>{wish.diedOn && t("roll.diedOn", { day: wish.diedOn })}</Aside>
         </div>,
         <div key="text">
@@ -73,6 +83,23 @@ export function WishTable({ wishes, today }: { wishes: readonly WishLine[]; toda
       ],
     }
   })
-  const columns = [t("fields.name"), t("wish.text"), t("wish.owner"), t("wish.due"), t("stop.state"), t("actions")]
-  return <List label={t("parts.wishes")} columns={columns} rows={rows} empty={t("wish.none")} />
+  const columns = [
+    t("fields.name"),
+    t("wish.text"),
+    t("wish.owner"),
+    t("wish.due"),
+    t("stop.state"),
+    { title: t("actions"), actions: true },
+  ]
+  return (
+    <List
+      opensAt={{ page }}
+      exportTo={exportTo}
+      alwaysTools={exportTo !== undefined}
+      label={t("parts.wishes")}
+      columns={columns}
+      rows={rows}
+      empty={t("wish.none")}
+    />
+  )
 }

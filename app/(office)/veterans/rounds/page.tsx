@@ -1,5 +1,6 @@
 import { getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
+import { FileLink } from "@/components/ui/file-link"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
@@ -10,9 +11,9 @@ import { daysWords } from "@/lib/veterans/rules/day-words"
 import { stateWords } from "@/lib/veterans/rules/words"
 import { STOP_STATES } from "@/lib/veterans/schema/round"
 import { rollView } from "@/lib/veterans/schema/veteran"
-import { ListFoot, NameLink, type SearchParams } from "../../directory/_components/frame"
+import { NameLink, type SearchParams } from "../../directory/_components/frame"
 import { NoRoll } from "../_components/no-roll"
-import { Aside, PaperLinks } from "../_components/parts"
+import { Aside } from "../_components/parts"
 import { RoundDialog } from "../_components/round-dialog"
 
 export async function generateMetadata() {
@@ -21,11 +22,13 @@ export async function generateMetadata() {
 
 export default async function RoundsPage({ searchParams }: { searchParams: SearchParams }) {
   const actor = await requireActor()
-  const list = await roundsPage(actor, rollView.parse(await searchParams).page, clock.now())
+  const { page } = rollView.parse(await searchParams)
+  const list = await roundsPage(actor, clock.now())
   if (!list) return <NoRoll actor={actor} />
   const t = await getTranslations("veterans")
   const rows = list.rows.map(({ round, tally }) => ({
     key: round.id,
+    values: [undefined, round.fromDay],
     cells: [
       <div key="title">
         <NameLink href={`/veterans/rounds/${round.id}`}>{round.title}</NameLink>
@@ -48,7 +51,7 @@ export default async function RoundsPage({ searchParams }: { searchParams: Searc
   )
   const actions = (
     <>
-      {list.total > 0 ? <PaperLinks search="paper=rounds" /> : null}
+      {list.rows.length > 0 ? <FileLink href="/veterans/paper?paper=rounds">{t("paper.print")}</FileLink> : null}
       <RoundDialog places={list.places} />
     </>
   )
@@ -56,16 +59,18 @@ export default async function RoundsPage({ searchParams }: { searchParams: Searc
     <>
       <PageHead title={t("parts.rounds")} lead={t("round.pageLead")} actions={actions} />
       <Panel>
-        {list.total === 0 ? (
+        {list.rows.length === 0 ? (
           <EmptyState title={t("round.none")}>{t("round.noneBody")}</EmptyState>
         ) : (
           <List
+            alwaysTools
+            opensAt={{ page }}
+            exportTo="/veterans/paper?paper=rounds&format=xlsx"
             label={t("parts.rounds")}
             columns={[t("round.name"), t("round.days"), t("stop.state"), t("round.roll"), ...states]}
             rows={rows}
           />
         )}
-        <ListFoot list={list} address="/veterans/rounds" />
       </Panel>
     </>
   )

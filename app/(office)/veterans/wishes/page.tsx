@@ -1,13 +1,13 @@
 import { getTranslations } from "next-intl/server"
+import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { wishesPage } from "@/lib/veterans/queries/pages"
 import { rollView } from "@/lib/veterans/schema/veteran"
-import { ListFoot, type SearchParams } from "../../directory/_components/frame"
+import type { SearchParams } from "../../directory/_components/frame"
 import { NoRoll } from "../_components/no-roll"
-import { PaperLinks } from "../_components/parts"
 import { WishTable } from "../_components/wish-table"
 
 export async function generateMetadata() {
@@ -16,7 +16,8 @@ export async function generateMetadata() {
 
 export default async function WishesPage({ searchParams }: { searchParams: SearchParams }) {
   const actor = await requireActor()
-  const list = await wishesPage(actor, rollView.parse(await searchParams).page, clock.now())
+  const { page } = rollView.parse(await searchParams)
+  const list = await wishesPage(actor, clock.now())
   if (!list) return <NoRoll actor={actor} />
   const t = await getTranslations("veterans")
   return (
@@ -24,11 +25,17 @@ export default async function WishesPage({ searchParams }: { searchParams: Searc
       <PageHead
         title={t("parts.wishes")}
         lead={t("wish.pageLead")}
-        actions={list.total > 0 ? <PaperLinks search="paper=wishes" /> : null}
+        actions={
+          list.rows.length > 0 ? <FileLink href="/veterans/paper?paper=wishes">{t("paper.print")}</FileLink> : null
+        }
       />
       <Panel>
-        <WishTable wishes={list.rows} today={list.today} />
-        <ListFoot list={list} address="/veterans/wishes" />
+        <WishTable
+          wishes={list.rows}
+          today={list.today}
+          page={page}
+          exportTo="/veterans/paper?paper=wishes&format=xlsx"
+        />
       </Panel>
     </>
   )

@@ -17,45 +17,34 @@ export type VisitLine = {
   state: VisitState
 }
 
-const PAGE = 30
 const SETTLED = { costStatements: { some: { stage: "settlement" } } } satisfies Prisma.EventWhereInput
 const CLOSED: Prisma.VisitWhereInput = { OR: [{ cancelledAt: { not: null } }, { event: SETTLED }] }
 
-/** One page of the actor's visits: the open ones by their first day, or the settled and cancelled ones, the latest first. */
-export async function visitList(
-  actor: Actor,
-  which: "open" | "closed",
-  page: number,
-): Promise<{ lines: VisitLine[]; pages: number }> {
+/** The actor's visits: the open ones by their first day, or the settled and cancelled ones, the latest first. */
+export async function visitList(actor: Actor, which: "open" | "closed"): Promise<VisitLine[]> {
   const where = { event: visibleEvents(actor), AND: which === "open" ? { NOT: CLOSED } : CLOSED }
   const visiting = { where: { category: { in: [SIDES.guest, SIDES.deputy] } }, select: { id: true } }
-  const [count, rows] = await Promise.all([
-    db().visit.count({ where }),
-    db().visit.findMany({
-      where,
-      include: {
-        event: {
-          select: {
-            title: true,
-            startsOn: true,
-            endsOn: true,
-            participations: visiting,
-            visitApproval: { select: { state: true } },
-            costStatements: { where: { stage: "settlement" }, select: { id: true } },
-          },
+  const rows = await db().visit.findMany({
+    where,
+    include: {
+      event: {
+        select: {
+          title: true,
+          startsOn: true,
+          endsOn: true,
+          participations: visiting,
+          visitApproval: { select: { state: true } },
+          costStatements: { where: { stage: "settlement" }, select: { id: true } },
         },
       },
-      orderBy: [{ event: { startsOn: which === "open" ? "asc" : "desc" } }, { eventId: "asc" }],
-      skip: (page - 1) * PAGE,
-      take: PAGE,
-    }),
-  ])
-  const lines = rows.map(({ eventId: id, kind, handlerName, cancelledAt, event }): VisitLine => {
+    },
+    orderBy: [{ event: { startsOn: which === "open" ? "asc" : "desc" } }, { eventId: "asc" }],
+  })
+  return rows.map(({ eventId: id, kind, handlerName, cancelledAt, event }): VisitLine => {
     const { title, startsOn, endsOn, participations, visitApproval, costStatements } = event
     const approval = z.enum(APPROVAL_STATES).optional().parse(visitApproval?.state)
     const state = visitState({ cancelled: cancelledAt !== null, settled: costStatements.length > 0, approval })
     const visitors = participations.length
     return { id, title, kind: z.enum(VISIT_KINDS).parse(kind), startsOn, endsOn, visitors, handlerName, state }
   })
-  return { lines, pages: Math.ceil(count / PAGE) }
 }

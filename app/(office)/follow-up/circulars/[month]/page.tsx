@@ -117,6 +117,7 @@ export default async function CircularPage({ params }: { params: Promise<{ month
       </div>
       <Panel title={units.title}>
         <List
+          fixed
           label={units.title}
           columns={units.columns.map(({ header }) => header)}
           rows={units.rows.map((cells, at) => ({ key: `${at} ${cells[0]}`, cells }))}

@@ -4,6 +4,7 @@ import { Badge, type Tone } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { List } from "@/components/ui/list/list"
+import type { Paged } from "@/components/ui/list/tools"
 import { isHard, isOverdue, owesReply, ratingIn, stateOf, waitingRequest } from "@/lib/deputies/replies/rules/state"
 import { listedNumber } from "@/lib/deputies/replies/rules/words"
 import type { Handling } from "@/lib/deputies/replies/schema/handling"
@@ -55,10 +56,12 @@ export function HandlingTable({
   rows,
   today,
   ofOneItem,
+  paged,
 }: {
   rows: readonly Handling[]
   today: string
   ofOneItem?: boolean
+  paged?: Paged
 }) {
   const t = useTranslations("replies")
   const cellsOf = (handling: Handling): ReactNode[] => {
@@ -102,6 +105,9 @@ export function HandlingTable({
   const columns = [t("unit"), t("fields.dueOn"), t("reply.title"), t("state")]
   return (
     <List
+      fixed={ofOneItem}
+      paged={paged}
+      hint={t("list.search")}
       label={t("pages.handling")}
       columns={ofOneItem ? columns : [t("fields.number"), t("fields.title"), ...columns]}
       rows={rows.map((handling) => ({ key: handling.id, cells: cellsOf(handling) }))}

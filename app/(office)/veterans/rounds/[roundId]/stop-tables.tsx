@@ -33,10 +33,11 @@ async function StopTable({ shown: { facts, days }, title, aside, lines, isTour }
     const isLate = !checkUp && minute !== null && minute > round.endMinute && state === "arranged"
     return {
       key: veteran.personId,
+      values: [undefined, stop.day ? `${stop.day} ${minute ?? ""}` : undefined],
       cells: [
         <div key="name" className="whitespace-nowrap">
           {isTour ? <span className="mr-2 text-ink-2">{number}</span> : null}
-          <VeteranLink veteran={veteran} />
+          <VeteranLink personId={veteran.personId}>{veteran.name}</VeteranLink>
           <Aside>{veteran.diedOn && goneWords(veteran, today, t)}</Aside>
         </div>,
         <div key="when">
@@ -64,7 +65,12 @@ async function StopTable({ shown: { facts, days }, title, aside, lines, isTour }
   const columns = [t("fields.name"), when, t("fields.address"), ...(checkUp ? [t("ride.title")] : []), t("stop.state")]
   return (
     <Panel title={title} aside={aside ?? t("paper.people", { count: lines.length })}>
-      <List label={title} columns={round.closed ? columns : [...columns, t("actions")]} rows={rows} />
+      <List
+        fixed={isTour}
+        label={title}
+        columns={round.closed ? columns : [...columns, { title: t("actions"), actions: true }]}
+        rows={rows}
+      />
     </Panel>
   )
 }
@@ -108,7 +114,7 @@ export async function StopTables({ shown }: ShownRound) {
         <Panel padded title={t("round.apart")}>
           {apart.map(({ veteran }) => (
             <p key={veteran.personId} className="m-0">
-              <VeteranLink veteran={veteran} />{" "}
+              <VeteranLink personId={veteran.personId}>{veteran.name}</VeteranLink>{" "}
               <span className="text-ink-2">{goneWords(veteran, facts.today, t) || t("round.outOfScope")}</span>
             </p>
           ))}

@@ -107,7 +107,13 @@ export async function TeamsPanel({ shown, actor }: ShownRound & { actor: Actor }
   const add = round.closed ? null : (
     <TeamDialog roundId={roundId} proposed={t("team.proposed", { number: teams.length + 1 })} />
   )
-  const columns = [t("team.title"), t("team.leader"), t("team.people"), t("team.phone"), t("actions")]
+  const columns = [
+    t("team.title"),
+    t("team.leader"),
+    t("team.people"),
+    t("team.phone"),
+    { title: t("actions"), actions: true },
+  ]
   return (
     <Panel title={t("team.all")} actions={add}>
       <List label={t("team.all")} columns={columns} rows={rows} empty={t("team.none")} />

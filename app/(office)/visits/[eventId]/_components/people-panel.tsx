@@ -91,7 +91,7 @@ export function PeoplePanel({ pageData, side }: Props) {
       mayEdit ? <PersonDialogs key="dialogs" eventId={event.id} side={side} person={person} /> : null,
     ],
   }))
-  const columns = [t("people.name"), t("people.details"), ...(mayEdit ? [t("actions")] : [])]
+  const columns = [t("people.name"), t("people.details"), ...(mayEdit ? [{ title: t("actions"), actions: true }] : [])]
   return (
     <Panel
       title={title}

@@ -158,7 +158,7 @@ export function ProgrammePanel({ pageData }: { pageData: VisitPageData }) {
     t("programme.what"),
     t("place"),
     t(`attendees.${visit.kind}`),
-    ...(mayEdit ? [t("actions")] : []),
+    ...(mayEdit ? [{ title: t("actions"), actions: true }] : []),
   ]
   const adding = (
     <>
@@ -168,7 +168,7 @@ export function ProgrammePanel({ pageData }: { pageData: VisitPageData }) {
   )
   return (
     <Panel title={t("programme.title")} actions={mayEdit ? adding : null}>
-      <List label={t("programme.title")} columns={columns} rows={rows} empty={t("programme.none")} />
+      <List fixed label={t("programme.title")} columns={columns} rows={rows} empty={t("programme.none")} />
     </Panel>
   )
 }

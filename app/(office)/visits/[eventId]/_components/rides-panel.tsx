@@ -102,10 +102,16 @@ export function RidesPanel({ pageData }: { pageData: VisitPageData }) {
     )
     return { key: ride.id, cells: [time, route, heads, car, isOpen ? dialogs : null] }
   })
-  const columns = [t("time"), t("rides.route"), t("rides.heads"), t("rides.car"), ...(mayEdit ? [t("actions")] : [])]
+  const columns = [
+    t("time"),
+    t("rides.route"),
+    t("rides.heads"),
+    t("rides.car"),
+    ...(mayEdit ? [{ title: t("actions"), actions: true }] : []),
+  ]
   return (
     <Panel title={t("rides.title")} actions={mayEdit ? <RideDialog pageData={pageData} /> : null}>
-      <List label={t("rides.title")} columns={columns} rows={rows} empty={t("rides.none")} />
+      <List fixed label={t("rides.title")} columns={columns} rows={rows} empty={t("rides.none")} />
     </Panel>
   )
 }
