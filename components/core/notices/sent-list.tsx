@@ -1,7 +1,7 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { Scroller } from "@/components/ui/scroller"
 import type { NoticeHead } from "@/lib/core/notices/queries/notices"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
@@ -21,37 +21,24 @@ export async function SentList({
   const columns = ["title", "when", "author", "recipients", "unreached", "answered"] as const
   return (
     <Panel title={t("sent")}>
-      <Scroller label={t("sent")}>
-        <table className="phone-rows sheet-table">
-          <thead>
-            <tr>
-              {columns.map((column) => (
-                <th key={column} scope="col">
-                  {t(`columns.${column}`)}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {notices.map((notice) => (
-              <tr key={notice.id}>
-                <td className="min-w-48 max-sm:w-full">
-                  <Link href={`/events/${eventId}/notices?notice=${notice.id}`} className="text-blue">
-                    {notice.title}
-                  </Link>
-                </td>
-                <td className="whitespace-nowrap">{momentLabel(notice.createdAt, zone, locale)}</td>
-                <td className="whitespace-nowrap">{notice.authorName}</td>
-                <td data-column={t("columns.recipients")}>{notice.recipients}</td>
-                <td data-column={t("columns.unreached")}>{notice.unreached}</td>
-                <td className="whitespace-nowrap" data-column={notice.wantsAnswer ? t("columns.answered") : undefined}>
-                  {notice.wantsAnswer ? notice.answered : t("noAnswer")}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </Scroller>
+      <List
+        label={t("sent")}
+        columns={columns.map((column) => t(`columns.${column}`))}
+        rows={notices.map((notice) => ({
+          key: notice.id,
+          values: [undefined, notice.createdAt.getTime()],
+          cells: [
+            <Link key="title" href={`/events/${eventId}/notices?notice=${notice.id}`} className="text-blue">
+              {notice.title}
+            </Link>,
+            momentLabel(notice.createdAt, zone, locale),
+            notice.authorName,
+            notice.recipients,
+            notice.unreached,
+            notice.wantsAnswer ? notice.answered : t("noAnswer"),
+          ],
+        }))}
+      />
     </Panel>
   )
 }

@@ -2,7 +2,8 @@
 
 import { useTranslations } from "next-intl"
 import { classNames } from "@/components/ui/class-names"
-import { Scroller } from "@/components/ui/scroller"
+import { List } from "@/components/ui/list/list"
+import { Panel } from "@/components/ui/panel"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { blockedMeetings } from "@/lib/schedule/conflicts/rules/meetings-in"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
@@ -39,44 +40,39 @@ export function MeetingList({
   const t = useTranslations("schedule")
   const blocked = blockedMeetings(findings)
   return (
-    <Scroller label={t("list.label")} className="rounded-lg border border-line bg-white">
-      <table className="sheet-table" style={{ minWidth: 980 }}>
-        <thead>
-          <tr>
-            {(["code", "title", "when", "room", "scope", "chair"] as const).map((key) => (
-              <th key={key} scope="col">
-                {t(`list.${key}`)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {flatten(meetings).map(({ meeting, depth }) => (
-            <tr key={meeting.id}>
-              <td>{meeting.code}</td>
-              <td style={{ paddingLeft: 12 + depth * 20, minWidth: 200 }}>
-                <button
-                  type="button"
-                  onClick={() => onOpen(meeting.id)}
-                  className={classNames(
-                    "min-h-6 border-0 bg-transparent p-0 text-left text-[14px] underline",
-                    meeting.cancelled ? "text-ink-2 line-through" : blocked.has(meeting.id) ? "text-seal" : "text-ink",
-                    depth === 0 && "font-medium",
-                  )}
-                >
-                  {blocked.has(meeting.id) ? <span aria-hidden="true">● </span> : null}
-                  {meeting.title}
-                </button>
-                {meeting.cancelled ? <span className="ml-2 text-[13px] text-ink-2">{t("cancelled")}</span> : null}
-              </td>
-              <td className="whitespace-nowrap">{stampOf(meeting)}</td>
-              <td className="whitespace-nowrap">{meeting.roomId ? roomName(meeting.roomId) : ""}</td>
-              <td>{meeting.scopeText}</td>
-              <td>{meeting.chairText}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </Scroller>
+    <Panel>
+      <List
+        fixed
+        label={t("list.label")}
+        columns={(["code", "title", "when", "room", "scope", "chair"] as const).map((key) => t(`list.${key}`))}
+        rows={flatten(meetings).map(({ meeting, depth }) => ({
+          key: meeting.id,
+          cells: [
+            meeting.code,
+            <div key="title" className="sm:min-w-44" style={{ paddingLeft: depth * 20 }}>
+              <button
+                type="button"
+                onClick={() => onOpen(meeting.id)}
+                className={classNames(
+                  "min-h-6 border-0 bg-transparent p-0 text-left text-[14px] underline",
+                  meeting.cancelled ? "text-ink-2 line-through" : blocked.has(meeting.id) ? "text-seal" : "text-ink",
+                  depth === 0 && "font-medium",
+                )}
+              >
+                {blocked.has(meeting.id) ? <span aria-hidden="true">● </span> : null}
+                {meeting.title}
+              </button>
+              {meeting.cancelled ? <span className="ml-2 text-[13px] text-ink-2">{t("cancelled")}</span> : null}
+            </div>,
+            <span key="when" className="sm:whitespace-nowrap">
+              {stampOf(meeting)}
+            </span>,
+            meeting.roomId ? roomName(meeting.roomId) : "",
+            meeting.scopeText,
+            meeting.chairText,
+          ],
+        }))}
+      />
+    </Panel>
   )
 }

@@ -1,8 +1,8 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { Scroller } from "@/components/ui/scroller"
 import type { RotationGroup } from "@/lib/seating/queries/rotation"
 
 const BAR = 72
@@ -39,39 +39,22 @@ export function GroupsPanel({
     )
   return (
     <Panel title={t("title")} aside={t("aside")}>
-      <Scroller label={t("title")}>
-        <table className="sheet-table">
-          <thead>
-            <tr>
-              <th scope="col">{t("group")}</th>
-              <th scope="col" className="!text-right">
-                {t("members")}
-              </th>
-              {sessions.map((session) => (
-                <th key={session} scope="col">
-                  {t("session", { session })}
-                  {session === present ? ` · ${t("thisSession")}` : ""}
-                </th>
-              ))}
-              <th scope="col">{t("rotated")}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {groups.map((group) => (
-              <tr key={group.id}>
-                <th scope="row" className="!border-line-2 !bg-transparent !text-ink">
-                  {group.name}
-                </th>
-                <td className="text-right tabular-nums">{group.members}</td>
-                {sessions.map((session) => (
-                  <td key={session}>{distance(group.distances.get(session))}</td>
-                ))}
-                <td>{distance(group.rotated)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </Scroller>
+      <List
+        label={t("title")}
+        columns={[
+          t("group"),
+          t("members"),
+          ...sessions.map((session) => ({
+            title: `${t("session", { session })}${session === present ? ` · ${t("thisSession")}` : ""}`,
+            named: true,
+          })),
+          { title: t("rotated"), named: true },
+        ]}
+        rows={groups.map(({ id, name, members, distances, rotated }) => {
+          const figures = [...sessions.map((session) => distances.get(session)), rotated ?? undefined]
+          return { key: id, cells: [name, members, ...figures.map(distance)], values: [name, members, ...figures] }
+        })}
+      />
     </Panel>
   )
 }

@@ -4,8 +4,8 @@ import { usePathname, useRouter, useSearchParams } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { Badge } from "@/components/ui/badge"
 import { SelectField } from "@/components/ui/field"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { Scroller } from "@/components/ui/scroller"
 import type { RotationGroup, RotationPerson } from "@/lib/seating/queries/rotation"
 import { DepthChart } from "./depth-chart"
 
@@ -60,45 +60,31 @@ export function PeoplePanel({
         </SelectField>
       }
     >
-      {people.length === 0 ? <p className="m-0 px-4 py-3 text-ink-2">{t("none")}</p> : null}
-      {people.length > 0 ? (
-        <Scroller label={t("title")}>
-          <table className="sheet-table">
-            <thead>
-              <tr>
-                <th scope="col">{t("name")}</th>
-                <th scope="col">{t("chart")}</th>
-                <th scope="col">{t("rows")}</th>
-                <th scope="col" title={t("averageHint")}>
-                  {t("average")}
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              {people.map((person) => (
-                <tr key={person.personId}>
-                  <th scope="row" className="!border-line-2 !bg-transparent !text-ink">
-                    {person.listedName}
-                  </th>
-                  <td className="!py-1">
-                    <DepthChart seats={person.seats} sessions={sessions} present={present} />
-                  </td>
-                  <td className="min-w-40 tabular-nums">
-                    {rowsOf(person)}
-                    {person.hereNow ? null : <span className="ml-2 text-ink-2">{t("onStage")}</span>}
-                    {person.againAtBack.length > 0 ? (
-                      <Badge tone="seal" mark className="ml-2">
-                        {t("again")}
-                      </Badge>
-                    ) : null}
-                  </td>
-                  <td className="tabular-nums">{t("averageValue", { value: Math.round(person.depth * 100) })}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </Scroller>
-      ) : null}
+      <List
+        label={t("title")}
+        empty={t("none")}
+        columns={[t("name"), { title: t("chart"), actions: true }, t("rows"), { title: t("average"), named: true }]}
+        rows={people.map((person) => ({
+          key: person.personId,
+          values: [undefined, undefined, undefined, person.depth],
+          cells: [
+            person.listedName,
+            <DepthChart key="chart" seats={person.seats} sessions={sessions} present={present} />,
+            <div key="rows" className="min-w-40 tabular-nums">
+              {rowsOf(person)}
+              {person.hereNow ? null : <span className="ml-2 text-ink-2">{t("onStage")}</span>}
+              {person.againAtBack.length > 0 ? (
+                <Badge tone="seal" mark className="ml-2">
+                  {t("again")}
+                </Badge>
+              ) : null}
+            </div>,
+            <span key="average" title={t("averageHint")}>
+              {t("averageValue", { value: Math.round(person.depth * 100) })}
+            </span>,
+          ],
+        }))}
+      />
       {more ? <p className="m-0 px-4 py-2.5 text-ink-2">{t("tooMany", { shown: people.length })}</p> : null}
     </Panel>
   )

@@ -3,6 +3,7 @@
 import { useMemo, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
+import { Pages } from "@/components/ui/list/pages"
 import { type ListFilter, planList } from "@/lib/seating/rules/plan-list"
 import type { SeatingPerson } from "@/lib/seating/schema"
 import type { Hand } from "./hand/make-hand"
@@ -25,11 +26,13 @@ export function PlanTable({ scene, hand, onSelect, onMove }: Listed) {
   const { t } = useSeatingWords()
   const chosen = useHandState(hand.store, (state) => state.chosen)
   const [filter, setFilter] = useState<ListFilter>("")
-  const [limit, setLimit] = useState(PAGE)
+  const [asked, setPage] = useState(1)
   const shown = useMemo(
     () => planList(plan.people, index.placeOf, plan.geometry, filter),
     [plan.people, index, plan.geometry, filter],
   )
+  const pages = Math.max(1, Math.ceil(shown.length / PAGE))
+  const page = Math.min(asked, pages)
   const shownSeats = shown.flatMap(({ id }) => index.placeOf.get(id)?.seatId ?? [])
   const rest = [...new Set(plan.people.map((person) => person.category))].filter((category) => category !== "DEPUTY")
   return (
@@ -41,7 +44,7 @@ export function PlanTable({ scene, hand, onSelect, onMove }: Listed) {
           value={filter}
           onChange={(event) => {
             setFilter(event.target.value)
-            setLimit(PAGE)
+            setPage(1)
           }}
         >
           <option value="">{t("list.everybody")}</option>
@@ -81,19 +84,13 @@ export function PlanTable({ scene, hand, onSelect, onMove }: Listed) {
             </tr>
           </thead>
           <tbody>
-            {shown.slice(0, limit).map((person) => (
+            {shown.slice((page - 1) * PAGE, page * PAGE).map((person) => (
               <PersonRow key={person.id} {...{ scene, hand, person, onSelect, onMove }} />
             ))}
           </tbody>
         </table>
-        {shown.length > limit ? (
-          <div className="p-3 text-center">
-            <Button onClick={() => setLimit(limit + 4 * PAGE)}>
-              {t("list.more", { count: shown.length - limit })}
-            </Button>
-          </div>
-        ) : null}
       </section>
+      <Pages label={t("toolbar.list")} page={page} pages={pages} turnTo={setPage} />
     </div>
   )
 }

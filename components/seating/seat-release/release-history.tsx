@@ -2,8 +2,8 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { Scroller } from "@/components/ui/scroller"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
 import type { ReleaseStatus } from "@/lib/seating/schema/release"
@@ -26,44 +26,34 @@ export async function ReleaseHistory({ pageData }: { pageData: ReleasePageData }
   const locale = (await getLocale()) as Locale
   const when = (at: Date | null): string => (at ? momentLabel(at, pageData.event.zone, locale) : "")
   const who = (name: string | null, at: Date | null) => (
-    <td>
+    <>
       {name} <span className="whitespace-nowrap text-ink-2 tabular-nums">{when(at)}</span>
-    </td>
+    </>
   )
   return (
     <Panel title={t("history.title")} actions={<CompareForm pageData={pageData} />}>
       {pageData.heads.length === 0 ? (
         <EmptyState title={t("history.none")} />
       ) : (
-        <Scroller label={t("history.title")}>
-          <table className="sheet-table">
-            <thead>
-              <tr>
-                {COLUMNS.map((column) => (
-                  <th key={column} scope="col">
-                    {t(`history.${column}`)}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {pageData.heads.map((head) => (
-                <tr key={head.id}>
-                  <td className="whitespace-nowrap font-medium">{t("number", { number: head.number })}</td>
-                  <td>
-                    <Badge tone={TONES[head.status]} mark>
-                      {t(`status.${head.status}`)}
-                    </Badge>
-                  </td>
-                  {who(head.authorName, head.submittedAt)}
-                  {who(head.checkerName, head.checkedAt)}
-                  {who(head.approverName, head.approvedAt)}
-                  <td className="break-words">{head.returnReason ?? head.note}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </Scroller>
+        <List
+          label={t("history.title")}
+          columns={COLUMNS.map((column) => ({ title: t(`history.${column}`), className: "break-words" }))}
+          rows={pageData.heads.map((head) => ({
+            key: head.id,
+            cells: [
+              <span key="number" className="whitespace-nowrap font-medium">
+                {t("number", { number: head.number })}
+              </span>,
+              <Badge key="status" tone={TONES[head.status]} mark>
+                {t(`status.${head.status}`)}
+              </Badge>,
+              who(head.authorName, head.submittedAt),
+              who(head.checkerName, head.checkedAt),
+              who(head.approverName, head.approvedAt),
+              head.returnReason ?? head.note,
+            ],
+          }))}
+        />
       )}
     </Panel>
   )

@@ -18,9 +18,11 @@ export function ReportPanel({
   first?: (text: string | number, row: number) => ReactNode
 }) {
   const t = useTranslations("shell")
-  const rows = table.rows
-    .slice(0, SHOWN)
-    .map(([head = "", ...rest], at) => ({ key: String(at), cells: [first ? first(head, at) : head, ...rest] }))
+  const rows = table.rows.slice(0, SHOWN).map(([head = "", ...rest], at) => ({
+    key: String(at),
+    cells: [first ? first(head, at) : head, ...rest],
+    values: [head],
+  }))
   return (
     <Panel
       title={table.title}

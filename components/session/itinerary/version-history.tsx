@@ -3,8 +3,8 @@ import { Badge, type Tone } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { Scroller } from "@/components/ui/scroller"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
 import type { VersionHead } from "@/lib/session/itineraries/queries/versions"
@@ -31,54 +31,48 @@ export async function VersionHistory({ eventId, zone, history }: Props) {
       </Panel>
     )
   const when = (at: Date | null): string => (at ? momentLabel(at, zone, locale) : "")
-  const columns = ["version", "status", "author", "checker", "published", "note", "compare"] as const
+  const who = (name: string | null, at: Date | null) => (
+    <>
+      {name} <span className="whitespace-nowrap text-ink-2">{when(at)}</span>
+    </>
+  )
+  const columns = [
+    t("columns.version"),
+    t("columns.status"),
+    t("columns.author"),
+    t("columns.checker"),
+    t("columns.published"),
+    { title: t("columns.note"), className: "break-words" },
+    { title: t("columns.compare"), actions: true },
+  ]
+  const rows = history.map(({ id, number, status, ...version }) => ({
+    key: id,
+    values: [number ?? undefined, undefined, undefined, undefined, version.publishedAt?.getTime()],
+    cells: [
+      <span key="number" className="whitespace-nowrap font-medium">
+        {number === null ? "—" : t("numbered", { number })}
+      </span>,
+      <Badge key="status" tone={TONES[status]} mark>
+        {t(`status.${status}`)}
+      </Badge>,
+      who(version.authorName, version.proposedAt),
+      who(version.checkerName, version.checkedAt),
+      when(version.publishedAt),
+      version.returnReason ?? version.note,
+      number !== null && number > 1 ? (
+        <Link
+          key="compare"
+          href={`/events/${eventId}/publish?from=${number - 1}&to=${number}`}
+          className="whitespace-nowrap text-blue"
+        >
+          {t("withPrevious")}
+        </Link>
+      ) : null,
+    ],
+  }))
   return (
     <Panel title={t("history")} actions={<CompareForm history={history} />}>
-      <Scroller label={t("history")}>
-        <table className="sheet-table">
-          <thead>
-            <tr>
-              {columns.map((column) => (
-                <th key={column} scope="col">
-                  {t(`columns.${column}`)}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {history.map((version) => (
-              <tr key={version.id}>
-                <td className="whitespace-nowrap font-medium">
-                  {version.number === null ? "—" : t("numbered", { number: version.number })}
-                </td>
-                <td>
-                  <Badge tone={TONES[version.status]} mark>
-                    {t(`status.${version.status}`)}
-                  </Badge>
-                </td>
-                <td>
-                  {version.authorName} <span className="whitespace-nowrap text-ink-2">{when(version.proposedAt)}</span>
-                </td>
-                <td>
-                  {version.checkerName} <span className="whitespace-nowrap text-ink-2">{when(version.checkedAt)}</span>
-                </td>
-                <td className="whitespace-nowrap">{when(version.publishedAt)}</td>
-                <td className="break-words">{version.returnReason ?? version.note}</td>
-                <td className="whitespace-nowrap">
-                  {version.number !== null && version.number > 1 ? (
-                    <Link
-                      href={`/events/${eventId}/publish?from=${version.number - 1}&to=${version.number}`}
-                      className="text-blue"
-                    >
-                      {t("withPrevious")}
-                    </Link>
-                  ) : null}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </Scroller>
+      <List label={t("history")} columns={columns} rows={rows} />
     </Panel>
   )
 }

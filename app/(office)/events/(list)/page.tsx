@@ -47,7 +47,7 @@ export default async function EventsPage({ searchParams }: { searchParams: Promi
       />
       <Panel>
         {current.length > 0 ? (
-          <EventTable events={current} mayCopy={mayCreate} />
+          <EventTable label={t("list.title")} events={current} mayCopy={mayCreate} />
         ) : (
           <EmptyState title={t("list.empty")}>{t(mayCreate ? "list.emptyHint" : "list.emptyAsk")}</EmptyState>
         )}
@@ -58,7 +58,7 @@ export default async function EventsPage({ searchParams }: { searchParams: Promi
             <>
               <h2 className="mb-2 font-normal text-[15px] text-ink-2">{t("list.archived", { count })}</h2>
               <Panel>
-                <EventTable events={archived} mayCopy={mayCreate} />
+                <EventTable label={t("list.archived", { count })} events={archived} mayCopy={mayCreate} />
               </Panel>
             </>
           ) : (

@@ -2,6 +2,7 @@ import { z } from "zod"
 import { linkPath } from "@/lib/core/accounts/rules/link-token"
 import { openChannels, storedChannels } from "@/lib/core/channels/queries"
 import { causeAndWords, smsSegments } from "@/lib/core/channels/rules"
+import { pageOf } from "@/lib/core/directory/rules/paging"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -26,7 +27,6 @@ const STATE = Prisma.sql`CASE WHEN "failedAt" IS NOT NULL THEN CASE WHEN fallbac
   WHEN "readAt" IS NOT NULL OR EXISTS (SELECT FROM "PersonalLink" WHERE "participationId" = payload->>'pageOf' AND "lastOpenedAt" >= "sentAt") THEN 'read'
   WHEN "deliveredAt" IS NOT NULL THEN 'delivered' ELSE 'accepted' END`
 const ROUNDS = 30
-const SHOWN = 50
 
 /** What a round takes and costs, with five of its messages; `name`: only those to somebody. Callers check permissions. */
 export async function roundSummary(tx: Tx, round: string, name = "") {
@@ -67,7 +67,11 @@ export async function roundSummary(tx: Tx, round: string, name = "") {
 export type RoundSummary = Awaited<ReturnType<typeof roundSummary>>
 
 /** The latest rounds of an event, and of the one asked for its messages, failures first. Null unless the actor sends notices. */
-export async function deliveriesFor(actor: Actor, eventId: string, input: { round: string; search: string }) {
+export async function deliveriesFor(
+  actor: Actor,
+  eventId: string,
+  input: { round: string; search: string; page?: number },
+) {
   const access = await eventFor(actor, eventId)
   if (!access || !maySendNotices(actor, access.membership)) return null
   const rounds = await db().$queryRaw<
@@ -87,13 +91,16 @@ export async function deliveriesFor(actor: Actor, eventId: string, input: { roun
     ORDER BY bool_or("sentAt" IS NULL AND "failedAt" IS NULL AND paused) DESC, at DESC, round DESC LIMIT ${ROUNDS}`
   const shown = rounds.find(({ round }) => round === input.round) ?? rounds[0]
   const own = Prisma.sql`FROM "OutboxMessage" WHERE round = ${shown?.round ?? "-"} AND payload->>'eventId' = ${eventId}`
+  const found = Prisma.sql`${own} AND position(${input.search} IN payload->>'name') > 0`
+  const [counted] = await db().$queryRaw<{ count: number }[]>`SELECT count(*)::int ${found}`
+  const { skip, take, ...paging } = pageOf(counted?.count ?? 0, input.page ?? 1)
   const [counts, messages, channels] = await Promise.all([
     db().$queryRaw<
       { channel: SendingChannel; state: State; count: number }[]
     >`SELECT channel, ${STATE} AS state, count(*)::int ${own} GROUP BY 1, 2 ORDER BY 1`,
     db().$queryRaw<{ id: string; name: string; channel: SendingChannel; state: State; lastError: string | null }[]>`
-      SELECT id, payload->>'name' AS name, channel, ${STATE} AS state, "lastError" ${own} AND position(${input.search} IN payload->>'name') > 0
-      ORDER BY "lastError" IS NULL, fallback <> '{}', number LIMIT ${SHOWN}`,
+      SELECT id, payload->>'name' AS name, channel, ${STATE} AS state, "lastError" ${found}
+      ORDER BY "lastError" IS NULL, fallback <> '{}', number LIMIT ${take} OFFSET ${skip}`,
     storedChannels(),
   ])
   return {
@@ -102,6 +109,7 @@ export async function deliveriesFor(actor: Actor, eventId: string, input: { roun
     shown,
     counts,
     messages,
+    paging,
     down: channels.flatMap(({ kind, downSince, lastError }) =>
       downSince ? { kind, downSince, cause: causeAndWords(lastError).cause } : [],
     ),

@@ -1,3 +1,4 @@
+import { pageOf } from "@/lib/core/directory/rules/paging"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -9,9 +10,6 @@ import { db } from "@/lib/platform/db"
 import { lastApplied } from "@/lib/schedule/arrangement/queries/last-applied"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 
-/** Entries of one page. */
-const SHOWN = 40
-
 type Made = { at: Date; byName: string; undoneByName: string | null }
 /** `can`: what may be done with it. "later": a later change must be taken back first. */
 export type HistoryEntry = Made &
@@ -20,7 +18,7 @@ export type HistoryEntry = Made &
     | { kind: "change"; changeId: string; subject: string; what: string; can: "undo" | null }
     | { kind: "arrangement"; meetings: number; can: "undo" | null }
   )
-export type HistoryPage = { event: EventHead; entries: HistoryEntry[]; page: number; pages: number }
+export type HistoryPage = { event: EventHead; entries: HistoryEntry[]; total: number; page: number; pages: number }
 
 /**
  * What has been changed in an event and can be taken back, newest first: single changes of meetings, seats and people, late
@@ -79,9 +77,8 @@ export async function historyFor(actor: Actor, eventId: string, page: number): P
       meetings: arranged.places.length,
     })
   const all = [...open, ...others].sort((a, b) => b.at.getTime() - a.at.getTime())
-  const pages = Math.max(1, Math.ceil(all.length / SHOWN))
-  const now = Math.min(Math.max(1, page), pages)
-  const shown = all.slice((now - 1) * SHOWN, now * SHOWN)
+  const { skip, take, ...paging } = pageOf(all.length, Math.max(1, Math.trunc(page)))
+  const shown = all.slice(skip, skip + take)
   const heads = new Map((await headsOf(shown.filter((step) => "words" in step))).map((head) => [head.id, head]))
   const entries = shown.flatMap((entry): HistoryEntry[] => {
     if (!("words" in entry)) return [entry]
@@ -89,5 +86,5 @@ export async function historyFor(actor: Actor, eventId: string, page: number): P
     const step = heads.get(String(id))
     return step ? [{ ...made, step }] : []
   })
-  return { event, entries, page: now, pages }
+  return { event, entries, ...paging }
 }

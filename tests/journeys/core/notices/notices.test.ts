@@ -23,9 +23,9 @@ test("the notices of 368 people are short, say who was reached, and hand out lin
   expect(slips.suggestedFilename()).toBe("县十九届人大二次会议专属链接.xlsx")
 
   await page.getByRole("link", { name: "东山镇代表团", exact: true }).click()
-  await page.getByText("33 人", { exact: true }).waitFor()
-  await page.getByRole("searchbox", { name: "姓名或拼音首字母" }).fill("lhx")
-  await page.getByText("1 人", { exact: true }).waitFor()
+  await page.getByText("共 33 条", { exact: true }).waitFor()
+  await page.getByPlaceholder("姓名或拼音首字母").fill("lhx")
+  await page.getByText("共 1 条", { exact: true }).waitFor()
   await page.getByRole("button", { name: /罗海霞.*\*{4}/ }).click()
   await page.getByRole("link", { name: /^1\d{10}$/ }).waitFor()
   expect(await rows(`select "subjectTitle" as name from "AuditEntry" where action = 'people.reveal'`)).toEqual([

@@ -120,7 +120,7 @@ test("a double click takes back one change; the list says who did what, and what
 
   await page.getByRole("link", { name: "修改记录" }).click()
   await page.getByRole("heading", { name: "修改记录" }).waitFor()
-  const lines = page.locator("main li").filter({ hasText: "修改欧阳志远的职务" })
+  const lines = page.getByRole("row").filter({ hasText: "修改欧阳志远的职务" })
   await lines.filter({ hasText: "此后又有修改" }).first().waitFor()
   await axe(page)
   await lines

@@ -4,11 +4,11 @@ import { BodyRulesDialog } from "@/app/(office)/directory/bodies/[bodyId]/attend
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { ReportPanel } from "@/components/session/documents/report-panel"
 import { Badge } from "@/components/ui/badge"
-import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
+import { PageFilters } from "@/components/ui/list/filters"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
@@ -108,24 +108,24 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
             />
           </Panel>
           <NoteList title={t("counting")} texts={countingTexts(pageData.records, pageData.ruleSets, t, locale)} />
-          <form className="flex flex-wrap items-end gap-2">
+          <PageFilters>
             <SelectField name="period" label={t("period")} defaultValue={period}>
               {optionsFor(
                 years.flatMap((year) => [year, `${year}-1`, `${year}-2`]),
                 (choice) => periodText(choice, t),
               )}
             </SelectField>
-            <SelectField name="series" label={t("series.title")} defaultValue={series}>
+            <SelectField key={period} name="series" label={t("series.title")} defaultValue={series}>
               {namedOptions(allSeries.map((each) => ({ id: each.key, name: seriesName(each, t) })))}
             </SelectField>
-            <Button type="submit">{t("show")}</Button>
+
             <FileLink href={paperAddress(eventId, "absences", { paper: "statistics", period, series })}>
               {t("publishable")}
             </FileLink>
             <FileLink href={paperAddress(eventId, "absences", { paper: "statistics", period, series, format: "xlsx" })}>
               {t("excel")}
             </FileLink>
-          </form>
+          </PageFilters>
           {allSeries.length > 1 ? <ReportPanel table={seriesTable(allSeries, t)} /> : null}
           <ReportPanel table={byGroup} />
           <ReportPanel table={byPerson} first={(_, row) => link(people[row])} />

@@ -87,19 +87,21 @@ export async function CataloguePanel({
     ],
   }))
   const actions = (
-    <>
-      <FileLink size="sm" href={`${address}catalogue`}>
-        {t("printCatalogue")}
-      </FileLink>
-      <FileLink size="sm" href={`${address}catalogue&format=xlsx`}>
-        {t("exportCatalogue")}
-      </FileLink>
-    </>
+    <FileLink size="sm" href={`${address}catalogue`}>
+      {t("printCatalogue")}
+    </FileLink>
   )
   const columns = (["title", "archiveNumber", "period", "day", "pages"] as const).map((key) => t(`columns.${key}`))
   return (
     <Panel title={t("catalogue")} actions={actions}>
-      <List label={t("catalogue")} columns={columns} rows={rows} empty={t("empty")} />
+      <List
+        alwaysTools
+        exportTo={`${address}catalogue&format=xlsx`}
+        label={t("catalogue")}
+        columns={columns}
+        rows={rows}
+        empty={t("empty")}
+      />
     </Panel>
   )
 }

@@ -149,11 +149,11 @@ export function Timetable({ pageData }: Props) {
     t("way"),
     `${t("legs.out")} / ${t("legs.back")}`,
     t("heads"),
-    ...(mayPlan ? [t("actions")] : []),
+    ...(mayPlan ? [{ title: t("actions"), actions: true }] : []),
   ]
   return (
     <Panel title={t("timetable")} actions={mayPlan && <RunForm pageData={pageData} />}>
-      <List label={t("timetable")} empty={t("noRuns")} columns={columns} rows={rows} />
+      <List fixed label={t("timetable")} empty={t("noRuns")} columns={columns} rows={rows} />
     </Panel>
   )
 }

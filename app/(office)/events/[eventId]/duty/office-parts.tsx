@@ -2,9 +2,10 @@ import { useLocale, useTranslations } from "next-intl"
 import { getTranslations } from "next-intl/server"
 import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
-import { Button, LinkButton } from "@/components/ui/button"
+import { LinkButton } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
+import { PageFilters } from "@/components/ui/list/filters"
 import { Callout } from "@/components/ui/panel"
 import { bodiesOf } from "@/lib/core/directory/queries/bodies"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
@@ -48,12 +49,22 @@ export function MonthChooser({ month }: { month: string }) {
   const t = useTranslations("duty")
   const { before, after } = monthAround(month)
   return (
-    <form className="no-print mb-3 flex flex-wrap items-end gap-2">
-      <TextField key={month} name="month" label={t("months")} type="month" required defaultValue={month} />
-      <Button type="submit">{t("office.show")}</Button>
-      <LinkButton href={`/duty?month=${before}`}>{t("office.before")}</LinkButton>
-      <LinkButton href={`/duty?month=${after}`}>{t("office.after")}</LinkButton>
-    </form>
+    <div className="no-print mb-3">
+      <PageFilters>
+        <TextField
+          key={month}
+          name="month"
+          label={t("months")}
+          type="month"
+          required
+          min="1900-01"
+          defaultValue={month}
+        />
+
+        <LinkButton href={`/duty?month=${before}`}>{t("office.before")}</LinkButton>
+        <LinkButton href={`/duty?month=${after}`}>{t("office.after")}</LinkButton>
+      </PageFilters>
+    </div>
   )
 }
 

@@ -62,6 +62,7 @@ export function RosterTable({
   })
   return (
     <List
+      fixed
       label={t("paper")}
       empty={t("noRoster")}
       columns={[t("day"), t("hours"), ...DUTY_ROLES.map((role) => t(`roles.${role}`))]}

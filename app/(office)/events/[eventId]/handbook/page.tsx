@@ -87,7 +87,7 @@ export default async function HandbookPage({ params, searchParams }: Props) {
           </ol>
         </Panel>
         <Panel title={t("prints")}>
-          <List label={t("prints")} columns={[t("print"), t("since")]} rows={prints} empty={t("noPrints")} />
+          <List fixed label={t("prints")} columns={[t("print"), t("since")]} rows={prints} empty={t("noPrints")} />
         </Panel>
         {edition.mayChoose ? (
           <Panel title={t("choices")} aside={t("choicesLead")} padded>

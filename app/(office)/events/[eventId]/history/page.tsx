@@ -4,8 +4,8 @@ import { ArrangementButton } from "@/components/core/undo/arrangement-button"
 import { TurnButton } from "@/components/core/undo/turn-button"
 import { Badge } from "@/components/ui/badge"
 import { Link } from "@/components/ui/link"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
-import { Pager } from "@/components/ui/pager"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { stepText } from "@/lib/core/undo-steps/rules/words"
 import type { Locale } from "@/lib/kernel/locale"
@@ -39,7 +39,7 @@ export default async function HistoryPage({ params, searchParams }: Props) {
   const { eventId } = await params
   const found = await historyFor(actor, eventId, Number((await searchParams).page) || 1)
   if (!found) notFound()
-  const { event, entries, page, pages } = found
+  const { event, entries, total, page, pages } = found
   const [t, locale] = await Promise.all([getTranslations("undo"), currentLocale()])
   const rows = await Promise.all(
     entries.map(async (entry) => ({ entry, what: await wordsOf(entry, event.zone, locale) })),
@@ -48,28 +48,33 @@ export default async function HistoryPage({ params, searchParams }: Props) {
     <>
       <PageHead title={t("title")} lead={t("lead")} />
       <Panel>
-        {rows.length === 0 ? <EmptyState title={t("empty")}>{t("emptyBody")}</EmptyState> : null}
-        <ul className="m-0 list-none p-0">
-          {rows.map(({ entry, what }) => (
-            <li
-              key={entry.kind === "step" ? entry.step.id : `${entry.kind} ${entry.at.getTime()}`}
-              className="flex flex-wrap items-center gap-x-3 gap-y-1 border-line-2 border-b px-4 py-2 last:border-b-0"
-            >
-              <span className="min-w-52 flex-1 font-medium">{what}</span>
-              {entry.undoneByName ? <Badge>{t("undoneBy", { name: entry.undoneByName })}</Badge> : null}
-              {entry.can === "later" ? <span className="text-[14px] text-ink-2">{t("later")}</span> : null}
-              <span className="text-[14px] text-ink-2">
-                {entry.byName} · {momentLabel(entry.at, event.zone, locale)}
-              </span>
-              <span className="min-w-16 text-right">
-                <Act entry={entry} eventId={eventId} what={what} look={t("look")} />
-              </span>
-            </li>
-          ))}
-        </ul>
-        <div className="flex px-4 py-2 text-[14px] empty:hidden">
-          <Pager page={page} pages={pages} address={`/events/${eventId}/history`} />
-        </div>
+        {rows.length === 0 ? (
+          <EmptyState title={t("empty")}>{t("emptyBody")}</EmptyState>
+        ) : (
+          <List
+            label={t("title")}
+            columns={[
+              t("columns.what"),
+              t("columns.who"),
+              t("columns.when"),
+              { title: t("columns.actions"), actions: true },
+            ]}
+            rows={rows.map(({ entry, what }) => ({
+              key: entry.kind === "step" ? entry.step.id : `${entry.kind} ${entry.at.getTime()}`,
+              cells: [
+                <div key="what" className="flex flex-wrap items-center gap-x-3 gap-y-1">
+                  <span className="font-medium">{what}</span>
+                  {entry.undoneByName ? <Badge>{t("undoneBy", { name: entry.undoneByName })}</Badge> : null}
+                  {entry.can === "later" ? <span className="text-ink-2">{t("later")}</span> : null}
+                </div>,
+                entry.byName,
+                momentLabel(entry.at, event.zone, locale),
+                <Act key="act" entry={entry} eventId={eventId} what={what} look={t("look")} />,
+              ],
+            }))}
+            paged={{ found: total, page, pages, queryName: null }}
+          />
+        )}
       </Panel>
     </>
   )

@@ -95,6 +95,7 @@ export async function MeetingPapers({ pageData, meeting }: { pageData: MaterialP
       }
     >
       <List
+        fixed
         label={t("papersOf", { title })}
         columns={[t("column.name"), t("column.needed"), t("column.deadline"), t("column.state")]}
         rows={rows}

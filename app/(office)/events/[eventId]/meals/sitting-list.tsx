@@ -69,7 +69,7 @@ export function SittingList({ pageData }: { pageData: MealPageData }) {
   return (
     <Panel title={t("plan")} actions={mayPlan && actions}>
       {rows.length > 0 ? (
-        <List label={t("plan")} columns={columns} rows={rows} />
+        <List fixed label={t("plan")} columns={columns} rows={rows} />
       ) : (
         <EmptyState title={t("none")}>{t("noneNext")}</EmptyState>
       )}

@@ -20,6 +20,7 @@ export default async function MeetingListPage({ params }: { params: Promise<{ ev
   const { event, meetings } =
     (await meetingListFor(await requireActor(), (await params).eventId, clock.now())) ?? notFound()
   const [t, locale] = await Promise.all([getTranslations("meetingPage.list"), currentLocale()])
+  const states = await getTranslations("meetingState")
   return (
     <>
       <PageHead title={t("title")} lead={t("lead")} />
@@ -32,6 +33,7 @@ export default async function MeetingListPage({ params }: { params: Promise<{ ev
             columns={[t("meeting"), t("time"), t("room"), t("state")]}
             rows={meetings.map(({ id, title, startsAt, room, phase }) => ({
               key: id,
+              values: [undefined, startsAt.getTime(), undefined, states(`phase.${phase.phase}`)],
               cells: [
                 <Link key="page" href={`/meetings/${id}`} className="text-blue">
                   {title}

@@ -43,9 +43,10 @@ export default async function RunSheetsPage({ params }: { params: Promise<{ even
           <Panel key={part} title={t(part)} className="mb-4">
             <List
               label={t(part)}
-              columns={[t("meeting"), live("time"), t("room"), live("title")]}
+              columns={[t("meeting"), live("time"), t("room"), { title: live("title"), actions: true }]}
               rows={parts[part].map(({ id, title, startsAt, room, runSheet }) => ({
                 key: id,
+                values: [undefined, startsAt?.getTime()],
                 cells: [
                   mayRead ? (
                     <Link key="sheet" href={`/events/${event.id}/run-sheets/${id}`} className="text-blue">

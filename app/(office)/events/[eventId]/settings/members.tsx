@@ -2,13 +2,16 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
+import { List } from "@/components/ui/list/list"
 import { useAction } from "@/components/ui/use-action"
 import type { MemberLine } from "@/lib/core/events/schema"
 import type { Role } from "@/lib/kernel/actor"
+import { isOfficer } from "@/lib/kernel/actor"
 import { putMemberAction } from "./actions"
-import { MemberRow } from "./member-row"
+import { MemberAreas, RemoveMember } from "./member-controls"
 
 type Other = { userId: string; name: string; role: Role }
 type Props = { eventId: string; members: readonly MemberLine[]; others: readonly Other[]; me: string }
@@ -21,25 +24,32 @@ export function Members({ eventId, members, others, me }: Props) {
   const { run, busy } = useAction(putMemberAction, { done: t("members.added"), onDone: () => setChosen("") })
   return (
     <>
-      <div className="relative overflow-x-auto">
-        <table className="sheet-table">
-          <thead>
-            <tr>
-              <th scope="col">{t("members.name")}</th>
-              <th scope="col">{t("members.role")}</th>
-              <th scope="col">{t("members.areas")}</th>
-              <th scope="col">
-                <span className="sr-only">{t("list.do")}</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {members.map((member) => (
-              <MemberRow key={member.userId} eventId={eventId} member={member} isMe={member.userId === me} />
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <List
+        label={t("settings.members")}
+        columns={[
+          { title: t("members.name"), className: "whitespace-nowrap" },
+          { title: t("members.role"), className: "whitespace-nowrap" },
+          { title: t("members.areas"), actions: true },
+          { title: t("list.do"), actions: true, className: "ml-auto text-right" },
+        ]}
+        rows={members.map((member) => ({
+          key: member.userId,
+          cells: [
+            <span key="name">
+              {member.name} {member.disabled ? <Badge>{t("members.disabled")}</Badge> : null}
+            </span>,
+            roles(`roles.${member.role}`),
+            member.role === "CLERK" ? (
+              <MemberAreas key="areas" eventId={eventId} member={member} />
+            ) : (
+              <span key="areas" className="text-ink-2">
+                {isOfficer(member.role) ? "—" : t(`members.all.${member.role}`)}
+              </span>
+            ),
+            member.userId === me ? null : <RemoveMember key="remove" eventId={eventId} member={member} />,
+          ],
+        }))}
+      />
       <div className="flex flex-wrap items-end gap-2 p-4">
         <SelectField
           className="w-64"

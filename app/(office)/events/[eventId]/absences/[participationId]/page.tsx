@@ -124,6 +124,7 @@ export default async function PersonAbsencesPage({ params }: Props) {
         {decided.length > 0 ? (
           <Panel title={t("decide.history")}>
             <List
+              fixed
               label={t("decide.history")}
               columns={[
                 t("column.date"),

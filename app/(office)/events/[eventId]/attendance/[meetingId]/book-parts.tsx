@@ -137,11 +137,11 @@ export function PersonLog({
   )
   const columns = [
     ...(["time", "entry", "way", "by", "received", "remark"] as const).map((key) => t(`column.${key}`)),
-    t("devices.actions"),
+    { title: t("devices.actions"), actions: true },
   ]
   return (
     <Panel title={t("book.logOf", { name })} aside={t("book.logLead")} actions={correct} className="mb-4">
-      <List label={t("book.logOf", { name })} columns={columns} rows={rows} empty={t("book.noEntries")} />
+      <List fixed label={t("book.logOf", { name })} columns={columns} rows={rows} empty={t("book.noEntries")} />
     </Panel>
   )
 }

@@ -2,13 +2,13 @@ import { notFound } from "next/navigation"
 import { z } from "zod"
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { Badge } from "@/components/ui/badge"
-import { Button, LinkButton } from "@/components/ui/button"
-import { SelectField, TextField } from "@/components/ui/field"
+import { SelectField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
+import { pageOf } from "@/lib/core/directory/rules/paging"
 import { keyMatcher } from "@/lib/core/names/rules/search"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import { bookFor, headCountsOf, registerWords } from "@/lib/day/attendance/queries/book"
@@ -31,7 +31,7 @@ type Props = { params: Promise<MeetingInEvent>; searchParams: Promise<Record<str
 const text = z.string().catch("")
 const view = z.object({ find: text, standing: text, person: text, page: z.coerce.number().int().min(1).catch(1) })
 const COLUMNS = ["name", "group", "seat", "standing", "time", "way", "remark"] as const
-const PAGE = 100
+
 const TONES = { inside: "pine", out: "blue", excused: "amber", missing: "seal" } as const
 
 export default async function RegisterPage({ params, searchParams }: Props) {
@@ -39,7 +39,7 @@ export default async function RegisterPage({ params, searchParams }: Props) {
   const input = { ...(await params) }
   const now = clock.now()
   const book = (await bookFor(actor, input, now)) ?? notFound()
-  const { find, standing, person: opened, page } = view.parse(await searchParams)
+  const { find, standing, person: opened, page: asked } = view.parse(await searchParams)
   const words = registerWords(await currentLocale())
   const { t, common } = words
   const { roll, lines } = book
@@ -48,13 +48,14 @@ export default async function RegisterPage({ params, searchParams }: Props) {
   const matches = ({ id, group }: RollPerson) =>
     group.includes(find) || named(book.index.searchKeys[placesInRoll(roll).get(id) ?? -1] ?? "")
   const shown = lines.filter((line) => matches(line.person) && (standing === "" || line.standing === standing))
+  const { skip, take, total, page, pages } = pageOf(shown.length, asked)
   const address = (more: Record<string, string>) =>
     `?${new URLSearchParams({ find, standing, page: String(page), ...more })}`
   const file = (more: Record<string, string>) =>
     paperAddress(input.eventId, "attendance", { meeting: input.meetingId, ...more })
   const chosen = lines.find(({ person }) => person.id === opened)
   const grouped = roll.people.some(({ group }) => group !== "")
-  const rows = shown.slice((page - 1) * PAGE, page * PAGE).map((line) => {
+  const rows = shown.slice(skip, skip + take).map((line) => {
     const {
       person,
       moves: { arrived },
@@ -102,25 +103,18 @@ export default async function RegisterPage({ params, searchParams }: Props) {
         </div>
       </Panel>
       <Panel>
-        <form className="flex flex-wrap items-end gap-3 p-3">
-          <TextField name="find" label={t("book.find")} defaultValue={find} />
-          <SelectField name="standing" label={t("column.standing")} defaultValue={standing}>
-            <option value="">{t("book.all")}</option>
-            {optionsFor(
-              DAY_STANDINGS.filter((candidate) => lines.some((line) => line.standing === candidate)),
-              (choice) => common(`standing.${choice}`),
-            )}
-          </SelectField>
-          <Button type="submit">{t("book.search")}</Button>
-          <span className="flex-1 py-1.5 text-right text-ink-2">
-            {t("book.page", { count: shown.length, page, pages: Math.ceil(shown.length / PAGE) || 1 })}
-          </span>
-          {page > 1 ? <LinkButton href={address({ page: String(page - 1) })}>{t("book.previous")}</LinkButton> : null}
-          {page * PAGE < shown.length ? (
-            <LinkButton href={address({ page: String(page + 1) })}>{t("book.next")}</LinkButton>
-          ) : null}
-        </form>
         <List
+          paged={{ found: total, page, pages, queryName: "find" }}
+          hint={t("book.find")}
+          filters={
+            <SelectField name="standing" label={t("column.standing")} defaultValue={standing}>
+              <option value="">{t("book.all")}</option>
+              {optionsFor(
+                DAY_STANDINGS.filter((candidate) => lines.some((line) => line.standing === candidate)),
+                (choice) => common(`standing.${choice}`),
+              )}
+            </SelectField>
+          }
           label={t("paper.people")}
           columns={COLUMNS.filter((key) => grouped || key !== "group").map((key) => t(`column.${key}`))}
           rows={rows}

@@ -91,6 +91,7 @@ export default async function ProposeRidersPage({ params, searchParams }: Props)
           }
         >
           <List
+            fixed
             label={t("propose.proposal")}
             empty={t("noBuses")}
             columns={[t("bus"), t("seats"), t("propose.added"), t("riders")]}

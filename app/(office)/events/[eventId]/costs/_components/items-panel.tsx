@@ -69,6 +69,7 @@ export function ItemsPanel({
     mayChange ? <ItemDialogs key="dialogs" eventId={eventId} item={item} parts={MEETING_PARTS} withActual /> : null
   const rows = items.map((item) => ({
     key: item.id,
+    values: [undefined, undefined, item.budgetFen, item.actualFen ?? item.budgetFen],
     cells: [
       item.title,
       t(`parts.${item.part}`),
@@ -77,7 +78,13 @@ export function ItemsPanel({
       dialogs(item),
     ],
   }))
-  const columns = [t("what"), t("part"), t("stages.budget"), t("items.real"), ...(mayChange ? [t("actions")] : [])]
+  const columns = [
+    t("what"),
+    t("part"),
+    t("stages.budget"),
+    t("items.real"),
+    ...(mayChange ? [{ title: t("actions"), actions: true }] : []),
+  ]
   return (
     <Panel title={t("items.title")} actions={dialogs()}>
       <List label={t("items.title")} columns={columns} rows={rows} empty={t("items.none")} />

@@ -35,5 +35,5 @@ export function LinesTable({ label, lines }: { label: string; lines: readonly Co
     ],
   }))
   const columns = [t("part"), t("what"), t("quantity"), t("sum")]
-  return <List label={label} columns={columns} rows={rows} empty={t("noLines")} />
+  return <List fixed label={label} columns={columns} rows={rows} empty={t("noLines")} />
 }

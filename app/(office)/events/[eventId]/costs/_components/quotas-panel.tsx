@@ -91,7 +91,7 @@ export function QuotasPanel({ pageData: { quotas, maySetQuotas, event } }: { pag
     t("quotas.validFrom"),
     t("quotas.sum"),
     t("quotas.limits"),
-    ...(maySetQuotas ? [t("actions")] : []),
+    ...(maySetQuotas ? [{ title: t("actions"), actions: true }] : []),
   ]
   return (
     <Panel
@@ -99,7 +99,7 @@ export function QuotasPanel({ pageData: { quotas, maySetQuotas, event } }: { pag
       aside={t("quotas.aside")}
       actions={maySetQuotas ? <QuotaDialogs firstDay={firstDay} /> : null}
     >
-      <List label={t("quotas.title")} columns={columns} rows={rows} />
+      <List fixed label={t("quotas.title")} columns={columns} rows={rows} />
     </Panel>
   )
 }

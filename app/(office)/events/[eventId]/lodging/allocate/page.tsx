@@ -2,8 +2,9 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { List } from "@/components/ui/list/list"
-import { Pager } from "@/components/ui/pager"
 import { Callout, Panel } from "@/components/ui/panel"
+import { pageOf } from "@/lib/core/directory/rules/paging"
+import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
 import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
@@ -14,7 +15,7 @@ import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { deskOf, LodgingFrame, type LodgingPageProps } from "../_components/frame"
-import { pageOf } from "../_components/paging"
+
 import { AdoptButton } from "./adopt-button"
 
 export async function generateMetadata() {
@@ -49,7 +50,9 @@ export default async function AllocatePage(props: LodgingPageProps) {
     left: shortages.size,
     moved: guests.filter(({ id, roomId }) => (oldRoomOf(id) ?? roomId) !== roomId).length,
   }
-  const { shown, ...paging } = pageOf([...changes.keys()], asked.page)
+  const view = directoryView.parse({ q: asked.q, page: asked.page })
+  const found = [...changes.keys()].filter((id) => `${nameOf(id)} ${groupNameOf(id)}`.includes(view.q))
+  const { skip, take, total, page, pages } = pageOf(found.length, view.page)
   const address = `/events/${event.id}/lodging/allocate`
   const other = scope === "all" ? "rest" : "all"
   return (
@@ -72,6 +75,7 @@ export default async function AllocatePage(props: LodgingPageProps) {
       {shortages.size > 0 ? (
         <Panel title={t("proposal.left")} aside={t("proposal.leftLead")}>
           <List
+            fixed
             label={t("proposal.left")}
             columns={[t("proposal.why"), t("fields.name")]}
             rows={[...groupedBy(shortages, ([, why]) => words.shortage(why))].map(([why, people]) => ({
@@ -89,6 +93,7 @@ export default async function AllocatePage(props: LodgingPageProps) {
       ) : null}
       <Panel title={t("proposal.floors")}>
         <List
+          fixed
           label={t("proposal.floors")}
           columns={[t("fields.group"), t("bill.people"), t("fields.floor")]}
           empty={t("empty.needs")}
@@ -108,15 +113,12 @@ export default async function AllocatePage(props: LodgingPageProps) {
         />
       </Panel>
       {changes.size > 0 ? (
-        <Panel
-          title={t("proposal.changes")}
-          aside={changes.size}
-          actions={<Pager {...paging} address={`${address}?scope=${scope}`} />}
-        >
+        <Panel title={t("proposal.changes")}>
           <List
+            paged={{ found: total, page, pages }}
             label={t("proposal.changes")}
             columns={[t("fields.name"), t("fields.group"), t("fields.room"), t("need.nights"), t("proposal.why")]}
-            rows={shown.map((id) => {
+            rows={found.slice(skip, skip + take).map((id) => {
               const guest = after.get(id)
               const rooms = new Set([roomOf(oldRoomOf(id)), guest ? roomOf(guest.roomId) : t("proposal.released")])
               const why = guest

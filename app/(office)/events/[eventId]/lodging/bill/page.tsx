@@ -120,6 +120,7 @@ function HotelBill({
       }
     >
       <List
+        fixed
         label={hotel.name}
         columns={[t("bill.night"), t("bill.people"), t("bill.planned"), t("bill.billed"), t("bill.verdict")]}
         empty={t("nothingYet")}

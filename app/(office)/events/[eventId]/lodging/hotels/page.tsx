@@ -134,6 +134,7 @@ function HotelPanel({ pageData, hotel }: { pageData: LodgingPageData; hotel: Hot
       }
     >
       <List
+        fixed
         label={hotel.name}
         columns={[t("fields.floor"), t("fields.kind"), t("fields.price"), t("fields.room")]}
         rows={rows}

@@ -46,7 +46,12 @@ export default async function ListsPage(props: LodgingPageProps) {
   return (
     <LodgingFrame pageData={pageData} tab="lists">
       <Panel>
-        <List label={t("tabs.lists")} columns={[t("lists.paper"), t("lists.use"), t("lists.files")]} rows={rows} />
+        <List
+          fixed
+          label={t("tabs.lists")}
+          columns={[t("lists.paper"), t("lists.use"), t("lists.files")]}
+          rows={rows}
+        />
       </Panel>
     </LodgingFrame>
   )

@@ -1,18 +1,17 @@
 import { getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
-import { TextField } from "@/components/ui/field"
-import { GetForm } from "@/components/ui/get-form"
 import { List } from "@/components/ui/list/list"
-import { Pager } from "@/components/ui/pager"
 import { Callout, Panel } from "@/components/ui/panel"
+import { pageOf } from "@/lib/core/directory/rules/paging"
+import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { listed } from "@/lib/kernel/listed"
 import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
 import { arrivalIn } from "@/lib/logistics/lodging/rules/arrival"
 import { lodgingWords, roomNamer } from "@/lib/logistics/lodging/rules/words"
 import { currentLocale } from "@/lib/platform/i18n"
 import { deskOf, LodgingFrame, type LodgingPageProps } from "../_components/frame"
-import { pageOf } from "../_components/paging"
+
 import { GroupNeeds, NeedForm, SingleRulePanel } from "./panels"
 
 export async function generateMetadata() {
@@ -34,11 +33,11 @@ export default async function NeedsPage(props: LodgingPageProps) {
       ? situation.lodgers.has(person.id) || entered.has(person.id)
       : person.name.includes(query) || groupOf(person).includes(query),
   )
-  const { shown, ...paging } = pageOf(people, asked.page)
+  const { skip, take, total, page, pages } = pageOf(people.length, directoryView.parse({ page: asked.page }).page)
   const opened = mayEdit ? lodging.participants.find(({ id }) => id === asked.person) : undefined
   const along = lodging.needs.reduce((sum, { participationId }) => sum + (receipts.get(participationId)?.along ?? 0), 0)
   const address = `/events/${event.id}/lodging/needs?q=${encodeURIComponent(query)}`
-  const rows = shown.map((person) => {
+  const rows = people.slice(skip, skip + take).map((person) => {
     const { need, wanted, stay, lack } = situation.lodgers.get(person.id) ?? {}
     const arrival =
       need?.source === "receipt" ? arrivalIn(receipts.get(person.id)?.arrival ?? "", event.startsOn) : null
@@ -61,7 +60,7 @@ export default async function NeedsPage(props: LodgingPageProps) {
       <LinkButton
         size="sm"
         aria-label={`${t("need.change")} · ${person.name}`}
-        href={`${address}&page=${paging.page}&person=${person.id}#need`}
+        href={`${address}&page=${page}&person=${person.id}#need`}
       >
         {t("need.change")}
       </LinkButton>
@@ -98,11 +97,11 @@ export default async function NeedsPage(props: LodgingPageProps) {
         <SingleRulePanel pageData={pageData} />
       </div>
       {along > 0 ? <Callout title={t("need.along", { count: along })}>{t("need.alongLead")}</Callout> : null}
-      <GetForm submit={t("need.find")}>
-        <TextField name="q" type="search" label={t("need.search")} maxLength={50} defaultValue={query} />
-      </GetForm>
-      <Panel title={t("need.people")} aside={people.length} actions={<Pager {...paging} address={address} />}>
+
+      <Panel title={t("need.people")}>
         <List
+          paged={{ found: total, page, pages }}
+          hint={t("need.search")}
           label={t("need.people")}
           columns={[
             t("fields.name"),
@@ -111,10 +110,10 @@ export default async function NeedsPage(props: LodgingPageProps) {
             t("need.wishes"),
             t("need.source.label"),
             t("need.lodged"),
-            t("actions"),
+            { title: t("actions"), actions: true },
           ]}
           rows={rows}
-          empty={t(query === "" ? "need.nobody" : "need.notFound")}
+          empty={t("need.nobody")}
         />
       </Panel>
     </LodgingFrame>

@@ -87,7 +87,7 @@ export function GroupNeeds({ pageData: { event, lodging, mayEdit } }: Props) {
     >
       <List
         label={t("need.groups")}
-        columns={[t("fields.group"), t("bill.people"), t("need.nights"), t("actions")]}
+        columns={[t("fields.group"), t("bill.people"), t("need.nights"), { title: t("actions"), actions: true }]}
         rows={rows}
         empty={t("need.noGroups")}
       />

@@ -14,9 +14,6 @@ import type { Material } from "@/lib/day/materials/schema"
 import { signMissingAction } from "../actions"
 import { SheetLinks } from "../parts"
 
-/** The register that is printed names them all. */
-const SHOWN = 50
-
 /** The numbered copies that are out, with where their holders are. */
 export async function CopiesPanel({
   material,
@@ -77,7 +74,7 @@ export async function CopiesPanel({
           label={t("copies.title")}
           columns={[t("column.copy"), t("column.person"), t("copies.where"), t("column.remark")]}
           empty={t(out === 0 ? "copies.noneOut" : "desk.allBack")}
-          rows={missing.slice(0, SHOWN).map((copy) => ({
+          rows={missing.map((copy) => ({
             key: String(copy.number),
             cells: [
               copyNumberText(copy.number),
@@ -87,9 +84,6 @@ export async function CopiesPanel({
             ],
           }))}
         />
-        {missing.length > SHOWN ? (
-          <p className="m-0 px-4 py-2 text-ink-2">{t("copies.more", { count: missing.length - SHOWN })}</p>
-        ) : null}
       </Panel>
     </div>
   )

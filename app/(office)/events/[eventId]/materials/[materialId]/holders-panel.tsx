@@ -114,7 +114,12 @@ export async function HoldersPanel({ material, pageData, standing, people }: Pro
       ) : null}
       <List
         label={t("holders.title")}
-        columns={[t("holders.what"), t("column.group"), t("column.person"), t("holders.action")]}
+        columns={[
+          t("holders.what"),
+          t("column.group"),
+          t("column.person"),
+          { title: t("holders.action"), actions: true },
+        ]}
         rows={rows}
         empty={t(material.state === "handedOut" ? "holders.complete" : "holders.notYet")}
       />

@@ -7,8 +7,8 @@ import { Badge } from "@/components/ui/badge"
 import { classNames } from "@/components/ui/class-names"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
-import { GetForm } from "@/components/ui/get-form"
 import { KeepFresh } from "@/components/ui/keep-fresh"
+import { PageFilters } from "@/components/ui/list/filters"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { isOpen } from "@/lib/core/presence/rules/answer"
 import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
@@ -71,11 +71,11 @@ export default async function CallsPage({ params, searchParams }: NoticePageProp
         aside={chosen?.title}
         actions={
           notices.length > 1 && (
-            <GetForm submit={t("switch")}>
+            <PageFilters>
               <SelectField name="notice" hideLabel label={t("notice")} className="max-w-56" defaultValue={chosen?.id}>
                 {namedOptions(notices.map(({ id, title }) => ({ id, name: title })))}
               </SelectField>
-            </GetForm>
+            </PageFilters>
           )
         }
       >

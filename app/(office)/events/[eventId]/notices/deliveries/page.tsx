@@ -3,13 +3,12 @@ import { useTranslations } from "next-intl"
 import { getTranslations } from "next-intl/server"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
-import { TextField } from "@/components/ui/field"
-import { GetForm } from "@/components/ui/get-form"
 import { KeepFresh } from "@/components/ui/keep-fresh"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { failureWords } from "@/lib/core/channels/rules"
+import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { DELIVERY_STATES, deliveriesFor } from "@/lib/core/notices/queries/deliveries"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -56,10 +55,12 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
     getTranslations("channels"),
     currentLocale(),
   ])
+  const { page } = directoryView.parse({ page: asked.page })
   const search = String(asked.search ?? "")
   const pageData =
-    (await deliveriesFor(await requireActor(), eventId, { round: String(asked.round ?? ""), search })) ?? notFound()
-  const { shown, counts } = pageData
+    (await deliveriesFor(await requireActor(), eventId, { round: String(asked.round ?? ""), search, page })) ??
+    notFound()
+  const { shown, counts, paging } = pageData
   const when = (at: Date): string => dayAndTime(at, pageData.event.zone, locale)
   const waiting = counts.reduce((sum, { state, count }) => sum + (state === "waiting" ? count : 0), 0)
   return (
@@ -91,6 +92,7 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
                 />
               </label>
               <List
+                fixed
                 label={t("channel")}
                 columns={[t("channel"), ...DELIVERY_STATES.map((state) => t(`states.${state}`))]}
                 rows={[...groupedBy(counts, ({ channel }) => channel)].map(([channel, own]) => ({
@@ -102,22 +104,10 @@ export default async function DeliveriesPage({ params, searchParams }: NoticePag
                 }))}
               />
             </Panel>
-            <Panel
-              title={t("messages")}
-              aside={t("messagesAside")}
-              actions={
-                <GetForm kept={{ round: shown.round }} submit={t("show")}>
-                  <TextField
-                    name="search"
-                    hideLabel
-                    label={t("person")}
-                    placeholder={t("person")}
-                    defaultValue={search}
-                  />
-                </GetForm>
-              }
-            >
+            <Panel title={t("messages")} aside={t("messagesAside")}>
               <List
+                paged={{ found: paging.total, page: paging.page, pages: paging.pages, queryName: "search" }}
+                hint={t("person")}
                 label={t("messages")}
                 columns={[t("person"), t("channel"), t("state"), t("reason")]}
                 rows={pageData.messages.map(({ id, name, channel, state, lastError }) => ({

@@ -1,7 +1,7 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { buttonClass } from "@/components/ui/button"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
-import { Scroller } from "@/components/ui/scroller"
 import { auditWords } from "@/lib/core/audit/queries/words"
 import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
 import { handOutsAbout } from "@/lib/workflows/privacy/queries/hand-outs"
@@ -28,27 +28,12 @@ export async function PersonalData({ person, ask }: { person: WholePerson; ask: 
       ) : (
         <>
           <p className="mt-0 mb-2 text-[14px] text-ink-2">{t("copies.lead")}</p>
-          <div className="mb-3 max-h-72 overflow-y-auto">
-            <Scroller label={t("copies.title")}>
-              <table className="sheet-table">
-                <thead>
-                  <tr>
-                    <th scope="col">{t("copies.at")}</th>
-                    <th scope="col">{t("copies.who")}</th>
-                    <th scope="col">{t("copies.what")}</th>
-                  </tr>
-                </thead>
-                <tbody>
-                  {lines.map((line) => (
-                    <tr key={line.id}>
-                      <td className="md:whitespace-nowrap">{line.at}</td>
-                      <td className="md:whitespace-nowrap">{line.who}</td>
-                      <td style={{ minWidth: 120 }}>{line.what}</td>
-                    </tr>
-                  ))}
-                </tbody>
-              </table>
-            </Scroller>
+          <div className="mb-3">
+            <List
+              label={t("copies.title")}
+              columns={[t("copies.at"), t("copies.who"), t("copies.what")]}
+              rows={lines.map(({ id, at, who, what }) => ({ key: id, cells: [at, who, what] }))}
+            />
           </div>
         </>
       )}

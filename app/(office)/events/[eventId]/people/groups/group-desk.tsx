@@ -4,6 +4,7 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
 import { ConfirmDialog } from "@/components/ui/dialog"
+import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { GroupWithSize } from "@/lib/core/people/queries/groups"
@@ -41,55 +42,48 @@ export function GroupDesk({ eventId, groups, mayEdit }: Props) {
         if (list.length === 0) return null
         return (
           <Panel key={kind} title={t(`kind.${kind}`)}>
-            <div className="overflow-x-auto">
-              <table className="phone-rows sheet-table">
-                <thead>
-                  <tr>
-                    <th scope="col">{t("groups.name")}</th>
-                    <th scope="col">{t("groups.shortName")}</th>
-                    <th scope="col">{t("groups.people")}</th>
-                    {mayEdit ? <th scope="col">{t("groups.position")}</th> : null}
-                  </tr>
-                </thead>
-                <tbody>
-                  {list.map((group, index) => (
-                    <tr key={group.id}>
-                      <td className="font-medium max-sm:w-full">{group.name}</td>
-                      <td>{group.shortName}</td>
-                      <td data-column={t("groups.people")}>{group.people}</td>
-                      {mayEdit ? (
-                        <td className="ml-auto">
-                          <span className="flex flex-wrap gap-1.5">
-                            <Button
-                              size="sm"
-                              aria-label={t("groups.up", { name: group.name })}
-                              disabled={index === 0 || order.busy}
-                              onClick={() => move(list, index, -1)}
-                            >
-                              ↑
-                            </Button>
-                            <Button
-                              size="sm"
-                              aria-label={t("groups.down", { name: group.name })}
-                              disabled={index === list.length - 1 || order.busy}
-                              onClick={() => move(list, index, 1)}
-                            >
-                              ↓
-                            </Button>
-                            <Button size="sm" onClick={() => setEdited(group)}>
-                              {t("groups.edit")}
-                            </Button>
-                            <Button size="sm" tone="danger" onClick={() => setRemoved(group)}>
-                              {t("remove.action")}
-                            </Button>
-                          </span>
-                        </td>
-                      ) : null}
-                    </tr>
-                  ))}
-                </tbody>
-              </table>
-            </div>
+            <List
+              fixed
+              label={t(`kind.${kind}`)}
+              columns={[
+                { title: t("groups.name"), className: "font-medium max-sm:w-full" },
+                t("groups.shortName"),
+                t("groups.people"),
+                ...(mayEdit ? [{ title: t("groups.position"), actions: true, className: "ml-auto" }] : []),
+              ]}
+              rows={list.map((group, index) => ({
+                key: group.id,
+                cells: [
+                  group.name,
+                  group.shortName,
+                  group.people,
+                  <span key="buttons" className="flex flex-wrap gap-1.5">
+                    <Button
+                      size="sm"
+                      aria-label={t("groups.up", { name: group.name })}
+                      disabled={index === 0 || order.busy}
+                      onClick={() => move(list, index, -1)}
+                    >
+                      ↑
+                    </Button>
+                    <Button
+                      size="sm"
+                      aria-label={t("groups.down", { name: group.name })}
+                      disabled={index === list.length - 1 || order.busy}
+                      onClick={() => move(list, index, 1)}
+                    >
+                      ↓
+                    </Button>
+                    <Button size="sm" onClick={() => setEdited(group)}>
+                      {t("groups.edit")}
+                    </Button>
+                    <Button size="sm" tone="danger" onClick={() => setRemoved(group)}>
+                      {t("remove.action")}
+                    </Button>
+                  </span>,
+                ],
+              }))}
+            />
           </Panel>
         )
       })}

@@ -7,8 +7,8 @@ import { OrderList } from "@/components/core/name-order/order-list"
 import { Stated } from "@/components/core/name-order/stated"
 import { UnknownCharacters } from "@/components/core/name-order/unknown-characters"
 import { LinkButton } from "@/components/ui/button"
+import { AddressPages } from "@/components/ui/list/pages"
 import { PageHead } from "@/components/ui/page-head"
-import { Pager } from "@/components/ui/pager"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { STROKE_RULES } from "@/lib/core/events/schema"
 import { type NameOrderPage, nameOrderFor, type OrderedPerson } from "@/lib/core/people/queries/name-order"
@@ -67,7 +67,7 @@ export default async function NameOrderPageView({ params, searchParams }: Props)
   const wanted = Number(asked) || Math.floor(shown.findIndex(({ id }) => id === b) / PAGE_SIZE) + 1
   const page = Math.min(pages, Math.max(1, Math.trunc(wanted)))
   const from = (page - 1) * PAGE_SIZE
-  const address = kept.size > 0 ? `${base}/order?${kept}` : `${base}/order`
+
   const lead =
     settings.strokeRule === "published"
       ? t("page.leadPublished")
@@ -125,9 +125,7 @@ export default async function NameOrderPageView({ params, searchParams }: Props)
                   setSortAs={setSortAsAction}
                 />
               )}
-              <div className="flex px-4 py-2 text-[14px] text-ink-2 empty:hidden">
-                <Pager page={page} pages={pages} address={address} />
-              </div>
+              <AddressPages label={t("page.list")} page={page} pages={pages} />
             </Panel>
             <div className="grid gap-4">
               <Panel title={t("ask.title")} padded>

@@ -41,6 +41,7 @@ function Results({ counted, election }: { counted: ElectionCount; election: Kept
           <div key={post.id}>
             <h3 className="m-0 mb-1 font-semibold text-[15px]">{table.title}</h3>
             <List
+              fixed
               label={`${roundTitle(election, words)} ${table.title}`}
               columns={table.columns.map(({ header }) => header)}
               rows={table.rows.map((cells) => ({ key: String(cells[0]), cells }))}

@@ -19,6 +19,7 @@ import { askOfPoll, type PollProps, PollSteps } from "./poll-steps"
 
 const Lines = ({ label, table }: { label: string; table: ReportTable }) => (
   <List
+    fixed
     label={label}
     columns={table.columns.slice(1).map(({ header }) => header)}
     rows={table.rows.map(([number, title, ...rest]) => ({
