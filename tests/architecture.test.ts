@@ -195,11 +195,7 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "components/a/b.tsx": copy },
       { "components/a/b.tsx": call },
     ]),
-    [
-      "a list of records is a List",
-      { "components/a/b.tsx": "const b = <table></table>" },
-      { "components/a/b.tsx": "const b = <List />" },
-    ],
+    ["a list of records is a List", { "components/a/b.tsx": "<table>" }, { "components/a/b.tsx": "<List />" }],
     [
       "no file is longer than 300 lines",
       { "lib/core/people/store.ts": "\n".repeat(301) },

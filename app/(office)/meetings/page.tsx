@@ -9,8 +9,8 @@ import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
+import type { Paged } from "@/components/ui/list/tools"
 import { PageHead } from "@/components/ui/page-head"
-import { Pager } from "@/components/ui/pager"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { idInput } from "@/lib/core/events/schema"
 import { mayEditOffice } from "@/lib/core/office/policy"
@@ -29,8 +29,10 @@ import { SeriesPanel } from "./series-panel"
 const pageNumber = z.coerce.number().int().min(1).max(100_000).catch(1)
 const shown = z.object({
   body: idInput.optional().catch(undefined),
+  /** Changes nothing, because `page` always turns the past meetings. Released addresses have it. */
   past: z.string().optional().catch(undefined),
   page: pageNumber,
+  q: z.string().trim().max(60).catch(""),
 })
 const TONES = { cancelled: "neutral", checking: "blue", sent: "pine", unreached: "amber", unsent: "amber" } as const
 
@@ -38,7 +40,7 @@ export async function generateMetadata(): Promise<Metadata> {
   return { title: (await getTranslations("smallMeetings"))("list.title") }
 }
 
-async function MeetingTable({ lines, label }: { lines: readonly MeetingLine[]; label: string }) {
+async function MeetingTable({ lines, label, paged }: { lines: readonly MeetingLine[]; label: string; paged?: Paged }) {
   const [t, locale, { zone }] = await Promise.all([
     getTranslations("smallMeetings"),
     currentLocale(),
@@ -46,6 +48,7 @@ async function MeetingTable({ lines, label }: { lines: readonly MeetingLine[]; l
   ])
   const rows = lines.map(({ id, title, startsAt, endsAt, place, people, state }) => ({
     key: id,
+    values: [undefined, startsAt?.getTime()],
     cells: [
       <Link key="title" href={`/meetings/${id}`} className="font-medium text-blue">
         {title}
@@ -61,7 +64,7 @@ async function MeetingTable({ lines, label }: { lines: readonly MeetingLine[]; l
   const columns = (["meeting", "time", "place", "people", "notice"] as const).map((column) =>
     t(`list.columns.${column}`),
   )
-  return <List label={label} columns={columns} rows={rows} />
+  return <List paged={paged} label={label} columns={columns} rows={rows} />
 }
 
 async function CheckerSetting() {
@@ -94,17 +97,17 @@ async function CheckerSetting() {
 export default async function MeetingsPage({ searchParams }: { searchParams: Promise<unknown> }) {
   const actor = await requireActor()
   if (isOfficer(actor.role)) redirect(officerHome(actor))
-  const { body: bodyId, past: turnsPast, page } = shown.parse(await searchParams)
+  const { body: bodyId, q, page } = shown.parse(await searchParams)
   const now = clock.now()
   const [upcoming, past, series, t] = await Promise.all([
-    meetingListPage(actor, { when: "upcoming", page: turnsPast ? 1 : page, bodyId, now }),
-    meetingListPage(actor, { when: "past", page: turnsPast ? page : 1, bodyId, now }),
+    meetingListPage(actor, { when: "upcoming", bodyId, now }),
+    meetingListPage(actor, { when: "past", page, q, bodyId, now }),
     seriesOf(actor),
     getTranslations("smallMeetings"),
   ])
   const mayHold = mayHoldMeetings(actor)
   const body = series.find((own) => own.bodyId === bodyId)
-  const address = `/meetings?body=${body?.bodyId ?? ""}`
+
   return (
     <>
       <PageHead
@@ -134,10 +137,7 @@ export default async function MeetingsPage({ searchParams }: { searchParams: Pro
         }
       />
       <div className="grid gap-4">
-        <Panel
-          title={t("list.upcoming")}
-          actions={<Pager page={turnsPast ? 1 : page} pages={upcoming.pages} address={address} />}
-        >
+        <Panel title={t("list.upcoming")}>
           {upcoming.lines.length > 0 ? (
             <MeetingTable lines={upcoming.lines} label={t("list.upcoming")} />
           ) : (
@@ -145,12 +145,13 @@ export default async function MeetingsPage({ searchParams }: { searchParams: Pro
           )}
         </Panel>
         {mayHold ? <SeriesPanel series={body ? [body] : series} /> : null}
-        {past.pages > 0 ? (
-          <Panel
-            title={t("list.past")}
-            actions={<Pager page={turnsPast ? page : 1} pages={past.pages} address={`${address}&past=1`} />}
-          >
-            <MeetingTable lines={past.lines} label={t("list.past")} />
+        {past.total > 0 || q !== "" ? (
+          <Panel title={t("list.past")}>
+            <MeetingTable
+              lines={past.lines}
+              label={t("list.past")}
+              paged={{ found: past.total, page: past.page, pages: past.pages }}
+            />
           </Panel>
         ) : null}
       </div>

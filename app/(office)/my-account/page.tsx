@@ -3,9 +3,9 @@ import { redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { Scroller } from "@/components/ui/scroller"
 import { type OwnSession, ownSessions, recoveryCodesLeft } from "@/lib/core/accounts/queries/sessions"
 import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
 import { requireActor, signedInUser } from "@/lib/platform/auth"
@@ -41,53 +41,35 @@ export default async function MyAccountPage() {
           : t("secondFactor.isOff")}
       </Panel>
       <Panel title={t("mine.devices")} actions={sessions.length > 1 ? <EndOthers /> : null}>
-        <Scroller label={t("mine.devices")}>
-          <table className="phone-rows sheet-table">
-            <thead>
-              <tr>
-                <th scope="col">{t("mine.device")}</th>
-                <th scope="col">{t("mine.address")}</th>
-                <th scope="col">{t("mine.seen")}</th>
-                <th scope="col" className="hidden sm:table-cell">
-                  {t("mine.started")}
-                </th>
-                <th scope="col">
-                  <span className="sr-only">{t("page.do")}</span>
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              {sessions.map((session) => (
-                <SessionLine key={session.id} session={session} isThis={session.id === user.sessionId} />
-              ))}
-            </tbody>
-          </table>
-        </Scroller>
+        <Sessions sessions={sessions} thisId={user.sessionId} />
       </Panel>
     </>
   )
 }
 
-async function SessionLine({ session, isThis }: { session: OwnSession; isThis: boolean }) {
-  const t = await getTranslations("accounts.mine")
-  const device = session.device || t("unknownDevice")
-  return (
-    <tr>
-      <td className="font-medium">{device}</td>
-      <td className="tabular-nums">{session.address ?? "—"}</td>
-      <td className="whitespace-nowrap tabular-nums">{stampOf(session.seenAt, DEFAULT_ZONE)}</td>
-      <td className="hidden whitespace-nowrap tabular-nums sm:table-cell">
-        {stampOf(session.startedAt, DEFAULT_ZONE)}
-      </td>
-      <td className="ml-auto text-right">
-        {isThis ? (
-          <Badge tone="pine" mark>
-            {t("thisDevice")}
-          </Badge>
-        ) : (
-          <EndSession sessionId={session.id} device={device} />
-        )}
-      </td>
-    </tr>
-  )
+async function Sessions({ sessions, thisId }: { sessions: readonly OwnSession[]; thisId: string }) {
+  const t = await getTranslations("accounts")
+  const rows = sessions.map(({ id, address, seenAt, startedAt, ...session }) => {
+    const device = session.device || t("mine.unknownDevice")
+    const end =
+      id === thisId ? (
+        <Badge key="end" tone="pine" mark>
+          {t("mine.thisDevice")}
+        </Badge>
+      ) : (
+        <EndSession key="end" sessionId={id} device={device} />
+      )
+    return {
+      key: id,
+      cells: [device, address ?? "—", stampOf(seenAt, DEFAULT_ZONE), stampOf(startedAt, DEFAULT_ZONE), end],
+    }
+  })
+  const columns = [
+    { title: t("mine.device"), className: "font-medium" },
+    t("mine.address"),
+    t("mine.seen"),
+    { title: t("mine.started"), className: "hidden sm:table-cell" },
+    { title: t("page.do"), actions: true, className: "ml-auto text-right" },
+  ]
+  return <List label={t("mine.devices")} columns={columns} rows={rows} />
 }

@@ -71,6 +71,7 @@ export default async function NeighboursPage() {
               ),
             )}
             <List
+              fixed
               label={t("busy.title")}
               columns={[t("busy.when"), t("busy.who"), t("busy.source")]}
               empty={t("busy.none")}

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Button } from "@/components/ui/button"
+import { Pages } from "@/components/ui/list/pages"
 import { Segmented } from "@/components/ui/segmented"
 import { useToast } from "@/components/ui/toasts"
 import { messageOfData } from "@/lib/kernel/sentence"
@@ -98,15 +99,6 @@ export function PreviewTable({ preview, fields, resolutions, busy, onAnswer, val
             {t("saveErrors", { count: left })}
           </Button>
         ) : null}
-        <span className="ml-auto flex items-center gap-2 text-[14px]">
-          <Button size="sm" disabled={at === 0} onClick={() => setPage(at - 1)}>
-            {t("earlier")}
-          </Button>
-          {t("page", { page: at + 1, pages })}
-          <Button size="sm" disabled={at >= pages - 1} onClick={() => setPage(at + 1)}>
-            {t("later")}
-          </Button>
-        </span>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
       <section className="overflow-x-auto" tabIndex={0} aria-label={t("previewLabel")} aria-busy={busy}>
@@ -143,6 +135,7 @@ export function PreviewTable({ preview, fields, resolutions, busy, onAnswer, val
         </table>
         {rows.length === 0 ? <p className="px-4 py-6 text-center text-ink-2">{t("noRows")}</p> : null}
       </section>
+      <Pages label={t("previewLabel")} page={at + 1} pages={pages} turnTo={(next) => setPage(next - 1)} />
     </div>
   )
 }

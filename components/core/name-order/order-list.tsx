@@ -5,7 +5,7 @@ import { useState } from "react"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
-import { Scroller } from "@/components/ui/scroller"
+import { List } from "@/components/ui/list/list"
 import type { OrderedPerson } from "@/lib/core/people/queries/name-order"
 import { SortAsDialog } from "./sort-as-dialog"
 import type { SetSortAs } from "./stated"
@@ -34,71 +34,64 @@ export function OrderList({
   const [asking, setAsking] = useState<OrderedPerson | null>(null)
   return (
     <>
-      <Scroller label={t("list")}>
-        <table className="phone-rows sheet-table">
-          <thead>
-            <tr>
-              <th scope="col" className="w-14">
-                {t("number")}
-              </th>
-              <th scope="col">{t("name")}</th>
-              <th scope="col">{t("group")}</th>
-              <th scope="col">
-                <span className="sr-only">{t("why")}</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {people.map((person, index) => {
-              const before = index === 0 ? previous : people[index - 1]
-              return (
-                <tr key={person.id}>
-                  <td className="text-ink-2 tabular-nums max-sm:w-7">{from + index + 1}</td>
-                  <td>
-                    <span className="font-medium text-[15px]">{person.listedName}</span>
-                    <span className="ml-2 inline-flex flex-wrap gap-1 align-middle">
-                      {person.spelling ? <Badge tone="blue">{t("by", { spelling: person.spelling })}</Badge> : null}
-                      {person.unknown ? (
-                        <Badge tone="amber" mark>
-                          {t("unknown", { characters: person.unknown })}
-                        </Badge>
-                      ) : null}
-                      {person.addedLater ? (
-                        <Badge tone="amber" mark>
-                          {t("later")}
-                        </Badge>
-                      ) : null}
-                    </span>
-                  </td>
-                  <td className="text-ink-2">{person.groupShortName || person.groupName}</td>
-                  <td className="ml-auto whitespace-nowrap text-right">
-                    {before ? (
-                      <Link
-                        href={`${address}a=${before.id}&b=${person.id}`}
-                        aria-label={t("whyOf", { name: person.listedName })}
-                        className="text-[14px] text-blue no-underline hover:underline"
-                      >
-                        {t("why")}
-                      </Link>
-                    ) : null}
-                    {mayEdit ? (
-                      <Button
-                        size="sm"
-                        tone="quiet"
-                        className="ml-2"
-                        aria-label={t("sortAsOf", { name: person.listedName })}
-                        onClick={() => setAsking(person)}
-                      >
-                        {t("sortAs")}
-                      </Button>
-                    ) : null}
-                  </td>
-                </tr>
-              )
-            })}
-          </tbody>
-        </table>
-      </Scroller>
+      <List
+        fixed
+        label={t("list")}
+        columns={[
+          { title: t("number"), className: "text-ink-2 tabular-nums sm:w-14" },
+          t("name"),
+          { title: t("group"), className: "text-ink-2" },
+          { title: t("why"), actions: true, className: "ml-auto whitespace-nowrap text-right" },
+        ]}
+        rows={people.map((person, index) => {
+          const before = index === 0 ? previous : people[index - 1]
+          return {
+            key: person.id,
+            cells: [
+              String(from + index + 1),
+              <div key="name">
+                <span className="font-medium text-[15px]">{person.listedName}</span>
+                <span className="ml-2 inline-flex flex-wrap gap-1 align-middle">
+                  {person.spelling ? <Badge tone="blue">{t("by", { spelling: person.spelling })}</Badge> : null}
+                  {person.unknown ? (
+                    <Badge tone="amber" mark>
+                      {t("unknown", { characters: person.unknown })}
+                    </Badge>
+                  ) : null}
+                  {person.addedLater ? (
+                    <Badge tone="amber" mark>
+                      {t("later")}
+                    </Badge>
+                  ) : null}
+                </span>
+              </div>,
+              person.groupShortName || person.groupName,
+              <div key="buttons">
+                {before ? (
+                  <Link
+                    href={`${address}a=${before.id}&b=${person.id}`}
+                    aria-label={t("whyOf", { name: person.listedName })}
+                    className="text-[14px] text-blue no-underline hover:underline"
+                  >
+                    {t("why")}
+                  </Link>
+                ) : null}
+                {mayEdit ? (
+                  <Button
+                    size="sm"
+                    tone="quiet"
+                    className="ml-2"
+                    aria-label={t("sortAsOf", { name: person.listedName })}
+                    onClick={() => setAsking(person)}
+                  >
+                    {t("sortAs")}
+                  </Button>
+                ) : null}
+              </div>,
+            ],
+          }
+        })}
+      />
       {asking ? (
         <SortAsDialog eventId={eventId} person={asking} save={setSortAs} onClose={() => setAsking(null)} />
       ) : null}

@@ -6,7 +6,7 @@ import { useState } from "react"
 import { UndoButtons } from "@/components/core/undo/undo-buttons"
 import { type PageHistory, useHistory } from "@/components/core/undo/use-history"
 import { useUndoKeys } from "@/components/core/undo/use-undo-keys"
-import { Pager } from "@/components/ui/pager"
+import { AddressPages } from "@/components/ui/list/pages"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { RosterPage } from "@/lib/core/people/rules/roster-page"
@@ -87,10 +87,8 @@ export function PeopleTable(props: Props) {
           <div className="md:hidden">
             <PeopleCards {...shared} />
           </div>
-          <div className="flex flex-wrap items-center gap-3 px-4 py-2 text-[14px] text-ink-2">
-            {mayEdit ? <span className="hidden md:inline">{t("table.editHint")}</span> : null}
-            <Pager page={list.page} pages={list.pages} address={address.addressOf({})} />
-          </div>
+          {mayEdit ? <p className="m-0 hidden px-4 py-2 text-ink-2 text-sm md:block">{t("table.editHint")}</p> : null}
+          <AddressPages label={t("table.label")} page={list.page} pages={list.pages} />
         </>
       )}
     </Panel>

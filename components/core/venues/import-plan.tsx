@@ -4,9 +4,9 @@ import { useTranslations } from "next-intl"
 import { FileNotes } from "@/components/core/import-wizard/file-notes"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
+import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { saveTable } from "@/components/ui/save-table"
-import { Scroller } from "@/components/ui/scroller"
 import { useToast } from "@/components/ui/toasts"
 import { useList } from "@/components/ui/use-list"
 import type { Change, FieldChange, RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
@@ -83,35 +83,28 @@ export function ImportPlan({ plan }: { plan: RoomsImportPlan }) {
           unchanged: plan.rooms.filter((room) => room.change === "unchanged").length,
         })}
       >
-        <Scroller label={t("import.roomsTitle")}>
-          <table className="sheet-table" style={{ minWidth: 820 }}>
-            <thead>
-              <tr>
-                {(["state", "venue", "name", "floor", "capacity", "hours", "margins"] as const).map((column) => (
-                  <th key={column} scope="col">
-                    {t(`columns.${column}`)}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {plan.rooms.map(({ venue, change, changes, values }) => (
-                <tr key={`${venue}/${values.name}`}>
-                  <td>{changed(change)}</td>
-                  <td>{venue}</td>
-                  <td>
-                    <b className="font-medium">{values.name}</b>
-                    {changes.length > 0 ? <div className="text-[13px]">{differences(changes)}</div> : null}
-                  </td>
-                  <td>{values.floor}</td>
-                  <td>{list(values.layouts.map(({ layout, capacity }) => t("room.layout", { layout, capacity })))}</td>
-                  <td className="whitespace-nowrap">{`${clockText(values.opensAt)}–${clockText(values.closesAt)}`}</td>
-                  <td>{`${values.setUpMinutes} / ${values.clearAwayMinutes}`}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </Scroller>
+        <List
+          fixed
+          label={t("import.roomsTitle")}
+          columns={(["state", "venue", "name", "floor", "capacity", "hours", "margins"] as const).map((column) =>
+            t(`columns.${column}`),
+          )}
+          rows={plan.rooms.map(({ venue, change, changes, values }) => ({
+            key: `${venue}/${values.name}`,
+            cells: [
+              changed(change),
+              venue,
+              <div key="name">
+                <b className="font-medium">{values.name}</b>
+                {changes.length > 0 ? <div className="text-[13px]">{differences(changes)}</div> : null}
+              </div>,
+              values.floor,
+              list(values.layouts.map(({ layout, capacity }) => t("room.layout", { layout, capacity }))),
+              `${clockText(values.opensAt)}–${clockText(values.closesAt)}`,
+              `${values.setUpMinutes} / ${values.clearAwayMinutes}`,
+            ],
+          }))}
+        />
       </Panel>
       <Panel title={t("import.othersTitle")}>
         <ul className="m-0 list-none p-0 text-[14px]">

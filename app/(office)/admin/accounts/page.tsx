@@ -1,13 +1,15 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
-import { getTranslations } from "next-intl/server"
+import { getLocale, getTranslations } from "next-intl/server"
+import { Badge } from "@/components/ui/badge"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
-import { Scroller } from "@/components/ui/scroller"
 import { accountsFor, linkablePeople } from "@/lib/core/accounts/queries/accounts"
+import { listed } from "@/lib/kernel/listed"
 import { DEFAULT_ZONE, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
-import { AccountLine } from "./account-line"
+import { AccountMenu } from "./account-menu"
 import { NewAccount } from "./new-account"
 
 export async function generateMetadata(): Promise<Metadata> {
@@ -18,44 +20,62 @@ export default async function AccountsPage() {
   const [actor, t] = await Promise.all([requireActor(), getTranslations("accounts")])
   const [accounts, people] = await Promise.all([accountsFor(actor), linkablePeople(actor)])
   if (!accounts) notFound()
+  const [roles, locale] = await Promise.all([getTranslations("shell.roles"), getLocale()])
+  const rows = accounts.map((account) => {
+    const lockedUntil = account.lockedUntil ? timeOf(new Date(account.lockedUntil), DEFAULT_ZONE) : null
+    return {
+      key: account.id,
+      cells: [
+        account.displayName,
+        account.loginName,
+        roles(account.role),
+        <span key="state" className="inline-flex flex-wrap gap-1">
+          {account.disabled ? <Badge>{t("state.disabled")}</Badge> : null}
+          {lockedUntil ? (
+            <Badge tone="seal" mark>
+              {t("state.locked", { until: lockedUntil })}
+            </Badge>
+          ) : null}
+          {account.mustChangePassword ? (
+            <Badge tone="amber" mark>
+              {t("state.first")}
+            </Badge>
+          ) : null}
+          {!account.disabled && !lockedUntil && !account.mustChangePassword ? (
+            <Badge tone="pine" mark>
+              {t("state.active")}
+            </Badge>
+          ) : null}
+        </span>,
+        account.person ? `${account.person.name} · ${account.person.unit}` : "—",
+        listed(
+          account.events.map(({ title }) => title),
+          locale,
+        ) || "—",
+        <AccountMenu
+          key="menu"
+          account={account}
+          lockedUntil={lockedUntil}
+          people={people}
+          isMe={account.id === actor.id}
+        />,
+      ],
+    }
+  })
+  const columns = [
+    { title: t("displayName"), className: "font-medium" },
+    t("loginName"),
+    { title: t("role"), className: "whitespace-nowrap" },
+    t("page.state"),
+    { title: t("page.person"), className: "hidden lg:table-cell" },
+    { title: t("page.events"), className: "hidden lg:table-cell" },
+    { title: t("page.do"), actions: true, className: "ml-auto text-right" },
+  ]
   return (
     <>
       <PageHead title={t("page.title")} lead={t("page.lead")} actions={<NewAccount people={people} />} />
       <Panel>
-        <Scroller label={t("page.title")}>
-          <table className="phone-rows sheet-table">
-            <thead>
-              <tr>
-                <th scope="col">{t("displayName")}</th>
-                <th scope="col" className="hidden sm:table-cell">
-                  {t("loginName")}
-                </th>
-                <th scope="col">{t("role")}</th>
-                <th scope="col">{t("page.state")}</th>
-                <th scope="col" className="hidden lg:table-cell">
-                  {t("page.person")}
-                </th>
-                <th scope="col" className="hidden lg:table-cell">
-                  {t("page.events")}
-                </th>
-                <th scope="col">
-                  <span className="sr-only">{t("page.do")}</span>
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              {accounts.map((account) => (
-                <AccountLine
-                  key={account.id}
-                  account={account}
-                  lockedUntil={account.lockedUntil ? timeOf(new Date(account.lockedUntil), DEFAULT_ZONE) : null}
-                  people={people}
-                  isMe={account.id === actor.id}
-                />
-              ))}
-            </tbody>
-          </table>
-        </Scroller>
+        <List label={t("page.title")} columns={columns} rows={rows} />
       </Panel>
     </>
   )

@@ -58,8 +58,9 @@ export function LogTable({ t, hook, rows, moment }: Props) {
   }
   return (
     <List
+      fixed
       label={`${t("log.title")} · ${hook.name || hook.url}`}
-      columns={[t("log.when"), t("log.what"), t("log.state"), t("log.actions")]}
+      columns={[t("log.when"), t("log.what"), t("log.state"), { title: t("log.actions"), actions: true }]}
       rows={rows.map((row) => ({ key: row.id, cells: cellsOf(row) }))}
       empty={t("log.none")}
     />

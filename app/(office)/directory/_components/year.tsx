@@ -1,7 +1,7 @@
 import { useTranslations } from "next-intl"
 import { z } from "zod"
 import { TextField } from "@/components/ui/field"
-import { GetForm } from "@/components/ui/get-form"
+import { PageFilters } from "@/components/ui/list/filters"
 
 /** The year that an address asks for, or else that of `today`. */
 export const yearIn = (asked: unknown, today: string): string =>
@@ -14,9 +14,9 @@ export const yearIn = (asked: unknown, today: string): string =>
 export function YearForm({ year }: { year: string }) {
   const t = useTranslations("directory")
   return (
-    <GetForm submit={t("search")}>
+    <PageFilters>
       <TextField
-        key={year}
+        required
         className="w-28"
         name="year"
         type="number"
@@ -25,6 +25,6 @@ export function YearForm({ year }: { year: string }) {
         label={t("year")}
         defaultValue={year}
       />
-    </GetForm>
+    </PageFilters>
   )
 }

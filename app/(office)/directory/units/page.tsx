@@ -5,16 +5,7 @@ import { Panel } from "@/components/ui/panel"
 import { unitsPage } from "@/lib/core/directory/queries/units"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
-import {
-  addressWith,
-  DirectoryHead,
-  ListFoot,
-  ListSearch,
-  NameLink,
-  PersonLink,
-  type SearchParams,
-  unitAddress,
-} from "../_components/frame"
+import { DirectoryHead, NameLink, PersonLink, type SearchParams, unitAddress } from "../_components/frame"
 import { UnitDialog } from "../_components/going-dialogs"
 
 export async function generateMetadata() {
@@ -29,11 +20,13 @@ export default async function UnitsPage({ searchParams }: { searchParams: Search
   return (
     <>
       <DirectoryHead part="units" actions={<UnitDialog />} />
-      <ListSearch label={t("unit.name")} q={view.q} />
+
       <Panel>
         <List
+          paged={{ found: list.total, page: list.page, pages: list.pages }}
+          hint={t("unit.name")}
           label={t("parts.units")}
-          columns={[t("unit.name"), t("unit.shortName"), t("headcount"), t("unit.liaison")]}
+          columns={[{ id: "name", title: t("unit.name") }, t("unit.shortName"), t("headcount"), t("unit.liaison")]}
           rows={list.rows.map(({ name, shortName, people, liaison }) => ({
             key: name,
             cells: [
@@ -45,9 +38,8 @@ export default async function UnitsPage({ searchParams }: { searchParams: Search
               liaison && <PersonLink key="liaison" person={liaison} />,
             ],
           }))}
-          empty={t(view.q ? "nothingFound" : "empty.units")}
+          empty={t("empty.units")}
         />
-        <ListFoot list={list} address={addressWith("/directory/units", { q: view.q })} />
       </Panel>
     </>
   )

@@ -64,7 +64,9 @@ export default async function TokensPage() {
         done={t("revoked")}
       />,
     ]
-    return { key: token.id, cells }
+    const before = seesAll ? 4 : 3
+    const times = [token.usedAt, token.expiresAt].map((at) => at?.toISOString())
+    return { key: token.id, cells, values: [...Array<undefined>(before), ...times] }
   })
   const columns = [
     t("name"),
@@ -73,7 +75,7 @@ export default async function TokensPage() {
     t("areas"),
     t("lastUse"),
     t("validity"),
-    t("do"),
+    { title: t("do"), actions: true },
   ]
   return (
     <>

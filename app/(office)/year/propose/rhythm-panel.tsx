@@ -72,7 +72,7 @@ export function RhythmPanel({ bodies, words: { t } }: { bodies: readonly Planned
     <Panel title={t("rhythm.title")} aside={t("rhythm.aside")}>
       <List
         label={t("rhythm.title")}
-        columns={[t("body"), t("rhythm.often"), t("change")]}
+        columns={[t("body"), t("rhythm.often"), { title: t("change"), actions: true }]}
         rows={rows}
         empty={t("rhythm.none")}
       />

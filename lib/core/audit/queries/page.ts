@@ -30,9 +30,14 @@ async function titlesOf(ids: readonly string[]): Promise<Map<string, string>> {
 }
 
 /** One page of the audit log, newest first, with the cursor of the next page. Null when the actor may not read it. */
-export async function auditPage(actor: Actor, filter: AuditFilter, size = AUDIT_PAGE): Promise<AuditPage | null> {
+export async function auditPage(
+  actor: Actor,
+  filter: AuditFilter,
+  size = AUDIT_PAGE,
+  skip = 0,
+): Promise<AuditPage | null> {
   if (!mayReadAudit(actor)) return null
-  const rows = await db().auditEntry.findMany({ where: whereOf(filter), orderBy: { id: "desc" }, take: size + 1 })
+  const rows = await db().auditEntry.findMany({ where: whereOf(filter), orderBy: { id: "desc" }, skip, take: size + 1 })
   const shown = rows.slice(0, size)
   const titles = await titlesOf([...new Set(shown.flatMap((row) => row.eventId ?? []))])
   const changes = await withNames(shown.map((row) => differences(row.before, row.after)))
@@ -49,6 +54,10 @@ export async function auditPage(actor: Actor, filter: AuditFilter, size = AUDIT_
   }))
   return { lines, older: rows.length > size ? String(shown.at(-1)?.id) : null }
 }
+
+/** How many entries pass the filter. Null when the actor may not read the log. */
+export const auditCount = async (actor: Actor, filter: AuditFilter): Promise<number | null> =>
+  mayReadAudit(actor) ? db().auditEntry.count({ where: whereOf(filter) }) : null
 
 /** The first parts of the actions in the log ("meeting", "people" …), for the filter. */
 export async function auditNouns(actor: Actor): Promise<string[]> {

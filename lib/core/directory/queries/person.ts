@@ -55,7 +55,7 @@ export async function readOnlyPersons(
 /** The events of a person that the actor may see and whose title holds `q`, latest first. */
 async function eventsPage(actor: Actor, personId: string, page: number, q: string) {
   const where = { personId, event: { ...visibleEvents(actor), kind: { not: "office" }, title: { contains: q } } }
-const { skip, take, ...paging } = pageOf(await db().participation.count({ where }), page)
+  const { skip, take, ...paging } = pageOf(await db().participation.count({ where }), page)
   const rows = await db().participation.findMany({
     where,
     select: {

@@ -51,8 +51,8 @@ export async function unitFor(actor: Actor, name: string, tx: Tx = db()): Promis
   return (await withLiaisons(tx, actor, await countedUnits(tx, actor, name)))[0] ?? null
 }
 
-/** One page of units, those with most people first. Null for those who have no directory. */
-export async function unitsPage(actor: Actor, { q, page }: DirectoryView): Promise<Paged<UnitLine> | null> {
+/** One page of units, by name or else those with most people first. Null for those who have no directory. */
+export async function unitsPage(actor: Actor, { q, sort, page }: DirectoryView): Promise<Paged<UnitLine> | null> {
   if (!mayOpenDirectory(actor)) return null
   const wanted = folded(q)
   const units = (await countedUnits(db(), actor))
@@ -60,6 +60,7 @@ export async function unitsPage(actor: Actor, { q, page }: DirectoryView): Promi
       ({ name, shortName }) => wanted === "" || folded(name).includes(wanted) || folded(shortName).includes(wanted),
     )
     .sort((a, b) => b.people - a.people || (a.name < b.name ? -1 : 1))
+  if (sort.endsWith("name")) units.sort((a, b) => (sort === "name" ? 1 : -1) * a.name.localeCompare(b.name, "zh"))
   const { skip, take, ...paging } = pageOf(units.length, page)
   return { ...paging, rows: await withLiaisons(db(), actor, units.slice(skip, skip + take)) }
 }

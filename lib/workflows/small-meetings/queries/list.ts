@@ -1,4 +1,5 @@
 import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { pageOf } from "@/lib/core/directory/rules/paging"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { unreachedCounts } from "@/lib/core/notices/queries/unreached"
@@ -7,7 +8,6 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { heldBy, nextTitleOf } from "./start"
 
-const PAGE = 30
 const WITH_ROOM = { room: { select: { name: true, venue: { select: { name: true } } } } } as const
 
 const placeOf = (room: { name: string; venue: { name: string } } | null): string =>
@@ -23,26 +23,24 @@ export type MeetingLine = {
   state: "cancelled" | "checking" | "sent" | "unreached" | "unsent"
 }
 
-type Listing = { when: "upcoming" | "past"; page: number; bodyId?: string; now: Date }
+/** Without a `page`, all meetings are listed. `q` is a part of the title. */
+type Listing = { when: "upcoming" | "past"; page?: number; q?: string; bodyId?: string; now: Date }
 
 /** One page of the small meetings that the actor may see: the next first, or the latest first. */
 export async function meetingListPage(
   actor: UserActor,
-  { when, page, bodyId, now }: Listing,
-): Promise<{ lines: MeetingLine[]; pages: number }> {
+  { when, page, q, bodyId, now }: Listing,
+): Promise<{ lines: MeetingLine[]; total: number; page: number; pages: number }> {
   const event = { ...visibleEvents(actor), kind: "meeting", bodyId }
-  const where =
-    when === "past" ? { event, endsAt: { lte: now } } : { event, OR: [{ endsAt: { gt: now } }, { endsAt: null }] }
-  const [count, rows] = await Promise.all([
-    db().meeting.count({ where }),
-    db().meeting.findMany({
-      where,
-      include: WITH_ROOM,
-      orderBy: [{ startsAt: when === "past" ? "desc" : "asc" }, { id: "asc" }],
-      skip: (page - 1) * PAGE,
-      take: PAGE,
-    }),
-  ])
+  const time = when === "past" ? { endsAt: { lte: now } } : { OR: [{ endsAt: { gt: now } }, { endsAt: null }] }
+  const where = { event, ...time, ...(q ? { title: { contains: q } } : {}) }
+  const { skip, take, ...paging } = pageOf(await db().meeting.count({ where }), page ?? 1)
+  const rows = await db().meeting.findMany({
+    where,
+    include: WITH_ROOM,
+    orderBy: [{ startsAt: when === "past" ? "desc" : "asc" }, { id: "asc" }],
+    ...(page === undefined ? {} : { skip, take }),
+  })
   const eventId = { in: rows.map((row) => row.eventId) }
   const [people, versions, unreached] = await Promise.all([
     db().participation.groupBy({
@@ -68,7 +66,7 @@ export async function meetingListPage(
       state,
     }
   })
-  return { lines, pages: Math.ceil(count / PAGE) }
+  return { lines, ...paging }
 }
 
 export type Series = {

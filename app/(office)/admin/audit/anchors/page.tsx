@@ -2,9 +2,9 @@ import type { Metadata } from "next"
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
+import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
-import { Scroller } from "@/components/ui/scroller"
 import { anchorsFor } from "@/lib/core/audit/queries/anchors"
 import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -30,28 +30,21 @@ export default async function AnchorsPage() {
         {anchors.length === 0 ? (
           <EmptyState title={t("empty")} />
         ) : (
-          <Scroller label={t("title")}>
-            <table className="sheet-table">
-              <thead>
-                <tr>
-                  <th scope="col">{t("day")}</th>
-                  <th scope="col">{t("entries")}</th>
-                  <th scope="col">{t("code")}</th>
-                </tr>
-              </thead>
-              <tbody>
-                {anchors.map((anchor) => (
-                  <tr key={anchor.seal}>
-                    <td className="whitespace-nowrap">{anchor.day}</td>
-                    <td className="tabular-nums">{anchor.entries}</td>
-                    <td className="font-mono text-[14px]" style={{ minWidth: 200 }}>
-                      {anchor.code}
-                    </td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
-          </Scroller>
+          <List
+            fixed
+            label={t("title")}
+            columns={[t("day"), t("entries"), t("code")]}
+            rows={anchors.map(({ seal, day, entries, code }) => ({
+              key: String(seal),
+              cells: [
+                day,
+                entries,
+                <span key="code" className="font-mono">
+                  {code}
+                </span>,
+              ],
+            }))}
+          />
         )}
       </Panel>
       <p className="mt-3 text-[13px] text-ink-2">

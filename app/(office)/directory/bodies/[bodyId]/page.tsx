@@ -8,7 +8,7 @@ import { timeOfMember } from "@/lib/core/directory/rules/words"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { addressWith, ListFoot, ListSearch, PersonLink, type SearchParams } from "../../_components/frame"
+import { PersonLink, type SearchParams } from "../../_components/frame"
 import { BodyPageHead, type BodyParams } from "./body-head"
 import { AddMembers, MemberActions } from "./member-dialogs"
 
@@ -61,26 +61,24 @@ export default async function MembersPage({
           <EmptyState title={t("empty.members")}>{t("empty.membersBody")}</EmptyState>
         </Panel>
       ) : (
-        <>
-          <ListSearch label={t("person.search")} q={view.q} kept={view.former ? { former: view.former } : {}} />
-          <Panel>
-            <List
-              label={t(`body.parts.${part}`)}
-              columns={[
-                people("fields.name"),
-                t("member.role"),
-                t("member.rank"),
-                people("fields.groupName"),
-                people("fields.unitAndPost"),
-                t("member.time"),
-                t("actions"),
-              ]}
-              rows={rows}
-              empty={t("nothingFound")}
-            />
-            <ListFoot list={list} address={addressWith(base, { q: view.q, former: view.former })} />
-          </Panel>
-        </>
+        <Panel>
+          <List
+            paged={{ found: list.total, page: list.page, pages: list.pages }}
+            hint={t("person.search")}
+            label={t(`body.parts.${part}`)}
+            columns={[
+              people("fields.name"),
+              t("member.role"),
+              t("member.rank"),
+              people("fields.groupName"),
+              people("fields.unitAndPost"),
+              t("member.time"),
+              { title: t("actions"), actions: true },
+            ]}
+            rows={rows}
+            empty={t("nothingFound")}
+          />
+        </Panel>
       )}
     </>
   )

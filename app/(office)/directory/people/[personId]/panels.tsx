@@ -6,7 +6,7 @@ import { Panel } from "@/components/ui/panel"
 import type { PersonPage } from "@/lib/core/directory/queries/person"
 import { timeOfMember } from "@/lib/core/directory/rules/words"
 import { dayOf } from "@/lib/kernel/zoned"
-import { ListFoot, NameLink, PersonLink } from "../../_components/frame"
+import { NameLink, PersonLink } from "../../_components/frame"
 import { mergeAction, splitAction } from "../../actions"
 
 export function MembershipsPanel({ person }: { person: PersonPage }) {
@@ -33,12 +33,13 @@ export function MembershipsPanel({ person }: { person: PersonPage }) {
   )
 }
 
-export function EventsPanel({ person: { personId, events } }: { person: PersonPage }) {
+export function EventsPanel({ person: { events } }: { person: PersonPage }) {
   const t = useTranslations("directory")
   const people = useTranslations("people")
   return (
     <Panel title={t("person.events")}>
       <List
+        paged={{ found: events.total, page: events.page, pages: events.pages }}
         label={t("person.events")}
         columns={[t("person.event"), t("person.day"), people("fields.category")]}
         rows={events.rows.map(({ id, event, category, group, duty }) => ({
@@ -53,7 +54,6 @@ export function EventsPanel({ person: { personId, events } }: { person: PersonPa
         }))}
         empty={t("empty.events")}
       />
-      <ListFoot list={events} address={`/directory/people/${personId}`} />
     </Panel>
   )
 }

@@ -5,8 +5,8 @@ import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
-import { GetForm } from "@/components/ui/get-form"
 import { Link } from "@/components/ui/link"
+import { PageFilters } from "@/components/ui/list/filters"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { versionsFor } from "@/lib/follow-up/minutes/queries/versions"
 import { minutesPath } from "@/lib/follow-up/minutes/schema/minutes"
@@ -36,11 +36,14 @@ export default async function VersionsPage(props: MinutesPageProps) {
   const numbers = versions.map(({ number }) => ({ id: String(number), name: t("versions.number", { number }) }))
   return (
     <MinutesFrame pageData={pageData} page="versions">
-      <GetForm submit={t("versions.show")}>
-        <SelectField key={partId} name="item" label={t("versions.item")} defaultValue={partId}>
+      <PageFilters>
+        {/* Another item has other versions. */}
+        <input type="hidden" name="from" value="" />
+        <input type="hidden" name="to" value="" />
+        <SelectField name="item" label={t("versions.item")} defaultValue={partId}>
           {namedOptions(items)}
         </SelectField>
-      </GetForm>
+      </PageFilters>
       {found && versions.length > 0 ? (
         <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[minmax(0,1fr)_340px]">
           <Panel
@@ -48,7 +51,7 @@ export default async function VersionsPage(props: MinutesPageProps) {
             title={from === 0 ? t("versions.number", { number: to }) : t("versions.compared", { from, to })}
             aside={t("versions.legend")}
           >
-            <form key={`${from} ${to}`} className="mb-3 flex flex-wrap items-end gap-2">
+            <form key={`${partId} ${from} ${to}`} className="mb-3 flex flex-wrap items-end gap-2">
               <input type="hidden" name="item" value={partId} />
               <SelectField name="from" label={t("versions.from")} defaultValue={from}>
                 {namedOptions([...numbers, { id: "0", name: t("versions.blank") }])}

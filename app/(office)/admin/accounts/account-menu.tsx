@@ -1,0 +1,94 @@
+"use client"
+
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { ConfirmDialog } from "@/components/ui/dialog"
+import { Menu } from "@/components/ui/menu"
+import { useAction } from "@/components/ui/use-action"
+import type { LinkablePerson } from "@/lib/core/accounts/queries/accounts"
+import type { AccountRow } from "@/lib/core/accounts/schema"
+import {
+  endSessionsAction,
+  resetPasswordAction,
+  resetSecondFactorAction,
+  setDisabledAction,
+  unlockAccountAction,
+} from "./actions"
+import { EditAccount } from "./edit-account"
+import { ShownPassword } from "./shown-password"
+
+type Props = { account: AccountRow; lockedUntil: string | null; people: readonly LinkablePerson[]; isMe: boolean }
+type Asking = "edit" | "reset" | "resetFactor" | "disable" | null
+
+export function AccountMenu({ account, lockedUntil, people, isMe }: Props) {
+  const t = useTranslations("accounts")
+
+  const [asking, setAsking] = useState<Asking>(null)
+  const close = () => setAsking(null)
+  const userId = account.id
+  const [password, setPassword] = useState<string | null>(null)
+  const reset = useAction(resetPasswordAction, {
+    onDone: (value) => {
+      close()
+      setPassword(value.password)
+    },
+  })
+  const disable = useAction(setDisabledAction, {
+    done: t(account.disabled ? "did.enable" : "did.disable"),
+    onDone: close,
+  })
+  const unlock = useAction(unlockAccountAction, { done: t("did.unlock") })
+  const end = useAction(endSessionsAction, { done: t("did.endSessions") })
+  const resetFactor = useAction(resetSecondFactorAction, { done: t("did.resetSecondFactor"), onDone: close })
+  const name = account.displayName
+
+  const entries = [
+    { label: t("do.edit"), onSelect: () => setAsking("edit") },
+    { label: t("do.reset"), onSelect: () => setAsking("reset") },
+    ...(account.secondFactor ? [{ label: t("do.resetSecondFactor"), onSelect: () => setAsking("resetFactor") }] : []),
+    ...(lockedUntil ? [{ label: t("do.unlock"), onSelect: () => unlock.run({ userId }) }] : []),
+    { label: t("do.endSessions"), onSelect: () => end.run({ userId }) },
+    account.disabled
+      ? { label: t("do.enable"), onSelect: () => disable.run({ userId, disabled: false }) }
+      : { label: t("do.disable"), danger: true, disabled: isMe, onSelect: () => setAsking("disable") },
+  ]
+
+  return (
+    <>
+      <Menu size="sm" label={t("page.do")} ariaLabel={t("page.doFor", { name })} entries={entries} />
+      {asking === "edit" ? <EditAccount account={account} people={people} onClose={close} /> : null}
+      <ConfirmDialog
+        open={asking === "reset"}
+        onClose={close}
+        onConfirm={() => reset.run({ userId })}
+        title={t("reset.title", { name })}
+        confirm={t("reset.do")}
+        busy={reset.busy}
+      >
+        <p className="m-0">{t("reset.lead")}</p>
+      </ConfirmDialog>
+      <ConfirmDialog
+        open={asking === "resetFactor"}
+        onClose={close}
+        onConfirm={() => resetFactor.run({ userId })}
+        title={t("resetFactor.title", { name })}
+        confirm={t("resetFactor.do")}
+        busy={resetFactor.busy}
+      >
+        <p className="m-0">{t("resetFactor.lead")}</p>
+      </ConfirmDialog>
+      <ConfirmDialog
+        open={asking === "disable"}
+        onClose={close}
+        onConfirm={() => disable.run({ userId, disabled: true })}
+        title={t("disable.title", { name })}
+        confirm={t("do.disable")}
+        busy={disable.busy}
+        danger
+      >
+        <p className="m-0">{t("disable.lead")}</p>
+      </ConfirmDialog>
+      <ShownPassword loginName={account.loginName} password={password} onClose={() => setPassword(null)} />
+    </>
+  )
+}
