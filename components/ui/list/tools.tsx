@@ -22,7 +22,10 @@ export type LongListProps = {
   filters?: ReactNode
   /** Gives each row a check box, and is shown while some are ticked. Its components get their keys from `useChosenRows`. */
   forChosen?: ReactNode
-  /** Where the server exports the list as it is filtered. A list that the server pages is exported only so. */
+  /**
+   * Where the server exports the list. A list that the server pages is exported only so. Of any other, the server knows no typed
+   * filter, so the browser exports the rows while there is one.
+   */
   exportTo?: string
   /** Stands in the empty filter, and says by what it finds a row. */
   hint?: string
@@ -40,7 +43,15 @@ export function OwnList({ name, opensAt, ...props }: LongListProps & { name: str
   const sortIds = props.columns.map(({ id, actions }, at) =>
     actions || props.rows.every(({ values }) => values[at] === "") ? undefined : (id ?? String(at)),
   )
-  return <LongList {...props} {...{ state, server, model, sortIds }} count={model.found.length} exported />
+  return (
+    <LongList
+      {...props}
+      {...{ state, server, model, sortIds }}
+      count={model.found.length}
+      exported
+      exportTo={state.view.q === "" ? props.exportTo : undefined}
+    />
+  )
 }
 
 /** `queryName` is null where the server cannot search: the list then has no field for it. */
