@@ -2,7 +2,7 @@ import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
 import type { Locale } from "@/lib/kernel/locale"
 
 /** `isWarning`: the holder has to act on it, or to beware of it. */
-export type LinkCardLine = { readonly text: string; readonly isWarning?: boolean }
+type LinkCardLine = { readonly text: string; readonly isWarning?: boolean }
 
 /** Something on the page of a standing link, in the reader's language. */
 export type LinkCard = {

@@ -4,13 +4,13 @@ import { useRouter } from "next/navigation"
 import { useLocale, useTranslations } from "next-intl"
 import { type ReactNode, useEffect, useRef } from "react"
 import { Button, LinkButton } from "@/components/ui/button"
-import { DayField } from "@/components/ui/when-field"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
 import { isSecondClick } from "@/components/ui/pointer/double-click"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
+import { DayField } from "@/components/ui/when-field"
 import type { Price } from "@/lib/cars/car-accounts/rules/price"
 import type { Board } from "@/lib/cars/cars/queries/board"
 import { dayIn, isLive, keyOf, unservedOn } from "@/lib/cars/cars/rules/rides"
@@ -42,7 +42,12 @@ function HeadButtons({ desk }: { desk: Desk }) {
         <LinkButton href={`/cars?day=${dayAfter(day, 1)}`} aria-label={t("board.dayAfter")}>
           ›
         </LinkButton>
-        <form onSubmit={(event) => { event.preventDefault(); router.push(`/cars?day=${new FormData(event.currentTarget).get("day")}`) }}>
+        <form
+          onSubmit={(event) => {
+            event.preventDefault()
+            router.push(`/cars?day=${new FormData(event.currentTarget).get("day")}`)
+          }}
+        >
           <DayField key={day} name="day" label={t("board.goTo")} hideLabel required defaultValue={day} submits />
         </form>
       </div>

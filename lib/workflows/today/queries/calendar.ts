@@ -48,17 +48,15 @@ export async function calendarOf(actor: UserActor, { from, to }: Interval, local
     const isMeal = kindRules(kind).meal === "isMeal"
     return [{ ...meeting, ...times, room: roomNames.get(roomId) ?? "", heading: parent, isMeal, personIds: [] }]
   })
-  const ofBookings = bookings
-    .flat()
-    .map(
-      ({ roomId, ...booking }): CalendarEntry => ({
-        ...booking,
-        room: roomNames.get(roomId) ?? "",
-        eventId: null,
-        heading: null,
-        isMeal: false,
-      }),
-    )
+  const ofBookings = bookings.flat().map(
+    ({ roomId, ...booking }): CalendarEntry => ({
+      ...booking,
+      room: roomNames.get(roomId) ?? "",
+      eventId: null,
+      heading: null,
+      isMeal: false,
+    }),
+  )
   const ofOthers = others.map(
     (entry): CalendarEntry => ({
       ...pick(entry, ["id", "title", "from", "to", "isMeal", "elsewhere", "href"]),
