@@ -91,16 +91,16 @@ function refuseNames(error: unknown): never {
  * Exit 0; 2 bad input (a sentence).
  */
 export async function run(argv: string[], input: NodeJS.ReadableStream = process.stdin): Promise<number> {
-  const ask = read(argv)
-  const names = ask.names ? await nameLines(input).catch(refuseNames) : null
-  const counts = countsOf(ask, names)
-  const places = photoPlaces(counts, { evenRule: ask.even, twoPersonRule: ask.two })
+  const fields = read(argv)
+  const names = fields.names ? await nameLines(input).catch(refuseNames) : null
+  const counts = countsOf(fields, names)
+  const places = photoPlaces(counts, { evenRule: fields.even, twoPersonRule: fields.two })
   const rows = counts.map((_, row) => {
     const ranks = places.filter((place) => place.row === row).map(({ rank }) => rank)
-    return ask.view === "stage" ? ranks.reverse() : ranks
+    return fields.view === "stage" ? ranks.reverse() : ranks
   })
-  if (ask.json) {
-    const { even, two, view } = ask
+  if (fields.json) {
+    const { even, two, view } = fields
     const seats = rows.map((ranks) => ranks.map((rank) => (names ? { rank, name: names[rank - 1] ?? "" } : { rank })))
     console.log(JSON.stringify({ view, even, two, rows: seats }))
     return 0

@@ -10,8 +10,8 @@ import type { unwaiveInput, waiveInput } from "@/lib/schedule/conflicts/schema/w
 import { WaiveDialog } from "./waive-dialog"
 
 export type WaiverActions = {
-  readonly waive: (ask: z.input<typeof waiveInput>) => Promise<Outcome<unknown>>
-  readonly unwaive: (ask: z.input<typeof unwaiveInput>) => Promise<Outcome<unknown>>
+  readonly waive: (fields: z.input<typeof waiveInput>) => Promise<Outcome<unknown>>
+  readonly unwaive: (fields: z.input<typeof unwaiveInput>) => Promise<Outcome<unknown>>
 }
 
 type Props = { eventId: string; findingKey: string; text: string; actions: WaiverActions }

@@ -15,7 +15,7 @@ import { GivenFileContext } from "./given-file"
 import type { WizardProps } from "./types"
 
 const MAX_MB = 10
-type Ask = { file: File; choices: ImportChoices | null }
+type Input = { file: File; choices: ImportChoices | null }
 
 const choicesOf = (preview: ImportPreview, resolutions: Record<string, string>): ImportChoices => ({
   sheets: preview.sheets.map(({ index, include, kind, headerRow, mapping }) => ({
@@ -40,7 +40,7 @@ export function useImport<P extends ImportPreview, D>({
   const [result, setResult] = useState<D | null>(null)
 
   const previewing = useAction(
-    ({ file: asked, choices }: Ask): Promise<Outcome<P>> =>
+    ({ file: asked, choices }: Input): Promise<Outcome<P>> =>
       asked.size > MAX_MB * 1024 * 1024
         ? Promise.resolve(refuse({ code: "file_too_big", limitMb: MAX_MB }))
         : ask(asked, choices),

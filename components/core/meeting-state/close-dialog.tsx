@@ -12,8 +12,8 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import type { ClosingView, changeStateInput, StateView, stillOpenInput } from "@/lib/workflows/proceedings/schema"
 
 export type StateActions = {
-  readonly change: (ask: z.input<typeof changeStateInput>) => Promise<Outcome<null>>
-  readonly stillOpen: (ask: z.input<typeof stillOpenInput>) => Promise<Outcome<ClosingView>>
+  readonly change: (fields: z.input<typeof changeStateInput>) => Promise<Outcome<null>>
+  readonly stillOpen: (fields: z.input<typeof stillOpenInput>) => Promise<Outcome<ClosingView>>
 }
 export type StateProps = { view: StateView; actions: StateActions }
 

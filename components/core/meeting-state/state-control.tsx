@@ -13,7 +13,7 @@ function StateButtons({ view, actions }: StateProps) {
   const t = useTranslations("meetingState")
   const closing = useClosing({ view, actions })
   const { phase } = view.state
-  const ask = { eventId: view.eventId, meetingId: view.meeting.id }
+  const input = { eventId: view.eventId, meetingId: view.meeting.id }
   return (
     <>
       {(["notBegun", "doorsOpen", "inSession"] as const)
@@ -23,7 +23,7 @@ function StateButtons({ view, actions }: StateProps) {
             key={to}
             label={t(phase === "inSession" ? "takeBack" : `press.${to}`)}
             action={actions.change}
-            input={{ ...ask, to }}
+            input={{ ...input, to }}
           />
         ))}
       <Button
@@ -40,7 +40,7 @@ function StateButtons({ view, actions }: StateProps) {
           lead={t("reopenLead")}
           submit={t("reopen")}
           action={actions.change}
-          fixed={{ ...ask, to: "reopened" }}
+          fixed={{ ...input, to: "reopened" }}
         >
           <TextField name="reason" label={t("reason")} required minLength={2} maxLength={200} />
         </FormDialog>

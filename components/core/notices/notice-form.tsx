@@ -49,7 +49,7 @@ export function NoticeForm({
     done: (sent) => t("new.done", sent),
     onDone: () => router.push(`/events/${eventId}/notices`),
   })
-  const ask = {
+  const input = {
     eventId,
     title,
     body,
@@ -65,7 +65,7 @@ export function NoticeForm({
       className="grid gap-4 lg:grid-cols-2"
       onSubmit={(event) => {
         event.preventDefault()
-        action.run(ask)
+        action.run(input)
       }}
     >
       <Panel padded>
@@ -111,7 +111,7 @@ export function NoticeForm({
         <Button type="submit" tone="primary" busy={action.busy} disabled={!ready}>
           {t("new.send")}
         </Button>
-        <DryRunButton action={tryOut} input={ask} disabled={!ready} />
+        <DryRunButton action={tryOut} input={input} disabled={!ready} />
       </div>
     </form>
   )

@@ -8,7 +8,7 @@ import type { Standing } from "@/lib/core/presence/rules/answer"
 import type { decideInput } from "@/lib/core/presence/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 
-type Action<S extends z.ZodType, T = unknown> = (ask: z.input<S>) => Promise<Outcome<T>>
+type Action<S extends z.ZodType, T = unknown> = (fields: z.input<S>) => Promise<Outcome<T>>
 
 export type EnterAction = Action<typeof enterAnswerInput>
 export type DecideAction = Action<typeof decideInput>

@@ -13,7 +13,7 @@ export function PhoneToCall({
   reveal,
   name,
   masked,
-  ...ask
+  ...input
 }: {
   reveal: RevealAction
   eventId: string
@@ -33,7 +33,7 @@ export function PhoneToCall({
         busy={busy}
         title={t("recorded")}
         aria-label={masked ? t("show", { name, phone: masked }) : `${t("fetch")} · ${name}`}
-        onClick={() => run(ask)}
+        onClick={() => run(input)}
       >
         {masked ?? t("fetch")}
       </Button>

@@ -16,16 +16,16 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { useRegister } from "./use-register"
 
 type Props = MeetingInEvent & {
-  note: ((ask: z.input<typeof callInput>) => Promise<Outcome<null>>) | null
+  note: ((fields: z.input<typeof callInput>) => Promise<Outcome<null>>) | null
   reveal: RevealAction | null
 }
 const PAGE = 60
 
 /** 催到: who is still missing, members and leaders first, with one tap for each answer. Whoever arrives leaves the list. */
-export function CallList({ note, reveal, ...ask }: Props) {
+export function CallList({ note, reveal, ...input }: Props) {
   const t = useTranslations("attendance")
   const common = useTranslations("register")
-  const live = useRegister(ask)
+  const live = useRegister(input)
   const [shown, setShown] = useState(PAGE)
   if (!live) return <p>{t("board.loading")}</p>
   const missing = linesAt(live.lines, "missing")
@@ -50,7 +50,7 @@ export function CallList({ note, reveal, ...ask }: Props) {
                 </Badge>
               ) : null}
             </span>
-            {reveal ? <PhoneToCall reveal={reveal} eventId={ask.eventId} id={id} name={name} /> : null}
+            {reveal ? <PhoneToCall reveal={reveal} eventId={input.eventId} id={id} name={name} /> : null}
             {note
               ? CALL_KINDS.map((kind) => (
                   <ActionButton
@@ -58,7 +58,7 @@ export function CallList({ note, reveal, ...ask }: Props) {
                     label={t(`entry.${kind}`)}
                     about={name}
                     action={note}
-                    input={{ ...ask, participationId: id, kind }}
+                    input={{ ...input, participationId: id, kind }}
                   />
                 ))
               : null}

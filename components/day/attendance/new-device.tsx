@@ -20,7 +20,7 @@ export function NewDevice({
   meetings,
 }: {
   eventId: string
-  add: (ask: z.input<typeof addDeviceInput>) => Paired
+  add: (fields: z.input<typeof addDeviceInput>) => Paired
   meetings: ComponentProps<typeof TickGroups>["things"]
 }) {
   const t = useTranslations("attendance.devices")
@@ -62,10 +62,10 @@ export function NewDevice({
 export function OwnDevice({
   add,
   title,
-  ...ask
+  ...fields
 }: MeetingInEvent & {
   title: string
-  add: (ask: z.input<typeof ownDeviceInput>) => Promise<Outcome<{ code: string }>>
+  add: (fields: z.input<typeof ownDeviceInput>) => Promise<Outcome<{ code: string }>>
 }) {
   const t = useTranslations("attendance.devices")
   const locale = useLocale()
@@ -76,8 +76,8 @@ export function OwnDevice({
       about={title}
       submit={t("begin")}
       action={add}
-      fixed={ask}
-      onDone={({ code }) => location.assign(`/check-in?lang=${locale}#code=${code}&meeting=${ask.meetingId}`)}
+      fixed={fields}
+      onDone={({ code }) => location.assign(`/check-in?lang=${locale}#code=${code}&meeting=${fields.meetingId}`)}
     >
       <TextField name="door" label={t("door")} placeholder={t("doorExample")} required maxLength={20} />
     </FormDialog>

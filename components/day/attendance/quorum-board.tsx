@@ -28,7 +28,7 @@ import { ArrivalChart, BoardHall } from "./board-hall"
 import { TallyBar } from "./tally-bar"
 import { type LiveRegister, useRegister } from "./use-register"
 
-type CountHeads = (ask: z.input<typeof headCountInput>) => Promise<Outcome<{ number: number }>>
+type CountHeads = (fields: z.input<typeof headCountInput>) => Promise<Outcome<{ number: number }>>
 /** Minutes before the start from which the missing are called. */
 const CALL_FROM = 15
 const COLOURS = {
@@ -136,11 +136,11 @@ function QuorumBar({ figures }: { figures: HeadFigures }) {
   )
 }
 
-function Freeze({ countHeads, ask }: { countHeads: CountHeads; ask: z.input<typeof headCountInput> }) {
+function Freeze({ countHeads, target }: { countHeads: CountHeads; target: z.input<typeof headCountInput> }) {
   const t = useTranslations("attendance")
   const [last, setLast] = useState(0)
   const address = (number: number) =>
-    paperAddress(ask.eventId, "attendance", { paper: "count", meeting: ask.meetingId, number: String(number) })
+    paperAddress(target.eventId, "attendance", { paper: "count", meeting: target.meetingId, number: String(number) })
   const { run, busy } = useAction(countHeads, {
     onDone({ number }) {
       setLast(number)
@@ -149,7 +149,7 @@ function Freeze({ countHeads, ask }: { countHeads: CountHeads; ask: z.input<type
   })
   return (
     <>
-      <Button tone="primary" busy={busy} onClick={() => run(ask)}>
+      <Button tone="primary" busy={busy} onClick={() => run(target)}>
         {t("board.freeze")}
       </Button>
       {last > 0 ? (
@@ -165,11 +165,11 @@ function Freeze({ countHeads, ask }: { countHeads: CountHeads; ask: z.input<type
 export function QuorumBoard({
   title,
   countHeads,
-  ...ask
+  ...input
 }: MeetingInEvent & { title: string; countHeads: CountHeads | null }) {
   const t = useTranslations("attendance")
   const list = useList()
-  const live = useRegister(ask)
+  const live = useRegister(input)
   const [chosen, setChosen] = useState<HeadFigures["purpose"] | null>(null)
   if (!live)
     return (
@@ -187,7 +187,7 @@ export function QuorumBoard({
   const members = memberLines(lines).length + suspended
   return (
     <main className="flex flex-col gap-3 p-4 lg:h-screen lg:min-h-[760px] lg:px-10">
-      <BoardHead live={live} base={`/events/${ask.eventId}/attendance`} />
+      <BoardHead live={live} base={`/events/${input.eventId}/attendance`} />
       {live.stale ? (
         <Callout tone="seal" title={t("board.stale", { time: entryTime({ at: live.heardAt }, roll.zone) })} />
       ) : null}
@@ -212,7 +212,7 @@ export function QuorumBoard({
             onChange={setChosen}
             options={(["opening", "vote"] as const).map((value) => ({ value, label: t(`purpose.${value}`) }))}
           />
-          {countHeads ? <Freeze countHeads={countHeads} ask={{ ...ask, purpose }} /> : null}
+          {countHeads ? <Freeze countHeads={countHeads} target={{ ...input, purpose }} /> : null}
         </div>
       </div>
       <div

@@ -15,21 +15,21 @@ const TONES = { empty: "neutral", once: "blue", different: "seal", agreed: "pine
 
 type Props = {
   election: KeptElection
-  ask: OneElection
+  target: OneElection
   userId: string
   mayRecount: boolean
   layout: SheetLayout
   actions: { type: StepAction<TypedSheet>; recount: StepAction<OneElection & { boxId: string }> }
 }
 
-function Boxes({ election, ask, userId, mayRecount, layout, actions }: Props) {
+function Boxes({ election, target, userId, mayRecount, layout, actions }: Props) {
   const t = useTranslations("votes")
   const list = useList()
   return (
     <ul className="m-0 list-none rounded-md border border-line p-0">
       {boxStates(election).map((box) => {
         const about = t("box", { box: box.id })
-        const fixed = { ...ask, boxId: box.id }
+        const fixed = { ...target, boxId: box.id }
         const fields = box.differences.map(({ post, name, field }) =>
           [
             post,

@@ -19,12 +19,24 @@ import { HeadCountField, VotesField } from "./count-fields"
 // The steps that every round of ballots has, in an election and in a poll.
 
 export type StepAction<Input> = (input: Input) => Promise<Outcome<null>>
-type Step<Schema extends z.ZodType> = { ask: OneElection; action: StepAction<z.input<Schema>> }
+type Step<Schema extends z.ZodType> = { target: OneElection; action: StepAction<z.input<Schema>> }
 
-export function IssueDialog({ voting, ask, action, lead }: Step<typeof issueInput> & { voting: Voting; lead: string }) {
+export function IssueDialog({
+  voting,
+  target,
+  action,
+  lead,
+}: Step<typeof issueInput> & { voting: Voting; lead: string }) {
   const t = useTranslations("votes")
   return (
-    <FormDialog tone="primary" label={t("step.issue")} lead={lead} submit={t("step.issue")} action={action} fixed={ask}>
+    <FormDialog
+      tone="primary"
+      label={t("step.issue")}
+      lead={lead}
+      submit={t("step.issue")}
+      action={action}
+      fixed={target}
+    >
       <HeadCountField voting={voting} />
       <VotesField name="received" label={t("field.received")} required={false} />
       <VotesField name="issued" label={t("field.issued")} />
@@ -34,7 +46,7 @@ export function IssueDialog({ voting, ask, action, lead }: Step<typeof issueInpu
 
 export function ReturnDialog({
   election: { setup },
-  ask,
+  target,
   action,
 }: Step<typeof returnInput> & { election: KeptElection }) {
   const t = useTranslations("votes")
@@ -45,7 +57,7 @@ export function ReturnDialog({
       lead={t("step.returnLead")}
       submit={t("form.save")}
       action={action}
-      fixed={ask}
+      fixed={target}
     >
       <FieldGroup>
         {boxIdsOf(setup).map((box, at) => (
@@ -63,7 +75,7 @@ export function ReturnDialog({
 
 export function AnnulDialog({
   election,
-  ask,
+  target,
   action,
   lead,
 }: Step<typeof annulElectionInput> & { election: KeptElection; lead: string }) {
@@ -76,7 +88,7 @@ export function AnnulDialog({
       lead={lead}
       submit={t("annul")}
       action={action}
-      fixed={ask}
+      fixed={target}
     >
       <TextField name="reason" label={t("reason")} required minLength={2} maxLength={200} />
     </FormDialog>

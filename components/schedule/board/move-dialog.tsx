@@ -124,7 +124,7 @@ export function MoveDialog({
           </ul>
         ) : null}
         <h3 className="mt-4 mb-1 font-semibold text-[15px]">{t("move.touches")}</h3>
-        <TouchesList ask={input} preview={preview} nameOf={nameOf} />
+        <TouchesList input={input} preview={preview} nameOf={nameOf} />
       </div>
     </Dialog>
   )

@@ -45,7 +45,7 @@ export function ShelveDialog({
         {scene.stampOf(meeting)} {scene.roomName(meeting.roomId)}
       </p>
       <TouchesList
-        ask={{ eventId, meetingId, revision: seen, ...spot, family: false }}
+        input={{ eventId, meetingId, revision: seen, ...spot, family: false }}
         preview={preview}
         nameOf={(id) => scene.plan.participants.find((person) => person.id === id)?.name ?? ""}
       />

@@ -10,19 +10,19 @@ import type { MoveTouches, PreviewMove } from "./types"
  * Asks the server for the effects of a move and lists them: conflicts, people (with names on demand), seats, prints.
  */
 export function TouchesList({
-  ask,
+  input,
   preview,
   nameOf,
 }: {
   /** Null: no move yet. */
-  ask: MoveMeeting | null
+  input: MoveMeeting | null
   preview: PreviewMove
   nameOf: (participationId: string) => string
 }) {
   const t = useTranslations("schedule")
   const linesOf = useTouchLines()
   const [found, setFound] = useState<MoveTouches | null>(null)
-  const asked = JSON.stringify(ask)
+  const asked = JSON.stringify(input)
 
   useEffect(() => {
     let current = true
@@ -39,7 +39,7 @@ export function TouchesList({
     }
   }, [asked, preview])
 
-  if (!found) return <p className="m-0 text-[14px] text-ink-2">{ask ? t("move.checking") : ""}</p>
+  if (!found) return <p className="m-0 text-[14px] text-ink-2">{input ? t("move.checking") : ""}</p>
   const { people, touches, publishedVersion, solved, arising } = found
   const lines = [
     solved > 0 && t("move.solves", { count: solved }),

@@ -13,7 +13,7 @@ type Keep = (input: KeepHistoryInput) => Promise<Outcome<{ kept: number; changed
 
 /** 记入历次座次: stores this plan's seats for this session. Asks before replacing stored ones. */
 export function KeepPanel({
-  ask,
+  target,
   title,
   term,
   session,
@@ -22,7 +22,7 @@ export function KeepPanel({
   mayEdit,
   keep,
 }: {
-  ask: KeepHistoryInput
+  target: KeepHistoryInput
   title: string
   term: string
   session: number
@@ -45,7 +45,7 @@ export function KeepPanel({
         <p className="mt-0 mb-3 text-[14px] text-ink-2">{t(kept.same ? "kept" : "differs", { count: kept.people })}</p>
       ) : null}
       {mayEdit && count > 0 && !(kept.people > 0 && kept.same) ? (
-        <Button tone="primary" busy={busy} onClick={() => (kept.people > 0 ? setAsking(true) : void run(ask))}>
+        <Button tone="primary" busy={busy} onClick={() => (kept.people > 0 ? setAsking(true) : void run(target))}>
           {t(kept.people > 0 ? "again" : "action", { count })}
         </Button>
       ) : null}
@@ -53,7 +53,7 @@ export function KeepPanel({
         open={asking}
         busy={busy}
         onClose={() => setAsking(false)}
-        onConfirm={() => void run(ask)}
+        onConfirm={() => void run(target)}
         title={t("confirmTitle")}
         confirm={t("confirm")}
       >

@@ -6,7 +6,7 @@ import type { OpenDialog } from "./editor-dialogs"
 import type { Hand } from "./hand/make-hand"
 import type { SeatCanvasHandle } from "./seat-canvas"
 
-type Ask = {
+type Input = {
   hand: Hand
   geometry: HallGeometry
   takenBy: (seatId: string) => string | undefined
@@ -17,7 +17,7 @@ type Ask = {
 }
 
 /** The keys that work on a seat (listed in help-dialog.tsx). Returns true when the key was handled. */
-export function useSeatKeys({ hand, geometry, takenBy, isLocked, mayEdit, canvas, open }: Ask) {
+export function useSeatKeys({ hand, geometry, takenBy, isLocked, mayEdit, canvas, open }: Input) {
   /** The people a command applies to: all selected ones, or the person on this seat. */
   const meant = (seat: Seat): string[] => {
     const ids = hand.chosenIds()

@@ -21,7 +21,7 @@ export type Verdict = {
 }
 export type Judge = (participationIds: readonly string[], to: string) => Verdict
 
-type Ask = {
+type Input = {
   seatOf: ReadonlyMap<string, Seat>
   seats: readonly SeatingSeat[]
   plan: SeatingPlanDto
@@ -29,7 +29,7 @@ type Ask = {
 }
 
 /** The rules for placing people, with texts. */
-export function usePlacing({ plan, seatOf, seats, people }: Ask) {
+export function usePlacing({ plan, seatOf, seats, people }: Input) {
   const { t, seat: seatWord } = useSeatingWords()
   const { geometry, holds, reserves } = plan
   const requirements = useRequirements(plan, seats)

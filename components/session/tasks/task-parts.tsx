@@ -77,15 +77,15 @@ export function TaskWords({ task }: { task: TaskDto }) {
 export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActions }) {
   const t = useTranslations("tasks")
   const { status, proof, title } = task
-  const ask = { eventId: task.eventId, taskId: task.id }
+  const input = { eventId: task.eventId, taskId: task.id }
   const button = { size: "sm", about: title } as const
   if (!task.ownerId) return null
   if (status === "DONE")
-    return <ActionButton {...button} label={t("reopen")} done={t("reopened")} action={actions.reopen} input={ask} />
+    return <ActionButton {...button} label={t("reopen")} done={t("reopened")} action={actions.reopen} input={input} />
   return (
     <>
       {status === "OPEN" ? (
-        <ActionButton {...button} label={t("accept")} done={t("accepted")} action={actions.accept} input={ask} />
+        <ActionButton {...button} label={t("accept")} done={t("accepted")} action={actions.accept} input={input} />
       ) : null}
       {proof === "tick" ? (
         <ActionButton
@@ -93,7 +93,7 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
           label={t("tick")}
           done={t("finished")}
           action={actions.finish}
-          input={{ ...ask, result: "" }}
+          input={{ ...input, result: "" }}
         />
       ) : (
         <FormDialog
@@ -103,7 +103,7 @@ export function TaskSteps({ task, actions }: { task: TaskDto; actions: WorkActio
           submit={t("finish")}
           done={t("finished")}
           action={actions.finish}
-          fixed={ask}
+          fixed={input}
         >
           <TextAreaField
             name="result"

@@ -24,8 +24,8 @@ export function openJson(file: string, locale: Locale, limits: JsonLimits = JSON
   for (const note of input.notes) sayJsonNote(file, note, locale)
   return {
     value: input.value,
-    read: (shape, ask) => {
-      const { data, notes } = orBadInput(file, shapedJson(input, shape, ask))
+    read: (shape, fields) => {
+      const { data, notes } = orBadInput(file, shapedJson(input, shape, fields))
       for (const note of notes) sayJsonNote(file, note, locale)
       return data
     },

@@ -2,12 +2,12 @@ import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatHallInput } from "@/lib/seating/schema"
 import type { PlanFile } from "./plan-file"
 
-type Ask = Pick<PlanFile, "roster" | "meeting" | "settings" | "customs" | "constraints"> & {
+type Input = Pick<PlanFile, "roster" | "meeting" | "settings" | "customs" | "constraints"> & {
   assignments: readonly { seatId: string; locked: boolean; person: { id: string } }[]
 }
 
 /** What the rules need of a plan file. */
-export const engineInputOf = (plan: Ask, geometry: HallGeometry): SeatHallInput => ({
+export const engineInputOf = (plan: Input, geometry: HallGeometry): SeatHallInput => ({
   geometry,
   participants: plan.roster,
   attendIds: plan.meeting.attend,

@@ -18,7 +18,7 @@ const SITTING = ["DEPUTY", "OBSERVER", "INVITED", "AUDITOR", "PRESS"] as const
 /** A sentence names so many meetings at most. */
 const LISTED = 12
 
-type Ask = {
+type Input = {
   meeting: string | undefined
   schedule: string | undefined
   kindNames: KindNames
@@ -29,11 +29,11 @@ type Ask = {
  * The meeting to seat. With a schedule: the one with this code or title (the first plenary when none is named). Without:
  * 全体会议, 预备会议 or 主席团会议 of the roster's people, or the plenary of an executive group (一, 二, 三).
  */
-export async function chosenMeeting(input: Ask): Promise<SeatedMeeting> {
+export async function chosenMeeting(input: Input): Promise<SeatedMeeting> {
   return input.schedule === undefined ? plainMeeting(input) : scheduledMeeting(input, input.schedule)
 }
 
-function plainMeeting({ meeting = USUAL, kindNames, participants }: Ask): SeatedMeeting {
+function plainMeeting({ meeting = USUAL, kindNames, participants }: Input): SeatedMeeting {
   const group = EXECUTIVE_GROUPS.find((candidate) => candidate !== "" && candidate === meeting) ?? null
   const kind = group === null ? KINDS.find((candidate) => candidate === kindFromWords(meeting, kindNames)) : "PLENARY"
   if (!kind) {
@@ -55,7 +55,7 @@ function plainMeeting({ meeting = USUAL, kindNames, participants }: Ask): Seated
   }
 }
 
-async function scheduledMeeting({ meeting, kindNames, participants }: Ask, schedule: string): Promise<SeatedMeeting> {
+async function scheduledMeeting({ meeting, kindNames, participants }: Input, schedule: string): Promise<SeatedMeeting> {
   const { meetings, left } = await readSchedule(schedule, { participants, rooms: null, zone: DEFAULT_ZONE, kindNames })
   const found =
     meeting === undefined

@@ -16,15 +16,15 @@ const audit = (tx: Tx, actor: Actor, action: string, { id, name }: Screen): Prom
  * Adds a screen with its link, or corrects one, whose link stays. The same form again adds none.
  * Refusals: not_allowed, no_such_screen, no_such_room, no_such_venue, too_many_screens.
  */
-export const saveScreen = (actor: Actor, { screenId, ...ask }: z.output<typeof saveScreenInput>) =>
+export const saveScreen = (actor: Actor, { screenId, ...input }: z.output<typeof saveScreenInput>) =>
   inTransaction<Outcome<{ id: string }>>(async (tx) => {
     if (!mayEditOffice(actor)) return refuse({ code: "not_allowed" })
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('screens'))`
-    const roomId = ask.roomId || null
-    const venueId = (!roomId && ask.venueId) || null
+    const roomId = input.roomId || null
+    const venueId = (!roomId && input.venueId) || null
     if (roomId && (await tx.room.count({ where: { id: roomId } })) === 0) return refuse({ code: "no_such_room" })
     if (venueId && (await tx.venue.count({ where: { id: venueId } })) === 0) return refuse({ code: "no_such_venue" })
-    const data = { name: ask.name, roomId, venueId, withBookings: !roomId && ask.withBookings }
+    const data = { name: input.name, roomId, venueId, withBookings: !roomId && input.withBookings }
     const same = await tx.screen.findFirst({ where: { ...data, id: screenId } })
     if (same) return accept({ id: same.id })
     if (screenId) {

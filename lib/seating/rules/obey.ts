@@ -30,21 +30,21 @@ export type Obeyed = {
 }
 
 /** Repairs the violated requirements of a finished layout seat by seat, and records the reasons. */
-export function obeyConstraints(ask: ObeyInput): Obeyed {
-  const { input, constraints, rules, locks, holds, reserves } = ask
-  if (constraints.length === 0) return { assignments: ask.assignments, holds, reserves, verdicts: [] }
-  const placed = placedOf({ ...input, seats: [...ask.assignments, ...locks], holds, reserves }, ask.company)
+export function obeyConstraints(fields: ObeyInput): Obeyed {
+  const { input, constraints, rules, locks, holds, reserves } = fields
+  if (constraints.length === 0) return { assignments: fields.assignments, holds, reserves, verdicts: [] }
+  const placed = placedOf({ ...input, seats: [...fields.assignments, ...locks], holds, reserves }, fields.company)
   const fixed = new Set([
     ...locks.map((lock) => lock.participationId),
-    ...ask.assignments
+    ...fields.assignments
       .filter((assignment) => assignment.seatId.startsWith("stage/"))
       .map((assignment) => assignment.participationId),
     ...holds.map((hold) => hold.forParticipationId),
-    ...keepAccessible(ask, placed),
+    ...keepAccessible(fields, placed),
   ])
-  const given = zoned(ask.assignments, rules, placed.index.at)
-  let done = improve({ placed, constraints, rules, given: ask.assignments, fixed })
-  const tried = done.verdicts.some((verdict) => verdict.hard && !verdict.holds) ? bySearch(ask) : null
+  const given = zoned(fields.assignments, rules, placed.index.at)
+  let done = improve({ placed, constraints, rules, given: fields.assignments, fixed })
+  const tried = done.verdicts.some((verdict) => verdict.hard && !verdict.holds) ? bySearch(fields) : null
   if (tried) {
     for (const { participationId, seatId } of tried.seats) seatAt(placed, participationId, seatId)
     done = improve({ placed, constraints, rules, given: [], fixed })

@@ -23,20 +23,20 @@ export type ZonesInput = {
  * when somebody needs an accessible seat: first to find out where their delegation sits, then around their seats. Reduces
  * reserves equally as far as needed to seat everybody.
  */
-export function seatZones(ask: ZonesInput): HallLayout {
-  const { input, people, isFree } = ask
-  const regions = unitRegions(people, ask.rules)
+export function seatZones(fields: ZonesInput): HallLayout {
+  const { input, people, isFree } = fields
+  const regions = unitRegions(people, fields.rules)
   const usable = (seat: Seat): boolean => isFree(seat) && !seat.accessible
   const heldSeats = new Set<string>()
   const open = (seat: Seat): boolean => usable(seat) && !heldSeats.has(seat.id)
   const layout = (some: readonly Participant[]): HallLayout =>
-    withReserve(ask.reserve, (reserve) => layoutRegions({ ...ask, people: some, usable: open, regions, reserve }))
+    withReserve(fields.reserve, (reserve) => layoutRegions({ ...fields, people: some, usable: open, regions, reserve }))
   const wheelchairs = people.filter((person) => person.wheelchair)
   if (wheelchairs.length === 0) return layout(people)
   const { seats } = input.geometry
   const accessible = seats.filter((seat) => seat.accessible && seat.area !== "stage" && isFree(seat))
   const { at } = hallIndex(input.geometry)
-  const hard = ask.rules.filter(({ constraint }) => constraint.weight === "hard")
+  const hard = fields.rules.filter(({ constraint }) => constraint.weight === "hard")
   const whole = layout(people).given
   /** Somebody without others of their delegation goes by the seat they would have had. */
   const nearestTo = (laidOut: readonly SeatGiven[], users: readonly Participant[]): SeatGiven[] => {

@@ -10,7 +10,7 @@ export type StagePeople = { front: StagePerson[]; behind: StagePerson[]; notes: 
 
 const STANDING = "常务主席"
 
-type Ask = Pick<SeatHallInput, "participants" | "attendIds" | "chairGroup" | "chairIds" | "kind" | "settings">
+type Input = Pick<SeatHallInput, "participants" | "attendIds" | "chairGroup" | "chairIds" | "kind" | "settings">
 
 /**
  * The people on the stage of a meeting. 全体会议: the standing chairpersons and this plenary's executive chairpersons in front, the
@@ -18,7 +18,7 @@ type Ask = Pick<SeatHallInput, "participants" | "attendIds" | "chairGroup" | "ch
  * 预备会议: nobody, because the presidium has not been elected and its members sit with their delegations. Other kinds: the chairs.
  * Precedence is the stored rank, never guessed from titles; without a rank, list order.
  */
-export function stagePeople(input: Ask, strokeRank: ReadonlyMap<string, number>): StagePeople {
+export function stagePeople(input: Input, strokeRank: ReadonlyMap<string, number>): StagePeople {
   const mode = input.settings.rostrum === "byKind" ? kindRules(input.kind).rostrum : input.settings.rostrum
   if (mode === "empty") return { front: [], behind: [], notes: [{ code: "rostrum_not_elected" }] }
   const chairs = new Set(input.chairIds)

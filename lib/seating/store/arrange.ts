@@ -25,12 +25,12 @@ export type Arranged = { seated: number; unseated: number }
 export async function arrangeSeats(
   tx: Tx,
   actor: Actor,
-  ask: ArrangeInput,
+  fields: ArrangeInput,
 ): Promise<Outcome<Arranged, SeatingRefusal>> {
-  const opened = await openPlan(tx, actor, ask)
+  const opened = await openPlan(tx, actor, fields)
   if (!opened.ok) return opened
   const { situation, hall, plan, event } = opened.value
-  const input = engineInput(situation, hall.geometry, event.settings, ask.settings)
+  const input = engineInput(situation, hall.geometry, event.settings, fields.settings)
   const result = seatHall(input)
   const placed: SeatingSeat[] = result.assignments.map((assignment) => ({ ...assignment, locked: false }))
   const gone = new Set(result.voidLocks)
@@ -39,10 +39,10 @@ export async function arrangeSeats(
     where: { planId: plan.id, participationId: { notIn: kept.map((seat) => seat.participationId) } },
   })
   await writeSeats(tx, plan.id, placed)
-  const data = planData(plan, ask.settings, result)
+  const data = planData(plan, fields.settings, result)
   await tx.seatingPlan.update({ where: { id: plan.id }, data })
   const moves = movesBetween(plan.seats, [...kept, ...placed])
-  await auditMoves(tx, actor, opened.value, "seating.arrange", moves, { settings: ask.settings })
+  await auditMoves(tx, actor, opened.value, "seating.arrange", moves, { settings: fields.settings })
   await keepWhole(tx, actor, opened.value, "seating.arrange", moves, data)
   return accept({ seated: placed.length + kept.length, unseated: result.unseated.length })
 }

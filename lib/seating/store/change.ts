@@ -34,24 +34,24 @@ export const applyChange = (actor: Actor, input: ApplyChangeInput): Promise<Outc
 export async function changeSeats(
   tx: Tx,
   actor: Actor,
-  ask: ApplyChangeInput,
+  fields: ApplyChangeInput,
 ): Promise<Outcome<ChangeDone, SeatingRefusal>> {
-  const opened = await openPlan(tx, actor, ask)
+  const opened = await openPlan(tx, actor, fields)
   if (!opened.ok) return opened
   const { situation, hall, plan, event } = opened.value
   const input = changeInput({ ...situation, hall, plan }, event.settings)
-  const { proposals, ranks } = proposeChange(input, ask.change, [ask.method])
+  const { proposals, ranks } = proposeChange(input, fields.change, [fields.method])
   const [chosen] = proposals
   if (!chosen) return refuse({ code: "no_such_plan" })
-  const shared = sharedChange(plan, hall.geometry, chosen.cards, outOf(ask.change))
+  const shared = sharedChange(plan, hall.geometry, chosen.cards, outOf(fields.change))
   if (shared) return refuse(shared)
-  const count = differing(ask.shown, chosen.cards)
+  const count = differing(fields.shown, chosen.cards)
   if (count > 0) return refuse({ code: "plan_changed_meanwhile", count })
   if (ranks.size > 0) {
     const stored = await setRanks(tx, actor, opened.value, ranks)
     if (!stored.ok) return stored
   }
-  return writeChange(tx, actor, opened.value, ask, chosen)
+  return writeChange(tx, actor, opened.value, fields, chosen)
 }
 
 /**

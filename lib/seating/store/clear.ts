@@ -16,9 +16,9 @@ import { auditMoves, planData } from "./write"
  * Removes the seats of everybody who is not locked and does not sit in a shared hall. Refusals: no_such_event,
  * not_allowed, no_such_plan.
  */
-export const clearPlan = (actor: Actor, ask: PlanInput): Promise<Outcome<{ unseated: number }, SeatingRefusal>> =>
+export const clearPlan = (actor: Actor, fields: PlanInput): Promise<Outcome<{ unseated: number }, SeatingRefusal>> =>
   inTransaction<Outcome<{ unseated: number }, SeatingRefusal>>(async (tx) => {
-    const opened = await openPlan(tx, actor, ask)
+    const opened = await openPlan(tx, actor, fields)
     if (!opened.ok) return opened
     const { plan, situation, hall, event } = opened.value
     const input = engineInput(situation, hall.geometry, event.settings, plan.settings)

@@ -93,9 +93,9 @@ export async function YearTurner({ path, year }: { path: string; year: number })
 }
 
 /** The same list as a PDF and as a spreadsheet. Blank parameters are left out. */
-export async function ExportLinks({ ask }: { ask: Readonly<Record<string, string>> }) {
+export async function ExportLinks({ parameters }: { parameters: Readonly<Record<string, string>> }) {
   const t = await getTranslations("carAccounts")
-  const query = new URLSearchParams(Object.entries(ask).filter(([, value]) => value !== ""))
+  const query = new URLSearchParams(Object.entries(parameters).filter(([, value]) => value !== ""))
   return (
     <>
       <FileLink href={`/cars/export?${query}&format=pdf`}>{t("print")}</FileLink>

@@ -101,7 +101,7 @@ export default async function AllowancesPage({ searchParams }: { searchParams: S
   const progress = t("allowances.progress", { year: String(year), percent: Math.round(shown.progress * 100) })
   const actions = (
     <>
-      {allowances.length > 0 ? <ExportLinks ask={{ list: "allowances", period: String(year) }} /> : null}
+      {allowances.length > 0 ? <ExportLinks parameters={{ list: "allowances", period: String(year) }} /> : null}
       <FormDialog
         tone="primary"
         label={t("allowances.grant")}

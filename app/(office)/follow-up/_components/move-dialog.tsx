@@ -103,8 +103,8 @@ export function MoveDialog(props: Props) {
   } as const
   const fixed = { itemId: item.id, kind, stepId, seen }
   if (kind === "accept" && item.owner !== "") return <ActionButton {...common} action={moveItemAction} input={fixed} />
-  const action = ({ ownerIds, ...ask }: z.input<typeof moveInput> & { ownerIds?: string[] }) =>
-    moveItemAction({ ...ask, ownerId: ownerIds?.[0] })
+  const action = ({ ownerIds, ...fields }: z.input<typeof moveInput> & { ownerIds?: string[] }) =>
+    moveItemAction({ ...fields, ownerId: ownerIds?.[0] })
   return (
     <FormDialog
       {...common}

@@ -20,17 +20,17 @@ export async function generateMetadata() {
 
 export default async function HandlingListPage({ searchParams }: { searchParams: SearchParams }) {
   const actor = await requireActor()
-  const ask = handlingView.parse(await searchParams)
-  const list = await handlingList(actor, ask, clock.now())
+  const input = handlingView.parse(await searchParams)
+  const list = await handlingList(actor, input, clock.now())
   if (!list) return <NotAtDesk />
   const t = await getTranslations("replies")
   const { year, years, counts, today, closable } = list
-  const kept = { year: String(year), view: ask.view }
-  const isEmpty = ask.q === "" && counts.every(({ count }) => count === 0)
+  const kept = { year: String(year), view: input.view }
+  const isEmpty = input.q === "" && counts.every(({ count }) => count === 0)
   const views = counts.map(({ view, count }) => ({
-    href: addressWith(PATH, { ...kept, view, q: ask.q }),
+    href: addressWith(PATH, { ...kept, view, q: input.q }),
     text: `${t(`views.${view}`)} ${count}`,
-    isChosen: view === ask.view,
+    isChosen: view === input.view,
   }))
   const actions = (
     <>

@@ -24,10 +24,10 @@ import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/ag
 import { replyToNotice, takeReplies } from "@/lib/session/unit-receipts/store/replies"
 
 /** A form for a store that the office's pages use too. The event is that of the link. */
-const staffForm = <Ask>(
+const staffForm = <Input>(
   name: string,
-  schema: z.ZodType<Ask>,
-  store: (actor: LinkedDelegate, input: Ask, now: Date) => Promise<Outcome<unknown>>,
+  schema: z.ZodType<Input>,
+  store: (actor: LinkedDelegate, input: Input, now: Date) => Promise<Outcome<unknown>>,
   reply = "noted",
 ) => {
   const take = delegateForm(`delegate.${name}`, schema, async (delegate: LinkedDelegate, input) => {

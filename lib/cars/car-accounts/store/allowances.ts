@@ -105,11 +105,11 @@ export const repeatAllowances = (
 /** Adds to an allowance or takes from it, or enters a cost without a trip. Refusals: account_no_payer, allowance_missing. */
 export const addEntry = (
   actor: Actor,
-  { kind, day, fen, note, ...ask }: z.output<typeof entryInput>,
+  { kind, day, fen, note, ...input }: z.output<typeof entryInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
   withCars<null>(actor, mayKeepAccounts, async (tx) => {
-    const payer = findPayer(await payersFor(actor, tx), ask.payer)
+    const payer = findPayer(await payersFor(actor, tx), input.payer)
     if (!payer) return refuse({ code: "account_no_payer", input: "payer" })
     const year = day.slice(0, 4)
     if (kind === "TOP_UP" && sumOf(await grantsOf(tx, payer, Number(year))) <= 0)

@@ -12,17 +12,17 @@ const audited = ({ day, fen }: { day: string; fen: number }) => ({ accountDay: d
 /** Adds or changes what a vehicle has cost. Refusals: account_gone, no_such_vehicle, expense_ahead. */
 export const saveExpense = (
   actor: Actor,
-  { expenseId, litres, ...ask }: z.output<typeof expenseInput>,
+  { expenseId, litres, ...input }: z.output<typeof expenseInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
   withCars<null>(actor, mayKeepAccounts, async (tx) => {
     const before = await tx.carExpense.findUnique({ where: { id: expenseId } })
     if (expenseId && !before) return refuse({ code: "account_gone" })
-    const vehicle = await tx.vehicle.findUnique({ where: { id: ask.vehicleId } })
+    const vehicle = await tx.vehicle.findUnique({ where: { id: input.vehicleId } })
     if (!vehicle) return refuse({ code: "no_such_vehicle" })
-    if (ask.day > (await officeDay(now, tx))) return refuse({ code: "expense_ahead", input: "day" })
-    if (litres > 0 && ask.kind !== "FUEL") return refuse({ code: "expense_litres", input: "litres" })
-    const data = { ...ask, millilitres: Math.round(litres * 1000) }
+    if (input.day > (await officeDay(now, tx))) return refuse({ code: "expense_ahead", input: "day" })
+    if (litres > 0 && input.kind !== "FUEL") return refuse({ code: "expense_litres", input: "litres" })
+    const data = { ...input, millilitres: Math.round(litres * 1000) }
     const { id } = before
       ? await tx.carExpense.update({ where: { id: expenseId }, data })
       : await tx.carExpense.create({ data })

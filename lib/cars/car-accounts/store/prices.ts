@@ -43,20 +43,27 @@ async function afterPriceChange(
 /** Adds or changes a line of the price list. Refusals: account_gone, price_empty, price_known, too_many_records. */
 export const savePrice = (
   actor: Actor,
-  { priceId, ...ask }: z.output<typeof priceInput>,
+  { priceId, ...input }: z.output<typeof priceInput>,
   now: Date,
 ): Promise<Outcome<Repriced>> =>
   withCars<Repriced>(actor, mayKeepAccounts, async (tx) => {
-    const { validFrom, kind, hired } = ask
+    const { validFrom, kind, hired } = input
     const before = await tx.carPrice.findUnique({ where: { id: priceId } })
     if (priceId && !before) return refuse({ code: "account_gone" })
-    if (ask.tripFen === null && ask.kmFen === null && ask.waitFen === null)
+    if (input.tripFen === null && input.kmFen === null && input.waitFen === null)
       return refuse({ code: "price_empty", input: "kmFen" })
     if ((await tx.carPrice.count({ where: { validFrom, kind, hired, id: { not: priceId } } })) > 0)
       return refuse({ code: "price_known", input: "validFrom" })
     if (!before && (await tx.carPrice.count()) >= MOST_PRICES)
       return refuse({ code: "too_many_records", most: MOST_PRICES })
-    const data = { validFrom, kind, hired, tripFen: ask.tripFen ?? 0, kmFen: ask.kmFen ?? 0, waitFen: ask.waitFen ?? 0 }
+    const data = {
+      validFrom,
+      kind,
+      hired,
+      tripFen: input.tripFen ?? 0,
+      kmFen: input.kmFen ?? 0,
+      waitFen: input.waitFen ?? 0,
+    }
     const after = before
       ? await tx.carPrice.update({ where: { id: priceId }, data })
       : await tx.carPrice.create({ data })

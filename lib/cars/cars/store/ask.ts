@@ -156,8 +156,8 @@ export const referRequest = (actor: Actor, input: Seen) =>
 const mayReturn = (actor: Actor, rule: CarRule): boolean => mayDispatch(actor, rule) || mayApproveCars(actor, rule)
 
 /** Sends a request back, and tells its riders why. */
-export const returnRequest = (actor: Actor, { reason, ...ask }: z.output<typeof returnRequestInput>, now: Date) =>
-  withRequest(actor, ask, mayReturn, async (tx, request) => {
+export const returnRequest = (actor: Actor, { reason, ...input }: z.output<typeof returnRequestInput>, now: Date) =>
+  withRequest(actor, input, mayReturn, async (tx, request) => {
     if (!isLive(request)) return refuse({ code: "car_request_closed", who: whoOf(request) })
     const returned = await cancelRequest(tx, actor, { requestId: request.id, reason, untold: request.riderIds }, now)
     if (!returned.ok || (request.backAt ?? request.at) < toMinutes(now)) return returned

@@ -25,25 +25,26 @@ const DRIVER_FIELDS = ["licence", "licenceUntil", "hired", "retired"] as const
 export async function saveVehicle(
   tx: Tx,
   actor: Actor,
-  { vehicleId, ...ask }: VehicleInput,
+  { vehicleId, ...input }: VehicleInput,
 ): Promise<Outcome<{ vehicleId: string }>> {
   await lockCars(tx)
   const before = await tx.vehicle.findUnique({ where: { id: vehicleId } })
   if (vehicleId && !before) return refuse({ code: "no_such_vehicle" })
   if (!before && (await tx.vehicle.count()) >= MOST_VEHICLES)
     return refuse({ code: "too_many_records", most: MOST_VEHICLES })
-  const plate = ask.plate.normalize("NFKC").toUpperCase()
+  const plate = input.plate.normalize("NFKC").toUpperCase()
   const twin = await tx.vehicle.findFirst({
-    where: { id: { not: vehicleId }, OR: [{ name: ask.name }, ...(plate ? [{ plate }] : [])] },
+    where: { id: { not: vehicleId }, OR: [{ name: input.name }, ...(plate ? [{ plate }] : [])] },
   })
-  if (twin) return refuse({ code: "vehicle_known", name: twin.name, input: twin.name === ask.name ? "name" : "plate" })
-  if (ask.driverId && (await tx.driver.count({ where: { id: ask.driverId } })) === 0)
+  if (twin)
+    return refuse({ code: "vehicle_known", name: twin.name, input: twin.name === input.name ? "name" : "plate" })
+  if (input.driverId && (await tx.driver.count({ where: { id: input.driverId } })) === 0)
     return refuse({ code: "no_such_driver" })
-  const needed = licenceFor(ask.seats)
-  const licence = ask.licence || needed
+  const needed = licenceFor(input.seats)
+  const licence = input.licence || needed
   if (needed !== "C1" && licence !== "A3" && !mayDrive(licence, needed))
-    return refuse({ code: "vehicle_licence_too_low", seats: ask.seats, needed, input: "licence" })
-  const data = { ...ask, plate, licence, driverId: ask.driverId || null }
+    return refuse({ code: "vehicle_licence_too_low", seats: input.seats, needed, input: "licence" })
+  const data = { ...input, plate, licence, driverId: input.driverId || null }
   const row = before ? await tx.vehicle.update({ where: { id: vehicleId }, data }) : await tx.vehicle.create({ data })
   await writeAudit(tx, actor, {
     action: "fleet.vehicle",

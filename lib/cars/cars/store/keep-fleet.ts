@@ -26,26 +26,26 @@ export const enterVehicle = (actor: Actor, input: VehicleInput) =>
 /** Adds a driver, who is picked from the directory or entered there, or changes one. Refuses driver_known, and as `insertPerson`. */
 export const enterDriver = (
   actor: Actor,
-  { driverId, personIds: [picked], ...ask }: z.output<typeof driverFormInput>,
+  { driverId, personIds: [picked], ...input }: z.output<typeof driverFormInput>,
 ) =>
   withCars(actor, mayDispatch, async (tx): Promise<Outcome<{ driverId: string }>> => {
     if (driverId) {
       const driver = await tx.driver.findUnique({ where: { id: driverId }, include: { person: true } })
       if (!driver) return refuse({ code: "no_such_driver" })
       const before = personData(driver.person)
-      const cleaned = cleanValues({ ...before, name: ask.name || before.name, phone: ask.phone })
+      const cleaned = cleanValues({ ...before, name: input.name || before.name, phone: input.phone })
       if (!cleaned.ok) return cleaned
       await writeDetails(tx, actor, driver.personId, before, { name: cleaned.value.name, phone: cleaned.value.phone })
-      return saveDriver(tx, actor, { ...ask, personId: driver.personId })
+      return saveDriver(tx, actor, { ...input, personId: driver.personId })
     }
     if (picked) {
       if ((await tx.driver.count({ where: { personId: picked } })) > 0) return refuse({ code: "driver_known" })
-      return saveDriver(tx, actor, { ...ask, personId: picked })
+      return saveDriver(tx, actor, { ...input, personId: picked })
     }
-    if (ask.name === "") return refuse({ code: "driver_unnamed", input: "name" })
-    const details = readInput(addPersonInput, ask)
+    if (input.name === "") return refuse({ code: "driver_unnamed", input: "name" })
+    const details = readInput(addPersonInput, input)
     const person = details.ok ? await insertPerson(tx, THE_PROGRAM, details.value) : details
-    return person.ok ? saveDriver(tx, actor, { ...ask, personId: person.value.id }) : person
+    return person.ok ? saveDriver(tx, actor, { ...input, personId: person.value.id }) : person
   })
 
 /** Deletes a row unless anything refers to it. Later nouns refer to the fleet too, so the database is asked. */
@@ -101,9 +101,9 @@ async function storeRule(tx: Tx, { dispatcherId, approverId, baseId, ...settings
 }
 
 /** Saves a place. With `isBase` it is where the cars are parked, unless that is known already. */
-export const enterPlace = (actor: Actor, { isBase, ...ask }: PlaceInput & { isBase: boolean }) =>
+export const enterPlace = (actor: Actor, { isBase, ...input }: PlaceInput & { isBase: boolean }) =>
   withCars(actor, mayDispatch, async (tx, rule) => {
-    const saved = await savePlace(tx, actor, ask)
+    const saved = await savePlace(tx, actor, input)
     if (saved.ok && isBase && !rule.baseId) await storeRule(tx, { ...rule, baseId: saved.value.placeId })
     return saved
   })
@@ -136,22 +136,22 @@ export const removeDistance = (actor: Actor, { fromId, toId }: { fromId: string;
   })
 
 /** Saves the office's rule. Refusals: not_allowed, no_such_place, car_role_unfit. */
-export const saveCarRule = (actor: Actor, ask: z.output<typeof carRuleInput>) =>
+export const saveCarRule = (actor: Actor, fields: z.output<typeof carRuleInput>) =>
   withCars(actor, maySetCarRule, async (tx, before): Promise<Outcome<null>> => {
     const users = await tx.user.findMany({ select: { id: true, displayName: true, role: true } })
     const userOf = (userId: string | null) => users.find(({ id }) => id === userId)
     for (const input of ["dispatcherId", "approverId"] as const) {
-      const user = userOf(ask[input])
-      if (ask[input] && !(user && maySeeTrips({ ...user, kind: "user", name: "" })))
+      const user = userOf(fields[input])
+      if (fields[input] && !(user && maySeeTrips({ ...user, kind: "user", name: "" })))
         return refuse({ code: "car_role_unfit", input })
     }
-    if (ask.baseId && (await tx.place.count({ where: { id: ask.baseId } })) === 0)
+    if (fields.baseId && (await tx.place.count({ where: { id: fields.baseId } })) === 0)
       return refuse({ code: "no_such_place" })
     const after = {
-      ...ask,
-      dispatcherId: ask.dispatcherId || null,
-      approverId: ask.approverId || null,
-      baseId: ask.baseId || null,
+      ...fields,
+      dispatcherId: fields.dispatcherId || null,
+      approverId: fields.approverId || null,
+      baseId: fields.baseId || null,
     }
     await storeRule(tx, after)
     const audited = ({ approval, dispatcherId, approverId }: CarRule) => ({

@@ -69,8 +69,8 @@ export async function thisWeek(office: DemoOffice): Promise<void> {
     { leader: 2, title: "调研代表联络站建设", day: today, ...besideCommittee },
     { leader: 0, title: "赴市人大常委会参加会议", day: day(4), from: "08:00", to: "18:00" },
   ]
-  for (const { leader, ...ask } of appointments) {
+  for (const { leader, ...fields } of appointments) {
     const { personId } = must("leader", leaders[leader])
-    must(ask.title, await createAppointment(organiser, appointmentInput.parse({ ...ask, personId })))
+    must(fields.title, await createAppointment(organiser, appointmentInput.parse({ ...fields, personId })))
   }
 }

@@ -14,7 +14,7 @@ export type RecordRefusal =
   | { readonly code: "no_such_person" }
   | { readonly code: "needs_approver"; readonly input: "approvedBy" }
 
-type Ask = {
+type Input = {
   eventId: string
   participationId: string
   scope: PresenceScope
@@ -32,7 +32,7 @@ type Ask = {
 export async function recordAbsence(
   tx: Tx,
   actor: Actor,
-  { eventId, participationId, scope, fields, approvedBy, needsApprover }: Ask,
+  { eventId, participationId, scope, fields, approvedBy, needsApprover }: Input,
   now: Date,
 ): Promise<Outcome<{ presenceId: string }, RecordRefusal>> {
   if (needsApprover && approvedBy === "") return refuse({ code: "needs_approver", input: "approvedBy" })

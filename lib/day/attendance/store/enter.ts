@@ -74,14 +74,14 @@ export const voidEntries = (actor: Actor, input: z.output<typeof voidInput>, now
   })
 
 /** Notes what came of calling somebody. Asking for leave on the phone is not leave. Refuses no_such_person, and as `inRegister`. */
-export const noteCall = (actor: Actor, { participationId, kind, ...ask }: z.output<typeof callInput>, now: Date) =>
+export const noteCall = (actor: Actor, { participationId, kind, ...input }: z.output<typeof callInput>, now: Date) =>
   inRegister(
     actor,
-    ask,
+    input,
     now,
     async ({ tx, roll }) => {
       if (!placesInRoll(roll).has(participationId)) return refuse({ code: "no_such_person" })
-      await appendEntries(tx, ask, [{ participationId, kind, way: "call", at: now.getTime() }], writer(actor), now)
+      await appendEntries(tx, input, [{ participationId, kind, way: "call", at: now.getTime() }], writer(actor), now)
       return accept(null)
     },
     mayKeepDoor,

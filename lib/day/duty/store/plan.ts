@@ -66,22 +66,22 @@ export const adoptRoster = (actor: Actor, input: z.output<typeof adoptRosterInpu
  */
 export const saveShift = (
   actor: Actor,
-  { eventId, shiftId, role, holderId, ...ask }: z.output<typeof saveShiftInput>,
+  { eventId, shiftId, role, holderId, ...input }: z.output<typeof saveShiftInput>,
   now: Date,
 ) =>
   inRoster("planners", actor, eventId, now, async (open) => {
     const { tx, event, facts } = open
     const before = facts.shifts.find(({ id }) => id === shiftId)
-    if (shiftId && (before?.revision !== ask.revision || before.role !== role))
+    if (shiftId && (before?.revision !== input.revision || before.role !== role))
       return refuse({ code: "changed_meanwhile" })
-    const from = instantOfField(ask.from, event.zone)
-    const to = instantOfField(ask.to, event.zone)
+    const from = instantOfField(input.from, event.zone)
+    const to = instantOfField(input.to, event.zone)
     if (!from || !to) return refuse({ code: "bad_time" })
     const span = interval(toMinutes(from), toMinutes(to))
     if (!span) return refuse({ code: "ends_before_start" })
-    if (before?.takenAt && (ask.remove || before.holderId !== holderId || before.from !== span.from))
+    if (before?.takenAt && (input.remove || before.holderId !== holderId || before.from !== span.from))
       return refuse({ code: "shift_taken" })
-    if (before && ask.remove) return writeShifts(open, "duty.delete", { put: [], drop: [before] })
+    if (before && input.remove) return writeShifts(open, "duty.delete", { put: [], drop: [before] })
     const other = facts.shifts.find((shift) => shift !== before && shift.role === role && overlaps(shift, span))
     if (other)
       return refuse({

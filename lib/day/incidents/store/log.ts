@@ -89,7 +89,7 @@ async function startPlan(
  */
 export const reportIncident = (
   actor: Actor,
-  { eventId, place, ...ask }: z.output<typeof reportIncidentInput>,
+  { eventId, place, ...input }: z.output<typeof reportIncidentInput>,
   { now, locale }: PrintMoment,
 ) =>
   inTransaction<Outcome<{ incidentId: string; toCall: string[] }>>(async (tx) => {
@@ -98,13 +98,13 @@ export const reportIncident = (
     if (actor.kind === "delegate" && !(await eventOfHelper(actor, tx))) return refuse({ code: "not_allowed" })
     const { event } = worker.value
     const { plans, incidents } = await incidentFactsOf(eventId, tx)
-    const plan = [...plans, ...(await officePlansIn(eventId, plans, tx))].find(({ id }) => id === ask.planId)
-    if (ask.planId && !plan) return refuse({ code: "no_such_contingency" })
+    const plan = [...plans, ...(await officePlansIn(eventId, plans, tx))].find(({ id }) => id === input.planId)
+    if (input.planId && !plan) return refuse({ code: "no_such_contingency" })
     if (incidents.length >= MOST_INCIDENTS) return refuse({ code: "too_many_records", most: MOST_INCIDENTS })
-    const at = timeGiven(ask.at, event, now)
+    const at = timeGiven(input.at, event, now)
     if (!at.ok) return at
     const title = plan?.title ?? wordsFor(locale, "incidents")("other")
-    if (!ask.another && incidents.some((incident) => incident.title === title && !incidentCourse(incident, 0).ended))
+    if (!input.another && incidents.some((incident) => incident.title === title && !incidentCourse(incident, 0).ended))
       return refuse({ code: "incident_open_already" })
     const onDuty = dutyPeople(await shiftsOf(event, tx), toMinutes(now), ["staff", "leader"])
     const owners =
@@ -114,7 +114,13 @@ export const reportIncident = (
     const to = [...owners.inEvent, ...onDuty].flatMap((id) => id ?? [])
     const tasks = plan ? await startPlan(tx, event, plan, to, place, now) : []
     const entries = {
-      create: { kind: "informed", at: at.value, who: ask.who || actor.name, text: ask.text, authorName: actor.name },
+      create: {
+        kind: "informed",
+        at: at.value,
+        who: input.who || actor.name,
+        text: input.text,
+        authorName: actor.name,
+      },
     }
     const { id } = await tx.incident.create({
       data: {

@@ -71,9 +71,9 @@ export async function attachFile(actor: Actor, input: z.output<typeof attachFile
 }
 
 /** Removes the file of any version. */
-export const removeFile = (actor: Actor, { version, ...ask }: z.output<typeof ofVersionInput>) =>
-  withMaterial(actor, ask, async (open) => {
-    await open.tx.materialFile.deleteMany({ where: { version: { materialId: ask.materialId, number: version } } })
+export const removeFile = (actor: Actor, { version, ...input }: z.output<typeof ofVersionInput>) =>
+  withMaterial(actor, input, async (open) => {
+    await open.tx.materialFile.deleteMany({ where: { version: { materialId: input.materialId, number: version } } })
     await revise(open)
     await auditMaterial(open, "material.detach", { version })
     return accept(null)

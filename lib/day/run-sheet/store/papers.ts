@@ -21,10 +21,10 @@ import type { runPaperInput } from "../schema"
  */
 export async function printRunSheet(
   actor: UserActor,
-  { paper, format, ...ask }: z.output<typeof runPaperInput>,
+  { paper, format, ...input }: z.output<typeof runPaperInput>,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
-  const found = await runSheetFor(actor, ask)
+  const found = await runSheetFor(actor, input)
   if (!found?.sheet) return refuse({ code: "nothing_to_print" })
   const { sheet, context } = found
   const t = wordsFor(when.locale, "live")
@@ -44,6 +44,6 @@ export async function printRunSheet(
   const people = [...new Set([...peopleOfSheet(sheet), ...shownSteps(sheet, context).flatMap(({ whoIds }) => whoIds)])]
   const mark = JSON.stringify({ [paper]: paperMark(paper, sheet, context) })
   const onceMade = () =>
-    db().$executeRaw`UPDATE "RunSheet" SET printed = printed || ${mark}::jsonb WHERE "meetingId" = ${ask.meetingId}`
+    db().$executeRaw`UPDATE "RunSheet" SET printed = printed || ${mark}::jsonb WHERE "meetingId" = ${input.meetingId}`
   return handOutReport(actor, context.event, { report, format, people, onceMade }, when)
 }

@@ -72,11 +72,11 @@ async function headsNow({ roll, tx }: OpenRegister): Promise<HeadFigures> {
  */
 export const saveElection = (
   actor: Actor,
-  { electionId: id, title, colour, setup: given, ...ask }: z.output<typeof saveElectionInput>,
+  { electionId: id, title, colour, setup: given, ...input }: z.output<typeof saveElectionInput>,
   now: Date,
 ) =>
-  inRegister(actor, ask, now, async (open) => {
-    const all = await electionsOf(ask, open.tx)
+  inRegister(actor, input, now, async (open) => {
+    const all = await electionsOf(input, open.tx)
     const before = all.find((election) => election.id === id)
     if (id !== null && !before) return refuse({ code: "no_such_election" })
     if (before && before.state !== "draft" && before.state !== "approved") return refuse({ code: "election_moved_on" })
@@ -91,7 +91,7 @@ export const saveElection = (
     const data = { title, colour, setup, state: "draft" }
     const saved =
       id === null
-        ? await open.tx.election.create({ data: { ...ask, ...data } })
+        ? await open.tx.election.create({ data: { ...input, ...data } })
         : await open.tx.election.update({ where: { id }, data })
     await open.audit(id === null ? "election.create" : "election.update", {
       title,

@@ -26,7 +26,7 @@ import { voteSentence } from "../rules/vote"
 import type { ElectionPaper, KeptElection } from "../schema/election"
 import type { votePaperInput } from "../schema/paper"
 
-type Ask = z.output<typeof votePaperInput>
+type Input = z.output<typeof votePaperInput>
 type Content = Omit<ReportPaper, "subtitle">
 
 function votePaper({ votes, roll }: Voting, id: string, { t, locale }: VoteWords): Content | null {
@@ -84,7 +84,7 @@ function electionPaper(voting: Voting, id: string, paper: ElectionPaper, words: 
 /** A paper of a vote or an election. A result is printed only when it adds up. Refusals: no_such_event, nothing_to_print. */
 export async function printVoting(
   actor: UserActor,
-  input: Ask,
+  input: Input,
   when: PrintMoment,
 ): Promise<Outcome<PrintedFile, PrintRefusal>> {
   const voting = await votingFor(actor, { eventId: input.eventId, meetingId: input.meeting }, when.now)

@@ -37,10 +37,10 @@ export const recordVote = (actor: Actor, input: z.output<typeof voteInput>, now:
   })
 
 /** Marks a vote as entered wrongly. It stays readable. Refuses no_such_entry, and as `inRegister`. */
-export const annulVote = (actor: Actor, { voteId: id, reason, ...ask }: z.output<typeof annulVoteInput>, now: Date) =>
-  inRegister(actor, ask, now, async ({ tx, audit }) => {
+export const annulVote = (actor: Actor, { voteId: id, reason, ...input }: z.output<typeof annulVoteInput>, now: Date) =>
+  inRegister(actor, input, now, async ({ tx, audit }) => {
     const [vote] = await tx.vote.updateManyAndReturn({
-      where: { id, annulledFor: "", headCount: ask },
+      where: { id, annulledFor: "", headCount: input },
       data: { annulledFor: reason },
     })
     if (!vote) return refuse({ code: "no_such_entry" })

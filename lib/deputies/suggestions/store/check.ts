@@ -23,7 +23,7 @@ import { twinFault } from "./texts"
 
 // Each of these changes all the chosen items or none, and returns how many they are. Their refusals include those of `onItems`.
 
-type Ask<Schema extends z.ZodType> = z.output<Schema>
+type Input<Schema extends z.ZodType> = z.output<Schema>
 
 /** Why the first of these items that is a motion cannot go on as one; null when all can. */
 export async function motionFault({ tx, now }: Writing, items: readonly Item[]): Promise<Refusal | null> {
@@ -54,7 +54,7 @@ async function acceptItem(writing: Writing, item: Item, subject: string): Promis
 const byArrival = (a: Item, b: Item): number => Number(a.handedInAt) - Number(b.handedInAt)
 
 /** 立案: numbers the items in the order in which they came. Those that are accepted already stay. Refusals: no_such_subject, and those of `countFault`. */
-export const acceptItems = (actor: Actor, { itemIds, subject }: Ask<typeof subjectInput>, now: Date) =>
+export const acceptItems = (actor: Actor, { itemIds, subject }: Input<typeof subjectInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: STANDING_STATES }, now, async (writing, items) => {
     const unchecked = items.filter(({ state }) => state === "handedIn").sort(byArrival)
     const fault = (await subjectFault(writing, subject)) ?? (await motionFault(writing, unchecked))
@@ -64,7 +64,7 @@ export const acceptItems = (actor: Actor, { itemIds, subject }: Ask<typeof subje
   })
 
 /** Sends items back to their first signers, who can mend them and hand them in again. An item keeps a number that it has. */
-export const sendBackItems = (actor: Actor, { itemIds, reason }: Ask<typeof reasonInput>, now: Date) =>
+export const sendBackItems = (actor: Actor, { itemIds, reason }: Input<typeof reasonInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["handedIn", "accepted", "sentBack"] }, now, async (writing, items) => {
     const changed = items.filter((item) => item.state !== "sentBack" || item.reason !== reason)
     await leaveMerges(writing.tx, changed)
@@ -75,7 +75,7 @@ export const sendBackItems = (actor: Actor, { itemIds, reason }: Ask<typeof reas
   })
 
 /** Records that items are withdrawn; for a motion, with the presidium's consent. */
-export const withdrawItems = (actor: Actor, { itemIds, reason }: Ask<typeof reasonInput>, now: Date) =>
+export const withdrawItems = (actor: Actor, { itemIds, reason }: Input<typeof reasonInput>, now: Date) =>
   onItems<number>(
     actor,
     { itemIds, states: [...STANDING_STATES, "sentBack", "withdrawn"] },
@@ -93,7 +93,7 @@ export const withdrawItems = (actor: Actor, { itemIds, reason }: Ask<typeof reas
  * Takes an acceptance, a sending back or a withdrawal back: the items are to be checked again, and keep their numbers. Refusals:
  * suggestion_being_rewritten, suggestion_sent_twice.
  */
-export const checkAgain = (actor: Actor, { itemIds }: Ask<typeof itemsInput>, now: Date) =>
+export const checkAgain = (actor: Actor, { itemIds }: Input<typeof itemsInput>, now: Date) =>
   onItems<number>(
     actor,
     { itemIds, states: ["handedIn", "accepted", "sentBack", "withdrawn"] },
@@ -119,7 +119,7 @@ export const checkAgain = (actor: Actor, { itemIds }: Ask<typeof itemsInput>, no
   )
 
 /** Makes motions suggestions, and accepts them as such. Refuses not_a_motion. */
-export const motionsToSuggestions = (actor: Actor, { itemIds, reason }: Ask<typeof reasonInput>, now: Date) =>
+export const motionsToSuggestions = (actor: Actor, { itemIds, reason }: Input<typeof reasonInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["handedIn", "accepted"] }, now, async (writing, items) => {
     const other = items.find(({ kind, wasMotion }) => kind !== "motion" && !wasMotion)
     if (other) return refuse({ code: "not_a_motion", title: other.text.title })
@@ -131,7 +131,7 @@ export const motionsToSuggestions = (actor: Actor, { itemIds, reason }: Ask<type
   })
 
 /** Takes that back: they are motions again, and are to be checked. Refuses not_a_motion. */
-export const restoreMotions = (actor: Actor, { itemIds }: Ask<typeof itemsInput>, now: Date) =>
+export const restoreMotions = (actor: Actor, { itemIds }: Input<typeof itemsInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["handedIn", "accepted"] }, now, async (writing, items) => {
     const other = items.find(({ kind, wasMotion }) => kind !== "motion" && !wasMotion)
     if (other) return refuse({ code: "not_a_motion", title: other.text.title })
@@ -143,7 +143,7 @@ export const restoreMotions = (actor: Actor, { itemIds }: Ask<typeof itemsInput>
   })
 
 /** Notes what the committee proposes for accepted motions. Refuses not_a_motion. */
-export const proposeForMotions = (actor: Actor, { itemIds, proposal }: Ask<typeof proposalInput>, now: Date) =>
+export const proposeForMotions = (actor: Actor, { itemIds, proposal }: Input<typeof proposalInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["accepted", "handedOver"] }, now, async (writing, items) => {
     const other = items.find(({ kind }) => kind !== "motion")
     if (other) return refuse({ code: "not_a_motion", title: other.text.title })
@@ -152,7 +152,7 @@ export const proposeForMotions = (actor: Actor, { itemIds, proposal }: Ask<typeo
   })
 
 /** Refuses no_such_subject. */
-export const classItems = (actor: Actor, { itemIds, subject }: Ask<typeof subjectInput>, now: Date) =>
+export const classItems = (actor: Actor, { itemIds, subject }: Input<typeof subjectInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ITEM_STATES }, now, async (writing, items) => {
     const fault = await subjectFault(writing, subject)
     if (fault) return refuse(fault)
@@ -161,7 +161,7 @@ export const classItems = (actor: Actor, { itemIds, subject }: Ask<typeof subjec
   })
 
 /** Opens accepted items to all deputies, or closes them. */
-export const openItems = (actor: Actor, { itemIds, isOpen }: Ask<typeof openInput>, now: Date) =>
+export const openItems = (actor: Actor, { itemIds, isOpen }: Input<typeof openInput>, now: Date) =>
   onItems<number>(
     actor,
     { itemIds, states: isOpen ? ["accepted", "handedOver"] : ITEM_STATES },
@@ -173,7 +173,7 @@ export const openItems = (actor: Actor, { itemIds, isOpen }: Ask<typeof openInpu
   )
 
 /** Corrects the number of an item. Refuses suggestion_number_taken. */
-export const renumberItem = (actor: Actor, input: Ask<typeof numberInput>, now: Date) =>
+export const renumberItem = (actor: Actor, input: Input<typeof numberInput>, now: Date) =>
   onItems<number>(
     actor,
     { itemIds: [input.itemId], states: ["accepted", "handedOver"] },
@@ -192,7 +192,7 @@ export const renumberItem = (actor: Actor, input: Ask<typeof numberInput>, now: 
   )
 
 /** 并案: the chosen items, and those merged with them, go with one of them. Refusals: merge_needs_two, merge_across_kinds. */
-export const mergeItems = (actor: Actor, { itemIds, intoId }: Ask<typeof mergeInput>, now: Date) =>
+export const mergeItems = (actor: Actor, { itemIds, intoId }: Input<typeof mergeInput>, now: Date) =>
   onItems<number>(actor, { itemIds: [intoId, ...itemIds], states: ["accepted"] }, now, async (writing, chosen) => {
     const main = chosen.find(({ id }) => id === intoId)
     if (!main || chosen.length < 2) return refuse({ code: "merge_needs_two" })
@@ -207,7 +207,7 @@ export const mergeItems = (actor: Actor, { itemIds, intoId }: Ask<typeof mergeIn
   })
 
 /** Takes items out of their merges. */
-export const unmergeItems = (actor: Actor, { itemIds }: Ask<typeof itemsInput>, now: Date) =>
+export const unmergeItems = (actor: Actor, { itemIds }: Input<typeof itemsInput>, now: Date) =>
   onItems<number>(actor, { itemIds, states: ["accepted", "handedOver"] }, now, async (writing, items) => {
     await leaveMerges(writing.tx, items)
     await changeItems(writing, "unmerge", items, { mergedIntoId: null })

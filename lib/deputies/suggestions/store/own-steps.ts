@@ -20,8 +20,8 @@ import { takeAuthorsTurn } from "./own-draft"
 import { tellSigners } from "./tell"
 import { twinFault } from "./texts"
 
-type Ask = z.output<typeof ownStepInput>
-type Step = (writing: Writing, item: Item, signer: Signer, input: Ask) => Promise<Outcome<null>>
+type Input = z.output<typeof ownStepInput>
+type Step = (writing: Writing, item: Item, signer: Signer, input: Input) => Promise<Outcome<null>>
 
 /** Refuses what comes after the deadline of motions, or after the end of the intake, with the time. */
 async function lateFault({ tx, now }: Writing, { kind, intake }: Item): Promise<Refusal | null> {
@@ -140,7 +140,7 @@ function isMade(step: OwnStep, { state, kind }: Item, { answer, position }: Sign
  * no_such_suggestion, suggestion_moved_on, motion_too_late, intake_closed, signed_text_changed, author_mandate_ended,
  * signer_mandate_ended, suggestion_sent_twice, and those of `partFault` and `countFault`.
  */
-export const takeOwnStep = (author: LinkedAuthor, input: Ask, now: Date) =>
+export const takeOwnStep = (author: LinkedAuthor, input: Input, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const writing = { tx, actor: author, now }
     await takeAuthorsTurn(tx, author)

@@ -34,15 +34,15 @@ export async function readItemFile(actor: Actor, file: SpreadsheetFile): Promise
  * deputies any name is taken. Refusals: suggestion_without_lead, signer_mandate_ended, too_many_signers, and those of `deputyNamed`.
  */
 function paperSigners(
-  ask: DeskItemInput,
+  fields: DeskItemInput,
   deputies: readonly ListedDeputy[] | null,
   item?: Item,
 ): Outcome<NamedSigner[]> {
   const known = item ? signedBy(item) : []
-  const leads = splitNames(ask.lead)
+  const leads = splitNames(fields.lead)
   if (leads.length === 0) return refuse({ code: "suggestion_without_lead", input: "lead" })
   const signers: NamedSigner[] = []
-  for (const [at, typed] of [...leads, ...splitNames(ask.signers)].entries()) {
+  for (const [at, typed] of [...leads, ...splitNames(fields.signers)].entries()) {
     const input = at < leads.length ? "lead" : "signers"
     const listed = deputyNamed(typed, deputies ?? [], input)
     const own = known.find(({ personId, name }) => (listed.ok ? personId === listed.value.personId : name === typed))

@@ -15,7 +15,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { type decisionInput, minutesPath } from "../schema/minutes"
 import { changeMinutes, type InMinutes } from "./open"
 
-type Ask = z.output<typeof decisionInput>
+type Input = z.output<typeof decisionInput>
 
 /**
  * The person whom a name means: of the event's list, or else of the directory. Among namesakes the unit decides. Null: somebody who
@@ -24,7 +24,7 @@ type Ask = z.output<typeof decisionInput>
 async function ownerNamed(
   { tx, ground, names }: InMinutes,
   actor: Actor,
-  { owner, unit }: Ask,
+  { owner, unit }: Input,
 ): Promise<Outcome<{ id: string; name: string; unit: string } | null>> {
   const listed = ground.plan.participants
     .filter(({ id, name }) => names.get(id) === owner || name === owner)
@@ -45,7 +45,7 @@ async function ownerNamed(
  * Says who answers for a decision, and by when. Its paragraph may still be on its way. Refusals: decision_issued, decision_due_early,
  * item_no_supervisor, item_supervisor_does, and those of `ownerNamed` and `readDue`.
  */
-export const answerForDecision = (actor: Actor, input: Ask, now: Date) =>
+export const answerForDecision = (actor: Actor, input: Input, now: Date) =>
   changeMinutes(actor, input.meetingId, now, async (pageData) => {
     const { tx, written, day, audit } = pageData
     const { partId, blockId } = input

@@ -9,7 +9,7 @@ import { TOKEN_PREFIX, tokenHash } from "../rules"
 import { type CreateToken, MOST_TOKENS } from "../schema"
 
 /** Makes a token, which is returned this once. Refusals: not_allowed, no_such_account (also a disabled one), too_many_tokens. */
-export const createToken = (actor: Actor, userId: string, { days, ...ask }: CreateToken, now: Date) =>
+export const createToken = (actor: Actor, userId: string, { days, ...input }: CreateToken, now: Date) =>
   inTransaction<Outcome<{ token: string }>>(async (tx) => {
     if (!mayMakeTokenFor(actor, userId)) return refuse({ code: "not_allowed" })
     await tx.$queryRaw`SELECT 1 FROM "User" WHERE id = ${userId} FOR NO KEY UPDATE`
@@ -20,15 +20,22 @@ export const createToken = (actor: Actor, userId: string, { days, ...ask }: Crea
     const token = TOKEN_PREFIX + randomBytes(32).toString("base64url")
     const expiresAt = days === undefined ? null : new Date(now.getTime() + days * 86_400_000)
     const { id } = await tx.apiToken.create({
-      data: { ...ask, areas: [...new Set(ask.areas)], userId, tokenHash: tokenHash(token), createdAt: now, expiresAt },
+      data: {
+        ...input,
+        areas: [...new Set(input.areas)],
+        userId,
+        tokenHash: tokenHash(token),
+        createdAt: now,
+        expiresAt,
+      },
     })
     await writeAudit(tx, actor, {
       action: "token.create",
-      subject: { kind: "token", id, title: ask.name },
+      subject: { kind: "token", id, title: input.name },
       after: {
         ...user,
-        tokenWrites: ask.writes,
-        tokenPrivateFields: ask.privateFields,
+        tokenWrites: input.writes,
+        tokenPrivateFields: input.privateFields,
         until: expiresAt?.toISOString() ?? null,
       },
     })

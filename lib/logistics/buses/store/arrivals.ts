@@ -48,7 +48,7 @@ const audit = (
  */
 export const saveArrival = (
   actor: UserActor,
-  { eventId, participationId, ...ask }: z.output<typeof saveArrivalInput>,
+  { eventId, participationId, ...input }: z.output<typeof saveArrivalInput>,
   now: Date,
 ) =>
   inBuses<ToCall>(actor, eventId, now, async (writing, { buses, context }) => {
@@ -56,25 +56,25 @@ export const saveArrival = (
     const person = listedAs(context.participants, participationId)
     if (!person) return refuse({ code: "no_such_person", input: "participationId" })
     const before = buses.arrivals.find((other) => other.participationId === participationId)
-    const instant = instantOfField(ask.due, event.zone)
+    const instant = instantOfField(input.due, event.zone)
     if (!instant) return refuse({ code: "bad_time", input: "due" })
     const due = toMinutes(instant)
     if (!isAroundEvent(due, event)) return refuse({ code: "arrival_outside_event", input: "due", days: DAYS_AHEAD })
-    if (isAtNight(due, event.zone) && !ask.atNight && due !== before?.due)
+    if (isAtNight(due, event.zone) && !input.atNight && due !== before?.due)
       return refuse({ code: "arrival_at_night", input: "due", time: timeOf(instant, event.zone) })
-    if (ask.fetched && ask.station === "") return refuse({ code: "arrival_needs_station", input: "station" })
+    if (input.fetched && input.station === "") return refuse({ code: "arrival_needs_station", input: "station" })
     const reply = await tx.unitReply.findUnique({ where: { participationId } })
     const lateMinutes = before?.due === due ? before.lateMinutes : 0
-    const pickUpKey = (ask.fetched && before?.pickUpKey) || ""
+    const pickUpKey = (input.fetched && before?.pickUpKey) || ""
     const arrival = {
-      ...pick(ask, ["station", "along", "fetched"]),
+      ...pick(input, ["station", "along", "fetched"]),
       participationId,
       due,
       lateMinutes,
       pickUpKey,
       at: due + lateMinutes,
-      service: ask.service.normalize("NFKC").toUpperCase(),
-      destination: ask.destination || (pickUpKey && (buses.hotels.get(participationId) ?? before?.destination)) || "",
+      service: input.service.normalize("NFKC").toUpperCase(),
+      destination: input.destination || (pickUpKey && (buses.hotels.get(participationId) ?? before?.destination)) || "",
       receiptText: reply ? unitReply.parse(reply.content).arrival : "",
     }
     await writeArrival(writing, arrival)

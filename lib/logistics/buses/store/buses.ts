@@ -97,7 +97,7 @@ export const removeBus = (actor: UserActor, { eventId, busId }: z.output<typeof 
 /** Lets each of the buses run to each of the meetings. Refusals: run_incomplete, run_without_legs, changed_meanwhile, and those of `holdBuses`. */
 export const saveRuns = (
   actor: UserActor,
-  { eventId, meetingIds, busIds, ...ask }: z.output<typeof saveRunsInput>,
+  { eventId, meetingIds, busIds, ...input }: z.output<typeof saveRunsInput>,
   now: Date,
 ) =>
   changingRides(actor, eventId, now, async (writing, { buses: { buses }, context }) => {
@@ -107,9 +107,9 @@ export const saveRuns = (
     if (meetingIds.length === 0 || busIds.length === 0) return refuse({ code: "run_incomplete" })
     if (meetings.length < new Set(meetingIds).size || chosen.length < new Set(busIds).size)
       return refuse({ code: "changed_meanwhile" })
-    if (ask.before === undefined && ask.after === undefined)
+    if (input.before === undefined && input.after === undefined)
       return refuse({ code: "run_without_legs", input: "before" })
-    const data = { before: ask.before ?? null, after: ask.after ?? null, minutes: ask.minutes, stop: ask.stop }
+    const data = { before: input.before ?? null, after: input.after ?? null, minutes: input.minutes, stop: input.stop }
     await tx.busRun.updateMany({ where: { meetingId: { in: meetingIds }, busId: { in: chosen } }, data })
     await tx.busRun.createMany({
       data: meetings.flatMap(({ id: meetingId }) => chosen.map((busId) => ({ ...data, meetingId, busId }))),
@@ -119,7 +119,7 @@ export const saveRuns = (
       eventId,
       action: "bus.runs",
       subject: { kind: "bus", id: eventId, title: writing.event.shortTitle },
-      after: { meetings: meetings.map(({ title }) => title), minutes: ask.minutes },
+      after: { meetings: meetings.map(({ title }) => title), minutes: input.minutes },
     })
     return holdBuses(writing, chosen, meetingIds)
   })

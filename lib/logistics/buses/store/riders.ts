@@ -15,11 +15,11 @@ import { changingRides, writeSeats } from "./write"
  */
 export const seatRiders = (
   actor: UserActor,
-  { eventId, meetingId, to, ...ask }: z.output<typeof seatRidersInput>,
+  { eventId, meetingId, to, ...input }: z.output<typeof seatRidersInput>,
   now: Date,
 ) =>
   changingRides(actor, eventId, now, async (writing, { buses: plan, context }) => {
-    const people = listedAmong(context.participants, ask.participationIds)
+    const people = listedAmong(context.participants, input.participationIds)
     if (!people.ok) return people
     const bus = plan.buses.find(({ id }) => id === to)
     const runs = plan.runs.filter((run) => run.meetingId === meetingId)

@@ -40,8 +40,8 @@ export const orderMeal = (actor: UserActor, input: z.output<typeof orderMealInpu
   })
 
 /** Enters how many ate. Refusals: meal_not_begun, no_such_sitting. */
-export const enterServed = (actor: UserActor, { served, ...ask }: z.output<typeof servedInput>, now: Date) =>
-  inSitting<null>(actor, ask, now, async ({ tx, event }, sitting) => {
+export const enterServed = (actor: UserActor, { served, ...input }: z.output<typeof servedInput>, now: Date) =>
+  inSitting<null>(actor, input, now, async ({ tx, event }, sitting) => {
     if (served !== undefined && sitting.from > toMinutes(now))
       return refuse({ code: "meal_not_begun", input: "served" })
     await tx.sitting.update({ where: { id: sitting.id }, data: { served: served ?? null } })

@@ -38,11 +38,11 @@ export async function writeChoices(
 /** Sets, or takes back, an exception for these people at these sittings. Refusals: those of `listedAmong`, no_such_sitting. */
 export const chooseMeals = (
   actor: UserActor,
-  { eventId, sittingIds, choice, ...ask }: z.output<typeof mealChoiceInput>,
+  { eventId, sittingIds, choice, ...input }: z.output<typeof mealChoiceInput>,
   now: Date,
 ) =>
   inMeals<null>(actor, eventId, now, async (writing, { sittings, context }) => {
-    const people = listedAmong(context.participants, ask.participationIds)
+    const people = listedAmong(context.participants, input.participationIds)
     if (!people.ok) return people
     const chosen = sittings.filter(({ id }) => sittingIds.includes(id))
     if (chosen.length === 0 || chosen.length < new Set(sittingIds).size) return refuse({ code: "no_such_sitting" })
@@ -59,12 +59,12 @@ export const chooseMeals = (
  * Enters what people said of their diet, in the field that the list of people shows. Without a diet, one in their unit's receipt is
  * taken back too, because it would count in its place. Refusals: diet_needs_words, and those of `listedAmong`.
  */
-export const enterDiet = (actor: UserActor, { eventId, words, ...ask }: z.output<typeof dietInput>, now: Date) =>
+export const enterDiet = (actor: UserActor, { eventId, words, ...input }: z.output<typeof dietInput>, now: Date) =>
   inMeals<null>(actor, eventId, now, async ({ tx, event }, { context }) => {
-    const people = listedAmong(context.participants, ask.participationIds)
+    const people = listedAmong(context.participants, input.participationIds)
     if (!people.ok) return people
-    if (ask.diet === "other" && words === "") return refuse({ code: "diet_needs_words", input: "words" })
-    const diet = ask.diet === "other" ? dietOfWords(words) : ask.diet
+    if (input.diet === "other" && words === "") return refuse({ code: "diet_needs_words", input: "words" })
+    const diet = input.diet === "other" ? dietOfWords(words) : input.diet
     const ids = people.value.map(({ id }) => id)
     const replies = diet === "" ? await tx.unitReply.findMany({ where: { participationId: { in: ids } } }) : []
     for (const { participationId, content } of replies)

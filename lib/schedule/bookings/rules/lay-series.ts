@@ -11,7 +11,7 @@ export type Laid = Interval & { recurrenceId: string; room: RoomFacts; contested
 export type LaidSeries = { laid: Laid[]; skipped: string[] }
 
 type Refused = BookingRefusal | SlotRefusal
-type Ask = {
+type Input = {
   room: RoomFacts
   title: string
   confidential: boolean
@@ -38,7 +38,7 @@ const mayKeep = (clash: Clash): boolean => clash.code !== "room_closed" && clash
  */
 export function laySeries(
   world: SeriesWorld,
-  input: Ask,
+  input: Input,
   bookable: Bookable,
   taken: Taken,
 ): Outcome<LaidSeries, Refused> {

@@ -38,24 +38,24 @@ type Closing = Pick<ClosureFields, "roomId" | "title" | "note" | "confirmed"> & 
 /** createClosure for a time in UTC minutes; joins the transaction under way. */
 export const closeRoom = (
   actor: Actor,
-  { slot, ...ask }: Closing,
+  { slot, ...input }: Closing,
   now: Date,
 ): Promise<Outcome<{ id: string; displaced: number }, BookingRefusal>> =>
   ledgerTransaction(async (tx): Promise<Outcome<{ id: string; displaced: number }, BookingRefusal>> => {
     const editor = await canEditVenues(actor, tx)
     const { zone } = await officeSettingsOf(tx)
-    await lockRooms(tx, [ask.roomId])
-    const room = (await roomFacts([ask.roomId], tx)).get(ask.roomId)
+    await lockRooms(tx, [input.roomId])
+    const room = (await roomFacts([input.roomId], tx)).get(input.roomId)
     if (!mayCloseRoom(actor, editor, room?.keeperId ?? null)) return refuse({ code: "not_allowed" })
     if (!room) return refuse({ code: "no_such_room" })
     if (slot.to <= toMinutes(now)) return refuse({ code: "in_the_past" })
     const hits = (await standingHolds({ roomIds: [room.id], ...slot }, tx)).filter((hold) => hold.exclusive)
-    if (hits.length > 0 && !ask.confirmed) {
+    if (hits.length > 0 && !input.confirmed) {
       const titles = hits.slice(0, TITLES).map((hit) => (hit.confidential ? WITHHELD : hit.title))
       return refuse({ code: "closure_hits", count: hits.length, titles })
     }
     await displace(tx, actor, hits, room, now)
-    const { title, note } = ask
+    const { title, note } = input
     const id = await writeClosure(tx, actor, { roomId: room.id, venueId: room.venueId, ...slot, title, note })
     await writeAudit(tx, actor, {
       action: "block.create",

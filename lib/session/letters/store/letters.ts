@@ -50,7 +50,7 @@ export const MOST_LETTERS = 100
 export const MOST_FILES = 6
 export const LARGEST_FILE_MB = 8
 
-type Ask = z.output<typeof letterInput>
+type Input = z.output<typeof letterInput>
 export const letterRecord = (
   eventId: string,
   action: string,
@@ -62,7 +62,7 @@ export const letterRecord = (
 })
 
 /** A letter that has not been sent, as it was seen. Refusals: changed_meanwhile, letter_sent, and those of `lockForDay`. */
-async function openLetter(tx: Tx, actor: Actor, { eventId, letterId, revision }: Ask, may = maySendNotices) {
+async function openLetter(tx: Tx, actor: Actor, { eventId, letterId, revision }: Input, may = maySendNotices) {
   const access = await lockForDay(tx, actor, eventId, may)
   if (!access.ok) return access
   const { letters, ground } = await letterPageData(access.value.event, tx)
@@ -103,7 +103,7 @@ export async function writeDraft(
   return accept({ letterId: id })
 }
 
-async function acceptAnnex(actor: Actor, input: Ask, file: File): Promise<Outcome<Upload>> {
+async function acceptAnnex(actor: Actor, input: Input, file: File): Promise<Outcome<Upload>> {
   const open = await inTransaction<Outcome<unknown>>((tx) => openLetter(tx, actor, input))
   return open.ok ? acceptUpload(file, { limitMb: LARGEST_FILE_MB, kind: "document" }) : open
 }
@@ -183,8 +183,8 @@ export const signLetter = (actor: Actor, input: z.output<typeof signLetterInput>
   })
 
 /** Sends a signed letter to its people, with its PDF, in the caller's transaction, and tells their liaisons. Refusals: letter_unsigned, letter_stale, and as `writeNotice`. */
-export async function writeLetterNotice(tx: Tx, actor: Actor, ask: Ask, now: Date): Promise<Outcome<SentNotice>> {
-  const open = await openLetter(tx, actor, ask)
+export async function writeLetterNotice(tx: Tx, actor: Actor, fields: Input, now: Date): Promise<Outcome<SentNotice>> {
+  const open = await openLetter(tx, actor, fields)
   if (!open.ok) return open
   const { letter, ground } = open.value
   const { event, plan } = ground
@@ -234,5 +234,5 @@ export async function writeLetterNotice(tx: Tx, actor: Actor, ask: Ask, now: Dat
   return sent
 }
 
-export const sendLetter = (actor: Actor, input: Ask, now: Date) =>
+export const sendLetter = (actor: Actor, input: Input, now: Date) =>
   inTransaction((tx) => writeLetterNotice(tx, actor, input, now))

@@ -79,7 +79,7 @@ function spanOf(meetingId: string | null, context: LeadContext): { start: Date; 
 }
 
 /** `meetingId`: the task's meeting. `countedFrom`: the meeting that the phrase refers to. Null stands for the whole event. */
-type Ask = { readonly meetingId: string | null; readonly countedFrom: string | null; readonly now: Date }
+type Input = { readonly meetingId: string | null; readonly countedFrom: string | null; readonly now: Date }
 
 /**
  * The deadlines that a phrase can mean, earliest first; of a span, its end. What is counted from the task's own meeting becomes a
@@ -87,7 +87,7 @@ type Ask = { readonly meetingId: string | null; readonly countedFrom: string | n
  */
 export function deadlinesOf(
   written: WrittenDeadline,
-  { meetingId, countedFrom, now }: Ask,
+  { meetingId, countedFrom, now }: Input,
   context: LeadContext,
 ): Deadline[] {
   const { event, ownDays } = context

@@ -119,16 +119,16 @@ async function acceptTaskFile(actor: Actor, input: TaskInput, file: File): Promi
 /** 办结, with what the task asks for. Refuses changed_meanwhile, and as `acceptUpload`, `checkResult` and `checkEvidence`. */
 export async function finishTask(
   actor: Actor,
-  { result, file, ...ask }: FinishTaskInput,
+  { result, file, ...input }: FinishTaskInput,
   now: Date,
 ): Promise<Outcome<null>> {
-  const upload = file && (await acceptTaskFile(actor, ask, file))
+  const upload = file && (await acceptTaskFile(actor, input, file))
   if (upload && !upload.ok) return upload
-  return step("task.finish", actor, ask, async ({ proof, status }, tx) => {
+  return step("task.finish", actor, input, async ({ proof, status }, tx) => {
     if (status === "DONE") return refuse({ code: "changed_meanwhile" })
     const sound = checkResult(proof, result, upload !== undefined && pictureType(upload.value.bytes) !== null)
     if (!sound.ok) return sound
-    const kept = upload && (await keepFile(tx, actor, ask, upload.value))
+    const kept = upload && (await keepFile(tx, actor, input, upload.value))
     if (kept && !kept.ok) return kept
     return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
   })

@@ -57,7 +57,7 @@ const blockersByPlace = (findings: readonly JudgedFinding[]): Map<string, Judged
 /** As many causes as a refusal names. */
 const NAMED = 3
 
-type Ask = {
+type Input = {
   readonly changeId: string
   /** False: it was taken back before it was published, so there is nothing to tell of it. */
   readonly goesOut: boolean
@@ -74,7 +74,7 @@ export async function proposeChanges(
   tx: Tx,
   actor: Actor,
   before: OpenedForChange,
-  { changeId, goesOut, note, locale }: Ask,
+  { changeId, goesOut, note, locale }: Input,
   now: Date,
 ): Promise<Outcome<string | null>> {
   const eventId = before.event.id

@@ -9,13 +9,13 @@ import { isSameLesson, lessonsOf, type Moment } from "../queries/lessons"
 import { waivedFindings } from "../queries/waived"
 import { type decideLessonInput, type keepLessonInput, LESSON_LIMITS } from "../schema"
 
-type Ask = z.output<typeof decideLessonInput> | z.output<typeof keepLessonInput>
+type Input = z.output<typeof decideLessonInput> | z.output<typeof keepLessonInput>
 
 /**
  * Keeps a lesson, as it is worded or in new words, or drops it. One's own lesson is deleted when it is dropped. It also works after the
  * event has been put away. Refusals: no_such_lesson, lesson_carried, too_many_lessons, and those of `lockToRun`.
  */
-export const decideLesson = (actor: Actor, input: Ask, when: Moment) =>
+export const decideLesson = (actor: Actor, input: Input, when: Moment) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const { eventId, source, key } = input
     const access = await lockToRun(tx, actor, eventId)

@@ -169,7 +169,7 @@ export default async function StatementPage({ searchParams }: { searchParams: Se
   const chosen = payer ? shown.statements[0] : undefined
   const actions = (
     <>
-      <ExportLinks ask={{ list: "statement", period: month, payer }} />
+      <ExportLinks parameters={{ list: "statement", period: month, payer }} />
       <EntryDialog
         payers={await payersFor(actor)}
         chosen={chosen?.payer}

@@ -180,7 +180,7 @@ export default async function VehicleCostsPage({ searchParams }: { searchParams:
   }))
   const actions = (
     <>
-      <ExportLinks ask={{ list: "costs", period: String(costs.year) }} />
+      <ExportLinks parameters={{ list: "costs", period: String(costs.year) }} />
       {costs.vehicles.length > 0 ? <ExpenseDialog costs={costs} /> : null}
     </>
   )

@@ -109,7 +109,7 @@ export default async function PricesPage() {
   ).map((column) => ({ title: t(`columns.${column}`), actions: column === "change" }))
   const actions = (
     <>
-      <ExportLinks ask={{ list: "prices" }} />
+      <ExportLinks parameters={{ list: "prices" }} />
       {access.mayKeep ? (
         <PriceDialog firstDay={prices.length > 0 ? access.today : `${access.today.slice(0, 4)}-01-01`} />
       ) : null}

@@ -188,7 +188,7 @@ export function SwapRequests({ pageData }: Props) {
   const t = useTranslations("duty")
   const locale = useLocale()
   return openSwaps(pageData.facts, pageData.now).map(({ shift, other }) => {
-    const ask = { eventId: pageData.event.id, shiftId: shift.id, otherId: other.id }
+    const input = { eventId: pageData.event.id, shiftId: shift.id, otherId: other.id }
     const asked = shift.holderId === pageData.me
     return (
       <Callout
@@ -202,7 +202,7 @@ export function SwapRequests({ pageData }: Props) {
                 size="sm"
                 label={t(other.holderId === pageData.me ? "agree" : "agreeFor")}
                 action={answerSwapAction}
-                input={{ ...ask, answer: "yes" }}
+                input={{ ...input, answer: "yes" }}
               />
             ) : null}
             {actsFor(pageData, other) || asked ? (
@@ -210,7 +210,7 @@ export function SwapRequests({ pageData }: Props) {
                 size="sm"
                 label={t(asked ? "withdraw" : "decline")}
                 action={answerSwapAction}
-                input={{ ...ask, answer: "no" }}
+                input={{ ...input, answer: "no" }}
               />
             ) : null}
           </>

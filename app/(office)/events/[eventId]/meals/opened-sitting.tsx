@@ -21,7 +21,7 @@ type Props = { pageData: MealPageData; sitting: CountedSitting }
 
 async function SittingActions({ pageData, sitting }: Props) {
   const t = await getTranslations("meals")
-  const ask = { eventId: pageData.event.id, sittingId: sitting.id }
+  const input = { eventId: pageData.event.id, sittingId: sitting.id }
   const state = orderState(sitting)
   const hasBegun = sitting.from <= pageData.now
   return (
@@ -33,11 +33,11 @@ async function SittingActions({ pageData, sitting }: Props) {
           label={t(state === "open" ? "order" : "orderAgain")}
           done={t("orderDone")}
           action={orderMealAction}
-          input={{ ...ask, seen: seenCounts(sitting) }}
+          input={{ ...input, seen: seenCounts(sitting) }}
         />
       ) : null}
       {hasBegun ? (
-        <FormDialog size="sm" label={t("enterServed")} submit={t("save")} action={servedAction} fixed={ask}>
+        <FormDialog size="sm" label={t("enterServed")} submit={t("save")} action={servedAction} fixed={input}>
           <TextField
             name="served"
             label={t("served")}
@@ -57,7 +57,7 @@ async function SittingActions({ pageData, sitting }: Props) {
           lead={t("withdrawLead")}
           submit={t("withdraw")}
           action={orderMealAction}
-          fixed={{ ...ask, withdraw: true }}
+          fixed={{ ...input, withdraw: true }}
         />
       ) : null}
       <FormDialog
@@ -66,7 +66,7 @@ async function SittingActions({ pageData, sitting }: Props) {
         lead={t(sitting.ordered ? "removeOrderedLead" : "removeLead")}
         submit={t("remove")}
         action={removeSittingAction}
-        fixed={ask}
+        fixed={input}
       />
     </>
   )

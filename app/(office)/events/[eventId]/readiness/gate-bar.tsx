@@ -38,7 +38,7 @@ export function GateBar({
   const owners = [...groupedBy(reds, ({ ownerId }) => ownerId)].sort(([, a], [, b]) => b.length - a.length)
   const lines = owners.flatMap(([, own]) => linesByCause(own.map(({ finding }) => finding)))
   const about = `${rowTitle(row, t)} · ${t(`gates.${gate}`)}`
-  const ask = { eventId: event.id, meetingId: row.id, gate, seen }
+  const input = { eventId: event.id, meetingId: row.id, gate, seen }
   const close = !ready ? (
     <FormDialog
       size="sm"
@@ -48,7 +48,7 @@ export function GateBar({
       submit={t("sign")}
       done={t("closedNow")}
       action={closeGateAction}
-      fixed={ask}
+      fixed={input}
     >
       <ol className="m-0 list-decimal pl-6 text-[14px]">
         {lines.slice(0, LISTED).map((line) => (
@@ -66,7 +66,7 @@ export function GateBar({
       about={about}
       done={t("closedNow")}
       action={closeGateAction}
-      input={ask}
+      input={input}
     />
   )
   return (

@@ -51,9 +51,9 @@ export function fileAnswer({ bytes, fileName, contentType }: PrintedFile): Respo
 }
 
 /** A route handler for papers of an event. `schema` reads the parameters of the address, with `eventId` among them. */
-export const paperRoute = <Ask>(
-  schema: z.ZodType<Ask>,
-  print: (actor: UserActor, input: Ask, when: PrintMoment) => ReturnType<Print>,
+export const paperRoute = <Input>(
+  schema: z.ZodType<Input>,
+  print: (actor: UserActor, input: Input, when: PrintMoment) => ReturnType<Print>,
 ) =>
   route({ writes: true }, async (request: Request, { params }: { params: Promise<{ eventId: string }> }) => {
     const input = schema.safeParse({ ...Object.fromEntries(new URL(request.url).searchParams), ...(await params) })

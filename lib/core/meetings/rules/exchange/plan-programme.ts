@@ -64,7 +64,7 @@ export type ProgrammePlan = {
 
 const LIMITS = { title: 200, kind: 40, note: 2000, words: 500 } as const
 
-type Ask = ProgrammeContext & {
+type Input = ProgrammeContext & {
   programme: Programme
   names: NameIndex
   roster: RosterIndex
@@ -79,13 +79,13 @@ function wordsAfter(before: string, was: readonly string[], now: readonly string
 }
 
 /** A known meeting keeps its room until the user has decided what the file's room is. */
-function roomOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, meant: Ask["meant"]): RoomMatch {
+function roomOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, meant: Input["meant"]): RoomMatch {
   const room = meant.get(incoming.room) ?? { kind: "none" }
   if (room.kind !== "undecided" || !found) return room
   return found.roomId === null ? { kind: "none" } : { kind: "room", roomId: found.roomId }
 }
 
-function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, input: Ask) {
+function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, input: Input) {
   const { programme, names, roster, meant } = input
   const { format } = programme
   const people = matchPeople(incoming.people, format, found?.scopes ?? [], names, roster)
@@ -112,7 +112,7 @@ function valuesOf(incoming: ProgrammeMeeting, found: MeetingPlan | undefined, in
 const scopeWords = (scopes: readonly ScopeItem[], roster: RosterIndex): string =>
   enumerated(singleNames(scopes, ["CHAIR", "SPEAK", "ATTEND"], roster))
 
-function changesOf(found: MeetingPlan, values: ProgrammeValues, input: Ask): FieldChange[] {
+function changesOf(found: MeetingPlan, values: ProgrammeValues, input: Input): FieldChange[] {
   const { rooms, roster, event } = input
   const before = roomAt(found.roomId)
   const scopeKey = (scopes: readonly ScopeItem[]): string =>
@@ -140,7 +140,7 @@ function problemsOf(
   incoming: ProgrammeMeeting,
   values: ProgrammeValues,
   people: ReturnType<typeof valuesOf>["people"],
-  input: Ask,
+  input: Input,
 ) {
   const { event } = input
   const problems: CellProblem[] = []
@@ -169,7 +169,7 @@ const toldOf = (values: ProgrammeValues, found: MeetingPlan | undefined): Told =
 })
 
 /** The values with what was entered by hand since the last import, but for what the file is chosen for. */
-function keepByHand(values: ProgrammeValues, found: MeetingPlan, row: number, input: Ask) {
+function keepByHand(values: ProgrammeValues, found: MeetingPlan, row: number, input: Input) {
   const imported = input.imported?.get(found.id)
   // A meeting no file has named yet went out from here: whoever changed the file meant it.
   const parts = imported?.title !== undefined ? partsByHand(toldOf(values, found), found, imported) : []
@@ -205,7 +205,13 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     rooms,
     choices,
   )
-  const input: Ask = { ...context, programme, names: nameIndex(participants), roster: indexRoster(participants), meant }
+  const input: Input = {
+    ...context,
+    programme,
+    names: nameIndex(participants),
+    roster: indexRoster(participants),
+    meant,
+  }
   const byExternal = new Map(existing.flatMap((meeting) => (meeting.externalId ? [[meeting.externalId, meeting]] : [])))
   const byId = new Map(existing.map((meeting) => [meeting.id, meeting]))
   const used = new Set<string>()

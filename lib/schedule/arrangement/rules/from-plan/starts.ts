@@ -7,7 +7,7 @@ import { overMeal } from "./meals"
 /** New times are on quarter hours. A meeting that only changes its room keeps its minute. */
 const TIDY = 15
 
-type Ask = { length: number; minutes: number; days: readonly string[] }
+type Input = { length: number; minutes: number; days: readonly string[] }
 
 /**
  * Returns a function for the possible starts of a meeting in a room: on an allowed day, within working hours, with the
@@ -18,9 +18,9 @@ export function startsIn(
   wishes: Pick<ArrangeWishes, "days" | "dayFrom" | "dayTo">,
   meals: readonly Interval[],
   free: readonly Uint8Array[],
-): (input: Ask, room: number) => readonly number[] {
+): (input: Input, room: number) => readonly number[] {
   const known = new Map<string, number[]>()
-  const work = ({ length, minutes, days }: Ask, room: number): number[] => {
+  const work = ({ length, minutes, days }: Input, room: number): number[] => {
     const bare = free[room] as Uint8Array
     const starts: number[] = []
     for (const day of grid.days) {

@@ -26,7 +26,7 @@ function ReasonField({ given }: { given?: string }) {
 }
 
 /** 补签, and clearing after a rehearsal. */
-export function BookActions({ book: { roll, lines }, ask, now }: { book: Book; ask: MeetingInEvent; now: Date }) {
+export function BookActions({ book: { roll, lines }, target, now }: { book: Book; target: MeetingInEvent; now: Date }) {
   const t = useTranslations("attendance")
   const common = useTranslations("register")
   const time = (at: number) => entryTime({ at }, roll.zone)
@@ -48,7 +48,7 @@ export function BookActions({ book: { roll, lines }, ask, now }: { book: Book; a
           lead={t("book.clearLead")}
           submit={t("book.clear")}
           action={voidEntriesAction}
-          fixed={{ ...ask, nonce: null }}
+          fixed={{ ...target, nonce: null }}
         >
           <ReasonField />
         </FormDialog>
@@ -60,7 +60,7 @@ export function BookActions({ book: { roll, lines }, ask, now }: { book: Book; a
         submit={t("save")}
         done={t("saved")}
         action={enterAttendanceAction}
-        fixed={{ ...ask, kind: "IN", way: "paper" }}
+        fixed={{ ...target, kind: "IN", way: "paper" }}
       >
         <TickGroups name="participationIds" legend={t("column.group")} things={unsigned} />
         <FieldGroup least={240}>
@@ -76,25 +76,25 @@ export function BookActions({ book: { roll, lines }, ask, now }: { book: Book; a
 export function PersonLog({
   book: { roll, origins },
   line,
-  ask,
+  target,
 }: {
   book: Book
   line: BookLine
-  ask: MeetingInEvent | null
+  target: MeetingInEvent | null
 }) {
   const t = useTranslations("attendance")
   const locale = useLocale()
   const { id, name } = line.person
   const rows = line.moves.steps.map(({ entry, meaning }) => {
     const origin = origins.get(entry.nonce)
-    const undo = ask && meaning !== "voided" && !takesBack(entry) && (
+    const undo = target && meaning !== "voided" && !takesBack(entry) && (
       <FormDialog
         size="sm"
         label={t("book.void")}
         about={entryTime(entry, roll.zone)}
         submit={t("book.void")}
         action={voidEntriesAction}
-        fixed={{ ...ask, nonce: entry.nonce }}
+        fixed={{ ...target, nonce: entry.nonce }}
       >
         <ReasonField />
       </FormDialog>
@@ -117,14 +117,14 @@ export function PersonLog({
       ],
     }
   })
-  const correct = ask && (
+  const correct = target && (
     <FormDialog
       size="sm"
       label={t("book.correct")}
       about={name}
       submit={t("save")}
       action={enterAttendanceAction}
-      fixed={{ ...ask, participationIds: [id], way: "correction" }}
+      fixed={{ ...target, participationIds: [id], way: "correction" }}
     >
       <FieldGroup>
         <SelectField name="kind" label={t("column.entry")}>

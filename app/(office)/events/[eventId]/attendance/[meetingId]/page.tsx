@@ -83,9 +83,9 @@ export default async function RegisterPage({ params, searchParams }: Props) {
         actor={actor}
         access={book}
         here="book"
-        actions={keeps ? <BookActions book={book} ask={input} now={now} /> : null}
+        actions={keeps ? <BookActions book={book} target={input} now={now} /> : null}
       />
-      {chosen ? <PersonLog book={book} line={chosen} ask={keeps ? input : null} /> : null}
+      {chosen ? <PersonLog book={book} line={chosen} target={keeps ? input : null} /> : null}
       <Panel padded className="mb-4">
         <p className="mt-0 mb-2 font-serif text-[19px]">{chairSentence(headFigures(roll, lines, "opening"), t)}</p>
         <div className="flex flex-wrap gap-2">

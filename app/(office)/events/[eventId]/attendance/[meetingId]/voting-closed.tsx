@@ -8,11 +8,11 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { RegisterHead } from "../heads"
 
-type Props = { actor: UserActor; ask: MeetingInEvent; here: "votes" | "elections" | "polls" }
+type Props = { actor: UserActor; target: MeetingInEvent; here: "votes" | "elections" | "polls" }
 
 /** Tells a clerk of the event why votes and elections are closed to them. For everybody else the page does not exist. */
-export async function VotingClosed({ actor, ask, here }: Props) {
-  const access = (mayReadPresence(actor) ? await rollFor(actor, ask, clock.now()) : null) ?? notFound()
+export async function VotingClosed({ actor, target, here }: Props) {
+  const access = (mayReadPresence(actor) ? await rollFor(actor, target, clock.now()) : null) ?? notFound()
   const t = await getTranslations("votes")
   return (
     <>

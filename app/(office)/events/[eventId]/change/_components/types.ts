@@ -4,7 +4,7 @@ import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-dat
 import type { ChangeInput, confirmChangeInput, undoChangeInput, WhatHappened } from "@/lib/workflows/late-change/schema"
 import type { Confirmed } from "@/lib/workflows/late-change/store/confirm"
 
-type Action<S extends z.ZodType, T> = (ask: z.input<S>) => Promise<Outcome<T>>
+type Action<S extends z.ZodType, T> = (fields: z.input<S>) => Promise<Outcome<T>>
 type ConfirmAction = Action<typeof confirmChangeInput, Confirmed>
 export type UndoAction = Action<typeof undoChangeInput, unknown>
 

@@ -27,7 +27,7 @@ export async function HoldersPanel({ material, pageData, standing, people }: Pro
     currentLocale(),
   ])
   const { holdings, lacking, outdated, leftOver } = standing
-  const ask = versionInput(material)
+  const input = versionInput(material)
   const maySupply = pageData.mayEdit && hasReached(material, "printed")
   const placed = await placedPeople(material, pageData.participants)
   const numbers = new Map(material.copies.map(({ holderId, number }) => [holderId, copyNumberText(number)]))
@@ -53,7 +53,7 @@ export async function HoldersPanel({ material, pageData, standing, people }: Pro
             label={t(`holders.settle.${what}`)}
             about={group}
             action={what === "leftOver" ? releaseMaterialAction : supplyMaterialAction}
-            input={{ ...ask, ids: members.map(({ id }) => id) }}
+            input={{ ...input, ids: members.map(({ id }) => id) }}
           />
         ) : null,
       ],
@@ -82,7 +82,7 @@ export async function HoldersPanel({ material, pageData, standing, people }: Pro
               lead={t("holders.supplyLead")}
               submit={t("save")}
               action={supplyMaterialAction}
-              fixed={ask}
+              fixed={input}
             >
               <TickGroups
                 name="ids"
@@ -99,7 +99,7 @@ export async function HoldersPanel({ material, pageData, standing, people }: Pro
               lead={t("holders.releaseLead")}
               submit={t("save")}
               action={releaseMaterialAction}
-              fixed={ask}
+              fixed={input}
             >
               <TickGroups name="ids" legend={t("column.group")} things={people.filter(({ id }) => holdings.has(id))} />
             </FormDialog>

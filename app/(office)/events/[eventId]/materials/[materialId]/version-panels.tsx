@@ -137,7 +137,7 @@ export function ReadingPanel({
   const t = useTranslations("materials")
   const locale = useLocale()
   const { zone } = pageData.event
-  const ask = { eventId: material.eventId, materialId: material.id }
+  const input = { eventId: material.eventId, materialId: material.id }
   const until = material.readUntil ? new Date(material.readUntil) : null
   const isOpen = isReadable(material, clock.now())
   const hasFile = currentVersion(material).file !== null
@@ -157,7 +157,7 @@ export function ReadingPanel({
               lead={t("access.lead")}
               submit={t("save")}
               action={materialReadingAction}
-              fixed={{ ...ask, readable: true }}
+              fixed={{ ...input, readable: true }}
             >
               <DayAndTimeField
                 name="until"
@@ -172,7 +172,7 @@ export function ReadingPanel({
                 label={t("access.end")}
                 done={t("access.ended")}
                 action={materialReadingAction}
-                input={{ ...ask, readable: false }}
+                input={{ ...input, readable: false }}
               />
             ) : null}
           </>

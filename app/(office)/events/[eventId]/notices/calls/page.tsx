@@ -33,16 +33,16 @@ function CallResults({ eventId, row: { recipientId, name, standing } }: { eventI
     about: name,
     action: recordCallAction,
   })
-  const ask = { eventId, recipientId }
+  const input = { eventId, recipientId }
   return (
     <>
       {([isOpen(standing) ? "attends" : "told", "noAnswer"] as const).map((result) => (
-        <ActionButton key={result} {...shared(result)} input={{ ...ask, result }} />
+        <ActionButton key={result} {...shared(result)} input={{ ...input, result }} />
       ))}
-      <FormDialog {...shared("leave")} submit={t("save")} fixed={{ ...ask, result: "leave" }}>
+      <FormDialog {...shared("leave")} submit={t("save")} fixed={{ ...input, result: "leave" }}>
         <TextField name="note" label={t("reason")} required maxLength={300} />
       </FormDialog>
-      <FormDialog {...shared("later")} submit={t("save")} fixed={{ ...ask, result: "later" }}>
+      <FormDialog {...shared("later")} submit={t("save")} fixed={{ ...input, result: "later" }}>
         <TextField name="note" label={t("note")} maxLength={300} />
         <TextField name="minutes" label={t("minutes")} type="number" min={1} max={1440} defaultValue={60} />
       </FormDialog>

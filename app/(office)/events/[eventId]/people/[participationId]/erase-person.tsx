@@ -11,7 +11,7 @@ import { erasePersonAction } from "./actions"
 type Line = { readonly id: string; readonly at: string; readonly who: string; readonly what: string }
 
 /** Erases the person after a confirmation, then lists what has to be destroyed by hand. `lines`: what left the product. */
-export function ErasePerson({ ask, name, lines }: { ask: PersonInput; name: string; lines: readonly Line[] }) {
+export function ErasePerson({ target, name, lines }: { target: PersonInput; name: string; lines: readonly Line[] }) {
   const t = useTranslations("privacy.erase")
   const [asking, setAsking] = useState(false)
   const [pseudonym, setPseudonym] = useState<string | null>(null)
@@ -21,7 +21,7 @@ export function ErasePerson({ ask, name, lines }: { ask: PersonInput; name: stri
       setPseudonym(erased.pseudonym)
     },
   })
-  const back = `/events/${ask.eventId}/people`
+  const back = `/events/${target.eventId}/people`
   return (
     <>
       <Button tone="danger" onClick={() => setAsking(true)}>
@@ -34,7 +34,7 @@ export function ErasePerson({ ask, name, lines }: { ask: PersonInput; name: stri
         busy={erasing.busy}
         title={t("title", { name })}
         confirm={t("confirm")}
-        onConfirm={() => erasing.run(ask)}
+        onConfirm={() => erasing.run(target)}
       >
         {t("lead")}
       </ConfirmDialog>

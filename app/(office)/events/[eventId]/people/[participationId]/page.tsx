@@ -77,7 +77,7 @@ export default async function PersonPage({ params }: { params: Params }) {
         <ReadOnly person={person} back={`/events/${eventId}/people`} />
       )}
       {mayEdit ? <PersonalLink eventId={eventId} participationId={person.id} name={person.name} /> : null}
-      {whole.ok ? <PersonalData person={whole.value} ask={{ eventId, participationId: person.id }} /> : null}
+      {whole.ok ? <PersonalData person={whole.value} target={{ eventId, participationId: person.id }} /> : null}
     </>
   )
 }

@@ -10,7 +10,7 @@ import type { PersonInput } from "@/lib/workflows/privacy/schema"
 import { ErasePerson } from "./erase-person"
 
 /** 个人信息: who took files with this person in them, a copy for the person, and erasure. */
-export async function PersonalData({ person, ask }: { person: WholePerson; ask: PersonInput }) {
+export async function PersonalData({ person, target }: { person: WholePerson; target: PersonInput }) {
   const [t, locale] = await Promise.all([getTranslations("privacy"), getLocale()])
   const words = auditWords(locale)
   const copies = await handOutsAbout(person.participations.map(({ id }) => id))
@@ -38,10 +38,10 @@ export async function PersonalData({ person, ask }: { person: WholePerson; ask: 
         </>
       )}
       <div className="flex flex-wrap gap-2">
-        <a className={buttonClass()} href={`/events/${ask.eventId}/people/${ask.participationId}/copy`} download>
+        <a className={buttonClass()} href={`/events/${target.eventId}/people/${target.participationId}/copy`} download>
           {t("copy")}
         </a>
-        <ErasePerson ask={ask} name={person.name} lines={lines} />
+        <ErasePerson target={target} name={person.name} lines={lines} />
       </div>
     </Panel>
   )

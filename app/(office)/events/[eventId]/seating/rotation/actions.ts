@@ -25,6 +25,6 @@ export const previewHistoryAction = formAction("seating.history_preview", upload
 export const confirmHistoryAction = formAction(
   "seating.import_history",
   upload.extend({ digest: z.string().length(64) }),
-  (actor, { file, ...ask }) => importUpload(file, (sent) => confirm(actor, { ...ask, file: sent })),
+  (actor, { file, ...input }) => importUpload(file, (sent) => confirm(actor, { ...input, file: sent })),
   () => refresh(),
 )

@@ -147,7 +147,7 @@ async function Chosen({
       />
       {term === "" ? null : (
         <KeepPanel
-          ask={{ eventId: event.id, planId: chosen.planId }}
+          target={{ eventId: event.id, planId: chosen.planId }}
           title={chosen.title}
           term={term}
           session={session}

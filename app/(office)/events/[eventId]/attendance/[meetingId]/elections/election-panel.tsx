@@ -25,7 +25,7 @@ import type { KeptElection } from "@/lib/day/votes/schema/election"
 import { listed } from "@/lib/kernel/listed"
 import { messageOfData, type Sentence, sentenceText } from "@/lib/kernel/sentence"
 import { recountBoxAction, typeSheetAction } from "../actions"
-import { askOf, type ElectionProps, ElectionSteps } from "./election-steps"
+import { type ElectionProps, ElectionSteps, targetOf } from "./election-steps"
 
 function Results({ counted, election }: { counted: ElectionCount; election: KeptElection }) {
   const words = { t: useTranslations("votes"), locale: useLocale() }
@@ -122,7 +122,7 @@ export function ElectionPanel(props: ElectionProps) {
         </dl>
         <Counting
           election={election}
-          ask={askOf(props)}
+          target={targetOf(props)}
           userId={actor.id}
           mayRecount={mayKeepRegister(actor, voting.membership)}
           layout={electionSheet(setup.posts, t)}

@@ -26,7 +26,7 @@ import {
 } from "../actions"
 
 export type ElectionProps = { actor: UserActor; voting: Voting; election: KeptElection }
-export const askOf = ({ voting, election }: ElectionProps): OneElection => ({
+export const targetOf = ({ voting, election }: ElectionProps): OneElection => ({
   eventId: voting.event.id,
   meetingId: voting.roll.meetingId,
   electionId: election.id,
@@ -74,11 +74,11 @@ export function ElectionSteps({ sound, ...props }: ElectionProps & { sound: bool
   const t = useTranslations("votes")
   const { voting, election } = props
   const { state } = election
-  const ask = askOf(props)
+  const input = targetOf(props)
   const annul = (
     <AnnulDialog
       election={election}
-      ask={ask}
+      target={input}
       action={annulElectionAction}
       lead={t(state === "announced" ? "rehearsal.lead" : "annulLead")}
     />
@@ -92,7 +92,7 @@ export function ElectionSteps({ sound, ...props }: ElectionProps & { sound: bool
           lead={t("step.followLead")}
           submit={t("step.follow")}
           action={followElectionAction}
-          fixed={ask}
+          fixed={input}
         >
           <SelectField name="inMeetingId" label={t("step.followIn")} defaultValue={election.meetingId}>
             {namedOptions(voting.laterMeetings)}
@@ -111,13 +111,13 @@ export function ElectionSteps({ sound, ...props }: ElectionProps & { sound: bool
   return (
     <>
       {state === "draft" && sound ? (
-        <ActionButton tone="primary" label={t("step.approve")} action={approveElectionAction} input={ask} />
+        <ActionButton tone="primary" label={t("step.approve")} action={approveElectionAction} input={input} />
       ) : null}
       {state === "approved" && sound ? (
-        <IssueDialog voting={voting} ask={ask} action={issueBallotsAction} lead={t("step.issueLead")} />
+        <IssueDialog voting={voting} target={input} action={issueBallotsAction} lead={t("step.issueLead")} />
       ) : null}
       {state === "issued" && !sound ? (
-        <ReturnDialog election={election} ask={ask} action={returnBallotsAction} />
+        <ReturnDialog election={election} target={input} action={returnBallotsAction} />
       ) : null}
       {state === "issued" && sound ? (
         <FormDialog
@@ -126,7 +126,7 @@ export function ElectionSteps({ sound, ...props }: ElectionProps & { sound: bool
           lead={t("step.announceLead")}
           submit={t("step.announce")}
           action={announceElectionAction}
-          fixed={ask}
+          fixed={input}
         />
       ) : null}
       {state === "issued" ? null : <ElectionForm voting={voting} election={election} />}

@@ -16,7 +16,7 @@ export default async function ElectionsPage({ params }: { params: Promise<Meetin
   const actor = await requireActor()
   const input = await params
   const voting = await votingFor(actor, input, clock.now())
-  if (!voting) return <VotingClosed actor={actor} ask={input} here="elections" />
+  if (!voting) return <VotingClosed actor={actor} target={input} here="elections" />
   const t = await getTranslations("votes")
   return (
     <>

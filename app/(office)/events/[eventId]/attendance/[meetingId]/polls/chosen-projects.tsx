@@ -12,7 +12,7 @@ import { POLL_LIMITS } from "@/lib/deputies/polls/schema/poll"
 import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import { clauses } from "@/lib/kernel/listed"
 import { followProjectsAction } from "./actions"
-import { askOfPoll, type PollProps } from "./poll-steps"
+import { type PollProps, targetOfPoll } from "./poll-steps"
 
 function FollowDialog({ actor, polling, poll, projects }: PollProps & { projects: readonly ChosenProject[] }) {
   const t = useTranslations("polls.follow")
@@ -28,7 +28,7 @@ function FollowDialog({ actor, polling, poll, projects }: PollProps & { projects
       submit={t("button")}
       done={t("done")}
       action={followProjectsAction}
-      fixed={askOfPoll(poll)}
+      fixed={targetOfPoll(poll)}
     >
       <FieldGroup least={220}>
         <SelectField name="supervisorId" required label={t("supervisor")} defaultValue={actor.id}>

@@ -17,7 +17,7 @@ export default async function PollsPage({ params }: { params: Promise<MeetingInE
   const actor = await requireActor()
   const input = await params
   const polling = await pollingFor(actor, input, clock.now())
-  if (!polling) return <VotingClosed actor={actor} ask={input} here="polls" />
+  if (!polling) return <VotingClosed actor={actor} target={input} here="polls" />
   const t = await getTranslations("polls")
   const forms = POLL_KINDS.map((kind) => <PollForm key={kind} polling={polling} kind={kind} />)
   return (

@@ -15,7 +15,7 @@ import { messageOfData } from "@/lib/kernel/sentence"
 import type { ReportTable } from "@/lib/session/documents/schema/report"
 import { recountPollBoxAction, typePollSheetAction } from "./actions"
 import { ChosenProjects } from "./chosen-projects"
-import { askOfPoll, type PollProps, PollSteps } from "./poll-steps"
+import { type PollProps, PollSteps, targetOfPoll } from "./poll-steps"
 
 const Lines = ({ label, table }: { label: string; table: ReportTable }) => (
   <List
@@ -61,7 +61,7 @@ export function PollPanel(props: PollProps) {
         <p className="m-0">{ruleSentence(poll, result, t)}</p>
         <Counting
           election={poll}
-          ask={askOfPoll(poll)}
+          target={targetOfPoll(poll)}
           userId={actor.id}
           mayRecount={mayKeep}
           layout={pollSheet(poll, words)}

@@ -18,21 +18,25 @@ import {
 import { PollForm } from "./poll-form"
 
 export type PollProps = { actor: UserActor; polling: Polling; poll: KeptPoll }
-export const askOfPoll = ({ eventId, meetingId, id }: KeptPoll): OneElection => ({ eventId, meetingId, electionId: id })
+export const targetOfPoll = ({ eventId, meetingId, id }: KeptPoll): OneElection => ({
+  eventId,
+  meetingId,
+  electionId: id,
+})
 
 /** The next step of a poll, and what else can be done in its state. */
 export function PollSteps({ polling, poll }: PollProps) {
   const t = useTranslations("polls")
   const votes = useTranslations("votes")
   const { state } = poll
-  const ask = askOfPoll(poll)
+  const input = targetOfPoll(poll)
   if (state === "draft" || state === "approved")
     return (
       <>
         {state === "draft" ? (
-          <ActionButton tone="primary" label={t("step.approve")} action={approvePollAction} input={ask} />
+          <ActionButton tone="primary" label={t("step.approve")} action={approvePollAction} input={input} />
         ) : (
-          <IssueDialog voting={polling} ask={ask} action={issuePollBallotsAction} lead={t("step.issueLead")} />
+          <IssueDialog voting={polling} target={input} action={issuePollBallotsAction} lead={t("step.issueLead")} />
         )}
         <PollForm polling={polling} kind={poll.kind} poll={poll} />
         <FormDialog
@@ -41,7 +45,7 @@ export function PollSteps({ polling, poll }: PollProps) {
           lead={t("step.deleteLead")}
           submit={t("step.delete")}
           action={deletePollAction}
-          fixed={ask}
+          fixed={input}
         />
       </>
     )
@@ -52,20 +56,20 @@ export function PollSteps({ polling, poll }: PollProps) {
       lead={t("step.announceLead")}
       submit={t("step.announce")}
       action={announcePollAction}
-      fixed={ask}
+      fixed={input}
     />
   ) : (
-    <ReturnDialog election={poll} ask={ask} action={returnPollBallotsAction} />
+    <ReturnDialog election={poll} target={input} action={returnPollBallotsAction} />
   )
   const annulLead = state === "announced" && poll.kind === "projects" ? t("step.annulLead") : votes("annulLead")
   return (
     <>
       {state === "issued" ? counting : null}
       {termsToFollow(poll) && !poll.followedIn ? (
-        <ActionButton label={votes("step.follow")} action={followPollAction} input={ask} />
+        <ActionButton label={votes("step.follow")} action={followPollAction} input={input} />
       ) : null}
       {state === "annulled" ? null : (
-        <AnnulDialog election={poll} ask={ask} action={annulPollAction} lead={annulLead} />
+        <AnnulDialog election={poll} target={input} action={annulPollAction} lead={annulLead} />
       )}
     </>
   )

@@ -25,7 +25,7 @@ import { VotingClosed } from "../voting-closed"
 
 export const generateMetadata = attendanceTitle("votes")
 
-function VoteForm({ voting, ask }: { voting: Voting; ask: MeetingInEvent }) {
+function VoteForm({ voting, target }: { voting: Voting; target: MeetingInEvent }) {
   const t = useTranslations("votes")
   const attendance = useTranslations("attendance")
   return (
@@ -34,7 +34,7 @@ function VoteForm({ voting, ask }: { voting: Voting; ask: MeetingInEvent }) {
       label={t("vote.enter")}
       submit={attendance("save")}
       action={recordVoteAction}
-      fixed={ask}
+      fixed={target}
     >
       <TextField name="title" label={t("vote.item")} list="agenda" required maxLength={200} autoComplete="off" />
       <datalist id="agenda">{optionsFor([...new Set(voting.agenda)], () => "")}</datalist>
@@ -63,7 +63,7 @@ export default async function VotesPage({ params }: { params: Promise<MeetingInE
   const actor = await requireActor()
   const input = { ...(await params) }
   const voting = await votingFor(actor, input, clock.now())
-  if (!voting) return <VotingClosed actor={actor} ask={input} here="votes" />
+  if (!voting) return <VotingClosed actor={actor} target={input} here="votes" />
   const t = await getTranslations("votes")
   const attendance = await getTranslations("attendance")
   const keeps = mayKeepRegister(actor, voting.membership)
@@ -73,7 +73,7 @@ export default async function VotesPage({ params }: { params: Promise<MeetingInE
         actor={actor}
         access={voting}
         here="votes"
-        actions={keeps ? <VoteForm voting={voting} ask={input} /> : null}
+        actions={keeps ? <VoteForm voting={voting} target={input} /> : null}
       />
       <div className="flex flex-col gap-4">
         <Callout tone={mayVote(voting.now).ok ? "pine" : "amber"} title={chairSentence(voting.now, attendance)} />

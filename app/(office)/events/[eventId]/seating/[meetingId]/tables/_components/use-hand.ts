@@ -7,7 +7,7 @@ import type { SeatingPerson, SeatMove } from "@/lib/seating/schema"
 import type { PlaceIndex } from "@/lib/seating/schema/placing"
 import { useTableWords } from "./use-words"
 
-type Ask = {
+type Input = {
   index: PlaceIndex
   people: ReadonlyMap<string, SeatingPerson>
   mayEdit: boolean
@@ -19,7 +19,7 @@ type Ask = {
  * places them; on a taken chair the two swap. Dragging and the menu make the same moves. Actions are described for
  * screen readers.
  */
-export function useHand({ index, people, mayEdit, make }: Ask) {
+export function useHand({ index, people, mayEdit, make }: Input) {
   const { t, seat: seatWord } = useTableWords()
   const tell = useToast()
   const [chosen, setChosen] = useState<string | null>(null)

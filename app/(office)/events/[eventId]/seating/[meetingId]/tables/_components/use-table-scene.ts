@@ -13,7 +13,7 @@ import { useSearch } from "./use-search"
 import { useTableMoves } from "./use-table-moves"
 import { useTables } from "./use-tables"
 
-type Ask = {
+type Input = {
   eventId: string
   sent: SentPlan
   data: TablesData
@@ -26,7 +26,7 @@ type Ask = {
  * The data of the page of tables: the plan with own steps, or during a preview the plan found by the search
  * (`preview`), which cannot be edited.
  */
-export function useTableScene({ eventId, sent, data, mayEdit, actions, undoable }: Ask) {
+export function useTableScene({ eventId, sent, data, mayEdit, actions, undoable }: Input) {
   const plan = usePlan(sent)
   const moves = useTableMoves(eventId, plan, actions, undoable)
   const search = useSearch()
