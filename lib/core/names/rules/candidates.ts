@@ -18,7 +18,7 @@ export const candidatesNamed = (names: readonly (string | undefined)[]): Candida
   [...new Set(names)].filter((name): name is string => Boolean(name)).map((name) => ({ id: name, name }))
 
 /** Without what tells namesakes apart: 王伟（城关） is 王伟. */
-const bareName = ({ name }: Candidate): string => name.replace(/(?!^)（.*）$/u, "")
+const bareName = ({ name }: Candidate): string => name.replace(/(?!^)（[^（）]*）$/u, "")
 
 export const hasName = (candidate: Candidate, name: string): boolean =>
   candidate.name === name || bareName(candidate) === name
