@@ -27,7 +27,10 @@ export async function pick(field: Locator, query = "", hasText: string | RegExp 
 export async function fillField(named: Locator, value: string): Promise<void> {
   const kind = await named.evaluate((element) => (element.closest("[data-picker]") ? "PICKER" : element.tagName))
   if (kind === "SELECT") return void (await named.selectOption(value))
-  if (kind !== "PICKER") return named.fill(value)
+  // A day or a time is typed into the field before the one that is sent.
+  const typed =
+    (await named.getAttribute("type")) === "hidden" ? named.locator("xpath=preceding-sibling::input") : named
+  if (kind !== "PICKER") return typed.fill(value)
   const [person] = await rows<{ name: string }>(
     `select name from "Person" q join "Participation" p on p."personId" = q.id where p.id = $1`,
     [value],
