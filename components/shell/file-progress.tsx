@@ -51,9 +51,12 @@ export function FileProgress() {
   }, [])
   if (seconds === null) return null
   return (
-    <p className="no-print fixed right-3 bottom-3 z-40 m-0 rounded-md border border-line bg-white px-4 py-2 shadow-float">
+    <aside
+      aria-label={t("file.making")}
+      className="no-print fixed right-3 bottom-3 z-40 m-0 rounded-md border border-line bg-white px-4 py-2 shadow-float"
+    >
       <span role="status">{t("file.making")}</span>{" "}
       <span className="text-ink-2 tabular-nums">{t("file.seconds", { seconds })}</span>
-    </p>
+    </aside>
   )
 }

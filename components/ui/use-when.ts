@@ -33,6 +33,8 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
   const sent = useRef<HTMLInputElement>(null)
   const given = value ?? defaultValue ?? ""
   const [current, setCurrent] = useState(given)
+  /** The field was left with a text that cannot be read. */
+  const [isUnread, setUnread] = useState(false)
   /** The start and the end when the user came to the field. */
   const before = useRef({ from: given, to: "" })
   const end = () =>
@@ -43,6 +45,7 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
     if (sent.current) sent.current.value = next
     if (text.current && rewrite) text.current.value = shown(next)
     setCurrent(next)
+    setUnread(false)
   }
   const take = (next: string, rewrite: boolean): void => {
     const changed = next !== sent.current?.value
@@ -81,6 +84,7 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
     if (typed) take(typed, true)
     // Its owner has not let it become empty.
     else if (value && !text.current?.value) hold(value, true)
+    else setUnread(Boolean(text.current?.value.trim()))
   }
 
   const latest = useRef({ given, hold, take, settle })
@@ -105,5 +109,5 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
     return () => ending.abort()
   }, [])
 
-  return { text, sent, given, current, read, take, check, arrive, settle }
+  return { text, sent, given, current, isUnread, read, take, check, arrive, settle }
 }

@@ -18,6 +18,7 @@ const KINDS = {
 
 export type UploadRules = {
   readonly limitMb: number
+  /** "any" takes all but programs. */
   readonly kind: keyof typeof KINDS | "any"
   /** The field of the form at which a refusal is shown; "file" by default. */
   readonly input?: string
@@ -37,6 +38,13 @@ const MOST_PAGES = 2000
 
 const readPdf = runAside("lib/platform/pdf/read", { pdfTexts })
 const readMark = runAside("lib/platform/upload/texts", { markInDocument })
+
+const RUNS_WHEN_OPENED = /\.(?:exe|com|scr|pif|msi|dll|cpl|bat|cmd|ps1|vbs|vbe|jse?|wsf|hta|lnk|reg|jar|apk|sh)$/i
+
+/** By its ending, or by the header of a program for Windows or Linux. */
+const isProgram = (name: string, bytes: Uint8Array): boolean =>
+  RUNS_WHEN_OPENED.test(name) ||
+  (/^(?:4d5a|7f454c46)/.test(Buffer.from(bytes.subarray(0, 4)).toString("hex")) && bytes.includes(0))
 
 type Marked = { readonly code: "file_marked_secret"; readonly mark: string; readonly page: "name" | "text" }
 
@@ -68,7 +76,9 @@ export async function acceptUpload(
   const content = contentOf(bytes)
   const name = storable([...nameByContent(file.name, bytes)].slice(-LONGEST_NAME).join(""))
   const fits =
-    kind === "any" || (content !== "other" && KINDS[kind].some((ending) => name.toLowerCase().endsWith(`.${ending}`)))
+    kind === "any"
+      ? !isProgram(name, bytes)
+      : content !== "other" && KINDS[kind].some((ending) => name.toLowerCase().endsWith(`.${ending}`))
   if (!fits) return refuse({ code: "upload_wrong_kind", kind, input })
   const pdf = content === "pdf" ? await readPdf(bytes, MOST_PAGES) : null
   const onPage = pdf && typeof pdf !== "string" ? secretMarkOf(pdf.texts) : null

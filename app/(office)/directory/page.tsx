@@ -6,7 +6,7 @@ import { SelectField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
-import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { shownBodies } from "@/lib/core/directory/queries/bodies"
 import { peoplePage } from "@/lib/core/directory/queries/people"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
@@ -24,7 +24,7 @@ export async function generateMetadata() {
 export default async function DirectoryPage({ searchParams }: { searchParams: SearchParams }) {
   const actor = await requireActor()
   const view = directoryView.parse(await searchParams)
-  const [list, bodies] = await Promise.all([peoplePage(actor, view, clock.now()), bodiesOf(actor)])
+  const [list, bodies] = await Promise.all([peoplePage(actor, view, clock.now()), shownBodies(actor)])
   if (!list) notFound()
   const t = await getTranslations("directory")
   const options = namedOptions(bodies.map((body) => ({ id: body.id, name: bodyTitle(body) })))

@@ -14,10 +14,16 @@ export const ListExports = ({ allowed, children }: { allowed: boolean; children:
   <MayExport.Provider value={allowed}>{children}</MayExport.Provider>
 )
 
-type Props = { label: string; columns: readonly ListColumn[]; rows: readonly ReadRow[]; address?: string }
+type Props = {
+  label: string
+  columns: readonly ListColumn[]
+  rows: readonly ReadRow[]
+  address?: string
+  onePage: boolean
+}
 
 /** Saves the rows as a workbook, as they are filtered and sorted. With `address`, the server makes the file there. */
-export function ExportButton({ label, columns, rows, address }: Props) {
+export function ExportButton({ label, columns, rows, address, onePage }: Props) {
   const t = useTranslations("shell.list")
   const tell = useToast()
   const [busy, setBusy] = useState(false)
@@ -40,7 +46,7 @@ export function ExportButton({ label, columns, rows, address }: Props) {
   }
   return (
     <Button size="sm" busy={busy} disabled={rows.length === 0} onClick={save}>
-      {t("export")}
+      {t(onePage ? "exportPage" : "export")}
     </Button>
   )
 }

@@ -23,8 +23,8 @@ export type LongListProps = {
   /** Gives each row a check box, and is shown while some are ticked. Its components get their keys from `useChosenRows`. */
   forChosen?: ReactNode
   /**
-   * Where the server exports the list. A list that the server pages is exported only so. Of any other, the server knows no typed
-   * filter, so the browser exports the rows while there is one.
+   * Where the server exports the list. Without it the browser exports the rows that it has: of a list that the server pages,
+   * one page. It does so also while a filter is typed that the server does not know.
    */
   exportTo?: string
   /** Stands in the empty filter, and says by what it finds a row. */
@@ -48,7 +48,6 @@ export function OwnList({ name, opensAt, ...props }: LongListProps & { name: str
       {...props}
       {...{ state, server, model, sortIds }}
       count={model.found.length}
-      exported
       exportTo={state.view.q === "" ? props.exportTo : undefined}
     />
   )
@@ -63,14 +62,7 @@ export function ServerList({ found, page, pages, queryName = "q", ...props }: Lo
   const model = { found: props.rows, shown: props.rows, page, pages }
   const sortIds = props.columns.map(({ id }) => id)
   return (
-    <LongList
-      {...props}
-      {...{ state, model, sortIds }}
-      server={state}
-      count={found}
-      unsearched={queryName === null}
-      exported={Boolean(props.exportTo)}
-    />
+    <LongList {...props} {...{ state, model, sortIds }} server={state} count={found} unsearched={queryName === null} />
   )
 }
 
@@ -82,7 +74,6 @@ type Working = {
   /** By column; undefined where it cannot be sorted. */
   sortIds: readonly (string | undefined)[]
   count: number
-  exported: boolean
   unsearched?: boolean
 }
 
@@ -135,9 +126,13 @@ function LongList({ label, columns, state, server, model, sortIds, count, ...pro
         <span aria-live="polite" className="ml-auto self-center text-[14px] text-ink-2">
           {t("count", { found: count })}
         </span>
-        {props.exported ? (
-          <ExportButton label={label} columns={columns} rows={model.found} address={props.exportTo} />
-        ) : null}
+        <ExportButton
+          label={label}
+          columns={columns}
+          rows={model.found}
+          address={props.exportTo}
+          onePage={count > model.found.length}
+        />
       </div>
       {keys.length > 0 ? (
         <div className="no-print flex flex-wrap items-center gap-2 border-line-2 border-b bg-paper-2 px-4 py-2">

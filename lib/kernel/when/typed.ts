@@ -11,8 +11,16 @@ type Around = { readonly today: string; readonly near: string }
 
 const NEAR_DAYS = ["昨天", "今天", "明天", "后天"]
 const NEAR_DAY = new RegExp(`^(?:${NEAR_DAYS.join("|")})`)
+const WEEKDAY = /^(上|本|这|下下|下)?个?(?:周|星期|礼拜)([一二三四五六日天])/
+const WEEKS: Readonly<Record<string, number>> = { 上: -1, 本: 0, 这: 0, 下: 1, 下下: 2 }
 /** 9, 930 and 0930. */
 const DIGITS = /^(\d{1,2}?)(\d\d)?$/
+
+/** Weeks begin on Monday. A weekday without its week is the next such day, today included. */
+function dayOfWeek(today: string, week: string | undefined, name: string): string {
+  const ahead = Math.min(6, "一二三四五六日天".indexOf(name)) - ((weekdayOf(today) + 6) % 7)
+  return dayAfter(today, week === undefined ? (ahead + 7) % 7 : ahead + 7 * (WEEKS[week] ?? 0))
+}
 
 function dayIn({ days: [day, ...more] }: Written, near: string): string | null {
   if (!day || more.length > 0) return null
@@ -39,6 +47,7 @@ export function readTyped(kind: WhenKind, typed: string, { today, near }: Around
     .normalize("NFKC")
     .trim()
     .replace(NEAR_DAY, (word) => `${dayAfter(today, NEAR_DAYS.indexOf(word) - 1)} `)
+    .replace(WEEKDAY, (_, week: string | undefined, name: string) => `${dayOfWeek(today, week, name)} `)
   if (kind === "time") {
     const [, hour, minute = "00"] = (text.length === 2 ? [text, text] : DIGITS.exec(text)) ?? []
     const written = readWritten(hour && /^\d+$/.test(hour) ? `${hour}:${minute}` : text, "clock")

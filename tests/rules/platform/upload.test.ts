@@ -48,6 +48,10 @@ test.each<[string, UploadRules["kind"], string, Content]>([
   ["报告.docm", "document", "upload_wrong_kind", wordFile(["报告"])],
   ["现场.png", "picture", "现场.png", Buffer.concat([PNG], 2 ** 20)],
   ["现场.png", "picture", "upload_too_big", Buffer.concat([PNG], 2 ** 20 + 1)],
+  ["setup.exe", "any", "upload_wrong_kind", "MZ\0\0"],
+  ["照片.txt", "any", "upload_wrong_kind", "MZ\0\0"],
+  ["run.bat", "any", "upload_wrong_kind", "echo"],
+  ["MZ.txt", "any", "MZ.txt", "MZ 型话筒"],
   ["空.txt", "any", "file_empty", ""],
 ])("%s, asked for as %s, comes to %s", async (name, kind, expected, content) => {
   expect(await kept(name, content, kind)).toBe(expected)

@@ -251,11 +251,14 @@ test("with all areas off, nothing that waits, is found or is checked leads to th
       ),
     ),
   ]
+  const roll = async () => (await searchFor(actor, null, "老干部")).filter(({ kind }) => kind === "body")
+  expect(await roll()).toHaveLength(1)
   const before = await shown()
   expect(optional(before)).toEqual(expect.arrayContaining(["cars", "veterans", "follow-up", "suggestions"]))
   await chooseAreas(as("ADMINISTRATOR"), { on: [] })
   const off = await shown()
   expect(optional(off)).toEqual([])
+  expect(await roll()).toEqual([])
   expect(off.length).toBeGreaterThan(0)
   await chooseAreas(as("ADMINISTRATOR"), { on: [...OPTIONAL_AREAS] })
   expect(await shown()).toEqual(before)

@@ -3,6 +3,7 @@ import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import type { PersonDetails } from "@/lib/core/directory/schema/inputs"
 import { fieldOf, SEXES } from "@/lib/core/people/schema/fields"
+import { NewNameField } from "./new-name-field"
 
 type Props = {
   /** Without it the fields are those of a new person. */
@@ -15,17 +16,20 @@ type Props = {
 export function PersonFields({ person, under = "" }: Props) {
   const t = useTranslations("people")
   const words = useTranslations("directory")
-  const line = (field: Exclude<keyof PersonDetails, "sex">) => (
-    <TextField
-      name={under + field}
-      type={fieldOf(field).keyboard}
-      label={t(`fields.${field}`)}
-      defaultValue={person?.[field]}
-      maxLength={fieldOf(field).limit}
-      required={field === "name" && under === ""}
-      autoComplete="off"
-    />
-  )
+  const line = (field: Exclude<keyof PersonDetails, "sex">) => {
+    const Field = field === "name" && !person ? NewNameField : TextField
+    return (
+      <Field
+        name={under + field}
+        type={fieldOf(field).keyboard}
+        label={t(`fields.${field}`)}
+        defaultValue={person?.[field]}
+        maxLength={fieldOf(field).limit}
+        required={field === "name" && under === ""}
+        autoComplete="off"
+      />
+    )
+  }
   return (
     <>
       <FieldGroup least={200}>

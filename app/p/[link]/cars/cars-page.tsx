@@ -10,6 +10,7 @@ import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { legsOf, mayLeaveRide } from "@/lib/cars/cars/rules/rides"
 import { oneRequestInput, ownRequestInput, REQUEST_SHAPES } from "@/lib/cars/cars/schema/request"
 import { askOwnCar, type LinkedRider, leaveOwnRide } from "@/lib/cars/cars/store/own"
+import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayAndTime, dayOf, type Zone } from "@/lib/kernel/zoned"
@@ -62,6 +63,7 @@ export async function carsPage({ rider, home }: CarsReader, done: string | null,
   const { locale } = await ownWords()
   const t = wordsFor(locale, "cars")
   const { zone, requests, baseId, places } = await ownCars(rider, clock.now())
+  const isOn = await isAreaOn("cars")
   const typed = refused?.typed ?? {}
   const form = (
     <LinkForm name="request" action={`${home}/cars`}>
@@ -100,7 +102,8 @@ export async function carsPage({ rider, home }: CarsReader, done: string | null,
       refused: refused?.words,
     },
     <>
-      {baseId ? (
+      {isOn ? null : <p className="m-0 text-ink-2">{t("own.isOff")}</p>}
+      {baseId && isOn ? (
         <Fold title={t("request.add")} open={requests.length === 0 || "day" in typed}>
           {form}
         </Fold>

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { keptBodies } from "@/lib/core/people/queries/joinable"
 import type { Body, Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -21,6 +22,14 @@ export async function bodiesOf(actor: Actor, tx: Tx = db(), withArchived = false
     orderBy: { id: "asc" },
   })
   return rows.map(bodyHeadOf).sort((a, b) => BODY_KINDS.indexOf(a.kind) - BODY_KINDS.indexOf(b.kind))
+}
+
+/** The same for lists and choices: without the roll of veterans while they are switched off. */
+export async function shownBodies(actor: Actor, tx: Tx = db(), withArchived = false): Promise<BodyHead[]> {
+  const bodies = await bodiesOf(actor, tx, withArchived)
+  if (await isAreaOn("veterans", tx)) return bodies
+  const roll = await tx.body.findFirst({ where: { roll: { isNot: null } }, select: { id: true } })
+  return bodies.filter(({ id }) => id !== roll?.id)
 }
 
 /** Null when there is no such body, or the actor does not keep it. */

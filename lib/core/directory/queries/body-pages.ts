@@ -6,7 +6,7 @@ import { mayOpenDirectory, mayRunDirectory } from "../policy"
 import { pageOf } from "../rules/paging"
 import type { BodyHead, BodyMemberRow } from "../schema/body"
 import type { DirectoryView, Paged } from "../schema/inputs"
-import { bodiesOf, bodyFor, holdsOn, memberRows } from "./bodies"
+import { bodyFor, holdsOn, memberRows, shownBodies } from "./bodies"
 import { foundBy } from "./people"
 import { officeDay } from "./today"
 
@@ -15,7 +15,7 @@ type BodyLine = BodyHead & { members: number; meetings: number }
 /** The actor's bodies, archived ones last, with today's members and the meetings that the actor sees. Null without a directory. */
 export async function bodyLines(actor: Actor, now: Date): Promise<BodyLine[] | null> {
   if (!mayOpenDirectory(actor)) return null
-  const bodies = await bodiesOf(actor, db(), true)
+  const bodies = await shownBodies(actor, db(), true)
   const bodyId = { in: bodies.map(({ id }) => id) }
   const [members, meetings] = await Promise.all([
     db().bodyMember.groupBy({ by: ["bodyId"], where: { bodyId, ...holdsOn(await officeDay(now)) }, _count: true }),

@@ -1,8 +1,8 @@
-import { isNearName } from "@/lib/core/names/rules/candidates"
+import { isNearName, wholeFirst } from "@/lib/core/names/rules/candidates"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { keyMatcher } from "@/lib/core/names/rules/search"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { joinablePersons, keptBodies } from "@/lib/core/people/queries/joinable"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
 import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -13,7 +13,7 @@ import { mayOpenDirectory } from "../policy"
 import { pageOf } from "../rules/paging"
 import type { DirectoryPerson } from "../schema/body"
 import type { DirectoryView, Paged } from "../schema/inputs"
-import { holdsOn } from "./bodies"
+import { holdsOn, shownBodies } from "./bodies"
 import { officeDay } from "./today"
 
 /** The names that a query in letters means, by initials or pinyin. Only names whose first character can be read so are spelt. */
@@ -85,7 +85,8 @@ export async function findAmong(
     return rows.map(({ id, name, unit, post }) => ({ personId: id, name, unit, post }))
   }
   const named = await first({ name: query })
-  const people = [...named, ...(await first({ AND: [found, { name: { not: query } }] }))]
+  const others = await first({ AND: [found, { name: { not: query } }] })
+  const people = [...named, ...wholeFirst(others, query, ({ name }) => knownSearchKey(name))]
   const names = named.length > 0 || people.length >= most ? [] : await namesNear(query)
   const id = { notIn: people.map(({ personId }) => personId) }
   const near = names.length > 0 ? await first({ name: { in: names }, id }) : []
@@ -103,7 +104,10 @@ export type PersonLine = DirectoryPerson & { phone: string; bodies: string[] }
 /** One page of the people whom the actor may see, by name. Null for those who have no directory. */
 export async function peoplePage(actor: Actor, view: DirectoryView, now: Date): Promise<Paged<PersonLine> | null> {
   if (!mayOpenDirectory(actor)) return null
-  const current = { ...holdsOn(await officeDay(now)), body: { ...keptBodies(actor), archivedAt: null } }
+  const current = {
+    ...holdsOn(await officeDay(now)),
+    body: { id: { in: (await shownBodies(actor)).map(({ id }) => id) } },
+  }
   const where = {
     AND: [
       await joinablePersons(db(), actor),

@@ -1,7 +1,7 @@
 import type { SearchHit, SearchQuestion } from "@/lib/core/contracts/search"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { bodiesOf } from "./bodies"
+import { shownBodies } from "./bodies"
 import { findPersons } from "./people"
 
 export const order = 45
@@ -10,7 +10,7 @@ const MOST = 5
 /** The actor's bodies, and people of the directory. Those on the list of the open event are found there. */
 export async function search({ actor, event, query, locale, best }: SearchQuestion): Promise<SearchHit[]> {
   const t = wordsFor(locale, "directory")
-  const [found, bodies] = await Promise.all([findPersons(actor, query, MOST), bodiesOf(actor)])
+  const [found, bodies] = await Promise.all([findPersons(actor, query, MOST), shownBodies(actor)])
   const listed = await db().participation.findMany({
     where: { eventId: event?.id ?? "", personId: { in: found.map(({ personId }) => personId) } },
     select: { personId: true },

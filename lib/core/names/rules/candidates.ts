@@ -45,5 +45,14 @@ export function findCandidates(all: readonly Candidate[], query: string): Candid
   const isFound = ({ name, unit = "", post = "", searchKey }: Candidate): boolean =>
     [name, unit, post].some((text) => text.includes(query)) || (searchKey !== undefined && spelt(searchKey))
   const near = named.length > 0 ? [] : all.filter((other) => !isFound(other) && isNearName(bareName(other), query))
-  return [...new Set([...named, ...all.filter(isFound)]), ...near.map((other) => ({ ...other, near: true }))]
+  return [
+    ...new Set([...named, ...wholeFirst(all.filter(isFound), query, ({ searchKey = "" }) => searchKey)]),
+    ...near.map((other) => ({ ...other, near: true })),
+  ]
+}
+
+/** Those first whose initials or pinyin are the query and no more: ww is 王伟 before 吴文博. */
+export function wholeFirst<T>(found: readonly T[], query: string, keyOf: (item: T) => string): T[] {
+  const isWhole = (item: T): boolean => keyOf(item).split("\n").includes(query.toLowerCase())
+  return [...found.filter(isWhole), ...found.filter((item) => !isWhole(item))]
 }

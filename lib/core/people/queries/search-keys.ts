@@ -19,8 +19,12 @@ export const withSearchKeys = <T extends { readonly name: string }>(
   named: readonly T[],
 ): (T & { searchKey: string })[] => named.map((thing) => ({ ...thing, searchKey: knownSearchKey(thing.name) }))
 
-/** What a picker offers where the form sends names, such as those of units. */
-export const searchableNames = (names: readonly string[]): Candidate[] => withSearchKeys(candidatesNamed(names))
+/** What a picker offers where the form sends names, such as those of units. 县水利局 is also found as 水利局 is. */
+export const searchableNames = (names: readonly string[]): Candidate[] =>
+  withSearchKeys(candidatesNamed(names)).map((named) => {
+    const short = /^[省市县区州旗](.{3,})$/u.exec(named.name)?.[1]
+    return short ? { ...named, searchKey: `${named.searchKey}\n${knownSearchKey(short)}` } : named
+  })
 
 /** What a picker offers of people on an event's list: name and delegation, and nothing else of them. */
 export const searchablePeople = (people: readonly { id: string; name: string; groupName?: string }[]): Candidate[] =>

@@ -1,4 +1,4 @@
-import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { shownBodies } from "@/lib/core/directory/queries/bodies"
 import { keeperChoices } from "@/lib/core/directory/queries/body-pages"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -61,7 +61,7 @@ export async function intakeSources(actor: Actor): Promise<{ value: string; name
     orderBy: { startsOn: "desc" },
     take: 40,
   })
-  const bodies = (await bodiesOf(actor)).filter(({ kind }) => kind !== "staff")
+  const bodies = (await shownBodies(actor)).filter(({ kind }) => kind !== "staff")
   return [
     ...events.map(({ id, title, startsOn }) => ({
       value: `event:${id}`,

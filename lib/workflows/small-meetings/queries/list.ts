@@ -1,4 +1,4 @@
-import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { shownBodies } from "@/lib/core/directory/queries/bodies"
 import { pageOf } from "@/lib/core/directory/rules/paging"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { visibleEvents } from "@/lib/core/events/queries/list"
@@ -79,7 +79,7 @@ export type Series = {
 
 /** The bodies that meet, with their meetings so far. A congress meets in sessions, which are events. */
 export async function seriesOf(actor: UserActor): Promise<Series[]> {
-  const bodies = (await bodiesOf(actor)).filter(({ kind }) => kind !== "congress")
+  const bodies = (await shownBodies(actor)).filter(({ kind }) => kind !== "congress")
   return Promise.all(
     bodies.map(async (body): Promise<Series> => {
       const { id: bodyId, name, settings } = body

@@ -1,4 +1,4 @@
-import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { shownBodies } from "@/lib/core/directory/queries/bodies"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { provisionalYears } from "@/lib/core/office/rules/working-day"
 import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
@@ -22,7 +22,7 @@ export async function yearPageData(actor: UserActor, year: number, now: Date) {
   const [plan, standing, bodies, supervisors, { zone, ownDays }] = await Promise.all([
     planOfYear(year),
     standingOfYear(actor, year, now),
-    bodiesOf(actor),
+    shownBodies(actor),
     mayPlan ? supervisorsFor(actor) : [],
     officeSettingsOf(),
   ])

@@ -87,6 +87,7 @@ test("one item is given back, one is answered again after 不满意, and its pro
   await follow(signer, /青山村/)
   await lookAt(signer, "replies-rating")
   await send(signer, "提交评价", { attitude: "basically", result: "dissatisfied", reason: "没有提出解决办法。" })
+  await signer.getByRole("status").waitFor()
   await seeText(signer, "承办单位将重新办理。")
   await unit.reload()
   await seeText(unit, "没有提出解决办法。")

@@ -7,7 +7,7 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { PageFilters } from "@/components/ui/list/filters"
 import { Callout } from "@/components/ui/panel"
-import { bodiesOf } from "@/lib/core/directory/queries/bodies"
+import { shownBodies } from "@/lib/core/directory/queries/bodies"
 import { bodyTitle } from "@/lib/core/directory/rules/words"
 import type { DutyPageData } from "@/lib/day/duty/queries"
 import { hindranceOf } from "@/lib/day/duty/rules/fit"
@@ -18,7 +18,7 @@ import { officePeopleAction } from "./actions"
 
 /** Takes people of the directory into the office's duty. `withRole`: they also take turns in a role. */
 export async function AddOfficePeople({ withRole }: { withRole: boolean }) {
-  const [t, bodies] = await Promise.all([getTranslations("duty"), bodiesOf(await requireActor())])
+  const [t, bodies] = await Promise.all([getTranslations("duty"), shownBodies(await requireActor())])
   return (
     <FormDialog
       size={withRole ? "sm" : undefined}
