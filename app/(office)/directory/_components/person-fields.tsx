@@ -1,9 +1,9 @@
 import { useTranslations } from "next-intl"
+import { NewNameField } from "@/components/core/directory/new-name-field"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import type { PersonDetails } from "@/lib/core/directory/schema/inputs"
 import { fieldOf, SEXES } from "@/lib/core/people/schema/fields"
-import { NewNameField } from "./new-name-field"
 
 type Props = {
   /** Without it the fields are those of a new person. */

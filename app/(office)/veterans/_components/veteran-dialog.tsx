@@ -1,6 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { NewNameField } from "@/components/core/directory/new-name-field"
 import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
@@ -39,7 +40,7 @@ export function VeteranDialog({ veteran, places }: { veteran?: Veteran; places: 
       fixed={{ personId: veteran?.personId, revision: veteran?.revision }}
     >
       <FieldGroup least={180}>
-        <TextField {...own("name")} required />
+        {veteran ? <TextField {...own("name")} required /> : <NewNameField {...own("name")} required />}
         <SelectField name="standing" label={t("fields.standing")} defaultValue={veteran?.standing}>
           {optionsFor(STANDINGS, (standing) => t(`standings.${standing}`))}
         </SelectField>

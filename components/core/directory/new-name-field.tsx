@@ -2,9 +2,9 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { type ComponentProps, useState } from "react"
-import { useCandidates } from "@/components/core/directory/use-candidates"
 import { TextField } from "@/components/ui/field"
 import { listed } from "@/lib/kernel/listed"
+import { useCandidates } from "./use-candidates"
 
 const NAMED = 3
 
