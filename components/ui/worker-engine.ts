@@ -1,21 +1,21 @@
 /** Processes requests and reports news, in a worker or on the page. */
-export type Engine<Ask> = { ask: (input: Ask) => void; end: () => void }
+export type Engine<Input> = { ask: (input: Input) => void; end: () => void }
 
 /**
  * Runs work in a worker (a classic one, because older browsers have no module workers). Without workers, `inPage` runs it
  * on the page. If the worker cannot be loaded, which shows only later, the work continues on the page from the request
  * in `kept`.
  */
-export function workerEngine<Ask, News>(
+export function workerEngine<Input, News>(
   start: () => Worker,
-  inPage: () => Engine<Ask>,
+  inPage: () => Engine<Input>,
   tell: (news: News) => void,
-  kept: (input: Ask, before: Ask | null) => Ask | null,
-): Engine<Ask> {
+  kept: (input: Input, before: Input | null) => Input | null,
+): Engine<Input> {
   try {
     const worker = start()
-    let fallback: Engine<Ask> | null = null
-    let last: Ask | null = null
+    let fallback: Engine<Input> | null = null
+    let last: Input | null = null
     worker.onmessage = (event: MessageEvent<News>) => tell(event.data)
     worker.onerror = () => {
       worker.terminate()

@@ -1,18 +1,18 @@
 import { db, type Tx } from "./db"
 
-type Waiting<Ask, Row> = { ask: Ask; resolve: (row: Row | undefined) => void; reject: (error: unknown) => void }
+type Waiting<Input, Row> = { ask: Input; resolve: (row: Row | undefined) => void; reject: (error: unknown) => void }
 
 /**
  * Joins small reads of many requests into one statement. A read that comes alone is sent at once; those that come while it is
  * under way are sent together after it, so each still sees all that was committed before it was asked. Transactions read for
  * themselves. `read` returns at most one row for each ask, with the ask's position from 1 in `nth`.
  */
-export function readTogether<Ask, Row>(
-  read: (tx: Tx, asks: readonly Ask[]) => Promise<readonly (Row & { nth: number })[]>,
-): (tx: Tx, input: Ask) => Promise<Row | undefined> {
-  const waiting: Waiting<Ask, Row>[] = []
+export function readTogether<Input, Row>(
+  read: (tx: Tx, asks: readonly Input[]) => Promise<readonly (Row & { nth: number })[]>,
+): (tx: Tx, input: Input) => Promise<Row | undefined> {
+  const waiting: Waiting<Input, Row>[] = []
   let reading = false
-  const send = async (batch: readonly Waiting<Ask, Row>[]): Promise<void> => {
+  const send = async (batch: readonly Waiting<Input, Row>[]): Promise<void> => {
     const asks = batch.map(({ ask }) => ask)
     try {
       const rows = new Map((await read(db(), asks)).map((row) => [row.nth, row]))

@@ -30,11 +30,11 @@ type Step = {
  */
 export const roundStep =
   <Round extends KeptElection>(rounds: Rounds<Round>) =>
-  <Ask extends OneElection>(
+  <Input extends OneElection>(
     { action, from, to, may }: Step,
-    work: (open: OpenRound<Round>, input: Ask, actor: Actor, now: Date) => Promise<Outcome<Prisma.InputJsonObject>>,
+    work: (open: OpenRound<Round>, input: Input, actor: Actor, now: Date) => Promise<Outcome<Prisma.InputJsonObject>>,
   ) =>
-  (actor: Actor, input: Ask, now: Date): Promise<Outcome<null>> =>
+  (actor: Actor, input: Input, now: Date): Promise<Outcome<null>> =>
     inRegister(
       actor,
       input,

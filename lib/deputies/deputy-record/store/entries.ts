@@ -75,8 +75,8 @@ type OpenEntry = OpenRecord & {
 
 /** A step of the office on one entry, as its page showed it. Refusals: no_such_deputy, record_entry_changed. */
 const onEntry =
-  <Ask extends z.output<typeof oneEntryInput>>(work: (open: OpenEntry, input: Ask) => Promise<Outcome<null>>) =>
-  async (actor: Actor, input: Ask, now: Date): Promise<Outcome<null>> => {
+  <Input extends z.output<typeof oneEntryInput>>(work: (open: OpenEntry, input: Input) => Promise<Outcome<null>>) =>
+  async (actor: Actor, input: Input, now: Date): Promise<Outcome<null>> => {
     const owner = await db().deputyEntry.findUnique({ where: { id: input.entryId }, select: { personId: true } })
     return inKeptRecord(actor, owner?.personId ?? "", async (open) => {
       const [entry] = await entriesWhere(

@@ -16,8 +16,8 @@ import type { PrintMoment } from "@/lib/session/documents/store/report"
 
 /** For stores that write texts in the user's language. */
 const inOwnLanguage =
-  <Ask, T>(store: (actor: Actor, input: Ask, when: PrintMoment) => Promise<T>) =>
-  async (actor: Actor, input: Ask, now: Date) =>
+  <Input, T>(store: (actor: Actor, input: Input, when: PrintMoment) => Promise<T>) =>
+  async (actor: Actor, input: Input, now: Date) =>
     store(actor, input, { now, locale: await currentLocale() })
 
 export const usualPlansAction = timedAction(
