@@ -140,7 +140,7 @@ test("a suggestion and a motion go from the phone and from Word to the units; th
   await pressButton(desk, "推荐单位（2）")
   const proposed = desk.getByRole("dialog").locator("[data-picker]", { has: desk.getByLabel(AGAIN) })
   expect(await proposed.locator("input[type=hidden]").inputValue()).toBe("县交通局")
-  await pick(desk.getByRole("dialog").getByLabel(MOTION), "县人民政府")
+  await pick(desk.getByRole("dialog").getByRole("combobox", { name: MOTION }), "县人民政府")
   await sendDialog(desk)
   await pressButton(desk, "交办（2）")
   await sendDialog(desk)
