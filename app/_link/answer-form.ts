@@ -1,6 +1,6 @@
 import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 import { currentLocale } from "@/lib/platform/i18n"
-import { refusalWords } from "./words"
+import { refusalWords } from "@/lib/platform/refusal-words"
 
 /** The text fields of a form, as they were sent. */
 export type Typed = Readonly<Record<string, string>>

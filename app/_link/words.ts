@@ -1,8 +1,4 @@
 import type { OwnWords } from "@/components/session/itinerary/own-words"
-import { listed } from "@/lib/kernel/listed"
-import type { Locale } from "@/lib/kernel/locale"
-import type { Refusal } from "@/lib/kernel/outcome"
-import { refusalText } from "@/lib/kernel/refusal-text"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
@@ -19,13 +15,6 @@ export async function ownWords(): Promise<OwnWords> {
     refusals: wordsFor(locale, "refusals"),
   }
 }
-
-export const refusalWords = (refusal: Refusal, locale: Locale): string =>
-  refusalText(refusal, {
-    refusals: wordsFor(locale, "refusals"),
-    findings: wordsFor(locale, "findings.titles"),
-    list: (things) => listed(things, locale),
-  })
 
 /** The result that an address names by `said` or `refused`. Unknown codes are ignored. `limits`: the values that the page's refusals name. */
 export function resultIn(

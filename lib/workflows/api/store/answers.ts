@@ -1,9 +1,7 @@
 import { STATUS_CODES } from "node:http"
-import { listed } from "@/lib/kernel/listed"
 import { DEFAULT_LOCALE, LOCALES, type Locale, languageOf } from "@/lib/kernel/locale"
 import type { Refusal } from "@/lib/kernel/outcome"
-import { refusalText } from "@/lib/kernel/refusal-text"
-import { wordsFor } from "@/lib/platform/messages"
+import { refusalWords } from "@/lib/platform/refusal-words"
 import { statusOf } from "../rules/status"
 import type { Fault } from "../schema/common"
 
@@ -35,11 +33,7 @@ export function problemOf(
 ): Answer {
   const locale = localeAsked(request)
   const { code, ...data } = refusal
-  const detail = refusalText(refusal, {
-    refusals: wordsFor(locale, "refusals"),
-    findings: wordsFor(locale, "findings.titles"),
-    list: (things) => listed(things, locale),
-  })
+  const detail = refusalWords(refusal, locale)
   const named = Array.isArray(data.fields) ? data.fields.map((field) => ({ field, detail })) : undefined
   const problem = {
     type: `urn:huiwu:problem:${code}`,

@@ -5,25 +5,16 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
-import { perRequest } from "@/lib/platform/per-request"
 import { WAITING } from "@/lib/workflows/nouns/answers/waiting"
 import { waiting as erasure } from "@/lib/workflows/privacy/queries/waiting"
 
 /** `event`: the short title of its event, or "". */
 export type ListedItem = WaitingItem & { readonly event: string }
 
-const onePage = perRequest<{ items?: Promise<ListedItem[]> }>(() => ({}))
-
-/** 等我办理: all that waits for this user, the nearest deadline first. Cached for the request. */
-export function waitingFor(actor: UserActor, now: Date, locale: Locale = DEFAULT_LOCALE): Promise<ListedItem[]> {
-  const asked = onePage()
-  asked.items ??= load(actor, now, locale)
-  return asked.items
-}
-
 const deadlineOf = ({ due }: WaitingItem): number => due?.getTime() ?? Number.MAX_SAFE_INTEGER
 
-async function load(actor: UserActor, now: Date, locale: Locale): Promise<ListedItem[]> {
+/** 等我办理: all that waits for this user, the nearest deadline first. */
+export async function waitingFor(actor: UserActor, now: Date, locale: Locale = DEFAULT_LOCALE): Promise<ListedItem[]> {
   const [events, { zone }, user] = await Promise.all([
     isOfficer(actor.role) ? [] : currentEvents(actor, now),
     officeSettingsOf(),
