@@ -7,7 +7,7 @@ const member = { personId: of("Person"), role: label(), delegation: label() }
 export const directoryTables = {
   Body: localTable(
     { id, name: label(), term: label(), settings: prose() },
-    { belongsTo: "office", internal: "kind createdAt archivedAt" },
+    { belongsTo: "office", internal: "kind createdAt archivedAt shared" },
   ),
   BodyMember: localTable(
     { id, bodyId: of("Body"), fromDay: day(calendarDay), untilDay: day(calendarDay), ...member },

@@ -76,6 +76,10 @@ export const mayTakeFiles = (actor: Actor): boolean =>
 export const mayCreateEvent = (actor: Actor): boolean =>
   actor.kind === "system" || (actor.kind === "user" && (actor.role === "ADMINISTRATOR" || actor.role === "ORGANISER"))
 
+/** What the office shares, its directory and its calendar, is for administrators, organisers and clerks. */
+export const maySeeShared = (actor: Actor): boolean =>
+  mayCreateEvent(actor) || (actor.kind === "user" && actor.role === "CLERK")
+
 /** The office's duty roster and contingency plans are read by all who work in it: not by door staff or the three officers. */
 export const mayReadOfficeDuty = (actor: Actor): boolean =>
-  mayCreateEvent(actor) || (actor.kind === "user" && (actor.role === "CLERK" || actor.role === "CHECKER"))
+  maySeeShared(actor) || (actor.kind === "user" && actor.role === "CHECKER")

@@ -33,7 +33,7 @@ export const eventTables = {
       bodyId: leftOut(perhaps("Body")),
     },
     {
-      internal: "createdAt archivedAt number",
+      internal: "createdAt archivedAt number shared",
       nextTime: (event, next) => {
         const title = next.title || event.title
         const shortTitle = next.title ? nextShortTitle(event, title) : event.shortTitle

@@ -41,6 +41,13 @@ export const officeSettings = z.object({
   areasOff: z.array(z.enum(OPTIONAL_AREAS)).max(OPTIONAL_AREAS.length).default([]),
   /** A new installation has not been told yet which areas the office needs. */
   asksForAreas: z.boolean().default(false),
+  /**
+   * Whether the directory and the calendar belong to the whole office. "unasked" and "off" are of upgraded installations, in which each
+   * account sees only what it keeps.
+   */
+  sharing: z.enum(["unasked", "off", "on"]).default("unasked"),
+  /** A new installation shows the steps of setting up on Today, until they are done or put away. */
+  settingUp: z.boolean().default(false),
   /** Lists show phones as 138****5678; whoever wants the whole number is recorded. */
   maskPhones: z.boolean().default(true),
   /** Months after which entries of the audit log are removed, six at least; 0 = never. */

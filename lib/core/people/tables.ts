@@ -32,7 +32,7 @@ export const peopleTables = {
     },
     {
       belongsTo: "office",
-      internal: "createdAt unlistedAt",
+      internal: "createdAt unlistedAt keptFor",
       notSearched: "The person's own row is deleted, and the other rows hold other people's details.",
     },
   ),

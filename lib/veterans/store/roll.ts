@@ -1,7 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
-import { bodySubject, insertBody, lockBody } from "@/lib/core/directory/store/bodies"
+import { bodySubject, insertBody, lockBody, writeKeepers } from "@/lib/core/directory/store/bodies"
 import type { Actor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -23,8 +23,11 @@ export const setUpRoll = (actor: Actor, { bodyId, keeperIds }: z.output<typeof s
     const name = wordsFor(DEFAULT_LOCALE, "veterans")("title")
     const body = bodyId
       ? await lockBody(tx, actor, bodyId, "run")
-      : await insertBody(tx, actor, { name, kind: "list", term: "", keeperIds })
+      : await insertBody(tx, actor, { name, kind: "list", term: "", keeperIds, restricted: true })
     if (!body.ok) return body
+    // Whoever keeps the body sees the veterans' homes.
+    await tx.body.update({ where: { id: body.value.id }, data: { shared: false } })
+    if (!body.value.restricted) await writeKeepers(tx, actor, body.value.id, keeperIds)
     const data = { bodyId: body.value.id }
     await tx.veteranRoll.upsert({ where: { id: ROLL_ID }, create: { ...data, id: ROLL_ID }, update: data })
     await writeAudit(tx, actor, { action: "veterans.set_up", subject: bodySubject(body.value) })

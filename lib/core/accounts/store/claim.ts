@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from "node:crypto"
 import { writeAudit } from "@/lib/core/audit/store"
-import { askForAreas } from "@/lib/core/office/store/areas"
+import { beginNewOffice } from "@/lib/core/office/store/settings"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, type Tx, transaction } from "@/lib/platform/db"
@@ -64,7 +64,7 @@ export async function claimAdministrator(input: Claim): Promise<Outcome<{ userId
     const user = await tx.user.create({
       data: { loginName, displayName, role: "ADMINISTRATOR", passwordHash, mustChangePassword: false },
     })
-    await askForAreas(tx)
+    await beginNewOffice(tx)
     const actor = { kind: "user", id: user.id, name: displayName, role: "ADMINISTRATOR" } as const
     const subject = { kind: "account", id: user.id, title: loginName }
     await writeAudit(tx, actor, {

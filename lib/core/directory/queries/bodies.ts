@@ -6,13 +6,14 @@ import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { BODY_KINDS, type BodyHead, type BodyMemberRow, bodySettings } from "../schema/body"
 
-export const bodyHeadOf = ({ id, name, kind, term, settings, archivedAt }: Body): BodyHead => ({
+export const bodyHeadOf = ({ id, name, kind, term, settings, archivedAt, shared }: Body): BodyHead => ({
   id,
   name,
   kind: z.enum(BODY_KINDS).parse(kind),
   term,
   settings: bodySettings.parse(settings),
   archived: archivedAt !== null,
+  restricted: !shared,
 })
 
 /** The bodies that the actor may use and keep, by kind and then oldest first. Archived ones only when asked for. */

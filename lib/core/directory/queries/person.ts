@@ -1,6 +1,6 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
-import { visibleEvents } from "@/lib/core/events/queries/list"
-import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/queries/joinable"
+import { knownEvents, visibleEvents } from "@/lib/core/events/queries/list"
+import { joinablePersons, keptBodies, personsNamed, SHARED_PERSONS } from "@/lib/core/people/queries/joinable"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { personData } from "@/lib/core/people/store/person-data"
 import type { Person } from "@/lib/generated/prisma/client"
@@ -16,21 +16,21 @@ export async function personFor(actor: Actor, personId: string, tx: Tx = db()): 
   return tx.person.findFirst({ where: { id: personId, AND: await joinablePersons(tx, actor) } })
 }
 
-/** Whether the actor runs every event and keeps every body of these persons, and so may answer for their whole records. */
+/** Whether the actor runs every restricted event and keeps every restricted body of these persons, and so may answer for their whole records. */
 export async function answersFor(actor: Actor, personIds: readonly string[], tx: Tx = db()): Promise<boolean> {
   if (!mayRunDirectory(actor)) return false
   if (maySeePersonalData(actor, null)) return true
   const personId = { in: [...personIds] }
   const events = await tx.participation.count({
-    where: { personId, event: { NOT: visibleEvents(actor), kind: { not: "office" } } },
+    where: { personId, event: { NOT: knownEvents(actor), kind: { not: "office" } } },
   })
   const bodies = await tx.bodyMember.count({ where: { personId, body: { NOT: keptBodies(actor) } } })
   return events + bodies === 0
 }
 
 /**
- * Of these persons, those whose details the actor may not change in the directory: the actor neither keeps a body nor edits an
- * event of theirs, or another event that uses them is closed to the actor.
+ * Of these persons, those whose details the actor may not change in the directory: they are not shared, and the actor neither keeps
+ * a body nor edits an event of theirs, or another event that uses them is closed to the actor.
  */
 export async function readOnlyPersons(
   tx: Tx,
@@ -41,15 +41,19 @@ export async function readOnlyPersons(
   const kept = await keptElsewhere(tx, actor, "", personIds)
   if (actor.kind === "system" || mayRunDirectory(actor)) return kept
   const editing = { members: { some: { userId: actor.id, areas: { has: "people" } } } }
-  const others = await tx.person.findMany({
+  const own = await tx.person.findMany({
     where: {
       id: { in: [...personIds] },
-      memberships: { none: { body: keptBodies(actor) } },
-      participations: { none: { event: editing } },
+      OR: [
+        ...(mayOpenDirectory(actor) ? [SHARED_PERSONS, { keptFor: actor.id }] : []),
+        { memberships: { some: { body: keptBodies(actor) } } },
+        { participations: { some: { event: editing } } },
+      ],
     },
     select: { id: true },
   })
-  return new Set([...kept, ...others.map(({ id }) => id)])
+  const ownIds = new Set(own.map(({ id }) => id))
+  return new Set([...kept, ...personIds.filter((id) => !ownIds.has(id))])
 }
 
 /** The events of a person that the actor may see and whose title holds `q`, latest first. */

@@ -44,6 +44,8 @@ export type BodyHead = {
   term: string
   settings: BodySettings
   archived: boolean
+  /** Only its keepers see it. */
+  restricted: boolean
 }
 
 /** What a member is in a body. */

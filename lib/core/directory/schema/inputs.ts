@@ -33,6 +33,8 @@ const bodyDetails = z.object({
   kind: z.enum(BODY_KINDS),
   term: z.string().trim().max(40).default(""),
   keeperIds: z.array(idInput).max(200).default([]),
+  /** Without it a new body is shared if the office shares, and an existing one stays as it is. */
+  restricted: z.boolean().optional(),
 })
 export const oneBodyInput = z.object({ bodyId: idInput })
 export const createBodyInput = bodyDetails

@@ -9,6 +9,8 @@ export const mergeRecord = z.object({
     .object({ name: z.string(), unit: z.string(), post: z.string(), phone: z.string(), email: z.string() })
     .catchall(z.json()),
   /** The fields that the kept record lacked and took from the other. */
+  /** Set when the kept person stays in the directory only because the other did: what `keptFor` was before. */
+  keptFor: z.string().nullable().optional(),
   filled: z.array(z.string()),
   /** For each column that refers to a person: the keys of the rows that passed over, and whole rows that both had. */
   references: z.array(z.object({ table: z.string(), column: z.string(), moved: z.array(row), doubled: z.array(row) })),

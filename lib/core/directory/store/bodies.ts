@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { type AuditRecord, writeAudit } from "@/lib/core/audit/store"
+import { officeShares } from "@/lib/core/office/queries/settings"
 import { KEEPER_ROLES } from "@/lib/core/people/schema"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -38,7 +39,12 @@ export async function lockBody(
 }
 
 /** Makes these accounts and the actor the keepers of a body. Returns their names. */
-async function writeKeepers(tx: Tx, actor: Actor, bodyId: string, keeperIds: readonly string[]): Promise<string[]> {
+export async function writeKeepers(
+  tx: Tx,
+  actor: Actor,
+  bodyId: string,
+  keeperIds: readonly string[],
+): Promise<string[]> {
   const users = await tx.user.findMany({
     where: {
       OR: [{ id: actorId(actor) }, { id: { in: [...keeperIds] }, role: { in: [...KEEPER_ROLES] }, disabledAt: null }],
@@ -58,7 +64,7 @@ const isNameTaken = async (tx: Tx, actor: Actor, { name, term }: BodyDetails, ex
 /** Makes a body in the caller's transaction. Callers check the right. Refuses body_name_taken. */
 export async function insertBody(tx: Tx, actor: Actor, input: BodyDetails): Promise<Outcome<BodyHead>> {
   if (await isNameTaken(tx, actor, input)) return refuse({ code: "body_name_taken", input: "name", name: input.name })
-  const details = pick(input, ["name", "kind", "term"])
+  const details = { ...pick(input, ["name", "kind", "term"]), shared: !input.restricted && (await officeShares(tx)) }
   const body = bodyHeadOf(await tx.body.create({ data: details }))
   const keepers = await writeKeepers(tx, actor, body.id, input.keeperIds)
   await writeAudit(tx, actor, {
@@ -77,16 +83,22 @@ export const createBody = (actor: Actor, input: BodyDetails) =>
     return made.ok ? accept({ bodyId: made.value.id }) : made
   })
 
+/** Refusals: as `lockBody`, body_name_taken, roll_is_restricted. */
 export const updateBody = (actor: Actor, input: z.output<typeof updateBodyInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const body = await lockBody(tx, actor, input.bodyId, "run")
     if (!body.ok) return body
     if (await isNameTaken(tx, actor, input, input.bodyId))
       return refuse({ code: "body_name_taken", input: "name", name: input.name })
-    const details = pick(input, ["name", "kind", "term"])
+    const shared = !(input.restricted ?? body.value.restricted) && (await officeShares(tx))
+    if (shared && (await tx.veteranRoll.count({ where: { bodyId: input.bodyId } })) > 0)
+      return refuse({ code: "roll_is_restricted" })
+    const details = { ...pick(input, ["name", "kind", "term"]), shared }
     await tx.body.update({ where: { id: input.bodyId }, data: details })
+    // Its meetings would tell who its members are.
+    if (!shared) await tx.event.updateMany({ where: { bodyId: input.bodyId }, data: { shared } })
     const keepers = await writeKeepers(tx, actor, input.bodyId, input.keeperIds)
-    const before = pick(body.value, ["name", "kind", "term"])
+    const before = { ...pick(body.value, ["name", "kind", "term"]), shared: !body.value.restricted }
     await writeAudit(tx, actor, {
       action: "directory.body_update",
       subject: bodySubject(body.value),

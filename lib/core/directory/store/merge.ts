@@ -59,12 +59,19 @@ export const mergePersons = (actor: Actor, { keptId, goneIds: [goneId] }: z.outp
     if (!checked.ok) return checked
     const filled = PERSON_FIELDS.filter((field) => !kept[field] && gone[field])
     await writeDetails(tx, actor, keptId, personData(kept), pick(gone, filled))
+    const staysForOther = kept.keptFor !== "" && gone.keptFor !== null
+    if (staysForOther) await tx.person.update({ where: { id: keptId }, data: { keptFor: gone.keptFor } })
     const references = []
     for (const reference of await personReferences(tx)) references.push(await passOver(tx, reference, keptId, goneId))
     const [deleted] = await tx.$queryRaw<{ person: unknown }[]>`
       DELETE FROM "Person" gone WHERE id = ${goneId} RETURNING to_jsonb(gone) AS person`
     const touched = references.filter(({ moved, doubled }) => moved.length + doubled.length > 0)
-    const record = mergeRecord.parse({ person: deleted?.person, filled, references: touched })
+    const record = mergeRecord.parse({
+      person: deleted?.person,
+      filled,
+      keptFor: staysForOther ? kept.keptFor : undefined,
+      references: touched,
+    })
     const { id } = await tx.personMerge.create({ data: { keptId, goneId, record, byName: actor.name, at: now } })
     const subject = { kind: "person", id: keptId, title: kept.name }
     await writeAudit(tx, actor, { action: "directory.merge", subject, before: pick(gone, ["name", "unit", "post"]) })
@@ -114,7 +121,8 @@ export const splitPersons = (actor: Actor, { mergeId }: z.output<typeof splitInp
     if (!(await answersFor(actor, [kept.id], tx))) return refuse({ code: "merge_not_whole" })
     if ((await tx.personMerge.deleteMany({ where: { id: mergeId } })).count === 0)
       return refuse({ code: "no_such_merge" })
-    const { person, filled, references } = mergeRecord.parse(merge.record)
+    const { person, filled, keptFor, references } = mergeRecord.parse(merge.record)
+    if (keptFor !== undefined) await tx.person.update({ where: { id: kept.id }, data: { keptFor } })
     await insertRow(tx, "Person", person)
     for (const reference of await personReferences(tx)) {
       const stored = references.find(({ table, column }) => table === reference.table && column === reference.column)

@@ -1,45 +1,59 @@
 import type { z } from "zod"
-import { recordHandOutOnce, writeAudits } from "@/lib/core/audit/store"
+import { recordHandOutOnce, writeAudit, writeAudits } from "@/lib/core/audit/store"
+import { maySeePersonalData } from "@/lib/core/events/policy"
+import { officeShares } from "@/lib/core/office/queries/settings"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
 import { cleanValues } from "@/lib/core/people/rules/clean"
+import { inParts } from "@/lib/core/people/store/in-parts"
 import { personData } from "@/lib/core/people/store/person-data"
 import { type ChangedDetails, tellOtherEvents } from "@/lib/core/people/store/shared-details"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import { mayOpenDirectory } from "../policy"
 import { bodiesOf, memberRows } from "../queries/bodies"
 import { personFor, readOnlyPersons } from "../queries/person"
 import type { BodyHead } from "../schema/body"
 import type { addPersonInput, PersonDetails, updatePersonInput } from "../schema/inputs"
-import { insertBody, lockBody } from "./bodies"
+import { lockBody } from "./bodies"
 import { dropMember, insertMembers } from "./members"
 import { insertPerson } from "./new-person"
+import { deleteUnusedPersons } from "./unused"
 
-/** The list for people of no other body. Somebody must keep every person, so it is made for the actor when first needed. */
-export async function otherContacts(tx: Tx, actor: Actor): Promise<Outcome<BodyHead>> {
-  const name = wordsFor("zh-CN", "directory")("otherContacts")
-  const known = (await bodiesOf(actor, tx)).find((body) => body.name === name)
-  return known
-    ? lockBody(tx, actor, known.id, "keep")
-    : insertBody(tx, actor, { name, kind: "list", term: "", keeperIds: [actorId(actor)] })
+/** Keeps people in the directory, with or without a body: for the office, or for the actor while the office does not share. */
+export async function keepInDirectory(
+  tx: Tx,
+  actor: Actor,
+  people: readonly { personId: string; name: string }[],
+): Promise<void> {
+  const keptFor = (await officeShares(tx)) ? "" : actorId(actor)
+  for (const part of inParts(people.map(({ personId }) => personId)))
+    await tx.person.updateMany({ where: { id: { in: part }, keptFor: null }, data: { keptFor } })
+  const records = people.map(({ personId, name }) => ({
+    action: "directory.person_add",
+    subject: { kind: "person", id: personId, title: name },
+  }))
+  await writeAudits(tx, actor, records)
 }
 
 /** The place of a member of whom nothing more is known. */
 export const usualPlace = ({ kind }: BodyHead) =>
   ({ role: "", rank: null, category: kind === "staff" ? "STAFF" : "DEPUTY", delegation: "" }) as const
 
-/** Enters a person as a member of a body. Refusals: as `lockBody` and `insertPerson`. */
+/** Enters a person, as a member of a body or into the directory alone. Refusals: as `lockBody` and `insertPerson`. */
 export const addPerson = (actor: Actor, input: z.output<typeof addPersonInput>) =>
   inTransaction<Outcome<{ personId: string }>>(async (tx) => {
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
-    const body = input.bodyId ? await lockBody(tx, actor, input.bodyId, "keep") : await otherContacts(tx, actor)
-    if (!body.ok) return body
+    const body = input.bodyId ? await lockBody(tx, actor, input.bodyId, "keep") : null
+    if (body && !body.ok) return body
     const person = await insertPerson(tx, actor, input)
     if (!person.ok) return person
     const { id: personId, name } = person.value
+    if (!body) {
+      await keepInDirectory(tx, actor, [{ personId, name }])
+      return accept({ personId })
+    }
     const member = { personId, name, ...usualPlace(body.value) }
     const added = await insertMembers(tx, actor, body.value, [member], { fromDay: input.fromDay, untilDay: null })
     return added.ok ? accept({ personId }) : added
@@ -104,7 +118,20 @@ export const updatePerson = (actor: Actor, input: z.output<typeof updatePersonIn
 /** Deletes a person with their memberships. Refusals: no_such_person, and person_has_records when anything else needs them. */
 export const deletePerson = (actor: Actor, personId: string) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    if (!(await personFor(actor, personId, tx))) return refuse({ code: "no_such_person" })
+    const person = await personFor(actor, personId, tx)
+    if (!person) return refuse({ code: "no_such_person" })
+    if (
+      person.keptFor === "" ||
+      person.keptFor === actorId(actor) ||
+      (person.keptFor && maySeePersonalData(actor, null))
+    ) {
+      await tx.person.update({ where: { id: personId }, data: { keptFor: null } })
+      await deleteUnusedPersons(tx, [personId])
+      await writeAudit(tx, actor, {
+        action: "directory.person_remove",
+        subject: { kind: "person", id: personId, title: person.name },
+      })
+    }
     for (const { id: bodyId } of await bodiesOf(actor, tx, true)) {
       const members = await memberRows(tx, { bodyId, personId })
       if (members.length === 0) continue

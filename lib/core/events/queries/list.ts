@@ -1,7 +1,7 @@
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { mayRunEvent, maySeeEvent } from "../policy"
+import { mayRunEvent, maySeeEvent, maySeeShared } from "../policy"
 import type { EventKind, EventLine } from "../schema"
 
 const idOf = (actor: Actor): string => (actor.kind === "user" ? actor.id : "")
@@ -10,6 +10,12 @@ const LATEST_FIRST = [{ startsOn: "desc" }, { id: "desc" }] satisfies Prisma.Eve
 /** A filter for the events this actor may see, for queries over many events. */
 export const visibleEvents = (actor: Actor): Prisma.EventWhereInput =>
   maySeeEvent(actor, null) ? {} : { members: { some: { userId: idOf(actor) } } }
+
+/** A filter for the events of which the actor may know when and where they meet: their own, and those that the office shares. */
+export const knownEvents = (actor: Actor): Prisma.EventWhereInput =>
+  maySeeShared(actor) && !maySeeEvent(actor, null)
+    ? { OR: [visibleEvents(actor), { shared: true }] }
+    : visibleEvents(actor)
 
 /** Titles of the events this actor may see, latest first. */
 export const eventTitles = (actor: Actor): Promise<{ id: string; title: string; kind: string }[]> =>

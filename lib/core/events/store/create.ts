@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { officeShares } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -12,10 +13,22 @@ import type { RunRefusal } from "./running"
 
 export type CreateEventRefusal = { readonly code: "not_allowed" } | DaysRefusal
 
-async function insertEvent(tx: Tx, actor: Actor, details: EventDetails, settings: EventSettings, copiedFrom?: string) {
+/** Whether a new event is shared. The copy of a restricted event is restricted too. */
+export const isCopyShared = async (tx: Tx, sourceId: string): Promise<boolean> =>
+  (await officeShares(tx)) && (await tx.event.count({ where: { id: sourceId, shared: false } })) === 0
+
+async function insertEvent(
+  tx: Tx,
+  actor: Actor,
+  details: EventDetails,
+  settings: EventSettings,
+  source?: { id: string; title: string },
+) {
+  const copiedFrom = source?.title
   const shortTitle = details.shortTitle || details.title.slice(0, 40)
   const members = actor.kind === "user" ? { create: { userId: actor.id } } : undefined
-  const event = await tx.event.create({ data: { ...details, shortTitle, settings, members } })
+  const shared = await isCopyShared(tx, source?.id ?? "")
+  const event = await tx.event.create({ data: { ...details, shortTitle, settings, members, shared } })
   await writeAudit(tx, actor, {
     eventId: event.id,
     action: copiedFrom ? "event.copy" : "event.create",
@@ -58,7 +71,7 @@ export async function copyEvent(
     }
     // Spellings belong to the people of the old event, who are not copied.
     const settings = { ...nextSettings(source.event.settings, title), sortAs: {} }
-    const event = await insertEvent(tx, actor, details, settings, source.event.title)
+    const event = await insertEvent(tx, actor, details, settings, source.event)
     await keepCheckers(tx, actor, input.eventId, event.id)
     const groups = await tx.group.findMany({ where: { eventId: input.eventId }, orderBy: { position: "asc" } })
     await tx.group.createMany({ data: groups.map(({ id: _, ...group }) => ({ ...group, eventId: event.id })) })

@@ -13,6 +13,9 @@ const readSettings = readOncePerPage(async (tx) =>
  */
 export const officeSettingsOf = (tx: Tx = db()): Promise<OfficeSettings> => readSettings(tx)
 
+/** Whether what is made now belongs to the whole office, unless its maker restricts it. */
+export const officeShares = async (tx: Tx = db()): Promise<boolean> => (await officeSettingsOf(tx)).sharing === "on"
+
 /** The severities of checks that were chosen for an event, by itself or by the office. */
 export const severitiesOf = async (event: { settings: Pick<OfficeSettings, "severities"> }, tx: Tx = db()) =>
   chosenFor(await officeSettingsOf(tx), event.settings)

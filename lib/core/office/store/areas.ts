@@ -1,7 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import { inTransaction } from "@/lib/platform/db"
 import { mayEditOffice } from "../policy"
 import type { AreasInput } from "../schema"
 import { AREA_NEEDS, OPTIONAL_AREAS } from "../schema/areas"
@@ -23,7 +23,3 @@ export const chooseAreas = (actor: Actor, { on }: AreasInput): Promise<Outcome<n
     })
     return accept(null)
   })
-
-/** Has a new installation ask its administrator which areas it needs. Until then all are on. */
-export const askForAreas = async (tx: Tx): Promise<void> =>
-  storeOfficeSettings(tx, { ...(await lockOfficeSettings(tx)), asksForAreas: true })

@@ -29,6 +29,10 @@ export async function storeOfficeSettings(tx: Tx, settings: OfficeSettings): Pro
   await tx.officeSettings.upsert({ where: { id: "office" }, create: { id: "office", settings }, update: { settings } })
 }
 
+/** A new installation shares from the start, and leads its administrator through setting up. Until then all areas are on. */
+export const beginNewOffice = async (tx: Tx): Promise<void> =>
+  storeOfficeSettings(tx, { ...(await lockOfficeSettings(tx)), asksForAreas: true, settingUp: true, sharing: "on" })
+
 /** Saves the office's settings. Refusals: not_allowed, room_hours_wrong (the day ends before it begins). */
 export const updateOfficeSettings = (actor: Actor, asked: OfficeSettings): Promise<Outcome<null, OfficeRefusal>> =>
   inTransaction(async (tx): Promise<Outcome<null, OfficeRefusal>> => {
@@ -43,6 +47,8 @@ export const updateOfficeSettings = (actor: Actor, asked: OfficeSettings): Promi
       meetingCheckerId: before.meetingCheckerId,
       areasOff: before.areasOff,
       asksForAreas: before.asksForAreas,
+      sharing: before.sharing,
+      settingUp: before.settingUp,
       eraseSince: eraseSince(before, asked, clock.now()),
     }
     await storeOfficeSettings(tx, input)

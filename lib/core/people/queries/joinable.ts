@@ -1,4 +1,4 @@
-import { maySeePersonalData } from "@/lib/core/events/policy"
+import { maySeePersonalData, maySeeShared } from "@/lib/core/events/policy"
 import { eventsAllowing } from "@/lib/core/events/queries/access"
 import { nameKey, normaliseName } from "@/lib/core/names/rules/normalise"
 import type { Person, Prisma } from "@/lib/generated/prisma/client"
@@ -6,10 +6,20 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { KEEPER_ROLES } from "../schema"
 
-/** A filter for the bodies of the directory that the actor sees and keeps: all for administrators, else those that name them. */
+/** A filter for the bodies that the actor sees and keeps: all for administrators, else the shared ones and those that name them. */
 export function keptBodies(actor: Actor): Prisma.BodyWhereInput {
   if (maySeePersonalData(actor, null)) return {}
-  return { keepers: { some: { userId: actorId(actor), user: { role: { in: [...KEEPER_ROLES] } } } } }
+  const named = { keepers: { some: { userId: actorId(actor), user: { role: { in: [...KEEPER_ROLES] } } } } }
+  return { AND: [maySeeShared(actor) ? { OR: [{ shared: true }, named] } : named] }
+}
+
+/** A filter for the people who belong to the whole office. A shared event does not give away the members of a restricted body. */
+export const SHARED_PERSONS: Prisma.PersonWhereInput = {
+  OR: [
+    { keptFor: "" },
+    { memberships: { some: { body: { shared: true } } } },
+    { participations: { some: { event: { shared: true } } }, memberships: { none: { body: { shared: false } } } },
+  ],
 }
 
 /** A filter for the events in which a user sees personal data. An organiser's thousands of meetings are not named one by one. */
@@ -29,8 +39,8 @@ export const NO_GUEST: Prisma.PersonWhereInput = {
 }
 
 /**
- * The persons whom the actor may put on a further list: those whose details the actor can read already in an event or
- * a body, and the actor's own.
+ * The actor's directory, which is also whom they may put on a further list: the office's shared people, those whose details the actor
+ * can read in an event or a body, those whom they entered, and their own record.
  * Knowing a name and a phone number is not enough. Anybody else is entered as a new person, without a hint that they are known.
  */
 export async function joinablePersons(tx: Tx, actor: Actor): Promise<Prisma.PersonWhereInput> {
@@ -44,9 +54,16 @@ export async function joinablePersons(tx: Tx, actor: Actor): Promise<Prisma.Pers
   // Somebody who was taken off the list is still known by the attendance entered there.
   const left = { attendance: { some: { eventId: { in: sources.map(({ id }) => id) } } }, participations: { none: {} } }
   const inKeptBody = { memberships: { some: { body: keptBodies(actor) } } }
+  const inDirectory = maySeeShared(actor) ? [SHARED_PERSONS, { keptFor: actorId(actor) }] : []
   return {
     AND: NO_GUEST,
-    OR: [{ participations: { some: { event } } }, left, inKeptBody, { users: { some: { id: actorId(actor) } } }],
+    OR: [
+      ...inDirectory,
+      { participations: { some: { event } } },
+      left,
+      inKeptBody,
+      { users: { some: { id: actorId(actor) } } },
+    ],
   }
 }
 

@@ -1,11 +1,12 @@
-import { mayEditArea } from "@/lib/core/events/policy"
+import { mayEditArea, maySeeShared } from "@/lib/core/events/policy"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
-import { keptBodies } from "./joinable"
+import { keptBodies, SHARED_PERSONS } from "./joinable"
 
 /**
  * Of these people, those whose own details (name, phone, e-mail, unit …) this actor may not write, because another event
- * that is not archived uses them and the actor may neither edit its people nor keeps its body.
+ * that is not archived uses them and the actor may neither edit its people nor keeps its body. The office's shared people are
+ * kept by all who see them.
  */
 export async function keptElsewhere(
   tx: Tx,
@@ -32,5 +33,9 @@ export async function keptElsewhere(
     select: { id: true },
   })
   const allowed = new Set(ofKeptBodies.map(({ id }) => id))
-  return new Set(foreign.filter((use) => !allowed.has(use.eventId)).flatMap((use) => use.personIds))
+  const kept = new Set(foreign.filter((use) => !allowed.has(use.eventId)).flatMap((use) => use.personIds))
+  if (kept.size === 0 || !maySeeShared(actor)) return kept
+  const shared = await tx.person.findMany({ where: { id: { in: [...kept] }, ...SHARED_PERSONS }, select: { id: true } })
+  for (const { id } of shared) kept.delete(id)
+  return kept
 }

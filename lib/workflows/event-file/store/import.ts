@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { mayCreateEvent } from "@/lib/core/events/policy"
+import { isCopyShared } from "@/lib/core/events/store/create"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
 import { keepCheckers } from "@/lib/core/events/store/members"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
@@ -162,6 +163,8 @@ export const importEvent = (actor: Actor, file: EventFile, { startsOn, title }: 
     }
     // Files of earlier releases hold no states of meetings, only the records that show them.
     if (tables.MeetingState.length === 0) await deriveStates(tx, event.id)
+    if (event.kind !== "visit" && (await isCopyShared(tx, file.tables.Event[0]?.id ?? "")))
+      await tx.event.update({ where: { id: event.id }, data: { shared: true } })
     if (actor.kind === "user") await tx.eventMember.create({ data: { eventId: event.id, userId: actor.id } })
     const opened = await openMeetings(tx, actor, event.id)
     if (!opened.ok) return opened

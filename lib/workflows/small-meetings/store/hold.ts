@@ -5,6 +5,7 @@ import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { enlistBody } from "@/lib/core/directory/store/enlist"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
+import { isCopyShared } from "@/lib/core/events/store/create"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
@@ -110,8 +111,18 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
       (await checkerFor(tx, bodyId, actor.id)) !== null,
     )
     const columns = eventColumns(input)
+    const shared = !body?.restricted && (await isCopyShared(tx, earlier?.event.id ?? ""))
     const { id: eventId } = await tx.event.create({
-      data: { ...columns, zone, settings, kind: "meeting", bodyId, number: number.value, createdAt: clock.now() },
+      data: {
+        ...columns,
+        shared,
+        zone,
+        settings,
+        kind: "meeting",
+        bodyId,
+        number: number.value,
+        createdAt: clock.now(),
+      },
     })
     await writeAudit(tx, actor, {
       eventId,
