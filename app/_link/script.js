@@ -54,7 +54,38 @@ document.addEventListener("texts-saved", ({ target }) =>
   ),
 )
 
+/** Shows those of a PeopleFilter whose text holds the query, or whose initials or pinyin begin with it. Ticked ones stay. */
+function findPeople(field) {
+  const plain = (text) => text.normalize("NFKC").toLowerCase().replace(/[\s'·]/g, "")
+  const query = plain(field.value).replace(/ü/g, "v")
+  const isFound = ({ dataset, textContent }) => dataset.key.includes(`\n${query}`) || plain(textContent).includes(query)
+  const people = [...field.parentElement.querySelectorAll("[data-key]")]
+  for (const person of people) {
+    person.hidden = !isFound(person) && !person.querySelector(":checked")
+    // Safari shows hidden options.
+    if (person.matches("option")) person.disabled = person.hidden
+  }
+  for (const fold of field.parentElement.querySelectorAll("details")) {
+    fold.hidden = !fold.querySelector("[data-key]:not([hidden])")
+    fold.dataset.wasOpen ??= fold.open
+    fold.open = query !== "" || fold.dataset.wasOpen === "true" || fold.querySelector(":checked") !== null
+  }
+  const first = people.find(isFound)
+  const choice = field.parentElement.querySelector("select")
+  // Without a match nothing is chosen, so that the form cannot be sent for somebody who is not shown.
+  if (choice && (query !== "" || choice.selectedIndex < 0)) choice.selectedIndex = first?.index ?? -1
+  field.setCustomValidity(choice && !first ? field.dataset.nobody : "")
+  field.nextElementSibling.textContent = first ? "" : field.dataset.nobody
+}
+
+document.addEventListener("input", ({ target }) => target.dataset.nobody && findPeople(target))
+// Enter in the filter must not send the form.
+document.addEventListener("keydown", (event) => {
+  if (event.key === "Enter" && event.target.dataset.nobody) event.preventDefault()
+})
+
 function restoreDrafts() {
+  for (const field of document.querySelectorAll("[data-nobody]")) field.hidden = false
   for (const form of document.querySelectorAll("form[data-form]"))
     withDraft(form, (draft) => {
       for (const field of typedIn(form).filter((typed) => fieldKey(typed) in draft)) {

@@ -6,8 +6,12 @@ import { useId, useState } from "react"
 import { Dialog } from "@/components/ui/dialog"
 import { inputClass } from "@/components/ui/field"
 import { optionKeys } from "@/components/ui/option-keys"
-import { OptionList } from "@/components/ui/option-list"
-import { type FoundLink, useFound } from "./use-found"
+import { type Option, OptionList } from "@/components/ui/option-list"
+import { useAnswer } from "@/components/ui/use-answer"
+
+/** A search result, formatted by the server, with its link. */
+export type FoundLink = Option & { href: string }
+const asLinks = (json: unknown): readonly FoundLink[] => json as FoundLink[]
 
 /** Searches people, meetings, rooms, seats, pages and actions. Select with arrow keys and Enter, or click. */
 export function SearchDialog({ eventId, onClose }: { eventId: string | null; onClose: () => void }) {
@@ -17,9 +21,11 @@ export function SearchDialog({ eventId, onClose }: { eventId: string | null; onC
   const [typed, setTyped] = useState("")
   const [at, setAt] = useState(0)
   const query = typed.trim()
-  const answer = useFound(query, eventId)
-  const found = query === "" ? [] : (answer?.found ?? [])
-  const isAnswered = query !== "" && answer?.query === query
+  const words = new URLSearchParams({ q: query, ...(eventId ? { event: eventId } : {}) })
+  const address = query === "" ? null : `/api/search?${words}`
+  const answer = useAnswer(address, asLinks)
+  const found = address && answer && answer.found !== "failed" ? answer.found : []
+  const isAnswered = answer?.address === address
   const go = (link: FoundLink | undefined) => {
     if (!link) return
     onClose()
@@ -55,7 +61,7 @@ export function SearchDialog({ eventId, onClose }: { eventId: string | null; onC
         open={found.length > 0 || isAnswered}
         options={found}
         at={at}
-        none={t(answer?.failed ? "find.failed" : "find.none")}
+        none={t(answer?.found === "failed" ? "find.failed" : "find.none")}
         onChoose={go}
       />
     </Dialog>

@@ -10,22 +10,32 @@ const BUTTON =
 export const PLAIN_BUTTON = `${BUTTON} border-line bg-white font-medium text-ink`
 export const MAIN_BUTTON = `${BUTTON} border-seal bg-seal font-semibold text-white`
 
-/** `isWrong`: the form was refused for this field. */
-type Field = { name: string; label: string; hint?: string; value?: string; required?: boolean; isWrong?: boolean }
+type Field = {
+  name: string
+  label: string
+  hint?: string
+  value?: string
+  required?: boolean
+  /** It is marked as required, but a draft is taken without it. */
+  isNeeded?: boolean
+  /** The form was refused for this field. */
+  isWrong?: boolean
+}
 
-const controlOf = ({ name, value, required, isWrong }: Field) => ({
+const controlOf = ({ name, value, required, isNeeded, isWrong }: Field) => ({
   name,
   required,
   defaultValue: value,
+  "aria-required": isNeeded || undefined,
   "aria-invalid": isWrong || undefined,
 })
 
-const Labelled = ({ field: { label, hint, required }, children }: { field: Field; children: ReactNode }) => (
+const Labelled = ({ field: { label, hint, required, isNeeded }, children }: { field: Field; children: ReactNode }) => (
   // biome-ignore lint/a11y/noLabelWithoutControl: the control is among the children
   <label className="mb-2 block">
     <span className={CAPTION}>
       {label}
-      {required ? <span aria-hidden="true" className="required-star" /> : null}
+      {required || isNeeded ? <span aria-hidden="true" className="required-star" /> : null}
     </span>
     {children}
     {hint ? <span className={CAPTION}>{hint}</span> : null}
@@ -83,10 +93,18 @@ export function Choice({ optional, children, ...rest }: ChoiceProps) {
 }
 
 /** `isOneOf`: one of the ticks of this name must be set, and only one. */
-type TickProps = { name: string; value?: string; isTicked?: boolean; isOneOf?: boolean; children: ReactNode }
+type TickProps = {
+  name: string
+  value?: string
+  isTicked?: boolean
+  isOneOf?: boolean
+  /** By this a `PeopleFilter` finds it, beside its text. */
+  searchKey?: string
+  children: ReactNode
+}
 
-export const Tick = ({ name, value = "on", isTicked, isOneOf, children }: TickProps) => (
-  <label className="flex min-h-11 items-center gap-2">
+export const Tick = ({ name, value = "on", isTicked, isOneOf, searchKey, children }: TickProps) => (
+  <label data-key={searchKey} className="flex min-h-11 items-center gap-2">
     <input
       type={isOneOf ? "radio" : "checkbox"}
       name={name}

@@ -3,7 +3,7 @@ import { createElement, Fragment, type ReactNode } from "react"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { areasOff } from "@/lib/core/office/queries/areas"
-import type { AreasOff, OptionalArea } from "@/lib/core/office/schema/areas"
+import { withoutAreas } from "@/lib/core/office/rules/manual"
 import { MANUAL_LANGUAGE, type ManualPage, manualPageNamed } from "@/lib/kernel/manual"
 import type { MarkdownBlock, TextRun } from "@/lib/kernel/markdown"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -52,24 +52,6 @@ function drawBlock(block: MarkdownBlock, page: ManualPage | undefined): ReactNod
   }
 }
 
-const PAGES_OF_AREA: Readonly<Record<OptionalArea, readonly ManualPage[]>> = {
-  "follow-up": ["follow-up", "circular", "minutes"],
-  duty: ["duty"],
-  deputies: ["suggestions", "replies", "deputy-record"],
-  logistics: ["lodging", "buses", "meals", "costs", "visits"],
-  cars: ["cars", "car-register", "car-allowances"],
-  veterans: ["veterans", "rounds"],
-  year: ["year", "archive"],
-  integration: ["webhooks", "tokens", "neighbours", "screens"],
-}
-
-/** The list of contents without the entries that are nothing but a link to a page of an area that is switched off. */
-function withoutAreas(blocks: readonly MarkdownBlock[], off: AreasOff): MarkdownBlock[] {
-  const hidden = off.flatMap((area) => PAGES_OF_AREA[area].map((page) => `${page}.md`))
-  const isShown = (runs: readonly TextRun[]): boolean => !runs.every(({ href }) => hidden.includes(href ?? ""))
-  return blocks.map((block) => ("items" in block ? { ...block, items: block.items.filter(isShown) } : block))
-}
-
 /** A page of the manual, or without `page` its list of contents. */
 export async function ManualText({ page }: { page?: ManualPage }) {
   const [blocks, locale, t] = await Promise.all([readManual(page), currentLocale(), getTranslations("shell")])
@@ -82,7 +64,7 @@ export async function ManualText({ page }: { page?: ManualPage }) {
       ) : null}
       {locale === MANUAL_LANGUAGE ? null : <p className="mb-3 text-[14px] text-ink-2">{t("manual.language")}</p>}
       <article lang={MANUAL_LANGUAGE} className="text-[16px] leading-7">
-        {inOrder(page ? blocks : withoutAreas(blocks, await areasOff()), (block) => drawBlock(block, page))}
+        {inOrder(withoutAreas(blocks, await areasOff(), page), (block) => drawBlock(block, page))}
       </article>
     </div>
   )

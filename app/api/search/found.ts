@@ -6,7 +6,7 @@ import {
   OFFICE_PAGES,
   officePagesOf,
 } from "@/components/shell/pages"
-import type { FoundLink } from "@/components/shell/use-found"
+import type { FoundLink } from "@/components/shell/search-dialog"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { areasOff } from "@/lib/core/office/queries/areas"

@@ -1,4 +1,4 @@
-import type { FoundLink } from "@/components/shell/use-found"
+import type { FoundLink } from "@/components/shell/search-dialog"
 import { currentActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { route } from "@/lib/platform/route"

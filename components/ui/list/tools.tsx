@@ -9,6 +9,7 @@ import { ListGrid } from "./grid"
 import { type ListModel, useListModel } from "./model"
 import { Pages } from "./pages"
 import type { ListColumn, ReadRow } from "./rows"
+import { SortSelect } from "./sort-select"
 import { type ListView, type ListViewState, useOwnView, useServerView } from "./use-list-view"
 
 export type LongListProps = {
@@ -123,6 +124,7 @@ function LongList({ label, columns, state, server, model, sortIds, count, ...pro
           />
         )}
         {props.filters ? <Filters change={server.change}>{props.filters}</Filters> : null}
+        <SortSelect columns={columns} sortIds={sortIds} sort={view.sort} onSort={(sort) => change({ sort })} />
         <span aria-live="polite" className="ml-auto self-center text-[14px] text-ink-2">
           {t("count", { found: count })}
         </span>

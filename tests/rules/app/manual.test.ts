@@ -3,6 +3,7 @@ import path from "node:path"
 import { describe, expect, it } from "vitest"
 import { fitsScreen, helpAddress, SCREENS } from "@/components/shell/help-address"
 import { filesBelow } from "@/lib/cli/bundle/contents"
+import { withoutAreas } from "@/lib/core/office/rules/manual"
 import { MANUAL_PAGES, manualPageNamed } from "@/lib/kernel/manual"
 import { type MarkdownBlock, readMarkdown, type TextRun } from "@/lib/kernel/markdown"
 import type { Words } from "@/lib/kernel/message-files"
@@ -69,6 +70,24 @@ describe("the pages of the manual", () => {
     const labels = FILES.flatMap((name) => labelsIn(name).map((label) => ({ name, label })))
     expect(labels.length).toBeGreaterThan(300)
     expect(labels.filter(({ label }) => !messages.has(label))).toEqual([])
+  })
+
+  it.each([
+    [["cars", "veterans"], /用车|派车|调度员|机关车辆|老干部/, /^(car|veterans|rounds)/],
+    [["veterans"], /老干部|走访/, /^(veterans|rounds)/],
+    [["follow-up", "deputies"], /督办/, /^(follow-up|circular|minutes|suggestions|replies|deputy-record)/],
+    [["logistics"], /住宿|用餐/, /^(lodging|buses|meals|costs|visits)/],
+    [["duty"], /值班(?!、应急用车)/, /^duty/],
+  ])("do not speak of %j while that is off, except on its own pages", async (off, words, own) => {
+    const speaking = async (page, areas) =>
+      withoutAreas(await readManual(page), areas, page)
+        .flatMap(runsIn)
+        .filter(({ text }) => words.test(text))
+        .map(({ text }) => `${page}: ${text}`)
+    const others = MANUAL_PAGES.filter((page) => !own.test(page))
+    expect((await Promise.all(others.map((page) => speaking(page, off)))).flat()).toEqual([])
+    const first = MANUAL_PAGES.find((page) => own.test(page))
+    expect(await speaking(first, off)).not.toEqual([])
   })
 
   it.each(["README", "../operating", "today.md", "Today", "constructor", ""])("have none named %j", (name) => {

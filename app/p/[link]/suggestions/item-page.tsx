@@ -82,7 +82,7 @@ export async function itemPage(
   const address = `${home}/suggestions/${item.id}`
   const title = titleWords(item, words)
   const facts = [
-    [t("columns.number"), numberWords(item, words)],
+    [t("columns.number"), item.number && numberWords(item, words)],
     [t("columns.state"), t(`states.${item.state}`)],
     [t("fields.intake"), item.intake.title],
     [t("fields.delegation"), item.delegation],

@@ -1,9 +1,13 @@
 import type { RefusedForm } from "@/app/_link/answer-form"
 import { linkPage } from "@/app/_link/frame"
 import { Section } from "@/app/_link/parts"
+import { PeopleFilter } from "@/app/_link/people-filter"
+import { ownWords } from "@/app/_link/words"
+import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { Choice, Fold, Hidden, Line, LongText, Send, Tick } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
 import { Callout } from "@/components/ui/panel"
+import { searchKeyOf } from "@/lib/core/names/rules/search-key"
 import { writingChoices } from "@/lib/deputies/suggestions/queries/own"
 import { coSignersOf, takesMotions } from "@/lib/deputies/suggestions/rules/signers"
 import { shownParts, textMark } from "@/lib/deputies/suggestions/rules/text"
@@ -33,10 +37,11 @@ type InviteProps = {
   asked: readonly Signer[]
   invited: readonly string[]
   words: Words
+  linkWords: OwnWords
 }
 
 /** Those who were asked already, and then the deputies in office by delegation, the author's own first. */
-function Invite({ deputies, ownId, asked, invited, words }: InviteProps) {
+function Invite({ deputies, ownId, asked, invited, words, linkWords }: InviteProps) {
   const { t } = words
   const own = deputies.find(({ personId }) => personId === ownId)?.delegation
   const inOffice = deputies.filter((deputy) => deputy.inOffice && deputy.personId !== ownId)
@@ -44,7 +49,6 @@ function Invite({ deputies, ownId, asked, invited, words }: InviteProps) {
   const delegations = [...groupedBy(offered, ({ delegation }) => delegation)].sort(
     ([a], [b]) => Number(b === own) - Number(a === own),
   )
-  const namesakes = groupedBy(deputies, ({ name }) => name)
   return (
     <fieldset className="m-0 flex min-w-0 flex-col gap-2 border-0 p-0">
       <legend className="mb-1 p-0 font-medium">{t("own.invite")}</legend>
@@ -64,26 +68,31 @@ function Invite({ deputies, ownId, asked, invited, words }: InviteProps) {
         </Tick>
       ))}
       <Fold title={t("own.choose")} open={offered.some(({ personId }) => invited.includes(personId))}>
-        <div className="flex flex-col gap-2">
-          {delegations.map(([delegation, members], at) => (
-            <Fold
-              key={delegation}
-              title={delegation || t("own.otherDeputies")}
-              open={at === 0 || members.some(({ personId }) => invited.includes(personId))}
-            >
-              <div className="grid grid-cols-2 gap-x-2">
-                {members.map(({ personId, name, unit }) => (
-                  <Tick key={personId} name="invited" value={personId} isTicked={invited.includes(personId)}>
-                    {name}
-                    {(namesakes.get(name)?.length ?? 0) > 1 ? (
-                      <span className="block text-[0.8em] text-ink-2">{unit}</span>
-                    ) : null}
-                  </Tick>
-                ))}
-              </div>
-            </Fold>
-          ))}
-        </div>
+        <PeopleFilter count={offered.length} words={linkWords}>
+          <div className="flex flex-col gap-2">
+            {delegations.map(([delegation, members], at) => (
+              <Fold
+                key={delegation}
+                title={delegation || t("own.otherDeputies")}
+                open={at === 0 || members.some(({ personId }) => invited.includes(personId))}
+              >
+                <div className="grid grid-cols-2 gap-x-2">
+                  {members.map(({ personId, name, unit, post }) => (
+                    <Tick
+                      key={personId}
+                      name="invited"
+                      value={personId}
+                      searchKey={searchKeyOf(name)}
+                      isTicked={invited.includes(personId)}
+                    >
+                      {name} <span className="block text-[0.8em] text-ink-2">{unit || post}</span>
+                    </Tick>
+                  ))}
+                </div>
+              </Fold>
+            ))}
+          </div>
+        </PeopleFilter>
       </Fold>
     </fieldset>
   )
@@ -100,6 +109,7 @@ export async function writePage(
   const { itemId, kind } = typed
   const now = clock.now()
   const words = await pageWords()
+  const linkWords = await ownWords()
   const { t, locale } = words
   const { intake, intakes, deputies, longestText, zone } = await writingChoices(author, typed.intakeId, draft, now)
   const asked = draft ? coSignersOf(draft).filter(({ personId }) => personId !== null) : []
@@ -137,6 +147,7 @@ export async function writePage(
             label={field === "title" ? t("fields.title") : partWords(kind, field, words)}
             value={typed[field]}
             rows={field === "title" || field === "cause" ? 2 : 7}
+            isNeeded={field !== "cause" || kind === "motion"}
             isWrong={refused?.wrong.includes(field)}
           />
         ))}
@@ -160,7 +171,14 @@ export async function writePage(
           </div>
         </Section>
         <Line type="tel" name="contact" label={t("own.contactHint")} value={typed.contact} max={40} />
-        <Invite deputies={deputies} ownId={author.personId} asked={asked} invited={typed.invited} words={words} />
+        <Invite
+          deputies={deputies}
+          ownId={author.personId}
+          asked={asked}
+          invited={typed.invited}
+          words={words}
+          linkWords={linkWords}
+        />
         <Send isPlain name="then" value="save">
           {t("own.saveDraft")}
         </Send>

@@ -1,8 +1,9 @@
 import { LINK } from "@/app/_link/parts"
+import { PeopleFilter, peopleOptions } from "@/app/_link/people-filter"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
 import { PostForm } from "@/components/session/itinerary/post-form"
 import { Badge } from "@/components/ui/badge"
-import { namedOptions, optionsFor } from "@/components/ui/field-group"
+import { optionsFor } from "@/components/ui/field-group"
 import { Choice, Fold, Line, LongText, Send, Tick, Upload } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
 import { leaveWords } from "@/lib/core/leave/rules/words"
@@ -196,10 +197,12 @@ export function HeadPart({
       {led ? (
         <Fold title={t("name.approver")}>
           <PostForm link={link} name="name-approver" fields={{ unit: led.unit, role: "approver" }}>
-            <Choice optional name="participationId" label={t("roles.approver")} value={led.actingId}>
-              <option value="">{t("nobody")}</option>
-              {namedOptions(led.people)}
-            </Choice>
+            <PeopleFilter count={led.people.length} words={words}>
+              <Choice optional name="participationId" label={t("roles.approver")} value={led.actingId}>
+                <option value="">{t("nobody")}</option>
+                {peopleOptions(led.people)}
+              </Choice>
+            </PeopleFilter>
             <Send>{t("save")}</Send>
           </PostForm>
         </Fold>
@@ -214,9 +217,12 @@ export function NoticeReplyForm({ link, words, notice: { id, title, silent } }: 
   return (
     <Fold title={`${title} · ${t("totals.open")} ${silent.length}`}>
       <PostForm link={link} name="notice-reply" fields={{ noticeId: id }}>
-        <Choice name="participationId" label={t("fields.name")}>
-          {namedOptions([...silent, { id: "all", name: t("allSilent") }])}
-        </Choice>
+        <PeopleFilter count={silent.length} words={words}>
+          <Choice name="participationId" label={t("fields.name")}>
+            {peopleOptions(silent)}
+            <option value="all">{t("allSilent")}</option>
+          </Choice>
+        </PeopleFilter>
         <Choice name="answer" label={t("fields.answer")}>
           {optionsFor(ANSWERS, (answer) => t(`values.${answer}`))}
         </Choice>

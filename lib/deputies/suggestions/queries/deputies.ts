@@ -10,7 +10,8 @@ type Row = Omit<ListedDeputy, "inOffice"> & { inOffice: boolean; placeId: string
 
 /** The deputies on a session's list. Whoever has left the congress in the directory is out of office here too. */
 const ofSession = (tx: Tx, eventId: string, day: string, only: readonly string[] | null) => tx.$queryRaw<Row[]>`
-  SELECT person.id AS "personId", person.name, person.unit, coalesce(delegation.name, '') AS delegation, place.id AS "placeId",
+  SELECT person.id AS "personId", person.name, person.unit, person.post,
+    coalesce(delegation.name, '') AS delegation, place.id AS "placeId",
     NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id AND day <= ${day}) AND coalesce((
       SELECT bool_or("untilDay" IS NULL OR "untilDay" >= ${day}) FROM "BodyMember"
       WHERE "personId" = person.id AND "bodyId" = e."bodyId"), true) AS "inOffice"
@@ -22,7 +23,8 @@ const ofSession = (tx: Tx, eventId: string, day: string, only: readonly string[]
 
 /** The members of a body, each once. Their place in its latest event tells of a mandate that was ended there. */
 const ofBody = (tx: Tx, bodyId: string, day: string, only: readonly string[] | null) => tx.$queryRaw<Row[]>`
-  SELECT person.id AS "personId", person.name, person.unit, (array_agg(delegation ORDER BY "fromDay" DESC))[1] AS delegation,
+  SELECT person.id AS "personId", person.name, person.unit, person.post,
+    (array_agg(delegation ORDER BY "fromDay" DESC))[1] AS delegation,
     bool_or("fromDay" <= ${day} AND ("untilDay" IS NULL OR "untilDay" >= ${day}))
       AND NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id AND day <= ${day}) AS "inOffice",
     (SELECT place.id FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"

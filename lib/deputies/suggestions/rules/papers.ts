@@ -197,7 +197,7 @@ function sheetBlocks(item: Item, words: PaperWords): ReportBlock[] {
   const { t, zone } = words
   const lead = leadOf(item)
   const facts: [string, string][] = [
-    [t("columns.number"), numberWords(item, words)],
+    [t("columns.number"), item.number && numberWords(item, words)],
     [t("fields.lead"), [lead?.name, lead?.delegation].filter(Boolean).join(" ")],
     [t("fields.delegation"), item.delegation],
     [t("fields.contact"), item.contact],

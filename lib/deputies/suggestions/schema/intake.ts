@@ -23,5 +23,6 @@ export type ListedDeputy = {
   readonly name: string
   readonly delegation: string
   readonly unit: string
+  readonly post: string
   readonly inOffice: boolean
 }

@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core"
 import { expect, inject, test } from "vitest"
 import { linkToken, linkTokenHash } from "@/lib/core/accounts/rules/link-token"
+import { pinyinFull } from "@/lib/core/names/rules/search-key"
 import { rows } from "@/tests/journeys/steps/database"
 import { lookAt, lookInBoth, pressButton, readPaper, seeText, sendDialog } from "@/tests/journeys/steps/look"
 import { pick } from "@/tests/journeys/steps/pick"
@@ -97,7 +98,12 @@ test("a suggestion and a motion go from the phone and from Word to the units; th
   expect((await phone.getByLabel("具体建议").inputValue()).length).toBe(5000)
   await phone.getByLabel("具体建议").fill("加宽路面。")
   await phone.getByText("选择代表").press("Enter")
-  await phone.getByRole("checkbox", { name: signer.name, exact: true }).press("Space")
+  const filter = phone.getByLabel("按姓名、拼音或单位筛选")
+  await filter.fill("zzzz")
+  await seeText(phone, "未找到此人")
+  expect(await phone.getByRole("checkbox").count()).toBe(0)
+  await filter.fill(pinyinFull(signer.name)[0])
+  await phone.getByRole("checkbox", { name: new RegExp(`^${signer.name}( |$)`) }).press("Space")
   await lookAt(phone, "suggestions-write")
   await pressButton(phone, "保存草稿并邀请联名")
   await seeText(phone, "草稿已保存")
