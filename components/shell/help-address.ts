@@ -16,6 +16,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   "/meetings/*": "meeting-page",
   "/directory/units/**": "standing-links",
   "/directory/bodies/*/attendance": "check-in",
+  "/directory/rank": "rank",
   "/directory/**": "directory",
   "/rooms/settings/**": "settings",
   "/rooms/**": "rooms",

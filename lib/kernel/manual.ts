@@ -8,6 +8,7 @@ export const MANUAL_PAGES = [
   "next-meeting",
   "meeting-page",
   "directory",
+  "rank",
   "standing-links",
   "rooms",
   "start",

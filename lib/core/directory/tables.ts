@@ -13,7 +13,7 @@ export const directoryTables = {
     { id, bodyId: of("Body"), fromDay: day(calendarDay), untilDay: day(calendarDay), ...member },
     {
       belongsTo: "office",
-      internal: "rank category",
+      internal: "rank listNumber category",
       ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),

@@ -17,6 +17,7 @@ import { notices } from "@/lib/core/notices/noun"
 import { office } from "@/lib/core/office/noun"
 import { people } from "@/lib/core/people/noun"
 import { presence } from "@/lib/core/presence/noun"
+import { rank } from "@/lib/core/rank/noun"
 import { undoSteps } from "@/lib/core/undo-steps/noun"
 import { venues } from "@/lib/core/venues/noun"
 import { webhooks } from "@/lib/core/webhooks/noun"
@@ -80,6 +81,7 @@ export const DECLARED = [
   accounts,
   tokens,
   webhooks,
+  rank,
   directory,
   meetings,
   meetingState,

@@ -33,6 +33,11 @@ export const directoryInputs: Record<string, Trial> = {
   issueStandingLinkAction: { input: { holder: { personId } } },
   revokeStandingLinkAction: { input: { holder: { personId } } },
   issueMemberLinksAction: { input: { bodyId } },
+  confirmLeaderOrderAction: {
+    input: { personIds: [personId], shown: "" },
+    allowedFor: ["other_organiser"],
+    mayRefuse: ["rank_changed"],
+  },
   takeBodyAction: { input: { eventId, bodyId, own: true } },
   takePersonsAction: { input: { eventId, personIds: [personId], category: "OBSERVER" } },
   eventBodyAction: { input: { eventId, bodyId } },

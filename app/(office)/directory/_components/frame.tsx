@@ -10,9 +10,10 @@ const PARTS = [
   { part: "people", href: "/directory" },
   { part: "units", href: "/directory/units" },
   { part: "bodies", href: "/directory/bodies" },
+  { part: "rank", href: "/directory/rank" },
 ] as const
 
-/** The head of the directory's three lists. */
+/** The head of the directory's lists. */
 export function DirectoryHead({ part, actions }: { part: (typeof PARTS)[number]["part"]; actions?: ReactNode }) {
   const t = useTranslations("directory")
   return (

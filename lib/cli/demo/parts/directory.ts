@@ -3,6 +3,8 @@ import { insertBody, saveBodySettings } from "@/lib/core/directory/store/bodies"
 import { bodyFromEvent } from "@/lib/core/directory/store/event-people"
 import { insertMembers } from "@/lib/core/directory/store/members"
 import { saveUnit } from "@/lib/core/directory/store/units"
+import { leaderOrderFor } from "@/lib/core/rank/queries/leaders"
+import { confirmLeaderOrder } from "@/lib/core/rank/store/confirm"
 import { accept } from "@/lib/kernel/outcome"
 import { db, inTransaction } from "@/lib/platform/db"
 import { must } from "../must"
@@ -37,7 +39,7 @@ async function makeBody(
   return must(name, made)
 }
 
-/** The office's bodies and units, from the people of the coming session. */
+/** The office's bodies, leaders and units, from the people of the coming session. */
 export async function directory(office: DemoOffice): Promise<void> {
   const { organiser, checker, clerk } = office
   const { eventId } = office.session
@@ -57,6 +59,9 @@ export async function directory(office: DemoOffice): Promise<void> {
   )
   await makeBody(office, "chairpersons", "主任会议", chairs)
   await makeBody(office, "staff", "常委会机关工作人员", (await listedIn(eventId, "STAFF")).slice(0, 12))
+  const { shown } = must("leaders", (await leaderOrderFor(organiser, office.now)) ?? undefined)
+  const personIds = chairs.map(({ personId }) => personId)
+  must("order of leaders", await confirmLeaderOrder(organiser, { personIds, shown }, office.now))
 
   for (const [name, shortName] of Object.entries(SHORT_NAMES)) {
     const liaison = await db().person.findFirstOrThrow({ where: { unit: name }, orderBy: { phone: "asc" } })

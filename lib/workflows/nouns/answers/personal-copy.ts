@@ -10,6 +10,7 @@ import { personalCopy as meetings } from "@/lib/core/meetings/queries/personal-c
 import { personalCopy as notices } from "@/lib/core/notices/queries/personal-copy"
 import { personalCopy as people } from "@/lib/core/people/queries/personal-copy"
 import { personalCopy as presence } from "@/lib/core/presence/queries/personal-copy"
+import { personalCopy as rank } from "@/lib/core/rank/queries/personal-copy"
 import { personalCopy as absenceRules } from "@/lib/day/absence-rules/queries/personal-copy"
 import { personalCopy as attendance } from "@/lib/day/attendance/queries/personal-copy"
 import { personalCopy as duty } from "@/lib/day/duty/queries/personal-copy"
@@ -36,6 +37,7 @@ export const PERSONAL_COPIES: ByNoun<PersonalCopy> = {
   holds,
   people,
   accounts,
+  rank,
   directory,
   meetings,
   presence,

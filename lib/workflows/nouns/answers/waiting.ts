@@ -5,6 +5,7 @@ import type { Waiting } from "@/lib/core/contracts/waiting"
 import { waiting as directory } from "@/lib/core/directory/queries/waiting"
 import { waiting as leave } from "@/lib/core/leave/queries/waiting"
 import { waiting as notices } from "@/lib/core/notices/queries/waiting"
+import { waiting as rank } from "@/lib/core/rank/queries/waiting"
 import { waiting as absenceRules } from "@/lib/day/absence-rules/queries/waiting"
 import { waiting as duty } from "@/lib/day/duty/queries/waiting"
 import { waiting as materials } from "@/lib/day/materials/queries/waiting"
@@ -34,6 +35,7 @@ import { waiting as year } from "@/lib/workflows/year/queries/waiting"
 
 /** What waits for a user: the list on the first screen, and the counts in the menu. */
 export const WAITING: ByNoun<Waiting> = {
+  rank,
   directory,
   seating,
   notices,

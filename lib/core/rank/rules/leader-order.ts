@@ -1,0 +1,41 @@
+import type { Leader, LeaderCandidate, LeaderOrder } from "../schema"
+import { levelOf, proposeLeaders } from "./propose"
+
+/** The best position of a person's rows; infinite when they have none. */
+const positionOf = ({ stored }: LeaderCandidate): number =>
+  Math.min(...stored.map(({ position }) => position ?? Number.POSITIVE_INFINITY))
+
+/** Whether somebody who was confirmed is still what they were. For one who was added by hand, that is being in the office at all. */
+function isAsConfirmed({ stored, isGone, memberships }: LeaderCandidate, now: Leader | undefined): boolean {
+  if (now) return stored.some(({ title }) => title === now.title)
+  const hasLeft = isGone || (memberships.length > 0 && memberships.every(({ holds }) => !holds))
+  return !hasLeft && stored.every(({ title }) => title === "")
+}
+
+/**
+ * The order that holds now: the confirmed one without those who have gone, and with each new or promoted leader behind the last who
+ * is at least as high. While nothing is confirmed, that is the proposal.
+ */
+export function leaderOrderOf(candidates: readonly LeaderCandidate[], place: string): LeaderOrder {
+  const proposal = proposeLeaders(candidates, place)
+  const known = candidates.filter(({ stored }) => stored.length > 0)
+  if (known.length === 0) return { state: "proposed", leaders: proposal, changed: [], leftOut: [] }
+  const proposed = new Map(proposal.map((leader) => [leader.personId, leader]))
+  const leaderOf = ({ personId, name, post }: LeaderCandidate): Leader =>
+    proposed.get(personId) ?? { personId, name, post, title: null }
+  const same = known.filter((candidate) => isAsConfirmed(candidate, proposed.get(candidate.personId)))
+  const isPlaced = (candidate: LeaderCandidate): boolean => Number.isFinite(positionOf(candidate))
+  const leaders = same
+    .filter(isPlaced)
+    .sort((a, b) => positionOf(a) - positionOf(b))
+    .map(leaderOf)
+  const come = proposal.filter(({ personId }) => !same.some((candidate) => candidate.personId === personId))
+  for (const leader of come) {
+    const asHigh = leaders.map(({ title }) => title !== null && levelOf(title) <= levelOf(leader.title))
+    leaders.splice(asHigh.lastIndexOf(true) + 1, 0, leader)
+  }
+  const gone = known.filter((one) => isPlaced(one) && !same.includes(one) && !proposed.has(one.personId))
+  const changed = [...come, ...gone.map(leaderOf)]
+  const leftOut = same.filter((candidate) => !isPlaced(candidate)).map(leaderOf)
+  return { state: changed.length > 0 ? "changed" : "confirmed", leaders, changed, leftOut }
+}
