@@ -16,7 +16,7 @@ export function OrderForm({ order }: { order: ShownLeaderOrder }) {
   const t = useTranslations("rank")
   const list = useRef<HTMLOListElement>(null)
   const [leaders, setLeaders] = useState<readonly Leader[]>(order.leaders)
-  const [said, setSaid] = useState("")
+  const [announcement, announce] = useState("")
   const change = (next: readonly Leader[], words: string): void => {
     // A new order is unsaved work too (typed-work.ts).
     list.current
@@ -24,7 +24,7 @@ export function OrderForm({ order }: { order: ShownLeaderOrder }) {
       ?.querySelector("input")
       ?.dispatchEvent(new Event("input", { bubbles: true }))
     flushSync(() => setLeaders(next))
-    setSaid(words)
+    announce(words)
   }
   const move = (leader: Leader, step: number, pressed: HTMLElement): void => {
     const to = leaders.indexOf(leader) + step
@@ -82,7 +82,7 @@ export function OrderForm({ order }: { order: ShownLeaderOrder }) {
         ))}
       </ol>
       <p aria-live="polite" className="sr-only">
-        {said}
+        {announcement}
       </p>
       {leaders.length < MOST_LEADERS ? (
         <Picker

@@ -34,7 +34,7 @@ export function leaderOrderOf(candidates: readonly LeaderCandidate[], place: str
     const asHigh = leaders.map(({ title }) => title !== null && levelOf(title) <= levelOf(leader.title))
     leaders.splice(asHigh.lastIndexOf(true) + 1, 0, leader)
   }
-  const gone = known.filter((one) => isPlaced(one) && !same.includes(one) && !proposed.has(one.personId))
+  const gone = known.filter((was) => isPlaced(was) && !same.includes(was) && !proposed.has(was.personId))
   const changed = [...come, ...gone.map(leaderOf)]
   const leftOut = same.filter((candidate) => !isPlaced(candidate)).map(leaderOf)
   return { state: changed.length > 0 ? "changed" : "confirmed", leaders, changed, leftOut }

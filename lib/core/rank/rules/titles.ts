@@ -50,8 +50,8 @@ export function titleIn(text: string, unit: UnitPart, place: string): LeaderTitl
     .split(/[、,;/\s]|兼任?/)
   const titles: (LeaderTitle | null)[] = []
   let part = unit
-  for (const one of posts) {
-    const [, named = "", post = ""] = POST.exec(one) ?? []
+  for (const written of posts) {
+    const [, named = "", post = ""] = POST.exec(written) ?? []
     part = unitPartOf(named, place, part)
     titles.push(titleOf(post, part))
   }
