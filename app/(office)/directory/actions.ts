@@ -12,6 +12,7 @@ import {
   endMemberInput,
   linkHolder,
   mergeInput,
+  mergeUnitsInput,
   oneBodyInput,
   oneMemberInput,
   oneUnitInput,
@@ -28,7 +29,7 @@ import { addMembers, endMember, removeMember, replaceMember, updateMember } from
 import { mergePersons, splitPersons } from "@/lib/core/directory/store/merge"
 import { addPerson, updatePerson } from "@/lib/core/directory/store/people"
 import { issueLinksToMembers, issueStandingLink, revokeStandingLink } from "@/lib/core/directory/store/standing-links"
-import { deleteUnit, saveUnit } from "@/lib/core/directory/store/units"
+import { deleteUnit, mergeUnits, saveUnit } from "@/lib/core/directory/store/units"
 import { bodyRulesInput } from "@/lib/day/absence-rules/schema/inputs"
 import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
 import { importChoices } from "@/lib/kernel/sheets/import"
@@ -71,6 +72,7 @@ export const mergeAction = timedAction("directory.merge", mergeInput, mergePerso
 export const splitAction = timedAction("directory.split", splitInput, splitPersons, refresh)
 
 export const saveUnitAction = timedAction("directory.unit_save", unitInput, saveUnit)
+export const mergeUnitsAction = timedAction("directory.unit_merge", mergeUnitsInput, mergeUnits)
 export const deleteUnitAction = timedAction("directory.unit_delete", oneUnitInput, deleteUnit)
 
 const holder = z.object({ holder: linkHolder })

@@ -63,6 +63,7 @@ export default async function DirectoryPage({ searchParams }: { searchParams: Se
       ) : (
         <PeopleTable
           list={list}
+          view={view}
           empty={t("nothingFound")}
           filters={
             bodies.length > 0 ? (

@@ -33,7 +33,8 @@ type PickerProps = Pick<OfferInput, "from" | "pasted"> & {
   value?: readonly Choice[]
   /** What is chosen at first, where the picker keeps it. */
   given?: readonly Choice[]
-  onChange?: (chosen: Candidate[]) => void
+  /** `typed`: what stood in the field when the last one was chosen. */
+  onChange?: (chosen: Candidate[], typed?: string) => void
   /** Ids that are not offered. */
   except?: readonly string[]
   /** Offers what was typed as a new record, below the near names. Its id is "". The form gets its name in this field, which may be `name`. */
@@ -61,18 +62,19 @@ export function Picker(props: PickerProps) {
     .map((choice) =>
       typeof choice === "string" ? (known.find(({ id }) => id === choice) ?? { id: choice, name: t("gone") }) : choice,
     )
-  const set = (next: Candidate[]): void => {
+  const set = (next: Candidate[], typed?: string): void => {
     // A choice by mouse is unsaved work too (typed-work.ts).
     field.current?.dispatchEvent(new Event("input", { bubbles: true }))
     setOwn(next)
-    props.onChange?.(next)
+    props.onChange?.(next, typed)
   }
   const offer = useOffer({
     from,
     pasted,
     except: many ? [...except, ...chosen.map(({ id }) => id)] : except,
     offersNew: newName !== undefined,
-    onChoose: (choice) => set([...(many ? chosen.filter((other) => keyOf(other) !== keyOf(choice)) : []), choice]),
+    onChoose: (choice, typed) =>
+      set([...(many ? chosen.filter((other) => keyOf(other) !== keyOf(choice)) : []), choice], typed),
   })
   const remove = (gone: Candidate): void => {
     set(chosen.filter((choice) => choice !== gone))

@@ -13,7 +13,15 @@ export const peopleOfEvent = (eventId: string): CandidateSource => `/api/search?
 const text = z.string().optional()
 const answer = z.array(
   z
-    .object({ id: text, personId: text, name: z.string(), unit: text, post: text, near: z.boolean().optional() })
+    .object({
+      id: text,
+      personId: text,
+      name: z.string(),
+      unit: text,
+      post: text,
+      otherNames: z.array(z.string()).optional(),
+      near: z.boolean().optional(),
+    })
     .transform(({ id, personId, ...rest }): Candidate => ({ ...rest, id: id ?? personId ?? "" })),
 )
 

@@ -11,7 +11,7 @@ export type OfferInput = {
   offersNew: boolean
   /** The one option for a text that finds nobody because it holds several names. Null for any other text. */
   pasted?: (text: string) => Candidate | null
-  onChoose: (choice: Candidate) => void
+  onChoose: (choice: Candidate, typed: string) => void
 }
 
 export type Offer = {
@@ -52,7 +52,7 @@ export function useOffer({ from, except, offersNew, pasted, onChoose }: OfferInp
   }
   const choose = (choice: Candidate | undefined): void => {
     if (!choice) return
-    onChoose(choice)
+    onChoose(choice, query)
     show("", false)
   }
   const keys = optionKeys(

@@ -1,6 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import type { Draft, Typed } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, inputOf, type ParticipantInput } from "@/lib/core/people/schema"
@@ -39,6 +40,8 @@ export function PersonFields({ fields, draft, wrong, groups, change }: Props) {
     <div className="grid gap-3 sm:grid-cols-2">
       {ofKind("line", "number", "choice").map((field) => {
         const { kind, limit, keyboard } = fieldOf(field)
+        if (field === "unit")
+          return <UnitPicker key={field} {...common(field)} onChange={(unit) => change(field, unit)} />
         return isChosen(field) ? (
           <SelectField key={field} {...common(field)}>
             <FieldChoices field={field} value={common(field).value} groups={groups} />

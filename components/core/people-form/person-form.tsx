@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { useState } from "react"
+import { useRef, useState } from "react"
 import { RemoveDialog } from "@/components/core/people-table/remove-dialog"
 import { Button, LinkButton } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
@@ -27,6 +27,7 @@ export function PersonForm({ eventId, person, groups, save, remove }: Props) {
   const [draft, setDraft] = useState(() => draftOf(person))
   const [wrong, setWrong] = useState<readonly string[]>([])
   const [asking, setAsking] = useState(false)
+  const form = useRef<HTMLFormElement>(null)
   const list = `/events/${eventId}/people`
   const saving = useAction((input: ParticipantInput) => save(person?.id ?? null, input), {
     done: (saved) => t("kept" in saved && saved.kept ? "form.savedKept" : "form.saved", { name: String(draft.name) }),
@@ -37,6 +38,8 @@ export function PersonForm({ eventId, person, groups, save, remove }: Props) {
   })
   const change = (field: keyof Draft, typed: Typed) => setDraft((now) => ({ ...now, [field]: typed }))
   const submit = async (another: boolean) => {
+    // A unit that is typed but not chosen would be lost.
+    if (form.current?.querySelector<HTMLInputElement>("[data-picker] input:invalid")?.reportValidity() === false) return
     const parsed = participantInput.safeParse(sentOf(draft))
     setWrong(parsed.success ? [] : parsed.error.issues.map(({ path }) => path.join(".")))
     if (!parsed.success) return
@@ -50,6 +53,7 @@ export function PersonForm({ eventId, person, groups, save, remove }: Props) {
   const part = { draft, wrong, groups, change }
   return (
     <form
+      ref={form}
       method="post"
       noValidate
       onSubmit={(event) => {

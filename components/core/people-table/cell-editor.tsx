@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type KeyboardEvent, useRef, useState } from "react"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { FieldChoices, isChosen } from "@/components/core/people-form/field-choices"
 import { readTyped, typedOf } from "@/lib/core/people/rules/typed-value"
 import {
@@ -59,6 +60,27 @@ export function CellEditor({ row, field, groups, onDone }: Props) {
     className:
       "w-full min-w-20 rounded-sm border border-blue bg-white px-1 py-0.5 text-[14px] aria-[invalid=true]:border-seal",
   }
+  if (field === "unit")
+    return (
+      // biome-ignore lint/a11y/noStaticElementInteractions: it only hears what the picker inside leaves
+      <div
+        className="min-w-64"
+        onKeyDown={(event) => {
+          event.stopPropagation()
+          if (event.key === "Escape") end(null, "stay")
+          else if (event.key === "Enter") end(null, "down")
+        }}
+        onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || end(null, "stay")}
+      >
+        <UnitPicker
+          label={common["aria-label"]}
+          hideLabel
+          autoFocus
+          value={before}
+          onChange={(unit) => end(unit === before ? null : { unit }, unit === "" ? "stay" : "down")}
+        />
+      </div>
+    )
   if (isChosen(field)) {
     const kind = groupKindOf(row.category)
     const usual = groups.filter((group) => group.kind === kind || group.id === row.groupId)

@@ -1,5 +1,17 @@
 import { calendarDay } from "@/lib/core/events/schema"
-import { account, cascading, day, id, inEvent, label, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
+import {
+  account,
+  cascading,
+  contact,
+  day,
+  id,
+  inEvent,
+  label,
+  of,
+  perhaps,
+  personal,
+  prose,
+} from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 
 const member = { personId: of("Person"), role: label(), delegation: label() }
@@ -38,6 +50,28 @@ export const directoryTables = {
       internal: "enteredById",
       ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
+  ),
+  OtherUnitName: localTable({ name: label(), unitId: of("Unit") }, { belongsTo: "office", key: ["name"] }),
+  OtherPhone: localTable(
+    { personId: of("Person"), phone: contact() },
+    {
+      belongsTo: "office",
+      key: ["personId", "phone"],
+      notSearched: "it is about one person, and is deleted with them",
+      ignoresChange: "It holds beyond one event, and a late change is about one event.",
+    },
+  ),
+  DistinctPersons: localTable(
+    { firstId: of("Person"), secondId: of("Person") },
+    {
+      belongsTo: "office",
+      key: ["firstId", "secondId"],
+      ignoresChange: "It holds beyond one event, and a late change is about one event.",
+    },
+  ),
+  DistinctUnits: localTable(
+    { firstId: of("Unit"), secondId: of("Unit") },
+    { belongsTo: "office", key: ["firstId", "secondId"] },
   ),
   PersonMerge: localTable(
     { id, keptId: of("Person"), record: personal(), byName: account() },

@@ -2,7 +2,7 @@ import { db } from "@/lib/platform/db"
 
 const id = (n: number): string => `00000000-0000-7000-8000-${String(700 + n).padStart(12, "0")}`
 
-/** A body with two members who are on no event's list; a third record was merged into the first. The unit has no people. */
+/** A body with two members who are on no event's list; a third record was merged into the first. The units have no people. */
 export const DIRECTORY = {
   bodyId: id(1),
   memberId: id(2),
@@ -10,10 +10,11 @@ export const DIRECTORY = {
   otherPersonId: id(4),
   mergeId: id(5),
   unit: "县档案馆",
+  otherUnit: "清溪县档案馆",
 }
 
 export async function makeDirectoryWorld(keeperId: string): Promise<void> {
-  const { bodyId, memberId, personId, otherPersonId, mergeId, unit } = DIRECTORY
+  const { bodyId, memberId, personId, otherPersonId, mergeId, unit, otherUnit } = DIRECTORY
   await db().body.create({
     data: { id: bodyId, name: "常委会", kind: "standing", keepers: { create: { userId: keeperId } } },
   })
@@ -29,7 +30,7 @@ export async function makeDirectoryWorld(keeperId: string): Promise<void> {
       { bodyId, personId: otherPersonId, untilDay: "2025-12-31" },
     ],
   })
-  await db().unit.create({ data: { name: unit, enteredById: keeperId } })
+  await db().unit.createMany({ data: [unit, otherUnit].map((name) => ({ name, enteredById: keeperId })) })
   const record = {
     person: { id: id(6), name: "委员甲", unit: "", post: "", phone: "", email: "" },
     filled: [],

@@ -3,7 +3,7 @@ import type { Trial } from "./inputs"
 import { WORLD } from "./world"
 
 const { eventId, humanId } = WORLD
-const { bodyId, memberId, personId, otherPersonId, mergeId, unit } = DIRECTORY
+const { bodyId, memberId, personId, otherPersonId, mergeId, unit, otherUnit } = DIRECTORY
 const body = { name: "主任会议", kind: "chairpersons" }
 const person = { name: "新委员", sex: "", unit: "县医院" }
 const upload = () => ({ bodyId, file: new File(["姓名\n赵新\n"], "members.csv", { type: "text/csv" }), choices: null })
@@ -29,6 +29,7 @@ export const directoryInputs: Record<string, Trial> = {
   mergeAction: { input: { keptId: personId, goneIds: [otherPersonId] } },
   splitAction: { input: { mergeId } },
   saveUnitAction: { input: { before: unit, name: "县档案局" } },
+  mergeUnitsAction: { input: { kept: otherUnit, gone: unit } },
   deleteUnitAction: { input: { name: unit } },
   issueStandingLinkAction: { input: { holder: { personId } } },
   revokeStandingLinkAction: { input: { holder: { personId } } },

@@ -1,5 +1,6 @@
 import { getTranslations } from "next-intl/server"
 import { PersonPicker } from "@/components/core/directory/person-picker"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
@@ -112,7 +113,7 @@ export default async function AllowancesPage({ searchParams }: { searchParams: S
         fixed={{ year }}
       >
         <PersonPicker name="personIds" label={t("allowances.people")} />
-        <TextField name="unit" maxLength={200} label={t("allowances.unit")} hint={t("allowances.unitHint")} />
+        <UnitPicker name="unit" knownOnly label={t("allowances.unit")} hint={t("allowances.unitHint")} />
         <TextField required name="fen" inputMode="decimal" maxLength={30} label={t("allowances.amount")} />
       </FormDialog>
     </>

@@ -3,6 +3,8 @@ import type { ReactNode } from "react"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
+import type { ExportedList } from "@/lib/core/directory/queries/export"
+import type { DirectoryView } from "@/lib/core/directory/schema/inputs"
 
 export type SearchParams = Promise<Record<string, string | string[] | undefined>>
 
@@ -34,6 +36,10 @@ export function addressWith(path: string, parameters: Readonly<Record<string, st
 }
 
 export const unitAddress = (unit: string): string => addressWith("/directory/units/one", { unit })
+
+/** Where the server exports all rows of a list that pass the filter of `view`. */
+export const exportAddress = (list: ExportedList, { page: _, ...view }: DirectoryView): string =>
+  addressWith("/directory/export", { list, ...view })
 
 export const NameLink = ({ href, children }: { href: string; children: ReactNode }) => (
   <Link href={href} className="inline-block min-h-6 font-medium text-blue">

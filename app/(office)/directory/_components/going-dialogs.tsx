@@ -4,10 +4,18 @@ import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { PersonPicker } from "@/components/core/directory/person-picker"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { FormDialog } from "@/components/ui/action-form"
-import { TextField } from "@/components/ui/field"
+import { TextAreaField, TextField } from "@/components/ui/field"
 import type { UnitLine } from "@/lib/core/directory/queries/units"
-import { createBodyAction, deleteBodyAction, deleteUnitAction, eraseUnlistedAction, saveUnitAction } from "../actions"
+import {
+  createBodyAction,
+  deleteBodyAction,
+  deleteUnitAction,
+  eraseUnlistedAction,
+  mergeUnitsAction,
+  saveUnitAction,
+} from "../actions"
 import { unitAddress } from "./frame"
 
 // Dialogs after which another page opens.
@@ -67,7 +75,32 @@ export function UnitDialog({ unit }: { unit?: UnitLine }) {
         maxLength={200}
       />
       <TextField name="shortName" label={t("unit.shortName")} defaultValue={unit?.shortName} maxLength={20} />
+      <TextAreaField
+        name="otherNames"
+        data-lines
+        label={t("unit.otherNames")}
+        hint={t("unit.otherNamesHint")}
+        defaultValue={unit?.otherNames.join("\n")}
+      />
       <PersonPicker single name="liaisonIds" label={t("unit.liaison")} given={unit?.liaison ? [unit.liaison] : []} />
+    </FormDialog>
+  )
+}
+
+export function MergeUnitDialog({ gone }: { gone: string }) {
+  const t = useTranslations("directory")
+  const router = useRouter()
+  return (
+    <FormDialog
+      label={t("unit.merge")}
+      lead={t("unit.mergeLead", { gone })}
+      submit={t("merge.do")}
+      done={t("merge.done")}
+      action={mergeUnitsAction}
+      fixed={{ gone }}
+      onDone={({ name }) => router.push(unitAddress(name))}
+    >
+      <UnitPicker name="kept" label={t("unit.kept")} except={[gone]} knownOnly required />
     </FormDialog>
   )
 }

@@ -3,13 +3,13 @@ import type { ReactNode } from "react"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import type { PersonLine } from "@/lib/core/directory/queries/people"
-import type { Paged } from "@/lib/core/directory/schema/inputs"
+import type { DirectoryView, Paged } from "@/lib/core/directory/schema/inputs"
 import { listed } from "@/lib/kernel/listed"
-import { PersonLink } from "./frame"
+import { exportAddress, PersonLink } from "./frame"
 
-type Props = { list: Paged<PersonLine>; empty: string; filters?: ReactNode }
+type Props = { list: Paged<PersonLine>; view: DirectoryView; empty: string; filters?: ReactNode }
 
-export function PeopleTable({ list, empty, filters }: Props) {
+export function PeopleTable({ list, view, empty, filters }: Props) {
   const t = useTranslations("directory")
   const fields = useTranslations("people.fields")
   const locale = useLocale()
@@ -30,6 +30,7 @@ export function PeopleTable({ list, empty, filters }: Props) {
           ],
         }))}
         paged={{ found: list.total, page: list.page, pages: list.pages }}
+        exportTo={exportAddress("people", view)}
         filters={filters}
         empty={empty}
       />

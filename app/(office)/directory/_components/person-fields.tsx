@@ -1,5 +1,6 @@
 import { useTranslations } from "next-intl"
 import { NewNameField } from "@/components/core/directory/new-name-field"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import type { PersonDetails } from "@/lib/core/directory/schema/inputs"
@@ -16,7 +17,7 @@ type Props = {
 export function PersonFields({ person, under = "" }: Props) {
   const t = useTranslations("people")
   const words = useTranslations("directory")
-  const line = (field: Exclude<keyof PersonDetails, "sex">) => {
+  const line = (field: Exclude<keyof PersonDetails, "sex" | "unit">) => {
     const Field = field === "name" && !person ? NewNameField : TextField
     return (
       <Field
@@ -35,7 +36,7 @@ export function PersonFields({ person, under = "" }: Props) {
       <FieldGroup least={200}>
         {line("name")}
         {line("phone")}
-        {line("unit")}
+        <UnitPicker name={`${under}unit`} label={t("fields.unit")} given={person?.unit} />
         {line("post")}
         <SelectField name={`${under}sex`} label={t("fields.sex")} defaultValue={person?.sex ?? ""}>
           <option value="">{words("notStated")}</option>

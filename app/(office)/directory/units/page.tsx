@@ -1,11 +1,19 @@
 import { notFound } from "next/navigation"
-import { getTranslations } from "next-intl/server"
+import { getLocale, getTranslations } from "next-intl/server"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { unitsPage } from "@/lib/core/directory/queries/units"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
+import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
-import { DirectoryHead, NameLink, PersonLink, type SearchParams, unitAddress } from "../_components/frame"
+import {
+  DirectoryHead,
+  exportAddress,
+  NameLink,
+  PersonLink,
+  type SearchParams,
+  unitAddress,
+} from "../_components/frame"
 import { UnitDialog } from "../_components/going-dialogs"
 
 export async function generateMetadata() {
@@ -17,6 +25,7 @@ export default async function UnitsPage({ searchParams }: { searchParams: Search
   const view = directoryView.parse(await searchParams)
   const list = (await unitsPage(actor, view)) ?? notFound()
   const t = await getTranslations("directory")
+  const locale = await getLocale()
   return (
     <>
       <DirectoryHead part="units" actions={<UnitDialog />} />
@@ -24,16 +33,24 @@ export default async function UnitsPage({ searchParams }: { searchParams: Search
       <Panel>
         <List
           paged={{ found: list.total, page: list.page, pages: list.pages }}
-          hint={t("unit.name")}
+          hint={t("unit.search")}
+          exportTo={exportAddress("units", view)}
           label={t("parts.units")}
-          columns={[{ id: "name", title: t("unit.name") }, t("unit.shortName"), t("headcount"), t("unit.liaison")]}
-          rows={list.rows.map(({ name, shortName, people, liaison }) => ({
+          columns={[
+            { id: "name", title: t("unit.name") },
+            t("unit.shortName"),
+            t("unit.otherNames"),
+            t("headcount"),
+            t("unit.liaison"),
+          ]}
+          rows={list.rows.map(({ name, shortName, otherNames, people, liaison }) => ({
             key: name,
             cells: [
               <NameLink key="name" href={unitAddress(name)}>
                 {name}
               </NameLink>,
               shortName,
+              listed(otherNames, locale),
               people,
               liaison && <PersonLink key="liaison" person={liaison} />,
             ],

@@ -3,9 +3,10 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { HowCounted } from "@/components/core/office/how-counted"
 import { TextField } from "@/components/ui/field"
-import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
 import { type DueContext, readDue } from "@/lib/follow-up/follow-up/rules/deadline"
 import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
@@ -55,16 +56,7 @@ export function PersonOrName({ part, given }: PersonProps) {
 
 export function UnitField({ units, given }: { units: readonly Candidate[]; given?: string }) {
   const t = useTranslations("followUp")
-  return (
-    <Picker
-      name="unit"
-      newName="unit"
-      label={t("fields.unit")}
-      hint={t("form.unitHint")}
-      from={units}
-      given={candidatesNamed([given])}
-    />
-  )
+  return <UnitPicker name="unit" label={t("fields.unit")} hint={t("form.unitHint")} from={units} given={given} />
 }
 
 export function EvidenceFields({ given }: { given?: string }) {

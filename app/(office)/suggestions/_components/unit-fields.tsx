@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { SelectField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
@@ -20,12 +21,11 @@ export function UnitFields({ units, given = NO_UNITS }: { units: readonly Candid
       <SelectField name="mode" label={t("handling.mode")} value={mode} onChange={({ target }) => setMode(target.value)}>
         {optionsFor(HANDLING_MODES, (name) => t(`handling.modes.${name}`))}
       </SelectField>
-      <Picker
+      <UnitPicker
         {...field}
         name="unit"
-        newName="unit"
         label={t(mode === "lead" ? "handling.leadUnit" : "handling.unit")}
-        given={candidatesNamed([given.unit])}
+        given={given.unit}
       />
       {mode === "alone" ? null : (
         <Picker

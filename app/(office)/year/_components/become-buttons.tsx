@@ -3,14 +3,14 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { ActionForm } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
-import { SelectField, TextField } from "@/components/ui/field"
+import { SelectField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { useAction } from "@/components/ui/use-action"
 import { DayField } from "@/components/ui/when-field"
-import { YEAR_LIMITS } from "@/lib/workflows/year/schema"
 import { followYearLineAction, makeYearLineAction } from "../actions"
 
 type Common = { lineId: string; title: string }
@@ -60,7 +60,7 @@ export function FollowButton({ lineId, title, unit, due, userId, supervisors }: 
           done={t("made.item")}
           onDone={() => setAsking(false)}
         >
-          <TextField name="unit" label={t("unit")} defaultValue={unit} maxLength={YEAR_LIMITS.name} required />
+          <UnitPicker name="unit" label={t("unit")} given={unit} required />
           <SelectField name="supervisorId" label={t("supervisor")} defaultValue={userId}>
             {namedOptions(supervisors)}
           </SelectField>

@@ -2,6 +2,7 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
@@ -110,7 +111,7 @@ function LineFields({ line, bodies, points }: Props) {
             {namedOptions(others)}
           </SelectField>
         ) : null}
-        <TextField name="unit" label={t("unit")} defaultValue={line.unit} maxLength={YEAR_LIMITS.name} />
+        <UnitPicker name="unit" label={t("unit")} given={line.unit} />
         <TextField name="owner" label={t("owner")} defaultValue={line.owner} maxLength={YEAR_LIMITS.name} />
       </FieldGroup>
       <TextAreaField name="note" label={t("note")} defaultValue={line.note} maxLength={YEAR_LIMITS.note} rows={2} />

@@ -3,6 +3,7 @@ import { withCars } from "@/lib/cars/cars/store/lock"
 import { writeAudit } from "@/lib/core/audit/store"
 import { unitFor } from "@/lib/core/directory/queries/units"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { unitMeant } from "@/lib/core/people/queries/unit-names"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -57,7 +58,7 @@ export const grantAllowances = (actor: Actor, input: z.output<typeof grantInput>
       .sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))
       .map(({ id, name }): NamedPayer => ({ kind: "person", id, name }))
     if (input.unit !== "") {
-      const { name } = (await unitFor(actor, input.unit, tx)) ?? {}
+      const { name } = (await unitFor(actor, await unitMeant(tx, input.unit), tx)) ?? {}
       if (!name) return refuse({ code: "no_such_unit", input: "unit" })
       payers.push({
         kind: "unit",

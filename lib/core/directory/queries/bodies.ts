@@ -46,16 +46,19 @@ export const holdsOn = (day: string): Prisma.BodyMemberWhereInput => ({
   NOT: { person: { death: { day: { lte: day } } } },
 })
 
-/** Memberships by rank, and then in the order in which they were entered. Callers check the right. */
+/** Memberships in the given order, then by rank, and then in the order in which they were entered. Callers check the right. */
 export async function memberRows(
   tx: Tx,
   where: Prisma.BodyMemberWhereInput,
-  page: { skip?: number; take?: number } = {},
+  {
+    orderBy = [],
+    ...page
+  }: { skip?: number; take?: number; orderBy?: Prisma.BodyMemberOrderByWithRelationInput[] } = {},
 ): Promise<BodyMemberRow[]> {
   const rows = await tx.bodyMember.findMany({
     where,
     include: { person: { select: { name: true, unit: true, post: true } } },
-    orderBy: [{ rank: { sort: "asc", nulls: "last" } }, { id: "asc" }],
+    orderBy: [...orderBy, { rank: { sort: "asc", nulls: "last" } }, { id: "asc" }],
     ...page,
   })
   return rows.map(({ person, bodyId: _, ...member }) => ({ ...member, ...person }))

@@ -1,5 +1,6 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { KEEPER_ROLES } from "@/lib/core/people/schema"
+import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { mayOpenDirectory, mayRunDirectory } from "../policy"
@@ -7,7 +8,7 @@ import { pageOf } from "../rules/paging"
 import type { BodyHead, BodyMemberRow } from "../schema/body"
 import type { DirectoryView, Paged } from "../schema/inputs"
 import { bodyFor, holdsOn, memberRows, shownBodies } from "./bodies"
-import { foundBy } from "./people"
+import { foundBy, personOrder } from "./people"
 import { officeDay } from "./today"
 
 type BodyLine = BodyHead & { members: number; meetings: number }
@@ -30,21 +31,36 @@ export async function bodyLines(actor: Actor, now: Date): Promise<BodyLine[] | n
     .sort((a, b) => Number(a.archived) - Number(b.archived))
 }
 
+function memberOrder(sort: DirectoryView["sort"]): Prisma.BodyMemberOrderByWithRelationInput[] {
+  const ofPerson = personOrder(sort).map((person) => ({ person }))
+  if (sort === "" || ofPerson.length > 0) return ofPerson
+  const field = sort.replace("-", "")
+  const way = sort === field ? "asc" : "desc"
+  return [field === "rank" ? { rank: { sort: way, nulls: "last" } } : { [field]: way }]
+}
+
 /** `rows`: those who are members or will be, or with `former` those who have left. Null when the actor does not keep the body. */
 export async function membersPage(
   actor: Actor,
   bodyId: string,
   view: DirectoryView,
   now: Date,
+  size?: number,
 ): Promise<(Paged<BodyMemberRow> & { body: BodyHead; today: string; isEmpty: boolean }) | null> {
   const body = await bodyFor(actor, bodyId)
   if (!body) return null
   const today = await officeDay(now)
   const time = view.former ? { untilDay: { lt: today } } : { OR: holdsOn(today).OR }
   const where = { bodyId, ...time, person: await foundBy(view.q) }
-  const { skip, take, ...paging } = pageOf(await db().bodyMember.count({ where }), view.page)
+  const { skip, take, ...paging } = pageOf(await db().bodyMember.count({ where }), view.page, size)
   const isEmpty = (await db().bodyMember.findFirst({ where: { bodyId }, select: { id: true } })) === null
-  return { ...paging, body, today, isEmpty, rows: await memberRows(db(), where, { skip, take }) }
+  return {
+    ...paging,
+    body,
+    today,
+    isEmpty,
+    rows: await memberRows(db(), where, { skip, take, orderBy: memberOrder(view.sort) }),
+  }
 }
 
 export type KeeperChoice = { id: string; name: string; ticked: boolean }

@@ -1,6 +1,7 @@
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import type { PlannedImport } from "@/lib/core/people/queries/import-preview"
 import { officePeopleNamed } from "@/lib/core/people/queries/situation"
+import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { saidBy } from "@/lib/core/people/rules/import/changes"
 import { planDigest } from "@/lib/core/people/rules/import/digest"
 import { notesOfPeople } from "@/lib/core/people/rules/import/notes"
@@ -70,6 +71,7 @@ export async function situationOfBody(
       position,
     })),
     officePeople,
+    units: await unitsByOtherName(tx),
     kept: await readOnlyPersons(tx, actor, [
       ...existing.map(({ personId }) => personId),
       ...officePeople.map(({ id }) => id),

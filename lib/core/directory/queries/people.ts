@@ -67,8 +67,11 @@ export const foundBy = async (query: string): Promise<Prisma.PersonWhereInput> =
 
 const BY_NAME = [{ name: "asc" }, { id: "asc" }] satisfies Prisma.PersonOrderByWithRelationInput[]
 
-const sortedBy = (sort: DirectoryView["sort"]): Prisma.PersonOrderByWithRelationInput[] =>
-  sort ? [{ [sort.replace("-", "")]: sort.startsWith("-") ? "desc" : "asc" }] : []
+/** The order that an address asks for, if it names a field of the person. */
+export function personOrder(sort: DirectoryView["sort"]): Prisma.PersonOrderByWithRelationInput[] {
+  const field = sort.replace("-", "")
+  return ["name", "unit", "post"].includes(field) ? [{ [field]: sort === field ? "asc" : "desc" }] : []
+}
 
 /** `near`: the query does not find this person, but differs from the name in one character. */
 export type FoundPerson = DirectoryPerson & { near?: true }
@@ -102,7 +105,12 @@ export async function findPersons(actor: Actor, query: string, most: number): Pr
 export type PersonLine = DirectoryPerson & { phone: string; bodies: string[] }
 
 /** One page of the people whom the actor may see, by name. Null for those who have no directory. */
-export async function peoplePage(actor: Actor, view: DirectoryView, now: Date): Promise<Paged<PersonLine> | null> {
+export async function peoplePage(
+  actor: Actor,
+  view: DirectoryView,
+  now: Date,
+  size?: number,
+): Promise<Paged<PersonLine> | null> {
   if (!mayOpenDirectory(actor)) return null
   const current = {
     ...holdsOn(await officeDay(now)),
@@ -116,8 +124,8 @@ export async function peoplePage(actor: Actor, view: DirectoryView, now: Date): 
       view.body ? { memberships: { some: { ...current, bodyId: view.body } } } : {},
     ],
   }
-  const { skip, take, ...paging } = pageOf(await db().person.count({ where }), view.page)
-  const people = await db().person.findMany({ where, orderBy: [...sortedBy(view.sort), ...BY_NAME], skip, take })
+  const { skip, take, ...paging } = pageOf(await db().person.count({ where }), view.page, size)
+  const people = await db().person.findMany({ where, orderBy: [...personOrder(view.sort), ...BY_NAME], skip, take })
   const memberships = await db().bodyMember.findMany({
     where: { ...current, personId: { in: people.map(({ id }) => id) } },
     select: { personId: true, body: { select: { name: true } } },

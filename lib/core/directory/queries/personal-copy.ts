@@ -6,6 +6,14 @@ import { mergeRecord } from "../schema/merge"
 export const personalCopy: PersonalCopy = {
   // It repeats the membership.
   TakenMember: null,
+  // It says no more than that somebody else is somebody else.
+  DistinctPersons: null,
+
+  async OtherPhone({ personId, locale }) {
+    const t = wordsFor(locale, "directory")
+    const phones = await db().otherPhone.findMany({ where: { personId }, orderBy: { phone: "asc" } })
+    return phones.map(({ phone }): CopyLine => [t("title"), t("person.otherPhone"), phone])
+  },
 
   async PersonMerge({ personId, locale, stamp, joined }) {
     const merges = await db().personMerge.findMany({ where: { keptId: personId }, orderBy: { at: "asc" } })

@@ -21,7 +21,7 @@ const WITHOUT_FOREIGN_KEY: readonly PersonReference[] = [
 export const identifier = (name: string): Prisma.Sql => Prisma.raw(`"${name.replaceAll('"', '""')}"`)
 
 /** Every column that refers to a table, from the foreign keys: a new table is merged without being named here. */
-export function referencesTo(tx: Tx, table: "Person" | "Unit"): Promise<PersonReference[]> {
+function referencesTo(tx: Tx, table: "Person" | "Unit"): Promise<PersonReference[]> {
   return tx.$queryRaw<PersonReference[]>`
     WITH reference AS (
       SELECT conrelid AS relation, conkey[1] AS number FROM pg_constraint WHERE contype = 'f' AND confrelid = ${`"${table}"`}::text::regclass
@@ -42,17 +42,36 @@ export const personReferences = async (tx: Tx): Promise<PersonReference[]> => [
   ...WITHOUT_FOREIGN_KEY,
 ]
 
-/** Rows of these tables outlive their unit, or go with it. */
-const NOT_NEEDING_UNITS = ["StandingLink", "CarRequest", "CarEntry"]
+/** Every column that holds the id of a unit. */
+export const unitReferences = async (tx: Tx): Promise<PersonReference[]> => [
+  ...(await referencesTo(tx, "Unit")),
+  { table: "ExternalId", column: "rowId", key: [], uniques: [] },
+]
 
-/** Whether work has been given to a unit, so that it cannot be deleted. */
-export async function isUnitInUse(tx: Tx, name: string): Promise<boolean> {
-  const needing = (await referencesTo(tx, "Unit")).filter(({ table }) => !NOT_NEEDING_UNITS.includes(table))
-  const uses = needing.map(
+/** Plans that know a unit by its name. Records of the past, such as minutes, keep the name of their day. */
+export const UNIT_NAME_REFERENCES: readonly PersonReference[] = [
+  { table: "YearLine", column: "unit", key: [], uniques: [] },
+]
+
+/** Rows of these tables outlive their unit, or go with it. */
+const NOT_NEEDING_UNITS = ["StandingLink", "CarRequest", "CarEntry", "OtherUnitName", "DistinctUnits"]
+
+/** Those of these units to which a row refers, other than one of the `ignored` tables. */
+export async function referredUnits(
+  tx: Tx,
+  names: readonly string[],
+  ignored: readonly string[] = [],
+): Promise<string[]> {
+  if (names.length === 0) return []
+  const references = (await referencesTo(tx, "Unit")).filter(({ table }) => !ignored.includes(table))
+  const uses = references.map(
     ({ table, column }) => Prisma.sql`EXISTS (SELECT FROM ${identifier(table)} WHERE ${identifier(column)} = used.id)`,
   )
-  const rows = await tx.$queryRaw<
-    unknown[]
-  >`SELECT 1 FROM "Unit" used WHERE name = ${name} AND (${Prisma.join(uses, " OR ")})`
-  return rows.length > 0
+  const rows = await tx.$queryRaw<{ name: string }[]>`
+    SELECT name FROM "Unit" used WHERE name = ANY(${[...names]}) AND (${Prisma.join(uses, " OR ")})`
+  return rows.map(({ name }) => name)
 }
+
+/** Whether work has been given to a unit, so that it cannot be deleted. */
+export const isUnitInUse = async (tx: Tx, name: string): Promise<boolean> =>
+  (await referredUnits(tx, [name], NOT_NEEDING_UNITS)).length > 0

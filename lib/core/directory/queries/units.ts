@@ -1,19 +1,30 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
-import { folded } from "@/lib/core/names/rules/folded"
+import { type Candidate, findCandidates } from "@/lib/core/names/rules/candidates"
+import { officeShares } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { searchableUnit } from "@/lib/core/people/queries/search-keys"
+import { searchableUnits } from "@/lib/core/people/queries/unit-names"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory } from "../policy"
 import { pageOf } from "../rules/paging"
 import type { DirectoryPerson } from "../schema/body"
 import type { DirectoryView, Paged } from "../schema/inputs"
+import { referredUnits } from "./references"
 
-export type UnitLine = { name: string; shortName: string; people: number; liaison: DirectoryPerson | null }
+export type UnitLine = {
+  name: string
+  shortName: string
+  otherNames: string[]
+  people: number
+  liaison: DirectoryPerson | null
+}
 type Counted = Omit<UnitLine, "liaison"> & { liaisonId: string | null }
 
 /**
  * The units that the actor sees: those of the people they see, and those they entered. A unit that is typed with a person is
- * among them at once, and gets its row when something is first kept about it. `name`: that one alone.
+ * among them at once, and gets its row when something is first kept about it. Administrators, and everybody in an office that
+ * shares, also see those that others entered, and those whose people have left while something refers to them. `name`: that one alone.
  */
 async function countedUnits(tx: Tx, actor: Actor, name?: string): Promise<Counted[]> {
   if (!mayOpenDirectory(actor)) return []
@@ -22,15 +33,20 @@ async function countedUnits(tx: Tx, actor: Actor, name?: string): Promise<Counte
   const units = new Map(
     groups.map(({ unit, _count }): [string, Counted] => [
       unit,
-      { name: unit, shortName: "", people: _count, liaisonId: null },
+      { name: unit, shortName: "", otherNames: [], people: _count, liaisonId: null },
     ]),
   )
-  for (const { name: own, shortName, liaisonId, enteredById } of await tx.unit.findMany({ where: { name } })) {
+  const rows = await tx.unit.findMany({ where: { name }, include: { otherNames: { orderBy: { name: "asc" } } } })
+  const seesAll = maySeePersonalData(actor, null) || (await officeShares(tx))
+  const emptied = rows.filter((row) => seesAll && row.enteredById === "" && !units.has(row.name)).map((row) => row.name)
+  const referred = new Set(await referredUnits(tx, emptied))
+  for (const { name: own, shortName, otherNames, liaisonId, enteredById } of rows) {
     const people = units.get(own)?.people ?? 0
-    const entered = enteredById === actorId(actor) || (enteredById !== "" && maySeePersonalData(actor, null))
-    if (people > 0 || entered) units.set(own, { name: own, shortName, people, liaisonId })
+    const entered = enteredById === actorId(actor) || (enteredById !== "" && seesAll)
+    if (people > 0 || entered || referred.has(own))
+      units.set(own, { name: own, shortName, otherNames: otherNames.map((other) => other.name), people, liaisonId })
   }
-  return [...units.values()]
+  return [...units.values()].sort((a, b) => b.people - a.people || (a.name < b.name ? -1 : 1))
 }
 
 /** A liaison is shown only to those who may see that person. */
@@ -51,16 +67,25 @@ export async function unitFor(actor: Actor, name: string, tx: Tx = db()): Promis
   return (await withLiaisons(tx, actor, await countedUnits(tx, actor, name)))[0] ?? null
 }
 
+/** The first few units that the actor sees and a query finds, for picking. Those with most people come first. */
+export async function findUnits(actor: Actor, query: string, most: number): Promise<Candidate[]> {
+  const units = await searchableUnits((await countedUnits(db(), actor)).map(({ name }) => name))
+  return findCandidates(units, query)
+    .slice(0, most)
+    .map(({ id, name, otherNames, near }) => ({ id, name, otherNames, near }))
+}
+
 /** One page of units, by name or else those with most people first. Null for those who have no directory. */
-export async function unitsPage(actor: Actor, { q, sort, page }: DirectoryView): Promise<Paged<UnitLine> | null> {
+export async function unitsPage(
+  actor: Actor,
+  { q, sort, page }: DirectoryView,
+  size?: number,
+): Promise<Paged<UnitLine> | null> {
   if (!mayOpenDirectory(actor)) return null
-  const wanted = folded(q)
-  const units = (await countedUnits(db(), actor))
-    .filter(
-      ({ name, shortName }) => wanted === "" || folded(name).includes(wanted) || folded(shortName).includes(wanted),
-    )
-    .sort((a, b) => b.people - a.people || (a.name < b.name ? -1 : 1))
+  const isFound = ({ name, shortName, otherNames }: Counted): boolean =>
+    findCandidates([searchableUnit(name, [shortName, ...otherNames])], q).some(({ near }) => !near)
+  const units = (await countedUnits(db(), actor)).filter((unit) => q === "" || isFound(unit))
   if (sort.endsWith("name")) units.sort((a, b) => (sort === "name" ? 1 : -1) * a.name.localeCompare(b.name, "zh"))
-  const { skip, take, ...paging } = pageOf(units.length, page)
+  const { skip, take, ...paging } = pageOf(units.length, page, size)
   return { ...paging, rows: await withLiaisons(db(), actor, units.slice(skip, skip + take)) }
 }

@@ -4,8 +4,9 @@ import { PAGE_SIZE } from "../schema/inputs"
 export function pageOf(
   total: number,
   asked: number,
+  size: number = PAGE_SIZE,
 ): { total: number; page: number; pages: number; skip: number; take: number } {
-  const pages = Math.max(1, Math.ceil(total / PAGE_SIZE))
+  const pages = Math.max(1, Math.ceil(total / size))
   const page = Math.min(asked, pages)
-  return { total, page, pages, skip: (page - 1) * PAGE_SIZE, take: PAGE_SIZE }
+  return { total, page, pages, skip: (page - 1) * size, take: size }
 }

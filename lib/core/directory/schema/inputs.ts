@@ -20,7 +20,25 @@ export const directoryView = z.object({
   unit: z.string().max(200).catch(""),
   /** Of a body: those who left, or have yet to begin. */
   former: z.string().max(1).catch(""),
-  sort: z.enum(["", "name", "-name", "unit", "-unit", "post", "-post"]).catch(""),
+  sort: z
+    .enum([
+      "",
+      "name",
+      "-name",
+      "unit",
+      "-unit",
+      "post",
+      "-post",
+      "role",
+      "-role",
+      "rank",
+      "-rank",
+      "delegation",
+      "-delegation",
+      "fromDay",
+      "-fromDay",
+    ])
+    .catch(""),
   page: z.coerce.number().int().min(1).max(100_000).catch(1),
 })
 export type DirectoryView = z.output<typeof directoryView>
@@ -89,7 +107,12 @@ export const unitInput = z.object({
   name: FIELDS.unit.input.min(1),
   shortName: z.string().trim().max(20).default(""),
   liaisonIds: z.array(idInput).max(1).default([]),
+  /** Without them, those that it has stay. */
+  otherNames: z.array(FIELDS.unit.input.min(1)).max(100).optional(),
 })
+/** The unit `gone` becomes part of the unit `kept`. */
+export const mergeUnitsInput = z.object({ kept: FIELDS.unit.input.min(1), gone: FIELDS.unit.input.min(1) })
+export const otherUnitNameInput = z.object({ name: FIELDS.unit.input.min(1), otherName: FIELDS.unit.input.min(2) })
 export const oneUnitInput = z.object({ name: FIELDS.unit.input.min(1) })
 
 /** A person by id, or a unit by name. */

@@ -1,4 +1,5 @@
 import { personsNamed } from "@/lib/core/people/queries/joinable"
+import { withUnitMeant } from "@/lib/core/people/queries/unit-names"
 import { cleanValues } from "@/lib/core/people/rules/clean"
 import { personData } from "@/lib/core/people/store/person-data"
 import type { Person } from "@/lib/generated/prisma/client"
@@ -12,7 +13,7 @@ import type { NewPerson } from "../schema/inputs"
  * that this is another, and `person_known` when the phone is the same too.
  */
 export async function insertPerson(tx: Tx, actor: Actor, input: NewPerson): Promise<Outcome<Person>> {
-  const cleaned = cleanValues(personData(input))
+  const cleaned = cleanValues(await withUnitMeant(tx, personData(input)))
   if (!cleaned.ok) return cleaned
   const { name, phone } = cleaned.value
   const namesakes = await personsNamed(tx, actor, [name])

@@ -3,6 +3,7 @@ import { recordHandOutOnce, writeAudit, writeAudits } from "@/lib/core/audit/sto
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { officeShares } from "@/lib/core/office/queries/settings"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
+import { withUnitMeant } from "@/lib/core/people/queries/unit-names"
 import { cleanValues } from "@/lib/core/people/rules/clean"
 import { inParts } from "@/lib/core/people/store/in-parts"
 import { personData } from "@/lib/core/people/store/person-data"
@@ -102,7 +103,7 @@ export const updatePerson = (actor: Actor, input: z.output<typeof updatePersonIn
     if (!person) return refuse({ code: "no_such_person" })
     if ((await readOnlyPersons(tx, actor, [person.id])).size > 0)
       return refuse({ code: "details_elsewhere", name: person.name })
-    const cleaned = cleanValues(personData(input))
+    const cleaned = cleanValues(await withUnitMeant(tx, personData(input)))
     if (!cleaned.ok) return cleaned
     const { name, phone } = cleaned.value
     const renamed = phone !== "" && (name !== person.name || phone !== person.phone)

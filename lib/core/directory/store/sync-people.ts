@@ -1,5 +1,6 @@
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { joinablePersons, personsNamed } from "@/lib/core/people/queries/joinable"
+import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { cleanValues } from "@/lib/core/people/rules/clean"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { personData } from "@/lib/core/people/store/person-data"
@@ -53,9 +54,10 @@ async function linesOf(tx: Tx, actor: Actor, { rows, spokenFor }: SyncInput): Pr
   const byName = groupedBy(named, ({ name }) => nameKey(name))
   const taken = new Set(await spokenFor(named.map(({ id }) => id)))
   const phones = new Set(named.map(({ name, phone }) => `${name} ${phone}`))
+  const units = await unitsByOtherName(tx)
   const lines: Line[] = []
   for (const [row, { personId, details: given }] of rows.entries()) {
-    const cleaned = cleanValues(given)
+    const cleaned = cleanValues(given.unit ? { ...given, unit: units.get(given.unit) ?? given.unit } : given)
     if (!cleaned.ok) return refuse({ ...cleaned.refusal, row })
     const details = cleaned.value
     const free = (byName.get(nameKey(details.name)) ?? []).filter(({ id }) => !taken.has(id))

@@ -2,20 +2,22 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { tellOtherEvents } from "@/lib/core/people/store/shared-details"
+import type { Unit } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
-import { mayOpenDirectory } from "../policy"
+import { mayOpenDirectory, mayRunDirectory } from "../policy"
 import { personFor, readOnlyPersons } from "../queries/person"
-import { isUnitInUse, referencesTo } from "../queries/references"
+import { isUnitInUse, UNIT_NAME_REFERENCES, unitReferences } from "../queries/references"
 import { unitFor } from "../queries/units"
-import type { oneUnitInput, unitInput } from "../schema/inputs"
+import type { mergeUnitsInput, oneUnitInput, unitInput } from "../schema/inputs"
 import { passOver } from "./merge"
+import { endStandingLinks } from "./standing-links"
+import { claimUnitName, keepUnit, lockUnits } from "./unit-names"
 
-const takeTurn = (tx: Tx): Promise<number> => tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('units'))`
-
-/** Gives the people of a unit its new name. Refuses unit_shared unless the actor may change every one of them. */
-async function renameUnit(tx: Tx, actor: Actor, before: string, name: string): Promise<Outcome<null>> {
+/** Gives the people and plans of a unit another unit's name. Refuses unit_shared unless the actor may change all its people. */
+async function passName(tx: Tx, actor: Actor, before: string, name: string): Promise<Outcome<null>> {
   const people = await tx.person.findMany({ where: { unit: before }, select: { id: true, name: true } })
   const visible = await tx.person.count({ where: { unit: before, AND: await joinablePersons(tx, actor) } })
   const readOnly = await readOnlyPersons(
@@ -37,48 +39,90 @@ async function renameUnit(tx: Tx, actor: Actor, before: string, name: string): P
     UPDATE "UnitAgent" agent SET unit = ${name} WHERE unit = ${before}
       AND EXISTS (SELECT FROM "Participation" WHERE "eventId" = agent."eventId" AND "personId" = ANY(${people.map(({ id }) => id)}))
       AND NOT EXISTS (SELECT FROM "UnitAgent" WHERE "eventId" = agent."eventId" AND unit = ${name} AND role = agent.role)`
-  const [old, other] = await Promise.all([before, name].map((unit) => tx.unit.findUnique({ where: { name: unit } })))
-  if (old && !other) await tx.unit.update({ where: { id: old.id }, data: { name } })
-  if (old && other) {
-    for (const reference of await referencesTo(tx, "Unit")) await passOver(tx, reference, other.id, old.id)
-    await tx.unit.delete({ where: { id: old.id } })
+  for (const reference of UNIT_NAME_REFERENCES) await passOver(tx, reference, name, before)
+  return accept(null)
+}
+
+/** Makes these the other names of a unit. Refusals: as `claimUnitName`. */
+async function writeOtherNames(tx: Tx, unit: Unit, names: readonly string[]): Promise<Outcome<null>> {
+  await tx.otherUnitName.deleteMany({ where: { unitId: unit.id, name: { notIn: [...names] } } })
+  const kept = await tx.otherUnitName.findMany({ where: { unitId: unit.id } })
+  for (const name of new Set(names)) {
+    if (name === unit.name || kept.some((other) => other.name === name)) continue
+    const claimed = await claimUnitName(tx, name, unit.name, "otherNames")
+    if (!claimed.ok) return claimed
+    await tx.otherUnitName.create({ data: { name, unitId: unit.id } })
   }
   return accept(null)
 }
 
 /**
- * Enters a unit, or changes one. A new name goes to all its people; if another unit has that name, the two become one. Refusals:
- * not_allowed, no_such_unit, unit_known, unit_shared, no_such_person.
+ * Enters a unit, or changes one. A new name goes to all its people, and must be nobody else's. Refusals: not_allowed, no_such_unit,
+ * unit_known, unit_name_taken, unit_shared, no_such_person.
  */
 export const saveUnit = (
   actor: Actor,
-  { before, name, shortName, liaisonIds: [liaisonId] }: z.output<typeof unitInput>,
+  { before, name, shortName, otherNames, liaisonIds: [liaisonId] }: z.output<typeof unitInput>,
 ) =>
   inTransaction<Outcome<{ name: string }>>(async (tx) => {
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
-    await takeTurn(tx)
+    await lockUnits(tx)
     const old = await unitFor(actor, before, tx)
     if (before !== "" && !old) return refuse({ code: "no_such_unit" })
-    if (!old && (await unitFor(actor, name, tx))) return refuse({ code: "unit_known", input: "name", name })
     const liaison = liaisonId === undefined ? null : await personFor(actor, liaisonId, tx)
     if (liaisonId !== undefined && !liaison) return refuse({ code: "no_such_person" })
-    const renamed = old && before !== name ? await renameUnit(tx, actor, before, name) : accept(null)
-    if (!renamed.ok) return renamed
-    const isSame = before === name
-    // What the actor did not see is not cleared: a hidden liaison, and what is kept of a unit that had this name already.
-    const update = {
-      ...(isSame || shortName ? { shortName } : {}),
-      ...(liaison || (isSame && old?.liaison) ? { liaisonId: liaison?.id ?? null } : {}),
-      ...(old ? {} : { enteredById: actorId(actor) }),
+    if (before !== name) {
+      const claimed = await claimUnitName(tx, name, before, "name")
+      const renamed = claimed.ok && old ? await passName(tx, actor, before, name) : claimed
+      if (!renamed.ok) return renamed
     }
-    const { id } = await tx.unit.upsert({ where: { name }, create: { ...update, name }, update })
+    // A liaison whom the actor does not see is not cleared.
+    const data = { name, shortName, ...(liaison || old?.liaison ? { liaisonId: liaison?.id ?? null } : {}) }
+    const create = { ...data, enteredById: old ? "" : actorId(actor) }
+    const unit = await tx.unit.upsert({ where: { name: before || name }, create, update: data })
+    const named = otherNames ? await writeOtherNames(tx, unit, otherNames) : accept(null)
+    if (!named.ok) return named
     await writeAudit(tx, actor, {
       action: "directory.unit_save",
-      subject: { kind: "unit", id, title: name },
-      before: old && { name: old.name, shortName: old.shortName, liaison: old.liaison?.name ?? "" },
-      after: { name, shortName, liaison: liaison?.name ?? "" },
+      subject: { kind: "unit", id: unit.id, title: name },
+      before: old && { ...pick(old, ["name", "shortName", "otherNames"]), liaison: old.liaison?.name ?? "" },
+      after: { name, shortName, otherNames: otherNames ?? old?.otherNames ?? [], liaison: liaison?.name ?? "" },
     })
     return accept({ name })
+  })
+
+/**
+ * Makes one unit of two. The kept one takes the other's people, work and names, and a short name or liaison that it lacks. The other's
+ * standing links are revoked, because their holders were never meant to speak for the kept one. Refusals: no_such_unit, not_allowed,
+ * merge_same_unit, unit_shared, and as `endStandingLinks`.
+ */
+export const mergeUnits = (actor: Actor, input: z.output<typeof mergeUnitsInput>, now: Date) =>
+  inTransaction<Outcome<{ name: string }>>(async (tx) => {
+    await lockUnits(tx)
+    if (!(await unitFor(actor, input.kept, tx)) || !(await unitFor(actor, input.gone, tx)))
+      return refuse({ code: "no_such_unit" })
+    if (!mayRunDirectory(actor)) return refuse({ code: "not_allowed" })
+    if (input.kept === input.gone) return refuse({ code: "merge_same_unit" })
+    const passed = await passName(tx, actor, input.gone, input.kept)
+    if (!passed.ok) return passed
+    const kept = await keepUnit(tx, input.kept)
+    const gone = await keepUnit(tx, input.gone)
+    const links = { holder: { unit: gone.name }, subject: { kind: "unit", id: gone.id, title: gone.name } }
+    const ended = await endStandingLinks(tx, actor, links, now)
+    if (!ended.ok) return ended
+    for (const reference of await unitReferences(tx)) await passOver(tx, reference, kept.id, gone.id)
+    await tx.unit.delete({ where: { id: gone.id } })
+    const data = {
+      shortName: kept.shortName || gone.shortName,
+      liaisonId: kept.liaisonId ?? gone.liaisonId,
+      enteredById: kept.enteredById || gone.enteredById,
+    }
+    await tx.unit.update({ where: { id: kept.id }, data })
+    const names = [gone.name, gone.shortName].filter((name) => ![kept.name, data.shortName, ""].includes(name))
+    await tx.otherUnitName.createMany({ data: names.map((name) => ({ name, unitId: kept.id })), skipDuplicates: true })
+    const subject = { kind: "unit", id: kept.id, title: kept.name }
+    await writeAudit(tx, actor, { action: "directory.unit_merge", subject, before: pick(gone, ["name", "shortName"]) })
+    return accept({ name: kept.name })
   })
 
 /** Gives a row, and so an id, to those of these units that are known only from their people. */
@@ -89,7 +133,7 @@ export async function keepUnits(names: readonly string[]): Promise<void> {
 /** Deletes a unit that has no people, with its standing link. Refusals: no_such_unit, unit_has_people, unit_in_use. */
 export const deleteUnit = (actor: Actor, { name }: z.output<typeof oneUnitInput>) =>
   inTransaction<Outcome<null>>(async (tx) => {
-    await takeTurn(tx)
+    await lockUnits(tx)
     if (!(await unitFor(actor, name, tx))) return refuse({ code: "no_such_unit" })
     if ((await tx.person.count({ where: { unit: name } })) > 0) return refuse({ code: "unit_has_people" })
     if (await isUnitInUse(tx, name)) return refuse({ code: "unit_in_use" })

@@ -1,4 +1,5 @@
 import { keyMatcher } from "./search"
+import { shortFormsOf } from "./unit-names"
 
 /** A person or a unit that a picker offers. */
 export type Candidate = {
@@ -9,6 +10,10 @@ export type Candidate = {
   readonly post?: string
   /** From `searchKeyOf`, on the server. Without it a name is not found by its pinyin. */
   readonly searchKey?: string
+  /** Of a unit: further names that stand for it. */
+  readonly otherNames?: readonly string[]
+  /** Of a unit: its name without its place. Other units may have the same. */
+  readonly shortForms?: readonly string[]
   /** It was not asked for, but its name differs from the query in one character. */
   readonly near?: boolean
 }
@@ -21,7 +26,7 @@ export const candidatesNamed = (names: readonly (string | undefined)[]): Candida
 const bareName = ({ name }: Candidate): string => name.replace(/(?!^)（[^（）]*）$/u, "")
 
 export const hasName = (candidate: Candidate, name: string): boolean =>
-  candidate.name === name || bareName(candidate) === name
+  candidate.name === name || bareName(candidate) === name || (candidate.otherNames ?? []).includes(name)
 
 /** Whether Enter may take the first that was found. It takes neither a near name nor one of two namesakes. */
 export const isFirstMeant = ([first, second]: readonly Candidate[]): boolean =>
@@ -35,6 +40,11 @@ export function isNearName(name: string, typed: string): boolean {
   return longer.slice(at + 1).join("") === shorter.slice(longer.length === shorter.length ? at + 1 : at).join("")
 }
 
+/** A unit is also near when a short form of its name is, or when the query is its name with a place before it. */
+const isNear = (candidate: Candidate, query: string): boolean =>
+  [bareName(candidate), ...(candidate.shortForms ?? [])].some((name) => isNearName(name, query)) ||
+  (candidate.shortForms !== undefined && shortFormsOf(query).includes(candidate.name))
+
 /**
  * The candidates that a query finds by name, initials, pinyin, unit or post, whole names first. Near names follow when nobody has the
  * whole name. An empty query finds all.
@@ -42,9 +52,10 @@ export function isNearName(name: string, typed: string): boolean {
 export function findCandidates(all: readonly Candidate[], query: string): Candidate[] {
   const spelt = keyMatcher(query)
   const named = all.filter((other) => hasName(other, query))
-  const isFound = ({ name, unit = "", post = "", searchKey }: Candidate): boolean =>
-    [name, unit, post].some((text) => text.includes(query)) || (searchKey !== undefined && spelt(searchKey))
-  const near = named.length > 0 ? [] : all.filter((other) => !isFound(other) && isNearName(bareName(other), query))
+  const isFound = ({ name, unit = "", post = "", otherNames = [], searchKey }: Candidate): boolean =>
+    [name, unit, post, ...otherNames].some((text) => text.includes(query)) ||
+    (searchKey !== undefined && spelt(searchKey))
+  const near = named.length > 0 ? [] : all.filter((other) => !isFound(other) && isNear(other, query))
   return [
     ...new Set([...named, ...wholeFirst(all.filter(isFound), query, ({ searchKey = "" }) => searchKey)]),
     ...near.map((other) => ({ ...other, near: true })),

@@ -1,5 +1,6 @@
 import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import { searchKeyOf } from "@/lib/core/names/rules/search-key"
+import { shortFormsOf } from "@/lib/core/names/rules/unit-names"
 
 const KEPT = 20_000
 const known = new Map<string, string>()
@@ -19,12 +20,15 @@ export const withSearchKeys = <T extends { readonly name: string }>(
   named: readonly T[],
 ): (T & { searchKey: string })[] => named.map((thing) => ({ ...thing, searchKey: knownSearchKey(thing.name) }))
 
-/** What a picker offers where the form sends names, such as those of units. 县水利局 is also found as 水利局 is. */
-export const searchableNames = (names: readonly string[]): Candidate[] =>
-  withSearchKeys(candidatesNamed(names)).map((named) => {
-    const short = /^[省市县区州旗](.{3,})$/u.exec(named.name)?.[1]
-    return short ? { ...named, searchKey: `${named.searchKey}\n${knownSearchKey(short)}` } : named
-  })
+/** What a picker offers where the form sends the names of people. */
+export const searchableNames = (names: readonly string[]): Candidate[] => withSearchKeys(candidatesNamed(names))
+
+/** A unit as a picker offers it. The initials and pinyin of its other names find it too, and those of its name without its place. */
+export function searchableUnit(name: string, otherNames: readonly string[] = []): Candidate {
+  const shortForms = shortFormsOf(name)
+  const searchKey = [name, ...shortForms, ...otherNames].map(knownSearchKey).join("\n")
+  return { id: name, name, otherNames, shortForms, searchKey }
+}
 
 /** What a picker offers of people on an event's list: name and delegation, and nothing else of them. */
 export const searchablePeople = (people: readonly { id: string; name: string; groupName?: string }[]): Candidate[] =>

@@ -9,6 +9,7 @@ import type { ImportSituation } from "../rules/import/plan"
 import { personsNamed } from "./joinable"
 import { keptElsewhere } from "./kept-elsewhere"
 import { groupsOf, listedPeople } from "./participants"
+import { hasOwnUnits, unitsByOtherName } from "./unit-names"
 
 const saidBefore = z.record(z.string(), z.string()).catch({})
 
@@ -51,5 +52,15 @@ export async function situationOf(
   const imported = new Map(rows.map((row) => [row.id, saidBefore.parse(row.imported)]))
   const personIds = [...existing.map(({ personId }) => personId), ...officePeople.map(({ id }) => id)]
   const kept = await keptElsewhere(tx, actor, eventId, personIds)
-  return { existing, imported, groups, officePeople, kept, missingGlyphs: (text) => missingGlyphs(text, coverage) }
+  const event = await tx.event.findUnique({ where: { id: eventId }, select: { kind: true } })
+  const units = event && hasOwnUnits(event) ? await unitsByOtherName(tx) : undefined
+  return {
+    existing,
+    imported,
+    groups,
+    officePeople,
+    units,
+    kept,
+    missingGlyphs: (text) => missingGlyphs(text, coverage),
+  }
 }

@@ -3,10 +3,12 @@ import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
 import type { MadeStep } from "@/lib/core/undo-steps/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { knownPerson } from "../queries/joinable"
 import { keptElsewhere } from "../queries/kept-elsewhere"
 import { type GroupedPerson, groupedPeople } from "../queries/participants"
+import { hasOwnUnits, withUnitMeant } from "../queries/unit-names"
 import { cleanValues, type ValueRefusal } from "../rules/clean"
 import type { ListedPerson, ParticipantInput, ParticipantPatch } from "../schema"
 import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
@@ -48,7 +50,7 @@ export async function addParticipant(
 ): Promise<Outcome<{ id: string; kept: boolean }, EditRefusal>> {
   const opened = await openDraft(tx, actor, input.eventId, "people")
   if (!opened.ok) return opened
-  const cleaned = cleanValues(input)
+  const cleaned = cleanValues(hasOwnUnits(opened.value.event) ? await withUnitMeant(tx, input) : input)
   if (!cleaned.ok) return cleaned
   const values = cleaned.value
   const { eventId } = input
@@ -59,10 +61,14 @@ export async function addParticipant(
   const kept = known !== null && (await keptElsewhere(tx, actor, eventId, [known.id])).has(known.id)
   const person = known ?? (await tx.person.create({ data: personData(values) }))
   if (known && !kept) {
-    const after = personData(values)
+    // A field that was left empty says nothing of a person who is known.
+    const after = pick(
+      values,
+      PERSON_FIELDS.filter((field) => values[field]),
+    )
     await tx.person.update({ where: { id: known.id }, data: after })
     await tellOtherEvents(tx, actor, eventId, [
-      { personId: known.id, name: known.name, before: personData(known), after },
+      { personId: known.id, name: known.name, before: personData(known), after: { ...personData(known), ...after } },
     ])
   }
   const groupId = values.groupId || null
@@ -114,10 +120,10 @@ export async function patchPeople(
       (groupName !== undefined && person.groupName !== groupName),
   )
   if (changed.length === 0) return accept({ changed: 0, made: null })
-  const pick = (fields: readonly string[]) => Object.fromEntries(wanted.filter(([field]) => fields.includes(field)))
-  const ofPerson = pick(PERSON_FIELDS)
+  const wantedOf = (fields: readonly string[]) => Object.fromEntries(wanted.filter(([field]) => fields.includes(field)))
+  const ofPerson = wantedOf(PERSON_FIELDS)
   const ofParticipation = {
-    ...pick(PARTICIPATION_FIELDS),
+    ...wantedOf(PARTICIPATION_FIELDS),
     ...(groupId === undefined ? {} : { groupId: groupId || null }),
   }
   const personIds = changed.map(({ personId }) => personId)
@@ -178,7 +184,7 @@ export async function patchParticipant(
   if (!opened.ok) return opened
   const [person] = await groupedPeople(input.eventId, tx, [input.id])
   if (!person) return refuse({ code: "no_such_person" })
-  const cleaned = cleanValues(input.patch)
+  const cleaned = cleanValues(hasOwnUnits(opened.value.event) ? await withUnitMeant(tx, input.patch) : input.patch)
   if (!cleaned.ok) return cleaned
   if (await twinOf(tx, input.eventId, person, cleaned.value))
     return refuse({ code: "already_listed", name: cleaned.value.name ?? person.name })

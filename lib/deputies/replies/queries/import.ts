@@ -2,7 +2,7 @@ import { matchNames } from "@/lib/core/directory/queries/match-names"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { folded } from "@/lib/core/names/rules/folded"
-import { searchableNames } from "@/lib/core/people/queries/search-keys"
+import { searchableUnits, unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
@@ -28,9 +28,8 @@ async function situationFor(
   items: readonly LedgerItem[],
   today: string,
 ): Promise<LedgerSituation> {
-  const short = await tx.unit.findMany({ where: { shortName: { not: "" } }, select: { name: true, shortName: true } })
   const units = new Map([
-    ...short.map(({ name, shortName }) => [folded(shortName), name] as const),
+    ...[...(await unitsByOtherName(tx))].map(([other, name]) => [folded(other), name] as const),
     ...(await unitNames(tx)).map((name) => [folded(name), name] as const),
   ])
   const names = [...new Set(items.flatMap(({ signers }) => signers.map(signerName)))]
@@ -86,7 +85,7 @@ export async function previewLedger(actor: Actor, input: LedgerFile, now: Date):
     rows,
     digest,
     unknownUnits,
-    units: unknownUnits.length > 0 ? searchableNames(await unitNames()) : [],
+    units: unknownUnits.length > 0 ? await searchableUnits(await unitNames()) : [],
   })
 }
 

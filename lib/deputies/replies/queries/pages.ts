@@ -3,7 +3,7 @@ import { pageOf } from "@/lib/core/directory/rules/paging"
 import type { Paged } from "@/lib/core/directory/schema/inputs"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { folded } from "@/lib/core/names/rules/folded"
-import { searchableNames } from "@/lib/core/people/queries/search-keys"
+import { searchableUnits } from "@/lib/core/people/queries/unit-names"
 import { atDesk, suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
 import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
 import type { Actor } from "@/lib/kernel/actor"
@@ -108,6 +108,6 @@ export async function handlingPage(actor: Actor, id: string, now: Date): Promise
   const parts = await handlingsWhere(db(), { suggestion: { assignments: { some: { id } } } })
   const handling = parts.find((part) => part.id === id)
   if (!handling) return null
-  const units = waitingRequest(handling)?.kind === "giveBack" ? searchableNames(await unitNames()) : []
+  const units = waitingRequest(handling)?.kind === "giveBack" ? await searchableUnits(await unitNames()) : []
   return { ...(await contextOf(now)), handling, others: parts.filter((part) => part !== handling), units }
 }

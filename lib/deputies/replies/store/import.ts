@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { learnUnitName } from "@/lib/core/directory/store/unit-names"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
 import type { OwnDays } from "@/lib/core/office/schema"
 import { DESK_ID } from "@/lib/deputies/suggestions/schema/settings"
@@ -110,10 +111,15 @@ export const importLedger = (actor: Actor, input: LedgerFile & { digest: string 
     const write = await beginWrite(tx, actor, now)
     const planned = await plannedLedger(tx, actor, input, now)
     if (!planned.ok) return planned
-    const { rows, creates, additions, digest } = planned.value.plan
+    const { rows, creates, additions, digest, unknownUnits } = planned.value.plan
     if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     if (creates.length + additions.length === 0) return refuse({ code: "nothing_to_import" })
     const { ownDays } = await openBooks(tx, actor, now)
+    for (const { key, name: otherName } of unknownUnits) {
+      const name = input.choices?.resolutions[key]
+      // The answer holds for this file also where it cannot be kept for later ones.
+      if (name) await learnUnitName(tx, actor, { name, otherName })
+    }
     const made = await enterNew(write, creates)
     await enterReplies(write, [...made.parts, ...additions], ownDays)
     const dues = new Map(made.parts.map(({ assignmentId, part }) => [assignmentId, dueIn(part, ownDays)]))

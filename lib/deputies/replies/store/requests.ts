@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import { unitMeant } from "@/lib/core/people/queries/unit-names"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { assignUnits, endAssignments } from "@/lib/deputies/suggestions/store/assign"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -47,8 +48,8 @@ export const askOfDesk = (actor: HandlingActor, input: z.output<typeof requestIn
 /** The office's name of the unit that is typed. Refuses give_back_unit_unknown, unless it is to be entered as a new one. */
 async function meantUnit({ tx }: OpenHandling, { unit, addsUnit }: Decision): Promise<Outcome<string>> {
   if (unit === "" || (await unitNames(tx)).includes(unit)) return accept(unit)
-  const [short, other] = await tx.unit.findMany({ where: { shortName: unit } })
-  if (short && !other) return accept(short.name)
+  const meant = await unitMeant(tx, unit)
+  if (meant !== unit) return accept(meant)
   return addsUnit ? accept(unit) : refuse({ code: "give_back_unit_unknown", input: "unit", unit })
 }
 

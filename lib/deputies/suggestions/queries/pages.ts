@@ -4,6 +4,7 @@ import { visibleEvents } from "@/lib/core/events/queries/list"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { searchableNames } from "@/lib/core/people/queries/search-keys"
+import { searchableUnits } from "@/lib/core/people/queries/unit-names"
 import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
@@ -46,7 +47,7 @@ async function deskChoices(actor: Actor, now: Date) {
     zone,
     today: dayOf(now, zone),
     subjects,
-    units: searchableNames(await unitNames(db(), actor)),
+    units: await searchableUnits(await unitNames(db(), actor)),
     supervisors: await supervisorsFor(actor),
     userId: actorId(actor),
   }

@@ -1,5 +1,6 @@
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
+import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import type { UserActor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -45,7 +46,7 @@ export async function plannedLedger(
     supervisors: accounts.map(({ id, displayName, personId }) => ({ id, name: displayName, personId })),
     people: await personsNamed(tx, actor, [...new Set(names)]),
     units: new Map([
-      ...units.filter(({ shortName }) => shortName).map(({ shortName, name }) => [shortName, name] as const),
+      ...(await unitsByOtherName(tx)),
       ...[...nameOfUnit.values(), ...(await unitNamesFor(actor, tx))].map((name) => [name, name] as const),
     ]),
     items: items.map((item) => ({ ...item, unit: nameOfUnit.get(item.unitId) ?? "" })),

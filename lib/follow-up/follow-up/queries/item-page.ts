@@ -1,7 +1,7 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
-import { searchableNames } from "@/lib/core/people/queries/search-keys"
+import { searchableUnits } from "@/lib/core/people/queries/unit-names"
 import type { Actor } from "@/lib/kernel/actor"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
@@ -46,7 +46,7 @@ export async function officeItemPage(actor: Actor, id: string, now: Date) {
   const { unitId, ownerId } = page.item
   const links = { where: { revokedAt: null }, select: { id: true } }
   const unit = await db().unit.findUniqueOrThrow({ where: { id: unitId }, include: { links } })
-  const units = page.moves.includes("handOver") ? searchableNames(await unitNamesFor(actor)) : []
+  const units = page.moves.includes("handOver") ? await searchableUnits(await unitNamesFor(actor)) : []
   return { ...page, units, hasLink: unit.links.length > 0, hasHearer: Boolean(ownerId ?? unit.liaisonId) }
 }
 export type OfficeItemPage = NonNullable<Awaited<ReturnType<typeof officeItemPage>>>
@@ -80,7 +80,7 @@ export async function itemChoices(actor: Actor, now: Date) {
     today: dayOf(now, zone),
     ownDays,
     supervisors: await supervisorsFor(actor),
-    units: searchableNames(await unitNamesFor(actor)),
+    units: await searchableUnits(await unitNamesFor(actor)),
     meetings: meetings.map(({ id, title, startsAt }) => ({ id, title, day: dayOf(startsAt ?? now, zone) })),
   }
 }

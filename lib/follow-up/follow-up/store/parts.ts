@@ -1,3 +1,4 @@
+import { unitMeant } from "@/lib/core/people/queries/unit-names"
 import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { CAN_SUPERVISE } from "../queries/items"
@@ -6,11 +7,9 @@ import type { ItemDetails, Move } from "../schema/inputs"
 import type { Item } from "../schema/item"
 import { actorOf, type Books } from "./books"
 
-/** The id of the unit of this name or short name. A new one is entered in the directory, where it can be given a link. */
-export async function unitNamed({ tx, party }: Books, name: string): Promise<string> {
-  const known = await tx.unit.findMany({ where: { OR: [{ name }, { shortName: name }] } })
-  const meant = known.find((unit) => unit.name === name) ?? (known.length === 1 ? known[0] : undefined)
-  if (meant) return meant.id
+/** The id of the unit that a name stands for. A new one is entered in the directory, where it can be given a link. */
+export async function unitNamed({ tx, party }: Books, typed: string): Promise<string> {
+  const name = await unitMeant(tx, typed)
   return (await tx.unit.upsert({ where: { name }, create: { name, enteredById: actorId(actorOf(party)) }, update: {} }))
     .id
 }

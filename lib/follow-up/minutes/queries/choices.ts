@@ -2,7 +2,8 @@ import { deadAmong } from "@/lib/core/directory/queries/deaths"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
 import type { CountStep } from "@/lib/core/office/schema/period"
-import { searchableNames, withSearchKeys } from "@/lib/core/people/queries/search-keys"
+import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
+import { searchableUnits } from "@/lib/core/people/queries/unit-names"
 import { supervisorsFor } from "@/lib/follow-up/follow-up/queries/items"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -30,7 +31,7 @@ export async function decisionChoices(actor: Actor, { speakers, day }: MinutesPa
   return {
     supervisors,
     shown,
-    units: searchableNames(units.map(({ name }) => name)),
+    units: await searchableUnits(units.map(({ name }) => name)),
     people: withSearchKeys(speakers),
     deadIds: [...dead],
   }

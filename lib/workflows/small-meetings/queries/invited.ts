@@ -3,6 +3,7 @@ import type { BodyMemberRow } from "@/lib/core/directory/schema/body"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/queries/joinable"
+import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -69,7 +70,10 @@ async function knownRanks(actor: Actor, personIds: string[], tx: Tx): Promise<Ma
 async function pastedPeople(actor: Actor, who: WhoFields, tx: Tx): Promise<Invited> {
   const { names, unread } = readPastedNames(who.names)
   // The body is the group that such words name.
-  const wanted = names.filter(({ doubt }) => doubt !== "group" || who.bodyId === "")
+  const units = await unitsByOtherName(tx)
+  const wanted = names
+    .filter(({ doubt }) => doubt !== "group" || who.bodyId === "")
+    .map((pasted) => ({ ...pasted, unit: units.get(pasted.unit) ?? pasted.unit }))
   const persons = await personsNamed(
     tx,
     actor,

@@ -7,7 +7,7 @@ import {
   isNearName,
 } from "@/lib/core/names/rules/candidates"
 import { searchKeyOf } from "@/lib/core/names/rules/search-key"
-import { searchableNames } from "@/lib/core/people/queries/search-keys"
+import { searchableNames, searchableUnit } from "@/lib/core/people/queries/search-keys"
 
 const ALL: Candidate[] = [
   { name: "王伟明", unit: "县医院", post: "院长" },
@@ -61,7 +61,7 @@ it("makes one candidate of each name, and none of an empty one", () => {
 
 it("whole initials come before longer ones, and a unit is found without the word for its level", () => {
   const found = (query) =>
-    findCandidates(searchableNames(["吴文博", "王伟", "县水利局"]), query).map(({ name }) => name)
+    findCandidates([...searchableNames(["吴文博", "王伟"]), searchableUnit("县水利局")], query).map(({ name }) => name)
   expect(found("ww")).toEqual(["王伟", "吴文博"])
   for (const query of ["slj", "shuiliju", "xslj"]) expect(found(query)).toEqual(["县水利局"])
 })

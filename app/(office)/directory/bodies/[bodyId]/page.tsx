@@ -8,7 +8,7 @@ import { timeOfMember } from "@/lib/core/directory/rules/words"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { PersonLink, type SearchParams } from "../../_components/frame"
+import { exportAddress, PersonLink, type SearchParams } from "../../_components/frame"
 import { BodyPageHead, type BodyParams } from "./body-head"
 import { AddMembers, MemberActions } from "./member-dialogs"
 
@@ -65,14 +65,15 @@ export default async function MembersPage({
           <List
             paged={{ found: list.total, page: list.page, pages: list.pages }}
             hint={t("person.search")}
+            exportTo={exportAddress("members", { ...view, body: body.id })}
             label={t(`body.parts.${part}`)}
             columns={[
-              people("fields.name"),
-              t("member.role"),
-              t("member.rank"),
-              people("fields.groupName"),
-              people("fields.unitAndPost"),
-              t("member.time"),
+              { id: "name", title: people("fields.name") },
+              { id: "role", title: t("member.role") },
+              { id: "rank", title: t("member.rank") },
+              { id: "delegation", title: people("fields.groupName") },
+              { id: "unit", title: people("fields.unitAndPost") },
+              { id: "fromDay", title: t("member.time") },
               { title: t("actions"), actions: true },
             ]}
             rows={rows}

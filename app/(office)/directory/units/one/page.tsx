@@ -2,13 +2,14 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
+import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { peoplePage } from "@/lib/core/directory/queries/people"
 import { unitFor } from "@/lib/core/directory/queries/units"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import type { SearchParams } from "../../_components/frame"
-import { DeleteUnitDialog, UnitDialog } from "../../_components/going-dialogs"
+import { DeleteUnitDialog, MergeUnitDialog, UnitDialog } from "../../_components/going-dialogs"
 import { PeopleTable } from "../../_components/people-table"
 import { StandingLinkPanel } from "../../_components/standing-link"
 
@@ -27,19 +28,20 @@ export default async function UnitPage({ searchParams }: { searchParams: SearchP
     <>
       <PageHead
         title={unit.name}
-        lead={[unit.shortName, unit.liaison && t("unit.liaisonIs", { name: unit.liaison.name })]
+        lead={[unit.shortName, ...unit.otherNames, unit.liaison && t("unit.liaisonIs", { name: unit.liaison.name })]
           .filter(Boolean)
           .join(" · ")}
         actions={
           <>
             <LinkButton href="/directory/units">{t("back")}</LinkButton>
             <UnitDialog unit={unit} />
+            {mayRunDirectory(actor) ? <MergeUnitDialog gone={unit.name} /> : null}
             {unit.people === 0 ? <DeleteUnitDialog name={unit.name} /> : null}
           </>
         }
       />
       <div className="flex flex-col gap-4">
-        <PeopleTable list={list} empty={t("empty.unit")} />
+        <PeopleTable list={list} view={view} empty={t("empty.unit")} />
         <StandingLinkPanel actor={actor} holder={{ unit: unit.name }} />
       </div>
     </>

@@ -3,11 +3,12 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { Picker } from "@/components/core/directory/picker"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { FormDialog } from "@/components/ui/action-form"
-import { TextAreaField, TextField } from "@/components/ui/field"
+import { TextAreaField } from "@/components/ui/field"
 import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import type { HandlingRequest } from "@/lib/deputies/replies/schema/handling"
-import { REPLY_LIMITS, type RequestKind } from "@/lib/deputies/replies/schema/kinds"
+import type { RequestKind } from "@/lib/deputies/replies/schema/kinds"
 import { decideHandlingRequestAction, enterHandlingRequestAction } from "../actions"
 
 /** Enters a request that a unit has made on paper. */
@@ -25,9 +26,7 @@ export function RequestDialog({ assignmentId, kind }: { assignmentId: string; ki
       onDone={() => setRowId(crypto.randomUUID())}
     >
       <TextAreaField name="reason" label={t("request.reason")} required />
-      {kind === "giveBack" ? (
-        <TextField name="proposedUnit" label={t("request.proposedUnit")} maxLength={REPLY_LIMITS.line} />
-      ) : null}
+      {kind === "giveBack" ? <UnitPicker name="proposedUnit" label={t("request.proposedUnit")} /> : null}
     </FormDialog>
   )
 }

@@ -51,6 +51,8 @@ export type ImportSituation = {
   groups: readonly GroupRow[]
   /** People of the directory who are not on this list, and have a name of the file. Oldest first. */
   officePeople: readonly OfficePerson[]
+  /** The names of units by their other names. */
+  units?: ReadonlyMap<string, string>
   /** Nobody sees a preview, so a row that cannot be matched for certain is a new person instead of a question. */
   unattended?: boolean
   /** The fields that this list keeps, where those are not all. Differences in others are no changes. */
@@ -117,10 +119,10 @@ const remarkRows = (tables: readonly Table[], choices: readonly SheetChoice[]): 
     }),
   )
 
-/** Names and phones that are stored differently from how they are written. */
+/** Names, units and phones that are stored differently from how they are written. */
 function readAsOf({ cells, values }: ParsedRow): Record<string, string> | null {
   const read: Record<string, string> = {}
-  for (const field of ["name", "phone"] as const)
+  for (const field of ["name", "unit", "phone"] as const)
     if (cells[field] !== undefined && cells[field].trim() !== values[field]) read[field] = values[field]
   return Object.keys(read).length > 0 ? read : null
 }
@@ -133,7 +135,8 @@ export function planImport(
   situation: ImportSituation,
 ): ImportPlan {
   const parsed = parseSheets(tables, choices, situation.groups)
-  const { fields } = situation
+  const { fields, units } = situation
+  for (const { values } of parsed) values.unit = units?.get(values.unit) ?? values.unit
   if (fields) for (const row of parsed) row.given = new Set(fields.filter((field) => row.given.has(field)))
   if (situation.blankKeeps)
     for (const row of parsed) row.given = new Set([...row.given].filter((field) => row.values[field] !== ""))

@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { mayOpenDirectory } from "@/lib/core/directory/policy"
 import { personFor } from "@/lib/core/directory/queries/person"
-import { unitFor, unitsFor } from "@/lib/core/directory/queries/units"
+import { unitsFor } from "@/lib/core/directory/queries/units"
 import { addMembersInput, addPersonInput } from "@/lib/core/directory/schema/inputs"
 import { addMembers, updateMember } from "@/lib/core/directory/store/members"
 import { addPerson, deletePerson, updatePerson } from "@/lib/core/directory/store/people"
@@ -101,18 +101,9 @@ export const directoryOperations: readonly Operation[] = [
       description: "A new name goes to all its people. That of another unit is refused (409).",
     },
     shapes.newUnit.partial(),
-    async ({ actor, id }, change, before) => {
+    ({ actor }, change, before) => {
       const { name, shortName, liaisonId } = { ...before, ...change }
-      const isTaken =
-        name !== before.name &&
-        ((await unitFor(actor, name)) || (await db().unit.count({ where: { name, NOT: { id } } })) > 0)
-      if (isTaken) return refuse({ code: "unit_known", name })
-      const saveFrom = (known: string) =>
-        saveUnit(actor, { before: known, name, shortName, liaisonIds: listOf(liaisonId) })
-      const saved = await saveFrom(before.name)
-      // Renaming empties nothing.
-      const empties = (before.shortName && !shortName) || (before.liaisonId && !liaisonId)
-      return saved.ok && name !== before.name && empties ? saveFrom(name) : saved
+      return saveUnit(actor, { before: before.name, name, shortName, liaisonIds: listOf(liaisonId) })
     },
   ),
   unit.remove("delete", { summary: "Delete a unit that has no people" }, ({ actor }, { name }) =>

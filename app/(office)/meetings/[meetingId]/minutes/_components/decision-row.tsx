@@ -3,6 +3,7 @@
 import { useLocale, useTranslations } from "next-intl"
 import { useContext } from "react"
 import { Picker } from "@/components/core/directory/picker"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { HowCounted } from "@/components/core/office/how-counted"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
@@ -98,13 +99,12 @@ export function DecisionRow({
           fixed={{ ...place, blockId }}
         >
           <OwnerField given={decision?.owner} deadIds={deadIds} />
-          <Picker
+          <UnitPicker
             name="unit"
-            newName="unit"
             label={t("decision.unit")}
             hint={t("decision.unitHint")}
             from={units}
-            given={candidatesNamed([decision?.unit])}
+            given={decision?.unit}
           />
           <SelectField
             name="supervisorId"

@@ -1,6 +1,7 @@
 import { useLocale, useTranslations } from "next-intl"
+import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { FormDialog } from "@/components/ui/action-form"
-import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { CheckField, SelectField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
@@ -8,7 +9,6 @@ import { Callout } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
 import { mayKeepRegister } from "@/lib/day/attendance/policy"
 import type { ChosenProject } from "@/lib/deputies/polls/queries/projects"
-import { POLL_LIMITS } from "@/lib/deputies/polls/schema/poll"
 import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import { clauses } from "@/lib/kernel/listed"
 import { followProjectsAction } from "./actions"
@@ -40,13 +40,12 @@ function FollowDialog({ actor, polling, poll, projects }: PollProps & { projects
         <div key={key} className="grid items-center gap-x-3 border-line-2 border-t pt-2 sm:grid-cols-2">
           <input type="hidden" name={`projects.${at}.key`} value={key} />
           <CheckField name={`projects.${at}.take`} label={item.title} defaultChecked />
-          <TextField
+          <UnitPicker
             name={`projects.${at}.unit`}
             hideLabel
             label={t("unitOf", { title: item.title })}
-            placeholder={t("unit")}
-            maxLength={POLL_LIMITS.unit}
-            defaultValue={item.unit}
+            empty={t("unit")}
+            given={item.unit}
           />
         </div>
       ))}

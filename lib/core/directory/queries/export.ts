@@ -1,0 +1,71 @@
+import { mayTakeFiles } from "@/lib/core/events/policy"
+import type { Actor } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { wordsFor } from "@/lib/platform/messages"
+import type { SheetToWrite } from "@/lib/platform/xlsx"
+import { bodyTitle } from "../rules/words"
+import type { DirectoryView } from "../schema/inputs"
+import { membersPage } from "./body-pages"
+import { peoplePage } from "./people"
+import { unitsPage } from "./units"
+
+export const EXPORTED_LISTS = ["people", "units", "members"] as const
+export type ExportedList = (typeof EXPORTED_LISTS)[number]
+
+/** A sheet has no more rows than this. */
+const ALL_ROWS = 1_000_000
+
+const sheetOf = (name: string, headers: readonly string[], rows: SheetToWrite["rows"]): SheetToWrite => ({
+  name,
+  columns: headers.map((header) => ({ header })),
+  rows,
+})
+
+/** What a list shows on all its pages. The members are those of `view.body`. Null when the actor may not have it. */
+export async function directorySheet(
+  actor: Actor,
+  list: ExportedList,
+  view: DirectoryView,
+  now: Date,
+  locale: Locale,
+): Promise<SheetToWrite | null> {
+  if (!mayTakeFiles(actor)) return null
+  const t = wordsFor(locale, "directory")
+  const people = wordsFor(locale, "people")
+  const ofPerson = [people("fields.name"), people("fields.unit"), people("fields.post")]
+  if (list === "people") {
+    const page = await peoplePage(actor, view, now, ALL_ROWS)
+    if (!page) return null
+    const rows = page.rows.map(({ name, unit, post, phone, bodies }) => [
+      name,
+      unit,
+      post,
+      phone,
+      listed(bodies, locale),
+    ])
+    return sheetOf(t("title"), [...ofPerson, people("fields.phone"), t("parts.bodies")], rows)
+  }
+  if (list === "units") {
+    const page = await unitsPage(actor, view, ALL_ROWS)
+    if (!page) return null
+    const headers = [t("unit.name"), t("unit.shortName"), t("unit.otherNames"), t("headcount"), t("unit.liaison")]
+    const rows = page.rows.map((unit) => [
+      unit.name,
+      unit.shortName,
+      listed(unit.otherNames, locale),
+      unit.people,
+      unit.liaison?.name ?? "",
+    ])
+    return sheetOf(t("parts.units"), headers, rows)
+  }
+  const page = await membersPage(actor, view.body, view, now, ALL_ROWS)
+  if (!page) return null
+  const ofPlace = [t("member.role"), t("member.rank"), people("fields.category"), people("fields.groupName")]
+  const rows = page.rows.map((member) => [
+    ...[member.name, member.unit, member.post],
+    ...[member.role, member.rank ?? "", people(`category.${member.category}`), member.delegation],
+    ...[member.fromDay, member.untilDay ?? ""],
+  ])
+  return sheetOf(bodyTitle(page.body), [...ofPerson, ...ofPlace, t("member.from"), t("member.until")], rows)
+}
