@@ -6,6 +6,7 @@ import { boardFor } from "@/lib/cars/cars/queries/board"
 import { calendarDay } from "@/lib/core/events/schema"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
 import { DispatchBoard } from "./_board/board"
 import { AllowancePanel } from "./_components/allowance-panel"
 
@@ -17,9 +18,8 @@ const askedDay = calendarDay.refine((day) => /^2[01]/.test(day)).catch("")
 
 export default async function CarsPage({ searchParams }: { searchParams: Promise<{ day?: string | string[] }> }) {
   const actor = await requireActor()
-  const t = await getTranslations("cars")
   const board =
-    (await boardFor(actor, askedDay.parse((await searchParams).day), clock.now(), t("places.home"))) ?? notFound()
+    (await boardFor(actor, askedDay.parse((await searchParams).day), clock.now(), await currentLocale())) ?? notFound()
   return (
     <>
       <KeepFresh seconds={30} />

@@ -108,6 +108,7 @@ function Remarks({ row }: { row: ListedReceipt }) {
     row.late ? t("list.late") : "",
     row.oldVersion === null ? "" : t("list.oldVersion", { number: row.oldVersion }),
     row.enteredBy === null ? "" : t("list.byPhone", { name: row.enteredBy }),
+    row.approval,
     row.decisionNote,
   ].filter((remark) => remark !== "")
   return remarks.length === 0 ? null : <span className="ml-2 text-[13px] text-ink-2">{remarks.join(" · ")}</span>

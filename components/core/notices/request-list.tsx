@@ -6,14 +6,17 @@ import { WordsDialog } from "@/components/session/itinerary/words-dialog"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
+import { EnterApproval } from "./enter-approval"
 import type { DecideAction, ListedRequest } from "./types"
 
 /** Requests for leave and substitutes to decide. A refusal needs a reason, which the person will read. */
 export function RequestList({
+  eventId,
   requests,
   mayDecide,
   decide,
 }: {
+  eventId: string
   requests: readonly ListedRequest[]
   mayDecide: boolean
   decide: DecideAction
@@ -60,6 +63,7 @@ export function RequestList({
                 </Button>
               </span>
             ) : null}
+            {mayDecide ? <EnterApproval {...{ eventId, request, decide }} /> : null}
           </li>
         )
       })}

@@ -38,6 +38,8 @@ export type ListedReceipt = Pick<
   read: string
   answered: string
   late: boolean
+  /** Who approved the absence and who entered that, as a sentence. */
+  approval: string
   oldVersion: number | null
   /** Leave from parts of the event, as sentences. */
   leave: readonly string[]

@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { RuleList, type SeverityChoices } from "@/components/core/severity/rule-list"
 import { Button } from "@/components/ui/button"
-import { SelectField, TextField } from "@/components/ui/field"
+import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import type { CheckLine } from "@/lib/core/findings/rules/find"
@@ -41,6 +41,7 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
   const [ownDays, setOwnDays] = useState(chosenDays(settings.ownDays))
   const [severities, setSeverities] = useState<SeverityChoices>(settings.severities)
   const [kindNames, setKindNames] = useState(settings.kindNames)
+  const [selfApproval, setSelfApproval] = useState(settings.selfApproval)
   const [privacy, setPrivacy] = useState<PrivacyChoice>({
     maskPhones: settings.maskPhones,
     eraseMonths: String(settings.eraseMonths),
@@ -69,7 +70,7 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
         for (const [kind, severity] of Object.entries(severities)) if (severity !== "") chosen[kind] = severity
         const kept = { maskPhones: privacy.maskPhones, eraseMonths, auditMonths }
         const hours = { dayFrom, dayTo, bookAhead: ahead }
-        void run({ ...settings, name, zone, ...hours, ownDays, severities: chosen, kindNames, ...kept })
+        void run({ ...settings, name, zone, ...hours, ownDays, severities: chosen, kindNames, selfApproval, ...kept })
       }}
     >
       {topic === "office" && (
@@ -111,6 +112,12 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
               maxLength={8}
               onChange={set("dayTo")}
               error={hoursRight ? undefined : t("office.hoursWrong")}
+            />
+            <CheckField
+              className="sm:col-span-2"
+              label={t("office.selfApproval")}
+              checked={selfApproval}
+              onChange={(event) => setSelfApproval(event.target.checked)}
             />
           </div>
         </Panel>

@@ -10,7 +10,7 @@ export const carsTables = {
   ),
   Place: localTable(
     { id, name: prose(), otherNames: label(texts), address: prose(), venueId: perhaps("Venue") },
-    { belongsTo, unique: [["name"], ["venueId"]], internal: "far home" },
+    { belongsTo, unique: [["name"], ["venueId"]], internal: "far home unlisted" },
   ),
   PlaceDistance: localTable(
     { fromId: of("Place"), toId: of("Place") },
@@ -47,7 +47,8 @@ export const carsTables = {
     },
     {
       belongsTo,
-      internal: "shape at arrive backAt groupCount alone originKind originKey state askedById createdAt revision",
+      internal:
+        "shape at arrive backAt groupCount alone originKind originKey state selfApproved askedById createdAt revision",
     },
   ),
   CarRider: localTable(

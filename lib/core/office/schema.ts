@@ -37,6 +37,8 @@ export const officeSettings = z.object({
     .default({}),
   /** The account that checks a small meeting before its notice goes out; "" = nobody does. A body may say otherwise. */
   meetingCheckerId: z.string().max(64).default(""),
+  /** Whether somebody may approve their own request (queries/own-approval.ts). */
+  selfApproval: z.boolean().default(false),
   /** The areas that the office does without. */
   areasOff: z.array(z.enum(OPTIONAL_AREAS)).max(OPTIONAL_AREAS.length).default([]),
   /** A new installation has not been told yet which areas the office needs. */

@@ -23,6 +23,8 @@ const reads = {
     "saidAt",
     "decision",
     "decidedByName",
+    "enteredByName",
+    "selfApproved",
     "decidedAt",
     "endedAt",
   ],

@@ -44,7 +44,11 @@ const decisionFields = z.object({
   note: z.string().trim().max(500).default(""),
 })
 export type DecisionFields = z.output<typeof decisionFields>
-export const decideInput = decisionFields.extend({ presenceId: idInput })
+/** `decidedBy`: the leader whose decision is entered. Without it the decision is the actor's own. */
+export const decideInput = decisionFields.extend({
+  presenceId: idInput,
+  decidedBy: z.string().trim().max(50).optional(),
+})
 
 /** Marks the line that confirms an absence to its person. Their page drops it once they are no longer away. */
 export const ABOUT_ABSENCE = "absence"

@@ -1,9 +1,11 @@
 import { z } from "zod"
 import {
+  account,
   choice,
   code,
   contact,
   count,
+  flag,
   id,
   instant,
   moment,
@@ -38,6 +40,8 @@ export const presenceTables = {
       endorsedBy: personal(),
       decision: code(z.enum(["PENDING", "APPROVED", "REFUSED"]).nullable()),
       decidedByName: personal(someText),
+      enteredByName: account(),
+      selfApproved: flag,
       decidedAt: moment,
       decisionNote: prose(),
       endedAt: moment,

@@ -43,7 +43,7 @@ export const followUpTables = {
     {
       ...ofPerson,
       unique: [["itemId", "position"]],
-      internal: "position kind day knownOn at byUserId due counting firstDue announced imported",
+      internal: "position kind day knownOn at byUserId due counting firstDue announced imported selfApproved",
     },
   ),
   FollowUpFile: localTable({ id, stepId: of("FollowUpStep"), name: prose() }, { ...office, internal: "bytes sender" }),
@@ -57,6 +57,6 @@ export const followUpTables = {
   ),
   FollowUpCircular: localTable(
     { title: prose(), addressee: prose(), opening: prose(), remarks: prose(), demands: prose(), issuedBy: account() },
-    { ...office, key: ["month"], internal: "month day number issuedAt revision" },
+    { ...office, key: ["month"], internal: "month day number issuedAt authorIds selfApproved revision" },
   ),
 }

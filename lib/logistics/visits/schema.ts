@@ -66,6 +66,9 @@ type VisitApproval = {
   readonly state: ApprovalState
   readonly approverName: string
   readonly askedByName: string
+  /** Who entered an approval that was signed on paper. */
+  readonly enteredByName: string
+  readonly selfApproved: boolean
   readonly opinion: string
   /** An ISO instant. */
   readonly decidedAt: string | null

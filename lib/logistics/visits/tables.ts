@@ -59,6 +59,8 @@ export const visitTables = {
       approverId: leftOut(perhaps("User")),
       approverName: personal(),
       askedByName: account(),
+      enteredByName: account(),
+      selfApproved: flag,
       opinion: prose(),
       decidedAt: moment,
       visitors: whole,

@@ -24,7 +24,9 @@ const LISTED_LOOKS = 20
 
 /** The names of the places that an area can be. Homes are among them, so only keepers of the roll get them. */
 const placeNames = async (): Promise<string[]> =>
-  (await db().place.findMany({ select: { name: true }, orderBy: { name: "asc" } })).map(({ name }) => name)
+  (await db().place.findMany({ where: { unlisted: false }, select: { name: true }, orderBy: { name: "asc" } })).map(
+    ({ name }) => name,
+  )
 
 export async function rollPage(actor: Actor, view: { former: string }, now: Date) {
   const body = await rollFor(actor)

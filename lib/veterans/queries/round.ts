@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { requestsOfOrigin, type ServedRequest } from "@/lib/cars/cars/queries/requests"
+import { PRIVATE_ORIGIN } from "@/lib/cars/cars/schema/request"
 import { travelOf } from "@/lib/cars/dispatch/rules/travel"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { workingDay } from "@/lib/core/office/rules/working-day"
@@ -16,7 +17,7 @@ import type { Veteran } from "../schema/veteran"
 import { veteransOf } from "./roll"
 
 /** The origin of the requests for cars that check-ups make. Their key is the id of the stop. */
-export const RIDE_ORIGIN = "round"
+export const RIDE_ORIGIN = PRIVATE_ORIGIN
 
 const coded = z.object({ kind: z.enum(ROUND_KINDS), scope: z.enum(ROUND_SCOPES), repeat: z.enum(REPEATS) })
 const resultOf = z.enum(STOP_RESULTS)
@@ -54,7 +55,10 @@ async function teamsOf(tx: Tx, roundId: string): Promise<Team[]> {
 export async function roundContext(tx: Tx, now: Date) {
   const { zone, ownDays } = await officeSettingsOf(tx)
   const veterans: readonly Veteran[] = await veteransOf(tx)
-  const places = await tx.place.findMany({ select: { id: true, name: true, otherNames: true } })
+  const places = await tx.place.findMany({
+    where: { unlisted: false },
+    select: { id: true, name: true, otherNames: true },
+  })
   const names = new Map(places.map(({ id, name }) => [id, name]))
   const ways = (await tx.placeDistance.findMany()).map(({ fromId, toId, minutes, metres }) => {
     return { from: names.get(fromId) ?? fromId, to: names.get(toId) ?? toId, minutes, metres }

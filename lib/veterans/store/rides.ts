@@ -55,7 +55,7 @@ async function follow(tx: Tx, actor: Actor, stopId: string, need: Need | null, n
   const cancel = async () => (current ? cancelRequest(tx, actor, { requestId: current.id }, now) : accept(null))
   if (!need) return cancel()
   const { from, to, ...rest } = need
-  const home = await placeNamed(tx, actor, from, true)
+  const home = await placeNamed(tx, actor, from, { home: true })
   const destination = await placeNamed(tx, actor, to)
   if (!home.ok || !destination.ok) return home.ok ? destination : home
   const wish = {

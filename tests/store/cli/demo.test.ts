@@ -117,7 +117,7 @@ test("the office's pages have something to show", async () => {
     projects: (await projectsOf(await pollsWhere({}))).filter(({ followUp }) => followUp),
     duty: (await dutyFor(actor, OFFICE_ID, now))?.facts.shifts.filter(({ takenAt }) => takenAt !== null),
     statements: (await statementsFor(actor, {}, now))?.statements,
-    cars: (await boardFor(actor, workingDayAfter(dayOf(now, DEFAULT_ZONE), 1), now, ""))?.plan.requests,
+    cars: (await boardFor(actor, workingDayAfter(dayOf(now, DEFAULT_ZONE), 1), now, "zh-CN"))?.plan.requests,
     plans: (await incidentsPageData(actor, OFFICE_ID, now))?.plans,
     followUp: (await ledgerPage(actor, ledgerView.parse({}), now))?.list.rows,
     promises: (await yearAtDesk(actor, 2026, now))?.handlings.flatMap(promisesOf).filter(({ carriedTo }) => carriedTo),

@@ -13,7 +13,7 @@ const answered = (column: string, otherwise = "NULL"): string =>
 
 /** Where each migration has put stored values. One that changes or moves any needs its entry here. */
 const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
-  "0004": { "Event.settings": SETTINGS, "OfficeSettings.settings": SETTINGS },
+  "0004": { "Event.settings": SETTINGS, "OfficeSettings.settings": `${SETTINGS} - 'selfApproval'` },
   "0005": { "Meeting.kind": replaced("kind", KINDS) },
   "0007": {
     "Occupancy.cause": replaced("cause", { CLOSURE: "BLOCK" }),
@@ -46,13 +46,15 @@ const BY_MIGRATION: Readonly<Record<string, Migrated>> = {
     "Participation.category": `CASE WHEN "eventId" = '${OFFICE_ID}' AND category = 'INVITED'
       THEN coalesce(imported->>'category', 'STAFF') ELSE category::text END`,
   },
+  "0069": { "OfficeSettings.settings": "settings - 'selfApproval'" },
 }
 
-/** What the migrations after a back-up's schema have changed. */
+/** What the migrations after a back-up's schema have changed. Of two entries for one column the earlier counts, so it undoes both. */
 export const migratedSince = (schema: string): Migrated =>
   Object.assign(
     {},
     ...Object.entries(BY_MIGRATION)
       .filter(([number]) => number > schema)
-      .map(([, changed]) => changed),
+      .map(([, changed]) => changed)
+      .reverse(),
   )

@@ -122,7 +122,9 @@ export function RequestList({ desk, requests }: { desk: Desk; requests: readonly
         empty={t("request.none")}
         rows={requests.map((request) => {
           const back = request.backAt !== null && t("board.backAt", { time: words.time(request.backAt) })
-          const approved = request.approvedByName && t("request.approvedBy", { name: request.approvedByName })
+          const approved =
+            request.approvedByName &&
+            t(request.selfApproved ? "request.selfApprovedBy" : "request.approvedBy", { name: request.approvedByName })
           const about = [
             back,
             request.shape === "WAIT" && t("shapes.WAIT"),

@@ -79,6 +79,7 @@ export function PlaceDialog({
         {namedOptions(pageData.venues)}
       </SelectField>
       <CheckField name="far" label={t("places.far")} defaultChecked={place?.far} />
+      {place?.unlisted ? <CheckField name="unlisted" label={t("places.isUnlisted")} defaultChecked /> : null}
       <CheckField name="home" label={t("places.isHome")} defaultChecked={place?.home} />
     </FormDialog>
   )

@@ -69,6 +69,7 @@ async function Places({ pageData }: { pageData: Desk }) {
               <span key="name">
                 <b>{place.name}</b> {place.id === rule.baseId ? <Badge tone="blue">{t("rule.baseId")}</Badge> : null}
                 {place.far ? <Badge>{t("places.far")}</Badge> : null}
+                {place.unlisted ? <Badge>{t("places.unlisted")}</Badge> : null}
                 {place.home ? <Badge>{t("places.home")}</Badge> : null}
               </span>,
               isLost ? (

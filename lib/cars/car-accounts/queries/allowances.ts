@@ -1,3 +1,4 @@
+import { carReaderOf } from "@/lib/cars/cars/queries/reader"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { type Allowance, allowancesOf, isCost, type Statement, statementsOf, yearProgress } from "../rules/allowance"
@@ -6,6 +7,7 @@ import { payerKey } from "../schema/money"
 import type { TripSheet } from "../schema/register"
 import { type CarAccountAccess, carAccountAccessOf } from "./access"
 import { daysIn, entriesOf } from "./entries"
+import { shownTo } from "./register"
 import { sheetsOf } from "./sheets"
 
 export type AllowanceYear = CarAccountAccess & {
@@ -67,7 +69,8 @@ export async function statementsFor(
   now: Date,
 ): Promise<(CarAccountAccess & Statements) | null> {
   const access = await carAccountAccessOf(actor, now)
-  return access?.mayKeep
-    ? { ...access, ...(await statementsOfMonth(input.month ?? access.today.slice(0, 7), input.payer)) }
-    : null
+  if (!access?.mayKeep) return null
+  const { trips, ...statements } = await statementsOfMonth(input.month ?? access.today.slice(0, 7), input.payer)
+  const reader = await carReaderOf(actor)
+  return { ...access, ...statements, trips: new Map([...trips].map(([id, trip]) => [id, shownTo(reader, trip)])) }
 }

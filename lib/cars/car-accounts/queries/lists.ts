@@ -1,4 +1,5 @@
 import { fleetOf } from "@/lib/cars/cars/queries/fleet"
+import type { CarReader } from "@/lib/cars/cars/queries/reader"
 import { servedRequests } from "@/lib/cars/cars/queries/requests"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import { headsOf, whoOf } from "@/lib/cars/cars/rules/rides"
@@ -11,19 +12,24 @@ import type { ReportTable } from "@/lib/session/documents/schema/report"
 import { PAST_ORIGIN } from "../schema/register"
 import { columnsOf } from "../templates/accounts"
 import type { Wording } from "../templates/slips"
+import { approverText } from "../templates/words"
 import { instantsIn } from "./register"
 
 // The lists of the fleet, under headings that the import reads back. The caller checks the right.
+// Each holds what its reader sees on the pages.
 
 const yesNo = ({ t }: Wording, value: boolean): string => t(value ? "yes" : "no")
-const driversWithPhones = () =>
-  db().driver.findMany({
+
+async function driversFor({ dispatches }: CarReader) {
+  const drivers = await db().driver.findMany({
     include: { person: { select: { name: true, phone: true } }, vehicles: true },
     orderBy: { id: "asc" },
   })
+  return dispatches ? drivers : drivers.map((driver) => ({ ...driver, person: { ...driver.person, phone: "" } }))
+}
 
-export async function vehiclesTable(wording: Wording): Promise<ReportTable> {
-  const [{ vehicles }, drivers] = await Promise.all([fleetOf(), driversWithPhones()])
+export async function vehiclesTable(wording: Wording, reader: CarReader): Promise<ReportTable> {
+  const [{ vehicles }, drivers] = await Promise.all([fleetOf(), driversFor(reader)])
   const rows = vehicles.map((vehicle) => {
     const driver = drivers.find(({ id }) => id === vehicle.driverId)
     return [
@@ -57,8 +63,8 @@ export async function vehiclesTable(wording: Wording): Promise<ReportTable> {
   return reportTable("", columnsOf(wording, widths), rows)
 }
 
-export async function driversTable(wording: Wording): Promise<ReportTable> {
-  const rows = (await driversWithPhones()).map(({ person, licence, licenceUntil, hired, retired, vehicles }) => [
+export async function driversTable(wording: Wording, reader: CarReader): Promise<ReportTable> {
+  const rows = (await driversFor(reader)).map(({ person, licence, licenceUntil, hired, retired, vehicles }) => [
     person.name,
     person.phone,
     licence,
@@ -72,19 +78,21 @@ export async function driversTable(wording: Wording): Promise<ReportTable> {
 }
 
 /** Each place with its drive from the base, and then the drives between other places. */
-export async function placesTable(wording: Wording): Promise<ReportTable> {
+export async function placesTable(wording: Wording, reader: CarReader): Promise<ReportTable> {
   const [{ baseId }, places, drives] = await Promise.all([
     carRuleOf(),
     db().place.findMany({ orderBy: { id: "asc" } }),
     db().placeDistance.findMany({ include: { from: true, to: true }, orderBy: [{ fromId: "asc" }, { toId: "asc" }] }),
   ])
   const fromBase = new Map(drives.filter(({ fromId }) => fromId === baseId).map((drive) => [drive.toId, drive]))
-  const own = places.map(({ id, name, otherNames, address, far, home }) => {
+  const isListed = ({ id, unlisted }: { id: string; unlisted: boolean }): boolean => !unlisted && !reader.hidesPlace(id)
+  const own = places.filter(isListed).map(({ id, name, otherNames, address, far, home }) => {
     const drive = fromBase.get(id)
     const way = drive ? [drive.from.name, drive.minutes, drive.metres / 1000] : ["", "", ""]
     return [name, enumerated(otherNames), address, yesNo(wording, far), yesNo(wording, home), ...way]
   })
   const between = drives
+    .filter(({ from, to }) => isListed(from) && isListed(to))
     .filter(({ fromId, toId }) => fromId < toId && fromId !== baseId && toId !== baseId)
     .map(({ from, to, minutes, metres }) => [to.name, "", "", "", "", from.name, minutes, metres / 1000])
   const widths = { place: 8, otherNames: 8, address: 14, far: 4, home: 4, from: 8, minutes: 6, km: 6 }
@@ -92,28 +100,30 @@ export async function placesTable(wording: Wording): Promise<ReportTable> {
 }
 
 /** The requests of a month or a year, or all. */
-export async function requestsTable(wording: Wording, period?: string): Promise<ReportTable> {
+export async function requestsTable(wording: Wording, reader: CarReader, period?: string): Promise<ReportTable> {
   const { t, zone } = wording
   const stamp = (minute: number | null): string => (minute === null ? "" : stampOf(fromMinutes(minute), zone))
   const requests = await servedRequests(db(), {
     originKind: { not: PAST_ORIGIN },
     at: period ? instantsIn(period, zone) : undefined,
   })
-  const rows = requests.map((request) => [
-    stamp(request.at),
-    stamp(request.backAt),
-    whoOf(request),
-    headsOf(request),
-    request.fromName,
-    request.toName,
-    t(`shapes.${request.shape}`),
-    request.purpose,
-    request.payerName || t("payers.office"),
-    t(`requestStates.${request.state === "APPROVED" && request.served ? "served" : request.state}`),
-    enumerated([...new Set(request.rides.map(({ ticket }) => ticket))]),
-    request.askedByName,
-    request.approvedByName,
-  ])
+  const rows = requests
+    .map(reader.shown)
+    .map((request) => [
+      stamp(request.at),
+      stamp(request.backAt),
+      whoOf(request),
+      headsOf(request),
+      reader.placeName(request.fromId, request.fromName),
+      reader.placeName(request.toId, request.toName),
+      t(`shapes.${request.shape}`),
+      request.purpose,
+      request.payerName || t("payers.office"),
+      t(`requestStates.${request.state === "APPROVED" && request.served ? "served" : request.state}`),
+      enumerated([...new Set(request.rides.map(({ ticket }) => ticket))]),
+      request.askedByName,
+      approverText(t, request),
+    ])
   const widths = {
     time: 9,
     backAt: 9,

@@ -1,14 +1,13 @@
 import { fleetOf } from "@/lib/cars/cars/queries/fleet"
 import { daySpan } from "@/lib/cars/cars/queries/plan"
+import { type CarReader, carReaderOf } from "@/lib/cars/cars/queries/reader"
 import type { Fleet } from "@/lib/cars/cars/schema/fleet"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { monthsAfter } from "@/lib/kernel/when/period"
 import type { Zone } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
 import type { Price } from "../rules/price"
 import type { TripSheet } from "../schema/register"
 import { type CarAccountAccess, carAccountAccessOf } from "./access"
@@ -23,11 +22,30 @@ export function instantsIn(period: number | string, zone: Zone): { gte: Date; lt
   return { gte: startOf(first), lt: startOf(monthsAfter(first, month ? 1 : 12)) }
 }
 
-/** Only the dispatcher is told whose home a trip has called at. */
-function shownTo({ mayRecord }: CarAccountAccess, trip: TripSheet): TripSheet {
-  if (mayRecord) return trip
-  const place = wordsFor(DEFAULT_LOCALE, "cars")("places.home")
-  return { ...trip, stops: trip.stops.map((stop) => (stop.home ? { ...stop, place, address: "" } : stop)) }
+/** A trip without the phones, places and riders that its reader does not see on the board. */
+export function shownTo(reader: CarReader, trip: TripSheet): TripSheet {
+  if (reader.dispatches) return trip
+  const hidden = new Set(trip.rides.filter(reader.hidesRiders).map(({ requestId }) => requestId))
+  const who = reader.hiddenRiders
+  return {
+    ...trip,
+    driver: trip.driver && { ...trip.driver, phone: "" },
+    stops: trip.stops.map((stop) => ({
+      ...stop,
+      place: reader.placeName(stop.placeId, stop.place),
+      address: reader.hidesPlace(stop.placeId) ? "" : stop.address,
+      who: hidden.has(stop.requestId) ? who : stop.who,
+    })),
+    rides: trip.rides.map((ride) =>
+      hidden.has(ride.requestId)
+        ? { ...ride, contact: "", who, riders: [], purpose: "", holidayReason: "" }
+        : { ...ride, contact: "", riders: ride.riders.map(({ name }) => ({ name, phone: "" })) },
+    ),
+    corrections: trip.corrections.map((correction) => ({
+      ...correction,
+      changes: correction.changes.filter(({ field }) => hidden.size === 0 || field !== "purpose"),
+    })),
+  }
 }
 
 type RegisterContext = CarAccountAccess & { readonly fleet: Fleet; readonly prices: readonly Price[] }
@@ -47,7 +65,8 @@ export async function registerFor(
     vehicleId: input.vehicleId || undefined,
   }
   const [trips, fleet, prices] = await Promise.all([sheetsOf(db(), where), fleetOf(), pricesOf()])
-  return { ...access, period, trips: trips.map((trip) => shownTo(access, trip)), fleet, prices }
+  const reader = await carReaderOf(actor)
+  return { ...access, period, trips: trips.map((trip) => shownTo(reader, trip)), fleet, prices }
 }
 
 type DriverNote = Readonly<{ nonce: string; kind: string; note: string; at: Date }>
@@ -63,5 +82,5 @@ export async function registerTripFor(actor: Actor, tripId: string, now: Date): 
     pricesOf(),
     db().driverReport.findMany({ where: { tripId, kind: { in: ["breakdown", "delay"] } }, orderBy: { at: "asc" } }),
   ])
-  return { ...access, trip: shownTo(access, trip), fleet, prices, notes }
+  return { ...access, trip: shownTo(await carReaderOf(actor), trip), fleet, prices, notes }
 }

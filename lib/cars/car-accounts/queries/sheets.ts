@@ -45,7 +45,8 @@ function rideOf(trip: Trip, request: CarRequest, travel: Travel, phones: Readonl
   const legs = trip.stops.filter(({ requestId, kind }) => requestId === request.id && kind === "PICK_UP").length
   const wait = waitOf(trip, request)
   return {
-    ...pick(request, ["contact", "purpose", "holidayReason", "approvedByName", "originKey"]),
+    ...pick(request, ["contact", "purpose", "holidayReason", "approvedByName", "selfApproved"]),
+    ...pick(request, ["askedById", "originKind", "originKey"]),
     requestId: request.id,
     who: whoOf(request),
     heads: headsOf(request),

@@ -30,6 +30,9 @@ export type SheetRide = {
   readonly purpose: string
   readonly holidayReason: string
   readonly approvedByName: string
+  readonly selfApproved: boolean
+  readonly askedById: string
+  readonly originKind: string
   readonly originKey: string
   readonly payer: NamedPayer
   readonly metres: number

@@ -43,7 +43,12 @@ async function writePlaces({ tx, actor }: Writing, writes: readonly PlaceWrite[]
   for (const { place, drive } of writes) {
     const known = await tx.place.findUnique({ where: { name: place.name } })
     const details = { ...pick(place, ["name", "address", "far", "home"]), otherNames: [...place.otherNames] }
-    const saved = await savePlace(tx, actor, { ...details, placeId: known?.id ?? "", venueId: known?.venueId ?? "" })
+    const saved = await savePlace(tx, actor, {
+      ...details,
+      unlisted: false,
+      placeId: known?.id ?? "",
+      venueId: known?.venueId ?? "",
+    })
     if (!saved.ok) return saved
     if (!drive) continue
     const from = await placeNamed(tx, actor, drive.from)

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { daySpan } from "@/lib/cars/cars/queries/plan"
+import { carReaderOf } from "@/lib/cars/cars/queries/reader"
 import { openOffice } from "@/lib/core/events/store/office"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -86,7 +87,7 @@ async function paperOf(
     default: {
       if (!access.mayKeep) return null
       const tables = { vehicles: vehiclesTable, drivers: driversTable, places: placesTable, requests: requestsTable }
-      const table: ReportTable = await tables[list](wording, period)
+      const table: ReportTable = await tables[list](wording, await carReaderOf(actor, wording.locale), period)
       return { title: wording.t(`lists.${list}`), subtitle: access.officeName, landscape: true, blocks: [table] }
     }
   }

@@ -8,7 +8,7 @@ import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/re
 import { driverTripOf } from "../rules/driver"
 import { metresDriven, purposeOf } from "../rules/sheet"
 import type { TripSheet } from "../schema/register"
-import { payerName, type Words } from "./words"
+import { approverText, payerName, type Words } from "./words"
 
 export type Wording = { readonly t: Words; readonly zone: Zone; readonly locale: Locale; readonly officeName: string }
 
@@ -36,7 +36,7 @@ function factsOf(trip: TripSheet, { t, zone, locale }: Wording): ReportBlock {
     [t("columns.purpose"), purposeOf(trip)],
     [t("columns.payer"), distinct(rides.map(({ payer }) => payerName(t, payer)))],
     [t("slip.holidayReason"), distinct(rides.map(({ holidayReason }) => holidayReason))],
-    [t("slip.approver"), distinct(rides.map(({ approvedByName }) => approvedByName))],
+    [t("slip.approver"), distinct(rides.map((ride) => approverText(t, ride)))],
   ]
   return { kind: "facts", rows: rows.filter(([, value]) => value !== "") }
 }

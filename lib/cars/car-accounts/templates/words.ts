@@ -65,3 +65,8 @@ export function entryText(
 /** "自有 · 轿车" */
 export const pricedVehicles = (t: Words, { hired, kind }: Price): string =>
   `${t(hired ? "prices.hired" : "prices.owned")} · ${kind ? messageOfData(t, `vehicleKinds.${kind}`) : t("prices.anyKind")}`
+
+export const approverText = (
+  t: Translator<"carAccounts">,
+  request: { approvedByName: string; selfApproved: boolean },
+): string => (request.selfApproved ? t("slip.selfApproved", { name: request.approvedByName }) : request.approvedByName)

@@ -1,6 +1,7 @@
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { type Actor, actorId } from "@/lib/kernel/actor"
+import type { Actor } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../policy"
@@ -10,6 +11,7 @@ import { type CarPlan, CHANGE_KINDS, type ChangeKind } from "../schema/trip"
 import { type RequestChoices, requestChoices } from "./choices"
 import { slotsOf } from "./meetings"
 import { daySpan, planOfDay } from "./plan"
+import { carReaderOf } from "./reader"
 
 /** One day of the dispatch board, as its reader may see it. */
 export type Board = {
@@ -28,8 +30,8 @@ export type Board = {
   readonly choices: RequestChoices
 }
 
-/** The board of an ISO day, or with "" of today. Null for those who see no trips. Homes and phones are for the dispatcher alone. */
-export async function boardFor(actor: Actor, asked: string, now: Date, homeWord: string): Promise<Board | null> {
+/** The board of an ISO day, or with "" of today. Null for those who see no trips. */
+export async function boardFor(actor: Actor, asked: string, now: Date, locale: Locale): Promise<Board | null> {
   if (!maySeeTrips(actor)) return null
   const { zone } = await officeSettingsOf()
   const today = dayOf(now, zone)
@@ -37,7 +39,7 @@ export async function boardFor(actor: Actor, asked: string, now: Date, homeWord:
   const plan = await planOfDay(db(), day, now)
   const dispatches = mayDispatch(actor, plan.rule)
   const choices = await requestChoices(actor)
-  const offered = new Set(choices.places.map(({ id }) => id))
+  const reader = await carReaderOf(actor, locale)
   const slots = await slotsOf(
     db(),
     plan.requests.map(({ meetingId }) => meetingId),
@@ -53,10 +55,8 @@ export async function boardFor(actor: Actor, asked: string, now: Date, homeWord:
     span: daySpan(day, zone),
     plan: {
       ...plan,
-      places: plan.places.map((place) => (offered.has(place.id) ? place : { ...place, name: homeWord })),
-      requests: plan.requests.map((request) =>
-        dispatches || request.askedById === actorId(actor) ? request : { ...request, contact: "", payerName: "" },
-      ),
+      places: plan.places.map((place) => ({ ...place, name: reader.placeName(place.id, place.name) })),
+      requests: plan.requests.map(reader.shown),
     },
     seen: planSeen(plan),
     mayDispatch: dispatches,

@@ -12,6 +12,7 @@ import { db, type Tx } from "@/lib/platform/db"
 import { mayDispatch, maySeeTrips } from "../policy"
 import { formOfLine, type GivenRequest } from "../rules/form"
 import { type LineDoubt, readLine } from "../rules/line"
+import { placesShownTo } from "./reader"
 import { carRuleOf } from "./rule"
 
 type Named = { readonly id: string; readonly name: string }
@@ -30,9 +31,9 @@ export const findRiders = async (actor: Actor, query: string, most: number): Pro
 
 const byName = new Intl.Collator("zh-CN", { numeric: true })
 
-/** The places that the actor may choose, by name. Homes are for the dispatcher alone. */
+/** The places that the actor may choose, by name. */
 export async function placesFor(tx: Tx, actor: Actor) {
-  const where = mayDispatch(actor, await carRuleOf(tx)) ? {} : { home: false }
+  const where = placesShownTo(actor, await carRuleOf(tx))
   const places = await tx.place.findMany({ where, select: { id: true, name: true, otherNames: true, home: true } })
   return places.sort((a, b) => Number(a.home) - Number(b.home) || byName.compare(a.name, b.name))
 }

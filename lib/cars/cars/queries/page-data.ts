@@ -9,6 +9,7 @@ import { MOST_DAYS_AHEAD } from "../schema/request"
 import { OUTAGE } from "../schema/trip"
 import { fleetOf } from "./fleet"
 import { holdsIn } from "./plan"
+import { placesShownTo } from "./reader"
 import { carRuleOf } from "./rule"
 
 /** The page of vehicles and drivers. Null for those who see no trips. Drivers' phones are for the dispatcher alone. */
@@ -35,9 +36,10 @@ export async function placesPageData(actor: Actor) {
   if (!maySeeTrips(actor)) return null
   const rule = await carRuleOf()
   const mayEdit = mayDispatch(actor, rule)
-  const shown = mayEdit ? {} : { home: false }
+  const shown = placesShownTo(actor, rule)
   const places = await db().place.findMany({ where: shown })
-  const rankOf = ({ id, home }: { id: string; home: boolean }): number => (id === rule.baseId ? 0 : home ? 2 : 1)
+  const rankOf = ({ id, home, unlisted }: (typeof places)[number]): number =>
+    id === rule.baseId ? 0 : unlisted ? 3 : home ? 2 : 1
   const users = await db().user.findMany({
     select: { id: true, displayName: true, role: true, disabledAt: true },
     orderBy: { createdAt: "asc" },

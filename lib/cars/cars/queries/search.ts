@@ -8,6 +8,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { maySeeTrips } from "../policy"
 import { ticketOf, whoOf } from "../rules/rides"
+import { carReaderOf } from "./reader"
 import { requestsOf } from "./requests"
 
 export const order = 60
@@ -23,7 +24,8 @@ export async function search({ actor, query, locale, best }: SearchQuestion): Pr
   const { zone } = await officeSettingsOf()
   const now = toMinutes(clock.now())
   const at = { gt: fromMinutes(now - DAY), lt: fromMinutes(now + DAYS_AHEAD * DAY) }
-  const requests = await requestsOf(db(), { at, state: { not: "CANCELLED" } })
+  const { hidesRiders } = await carReaderOf(actor)
+  const requests = (await requestsOf(db(), { at, state: { not: "CANCELLED" } })).filter((one) => !hidesRiders(one))
   const [, year, number] = /^(\d{4})-(\d{3,6})$/.exec(query.trim()) ?? []
   const trips = year ? await db().trip.findMany({ where: { year: Number(year), number: Number(number) } }) : []
   const onDay = (instant: Date) => ({

@@ -1,4 +1,5 @@
 import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -15,6 +16,7 @@ import { DAYS_OF_WARNING, type Fleet } from "../schema/fleet"
 import { approveRequest, followMeeting } from "../store/ask"
 import { fleetOf } from "./fleet"
 import { slotsOf } from "./meetings"
+import { carReaderOf } from "./reader"
 import { type ServedRequest, servedRequests } from "./requests"
 import { carRuleOf } from "./rule"
 import { tripsOf } from "./trips"
@@ -93,7 +95,7 @@ async function fleetItems({ vehicles, drivers }: Fleet, { now, zone, locale }: W
 
 /**
  * For the approver, requests to approve; for the dispatcher, those without a car and the fleet's papers; for whoever asked, what was
- * sent back. Administrators get what nobody is named for.
+ * sent back. Administrators get what nobody is named for, and the approver's own requests.
  */
 export const waiting: Waiting = async (input) => {
   const { actor, now, zone, locale } = input
@@ -104,11 +106,20 @@ export const waiting: Waiting = async (input) => {
   const dispatches = mayDispatch(actor, rule) && (rule.dispatcherId ?? actor.id) === actor.id
   const approves = mayApproveCars(actor, rule) && (rule.approverId ?? actor.id) === actor.id
   const since = { gt: new Date(+now - 3_600_000) }
-  const concern = [{ askedById: actor.id }, ...(approves ? [{ state: "WAITING" }] : [])]
-  const requests = await servedRequests(db(), {
+  const concern = [{ askedById: actor.id }, ...(mayApproveCars(actor, rule) ? [{ state: "WAITING" }] : [])]
+  const found = await servedRequests(db(), {
     state: { not: "CANCELLED" },
     AND: [{ OR: [{ at: since }, { backAt: since }] }, dispatches ? {} : { OR: concern }],
   })
+  if (found.length === 0 && !dispatches) return []
+  const reader = await carReaderOf(actor, locale)
+  const requests = found.map(reader.shown)
+  const approver = rule.approverId ? await db().user.findUnique({ where: { id: rule.approverId } }) : null
+  const isApproversOwn = ({ askedById, riderIds }: ServedRequest): boolean =>
+    askedById === approver?.id || riderIds.some((id) => id === approver?.personId)
+  const { selfApproval } = await officeSettingsOf()
+  const toApprove = (request: ServedRequest): boolean =>
+    !selfApproval && isApproversOwn(request) ? !approves && mayApproveCars(actor, rule) : approves
   const slots = await slotsOf(
     db(),
     requests.map(({ meetingId }) => meetingId),
@@ -129,12 +140,10 @@ export const waiting: Waiting = async (input) => {
     marks: "cars",
   })
   const seen = ({ id, revision }: ServedRequest) => ({ requestId: id, revision })
-  const homes = await db().place.findMany({ where: { home: true, id: { in: requests.map(({ toId }) => toId) } } })
-  const goalOf = ({ toId, toName }: ServedRequest): string =>
-    homes.some(({ id }) => id === toId) ? t("places.home") : toName
+  const goalOf = ({ toId, toName }: ServedRequest): string => reader.placeName(toId, toName)
   return [
     ...requests
-      .filter(({ state }) => approves && state === "WAITING")
+      .filter((request) => request.state === "WAITING" && toApprove(request))
       .map((request) => ({
         ...about(request),
         code: "car_to_approve",

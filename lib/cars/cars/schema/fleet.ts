@@ -76,6 +76,9 @@ const driveMinutes = z.int().min(1).max(1440)
 const kilometres = z.number().min(0).max(3000)
 
 /** Without `placeId` the place is new. `minutes` and `kilometres` are the drive from the base. */
+/** A filter for the places that everybody is offered. */
+export const OPEN_PLACES = { home: false, unlisted: false } as const
+
 export const placeInput = z.object({
   placeId: perhapsId,
   name: z.string().trim().min(1).max(60),
@@ -83,6 +86,7 @@ export const placeInput = z.object({
   address: z.string().trim().max(200).default(""),
   far: z.boolean().default(false),
   home: z.boolean().default(false),
+  unlisted: z.boolean().default(false),
   venueId: perhapsId,
   minutes: driveMinutes.optional(),
   kilometres: kilometres.optional(),

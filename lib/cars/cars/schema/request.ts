@@ -14,6 +14,9 @@ export type Leg = (typeof LEGS)[number]
 /** The origins of requests that the office's own pages make. Any other is the word of a later noun. */
 export const OWN_ORIGINS: readonly string[] = ["form", "line", "link", "meeting"]
 
+/** The origin of veterans' rides. Who rides, and why, is for the dispatcher and whoever asked. */
+export const PRIVATE_ORIGIN = "round"
+
 export const MOST_RIDERS = 70
 /** The way back begins at most so many days after the way there. */
 export const MOST_DAYS_AWAY = 14
@@ -55,6 +58,7 @@ export type CarRequest = Wish & {
   readonly originKind: string
   readonly originKey: string
   readonly approvedByName: string
+  readonly selfApproved: boolean
   readonly returnReason: string
   readonly askedById: string
   readonly askedByName: string

@@ -1,8 +1,9 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { checkOwnApproval, isOneOf } from "@/lib/core/office/queries/own-approval"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -38,13 +39,17 @@ import { tellAboutCars } from "./tell"
 type Seen = z.output<typeof seenRequestInput>
 type Told = Outcome<{ toCall: string[] }>
 
-/** The journey of a form, between places that the actor may choose. A place that is only named is put on the list. */
+/** The journey of a form, between places that the actor may choose. A new name becomes an unlisted place, until the dispatcher keeps it. */
 export async function journeyFor(tx: Tx, actor: Actor, fields: JourneyFields, before?: CarRequest) {
-  const named = fields.toName === "" ? accept({ placeId: fields.toId }) : await placeNamed(tx, actor, fields.toName)
+  const named =
+    fields.toName === ""
+      ? accept({ placeId: fields.toId })
+      : await placeNamed(tx, actor, fields.toName, { unlisted: true })
   if (!named.ok) return named
   const toId = named.value.placeId
   if (toId === "") return refuse({ code: "car_goal_missing", input: "toId" })
-  const offered = [...(await placesFor(tx, actor)).map(({ id }) => id), before?.fromId, before?.toId]
+  const typed = fields.toName === "" ? [] : await tx.place.findMany({ where: { id: toId, home: false } })
+  const offered = [...[...(await placesFor(tx, actor)), ...typed].map(({ id }) => id), before?.fromId, before?.toId]
   if (![fields.fromId, toId].every((id) => offered.includes(id))) return refuse({ code: "no_such_place" })
   return journeyOf({ ...fields, toId }, (await officeSettingsOf(tx)).zone)
 }
@@ -117,12 +122,12 @@ const withRequest = (
   actor: Actor,
   { requestId, revision }: Seen,
   may: (actor: Actor, rule: CarRule, request: CarRequest) => boolean,
-  work: (tx: Tx, request: CarRequest) => Promise<Told>,
+  work: (tx: Tx, request: CarRequest, rule: CarRule) => Promise<Told>,
 ): Promise<Told> =>
   withCars(actor, maySeeTrips, async (tx, rule): Promise<Told> => {
     const request = await requestById(tx, requestId)
     if (!request || !may(actor, rule, request)) return refuse({ code: "no_such_car_request" })
-    return request.revision === revision ? work(tx, request) : refuse({ code: "car_request_changed" })
+    return request.revision === revision ? work(tx, request, rule) : refuse({ code: "car_request_changed" })
   })
 
 export const withdrawRequest = (actor: Actor, input: Seen, now: Date) =>
@@ -137,17 +142,32 @@ export const followMeeting = (actor: Actor, input: Seen, now: Date) =>
       : accept({ toCall: [] })
   })
 
-async function setApproval(tx: Tx, actor: Actor, request: CarRequest, step: "approve" | "refer"): Promise<Told> {
+async function setApproval(
+  tx: Tx,
+  actor: Actor,
+  request: CarRequest,
+  step: "approve" | "refer",
+  selfApproved = false,
+): Promise<Told> {
   if (!isLive(request)) return refuse({ code: "car_request_closed", who: whoOf(request) })
   const data =
     step === "approve" ? { state: "APPROVED", approvedByName: actor.name } : { state: "WAITING", approvedByName: "" }
-  await tx.carRequest.update({ where: { id: request.id }, data: { ...data, revision: { increment: 1 } } })
-  await writeAudit(tx, actor, { action: `car_request.${step}`, subject: requestSubject(request) })
+  await tx.carRequest.update({ where: { id: request.id }, data: { ...data, selfApproved, revision: { increment: 1 } } })
+  await writeAudit(tx, actor, {
+    action: `car_request.${step}`,
+    subject: requestSubject(request),
+    after: selfApproved ? { selfApproved } : null,
+  })
   return accept({ toCall: [] })
 }
 
+/** A request is the approver's own when they asked for it or ride in it. Refusals: car_request_closed, own_approval. */
 export const approveRequest = (actor: Actor, input: Seen) =>
-  withRequest(actor, input, mayApproveCars, (tx, request) => setApproval(tx, actor, request, "approve"))
+  withRequest(actor, input, mayApproveCars, async (tx, request, rule) => {
+    const isOwn = request.askedById === actorId(actor) || (await isOneOf(tx, actor, request.riderIds))
+    const own = await checkOwnApproval(tx, actor, { isOwn, mayApprove: (user) => mayApproveCars(user, rule) })
+    return own.ok ? setApproval(tx, actor, request, "approve", own.value.selfApproved) : own
+  })
 
 /** The dispatcher asks the approver, before a car is hired. */
 export const referRequest = (actor: Actor, input: Seen) =>

@@ -69,15 +69,15 @@ export async function savePlace(tx: Tx, actor: Actor, input: PlaceInput): Promis
   return accept({ placeId: row.id })
 }
 
-/** The place that has this name or other name. It is made if there is none, and then has no travel times yet. */
+/** The place that has this name or other name. If there is none, one of this kind is made, without travel times. */
 export async function placeNamed(
   tx: Tx,
   actor: Actor,
   name: string,
-  home = false,
+  kind: Partial<Pick<PlaceInput, "home" | "unlisted">> = {},
 ): Promise<Outcome<{ placeId: string }>> {
   await lockCars(tx)
-  const input = placeInput.safeParse({ name, home })
+  const input = placeInput.safeParse({ name, ...kind })
   if (!input.success) return refuse({ code: "no_such_place" })
   const known = await tx.place.findFirst({
     where: { OR: [{ name: input.data.name }, { otherNames: { has: input.data.name } }] },
@@ -92,6 +92,7 @@ export async function placeOfVenue(tx: Tx, actor: Actor, venueId: string): Promi
   if (!venue) return refuse({ code: "no_such_venue" })
   if (venue.place) return accept({ placeId: venue.place.id })
   const place = await placeNamed(tx, actor, venue.name)
-  if (place.ok) await tx.place.updateMany({ where: { id: place.value.placeId, venueId: null }, data: { venueId } })
+  if (place.ok)
+    await tx.place.updateMany({ where: { id: place.value.placeId, venueId: null }, data: { venueId, unlisted: false } })
   return place
 }

@@ -207,6 +207,7 @@ export async function changeRequest(
       originKey,
       state,
       approvedByName: stands ? before.approvedByName : "",
+      selfApproved: stands && before.selfApproved,
       returnReason: "",
       revision: { increment: 1 },
       riders: { deleteMany: {}, createMany: { data: riderRows(wish) } },

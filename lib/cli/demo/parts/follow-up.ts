@@ -105,7 +105,7 @@ function samples(day: (count: number) => string): Sample[] {
 }
 
 /** A ledger with a past, items of each colour, one that waits to be closed, and last month's circular as a draft. */
-export async function followUpItems({ organiser, today, now }: DemoOffice): Promise<void> {
+export async function followUpItems({ organiser, clerk, today, now }: DemoOffice): Promise<void> {
   const { digest } = must("preview", await previewLedger(organiser, ledgerFile(today), now))
   must("ledger", await importLedger(organiser, { ...ledgerFile(today), digest }, now))
   const day = (count: number): string => workingDayAfter(today, count)
@@ -123,5 +123,5 @@ export async function followUpItems({ organiser, today, now }: DemoOffice): Prom
     }
   }
   must("link", await issueStandingLink(organiser, { unit: "县水利局" }, now))
-  must("circular", await draftCircular(organiser, { month: monthsAfter(today, -1).slice(0, 7) }, now))
+  must("circular", await draftCircular(clerk, { month: monthsAfter(today, -1).slice(0, 7) }, now))
 }

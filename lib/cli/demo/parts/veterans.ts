@@ -72,7 +72,7 @@ const enterPlaces = ({ organiser }: DemoOffice) =>
     const { placeId: hospital } = must("hospital", await placeNamed(tx, organiser, HOSPITAL))
     const { baseId } = await carRuleOf(tx)
     for (const [street, minutes] of Object.entries(STREETS)) {
-      const { placeId: fromId } = must(street, await placeNamed(tx, organiser, street, true))
+      const { placeId: fromId } = must(street, await placeNamed(tx, organiser, street, { home: true }))
       for (const toId of baseId ? [hospital, baseId] : [hospital])
         must(street, await saveDistance(tx, organiser, { fromId, toId, minutes, kilometres: minutes / 2 }))
     }

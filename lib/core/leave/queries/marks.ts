@@ -82,6 +82,6 @@ export async function awaitingHeads({ id: eventId, settings }: EventHead, tx: Tx
     const acting = agents.flatMap(({ unit, participationId }) =>
       unit === person.groupName && participationId !== person.id ? participationId : [],
     )
-    return { ...row, name: person.name, unit: person.groupName, approvers: [head.id, ...acting] }
+    return { ...row, name: person.name, unit: person.groupName, head: head.name, approvers: [head.id, ...acting] }
   })
 }

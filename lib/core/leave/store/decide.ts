@@ -2,9 +2,11 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
+import type { OwnApprovalRefusal } from "@/lib/core/office/queries/own-approval"
 import type { ValueRefusal } from "@/lib/core/people/rules/clean"
 import { putSubstitute, removeSubstitute } from "@/lib/core/people/store/substitute"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
+import { checkOwnLeave } from "@/lib/core/presence/queries/own-leave"
 import { isAway, receiptStateOf } from "@/lib/core/presence/rules/answer"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import type { DecisionFields } from "@/lib/core/presence/schema"
@@ -23,7 +25,11 @@ export type DecideRefusal =
   | { readonly code: "entered_by_yourself" }
   | { readonly code: "refusal_needs_reason" | "leave_needs_head" }
   | { readonly code: "leave_needs_approver"; readonly name: string }
+  | OwnApprovalRefusal
   | ValueRefusal
+
+/** `decidedBy`: somebody else, whose decision the actor enters. */
+type Decided = DecisionFields & { readonly decidedBy?: string }
 
 export const requestRow = (tx: Tx, id: string) =>
   tx.presence.findFirst({
@@ -39,12 +45,13 @@ type Request = NonNullable<Awaited<ReturnType<typeof requestRow>>>
  * Approves or refuses leave or a substitute, for the event or a part of it. A refusal needs a reason. An approved
  * substitute is put on the event's list. The person sees the decision on their page at once and gets a mail, if they have
  * an address. A decision can be changed. Unless the event allows it, nobody decides on what they entered
- * for somebody else. Long leave is approved by the user whom the event names for it.
+ * for somebody else. Long leave is approved by the user whom the event names for it. With `decidedBy` the actor
+ * only enters what a leader has decided, as in a late change.
  */
 export const decidePresence = (
   actor: Actor,
   presenceId: string,
-  { decision, note }: DecisionFields,
+  { decision, note, decidedBy = "" }: Decided,
   now: Date,
 ): Promise<Outcome<{ eventId: string }, DecideRefusal>> =>
   inTransaction<Outcome<{ eventId: string }, DecideRefusal>>(async (tx) => {
@@ -57,16 +64,20 @@ export const decidePresence = (
     // It may have been taken back meanwhile.
     const row = await requestRow(tx, presenceId)
     if (!row) return refuse({ code: "no_such_leave" })
-    if (event.settings.leaveNeedsSecondPerson && row.saidById === actorId(actor))
+    const isEntered = decidedBy !== "" && decidedBy !== actor.name
+    if (event.settings.leaveNeedsSecondPerson && row.saidById === actorId(actor) && !isEntered)
       return refuse({ code: "entered_by_yourself" })
     if (decision === "REFUSED" && note === "") return refuse({ code: "refusal_needs_reason" })
     const { approver, awaitsHead } = (await leaveMarks(event, tx)).get(row.id) ?? {}
     if (decision === "APPROVED" && awaitsHead) return refuse({ code: "leave_needs_head" })
     // What the approver entered for somebody needs a second person all the same.
-    if (decision === "APPROVED" && approver && approver.id !== actorId(actor) && approver.id !== row.saidById)
+    const isApprover = isEntered ? approver?.name === decidedBy : approver?.id === actorId(actor)
+    if (decision === "APPROVED" && approver && !isApprover && approver.id !== row.saidById)
       return refuse({ code: "leave_needs_approver", name: approver.name })
-    if (row.decision === decision && row.decisionNote === note) return accept({ eventId: event.id })
-    return writeDecision(tx, actor, event, row, { decision, note }, now)
+    const isSame = row.decision === decision && row.decisionNote === note
+    if (isSame && (!isEntered || row.decidedByName === decidedBy)) return accept({ eventId: event.id })
+    const own = decision === "APPROVED" ? await checkOwnLeave(tx, actor, row.participation, decidedBy) : accept({})
+    return own.ok ? writeDecision(tx, actor, event, row, { decision, note, decidedBy, ...own.value }, now) : own
   })
 
 /** Writes a decision and tells the person. Callers have locked the person and checked who may. */
@@ -75,12 +86,14 @@ export async function writeDecision(
   actor: Actor,
   event: EventHead,
   row: Request,
-  { decision, note }: DecisionFields,
+  { decision, note, decidedBy, selfApproved = false }: Decided & { readonly selfApproved?: boolean },
   now: Date,
 ): Promise<Outcome<{ eventId: string }, ValueRefusal>> {
   const substitute = await substituteAfter(tx, actor, row, decision)
   if (!substitute.ok) return substitute
-  const by = { decidedById: actorId(actor), decidedByName: actor.name, decidedAt: now }
+  const decidedByName = decidedBy || actor.name
+  const enteredByName = decidedByName === actor.name ? "" : actor.name
+  const by = { decidedById: actorId(actor), decidedByName, enteredByName, selfApproved, decidedAt: now }
   const substituteId = substitute.value
   await tx.presence.update({ where: { id: row.id }, data: { decision, decisionNote: note, substituteId, ...by } })
   if (row.substituteId !== null && substituteId === null) await removeSubstitute(tx, row.substituteId)
@@ -95,7 +108,7 @@ export async function writeDecision(
     action: "presence.decide",
     subject: { kind: "participation", id: participationId, title: participation.person.name },
     before: { decision: row.decision },
-    after: { answer: row.answer, decision, note },
+    after: { answer: row.answer, decision, note, ...(enteredByName ? { approvedBy: decidedByName } : {}) },
   })
   return accept({ eventId: event.id })
 }

@@ -45,6 +45,8 @@ export type ReceiptRow = {
   substitutePhone: string
   decision: DecisionState
   decidedByName: string | null
+  enteredByName: string
+  selfApproved: boolean
   decisionNote: string
   standing: Standing
   /** "" for an actor who may not see personal data. */
@@ -126,7 +128,8 @@ export async function receiptRows(
   const rows = await tx.$queryRaw<Raw[]>`
     SELECT ${LINE_COLUMNS}, ${ANSWER_COLUMNS}, r.id AS "recipientId", n.id AS "noticeId", n.title AS "noticeTitle",
       r.number AS "noticeVersion", n."answerBy", pa.category::text, pa.duty, pa.rank, p.unit, r."readAt",
-      said."seenVersion" AS "answeredVersion", u."displayName" AS "enteredBy", said."decidedByName", p.phone
+      said."seenVersion" AS "answeredVersion", u."displayName" AS "enteredBy", said."decidedByName", p.phone,
+      coalesce(said."enteredByName", '') AS "enteredByName", coalesce(said."selfApproved", false) AS "selfApproved"
     FROM ${copiesOf(eventId, noticeId, only)} LEFT JOIN "User" u ON u.id = said."saidById" ${IN_ORDER}`
   const standingIn = await standings(tx, eventId, rows[0]?.askedMeetingId ?? null)
   const event = await tx.event.findUnique({ where: { id: eventId }, select: { kind: true, bodyId: true } })

@@ -1,5 +1,6 @@
 import type { DecisionState, GivenAnswer } from "../schema"
 import { isAway, receiptStateOf, type Standing } from "./answer"
+import type { ApprovalWords } from "./approval"
 import { type Held, type PresenceScope, partOf, scopeCovers } from "./scope"
 
 /** What holds of somebody's coming to the event or a part of it. */
@@ -8,7 +9,8 @@ export type Said = {
   readonly scope: PresenceScope
   readonly answer: GivenAnswer
   readonly decision: DecisionState
-  readonly decidedBy?: string | null
+  /** Only of what is approved, by somebody who is known or whose entry is. */
+  readonly approval?: ApprovalWords
   readonly saidAt: Date
   readonly reason: string
   readonly substituteName: string

@@ -1,9 +1,11 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { raiseDraft } from "@/lib/core/events/store/draft"
+import type { OwnApprovalRefusal } from "@/lib/core/office/queries/own-approval"
 import { recordWebhooks } from "@/lib/core/webhooks/store/record"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
+import { checkOwnLeave } from "../queries/own-leave"
 import type { AnswerRefusal } from "../rules/answer"
 import type { PresenceScope } from "../rules/scope"
 import type { AnswerFields } from "../schema"
@@ -11,6 +13,7 @@ import { lockPresence, sayPresence } from "./say"
 
 export type RecordRefusal =
   | AnswerRefusal
+  | OwnApprovalRefusal
   | { readonly code: "no_such_person" }
   | { readonly code: "needs_approver"; readonly input: "approvedBy" }
 
@@ -19,9 +22,9 @@ type Input = {
   participationId: string
   scope: PresenceScope
   fields: AnswerFields
-  /** Who approved it: the leader's name. "" = the actor. */
+  /** Who approved it: the leader's name. "" = nobody is named. */
   approvedBy: string
-  /** Whether it must be somebody else than the actor. */
+  /** Whether somebody must be named. */
   needsApprover: boolean
 }
 
@@ -38,14 +41,16 @@ export async function recordAbsence(
   if (needsApprover && approvedBy === "") return refuse({ code: "needs_approver", input: "approvedBy" })
   const person = await lockPresence(tx, eventId, participationId)
   if (!person) return refuse({ code: "no_such_person" })
+  const own = await checkOwnLeave(tx, actor, person, approvedBy)
+  if (!own.ok) return own
   const about = { ...scope, noticeId: null }
   const receipt = await sayPresence(tx, actor, person, { about, fields, seenVersion: null }, now)
   if (!receipt.ok) return receipt
   const { presenceId } = receipt.value
-  const decidedByName = approvedBy || actor.name
+  const names = { decidedByName: approvedBy || null, enteredByName: approvedBy === actor.name ? "" : actor.name }
   await tx.presence.update({
     where: { id: presenceId },
-    data: { decision: "APPROVED", decidedById: actorId(actor), decidedByName, decidedAt: now },
+    data: { decision: "APPROVED", decidedById: actorId(actor), ...names, ...own.value, decidedAt: now },
   })
   await raiseDraft(tx, eventId)
   const data = { eventId, personId: person.personId, receiptId: presenceId }
@@ -54,7 +59,7 @@ export async function recordAbsence(
     eventId,
     action: "presence.decide",
     subject: { kind: "participation", id: participationId, title: person.person.name },
-    after: { answer: fields.answer, decision: "APPROVED", approvedBy: decidedByName },
+    after: { answer: fields.answer, decision: "APPROVED", approvedBy },
   })
   return accept({ presenceId })
 }

@@ -91,7 +91,8 @@ export function recordsOfEvent(
             person,
             standing,
             approved: away !== undefined,
-            approvedBy: asked?.decidedBy ?? undefined,
+            approvedBy: asked?.approval?.how === "unnamed" ? undefined : asked?.approval?.name,
+            approval: asked?.approval,
             reason: asked?.reason ?? "",
             askedOn: asked ? dayOf(asked.saidAt, zone) : "",
             times:

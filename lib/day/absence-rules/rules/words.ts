@@ -50,15 +50,12 @@ export const recordStandingText = ({ standing, approved }: AttendanceRecord, t: 
     ? t("standing.present")
     : t("withApproval", { standing: t(`standing.${standing}`), approved: String(approved) })
 
-function proofText(
-  { entered, times, standing, approvedBy, askedOn }: AttendanceRecord,
-  t: Say<"absenceRules">,
-): string {
+function proofText({ entered, times, standing, approval, askedOn }: AttendanceRecord, t: Say<"absenceRules">): string {
   const seen = times || standing === "present" ? t("proof.register", { times: times ?? "" }).trim() : t("proof.noEntry")
   const parts = [
     entered ? t("proof.entered", { name: entered.byName }) : seen,
     askedOn && t("proof.asked", { day: askedOn }),
-    approvedBy && t("proof.approved", { name: approvedBy }),
+    approval && t("proof.approved", approval),
   ]
   return parts.filter(Boolean).join(" · ")
 }

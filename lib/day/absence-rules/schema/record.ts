@@ -1,3 +1,4 @@
+import type { ApprovalWords } from "@/lib/core/presence/rules/approval"
 import type { PlainValue } from "@/lib/kernel/sentence"
 import type { AbsenceRule, AbsenceRuleSet, OCCASIONS } from "./rule-set"
 
@@ -48,6 +49,8 @@ export type AttendanceRecord = {
   /** From a register: the clock times of coming and going, and who approved the leave. */
   readonly times?: string
   readonly approvedBy?: string
+  /** The same with who entered it. */
+  readonly approval?: ApprovalWords
   /** It sums up other records, and is left out of statistics. */
   readonly summary?: boolean
   readonly assumed?: readonly Assumption[]

@@ -38,7 +38,7 @@ async function receiptsAt(eventId: string, { meetingId, startsAt }: Roll): Promi
       awayFrom(presence, id, occasion) ??
       presence.get(id)?.findLast((candidate) => scopeCovers(candidate.scope, occasion))
     return receipt
-      ? { standing: receiptStateOf(receipt), reason: receipt.reason, approvedBy: receipt.decidedBy ?? "" }
+      ? { standing: receiptStateOf(receipt), reason: receipt.reason, approval: receipt.approval }
       : NO_RECEIPT
   }
 }

@@ -128,8 +128,8 @@ export function headCountPaper(
 /** Leave with its reason and approver, whom somebody stands for, and the notes of their entries. */
 export const bookRemark = ({ person, receipt, notes }: BookLine, { t, common }: RegisterWords): string =>
   [
-    person.away && receipt.approvedBy
-      ? t("book.leave", { reason: receipt.reason || t("book.leaveOnly"), name: receipt.approvedBy })
+    person.away && receipt.approval
+      ? t("book.leave", { reason: receipt.reason || t("book.leaveOnly"), ...receipt.approval })
       : "",
     person.standsFor ? common("standsFor", { name: person.standsFor }) : "",
     ...notes,

@@ -1,10 +1,11 @@
 import type { Standing } from "@/lib/core/presence/rules/answer"
+import type { ApprovalWords } from "@/lib/core/presence/rules/approval"
 import type { Movements } from "./fold"
 import { type RollLine, WHEREABOUTS } from "./tally"
 
-/** What somebody had answered for a meeting. `reason` and `approvedBy` are those of their leave. */
-export type MeetingReceipt = { readonly standing: Standing; readonly reason: string; readonly approvedBy: string }
-export const NO_RECEIPT: MeetingReceipt = { standing: "unanswered", reason: "", approvedBy: "" }
+/** What somebody had answered for a meeting. `reason` and `approval` are those of their leave. */
+export type MeetingReceipt = { readonly standing: Standing; readonly reason: string; readonly approval?: ApprovalWords }
+export const NO_RECEIPT: MeetingReceipt = { standing: "unanswered", reason: "" }
 
 /** A second scan after this many milliseconds, or at another door, is no slip of the hand. */
 const SLIP = 60_000

@@ -10,7 +10,7 @@ import { isDeletable, isDueCorrectable, isRemovable, mayChangeItem, mayCorrectSt
 import { isDoer } from "../rules/doers"
 import { linesOf } from "../rules/figures"
 import { lampOf } from "../rules/lamp"
-import { follows, movesFor } from "../rules/moves"
+import { follows, mayStrikeOut, movesFor } from "../rules/moves"
 import type { Party } from "../schema/item"
 import { itemFor, itemsWhere, supervisorsFor } from "./items"
 
@@ -19,7 +19,7 @@ export async function itemPage(party: Party, id: string, now: Date) {
   const found = await itemFor(party, id)
   if (!found) return null
   const { item, who } = found
-  const { zone, ownDays } = await officeSettingsOf()
+  const { zone, ownDays, selfApproval } = await officeSettingsOf()
   const today = dayOf(now, zone)
   const isFollower = follows(party, who, item)
   const correctable = item.steps.filter((step) => mayCorrectStep(party, who, item, step))
@@ -27,13 +27,13 @@ export async function itemPage(party: Party, id: string, now: Date) {
     item: { ...item, lamp: lampOf(item, today, ownDays) },
     today,
     ownDays,
-    moves: movesFor(party, who, item),
+    moves: movesFor(party, who, item, selfApproval),
     isSupervisor: who.userId === item.supervisorId,
     isDoer: isDoer(who, item),
     mayChange: mayChangeItem(party, who, item),
     mayPassOn: isFollower && item.state !== "closed",
     mayCorrectDue: isFollower && isDueCorrectable(item, today),
-    mayDelete: isFollower && isDeletable(item),
+    mayDelete: mayStrikeOut(party, who, item, selfApproval) && isDeletable(item),
     correctable: correctable.map((step) => step.id),
     removable: correctable.filter((step) => isRemovable(item, step, today)).map((step) => step.id),
   }

@@ -88,13 +88,18 @@ export function checkMove(who: Who, item: WholeItem, kind: MoveKind): Outcome<nu
   return accept(null)
 }
 
+/** Whether withdrawing or deleting is offered. `selfApproval`: the office's setting, which lets a stand-in do it. */
+export const mayStrikeOut = (party: Party, who: Who, item: WholeItem, selfApproval: boolean): boolean =>
+  follows(party, who, item) && !isDoer(who, item) && (selfApproval || who.userId === item.supervisorId)
+
 /** The steps that a party is offered on an item's page. */
-export const movesFor = (party: Party, who: Who, item: WholeItem): MoveKind[] =>
+export const movesFor = (party: Party, who: Who, item: WholeItem, selfApproval = false): MoveKind[] =>
   MOVE_KINDS.filter(
     (kind) =>
       mayMove(party, who, item, kind) &&
       checkMove(who, item, kind).ok &&
       !isMadeElsewhere(item, kind) &&
+      (kind !== "withdraw" || mayStrikeOut(party, who, item, selfApproval)) &&
       !(kind === "reopen" && item.state === "done"),
   )
 

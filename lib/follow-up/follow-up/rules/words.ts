@@ -40,6 +40,8 @@ export function stepText(step: ShownStep, before: readonly ShownStep[], words: W
     to: [step.unit, step.owner].filter(Boolean).join(" "),
     forOther: String(step.byUserId !== null && step.byName !== step.owner),
     approver: step.approver,
+    entered: String(step.approver !== step.byName && !step.imported),
+    own: String(step.selfApproved),
     dated: String(step.due !== null),
     due: step.due ? dayText(step.due, words) : "",
     from: earlier?.due ? dayText(earlier.due, words) : "",

@@ -144,6 +144,7 @@ export type ShownStep = Step & {
   readonly evidence: string
   readonly reply: string
   readonly approver: string
+  readonly selfApproved: boolean
   readonly counting: Counting | null
   readonly unit: string
   readonly owner: string

@@ -42,6 +42,8 @@ export type Circular = z.output<typeof circularInput> & {
   readonly number: number | null
   readonly issuedAt: Date | null
   readonly issuedBy: string
+  readonly authorIds: readonly string[]
+  readonly selfApproved: boolean
 }
 
 const letterFormat = z.enum(["pdf", "docx"]).default("pdf")

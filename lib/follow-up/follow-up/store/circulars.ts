@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
-import type { Actor } from "@/lib/kernel/actor"
+import { checkOwnApproval } from "@/lib/core/office/queries/own-approval"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
@@ -35,6 +36,7 @@ export const draftCircular = (actor: Actor, { month }: z.output<typeof oneCircul
         addressee: t("circular.usual.addressee"),
         opening: t("circular.usual.opening", name),
         remarks: "",
+        authorIds: [actorId(actor)],
         demands: t("circular.usual.demands"),
       },
     })
@@ -68,11 +70,12 @@ export const saveCircular = (actor: Actor, input: z.output<typeof circularInput>
     "follow_up.circular_save",
     { actor, may: mayKeepFollowUp, now },
     input,
-    async ({ tx, today }, { issuedAt }) => {
+    async ({ tx, today }, { issuedAt, authorIds }) => {
       const { month, revision: _, ...data } = input
       if (issuedAt) return refuse({ code: "circular_issued" })
       if (!data.day.startsWith(month) || data.day > today) return refuse({ code: "circular_day_outside", input: "day" })
-      return accept(await tx.followUpCircular.update({ where: { month }, data }))
+      const authors = { authorIds: [...new Set([...authorIds, actorId(actor)])] }
+      return accept(await tx.followUpCircular.update({ where: { month }, data: { ...data, ...authors } }))
     },
   )
 
@@ -87,15 +90,18 @@ async function tellUnits(books: Books, { title, day }: Circular, what: "circular
   )
 }
 
-/** 印发: the circular gets its number, and the ledger up to its day no longer changes. Refuses circular_issued. */
+/** 印发: the circular gets its number, and the ledger up to its day no longer changes. Refusals: circular_issued, own_approval for its only author. */
 export const issueCircular = (actor: Actor, input: Seen, now: Date) =>
   onCircular("follow_up.circular_issue", { actor, may: mayRunFollowUp, now }, input, async (books, circular) => {
     const { month } = circular
     if (circular.issuedAt) return refuse({ code: "circular_issued" })
+    const isOwn = `${circular.authorIds}` === actorId(actor)
+    const own = await checkOwnApproval(books.tx, actor, { isOwn, mayApprove: mayRunFollowUp })
+    if (!own.ok) return own
     const inYear = { month: { startsWith: month.slice(0, 4) } }
     const { _max } = await books.tx.followUpCircular.aggregate({ where: inYear, _max: { number: true } })
     const data = { number: circular.number ?? (_max.number ?? 0) + 1, issuedAt: now, issuedBy: actor.name }
-    await books.tx.followUpCircular.update({ where: { month }, data })
+    await books.tx.followUpCircular.update({ where: { month }, data: { ...data, ...own.value } })
     return accept(await tellUnits(books, circular, "circular"))
   })
 
@@ -103,7 +109,10 @@ export const issueCircular = (actor: Actor, input: Seen, now: Date) =>
 export const recallCircular = (actor: Actor, input: Seen, now: Date) =>
   onCircular("follow_up.circular_recall", { actor, may: mayRunFollowUp, now }, input, async (books, circular) => {
     if (!circular.issuedAt) return refuse({ code: "changed_meanwhile" })
-    await books.tx.followUpCircular.update({ where: { month: input.month }, data: { issuedAt: null, issuedBy: "" } })
+    await books.tx.followUpCircular.update({
+      where: { month: input.month },
+      data: { issuedAt: null, issuedBy: "", selfApproved: false },
+    })
     return accept(await tellUnits(books, circular, "circularBack"))
   })
 

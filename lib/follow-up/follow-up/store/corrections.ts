@@ -13,7 +13,7 @@ import type { changeItemInput, correctStepInput, oneItemInput, oneStepInput } fr
 import { MOVE_KINDS, type Party, type ShownStep, type Who, type WholeItem } from "../schema/item"
 import { appendStep, auditItem, type Books, latest, openBooks, settleItem } from "./books"
 import { acceptEvidence, keepEvidence } from "./evidence"
-import { seesPersons } from "./items"
+import { checkStrikeOut, seesPersons } from "./items"
 import { checkSupervisor, writeCheckPoints, writeHelpers } from "./parts"
 import { audiencesOf, noticeAbout, remindOfItems, tellAboutItems } from "./tell"
 
@@ -98,7 +98,7 @@ export const changeItem = (actor: Actor, input: Change, now: Date) =>
     return accept({ id: item.id })
   })
 
-/** Deletes an item that was opened by mistake. Refusals: no_such_item, not_allowed, item_has_work, item_in_circular. */
+/** Deletes an item that was opened by mistake. Refusals: no_such_item, not_allowed, item_has_work, item_in_circular, and as `checkStrikeOut`. */
 export const deleteItem = (actor: Actor, { itemId }: z.output<typeof oneItemInput>, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const books = await openBooks(tx, actor, now)
@@ -108,6 +108,8 @@ export const deleteItem = (actor: Actor, { itemId }: z.output<typeof oneItemInpu
     if (!follows(actor, who, item)) return refuse({ code: "not_allowed" })
     if (!isDeletable(item)) return refuse({ code: "item_has_work" })
     if (item.steps.some(({ knownOn }) => knownOn < books.openFrom)) return refuse({ code: "item_in_circular" })
+    const struck = await checkStrikeOut(tx, actor, who, item)
+    if (!struck.ok) return struck
     const { doers, helpers } = (await audiencesOf(books, [item]))(item)
     const hearers = item.endedOn === null ? [...doers, ...helpers] : []
     const ended = { ...item, endedOn: books.today }
@@ -118,6 +120,7 @@ export const deleteItem = (actor: Actor, { itemId }: z.output<typeof oneItemInpu
     await tx.followUpItem.delete({ where: { id: itemId } })
     await auditItem(books, "follow_up.delete", item, {
       before: { unit: item.unit, owner: item.owner, dueAt: item.due },
+      after: struck.value.selfApproved ? struck.value : null,
     })
     return accept(null)
   })

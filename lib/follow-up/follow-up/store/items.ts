@@ -3,16 +3,17 @@ import { personFor } from "@/lib/core/directory/queries/person"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { isVisit } from "@/lib/core/events/schema"
+import { checkOwnApproval } from "@/lib/core/office/queries/own-approval"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import type { Upload } from "@/lib/platform/upload"
 import { mayKeepFollowUp } from "../policy"
 import { itemFor } from "../queries/items"
-import { hasPartIn } from "../rules/doers"
+import { hasPartIn, isDoer } from "../rules/doers"
 import { helpersThatAre, isMadeElsewhere, mayMove } from "../rules/moves"
 import type { ItemDraft, itemInput, MoveInput, typedItemInput } from "../schema/inputs"
-import { type Item, type Party, SUPERVISOR_MOVES, type WholeItem } from "../schema/item"
+import { type Item, type Party, SUPERVISOR_MOVES, type Who, type WholeItem } from "../schema/item"
 import { actorOf, type Books, openBooks } from "./books"
 import { acceptEvidence } from "./evidence"
 import { openItemIn } from "./open-item"
@@ -42,9 +43,27 @@ export async function openItemAs(tx: Tx, actor: Actor, draft: ItemDraft, now: Da
 }
 
 /**
+ * Withdrawing or deleting takes an item out of the rate, so it needs the word that closing needs. Refusals: item_own_work for whoever
+ * has worked on it, own_approval for a stand-in of the supervisor.
+ */
+export async function checkStrikeOut(
+  tx: Tx,
+  actor: Actor,
+  who: Who,
+  item: WholeItem,
+): Promise<Outcome<{ selfApproved: boolean }>> {
+  if (isDoer(who, item)) return refuse({ code: "item_own_work" })
+  const { supervisorId } = item
+  return checkOwnApproval(tx, actor, {
+    isOwn: who.userId !== supervisorId,
+    mayApprove: ({ id }) => id === supervisorId,
+  })
+}
+
+/**
  * `stepIn` for those who may. Only the office names another approver, or enters what others have reported for an earlier day.
  * Refusals: no_such_item,
- * not_allowed, item_answered_elsewhere, changed_meanwhile, no_such_person, and as that.
+ * not_allowed, item_answered_elsewhere, changed_meanwhile, no_such_person, and as that and `checkStrikeOut`.
  */
 async function stepAs(
   tx: Tx,
@@ -63,6 +82,8 @@ async function stepAs(
       input.kind === "close" ? { code: "item_supervisor_closes", name: item.supervisor } : { code: "not_allowed" },
     )
   if (isMadeElsewhere(item, input.kind)) return refuse({ code: "item_answered_elsewhere" })
+  const struck = input.kind === "withdraw" ? await checkStrikeOut(tx, actorOf(party), who, item) : accept({})
+  if (!struck.ok) return struck
   const decides = SUPERVISOR_MOVES.some((kind) => kind === input.kind)
   if (decides && input.seen !== undefined && input.seen !== item.steps.length)
     return refuse({ code: "changed_meanwhile" })
@@ -72,7 +93,7 @@ async function stepAs(
   const byLink = { helperId: helpersThatAre(who, item)[0]?.id ?? null, day: undefined, approver: "" }
   const entered =
     party.kind === "link" ? { ...input, ...byLink } : decides || isOwnWork ? { ...input, day: undefined } : input
-  return announced(books, await stepIn(tx, party, item.id, entered, now, uploads))
+  return announced(books, await stepIn(tx, party, item.id, entered, now, { uploads, ...struck.value }))
 }
 
 type Source = Pick<ItemDraft, "sourceId" | "sourcePath" | "sourceText">

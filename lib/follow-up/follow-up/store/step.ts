@@ -76,7 +76,7 @@ export async function stepIn(
   itemId: string,
   draft: MoveDraft,
   now: Date,
-  uploads: readonly Upload[] = [],
+  { uploads = [], selfApproved = false }: { uploads?: readonly Upload[]; selfApproved?: boolean } = {},
 ): Promise<Outcome<WholeItem>> {
   const read = readInput(move, draft)
   if (!read.ok) return read
@@ -116,6 +116,7 @@ export async function stepIn(
     evidence,
     reply,
     approver: kind === "extend" ? input.approver || party.name : "",
+    selfApproved,
     due: counted.value?.due,
     counting: counted.value?.counting ?? undefined,
     byUserId: who.userId,

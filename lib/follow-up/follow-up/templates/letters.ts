@@ -171,7 +171,8 @@ export function circularBody(circular: Circular, ledger: Ledger, words: Wording)
     [t("circular.remarks"), circular.remarks],
     [t("circular.demands"), circular.demands],
   ] as const
-  return [...paragraphs(circular.opening), ...sections(parts, words)]
+  const own = circular.selfApproved ? t("circular.ownSigner", { name: circular.issuedBy }) : ""
+  return [...paragraphs(circular.opening), ...sections(parts, words), ...paragraphs(own)]
 }
 
 /** 督查通报. `day`: the day on which it goes out. */

@@ -1,4 +1,5 @@
 import { type ServedRequest, servedRequests } from "@/lib/cars/cars/queries/requests"
+import { OPEN_PLACES } from "@/lib/cars/cars/schema/fleet"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { displayNames } from "@/lib/core/people/rules/display-names"
@@ -51,9 +52,7 @@ export async function fleetChoices({ mayPlan, event, hasCars }: BusPageData) {
 
 /** The names of the office's places, which a form offers for stations and destinations. */
 export const placeNames = async ({ mayPlan }: BusPageData): Promise<string[]> =>
-  mayPlan
-    ? (await db().place.findMany({ where: { home: false }, orderBy: { name: "asc" } })).map(({ name }) => name)
-    : []
+  mayPlan ? (await db().place.findMany({ where: OPEN_PLACES, orderBy: { name: "asc" } })).map(({ name }) => name) : []
 
 /** The requests for cars of an event's pick-ups, by their keys. Callers check permissions. */
 export async function pickUpRequests(eventId: string, tx: Tx = db()): Promise<Map<string, ServedRequest>> {

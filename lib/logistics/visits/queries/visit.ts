@@ -1,4 +1,5 @@
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
+import { OPEN_PLACES } from "@/lib/cars/cars/schema/fleet"
 import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { columnsRead, readEventRows } from "@/lib/core/events/queries/rows"
@@ -46,7 +47,7 @@ export async function visitFindings(event: EventHead, visit: Visit, now: Date, t
 /** What the forms of a visit offer. */
 async function choicesFor(eventId: string) {
   const [places, rooms, hotels, users] = await Promise.all([
-    db().place.findMany({ where: { home: false }, select: { name: true }, orderBy: { name: "asc" } }),
+    db().place.findMany({ where: OPEN_PLACES, select: { name: true }, orderBy: { name: "asc" } }),
     db().room.findMany({ select: { name: true }, distinct: ["name"], orderBy: { name: "asc" } }),
     db().hotel.findMany({ select: { name: true }, distinct: ["name"], orderBy: { name: "asc" } }),
     db().user.findMany({

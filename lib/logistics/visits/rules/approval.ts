@@ -1,4 +1,5 @@
 import { fingerprint } from "@/lib/kernel/fingerprint"
+import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { officeFenOf } from "@/lib/logistics/costs/rules/sums"
 import type { ApprovalState, Visit, VisitState } from "../schema"
 
@@ -21,3 +22,11 @@ export const visitMark = ({ visitors, lines }: Pick<Visit, "visitors" | "lines">
 
 export const visitState = (is: { cancelled: boolean; settled: boolean; approval?: ApprovalState }): VisitState =>
   is.settled ? "settled" : is.cancelled ? "cancelled" : (is.approval ?? "preparing")
+
+/** The arguments of the sentence about a decision. `how` says whether it was self-approved, or entered for the approver. */
+export const decisionWords = (approval: NonNullable<Visit["approval"]>, zone: Zone) => ({
+  name: approval.approverName,
+  day: approval.decidedAt ? dayOf(new Date(approval.decidedAt), zone) : "",
+  enteredBy: approval.enteredByName,
+  how: approval.selfApproved ? "own" : approval.enteredByName === "" ? "plain" : "entered",
+})

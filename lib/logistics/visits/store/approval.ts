@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { maySeeEvent } from "@/lib/core/events/policy"
 import { admit } from "@/lib/core/events/store/admit"
+import { checkOwnApproval } from "@/lib/core/office/queries/own-approval"
 import type { UserActor } from "@/lib/kernel/actor"
 import { MOST_FEN } from "@/lib/kernel/money"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -34,7 +35,15 @@ export const askApproval = (actor: UserActor, { eventId, approverId }: z.output<
     })
     if (!approver) return refuse({ code: "no_such_account", input: "approverId" })
     const names = { approverName: approver.displayName, askedByName: actor.name }
-    const data = { ...names, state: "asked", approverId, opinion: "", decidedAt: null }
+    const data = {
+      ...names,
+      state: "asked",
+      approverId,
+      opinion: "",
+      decidedAt: null,
+      enteredByName: "",
+      selfApproved: false,
+    }
     await tx.visitApproval.upsert({ where: { eventId }, create: { ...data, eventId }, update: data })
     await admit(tx, actor, eventId, [approverId])
     return accept(await audit("visit.propose", { after: { approvedBy: approver.displayName } }))
@@ -61,7 +70,7 @@ export const decideVisit = (actor: UserActor, input: z.output<typeof decideVisit
     { may: maySeeEvent },
   )
 
-/** Enters an approval that a leader has signed on the printed form. Refusals: those of the rules, costs_changed, time_in_future. */
+/** Enters an approval that a leader has signed on the printed form. Refusals: those of the rules, costs_changed, time_in_future, own_approval. */
 export const enterPaperApproval = (actor: UserActor, input: z.output<typeof paperApprovalInput>, now: Date) =>
   inVisit(actor, input.eventId, now, async (open) => {
     const { tx, event, visit, audit } = open
@@ -70,8 +79,14 @@ export const enterPaperApproval = (actor: UserActor, input: z.output<typeof pape
     if (decidedOn > dayOf(now, event.zone)) return refuse({ code: "time_in_future", input: "decidedOn" })
     const sound = await keepsRules(open)
     if (!sound.ok) return sound
-    const decision = { state: "approved", decidedAt: instantOf(decidedOn, "12:00", event.zone), opinion }
-    const data = { ...decision, ...approvedScope(visit), approverId: null, approverName, askedByName: actor.name }
+    const own = await checkOwnApproval(tx, actor, {
+      isOwn: approverName === actor.name,
+      mayApprove: ({ role }) => APPROVER_ROLES.some((may) => may === role),
+    })
+    if (!own.ok) return own
+    const decision = { state: "approved", decidedAt: instantOf(decidedOn, "12:00", event.zone), opinion, ...own.value }
+    const names = { approverName, askedByName: actor.name, enteredByName: actor.name }
+    const data = { ...decision, ...approvedScope(visit), approverId: null, ...names }
     await tx.visitApproval.upsert({ where: { eventId }, create: { ...data, eventId }, update: data })
     return accept(await audit("visit.paper_approval", { after: { approvedBy: approverName, reason: opinion } }))
   })

@@ -5,7 +5,6 @@ import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { yuanText } from "@/lib/kernel/money"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { dayOf } from "@/lib/kernel/zoned"
 import { fenIn, officeFenOf } from "@/lib/logistics/costs/rules/sums"
 import { COST_PARTS } from "@/lib/logistics/costs/schema"
 import { type CostWriter, costWriter, linesTable } from "@/lib/logistics/costs/store/papers"
@@ -16,7 +15,7 @@ import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/pr
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { letterFileOf, type VisitPageData, visitFor } from "../queries/visit"
 import { findingText, letterText, rideWords } from "../queries/words"
-import { outgrewApproval } from "../rules/approval"
+import { decisionWords, outgrewApproval } from "../rules/approval"
 import { headsAt, mealsAmong } from "../rules/meals"
 import { daysText, namesOf, stopTime } from "../rules/words"
 import type { VisitPerson } from "../schema"
@@ -160,10 +159,7 @@ function approvalBlocks(paper: Paper): ReportBlock[] {
       findingText(finding, event.zone, locale),
       finding.waived ? `${finding.waived.reason} · ${finding.waived.userName}` : "",
     ])
-  const decided = approval?.decidedAt && {
-    name: approval.approverName,
-    day: dayOf(new Date(approval.decidedAt), event.zone),
-  }
+  const decided = approval?.decidedAt && decisionWords(approval, event.zone)
   return [
     factsOf([...headFacts(paper), [t("hosts"), namesOf(visit.hosts, locale)]]),
     ...unlessEmpty([mealsTable(paper)]),

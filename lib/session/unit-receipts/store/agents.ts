@@ -75,11 +75,12 @@ export const endorseLeave = (
     const row = waiting && (await requestRow(tx, presenceId))
     if (!waiting || !row || (actor.kind === "delegate" && !waiting.approvers.includes(actor.participationId)))
       return refuse({ code: "no_such_leave" })
+    const decidedBy = actor.kind === "delegate" ? actor.name : waiting.head
     if (endorsement.decision === "REFUSED")
       return endorsement.note === ""
         ? refuse({ code: "refusal_needs_reason" })
-        : writeDecision(tx, actor, event, row, endorsement, now)
-    await tx.presence.update({ where: { id: presenceId }, data: { endorsedBy: actor.name } })
+        : writeDecision(tx, actor, event, row, { ...endorsement, decidedBy }, now)
+    await tx.presence.update({ where: { id: presenceId }, data: { endorsedBy: decidedBy } })
     await writeAudit(tx, actor, {
       eventId,
       action: "leave.check",

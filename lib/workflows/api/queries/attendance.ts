@@ -46,6 +46,9 @@ export const receipts = collection({
     return rows.map(({ participation, ...row }) => ({
       ...pick(row, ["id", "meetingId", "noticeId", "answer", "decision", "substituteName", "substitutePost"]),
       ...participation,
+      decidedBy: row.decidedByName,
+      decisionEnteredBy: row.enteredByName || null,
+      selfApproved: row.selfApproved,
       from: iso(row.from),
       to: iso(row.to),
       saidAt: row.saidAt.toISOString(),

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { mayChangeRequest, maySeeTrips } from "@/lib/cars/cars/policy"
 import { placesFor } from "@/lib/cars/cars/queries/choices"
+import { carReaderOf } from "@/lib/cars/cars/queries/reader"
 import { servedRequests } from "@/lib/cars/cars/queries/requests"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import { tripsOf } from "@/lib/cars/cars/queries/trips"
@@ -44,7 +45,8 @@ export const places = collection({
   path: "/places",
   area: "cars",
   names: ["Place", "Places"],
-  description: "Where cars pick up and set down. Homes are for the dispatcher alone.",
+  description:
+    "Where cars pick up and set down. Homes are for the dispatcher alone, and a typed destination for those who handle its request.",
   row: placeRow,
   filter: z.object({}),
   may: maySeeTrips,
@@ -104,9 +106,11 @@ export const carRequests = collection({
   read: async ({ actor, token }, slice) => {
     const ids = await db().carRequest.findMany({ ...slice, select: { id: true } })
     const rule = await carRuleOf(db())
-    return inOrderOf(ids, await servedRequests(db(), among(ids))).map((request) => ({
+    const { shown } = await carReaderOf(actor)
+    return inOrderOf(ids, (await servedRequests(db(), among(ids))).map(shown)).map((request) => ({
       ...pick(request, ["id", "state", "fromId", "toId", "shape", "arrive", "groupName", "groupCount"]),
-      ...pick(request, ["purpose", "returnReason", "revision"]),
+      ...pick(request, ["purpose", "returnReason", "selfApproved", "revision"]),
+      approvedBy: request.approvedByName || null,
       at: isoOf(request.at),
       backAt: request.backAt === null ? null : isoOf(request.backAt),
       riderIds: [...request.riderIds],

@@ -3,7 +3,7 @@ const CODES: Readonly<Record<number, string>> = {
   400: "bad_input json_broken json_encoding json_key_twice json_too_bulky",
   401: "token_missing token_invalid",
   403: `not_allowed token_reads_only token_lacks_area details_elsewhere unit_shared entered_by_yourself leave_needs_approver
-    item_supervisor_closes item_own_work item_own_extension`,
+    item_supervisor_closes item_own_work item_own_extension own_approval`,
   405: "method_not_allowed",
   409: `room_taken room_contended room_not_secured booking_changed_meanwhile booking_over changed_meanwhile meeting_changed_meanwhile
     meeting_called_off meeting_is_over meeting_not_published event_archived number_taken name_known person_known person_has_records

@@ -14,6 +14,12 @@ export const receiptRow = z.object({
   to: instant.nullable(),
   answer: z.enum(ANSWERS),
   decision: z.enum(["PENDING", "APPROVED", "REFUSED"]).nullable(),
+  decidedBy: z
+    .string()
+    .nullable()
+    .describe("The name of who decided. Null while it waits, and where nobody was named."),
+  decisionEnteredBy: z.string().nullable().describe("The account that entered the decision of somebody else."),
+  selfApproved: z.boolean().describe("The absent person approved it, which the office allows."),
   substituteName: z.string(),
   substitutePost: z.string(),
   saidAt: instant,
@@ -41,6 +47,7 @@ export type NewReceipt = z.output<typeof newReceipt>
 export const newDecision = z.strictObject({
   decision: z.enum(["APPROVED", "REFUSED"]),
   note: text(500).default("").describe("A refusal needs it."),
+  decidedBy: text(50).optional().describe("The leader whose decision this enters. Without it the account decides."),
 })
 
 const DIRECTIONS = ["IN", "OUT"] as const

@@ -52,6 +52,8 @@ export const carRequestRow = z.object({
   groupName: z.string(),
   groupCount: z.int(),
   purpose: z.string(),
+  approvedBy: z.string().nullable().describe("Null while nobody has approved it, also when it needs no approval."),
+  selfApproved: z.boolean().describe("Its approver asked for it or rides in it, which the office allows."),
   returnReason: z.string().describe("Why it was sent back."),
   tripIds: z.array(z.string()).describe("The trips that serve it."),
   contact: privateText,

@@ -28,8 +28,6 @@ export type ChangePlaces = {
 export type ChangePageData = {
   event: EventHead
   groups: GroupRow[]
-  /** Who approved leave last; offered when the next is entered. "" for nobody. */
-  approver: string
   /** Whether a version has been published. */
   published: boolean
   /** What waits to be checked: other late changes go along, a proposal of the whole draft is withdrawn. */
@@ -54,14 +52,9 @@ export async function changePageData(
   const access = await eventFor(actor, eventId)
   if (!access || !mayRunEvent(actor, access.membership)) return null
   const { event } = access
-  const [places, groups, approved, versions, worked] = await Promise.all([
+  const [places, groups, versions, worked] = await Promise.all([
     changePlaces(eventId, now),
     groupsOf(eventId),
-    db().presence.findFirst({
-      where: { participation: { eventId }, decision: "APPROVED" },
-      orderBy: { decidedAt: "desc" },
-      select: { decidedByName: true },
-    }),
     db().planVersion.findMany({
       where: { eventId, status: { in: ["PUBLISHED", "PROPOSED", "CHECKED"] } },
       distinct: ["status"],
@@ -74,7 +67,6 @@ export async function changePageData(
   return {
     event,
     groups,
-    approver: approved?.decidedByName ?? "",
     published: versions.some(({ status }) => status === "PUBLISHED"),
     waiting: open ? (open.urgent ? "changes" : "draft") : null,
     checkers: await checkersOf(eventId, authorIds),

@@ -22,7 +22,12 @@ export type ChangeSheet = {
  * 临时变动办理单: what has changed, and for each meeting the cards to touch in walking order, to be ticked off. `listed`:
  * meetings whose cards have a sheet of their own.
  */
-export function changeSheet(paper: Paper, record: ChangeRecord, listed: ReadonlySet<string>): ChangeSheet {
+export function changeSheet(
+  paper: Paper,
+  record: ChangeRecord,
+  listed: ReadonlySet<string>,
+  enteredBy: string,
+): ChangeSheet {
   const { t, locale, plan } = paper
   const inWords = (place: PlaceOf): string => placeText(place, plan.event.zone, locale, t("unscheduled"))
   const what = t(`change.what.${record.what}`)
@@ -30,6 +35,7 @@ export function changeSheet(paper: Paper, record: ChangeRecord, listed: Readonly
   const lines = [
     { title: t("change.reason"), texts: [reason] },
     { title: t("change.approvedBy"), texts: [approvedBy] },
+    { title: t("change.enteredBy"), texts: record.presenceId ? [enteredBy] : [] },
     {
       title: t("change.places"),
       texts: places.map(({ title, was, is }) => t("change.moved", { title, was: inWords(was), is: inWords(is) })),

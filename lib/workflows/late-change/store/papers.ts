@@ -83,7 +83,7 @@ export async function printChange(
     {
       subjectId: changeId,
       version: source,
-      first: (paper) => ({ template: "late-change", data: changeSheet(paper, record, listed) }),
+      first: (paper) => ({ template: "late-change", data: changeSheet(paper, record, listed, change.byName) }),
       people: peopleNamed(record),
       asks,
       title: ({ t }) => t("title.lateChange", { name: record.subject.name, what: t(`change.what.${record.what}`) }),

@@ -80,8 +80,13 @@ test("an item is extended, sent back, closed and reopened, another is red, and t
   await pressButton(page, /^保存$/)
   await page.locator("p", { hasText: "县水利局正在抢修。" }).waitFor()
   await lookInBoth(page, "follow-up-circular")
+  await rows(
+    `insert into "OfficeSettings" (id, settings, "updatedAt") values ('office', '{"selfApproval": true}', now())
+     on conflict (id) do update set settings = "OfficeSettings".settings || excluded.settings`,
+  )
   await pressButton(page, /^印发$/)
   await sendDialog(page)
+  await seeText(page, "自行批准")
   expect(await readPaper(page, "打印", "follow-up-circular")).toContain("红牌1项、黄牌1项")
   expect(await rows(`select number from "FollowUpCircular"`)).toEqual([{ number: 1 }])
 })

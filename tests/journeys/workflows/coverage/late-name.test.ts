@@ -85,7 +85,7 @@ test("a late name is complete in six clicks, her absence leaves nothing behind, 
   await page.goto(`${event}/change`)
   await pick(page.getByRole("combobox", { name: "人员" }), "韩雪梅")
   await page.getByLabel("原因").fill("因病住院")
-  await page.getByLabel("批准人").fill("李秋实")
+  await pick(page.getByRole("combobox", { name: "批准人" }), "李秋实", "李秋实")
   await sendAndCheck(page, "韩雪梅：请假")
   expect(await holdings("韩雪梅")).toEqual([false, false])
   await page.goto(`${event}/coverage`)

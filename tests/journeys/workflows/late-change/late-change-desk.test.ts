@@ -98,7 +98,7 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   await seeSeats(page)
   const promised = Number((await page.getByText(/^\d+ 人的安排有变/).innerText()).match(/\d+/)?.[0])
   await type(page.getByLabel("原因"), "因病住院")
-  await type(page.getByLabel("批准人"), "李秋实")
+  await pick(page.getByRole("combobox", { name: "批准人" }), "李秋实", "李秋实")
   await lookAt(page, "change-leave")
   await page.getByRole("button", { name: "确认并送审" }).first().click()
   await page.getByText("等待核对").waitFor()
@@ -176,7 +176,7 @@ test("it is taken back with one press, and everybody sits as before", async () =
   const before = await storedSeats(first?.id ?? "")
   const page = await signedIn("zuzhi", `/events/${eventId}/change?what=leave&who=${gone.id}`, { viewport: PHONE })
   await page.getByLabel("原因").fill("出差")
-  await page.getByLabel("批准人").fill("李秋实")
+  await pick(page.getByRole("combobox", { name: "批准人" }), "李秋实", "李秋实")
   await lookAt(page, "change-leave-phone")
   await page.getByRole("button", { name: "仅保存，暂不送审" }).click()
   await page.getByText("未送审").waitFor()
@@ -228,10 +228,11 @@ test("an observer is represented: the substitute has the seat, a line on the lis
   await nameWho(page, observer.name)
   await seeSeats(page)
   await page.getByLabel("受委托人姓名").click()
-  for (const text of ["司马长青", "副局长", "", "sima@example.cn", "出差", "李秋实"]) {
+  for (const text of ["司马长青", "副局长", "", "sima@example.cn", "出差"]) {
     await page.keyboard.insertText(text)
     await page.keyboard.press("Tab")
   }
+  await pick(page.getByRole("combobox", { name: "批准人" }), "李秋实", "李秋实")
   await lookAt(page, "change-substitute")
   await sendAndCheck(page, `${observer.name}：委托出席`)
   await expectFewClicks()

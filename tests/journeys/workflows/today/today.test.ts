@@ -32,9 +32,8 @@ test("the first screen shows the day, and leave is approved on it by one press",
     { decision: "APPROVED" },
   ])
   await page.getByRole("link", { name: /^调整 · 欧阳志远/ }).click()
-  await page.getByLabel("批准人").fill("")
   await pressButton(page, "确认并送审")
-  await page.locator('[name="approvedBy"][required][aria-invalid]').waitFor()
+  await page.getByRole("combobox", { name: "批准人" }).and(page.locator("[aria-invalid]")).waitFor()
   await lookAt(page, "field-error")
 })
 

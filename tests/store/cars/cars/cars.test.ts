@@ -1,5 +1,8 @@
 import { beforeAll, expect, test } from "vitest"
+import { exportInput } from "@/lib/cars/car-accounts/schema/papers"
+import { exportList } from "@/lib/cars/car-accounts/store/papers"
 import { boardFor } from "@/lib/cars/cars/queries/board"
+import { placesFor } from "@/lib/cars/cars/queries/choices"
 import { meetingLines } from "@/lib/cars/cars/queries/meeting-lines"
 import { formOfMeeting } from "@/lib/cars/cars/queries/meetings"
 import { personalCopy } from "@/lib/cars/cars/queries/personal-copy"
@@ -12,12 +15,13 @@ import { formOfRequest, type GivenRequest } from "@/lib/cars/cars/rules/form"
 import { joined, moveTrip, placeRide, planAfter, takeOff, withDelay, withOutage } from "@/lib/cars/cars/rules/moves"
 import { draftOf, poseProblem, ridesToDispatch } from "@/lib/cars/cars/rules/problem"
 import { pickUpsOf, planSeen, unservedOn, whoOf } from "@/lib/cars/cars/rules/rides"
+import { placeInput } from "@/lib/cars/cars/schema/fleet"
 import { requestFormInput } from "@/lib/cars/cars/schema/request"
 import { type CarPlan, type Draft, draftInput } from "@/lib/cars/cars/schema/trip"
 import { approveRequest, followMeeting, returnRequest, submitRequest, withdrawRequest } from "@/lib/cars/cars/store/ask"
 import { carryOutDraft, undoChange } from "@/lib/cars/cars/store/changes"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
-import { removePlace, removeVehicle } from "@/lib/cars/cars/store/keep-fleet"
+import { enterPlace, removePlace, removeVehicle } from "@/lib/cars/cars/store/keep-fleet"
 import { planDay } from "@/lib/cars/dispatch/rules/plan"
 import { waysOut } from "@/lib/cars/dispatch/rules/ways-out"
 import { busyDay, smallFleet } from "@/lib/cli/demo/parts/cars"
@@ -28,6 +32,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { timeOf } from "@/lib/kernel/zoned"
 import { db, inTransaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
+import { refusalWords } from "@/lib/platform/refusal-words"
 import { undoChange as undoLateChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries/stream"
@@ -35,6 +40,8 @@ import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/des
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { randomOf } from "@/tests/support/random"
+import { textInFile } from "@/tests/support/readers/file-text"
+import { withSelfApproval } from "@/tests/support/self-approval"
 import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
@@ -65,7 +72,7 @@ function deskOf(day: string) {
       new Date(plan.now * 60_000),
     )
   const undo = async (time = "06:00") => {
-    const board = await boardFor(dispatcher, day, at(day, time), "")
+    const board = await boardFor(dispatcher, day, at(day, time), "zh-CN")
     return undoChange(dispatcher, { changeId: board?.lastChange?.id ?? "0" }, at(day, time))
   }
   const ask = (fields: object, actor = dispatcher) => {
@@ -251,6 +258,52 @@ test("on a holiday a car needs a reason and the approver, unless it is on call",
   expect(codeOf(await approveRequest(dispatcher, seen))).toBe("no_such_car_request")
   accepted(await approveRequest(approver, seen))
   expect(placeRide(await read(), ride, { vehicleId: carOf(plan, "2号车") }).ok).toBe(true)
+})
+
+test("the approver's own car goes to an administrator, unless the office allows it, which the list then says", async () => {
+  const day = "2027-05-02"
+  const { ask } = deskOf(day)
+  const chief = await makeUser("guanli", "ADMINISTRATOR")
+  const seenOf = async (time: string, actor: UserActor) => {
+    return { requestId: accepted(await ask({ holidayReason: "防汛检查", time }, actor)).requestId, revision: 0 }
+  }
+  const ridden = await seenOf("09:00", dispatcher)
+  await db().user.update({ where: { id: approver.id }, data: { personId: leaderIds[0] } })
+  expect(codeOf(await approveRequest(approver, ridden))).toBe("own_approval")
+  const asked = await seenOf("10:00", approver)
+  await db().user.update({ where: { id: approver.id }, data: { personId: null } })
+  const refused = await approveRequest(approver, asked)
+  expect(!refused.ok && refusalWords(refused.refusal, "zh-CN")).toContain("请交由guanli办理")
+  const toApprove = async (actor: UserActor) =>
+    (await waiting({ actor, now: at(day, "06:00"), zone: ZONE, locale: "zh-CN", events: new Map() }))
+      .filter(({ code }) => code === "car_to_approve")
+      .map(({ id }) => id.split(" ")[0])
+  expect([await toApprove(approver), await toApprove(chief)]).toEqual([[ridden.requestId], [asked.requestId]])
+  accepted(await withSelfApproval(() => approveRequest(approver, asked)))
+  const list = exportInput.parse({ list: "requests", period: "2027-05" })
+  const { bytes } = accepted(await exportList(approver, list, { now: at(day, "06:00"), locale: "zh-CN" }))
+  expect(await textInFile(Buffer.from(bytes))).toContain("zhuren（自行批准）")
+})
+
+test("a typed destination stays with its request until the dispatcher keeps it, and is dispatched meanwhile", async () => {
+  const day = "2027-05-11"
+  const group = { riderIds: [], groupName: "办公室", groupCount: 1 }
+  const [asker, colleague] = [await makeUser("asker", "CLERK"), await makeUser("colleague", "CLERK")]
+  const { requestId } = accepted(await deskOf(day).ask({ ...group, toName: "安宁心理诊所" }, asker))
+  const sees = async (actor: UserActor): Promise<boolean> =>
+    JSON.stringify([await boardFor(actor, day, at(day, "06:00"), "zh-CN"), await placesFor(db(), actor)]).includes(
+      "诊所",
+    )
+  expect(await Promise.all([asker, dispatcher, approver, colleague].map(sees))).toEqual([true, true, true, false])
+  const { toId: placeId } = await db().carRequest.findUniqueOrThrow({ where: { id: requestId } })
+  expect(codeOf(await deskOf(day).ask({ ...group, toId: placeId, time: "15:00" }, colleague))).toBe("no_such_place")
+  const save = (more: object) =>
+    enterPlace(dispatcher, { ...placeInput.parse({ placeId, name: "安宁心理诊所", ...more }), isBase: false })
+  accepted(await save({ unlisted: true, minutes: 10, kilometres: 4 }))
+  const sent = accepted(await inTransaction((tx) => dispatchRequests(tx, dispatcher, [requestId], at(day, "06:00"))))
+  expect([sent.unserved, await sees(colleague)]).toEqual([[], false])
+  accepted(await save({}))
+  expect(await sees(colleague)).toBe(true)
 })
 
 test("a ride follows its meeting and ends with a leave, and keeps its rider from other meetings but not from its own", async () => {

@@ -8,6 +8,7 @@ import { audience, noticeInput } from "@/lib/core/notices/schema"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
 import { sendNotice } from "@/lib/core/notices/store/send"
 import { askedIn, ownRequests } from "@/lib/core/presence/queries/asked"
+import { answersIn } from "@/lib/core/presence/queries/presence"
 import { type AnswerFields, answerFields, leaveFields } from "@/lib/core/presence/schema"
 import { db } from "@/lib/platform/db"
 import { seatingSituations } from "@/lib/seating/queries/situation"
@@ -18,6 +19,7 @@ import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publis
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { withSelfApproval } from "@/tests/support/self-approval"
 
 freshDatabase()
 filesAgree()
@@ -176,6 +178,28 @@ describe("deciding", () => {
     const settings = { leaveNeedsSecondPerson: false }
     await db().event.update({ where: { id: session.eventId }, data: { settings } })
     expect(codeOf(await decide("APPROVED", "", session.organiser))).toBe("accepted")
+  })
+
+  const approval = async () =>
+    (await answersIn(session.eventId)).get(idOf("李龚"))?.findLast((said) => said.approval)?.approval
+
+  it("can be entered for a leader, and the record names both", async () => {
+    await answer("李龚", null, { answer: "LEAVE", reason: "住院" })
+    const entered = { decision: "APPROVED", note: "", decidedBy: "李秋实" } as const
+    accepted(await decidePresence(session.organiser, (await asked())[0]?.id ?? "", entered, NOW))
+    expect(await approval()).toEqual({ how: "entered", name: "李秋实", enteredBy: session.organiser.name })
+    expect(await rowOf("李龚", null)).toMatchObject({ decidedByName: "李秋实", enteredByName: session.organiser.name })
+  })
+
+  it("is not for the absent person, unless the office allows it", async () => {
+    const { personId } = await db().participation.findUniqueOrThrow({ where: { id: idOf("李龚") } })
+    await db().user.update({ where: { id: session.second.id }, data: { personId } })
+    accepted(await ask("李龚", "day:2027-01-14"))
+    expect(await decide("APPROVED")).toMatchObject({
+      refusal: { code: "own_approval", others: [session.organiser.name] },
+    })
+    accepted(await withSelfApproval(() => decide("APPROVED")))
+    expect(await approval()).toMatchObject({ how: "own", name: session.second.name })
   })
 
   it("is for those who run the event; a refusal says why", async () => {

@@ -33,6 +33,7 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { markedPdf } from "@/tests/support/marked-files"
 import { textInFile } from "@/tests/support/readers/file-text"
+import { withSelfApproval } from "@/tests/support/self-approval"
 import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
@@ -231,4 +232,31 @@ test("evidence that is marked as secret is refused with its step or correction, 
   const correction = correctStepInput.parse({ stepId, text: "情况", files })
   expect(codeOf(await correctStep(clerk, correction, on(day)))).toBe("file_marked_secret")
   expect(await db().followUpFile.count({ where: { stepId } })).toBe(0)
+})
+
+test("who may not close an item may not strike it out, and a stand-in only where the office allows it", async () => {
+  const day = "2032-03-02"
+  const { id: personId } = await db().person.create({ data: { name: "承办主任" } })
+  const owner = await makeUser("owner", "ORGANISER", { personId })
+  const { id } = accepted(await open(day, { ownerId: personId }))
+  const strikeOut = async (actor: UserActor) => [
+    codeOf(await enter(actor, id, day, { kind: "withdraw" })),
+    codeOf(await deleteItem(actor, { itemId: id }, on(day))),
+  ]
+  expect(await strikeOut(administrator)).toEqual(["own_approval", "own_approval"])
+  expect(await withSelfApproval(() => strikeOut(owner))).toEqual(["item_own_work", "item_own_work"])
+  const { steps } = accepted(await withSelfApproval(() => enter(administrator, id, day, { kind: "withdraw" })))
+  expect(steps.at(-1)).toMatchObject({ kind: "withdraw", selfApproved: true })
+})
+
+test("a circular is not issued by its only author, unless the office allows it, which its paper then says", async () => {
+  const [month, now] = ["2032-04", on("2032-04-30")]
+  accepted(await draftCircular(supervisor, { month }, now))
+  const issue = () => issueCircular(supervisor, { month, revision: 0 }, now)
+  expect(await issue()).toMatchObject({
+    refusal: { code: "own_approval", others: expect.arrayContaining(["administrator"]) },
+  })
+  accepted(await withSelfApproval(issue))
+  const paper = accepted(await printItemPaper(supervisor, { paper: "circular", id: month, format: "pdf" }, { now }))
+  expect((await textInFile(Buffer.from(paper.bytes))).replace(/\s/g, "")).toContain("自行批准")
 })

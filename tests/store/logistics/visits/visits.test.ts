@@ -120,7 +120,10 @@ test("a reception needs its letter and its approval, and once settled changes on
   must("fifth guest", await addPeople(eventId, "guest", "倪建业"))
   expect(codeOf(await settleVisit(clerk, await seen(eventId), AFTER))).toBe("visit_unapproved")
   const onPaper = { ...(await seen(eventId)), approverName: "王建国", decidedOn: DAY }
+  expect(codeOf(await enterPaperApproval(clerk, { ...onPaper, approverName: clerk.name }, AFTER))).toBe("own_approval")
   must("approval", await enterPaperApproval(clerk, onPaper, AFTER))
+  const names = { approverName: "王建国", enteredByName: clerk.name, selfApproved: false }
+  expect(await db().visitApproval.findUnique({ where: { eventId } })).toMatchObject(names)
   expect(await waits(clerk, eventId, AFTER)).toEqual(["visit_to_settle"])
   must("settlement", await settleVisit(clerk, await seen(eventId), AFTER))
   expect(codeOf(await addPeople(eventId, "guest", "温雅琴"))).toBe("costs_settled")

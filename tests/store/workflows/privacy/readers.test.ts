@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest"
+import { exportInput } from "@/lib/cars/car-accounts/schema/papers"
 import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { votePaperInput } from "@/lib/day/votes/schema/paper"
 import { clock } from "@/lib/platform/clock"
@@ -62,8 +63,6 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
     "only of a small meeting; its readers are tried in tests/store/workflows/small-meetings",
   "app/(office)/meetings/[meetingId]/edit/page.tsx": "only of a small meeting, and only for those who run it",
   "GET /help/[page]/picture": "a file of the manual",
-  "GET /cars/slips": "trips belong to no event; tried in tests/store/cars/car-accounts",
-  "app/(office)/cars/register/[tripId]/page.tsx": "a trip belongs to no event; tried in tests/store/cars/car-accounts",
   "GET /s/[token]/driver": "an empty page; what a driver fetches is tried in tests/store/cars/car-accounts",
   "GET /s/[token]/allowance": "an allowance belongs to no event; tried in tests/store/cars/car-accounts",
   "app/(office)/visits/[eventId]/page.tsx": "only of a visit; its readers are tried in tests/store/logistics/visits",
@@ -154,7 +153,9 @@ function variantsOf(path: string): Asked[] {
     "app/(office)/follow-up/items/[itemId]/edit/page.tsx": [{ params: FOLLOW_UP }],
     "app/(office)/follow-up/circulars/[month]/page.tsx": [{ params: FOLLOW_UP }],
     "/s/[token]/cars": [{ params: { token: event.standingToken } }],
-    "/cars/people": [{ search: "q=赵" }],
+    "/cars/people": [{ search: "q=赵" }, { search: "q=钱" }],
+    "/cars/export": exportInput.shape.list.options.map((list) => ({ search: `list=${list}` })),
+    "/cars/slips": [{ search: `trip=${event.params.tripId}` }],
     "/directory/find": [{ search: "q=赵" }],
     "app/(office)/directory/units/one/page.tsx": [{ search: "unit=县医院" }],
     "app/door/[token]/page.tsx": [{ params: { token: event.doorToken } }],
@@ -164,7 +165,7 @@ function variantsOf(path: string): Asked[] {
     ],
     "/api/background/menu": [{ search: "" }, { search: `event=${event.params.eventId}` }],
     "/api/background/findings": [{ search: `event=${event.params.eventId}` }],
-    "/api/search": ["赵四", "电池", "137"].map((text) => ({ search: `q=${text}&event=${event.params.eventId}` })),
+    "/api/search": ["赵四", "电池", "137", "钱"].map((text) => ({ search: `q=${text}&event=${event.params.eventId}` })),
   }
   return variants[path] ?? []
 }

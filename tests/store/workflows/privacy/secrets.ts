@@ -16,6 +16,7 @@ import { makeSuggestionsWorld } from "@/tests/support/actions/suggestions-world"
 import { makeUser } from "@/tests/support/users"
 import { lateDesk, later } from "../late-change/desk"
 import { accepted } from "../publishing/flow"
+import { carsWithSecrets } from "./car-secrets"
 import { roundWithSecrets } from "./veteran-secrets"
 
 export const READERS = [
@@ -47,6 +48,12 @@ export const SECRETS = {
   incidentLog: { text: "癫痫发作", for: RUNS },
   photograph: { text: "photograph-of-patient", for: RUNS },
   homeAddress: { text: "槐树巷7号", for: RUNS },
+  driverPhone: { text: "13955501234", for: RUNS },
+  rider: { text: "钱松龄", for: RUNS },
+  purpose: { text: "肿瘤复查", for: RUNS },
+  street: { text: "梧桐里", for: RUNS },
+  // The checker approves cars.
+  typedPlace: { text: "安宁心理诊所", for: ["administrator", "checker"] },
   healthRemark: { text: "装有起搏器", for: [] },
   typedFigure: { text: "73915", for: [] },
 } as const satisfies Record<string, { text: string; for: readonly Reader[] }>
@@ -174,6 +181,7 @@ export async function eventWithSecrets() {
   const veteran = { address: SECRETS.homeAddress.text, health: SECRETS.healthRemark.text }
   const ids = {
     ...(await roundWithSecrets(organiser.id, personId, holder.personId, veteran)),
+    ...(await carsWithSecrets(session.checker.id, SECRETS)),
     materialId,
     bodyId,
     personId,

@@ -31,7 +31,7 @@ export default async function ChangePage({ params, searchParams }: Props) {
   const { ask, compared, ...asked } = askedFor(eventId, await searchParams, t("substitute.unnamed"))
   const pageData = await changePageData(actor, eventId, ask, compared, clock.now())
   if (!pageData) notFound()
-  const { event, preview, approver, published, waiting } = pageData
+  const { event, preview, published, waiting } = pageData
   return (
     <>
       <PageHead
@@ -40,7 +40,7 @@ export default async function ChangePage({ params, searchParams }: Props) {
         actions={<LinkButton href={`/events/${eventId}/change/records`}>{t("records")}</LinkButton>}
       />
       <ChangeDesk
-        {...{ eventId, zone: event.zone, ...asked, asked: ask !== null, preview, approver, published, waiting }}
+        {...{ eventId, zone: event.zone, ...asked, asked: ask !== null, preview, published, waiting }}
         needsApprover={event.settings.leaveNeedsSecondPerson}
         checkers={pageData.checkers}
         said={await saidOf(event, preview)}

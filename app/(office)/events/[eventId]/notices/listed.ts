@@ -5,6 +5,7 @@ import { leaveWords } from "@/lib/core/leave/rules/words"
 import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
 import { shownReach } from "@/lib/core/notices/rules/reach"
 import type { AskedBy } from "@/lib/core/presence/queries/asked"
+import { approvalWords } from "@/lib/core/presence/rules/approval"
 import { partOf } from "@/lib/core/presence/rules/scope"
 import type { Locale } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
@@ -45,6 +46,10 @@ export function listed(row: ReceiptRow, asked: readonly AskedBy[], { t, zone, lo
     substitutePhone,
     enteredBy,
     decisionNote,
+    approval:
+      row.decision === "APPROVED" && (row.decidedByName || row.enteredByName)
+        ? t("list.approval", approvalWords(row))
+        : "",
     read: readAt ? momentLabel(readAt, zone, locale) : "",
     answered: answeredAt ? momentLabel(answeredAt, zone, locale) : "",
     late: answeredAt !== null && answerBy !== null && answeredAt > answerBy,

@@ -95,7 +95,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
         )}
         {requests.length > 0 ? (
           <Panel title={t("requests")} aside={requests.length}>
-            <RequestList requests={requests} mayDecide={board.mayDecide} decide={decideAction} />
+            <RequestList eventId={eventId} requests={requests} mayDecide={board.mayDecide} decide={decideAction} />
           </Panel>
         ) : null}
         <Panel

@@ -100,7 +100,7 @@ export default async function CircularPage({ params }: { params: Promise<{ month
   )
   const state =
     issuedAt && number
-      ? t("circular.issued", { number })
+      ? t(circular.selfApproved ? "circular.issuedAlone" : "circular.issued", { number })
       : t(mayRunFollowUp(actor) ? "circular.isDraft" : "circular.toBeIssued")
   return (
     <>

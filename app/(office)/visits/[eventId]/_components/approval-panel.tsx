@@ -5,10 +5,9 @@ import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
-import { dayOf } from "@/lib/kernel/zoned"
 import { APPROVER_ROLES } from "@/lib/logistics/visits/policy"
 import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
-import { approvedScope, outgrewApproval, visitMark } from "@/lib/logistics/visits/rules/approval"
+import { approvedScope, decisionWords, outgrewApproval, visitMark } from "@/lib/logistics/visits/rules/approval"
 import {
   askVisitApprovalAction,
   decideVisitAction,
@@ -107,13 +106,12 @@ export function ApprovalPanel(props: Props) {
   const yuan = useYuan()
   const { event, visit } = props.pageData
   const { approval } = visit
-  const day = approval?.decidedAt ? dayOf(new Date(approval.decidedAt), event.zone) : ""
   const sentences = { asked: "waitsFor", approved: "approvedBy", returned: "returnedBy" } as const
   return (
     <div id="approval" className="min-w-0">
       <Panel padded title={t("title")} actions={<ApprovalDialogs {...props} />}>
         <p className="m-0">
-          {approval ? t(sentences[approval.state], { name: approval.approverName, day }) : t("none")}
+          {approval ? t(sentences[approval.state], decisionWords(approval, event.zone)) : t("none")}
         </p>
         {approval?.state === "approved" ? (
           <p className="m-0 text-ink-2">

@@ -30,7 +30,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
   const [waiting, start] = useTransition()
   const [words, setWords] = useState<TypedWords>({
     reason: "",
-    approvedBy: props.approver,
+    approvedBy: "",
     name: "",
     post: "",
     phone: address.phone ?? "",

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type ReactNode, useState } from "react"
+import { ApproverField } from "@/components/core/notices/approver-field"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import type { WhatHappened } from "@/lib/workflows/late-change/schema"
@@ -96,15 +97,16 @@ export const typedFor = (what: WhatHappened["what"], words: TypedWords): Partial
   Object.fromEntries((TYPED[what] ?? []).map((field) => [field, words[field]]))
 
 type TypedProps = {
+  eventId: string
   needsApprover: boolean
   what: WhatHappened["what"]
   words: TypedWords
   onChange: (words: TypedWords) => void
 }
 
-const LIMITS = { reason: 500, approvedBy: 50, name: 50, post: 100, phone: 40, email: 200 } as const
+const LIMITS = { reason: 500, name: 50, post: 100, phone: 40, email: 200 } as const
 
-export function TypedFields({ needsApprover, what, words, onChange }: TypedProps) {
+export function TypedFields({ eventId, needsApprover, what, words, onChange }: TypedProps) {
   const t = useTranslations("lateChange")
   const labels = {
     reason: t("reason"),
@@ -114,21 +116,31 @@ export function TypedFields({ needsApprover, what, words, onChange }: TypedProps
     name: t(what === "details" ? "details.name" : "substitute.name"),
     post: t(what === "details" ? "details.post" : "substitute.post"),
   }
-  return (TYPED[what] ?? []).map((field) => (
-    <TextField
-      key={field}
-      type={field === "phone" ? "tel" : field === "email" ? field : "text"}
-      name={field}
-      required={
-        field === "approvedBy" ? needsApprover : field === (what === "leave" ? "reason" : "name") && what !== "details"
-      }
-      label={labels[field]}
-      hint={field === "approvedBy" && !needsApprover ? t("approvedByHint") : undefined}
-      value={words[field]}
-      maxLength={LIMITS[field]}
-      onChange={(event) => onChange({ ...words, [field]: event.target.value })}
-    />
-  ))
+  return (TYPED[what] ?? []).map((field) =>
+    field === "approvedBy" ? (
+      <ApproverField
+        key={field}
+        eventId={eventId}
+        name={field}
+        label={labels[field]}
+        required={needsApprover}
+        hint={needsApprover ? undefined : t("approvedByHint")}
+        value={words.approvedBy}
+        onChange={(approvedBy) => onChange({ ...words, approvedBy })}
+      />
+    ) : (
+      <TextField
+        key={field}
+        type={field === "phone" ? "tel" : field === "email" ? field : "text"}
+        name={field}
+        required={field === (what === "leave" ? "reason" : "name") && what !== "details"}
+        label={labels[field]}
+        value={words[field]}
+        maxLength={LIMITS[field]}
+        onChange={(event) => onChange({ ...words, [field]: event.target.value })}
+      />
+    ),
+  )
 }
 
 export const Options = ({ choices }: { choices: readonly Choice[] }) => (

@@ -24,7 +24,9 @@ export function HappenedFields({ eventId, what, address, preview, words, onWords
   const t = useTranslations("lateChange")
   const { scopes, categories, groups, places } = choices
   const show = (next: Record<string, string>): void => onShow({ ...address, ...next })
-  const typed = <TypedFields needsApprover={choices.needsApprover} what={what} words={words} onChange={onWords} />
+  const typed = (
+    <TypedFields eventId={eventId} needsApprover={choices.needsApprover} what={what} words={words} onChange={onWords} />
+  )
   if (what === "joins")
     return (
       <JoinsFields {...{ categories, groups, address }} onShow={show}>

@@ -42,7 +42,6 @@ export type ChangeDeskProps = {
   categories: readonly Choice[]
   groups: readonly Choice[]
   places: PlaceChoices
-  approver: string
   /** Whether leave has to name who approved it. */
   needsApprover: boolean
   /** Whether a version has been published, so that the change can be. */
