@@ -16,14 +16,18 @@ import {
   oneBodyInput,
   oneMemberInput,
   oneUnitInput,
+  otherPhoneInput,
+  personPairInput,
   replaceMemberInput,
   splitInput,
   unitInput,
+  unitPairInput,
   updateBodyInput,
   updateMemberInput,
   updatePersonInput,
 } from "@/lib/core/directory/schema/inputs"
 import { archiveBody, createBody, deleteBody, saveBodySettings, updateBody } from "@/lib/core/directory/store/bodies"
+import { removeOtherPhone, tellPersonsApart, tellUnitsApart } from "@/lib/core/directory/store/doubles"
 import { importMembers } from "@/lib/core/directory/store/import-members"
 import { addMembers, endMember, removeMember, replaceMember, updateMember } from "@/lib/core/directory/store/members"
 import { mergePersons, splitPersons } from "@/lib/core/directory/store/merge"
@@ -70,6 +74,14 @@ export const addPersonAction = timedAction("directory.person_add", addPersonInpu
 export const updatePersonAction = timedAction("directory.person_update", updatePersonInput, updatePerson, refresh)
 export const mergeAction = timedAction("directory.merge", mergeInput, mergePersons, refresh)
 export const splitAction = timedAction("directory.split", splitInput, splitPersons, refresh)
+export const tellPersonsApartAction = timedAction("directory.tell_apart", personPairInput, tellPersonsApart, refresh)
+export const tellUnitsApartAction = timedAction("directory.tell_apart", unitPairInput, tellUnitsApart, refresh)
+export const removeOtherPhoneAction = timedAction(
+  "directory.other_phone_remove",
+  otherPhoneInput,
+  removeOtherPhone,
+  refresh,
+)
 
 export const saveUnitAction = timedAction("directory.unit_save", unitInput, saveUnit)
 export const mergeUnitsAction = timedAction("directory.unit_merge", mergeUnitsInput, mergeUnits)

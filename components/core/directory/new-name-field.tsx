@@ -18,5 +18,14 @@ export function NewNameField(props: ComponentProps<typeof TextField>) {
   const names = known.slice(0, NAMED).map(({ name, unit }) => [name, unit].filter(Boolean).join(" · "))
   const hint =
     names.length > 0 ? <span className="text-amber">▲ {t("known", { names: listed(names, locale) })}</span> : null
-  return <TextField {...props} hint={hint} onChange={({ target }) => setTyped(target.value.trim())} />
+  return (
+    <TextField
+      {...props}
+      hint={hint}
+      onChange={(event) => {
+        setTyped(event.target.value.trim())
+        props.onChange?.(event)
+      }}
+    />
+  )
 }

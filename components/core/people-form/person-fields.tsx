@@ -1,6 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { NewNameField } from "@/components/core/directory/new-name-field"
 import { UnitPicker } from "@/components/core/directory/unit-picker"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import type { Draft, Typed } from "@/lib/core/people/rules/typed-value"
@@ -21,11 +22,12 @@ type Props = {
   /** Fields whose value was refused. */
   wrong: readonly string[]
   groups: readonly GroupRow[]
+  isNew: boolean
   change: (field: keyof ParticipantInput, typed: Typed) => void
 }
 
 /** The controls for these fields, as defined in the table of fields: text lines, then ticks, then long texts. */
-export function PersonFields({ fields, draft, wrong, groups, change }: Props) {
+export function PersonFields({ fields, draft, wrong, groups, isNew, change }: Props) {
   const t = useTranslations("people")
   const bad = useTranslations("refusals")("bad_input")
   const ofKind = (...kinds: string[]) => fields.filter((field) => kinds.includes(fieldOf(field).kind))
@@ -42,12 +44,13 @@ export function PersonFields({ fields, draft, wrong, groups, change }: Props) {
         const { kind, limit, keyboard } = fieldOf(field)
         if (field === "unit")
           return <UnitPicker key={field} {...common(field)} onChange={(unit) => change(field, unit)} />
+        const Line = field === "name" && isNew ? NewNameField : TextField
         return isChosen(field) ? (
           <SelectField key={field} {...common(field)}>
             <FieldChoices field={field} value={common(field).value} groups={groups} />
           </SelectField>
         ) : (
-          <TextField
+          <Line
             key={field}
             {...common(field)}
             maxLength={limit}

@@ -50,7 +50,7 @@ export function PersonForm({ eventId, person, groups, save, remove }: Props) {
       setDraft({ ...draftOf(null), category, groupId })
     } else router.push(list)
   }
-  const part = { draft, wrong, groups, change }
+  const part = { draft, wrong, groups, isNew: person === null, change }
   return (
     <form
       ref={form}

@@ -37,7 +37,17 @@ export const createAccountInput = z.object({
   role: roleInput,
   personId: userIdInput.nullable().default(null),
 })
-export type CreateAccount = z.output<typeof createAccountInput>
+/** Without a login name, one is made from the pinyin of the name. */
+export const newAccountInput = createAccountInput.partial({ loginName: true })
+export type NewAccount = z.output<typeof newAccountInput>
+
+/** Each first password takes a moment to hash. */
+const MOST_COLLEAGUES = 30
+export const colleaguesInput = z.object({
+  personIds: z.array(userIdInput).max(MOST_COLLEAGUES),
+  role: roleInput.default("ORGANISER"),
+})
+export type ColleaguesInput = z.output<typeof colleaguesInput>
 
 export const updateAccountInput = z.object({
   userId: userIdInput,

@@ -54,6 +54,8 @@ const meetingForm = whoFields.extend({
   contactPhone: z.string().trim().max(30).default(""),
   /** The account that owns each key task; "" = whoever sends the form. */
   owners: z.object({ NOTICE: someId, MATERIALS: someId, NAME_CARDS: someId }).prefault({}),
+  /** The sender shows questions. Otherwise an owner without a record is taken for their only namesake, in this meeting alone. */
+  showsQuestions: z.boolean().optional(),
 })
 export type MeetingForm = z.output<typeof meetingForm>
 
@@ -81,7 +83,7 @@ export const checkerInput = z.object({ checkerId: someId })
 
 /** `meetingId`, `bookingId`: what the form changes or replaces, which is not in its own way. */
 export const previewInput = whoFields.extend({
-  ...typedForm.pick({ day: true, from: true, to: true, endDay: true, roomId: true }).shape,
+  ...typedForm.pick({ day: true, from: true, to: true, endDay: true, roomId: true, owners: true }).shape,
   meetingId: someId,
   bookingId: someId,
 })

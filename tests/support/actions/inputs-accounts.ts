@@ -1,4 +1,5 @@
 import { eventSettings } from "@/lib/core/events/schema"
+import { DIRECTORY } from "./directory-world"
 import type { Trial } from "./inputs"
 import { ORGANISER, WORLD } from "./world"
 
@@ -10,6 +11,7 @@ const MAKERS = ["other_organiser"] as const
 export const accountInputs: Record<string, Trial> = {
   confirmKeyKeptAction: { input: { fingerprint: "0".repeat(32) } },
   createAccountAction: { input: { loginName: "neu", displayName: "新账号", role: "CLERK" } },
+  inviteColleaguesAction: { input: { personIds: [DIRECTORY.personId] } },
   updateAccountAction: { input: { userId: strangerId, displayName: "改名", role: "CLERK", personId: null } },
   resetPasswordAction: { input: { userId: strangerId } },
   setDisabledAction: { input: { userId: strangerId, disabled: true } },

@@ -1,36 +1,22 @@
 "use client"
 
-import { useLocale, useTranslations } from "next-intl"
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { RoleField } from "@/components/core/accounts/role-field"
 import { Picker } from "@/components/core/directory/picker"
-import { SelectField, TextField } from "@/components/ui/field"
-import type { LinkablePerson } from "@/lib/core/accounts/queries/accounts"
-import { type PlainRole, ROLES, type Role } from "@/lib/kernel/actor"
-import { colonOf } from "@/lib/kernel/listed"
+import type { CandidateSource } from "@/components/core/directory/use-candidates"
+import { TextField } from "@/components/ui/field"
+import type { AccountRow } from "@/lib/core/accounts/schema"
+import { type PlainRole, ROLES } from "@/lib/kernel/actor"
 
-type Values = { displayName: string; role: Role; person: LinkablePerson | null }
+type Values = Pick<AccountRow, "displayName" | "role" | "person">
 
 /** The name, role and person of an account, for creating and changing it. */
-export function AccountFields({ account, people }: { account?: Values; people: readonly LinkablePerson[] }) {
+export function AccountFields({ account, people }: { account?: Values; people: CandidateSource }) {
   const t = useTranslations("accounts")
-  const locale = useLocale()
-  const roles = useTranslations("shell")
+  const [name, setName] = useState(account?.displayName ?? "")
   return (
     <>
-      <TextField
-        name="displayName"
-        label={t("displayName")}
-        hint={t("displayNameHint")}
-        defaultValue={account?.displayName}
-        required
-        maxLength={50}
-      />
-      <SelectField name="role" label={t("role")} hint={t("roleHint")} defaultValue={account?.role ?? "ORGANISER"}>
-        {ROLES.map((role) => (
-          <option key={role} value={role}>
-            {roles(`roles.${role}`) + colonOf(locale) + t(`roleWords.${role}`)}
-          </option>
-        ))}
-      </SelectField>
       <Picker
         name="personId"
         label={t("page.person")}
@@ -38,7 +24,18 @@ export function AccountFields({ account, people }: { account?: Values; people: r
         empty={t("noPerson")}
         from={people}
         given={[account?.person]}
+        onChange={([person]) => person && !account && setName(person.name)}
       />
+      <TextField
+        name="displayName"
+        label={t("displayName")}
+        hint={t("displayNameHint")}
+        value={name}
+        onChange={({ target }) => setName(target.value)}
+        required
+        maxLength={50}
+      />
+      <RoleField given={account?.role} />
     </>
   )
 }

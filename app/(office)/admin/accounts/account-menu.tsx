@@ -2,10 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import type { CandidateSource } from "@/components/core/directory/use-candidates"
 import { ConfirmDialog } from "@/components/ui/dialog"
 import { Menu } from "@/components/ui/menu"
 import { useAction } from "@/components/ui/use-action"
-import type { LinkablePerson } from "@/lib/core/accounts/queries/accounts"
 import type { AccountRow } from "@/lib/core/accounts/schema"
 import {
   endSessionsAction,
@@ -17,7 +17,7 @@ import {
 import { EditAccount } from "./edit-account"
 import { ShownPassword } from "./shown-password"
 
-type Props = { account: AccountRow; lockedUntil: string | null; people: readonly LinkablePerson[]; isMe: boolean }
+type Props = { account: AccountRow; lockedUntil: string | null; people: CandidateSource; isMe: boolean }
 type Asking = "edit" | "reset" | "resetFactor" | "disable" | null
 
 export function AccountMenu({ account, lockedUntil, people, isMe }: Props) {

@@ -2,14 +2,16 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { createAccountInput, oneAccountInput, updateAccountInput } from "@/lib/core/accounts/schema"
+import { colleaguesInput, newAccountInput, oneAccountInput, updateAccountInput } from "@/lib/core/accounts/schema"
 import { endSessions, setDisabled, unlockAccount } from "@/lib/core/accounts/store/access"
-import { createAccount, resetPassword, updateAccount } from "@/lib/core/accounts/store/accounts"
+import { createAccount, inviteColleagues, resetPassword } from "@/lib/core/accounts/store/accounts"
 import { resetSecondFactor } from "@/lib/core/accounts/store/second-factor"
-import { formAction } from "@/lib/platform/action"
+import { saveAccount } from "@/lib/core/directory/store/tie-account"
+import { formAction, timedAction } from "@/lib/platform/action"
 
-export const createAccountAction = formAction("account.create", createAccountInput, createAccount, refresh)
-export const updateAccountAction = formAction("account.update", updateAccountInput, updateAccount, refresh)
+export const createAccountAction = formAction("account.create", newAccountInput, createAccount, refresh)
+export const inviteColleaguesAction = formAction("account.create", colleaguesInput, inviteColleagues)
+export const updateAccountAction = timedAction("account.update", updateAccountInput, saveAccount, refresh)
 
 export const resetPasswordAction = formAction(
   "account.reset_password",

@@ -2,17 +2,17 @@
 
 import { useTranslations } from "next-intl"
 import { type FormEvent, useId } from "react"
+import type { CandidateSource } from "@/components/core/directory/use-candidates"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
-import type { LinkablePerson } from "@/lib/core/accounts/queries/accounts"
 import type { AccountRow } from "@/lib/core/accounts/schema"
 import { AccountFields, readAccountFields } from "./account-fields"
 import { updateAccountAction } from "./actions"
 
-type Props = { account: AccountRow; people: readonly LinkablePerson[]; onClose: () => void }
+type Props = { account: AccountRow; people: CandidateSource; onClose: () => void }
 
 export function EditAccount({ account, people, onClose }: Props) {
   const t = useTranslations("accounts")

@@ -2,18 +2,18 @@
 
 import { useTranslations } from "next-intl"
 import { type FormEvent, useId, useState } from "react"
+import type { CandidateSource } from "@/components/core/directory/use-candidates"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
-import type { LinkablePerson } from "@/lib/core/accounts/queries/accounts"
 import { AccountFields, readAccountFields } from "./account-fields"
 import { createAccountAction } from "./actions"
 import { ShownPassword } from "./shown-password"
 
-export function NewAccount({ people }: { people: readonly LinkablePerson[] }) {
+export function NewAccount({ people }: { people: CandidateSource }) {
   const t = useTranslations("accounts")
   const words = useRefusalWords()
   const form = useId()
@@ -29,7 +29,7 @@ export function NewAccount({ people }: { people: readonly LinkablePerson[] }) {
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const given = new FormData(event.currentTarget)
-    void run({ ...readAccountFields(given), loginName: String(given.get("loginName")) })
+    void run({ ...readAccountFields(given), loginName: String(given.get("loginName")).trim() || undefined })
   }
   const close = () => {
     clear()
@@ -57,17 +57,17 @@ export function NewAccount({ people }: { people: readonly LinkablePerson[] }) {
       >
         <form id={form} onSubmit={submit} className="grid gap-4" autoComplete="off">
           {refusal ? <Callout tone="seal" title={words(refusal)} /> : null}
+          <AccountFields people={people} />
           <TextField
             name="loginName"
             label={t("loginName")}
             hint={t("loginNameHint")}
             error={badName ? t("loginNameHint") : undefined}
-            required
+            placeholder={t("new.loginNameEmpty")}
             maxLength={40}
             autoCapitalize="none"
             spellCheck={false}
           />
-          <AccountFields people={people} />
         </form>
       </Dialog>
       <ShownPassword

@@ -1,15 +1,18 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
+import { InviteColleagues } from "@/components/core/accounts/invite-colleagues"
 import { Badge } from "@/components/ui/badge"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { accountsFor, linkablePeople } from "@/lib/core/accounts/queries/accounts"
+import { mayOpenDirectory } from "@/lib/core/directory/policy"
 import { listed } from "@/lib/kernel/listed"
 import { DEFAULT_ZONE, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { AccountMenu } from "./account-menu"
+import { inviteColleaguesAction } from "./actions"
 import { NewAccount } from "./new-account"
 
 export async function generateMetadata(): Promise<Metadata> {
@@ -18,8 +21,8 @@ export async function generateMetadata(): Promise<Metadata> {
 
 export default async function AccountsPage() {
   const [actor, t] = await Promise.all([requireActor(), getTranslations("accounts")])
-  const [accounts, people] = await Promise.all([accountsFor(actor), linkablePeople(actor)])
-  if (!accounts) notFound()
+  const accounts = (await accountsFor(actor)) ?? notFound()
+  const people = mayOpenDirectory(actor) ? "/directory/find" : await linkablePeople(actor)
   const [roles, locale] = await Promise.all([getTranslations("shell.roles"), getLocale()])
   const rows = accounts.map((account) => {
     const lockedUntil = account.lockedUntil ? timeOf(new Date(account.lockedUntil), DEFAULT_ZONE) : null
@@ -47,7 +50,7 @@ export default async function AccountsPage() {
             </Badge>
           ) : null}
         </span>,
-        account.person ? `${account.person.name} · ${account.person.unit}` : "—",
+        account.person ? [account.person.name, account.person.unit].filter(Boolean).join(" · ") : "—",
         listed(
           account.events.map(({ title }) => title),
           locale,
@@ -73,7 +76,16 @@ export default async function AccountsPage() {
   ]
   return (
     <>
-      <PageHead title={t("page.title")} lead={t("page.lead")} actions={<NewAccount people={people} />} />
+      <PageHead
+        title={t("page.title")}
+        lead={t("page.lead")}
+        actions={
+          <>
+            <InviteColleagues action={inviteColleaguesAction} from={people} />
+            <NewAccount people={people} />
+          </>
+        }
+      />
       <Panel>
         <List label={t("page.title")} columns={columns} rows={rows} />
       </Panel>

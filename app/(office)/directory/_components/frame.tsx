@@ -13,6 +13,7 @@ const PARTS = [
   { part: "units", href: "/directory/units" },
   { part: "bodies", href: "/directory/bodies" },
   { part: "rank", href: "/directory/rank" },
+  { part: "doubles", href: "/directory/doubles" },
 ] as const
 
 /** The head of the directory's lists. */

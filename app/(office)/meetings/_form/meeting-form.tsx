@@ -23,6 +23,7 @@ import { type ChangeForm, useKeptForm } from "./use-kept-form"
 import { usePreview } from "./use-preview"
 
 const PREVIEWED = [
+  "owners",
   "bodyId",
   "personIds",
   "names",
@@ -101,7 +102,8 @@ export function MeetingForm({ start, choices, corrects }: Props) {
   const [tries, setTries] = useState(0)
   const [isSaved, setSaved] = useState(false)
   const hints = usePreview({ ...pick(form, PREVIEWED), meetingId, bookingId }, tries)
-  const save = async (values: Values): Promise<Outcome<{ meetingId: string; words: string }>> => {
+  const save = async (typed: Values): Promise<Outcome<{ meetingId: string; words: string }>> => {
+    const values = { ...typed, showsQuestions: true }
     if (corrects) {
       const corrected = await correctMeetingAction({ ...values, meetingId, revision: corrects.revision })
       return corrected.ok ? accept({ meetingId, words: announcedWords(corrected.value) }) : corrected

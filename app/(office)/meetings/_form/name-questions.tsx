@@ -26,12 +26,12 @@ export function NameQuestions({ questions, answers, onAnswer }: Props) {
   const row = (question: NameQuestion) => {
     const { key, name, reason, candidates, mayBeNew } = question
     const options = [
-      ...candidates.map(({ personId, unit, post }, index) => [
+      ...candidates.map(({ personId, name: known, unit, post }, index) => [
         personId,
-        `${unit} ${post}`.trim() || t("namesake", { number: index + 1 }),
+        [known !== name && known, unit, post].filter(Boolean).join(" ") || t("namesake", { number: index + 1 }),
       ]),
       ...(mayBeNew ? [[AS_NEW, t("asNew")]] : []),
-      [LEFT_OUT, t("leaveOut")],
+      ...(reason === "account" ? [] : [[LEFT_OUT, t("leaveOut")]]),
     ]
     return (
       <li key={key} className="border-line-2 border-t py-1.5">

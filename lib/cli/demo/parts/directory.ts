@@ -65,6 +65,15 @@ export async function directory(office: DemoOffice): Promise<void> {
 
   for (const [name, shortName] of Object.entries(SHORT_NAMES)) {
     const liaison = await db().person.findFirstOrThrow({ where: { unit: name }, orderBy: { phone: "asc" } })
-    must(name, await saveUnit(organiser, { before: name, name, shortName, liaisonIds: [liaison.id] }))
+    must(
+      name,
+      await saveUnit(organiser, {
+        before: name,
+        name,
+        shortName,
+        otherNames: [`云溪${name}`],
+        liaisonIds: [liaison.id],
+      }),
+    )
   }
 }

@@ -1,7 +1,11 @@
+import { maySeePersonalData } from "@/lib/core/events/policy"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
+import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { mayManageAccounts } from "../policy"
 import { limitOf } from "../rules/throttle"
 import type { AccountRow } from "../schema"
@@ -41,13 +45,19 @@ export async function accountsFor(actor: Actor): Promise<AccountRow[] | null> {
   return [...accounts.filter((a) => !a.disabled), ...accounts.filter((a) => a.disabled)]
 }
 
-export type LinkablePerson = { id: string; name: string; unit: string; searchKey?: string }
+const STAFF: Prisma.PersonWhereInput = {
+  OR: [{ participations: { some: { category: "STAFF" } } }, { users: { some: {} } }],
+}
 
-/** People who can be linked to an account: the staff of any event. */
-export async function linkablePeople(actor: Actor): Promise<LinkablePerson[]> {
+/** A filter for the people to whom the actor can tie an account: those of the directory, or without one the staff of any event. */
+export const linkablePersons = async (tx: Tx, actor: Actor): Promise<Prisma.PersonWhereInput> =>
+  maySeePersonalData(actor, null) ? joinablePersons(tx, actor) : STAFF
+
+/** The staff of any event, for picking by those who manage accounts without having a directory. */
+export async function linkablePeople(actor: Actor): Promise<Candidate[]> {
   if (!mayManageAccounts(actor)) return []
   const people = await db().person.findMany({
-    where: { OR: [{ participations: { some: { category: "STAFF" } } }, { users: { some: {} } }] },
+    where: STAFF,
     orderBy: [{ name: "asc" }, { unit: "asc" }],
     select: { id: true, name: true, unit: true },
     take: 2000,

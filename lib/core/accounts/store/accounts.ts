@@ -1,12 +1,16 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import type { User } from "@/lib/generated/prisma/client"
 import type { Actor, Role } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { hashPassword } from "@/lib/platform/password-hash"
+import { mayManageAccounts } from "../policy"
+import { linkablePersons } from "../queries/accounts"
 import { isAdministrationDivided } from "../queries/officers"
 import { leavesNoAdministrator } from "../rules/last-administrator"
-import type { CreateAccount, UpdateAccount } from "../schema"
+import { proposedLoginName } from "../rules/login-name"
+import type { ColleaguesInput, NewAccount, UpdateAccount } from "../schema"
 import { type AccountRefusal, changeAccount, manageAccounts } from "./account-rows"
 import { forgetAttempts } from "./attempts"
 import { firstPassword } from "./first-password"
@@ -26,22 +30,67 @@ const isTooMuch = async (tx: Tx, role: Role): Promise<boolean> =>
 const personExists = async (tx: Tx, personId: string | null): Promise<boolean> =>
   personId === null || (await tx.person.count({ where: { id: personId } })) === 1
 
+type Secret = { password: string; passwordHash: string }
+
+/** It is made before the transaction, because hashing is slow. */
+async function newSecret(): Promise<Secret> {
+  const password = firstPassword()
+  return { password, passwordHash: await hashPassword(password) }
+}
+
+async function insertAccount(
+  tx: Tx,
+  actor: Actor,
+  input: NewAccount,
+  { password, passwordHash }: Secret,
+): Promise<Outcome<FirstPassword, CreateAccountRefusal>> {
+  const taken = new Set((await tx.user.findMany({ select: { loginName: true } })).map((user) => user.loginName))
+  const { loginName = proposedLoginName(input.displayName, taken) } = input
+  if (taken.has(loginName)) return refuse({ code: "login_name_taken", loginName })
+  if (!(await personExists(tx, input.personId))) return refuse({ code: "no_such_person" })
+  if (await isTooMuch(tx, input.role)) return refuse({ code: "administration_divided" })
+  const after = { ...input, loginName }
+  const user = await tx.user.create({ data: { ...after, passwordHash } })
+  const subject = { kind: "account", id: user.id, title: loginName }
+  await writeAudit(tx, actor, { action: "account.create", subject, after })
+  return accept({ userId: user.id, loginName, password })
+}
+
 /** Creates an account. Returns its first password, which is stored nowhere and must be changed at the first sign-in. */
 export async function createAccount(
   actor: Actor,
-  input: CreateAccount,
+  input: NewAccount,
 ): Promise<Outcome<FirstPassword, CreateAccountRefusal>> {
-  const password = firstPassword()
-  const passwordHash = await hashPassword(password)
-  return manageAccounts(actor, async (tx): Promise<Outcome<FirstPassword, CreateAccountRefusal>> => {
-    const { loginName } = input
-    if (await tx.user.findUnique({ where: { loginName } })) return refuse({ code: "login_name_taken", loginName })
-    if (!(await personExists(tx, input.personId))) return refuse({ code: "no_such_person" })
-    if (await isTooMuch(tx, input.role)) return refuse({ code: "administration_divided" })
-    const user = await tx.user.create({ data: { ...input, passwordHash } })
-    const subject = { kind: "account", id: user.id, title: loginName }
-    await writeAudit(tx, actor, { action: "account.create", subject, after: input })
-    return accept({ userId: user.id, loginName, password })
+  const secret = await newSecret()
+  return manageAccounts(actor, (tx) => insertAccount(tx, actor, input, secret))
+}
+
+export type Colleague = FirstPassword & { readonly name: string }
+
+/**
+ * Creates an account for each of these people, or for none, tied to their record and named by their pinyin. Refusals: not_allowed,
+ * no_person_picked, no_such_person, person_has_account, administration_divided.
+ */
+export async function inviteColleagues(
+  actor: Actor,
+  { personIds, role }: ColleaguesInput,
+): Promise<Outcome<Colleague[]>> {
+  if (!mayManageAccounts(actor)) return refuse({ code: "not_allowed" })
+  if (personIds.length === 0) return refuse({ code: "no_person_picked" })
+  const wanted = await Promise.all([...new Set(personIds)].map(async (id) => ({ id, secret: await newSecret() })))
+  return manageAccounts(actor, async (tx): Promise<Outcome<Colleague[]>> => {
+    const linkable = await linkablePersons(tx, actor)
+    const made: Colleague[] = []
+    for (const { id, secret } of wanted) {
+      const person = await tx.person.findFirst({ where: { id, AND: linkable }, include: { users: true } })
+      if (!person) return refuse({ code: "no_such_person" })
+      const { name, users } = person
+      if (users.length > 0) return refuse({ code: "person_has_account", name })
+      const account = await insertAccount(tx, actor, { displayName: name, role, personId: id }, secret)
+      if (!account.ok) return account
+      made.push({ ...account.value, name })
+    }
+    return accept(made)
   })
 }
 
@@ -57,10 +106,11 @@ const lastAdministrator = async (tx: Tx, changed: { id: string; role: UpdateAcco
   return leavesNoAdministrator(accounts, changed)
 }
 
-/** Changes the name, the role and the linked person. A new role ends all sessions. */
+/** Changes the name, the role and the linked person. A new role ends all sessions. `alongside` gets the account as it was. */
 export function updateAccount(
   actor: Actor,
   input: UpdateAccount,
+  alongside?: (tx: Tx, user: User) => Promise<void>,
 ): Promise<Outcome<{ userId: string }, UpdateAccountRefusal>> {
   const { userId, ...after } = input
   return changeAccount<UpdateAccountRefusal>(actor, userId, async (tx, user) => {
@@ -69,6 +119,7 @@ export function updateAccount(
       return refuse({ code: "last_administrator" })
     if (!(await personExists(tx, input.personId))) return refuse({ code: "no_such_person" })
     if (await isTooMuch(tx, input.role)) return refuse({ code: "administration_divided" })
+    await alongside?.(tx, user)
     const before = { displayName: user.displayName, role: user.role, personId: user.personId }
     const data = input.role === user.role ? after : { ...after, sessions: { deleteMany: {} } }
     return accept({ action: "account.update", data, before, after })
@@ -77,8 +128,7 @@ export function updateAccount(
 
 /** Sets a new first password and returns it. Ends all sessions and removes a lock. */
 export async function resetPassword(actor: Actor, userId: string): Promise<Outcome<FirstPassword, AccountRefusal>> {
-  const password = firstPassword()
-  const passwordHash = await hashPassword(password)
+  const { password, passwordHash } = await newSecret()
   let loginName = ""
   const done = await changeAccount<AccountRefusal>(actor, userId, async (tx, user) => {
     loginName = user.loginName

@@ -1,5 +1,6 @@
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import type { PlannedImport } from "@/lib/core/people/queries/import-preview"
+import { ownPhoneFinder } from "@/lib/core/people/queries/near-persons"
 import { officePeopleNamed } from "@/lib/core/people/queries/situation"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { saidBy } from "@/lib/core/people/rules/import/changes"
@@ -71,6 +72,7 @@ export async function situationOfBody(
       position,
     })),
     officePeople,
+    ownPhoneOf: await ownPhoneFinder(tx, actor),
     units: await unitsByOtherName(tx),
     kept: await readOnlyPersons(tx, actor, [
       ...existing.map(({ personId }) => personId),
@@ -97,7 +99,7 @@ export async function plannedMembers(
         body.kind === "staff" ? { ...sheet, kind: "STAFF" } : withRoleColumn(sheet, read.value),
       )
   const situation = await situationOfBody(tx, actor, body.id, namesIn(read.value, sheets), await officeDay(now, tx))
-  const plan = planImport(read.value, sheets, choices?.resolutions ?? {}, situation)
+  const plan = planImport(read.value, sheets, choices?.resolutions ?? {}, { ...situation, rolesIn: "body" })
   return accept({ sheets, notes: notesOfPeople(read.value, sheets), plan, digest: planDigest(plan) })
 }
 

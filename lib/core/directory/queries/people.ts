@@ -61,9 +61,9 @@ export async function foundByWords(query: string): Promise<Prisma.PersonWhereInp
   return { OR: [{ name }, { name: { in: spelt } }, { unit: containing(query) }, { post: containing(query) }] }
 }
 
-/** The same, or by the whole phone number. An empty query finds all. */
+/** The same, or by the whole of one of their phone numbers. An empty query finds all. */
 export const foundBy = async (query: string): Promise<Prisma.PersonWhereInput> =>
-  query === "" ? {} : { OR: [await foundByWords(query), { phone: query }] }
+  query === "" ? {} : { OR: [await foundByWords(query), { phone: query }, { otherPhones: { some: { phone: query } } }] }
 
 const BY_NAME = [{ name: "asc" }, { id: "asc" }] satisfies Prisma.PersonOrderByWithRelationInput[]
 

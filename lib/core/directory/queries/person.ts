@@ -92,9 +92,11 @@ export async function personPage(actor: Actor, personId: string, page: number, q
     answersFor(actor, [personId]),
   ])
   const merges = whole ? await db().personMerge.findMany({ where: { keptId: personId }, orderBy: { id: "desc" } }) : []
+  const otherPhones = await db().otherPhone.findMany({ where: { personId }, orderBy: { phone: "asc" } })
   return {
     personId,
     details: personData(person),
+    otherPhones: otherPhones.map(({ phone }) => phone).filter((phone) => phone !== person.phone),
     diedOn: (await db().death.findUnique({ where: { personId } }))?.day ?? null,
     mayEdit: !readOnly.has(personId),
     mayMerge: whole,

@@ -1,9 +1,6 @@
+import { isNoPost, isRole } from "@/lib/core/people/rules/import/role"
 import type { SheetChoice } from "@/lib/kernel/sheets/import"
 import { type Table, textOf } from "@/lib/kernel/sheets/sheet"
-
-const ROLE = /^(常委会)?(常务)?副?(主任|主任委员|秘书长|委员|成员)$/
-/** Unlike 主任, these are nobody's post at work. */
-const PLAIN_MEMBER = /委员$|成员$/
 
 /**
  * A body's list often heads its roles 职务. Where that column holds nothing but roles, it is read as the role in the body, so that
@@ -15,8 +12,6 @@ export function withRoleColumn<Sheet extends SheetChoice>(sheet: Sheet, tables: 
   const rows = tables[sheet.index]?.rows.slice(sheet.headerRow + 1) ?? []
   const words = rows.map((row) => textOf(row[post] ?? null).replace(/\s/g, "")).filter(Boolean)
   const hasUnits = "unit" in others || "unitAndPost" in others
-  const areRoles = words.length > 0 && words.every((word) => ROLE.test(word))
-  return areRoles && (!hasUnits || words.some((word) => PLAIN_MEMBER.test(word)))
-    ? { ...sheet, mapping: { ...others, duty: post } }
-    : sheet
+  const areRoles = words.length > 0 && words.every(isRole)
+  return areRoles && (!hasUnits || words.some(isNoPost)) ? { ...sheet, mapping: { ...others, duty: post } } : sheet
 }

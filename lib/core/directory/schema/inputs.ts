@@ -85,8 +85,11 @@ const personDetails = z.object({
   email: FIELDS.email.input.default(""),
 })
 export type PersonDetails = z.output<typeof personDetails>
-/** `namesake`: the user confirms that this is another person than those of the same name. */
-const newPerson = personDetails.extend({ namesake: z.boolean().default(false) })
+/**
+ * `namesake`: the user confirms that this is another person than those of the same or a near name. `unattended`: a program enters them,
+ * and is not asked about near names.
+ */
+const newPerson = personDetails.extend({ namesake: z.boolean().default(false), unattended: z.boolean().optional() })
 export type NewPerson = z.output<typeof newPerson>
 /** Without a body the person goes on the user's list of other contacts. */
 export const addPersonInput = newPerson.extend({ bodyId: perhapsId, fromDay: perhapsDay })
@@ -99,6 +102,9 @@ export const replaceMemberInput = oneMemberInput.extend({
 })
 
 export const mergeInput = z.object({ keptId: idInput, goneIds: z.array(idInput).max(1) })
+export const personPairInput = z.object({ firstId: idInput, secondId: idInput })
+export const unitPairInput = z.object({ first: FIELDS.unit.input.min(1), second: FIELDS.unit.input.min(1) })
+export const otherPhoneInput = z.object({ personId: idInput, phone: FIELDS.phone.input })
 export const splitInput = z.object({ mergeId: idInput })
 
 /** `before`: the name of the unit that is changed; "" = a new one. */

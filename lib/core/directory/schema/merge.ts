@@ -12,6 +12,8 @@ export const mergeRecord = z.object({
   /** Set when the kept person stays in the directory only because the other did: what `keptFor` was before. */
   keptFor: z.string().nullable().optional(),
   filled: z.array(z.string()),
+  /** The other record's phone became a further number of the kept one. */
+  phoneKept: z.boolean().default(false),
   /** For each column that refers to a person: the keys of the rows that passed over, and whole rows that both had. */
   references: z.array(z.object({ table: z.string(), column: z.string(), moved: z.array(row), doubled: z.array(row) })),
 })

@@ -2,7 +2,7 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { BLANK_PERSON, PERSON_FIELDS } from "@/lib/core/people/schema/fields"
 import { personData } from "@/lib/core/people/store/person-data"
-import { Prisma } from "@/lib/generated/prisma/client"
+import { type Person, Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -15,7 +15,7 @@ import { type MergeRecord, mergeRecord } from "../schema/merge"
 import { writeDetails } from "./people"
 
 /** Locks the events of these persons in one order, raises the revisions of their drafts, and locks the persons. */
-async function lockPersons(tx: Tx, personIds: string[]): Promise<void> {
+export async function lockPersons(tx: Tx, personIds: string[]): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Event" SET "draftRevision" = "draftRevision" + 1 WHERE id IN (
       SELECT id FROM "Event" WHERE "archivedAt" IS NULL
@@ -42,8 +42,44 @@ export async function passOver(tx: Tx, reference: PersonReference, keptId: strin
   return { table: reference.table, column: reference.column, moved: moved.map(({ key }) => key), doubled }
 }
 
+/** `mergePersons` in the transaction of a caller who has checked the right and locked both. A refusal has written nothing. */
+export async function joinRecords(
+  tx: Tx,
+  actor: Actor,
+  kept: Person,
+  gone: Person,
+  now: Date,
+): Promise<Outcome<{ mergeId: string }>> {
+  const [keptId, goneId] = [kept.id, gone.id]
+  const checked = await checkMerge(tx, keptId, goneId)
+  if (!checked.ok) return checked
+  const filled = PERSON_FIELDS.filter((field) => !kept[field] && gone[field])
+  await writeDetails(tx, actor, keptId, personData(kept), pick(gone, filled))
+  const staysForOther = kept.keptFor !== "" && gone.keptFor !== null
+  if (staysForOther) await tx.person.update({ where: { id: keptId }, data: { keptFor: gone.keptFor } })
+  const references = []
+  for (const reference of await personReferences(tx)) references.push(await passOver(tx, reference, keptId, goneId))
+  const [deleted] = await tx.$queryRaw<{ person: unknown }[]>`
+      DELETE FROM "Person" gone WHERE id = ${goneId} RETURNING to_jsonb(gone) AS person`
+  const touched = references.filter(({ moved, doubled }) => moved.length + doubled.length > 0)
+  const second = kept.phone && gone.phone && kept.phone !== gone.phone ? [{ personId: keptId, phone: gone.phone }] : []
+  const { count } = await tx.otherPhone.createMany({ data: second, skipDuplicates: true })
+  const record = mergeRecord.parse({
+    phoneKept: count > 0,
+    person: deleted?.person,
+    filled,
+    keptFor: staysForOther ? kept.keptFor : undefined,
+    references: touched,
+  })
+  const { id } = await tx.personMerge.create({ data: { keptId, goneId, record, byName: actor.name, at: now } })
+  const subject = { kind: "person", id: keptId, title: kept.name }
+  await writeAudit(tx, actor, { action: "directory.merge", subject, before: pick(gone, ["name", "unit", "post"]) })
+  return accept({ mergeId: id })
+}
+
 /**
- * Makes one record of two: everything that refers to the other passes to the kept person, who also takes the details they lack.
+ * Makes one record of two: everything that refers to the other passes to the kept person, who also takes the details they lack,
+ * and keeps the other's phone as a further number.
  * Refusals: no_such_person, no_person_picked, merge_same_person, merge_not_whole, merge_twice_in_meeting, merge_twice_in_body.
  */
 export const mergePersons = (actor: Actor, { keptId, goneIds: [goneId] }: z.output<typeof mergeInput>, now: Date) =>
@@ -55,27 +91,7 @@ export const mergePersons = (actor: Actor, { keptId, goneIds: [goneId] }: z.outp
     if (!kept || !gone) return refuse({ code: "no_such_person" })
     if (keptId === goneId) return refuse({ code: "merge_same_person" })
     if (!(await answersFor(actor, [keptId, goneId], tx))) return refuse({ code: "merge_not_whole" })
-    const checked = await checkMerge(tx, keptId, goneId)
-    if (!checked.ok) return checked
-    const filled = PERSON_FIELDS.filter((field) => !kept[field] && gone[field])
-    await writeDetails(tx, actor, keptId, personData(kept), pick(gone, filled))
-    const staysForOther = kept.keptFor !== "" && gone.keptFor !== null
-    if (staysForOther) await tx.person.update({ where: { id: keptId }, data: { keptFor: gone.keptFor } })
-    const references = []
-    for (const reference of await personReferences(tx)) references.push(await passOver(tx, reference, keptId, goneId))
-    const [deleted] = await tx.$queryRaw<{ person: unknown }[]>`
-      DELETE FROM "Person" gone WHERE id = ${goneId} RETURNING to_jsonb(gone) AS person`
-    const touched = references.filter(({ moved, doubled }) => moved.length + doubled.length > 0)
-    const record = mergeRecord.parse({
-      person: deleted?.person,
-      filled,
-      keptFor: staysForOther ? kept.keptFor : undefined,
-      references: touched,
-    })
-    const { id } = await tx.personMerge.create({ data: { keptId, goneId, record, byName: actor.name, at: now } })
-    const subject = { kind: "person", id: keptId, title: kept.name }
-    await writeAudit(tx, actor, { action: "directory.merge", subject, before: pick(gone, ["name", "unit", "post"]) })
-    return accept({ mergeId: id })
+    return joinRecords(tx, actor, kept, gone, now)
   })
 
 /** Inserts a stored row again. Columns that were added since take their defaults. */
@@ -121,7 +137,8 @@ export const splitPersons = (actor: Actor, { mergeId }: z.output<typeof splitInp
     if (!(await answersFor(actor, [kept.id], tx))) return refuse({ code: "merge_not_whole" })
     if ((await tx.personMerge.deleteMany({ where: { id: mergeId } })).count === 0)
       return refuse({ code: "no_such_merge" })
-    const { person, filled, keptFor, references } = mergeRecord.parse(merge.record)
+    const { person, filled, keptFor, phoneKept, references } = mergeRecord.parse(merge.record)
+    if (phoneKept) await tx.otherPhone.deleteMany({ where: { personId: kept.id, phone: person.phone } })
     if (keptFor !== undefined) await tx.person.update({ where: { id: kept.id }, data: { keptFor } })
     await insertRow(tx, "Person", person)
     for (const reference of await personReferences(tx)) {

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
+import { nameKey } from "@/lib/core/names/rules/normalise"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
@@ -8,6 +9,7 @@ import type { OfficePerson } from "../rules/import/known"
 import type { ImportSituation } from "../rules/import/plan"
 import { personsNamed } from "./joinable"
 import { keptElsewhere } from "./kept-elsewhere"
+import { ownPhoneFinder, personsNear } from "./near-persons"
 import { groupsOf, listedPeople } from "./participants"
 import { hasOwnUnits, unitsByOtherName } from "./unit-names"
 
@@ -22,7 +24,14 @@ export async function officePeopleNamed(
   bodies: Prisma.BodyWhereInput,
 ): Promise<OfficePerson[]> {
   const onList = new Set(listed.map(({ personId }) => personId))
-  const people = (await personsNamed(tx, actor, names)).filter(({ id }) => !onList.has(id))
+  const named = await personsNamed(tx, actor, names)
+  const known = new Set(named.map(({ name }) => nameKey(name)))
+  const near = await personsNear(
+    tx,
+    actor,
+    names.filter((name) => !known.has(nameKey(name))),
+  )
+  const people = [...named, ...near.filter(({ name }) => !known.has(nameKey(name)))].filter(({ id }) => !onList.has(id))
   const members = await tx.bodyMember.findMany({ where: { body: bodies }, select: { personId: true } })
   const memberIds = new Set(members.map(({ personId }) => personId))
   return people.map(({ id, name, phone, unit, post, sex }) => ({
@@ -60,6 +69,8 @@ export async function situationOf(
     groups,
     officePeople,
     units,
+    ownPhoneOf: await ownPhoneFinder(tx, actor),
+    rolesIn: "event",
     kept,
     missingGlyphs: (text) => missingGlyphs(text, coverage),
   }

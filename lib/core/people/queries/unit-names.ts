@@ -1,3 +1,4 @@
+import { type EventHead, isVisit } from "@/lib/core/events/schema"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx } from "@/lib/platform/db"
@@ -34,4 +35,4 @@ export async function searchableUnits(names: readonly string[], tx: Tx = db()): 
 }
 
 /** The guests of a visit come from elsewhere: their 财政局 is not the office's. */
-export const hasOwnUnits = ({ kind }: { kind?: string }): boolean => kind !== "visit"
+export const hasOwnUnits = (event: Pick<EventHead, "kind">): boolean => !isVisit(event)

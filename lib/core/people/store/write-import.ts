@@ -82,7 +82,7 @@ async function writeCreates(
     personId,
     groupId: groupIdOf(groups, values),
     ...participationData(values),
-    imported: saidBy(values, row.given),
+    imported: saidBy(row.values, row.given),
   }))
   for (const part of inParts(participations)) await tx.participation.createMany({ data: part })
 }

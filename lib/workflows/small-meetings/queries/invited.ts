@@ -1,18 +1,21 @@
 import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
 import type { BodyMemberRow } from "@/lib/core/directory/schema/body"
 import { visibleEvents } from "@/lib/core/events/queries/list"
+import { nearNameFinder } from "@/lib/core/names/rules/near-names"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/queries/joinable"
+import { ownPhoneFinder, personsNear } from "@/lib/core/people/queries/near-persons"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
-import type { Actor } from "@/lib/kernel/actor"
+import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { readPastedNames } from "../rules/pasted-names"
 import { settleName } from "../rules/settle-name"
-import { AS_NEW, MOST_PEOPLE, type WhoFields } from "../schema"
+import { AS_NEW, type MeetingForm, MOST_PEOPLE, type WhoFields } from "../schema"
 import type { Invited, Invitee, NameQuestion } from "../schema/people"
+import { ownerQuestions } from "./owner-questions"
 
 const known = ({ id, name, unit, post }: Pick<Invitee, "name" | "unit" | "post"> & { id: string }): Invitee => ({
   key: id,
@@ -67,23 +70,33 @@ async function knownRanks(actor: Actor, personIds: string[], tx: Tx): Promise<Ma
   return new Map(longest.map(({ personId, rank }) => [personId, rank]))
 }
 
-async function pastedPeople(actor: Actor, who: WhoFields, tx: Tx): Promise<Invited> {
+/** `listedIds`: those who come anyway, and are therefore not what a near name means. */
+async function pastedPeople(actor: Actor, who: WhoFields, listedIds: readonly string[], tx: Tx): Promise<Invited> {
   const { names, unread } = readPastedNames(who.names)
   // The body is the group that such words name.
   const units = await unitsByOtherName(tx)
+  const ownPhoneOf = await ownPhoneFinder(tx, actor)
   const wanted = names
     .filter(({ doubt }) => doubt !== "group" || who.bodyId === "")
-    .map((pasted) => ({ ...pasted, unit: units.get(pasted.unit) ?? pasted.unit }))
+    .map((pasted) => ({ ...pasted, unit: units.get(pasted.unit) ?? pasted.unit, phone: ownPhoneOf(pasted) }))
   const persons = await personsNamed(
     tx,
     actor,
     wanted.map(({ name }) => name),
   )
   const byName = groupedBy(persons, ({ name }) => nameKey(name))
+  const unknown = wanted.map(({ name }) => name).filter((name) => !byName.has(nameKey(name)))
+  const near = await personsNear(tx, actor, unknown)
+  const nearTo = nearNameFinder(near.filter(({ id, name }) => !listedIds.includes(id) && !byName.has(nameKey(name))))
   const people: Invitee[] = []
   const questions: NameQuestion[] = []
   for (const pasted of wanted) {
-    const { meant, question } = settleName(pasted, byName.get(nameKey(pasted.name)) ?? [], who.answers[pasted.key])
+    const { meant, question } = settleName(
+      pasted,
+      byName.get(nameKey(pasted.name)) ?? [],
+      who.answers[pasted.key],
+      nearTo(pasted.name),
+    )
     const { key, name, unit, post, phone, email, part } = pasted
     if (question) questions.push(question)
     if (meant === AS_NEW) people.push({ key, personId: null, name, unit, post, phone, email, part })
@@ -99,8 +112,8 @@ const UNRANKED = Number.MAX_SAFE_INTEGER
  * `alsoIds`: persons who may be named although the actor could not pick them, because they are on the list already.
  */
 export async function invitedBy(
-  actor: Actor,
-  who: WhoFields,
+  actor: UserActor,
+  who: WhoFields & Pick<MeetingForm, "owners">,
   { day, alsoIds = [] }: { day: string; alsoIds?: readonly string[] },
   tx: Tx,
 ): Promise<Outcome<Invited>> {
@@ -111,7 +124,12 @@ export async function invitedBy(
   }
   const rows = await tx.person.findMany({ where: { id: { in: who.personIds }, AND: allowed } })
   const picked = rows.map(known).sort((a, b) => who.personIds.indexOf(a.key) - who.personIds.indexOf(b.key))
-  const pasted = await pastedPeople(actor, who, tx)
+  const pasted = await pastedPeople(
+    actor,
+    who,
+    [...members, ...picked].map(({ key }) => key),
+    tx,
+  )
   const others = [...picked, ...pasted.people]
   const ranks = await knownRanks(actor, who.asListed ? [] : others.flatMap(({ personId }) => personId ?? []), tx)
   others.sort((a, b) => (ranks.get(a.key) ?? UNRANKED) - (ranks.get(b.key) ?? UNRANKED))
@@ -121,5 +139,6 @@ export async function invitedBy(
   if (listed.length + pasted.questions.filter(({ answer }) => answer === "").length > MOST_PEOPLE)
     return refuse({ code: "meeting_too_large", most: MOST_PEOPLE })
   const people = [...listed.filter(({ part }) => part === "DEPUTY"), ...listed.filter(({ part }) => part !== "DEPUTY")]
-  return accept({ ...pasted, people })
+  const ofOwners = await ownerQuestions(tx, actor, who, [...alsoIds, ...people.map(({ key }) => key)])
+  return accept({ ...pasted, people, questions: [...pasted.questions, ...ofOwners] })
 }

@@ -20,19 +20,22 @@ const contradicts = (pasted: PastedName, person: Namesake): boolean =>
 /**
  * Whom a pasted name stands for. It is taken without asking only when one person has it, or its details fit one namesake alone,
  * and nothing in the line speaks against them. `meant`: that person, AS_NEW, or null while it is unanswered or left out.
+ * A name that nobody has is offered those of the `near` people whom the line does not contradict.
  */
 export function settleName(
   pasted: PastedName,
   namesakes: readonly Namesake[],
   given = "",
+  near: readonly Namesake[] = [],
 ): { meant: Namesake | typeof AS_NEW | null; question: NameQuestion | null } {
   const confirmed = namesakes.filter((person) => confirms(pasted, person))
   const [only, other] = confirmed.length > 0 ? confirmed : namesakes
   if (only && !other && !pasted.doubt && !contradicts(pasted, only)) return { meant: only, question: null }
-  const reason = pasted.doubt ?? (other ? "several" : only ? "differs" : "unknown")
+  const offered = only ? namesakes : near.filter((person) => !contradicts(pasted, person))
+  const reason = pasted.doubt ?? (other ? "several" : only ? "differs" : offered.length > 0 ? "near" : "unknown")
   const mayBeNew = reason !== "unreadable" && reason !== "group"
-  const meant = namesakes.find(({ id }) => id === given) ?? (mayBeNew && given === AS_NEW ? AS_NEW : null)
-  const candidates = namesakes.map(({ id, name, unit, post }) => ({ personId: id, name, unit, post }))
+  const meant = offered.find(({ id }) => id === given) ?? (mayBeNew && given === AS_NEW ? AS_NEW : null)
+  const candidates = offered.map(({ id, name, unit, post }) => ({ personId: id, name, unit, post }))
   const answer = meant || given === LEFT_OUT ? given : ""
   return { meant, question: { key: pasted.key, name: pasted.name, reason, candidates, mayBeNew, answer } }
 }

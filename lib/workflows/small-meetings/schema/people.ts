@@ -16,11 +16,11 @@ export type PastedName = {
   doubt: "unreadable" | "away" | "repeated" | "group" | null
 }
 
-/** A pasted name that the user has to decide on. `answer` is "" until they have. */
+/** A pasted name, or the name of an account that owns a key task, that the user has to decide on. `answer` is "" until they have. */
 export type NameQuestion = {
   key: string
   name: string
-  reason: NonNullable<PastedName["doubt"]> | "unknown" | "several" | "differs"
+  reason: NonNullable<PastedName["doubt"]> | "unknown" | "near" | "several" | "differs" | "account"
   candidates: DirectoryPerson[]
   mayBeNew: boolean
   answer: string

@@ -1,3 +1,4 @@
+import { writeAudit } from "@/lib/core/audit/store"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
 import { admit } from "@/lib/core/events/store/admit"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -11,16 +12,37 @@ import { LEAD_MINUTES } from "@/lib/session/tasks/rules/key-tasks"
 import { blankTask, changedTask } from "@/lib/session/tasks/rules/task"
 import { KEY_TASK_KINDS, type TaskRecord } from "@/lib/session/tasks/schema"
 import { openTasks, writeTasks } from "@/lib/session/tasks/store/write"
+import { accountQuestion } from "../queries/owner-questions"
 import { possibleOwners } from "../queries/start"
 import type { MeetingForm } from "../schema"
 import { enterPerson } from "./write-people"
 
-/** The place of an account on the meeting's list. An account that belongs to nobody of the directory gets a person of its name. */
-async function placeOfOwner(tx: Tx, actor: UserActor, eventId: string, userId: string): Promise<Outcome<string>> {
+/** Ties an account that has no record to one. */
+async function tieAccount(tx: Tx, actor: UserActor, userId: string, personId: string): Promise<void> {
+  const { loginName } = await tx.user.update({ where: { id: userId }, data: { personId } })
+  const subject = { kind: "account", id: userId, title: loginName }
+  await writeAudit(tx, actor, { action: "account.update", subject, before: { personId: null }, after: { personId } })
+}
+
+/**
+ * The place of an account on the meeting's list. An account without a record is tied to the namesake whom the form's answer names, or
+ * else gets a record of its name.
+ */
+async function placeOfOwner(
+  tx: Tx,
+  actor: UserActor,
+  { eventId, answers }: Pick<Planned, "eventId" | "answers">,
+  userId: string,
+): Promise<Outcome<string>> {
   const user = (await possibleOwners(actor, tx)).find(({ id }) => id === userId)
   if (!user) return refuse({ code: "owner_unavailable" })
   await admit(tx, actor, eventId, [userId])
-  const { personId, displayName: name } = user
+  const question = user.personId ? null : await accountQuestion(tx, actor, user, answers)
+  const meant = question?.candidates.find((person) => person.personId === question.answer)
+  if (meant) await tieAccount(tx, actor, userId, meant.personId)
+  const [only, second] = question?.answer === "" ? question.candidates : []
+  const personId = user.personId ?? (meant ?? (second ? undefined : only))?.personId
+  const name = user.displayName
   const [listed, namesake] = await tx.participation.findMany({
     where: { eventId, ...(personId ? { personId } : { person: { name } }) },
   })
@@ -33,11 +55,11 @@ async function placeOfOwner(tx: Tx, actor: UserActor, eventId: string, userId: s
   const entered = await enterPerson(tx, actor, eventId, { name, category: "STAFF" })
   if (!entered.ok) return entered
   const place = await tx.participation.findUniqueOrThrow({ where: { id: entered.value } })
-  await tx.user.update({ where: { id: userId }, data: { personId: place.personId } })
+  await tieAccount(tx, actor, userId, place.personId)
   return entered
 }
 
-type Planned = { eventId: string; meetingId: string; from: number; owners: MeetingForm["owners"]; now: Date }
+type Planned = { eventId: string; meetingId: string; from: number; now: Date } & Pick<MeetingForm, "owners" | "answers">
 
 /**
  * Gives the meeting its key tasks, or these their new owners. A task is due as long before the start as usual, but never before
@@ -46,7 +68,7 @@ type Planned = { eventId: string; meetingId: string; from: number; owners: Meeti
 export async function writeKeyTasks(
   tx: Tx,
   actor: UserActor,
-  { eventId, meetingId, from, owners, now }: Planned,
+  { eventId, meetingId, from, owners, answers, now }: Planned,
 ): Promise<Outcome<unknown>> {
   const open = await openTasks(tx, actor, eventId)
   if (!open.ok) return open
@@ -56,7 +78,7 @@ export async function writeKeyTasks(
     const known = open.value.tasks.find((task) => task.meetingId === meetingId && task.kind === kind)
     if (known && owners[kind] === "") continue
     const userId = owners[kind] || actor.id
-    const place = await placeOfOwner(tx, actor, eventId, userId)
+    const place = await placeOfOwner(tx, actor, { eventId, answers }, userId)
     if (!place.ok) return place
     const leadMinutes = Math.max(0, Math.min(LEAD_MINUTES[kind], Math.floor((from - toMinutes(now)) / 20) * 10))
     const dueAt = fromMinutes(from - leadMinutes).toISOString()

@@ -5,7 +5,7 @@ import { invitedBy } from "../queries/invited"
 import { heldBy, nextNumberOf } from "../queries/start"
 import { ordinalOf, yearOf } from "../rules/series"
 import type { MeetingForm } from "../schema"
-import type { Invitee } from "../schema/people"
+import type { Invitee, NameQuestion } from "../schema/people"
 
 const NAMED = 5
 
@@ -27,7 +27,9 @@ export async function settledPeople(
   const invited = await invitedBy(actor, form, { day: form.day, alsoIds }, tx)
   if (!invited.ok) return invited
   const { people, questions } = invited.value
-  const open = questions.filter(({ answer }) => answer === "").map(({ name }) => name)
+  const needsAnswer = ({ reason, candidates }: NameQuestion): boolean =>
+    reason !== "account" || candidates.length > 1 || form.showsQuestions === true
+  const open = questions.filter((question) => question.answer === "" && needsAnswer(question)).map(({ name }) => name)
   if (open.length > 0) return refuse({ code: "names_unsettled", count: open.length, names: open.slice(0, NAMED) })
   const isListed = (id: string): boolean => form.without.includes(id) || people.some(({ key }) => key === id)
   if (!form.personIds.every(isListed)) return refuse({ code: "no_such_person" })

@@ -159,6 +159,7 @@ export async function writeMeeting(tx: Tx, actor: UserActor, wanted: MeetingToWr
     ? accept(null)
     : await seatByRank(tx, actor, { eventId, meetingId, roomId: room.id, after: wanted.after })
   if (!seated.ok) return seated
-  const tasks = await writeKeyTasks(tx, actor, { eventId, meetingId, from: slot.value.from, owners: form.owners, now })
+  const { owners, answers } = form
+  const tasks = await writeKeyTasks(tx, actor, { eventId, meetingId, from: slot.value.from, owners, answers, now })
   return tasks.ok ? accept(meetingId) : tasks
 }

@@ -29,7 +29,7 @@ import { PersonFields } from "../../_components/person-fields"
 import { StandingLinkPanel } from "../../_components/standing-link"
 import { YearForm, yearIn } from "../../_components/year"
 import { updatePersonAction } from "../../actions"
-import { EventsPanel, MembershipsPanel, MergePanel } from "./panels"
+import { EventsPanel, MembershipsPanel, MergePanel, OtherPhones } from "./panels"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("directory"))("title") }
@@ -46,7 +46,8 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
   const { details } = person
   const now = clock.now()
   const { maskPhones, zone } = await officeSettingsOf()
-  if (maskPhones && details.phone !== "") await recordLookAtPhone(actor, personId, details.name, now)
+  if (maskPhones && (details.phone !== "" || person.otherPhones.length > 0))
+    await recordLookAtPhone(actor, personId, details.name, now)
   const year = yearIn(asked.year, dayOf(now, zone))
   const records = await personAttendance(actor, personId, year, now)
   const recordLabel =
@@ -91,6 +92,7 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
         <div className="flex min-w-0 flex-col gap-4">
           <Panel padded title={t("person.details")}>
             <FactList rows={facts} />
+            <OtherPhones person={person} />
           </Panel>
           <StandingLinkPanel actor={actor} holder={{ personId }} />
           {person.mayMerge ? <MergePanel person={person} zone={zone} /> : null}

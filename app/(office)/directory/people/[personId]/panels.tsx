@@ -7,7 +7,28 @@ import type { PersonPage } from "@/lib/core/directory/queries/person"
 import { timeOfMember } from "@/lib/core/directory/rules/words"
 import { dayOf } from "@/lib/kernel/zoned"
 import { NameLink, PersonLink } from "../../_components/frame"
-import { mergeAction, splitAction } from "../../actions"
+import { mergeAction, removeOtherPhoneAction, splitAction } from "../../actions"
+
+export function OtherPhones({ person: { personId, otherPhones, mayEdit } }: { person: PersonPage }) {
+  const t = useTranslations("directory.person")
+  return otherPhones.map((phone) => (
+    <div key={phone} className="mt-2 flex flex-wrap items-center gap-x-4">
+      <span className="text-ink-2">{t("otherPhone")}</span>
+      <span>{phone}</span>
+      {mayEdit ? (
+        <FormDialog
+          size="sm"
+          tone="quiet"
+          label={t("removePhone")}
+          about={phone}
+          submit={t("removePhone")}
+          action={removeOtherPhoneAction}
+          fixed={{ personId, phone }}
+        />
+      ) : null}
+    </div>
+  ))
+}
 
 export function MembershipsPanel({ person }: { person: PersonPage }) {
   const t = useTranslations("directory")

@@ -1,8 +1,10 @@
+import { isMisspelling, nearNameFinder } from "@/lib/core/names/rules/near-names"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type Candidate, type FieldChange, rowKey } from "@/lib/kernel/sheets/import"
 import type { PersonValues } from "../../schema"
 import { maskedPhone } from "../masked-phone"
+import { differs, hasSamePhone, nothingContradicts } from "../same-person"
 import { NEW_PERSON } from "./match"
 import type { ParsedRow } from "./row"
 
@@ -12,8 +14,8 @@ export type OfficePerson = Pick<PersonValues, "name" | "phone" | "unit" | "post"
   member: boolean
 }
 
-/** Whom a row is taken for. `candidates`: the user may say otherwise. */
-type Known = { personId: string | null; candidates?: Candidate[] }
+/** Whom a row is taken for. `candidates`: the user may say otherwise. `staysNew`: without an answer it is a new person. */
+type Known = { personId: string | null; candidates?: Candidate[]; staysNew?: true }
 
 /** As many namesakes as a row offers. */
 const OFFERED = 20
@@ -22,7 +24,6 @@ const candidate = ({ id, name, unit, post, phone }: OfficePerson): Candidate => 
   id,
   label: [name, unit, post, maskedPhone(phone)].filter(Boolean).join(" · "),
 })
-const differs = (a: string | null, b: string | null): boolean => Boolean(a && b && a !== b)
 const sameUnit = (row: PersonValues, person: OfficePerson): boolean => row.unit !== "" && row.unit === person.unit
 
 /** Another sex rules a namesake out, and so does another phone, unless the unit is the same. */
@@ -87,6 +88,44 @@ export function matchKnown(
     }
   }
   return known
+}
+
+/**
+ * Offers near names to the rows that would become new people, unless the row contradicts that person or the file `names` them too. The
+ * row waits for the answer when the phone is the same or the character is easily mistaken. Otherwise it only warns, because in long
+ * lists many people differ in one character.
+ */
+export function offerNear(
+  known: Map<ParsedRow, Known>,
+  people: readonly OfficePerson[],
+  names: readonly string[],
+  resolutions: Readonly<Record<string, string>>,
+): void {
+  const inFile = new Set(names.map(nameKey))
+  const nearTo = nearNameFinder(people.filter(({ name }) => !inFile.has(nameKey(name))))
+  const taken = new Set<string>()
+  for (const [row, { personId, candidates: asked }] of known) {
+    if (personId || asked) continue
+    const { values } = row
+    const near = nearTo(values.name).filter((person) => !taken.has(person.id) && nothingContradicts(values, person))
+    if (near.length === 0) continue
+    const isLikely = (person: OfficePerson): boolean =>
+      hasSamePhone(values, person) || isMisspelling(person.name, values.name)
+    const candidates = [...new Set([...near.filter(isLikely), ...near])].slice(0, OFFERED).map(candidate)
+    const answer = resolutions[rowKey(row)]
+    const chosen = near.find(({ id }) => id === answer)
+    if (chosen) taken.add(chosen.id)
+    const waits = near.some(isLikely)
+    known.set(row, { personId: chosen?.id ?? null, candidates, ...(waits ? {} : { staysNew: true }) })
+    if (chosen || answer === NEW_PERSON) continue
+    const data = { others: { list: candidates.slice(0, 3).map(({ label }) => label) } }
+    row.problems.push({
+      field: "name",
+      code: waits ? "which_near" : "near_name",
+      severity: waits ? "error" : "warning",
+      data,
+    })
+  }
 }
 
 /** The unit and post of a record that a row would replace, in every list that has the person. */

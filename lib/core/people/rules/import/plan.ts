@@ -1,3 +1,4 @@
+import { nameKey } from "@/lib/core/names/rules/normalise"
 import type { SheetChoice } from "@/lib/kernel/sheets/import"
 import { type FieldChange, hasErrors, isTaken, type PreviewRow } from "@/lib/kernel/sheets/import"
 import { type Table, textOf } from "@/lib/kernel/sheets/sheet"
@@ -8,9 +9,10 @@ import { categoryIn } from "./category"
 import { changesOf, type Imported } from "./changes"
 import { filledBy } from "./fields"
 import { checkGroups, type NewGroup } from "./group-check"
-import { matchKnown, type OfficePerson, replacedDetails } from "./known"
-import { matchRows } from "./match"
+import { matchKnown, type OfficePerson, offerNear, replacedDetails } from "./known"
+import { matchRows, NEW_PERSON } from "./match"
 import { isByLines, recordsIn } from "./records"
+import { keepPost } from "./role"
 import { givenFields, type ParsedRow, type ParsedSheet, parseRow } from "./row"
 import type { PersonRecord } from "./sheet-people"
 import { checkWithinFile } from "./within-file"
@@ -49,10 +51,14 @@ export type ImportSituation = {
   /** What the newest imported list said, by participation id. */
   imported: ReadonlyMap<string, Imported>
   groups: readonly GroupRow[]
-  /** People of the directory who are not on this list, and have a name of the file. Oldest first. */
+  /** People of the directory who are not on this list, and have a name of the file or a near one. Oldest first. */
   officePeople: readonly OfficePerson[]
   /** The names of units by their other names. */
   units?: ReadonlyMap<string, string>
+  /** The number of the person whom a name with one of their further numbers means. */
+  ownPhoneOf?: (row: PersonValues) => string
+  /** Whose list it is, where people have roles beside their posts (role.ts). */
+  rolesIn?: "body" | "event"
   /** Nobody sees a preview, so a row that cannot be matched for certain is a new person instead of a question. */
   unattended?: boolean
   /** The fields that this list keeps, where those are not all. Differences in others are no changes. */
@@ -127,6 +133,33 @@ function readAsOf({ cells, values }: ParsedRow): Record<string, string> | null {
   return Object.keys(read).length > 0 ? read : null
 }
 
+/** The rows of the selected sheets as this list reads them. */
+function checkedRows(
+  tables: readonly Table[],
+  choices: readonly SheetChoice[],
+  situation: ImportSituation,
+): ParsedRow[] {
+  const parsed = parseSheets(tables, choices, situation.groups)
+  const { fields, units } = situation
+  for (const { values } of parsed) {
+    values.unit = units?.get(values.unit) ?? values.unit
+    values.phone = situation.ownPhoneOf?.(values) ?? values.phone
+  }
+  if (fields) for (const row of parsed) row.given = new Set(fields.filter((field) => row.given.has(field)))
+  if (situation.blankKeeps)
+    for (const row of parsed) row.given = new Set([...row.given].filter((field) => row.values[field] !== ""))
+  for (const row of parsed)
+    for (const char of situation.missingGlyphs(row.values.name))
+      row.problems.push({ field: "name", code: "rare_character", severity: "warning", data: { char } })
+  return parsed
+}
+
+/** The post that a row must not replace by a role. One that an event's own list has set may be changed by that list. */
+function postToKeep({ rolesIn, imported }: ImportSituation, listed?: ListedPerson, record?: OfficePerson): string {
+  const isFromList = rolesIn === "event" && listed !== undefined && imported.get(listed.id)?.post === listed.post
+  return isFromList ? "" : ((listed ?? record)?.post ?? "")
+}
+
 /** Plans the import of these sheets into an event. Pure: the same file and situation give the same plan. */
 export function planImport(
   tables: readonly Table[],
@@ -134,20 +167,14 @@ export function planImport(
   resolutions: Readonly<Record<string, string>>,
   situation: ImportSituation,
 ): ImportPlan {
-  const parsed = parseSheets(tables, choices, situation.groups)
-  const { fields, units } = situation
-  for (const { values } of parsed) values.unit = units?.get(values.unit) ?? values.unit
-  if (fields) for (const row of parsed) row.given = new Set(fields.filter((field) => row.given.has(field)))
-  if (situation.blankKeeps)
-    for (const row of parsed) row.given = new Set([...row.given].filter((field) => row.values[field] !== ""))
-  for (const row of parsed)
-    for (const char of situation.missingGlyphs(row.values.name))
-      row.problems.push({ field: "name", code: "rare_character", severity: "warning", data: { char } })
+  const parsed = checkedRows(tables, choices, situation)
   const newGroups = checkGroups(parsed, situation.groups)
   checkWithinFile(parsed)
   const { matched, candidates } = matchRows(parsed, situation.existing, situation.imported, resolutions)
   const unlisted = parsed.filter((row) => !matched.has(row) && !hasErrors(row.problems))
   const known = matchKnown(unlisted, situation.officePeople, resolutions, situation.unattended ?? false)
+  const names = parsed.map(({ values }) => values.name)
+  if (!situation.unattended) offerNear(known, situation.officePeople, names, resolutions)
 
   const officePeople = new Map(situation.officePeople.map((person) => [person.id, person]))
 
@@ -166,6 +193,8 @@ export function planImport(
   let lastNumber = situation.existing.reduce((highest, { listNumber }) => Math.max(highest, listNumber), 0)
   for (const row of parsed) {
     const person = matched.get(row)
+    const office = officePeople.get(known.get(row)?.personId ?? "")
+    if (situation.rolesIn) keepPost(row, postToKeep(situation, person, office), situation.rolesIn === "body")
     const failed = hasErrors(row.problems)
     const mayWrite = ({ field }: FieldChange) => !situation.kept.has(person?.personId ?? "") || !isOwn(field)
     const found =
@@ -188,10 +217,12 @@ export function planImport(
       if (kept) row.problems.push({ field: "name", code: "details_kept", severity: "note" })
       else if (personId && !known.get(row)?.candidates)
         row.problems.push({ field: "name", code: "known_person", severity: "note" })
-      const record = kept ? undefined : officePeople.get(personId ?? "")
-      if (record) changes.push(...replacedDetails(record, row.values))
+      if (office && !kept) changes.push(...replacedDetails(office, row.values))
       if (changes.length > 0) row.problems.push({ field: "name", code: "directory_changes", severity: "warning" })
-      plan.create.push({ row, values: row.values, personId, kept })
+      // A misspelt name does not rename the person whom it means.
+      const values =
+        office && nameKey(office.name) !== nameKey(row.values.name) ? { ...row.values, name: office.name } : row.values
+      plan.create.push({ row, values, personId, kept })
     } else if (status === "error") plan.errors++
     else if (status === "unchanged") plan.unchanged++
     else if (person) plan.update.push({ row, person, changes })
@@ -199,7 +230,7 @@ export function planImport(
       plan.renumber.push({ person, listNumber: row.values.listNumber })
     const { sheet, row: number, cells, problems } = row
     const choice = candidates.get(row) ?? known.get(row)?.candidates
-    const proposed = choice && known.get(row)?.personId
+    const proposed = choice && (known.get(row)?.personId ?? (known.get(row)?.staysNew && NEW_PERSON))
     const readAs = failed ? null : readAsOf(row)
     plan.rows.push({
       sheet,

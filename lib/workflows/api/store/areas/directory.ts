@@ -54,7 +54,7 @@ export const directoryOperations: readonly Operation[] = [
     },
     shapes.newPerson,
     async ({ actor }, body) => {
-      const added = await addPerson(actor, addPersonInput.parse({ sex: null, ...body }))
+      const added = await addPerson(actor, addPersonInput.parse({ sex: null, ...body, unattended: true }))
       return added.ok ? accept(added.value.personId) : added
     },
   ),

@@ -1,0 +1,77 @@
+"use client"
+
+import { useRouter } from "next/navigation"
+import { useTranslations } from "next-intl"
+import { useState } from "react"
+import { Picker } from "@/components/core/directory/picker"
+import type { CandidateSource } from "@/components/core/directory/use-candidates"
+import { FormDialog } from "@/components/ui/action-form"
+import { Button, type ButtonTone } from "@/components/ui/button"
+import { Dialog } from "@/components/ui/dialog"
+import { List } from "@/components/ui/list/list"
+import type { ColleaguesInput } from "@/lib/core/accounts/schema"
+import type { Colleague } from "@/lib/core/accounts/store/accounts"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { RoleField } from "./role-field"
+
+type Props = {
+  action: (input: ColleaguesInput) => Promise<Outcome<Colleague[]>>
+  /** Without it, the people of the directory. */
+  from?: CandidateSource
+  tone?: ButtonTone
+}
+
+/**
+ * 选择同事: makes accounts for people of the directory, and shows their first passwords once. The page is read again only after these are
+ * noted, because it may then no longer have this dialog.
+ */
+export function InviteColleagues({ action, from = "/directory/find", tone }: Props) {
+  const t = useTranslations("accounts")
+  const router = useRouter()
+  const [made, setMade] = useState<readonly Colleague[]>([])
+  const close = (): void => {
+    setMade([])
+    router.refresh()
+  }
+  return (
+    <>
+      <FormDialog
+        tone={tone}
+        label={t("invite.title")}
+        lead={t("invite.lead")}
+        submit={t("invite.make")}
+        action={action}
+        fixed={{}}
+        onDone={setMade}
+      >
+        <Picker many required name="personIds[]" label={t("invite.people")} from={from} />
+        <RoleField />
+      </FormDialog>
+      <Dialog
+        open={made.length > 0}
+        onClose={close}
+        title={t("shown.title")}
+        lead={t("shown.lead")}
+        footer={
+          <Button tone="primary" onClick={close}>
+            {t("shown.noted")}
+          </Button>
+        }
+      >
+        <List
+          fixed
+          label={t("shown.password")}
+          columns={[
+            t("displayName"),
+            { title: t("loginName"), named: true },
+            { title: t("shown.password"), named: true, className: "font-mono" },
+          ]}
+          rows={made.map(({ userId, name, loginName, password }) => ({
+            key: userId,
+            cells: [name, loginName, password],
+          }))}
+        />
+      </Dialog>
+    </>
+  )
+}
