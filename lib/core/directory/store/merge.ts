@@ -50,7 +50,8 @@ export async function joinRecords(
   gone: Person,
   now: Date,
 ): Promise<Outcome<{ mergeId: string }>> {
-  const [keptId, goneId] = [kept.id, gone.id]
+  const keptId = kept.id
+  const goneId = gone.id
   const checked = await checkMerge(tx, keptId, goneId)
   if (!checked.ok) return checked
   const filled = PERSON_FIELDS.filter((field) => !kept[field] && gone[field])

@@ -222,7 +222,7 @@ it("merges two records with all that refers to them, and splits them into what t
   const { actor, member, eventId } = await committee()
   const keptId = member("钱二").personId
   const { personId: goneId } = accepted(
-    await addPerson(actor, addPersonInput.parse({ name: "钱尔", sex: "FEMALE", phone: "13800000009" })),
+    await addPerson(actor, addPersonInput.parse({ namesake: true, name: "钱尔", sex: "FEMALE", phone: "13800000009" })),
   )
   const merge = () => mergePersons(actor, { keptId, goneIds: [goneId] }, NOW)
   accepted(await takePersons(actor, { eventId, personIds: [goneId], category: "OBSERVER" }))

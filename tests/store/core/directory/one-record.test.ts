@@ -239,7 +239,7 @@ describe("a near name", () => {
       ["秘书长", "秘书长"],
       ["", "局长"],
     ])
-    expect((await paste("欧阳明华 主任"))[0]).toEqual(["主任", "党组副书记、副主任"])
+    expect((await paste("欧阳明华 主任 13800000001"))[0]).toEqual(["主任", "党组副书记、副主任"])
     const { meetingId } = accepted(await hold({ names: "赵敏" }))
     const { eventId } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
     accepted(await importRosterFile(organiser, eventId, Buffer.from("姓名,职务\n欧阳明华,副主任"), "名单.csv"))
