@@ -14,6 +14,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   "/meetings/*/edit": "small-meeting",
   "/meetings/*/minutes/**": "minutes",
   "/meetings/*": "meeting-page",
+  "/directory/links": "standing-links",
   "/directory/units/**": "standing-links",
   "/directory/bodies/*/attendance": "check-in",
   "/directory/rank": "rank",

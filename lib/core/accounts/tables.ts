@@ -28,6 +28,8 @@ export const accountTables = {
       internal: "id kind subjectId tokenHash createdById createdAt revokedAt",
     },
   ),
+  KnownLink: localTable({ userId: of("User") }, { belongsTo: "office", key: ["userId", "linkId"], internal: "linkId" }),
+  LinkUse: localTable({}, { belongsTo: "office", key: ["linkId"], internal: "linkId at" }),
   ClaimToken: localTable(
     {},
     { belongsTo: "office", key: ["tokenHash"], internal: "tokenHash createdAt expiresAt usedAt" },

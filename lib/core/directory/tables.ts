@@ -96,7 +96,7 @@ export const directoryTables = {
     {
       belongsTo: "office",
       unique: [["tokenHash"]],
-      internal: "tokenHash createdById createdAt revokedAt",
+      internal: "tokenHash createdById keptReach createdAt revokedAt",
       ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),

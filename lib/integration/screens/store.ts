@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import type { LinkSource } from "@/lib/core/contracts/links"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import type { Screen } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -54,3 +55,24 @@ export const removeScreen = (actor: Actor, { screenId }: z.output<typeof screenI
     await audit(tx, actor, "screen.delete", screen)
     return accept(null)
   })
+
+/** A screen is its link: revoking it removes the screen, and a new address needs a new id. */
+export const liveLinks: LinkSource = {
+  async list(tx, { actor, ids }) {
+    const screens = mayEditOffice(actor) ? await tx.screen.findMany({ where: { id: ids && { in: ids } } }) : []
+    return screens.map(({ id, name }) => ({
+      id,
+      kind: "screen",
+      holder: name,
+      handOver: "byHand",
+      href: "/admin/screens",
+    }))
+  },
+  async end(tx, ids, { renew }) {
+    if (!renew) return void (await tx.screen.deleteMany({ where: { id: { in: ids } } }))
+    for (const before of ids) {
+      const id = newId()
+      await tx.screen.updateMany({ where: { id: before }, data: { id, tokenHash: hashOfScreen(id) } })
+    }
+  },
+}

@@ -1,6 +1,6 @@
-import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import type { LinkGuard } from "@/lib/core/contracts/links"
+import { type OpenedLink, opensNoun } from "@/lib/core/directory/queries/standing-links"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import { cardsOf } from "../rules/cards"
 import { apartFrom, type RoundLine } from "../rules/lines"
@@ -12,20 +12,28 @@ import { lastWishesOf, wishesOf } from "./wishes"
 
 // What the holder of a standing link sees of the rounds.
 
-/** Whoever made a link knows its address, so it leads to the rounds only while that account keeps the roll. */
-export async function leadsToRounds(linkId: string, tx: Tx = db()): Promise<boolean> {
-  const link = await tx.standingLink.findFirst({ where: { id: linkId, revokedAt: null, person: { death: null } } })
-  if (!link) return false
-  if (link.createdById === actorId(THE_PROGRAM)) return true
-  const user = await tx.user.findUnique({ where: { id: link.createdById } })
-  const maker: Actor | null = user && { kind: "user", id: user.id, name: user.displayName, role: user.role }
-  return maker !== null && (await rollFor(maker, tx)) !== null
+/** The links of team leaders, of veterans and of those who own a wish open homes and phones, which only the roll's keepers read. */
+export const linkGuard: LinkGuard = async (tx, actor) => {
+  if (await rollFor(actor, tx)) return {}
+  const wishes = await tx.task.findMany({
+    where: { wish: { isNot: null }, status: { not: "DONE" } },
+    select: { owner: { select: { personId: true } } },
+  })
+  const inOpenRound = { some: { round: { closedAt: null } } }
+  const id = { in: wishes.flatMap(({ owner }) => owner?.personId ?? []) }
+  return { closedPersons: { OR: [{ ledTeams: inOpenRound }, { roundStops: inOpenRound }, { id }] } }
+}
+
+async function leadsToRounds(link: OpenedLink, tx: Tx = db()): Promise<boolean> {
+  const isValid = { id: link.id, revokedAt: null, person: { death: null } }
+  return opensNoun(link, "veterans") && (await tx.standingLink.count({ where: isValid })) > 0
 }
 
 /** The team that the holder of a link is responsible for. Null for any other. */
-export async function teamOfLink({ id, personId }: OpenedLink, teamId: string, tx: Tx = db()) {
+export async function teamOfLink(link: OpenedLink, teamId: string, tx: Tx = db()) {
+  const { personId } = link
   const team = personId && (await tx.roundTeam.findFirst({ where: { id: teamId, leaderId: personId } }))
-  return team && (await leadsToRounds(id, tx)) ? team : null
+  return team && (await leadsToRounds(link, tx)) ? team : null
 }
 
 /** The page of a team's phone. Once its round is closed, it shows no addresses. */
@@ -53,8 +61,9 @@ export type OwnRounds = {
   readonly wishes: readonly WishLine[]
 }
 
-export async function ownRounds({ id, personId }: OpenedLink, now: Date): Promise<OwnRounds> {
-  if (!personId || !(await leadsToRounds(id))) return { teams: [], stops: [], wishes: [] }
+export async function ownRounds(link: OpenedLink, now: Date): Promise<OwnRounds> {
+  const { personId } = link
+  if (!personId || !(await leadsToRounds(link))) return { teams: [], stops: [], wishes: [] }
   const teams = await db().roundTeam.findMany({
     where: { leaderId: personId, round: { closedAt: null } },
     select: { id: true, name: true, round: { select: { title: true, fromDay: true, untilDay: true } } },

@@ -1,5 +1,4 @@
 import { mayRunDirectory } from "@/lib/core/directory/policy"
-import { standingLinksFor } from "@/lib/core/directory/queries/standing-links"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { searchKeyOf } from "@/lib/core/names/rules/search-key"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -10,9 +9,8 @@ import { type Tally, tallyOf } from "../rules/lines"
 import { nextRound } from "../rules/repeat"
 import { isOnRoll, livingSpouse } from "../rules/roll"
 import { STOP_RESULTS } from "../schema/phone"
-import { placements, type Round, type Team } from "../schema/round"
+import { placements, type Round } from "../schema/round"
 import { ROLL_ID } from "../schema/veteran"
-import { leadsToRounds } from "./own"
 import { healthReaderChoices, readsHealth, rollFor, veteranOf, veteransOf } from "./roll"
 import { readRound, roundContext, roundOf } from "./round"
 import { wishesOf } from "./wishes"
@@ -102,16 +100,6 @@ export async function roundsPage(actor: Actor, now: Date) {
   return { rows, today: context.today, places: await placeNames() }
 }
 
-/** By team: whether its responsible person has a standing link, whether that leads to the rounds, and its path if the actor may know it. */
-async function teamLinks(actor: Actor, teams: readonly Team[]) {
-  const links = new Map<string, { leads: boolean; path: string | null }>()
-  for (const { id, leader } of teams) {
-    const [link] = leader ? await standingLinksFor(actor, { personId: leader.personId }) : []
-    if (link) links.set(id, { leads: await leadsToRounds(link.id), path: link.path && `${link.path}/teams/${id}` })
-  }
-  return links
-}
-
 export async function roundPage(actor: Actor, roundId: string, now: Date) {
   const row = (await rollFor(actor)) && (await db().round.findFirst({ where: { id: roundId, rollId: ROLL_ID } }))
   if (!row) return null
@@ -119,7 +107,6 @@ export async function roundPage(actor: Actor, roundId: string, now: Date) {
   return {
     ...pageData,
     places: await placeNames(),
-    links: await teamLinks(actor, pageData.facts.teams),
     mayUndo: placements.parse(row.lastPlan).length > 0,
     next: row.followed ? null : nextRound(pageData.facts.round, pageData.facts.today),
     wishes: await wishesOf(db(), pageData.zone, { roundId }),

@@ -60,6 +60,7 @@ import { handbook } from "@/lib/workflows/handbook/noun"
 import { holidays } from "@/lib/workflows/holidays/noun"
 import { lateChange } from "@/lib/workflows/late-change/noun"
 import { lessons } from "@/lib/workflows/lessons/noun"
+import { links } from "@/lib/workflows/links/noun"
 import { publishing } from "@/lib/workflows/publishing/noun"
 import { readiness } from "@/lib/workflows/readiness/noun"
 import { smallMeetings } from "@/lib/workflows/small-meetings/noun"
@@ -137,6 +138,7 @@ export const DECLARED = [
   start,
   lateChange,
   undo,
+  links,
 ] as const
 
 export const NOUNS: readonly Noun[] = [...DECLARED]

@@ -8,7 +8,7 @@ import { cancelRequest, changeRequest, makeRequest } from "@/lib/cars/cars/store
 import { tellAboutCars } from "@/lib/cars/cars/store/tell"
 import { smallFleet } from "@/lib/cli/demo/parts/cars"
 import { membersOn } from "@/lib/core/directory/queries/bodies"
-import { standingLinkByToken, standingLinksFor } from "@/lib/core/directory/queries/standing-links"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { issueStandingLink, revokeStandingLink } from "@/lib/core/directory/store/standing-links"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { noticeInput } from "@/lib/core/notices/schema"
@@ -40,6 +40,7 @@ import { arrangeStop, markStop, shareOutRound, undoPlan } from "@/lib/veterans/s
 import { saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, saveVeteran } from "@/lib/veterans/store/veterans"
 import { saveWish } from "@/lib/veterans/store/wishes"
+import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { heldAbout } from "@/lib/workflows/privacy/queries/held"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 import { freshDatabase } from "@/tests/support/database"
@@ -117,7 +118,7 @@ async function dispatchAll(): Promise<void> {
 async function linkBy(maker: UserActor) {
   accepted(await revokeStandingLink(administrator, { personId: leaderId }, NOW))
   accepted(await issueStandingLink(maker, { personId: leaderId }, NOW))
-  const [{ path }] = await standingLinksFor(maker, { personId: leaderId })
+  const [{ path }] = await standingLinksFor(keeper, { personId: leaderId })
   return standingLinkByToken(path.slice(3))
 }
 
@@ -284,8 +285,9 @@ test("a route promises no car to somebody who came early or was not met, and who
 
 test("a phone's entries count once, a wish is a task of the responsible person, and a closed round keeps its roll", async () => {
   const { roundId, teamId } = await makeRound("festival", "2027年春节慰问")
-  expect(await teamView(await linkBy(session.second), teamId, NOW)).toBeNull()
-  const link = await linkBy(keeper)
+  const link = await linkBy(session.second)
+  expect(await standingLinksFor(session.second, { personId: leaderId })).toMatchObject([{ path: null }])
+  expect(await teamView({ ...link, nouns: [] }, teamId, NOW)).toBeNull()
   const personId = await idOf("李守信")
   const send = async (nonce: string, deed: object) =>
     codeOf(await takeDeed(link, teamId, { nonce, at: NOW, deed: teamDeed.parse({ personId, ...deed }) }, NOW))

@@ -1,7 +1,7 @@
 import { eventSettings } from "@/lib/core/events/schema"
 import { DIRECTORY } from "./directory-world"
 import type { Trial } from "./inputs"
-import { ORGANISER, WORLD } from "./world"
+import { LINK, ORGANISER, WORLD } from "./world"
 
 const { eventId, strangerId, memberId, planId } = WORLD
 const details = { title: "第三次会议", startsOn: "2027-02-01", endsOn: "2027-02-03" }
@@ -15,6 +15,8 @@ export const accountInputs: Record<string, Trial> = {
   updateAccountAction: { input: { userId: strangerId, displayName: "改名", role: "CLERK", personId: null } },
   resetPasswordAction: { input: { userId: strangerId } },
   setDisabledAction: { input: { userId: strangerId, disabled: true } },
+  replaceKnownLinksAction: { input: { userId: strangerId }, mayRefuse: ["no_such_account"] },
+  endLinksAction: { input: { linkIds: [LINK.id], renew: true } },
   unlockAccountAction: { input: { userId: strangerId } },
   endSessionsAction: { input: { userId: strangerId } },
   resetSecondFactorAction: { input: { userId: strangerId } },

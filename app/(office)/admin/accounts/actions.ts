@@ -8,6 +8,7 @@ import { createAccount, inviteColleagues, resetPassword } from "@/lib/core/accou
 import { resetSecondFactor } from "@/lib/core/accounts/store/second-factor"
 import { saveAccount } from "@/lib/core/directory/store/tie-account"
 import { formAction, timedAction } from "@/lib/platform/action"
+import { replaceKnownLinks } from "@/lib/workflows/links/store/end"
 
 export const createAccountAction = formAction("account.create", newAccountInput, createAccount, refresh)
 export const inviteColleaguesAction = formAction("account.create", colleaguesInput, inviteColleagues)
@@ -47,3 +48,5 @@ export const endSessionsAction = formAction(
   (actor, input) => endSessions(actor, input.userId),
   refresh,
 )
+
+export const replaceKnownLinksAction = timedAction("links.replace_known", oneAccountInput, replaceKnownLinks, refresh)

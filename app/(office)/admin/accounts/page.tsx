@@ -13,6 +13,7 @@ import { DEFAULT_ZONE, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { AccountMenu } from "./account-menu"
 import { inviteColleaguesAction } from "./actions"
+import { LinksLeftBehind } from "./left-links"
 import { NewAccount } from "./new-account"
 
 export async function generateMetadata(): Promise<Metadata> {
@@ -86,6 +87,7 @@ export default async function AccountsPage() {
           </>
         }
       />
+      <LinksLeftBehind actor={actor} />
       <Panel>
         <List label={t("page.title")} columns={columns} rows={rows} />
       </Panel>

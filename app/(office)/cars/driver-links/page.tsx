@@ -4,10 +4,13 @@ import QRCode from "qrcode"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
-import { type DriverLink, driverLinksFor } from "@/lib/cars/car-accounts/queries/links"
+import { driversToLink } from "@/lib/cars/car-accounts/queries/links"
+import { opensNoun } from "@/lib/core/directory/queries/standing-links"
+import type { Actor } from "@/lib/kernel/actor"
 import { requireActor } from "@/lib/platform/auth"
 import { baseUrl } from "@/lib/platform/base-url"
 import { clock } from "@/lib/platform/clock"
+import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { AccountFrame } from "../_components/account-parts"
 import { driverLinkAction } from "../register/actions"
 
@@ -15,9 +18,11 @@ export async function generateMetadata() {
   return { title: (await getTranslations("carAccounts"))("links.title") }
 }
 
-async function LinkCard({ driver: { personId, name, link } }: { driver: DriverLink }) {
+async function LinkCard({ actor, personId, name }: { actor: Actor; personId: string; name: string }) {
+  const [link] = await standingLinksFor(actor, { personId })
+  const opens = link && opensNoun(link, "car-accounts")
   const t = await getTranslations("carAccounts.links")
-  const address = link?.path && link.opens ? `${baseUrl()}${link.path}/driver` : null
+  const address = link?.path && opens ? `${baseUrl()}${link.path}/driver` : null
   const code =
     address && `data:image/svg+xml,${encodeURIComponent(await QRCode.toString(address, { type: "svg", margin: 2 }))}`
   const action = link ? (
@@ -53,24 +58,25 @@ async function LinkCard({ driver: { personId, name, link } }: { driver: DriverLi
           />
           <TextField readOnly label={t("address", { name })} value={address} />
         </div>
-      ) : link && !link.opens ? (
-        <Callout tone="amber">{t("closed", { name: link.createdByName })}</Callout>
+      ) : link && !opens ? (
+        <Callout tone="amber">{t("closed")}</Callout>
       ) : (
-        <p className="m-0 text-ink-2">{link ? t("hidden", { name: link.createdByName }) : t("none")}</p>
+        <p className="m-0 text-ink-2">{link ? t("hidden") : t("none")}</p>
       )}
     </Panel>
   )
 }
 
 export default async function DriverLinksPage() {
-  const drivers = (await driverLinksFor(await requireActor(), clock.now())) ?? notFound()
+  const actor = await requireActor()
+  const drivers = (await driversToLink(actor, clock.now())) ?? notFound()
   const t = await getTranslations("carAccounts.links")
   return (
     <AccountFrame part="register" title={t("title")} lead={t("lead")}>
       {drivers.length === 0 ? <EmptyState title={t("empty")} /> : null}
       <div className="grid items-start gap-4 md:grid-cols-2 xl:grid-cols-3">
         {drivers.map((driver) => (
-          <LinkCard key={driver.personId} driver={driver} />
+          <LinkCard key={driver.personId} actor={actor} {...driver} />
         ))}
       </div>
     </AccountFrame>

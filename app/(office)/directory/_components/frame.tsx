@@ -14,6 +14,7 @@ const PARTS = [
   { part: "bodies", href: "/directory/bodies" },
   { part: "rank", href: "/directory/rank" },
   { part: "doubles", href: "/directory/doubles" },
+  { part: "links", href: "/directory/links" },
 ] as const
 
 /** The head of the directory's lists. */

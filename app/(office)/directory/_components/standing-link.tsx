@@ -1,29 +1,36 @@
-import { getTranslations } from "next-intl/server"
+import { getLocale, getTranslations } from "next-intl/server"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
-import { Panel } from "@/components/ui/panel"
+import { Callout, Panel } from "@/components/ui/panel"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
-import { standingLinksFor } from "@/lib/core/directory/queries/standing-links"
 import type { LinkHolder } from "@/lib/core/directory/schema/inputs"
 import type { Actor } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
 import { baseUrl } from "@/lib/platform/base-url"
+import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { issueStandingLinkAction, revokeStandingLinkAction } from "../actions"
 
 /** 长期链接 of a person or a unit that the actor sees: makes it, shows it, or revokes it. */
 export async function StandingLinkPanel({ actor, holder }: { actor: Actor; holder: LinkHolder }) {
   if (!mayRunDirectory(actor)) return null
   const t = await getTranslations("directory.link")
+  const locale = await getLocale()
   const links = await standingLinksFor(actor, holder)
   return (
     <Panel padded title={t("title")}>
       <div className="flex flex-col gap-3">
         <p className="m-0 text-ink-2 text-sm">{t("personId" in holder ? "personLead" : "unitLead")}</p>
-        {links.map(({ id, path, createdByName: name }) =>
+        {links.map(({ id, path, nouns, outsiders }) =>
           path ? (
-            <TextField key={id} readOnly label={t("address")} hint={t("reach", { name })} value={baseUrl() + path} />
+            <div key={id} className="flex flex-col gap-2">
+              <TextField readOnly label={t("address")} hint={t(nouns ? "limited" : "reach")} value={baseUrl() + path} />
+              {outsiders.length > 0 ? (
+                <Callout tone="amber">{t("outsiders", { names: listed(outsiders, locale) })}</Callout>
+              ) : null}
+            </div>
           ) : (
             <p key={id} className="m-0">
-              {t("hidden", { name })}
+              {t("hidden")}
             </p>
           ),
         )}

@@ -1,7 +1,9 @@
+import { mayDispatch } from "@/lib/cars/cars/policy"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
-import { type OpenedLink, standingLinksFor } from "@/lib/core/directory/queries/standing-links"
+import type { LinkGuard } from "@/lib/core/contracts/links"
+import { type OpenedLink, opensNoun } from "@/lib/core/directory/queries/standing-links"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
+import type { Actor } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -14,16 +16,13 @@ import { carAccountAccessOf } from "./access"
 import { daysIn, entriesOf } from "./entries"
 import { sheetsOf } from "./sheets"
 
-/** Whoever made a link knows its address. So it opens trips and accounts only while its maker may see them. */
-async function opensCars(linkId: string): Promise<boolean> {
-  const link = await db().standingLink.findUnique({ where: { id: linkId }, select: { createdById: true } })
-  if (!link) return false
-  if (link.createdById === actorId(THE_PROGRAM)) return true
-  const user = await db().user.findUnique({ where: { id: link.createdById } })
-  return (
-    user !== null &&
-    mayKeepAccounts({ kind: "user", id: user.id, name: user.displayName, role: user.role }, await carRuleOf())
-  )
+/** A link opens a driver's trips and its holder's allowance, which only those who keep the accounts read. */
+export const linkGuard: LinkGuard = async (tx, actor) => {
+  const rule = await carRuleOf(tx)
+  const drivers = { driver: { is: { retired: false } } }
+  if (mayKeepAccounts(actor, rule)) return mayDispatch(actor, rule) ? { ownPersons: drivers } : {}
+  const withAccount = { carEntries: { some: { kind: "GRANT" } } }
+  return { closedPersons: { OR: [drivers, withAccount] }, closedUnits: withAccount }
 }
 
 export type LinkedDriver = { readonly id: string; readonly name: string; readonly linkId: string }
@@ -32,7 +31,7 @@ export type LinkedDriver = { readonly id: string; readonly name: string; readonl
 export async function driverOfLink(link: OpenedLink | null): Promise<LinkedDriver | null> {
   if (!link?.personId) return null
   const driver = await db().driver.findFirst({ where: { personId: link.personId, retired: false } })
-  return driver && (await opensCars(link.id)) ? { id: driver.id, name: link.name, linkId: link.id } : null
+  return driver && opensNoun(link, "car-accounts") ? { id: driver.id, name: link.name, linkId: link.id } : null
 }
 
 /** All that a driver's phone shows. */
@@ -56,29 +55,16 @@ export async function allowanceOfLink(
   const year = Number((month ?? today).slice(0, 4))
   const holder = link.personId ? { personId: link.personId } : { unit: { name: link.name } }
   const allowance = allowanceOf(await entriesOf(db(), { ...holder, day: daysIn(year) }), year, today)
-  return allowance && (await opensCars(link.id)) ? { allowance, today } : null
+  return allowance && opensNoun(link, "car-accounts") ? { allowance, today } : null
 }
 
-/** `path` is null when the actor may not know it. `opens`: whether the link leads to the driver's page. */
-export type DriverLink = Readonly<{
-  personId: string
-  name: string
-  link: { path: string | null; opens: boolean; createdByName: string } | null
-}>
-
-/** The drivers with their standing links. Null for all but the dispatcher. */
-export async function driverLinksFor(actor: Actor, now: Date): Promise<DriverLink[] | null> {
+/** The drivers, for the page of their links. Null for all but the dispatcher. */
+export async function driversToLink(actor: Actor, now: Date): Promise<{ personId: string; name: string }[] | null> {
   if (!(await carAccountAccessOf(actor, now))?.mayRecord) return null
   const drivers = await db().driver.findMany({
     where: { retired: false },
     include: { person: { select: { name: true } } },
     orderBy: { id: "asc" },
   })
-  return Promise.all(
-    drivers.map(async ({ personId, person }) => {
-      const [link] = await standingLinksFor(actor, { personId })
-      const known = link && { path: link.path, createdByName: link.createdByName, opens: await opensCars(link.id) }
-      return { personId, name: person.name, link: known ?? null }
-    }),
-  )
+  return drivers.map(({ personId, person }) => ({ personId, name: person.name }))
 }

@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { driverLinkInput } from "../schema/driver"
 
-/** The dispatcher makes or revokes a driver's standing link. Refusals: no_such_driver, standing_link_of_another. */
+/** The dispatcher makes or revokes a driver's standing link. Refuses no_such_driver. */
 export const setDriverLink = (
   actor: Actor,
   { personId, wanted }: z.output<typeof driverLinkInput>,

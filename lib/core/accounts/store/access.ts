@@ -4,6 +4,7 @@ import { clock } from "@/lib/platform/clock"
 import { leavesNoAdministrator } from "../rules/last-administrator"
 import { type AccountRefusal, changeAccount } from "./account-rows"
 import { forgetAttempts } from "./attempts"
+import { noteOwnLinks } from "./known-links"
 
 export type DisableRefusal =
   | AccountRefusal
@@ -11,8 +12,8 @@ export type DisableRefusal =
   | { readonly code: "not_yourself" }
 
 /**
- * Disables or enables an account. Disabling ends its sessions immediately. Accounts are never deleted, because the
- * audit log refers to them.
+ * Disables or enables an account. Disabling ends its sessions and its feeds of its own calendar immediately. Accounts are never
+ * deleted, because the audit log refers to them.
  */
 export function setDisabled(
   actor: Actor,
@@ -26,6 +27,11 @@ export function setDisabled(
       const accounts = all.map(({ id, role, disabledAt }) => ({ id, role, disabled: disabledAt !== null }))
       if (user.role === "ADMINISTRATOR" && leavesNoAdministrator(accounts, { id: userId, role: user.role, disabled }))
         return refuse({ code: "last_administrator" })
+      if (user.personId && !user.disabledAt) {
+        const ownFeeds = { kind: "PERSON", subjectId: user.personId, createdById: userId, revokedAt: null }
+        await tx.feedLink.updateMany({ where: ownFeeds, data: { revokedAt: clock.now() } })
+        await noteOwnLinks(tx, userId, user.personId)
+      }
     }
     return accept({
       action: disabled ? "account.disable" : "account.enable",

@@ -16,11 +16,18 @@ import {
   type RevokeFeed,
 } from "../schema/feeds"
 import { type OpenSubject, openSubject } from "./feed-subjects"
+import { noteKnownLinks, noteLinkUse } from "./known-links"
 
 type Row = { id: string; kind: string; subjectId: string; tokenHash: string; createdByName: string; createdAt: Date }
 
 const tokenOf = (linkId: string): string => linkToken(linkId, derivedKey("feed-link"))
-const kindOf = (text: string): FeedKind | null => FEED_KINDS.find((kind) => kind === text) ?? null
+export const feedKindOf = (text: string): FeedKind | null => FEED_KINDS.find((kind) => kind === text) ?? null
+
+export function newFeedLink(actor: Actor, { kind, subjectId }: Pick<Row, "kind" | "subjectId">, createdAt: Date) {
+  const id = randomUUID()
+  const tokenHash = linkTokenHash(tokenOf(id))
+  return { id, kind, subjectId, tokenHash, createdById: actorId(actor), createdByName: actor.name, createdAt }
+}
 
 function dtoOf(row: Row, kind: FeedKind): FeedLinkDto {
   const token = tokenOf(row.id)
@@ -50,18 +57,8 @@ export function createFeedLink(actor: Actor, subject: FeedSubject): Promise<Outc
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext(${`feeds:${kind}:${subjectId}`}))`
     const standing = await tx.feedLink.count({ where: { kind, subjectId, revokedAt: null } })
     if (standing >= MOST_FEED_LINKS) return refuse({ code: "too_many_feed_links", most: MOST_FEED_LINKS })
-    const id = randomUUID()
-    const row = await tx.feedLink.create({
-      data: {
-        id,
-        kind,
-        subjectId,
-        tokenHash: linkTokenHash(tokenOf(id)),
-        createdById: actorId(actor),
-        createdByName: actor.name,
-        createdAt: clock.now(),
-      },
-    })
+    const row = await tx.feedLink.create({ data: newFeedLink(actor, subject, clock.now()) })
+    await noteKnownLinks(tx, actor, [row.id])
     await record(tx, actor, "feed.create", subject, open.value)
     return accept(dtoOf(row, kind))
   })
@@ -73,7 +70,7 @@ export function createFeedLink(actor: Actor, subject: FeedSubject): Promise<Outc
 export function revokeFeedLink(actor: Actor, { linkId }: RevokeFeed): Promise<Outcome<null, FeedRefusal>> {
   return inTransaction(async (tx): Promise<Outcome<null, FeedRefusal>> => {
     const row = await tx.feedLink.findUnique({ where: { id: linkId } })
-    const kind = row && kindOf(row.kind)
+    const kind = row && feedKindOf(row.kind)
     if (!row || !kind || row.revokedAt) return refuse({ code: "no_such_feed_link" })
     const subject = { kind, subjectId: row.subjectId }
     const open = await openSubject(tx, actor, subject)
@@ -97,6 +94,11 @@ export async function feedLinksOf(actor: Actor, subject: FeedSubject): Promise<F
     where: { kind, subjectId, revokedAt: null },
     orderBy: [{ createdAt: "asc" }, { id: "asc" }],
   })
+  await noteKnownLinks(
+    db(),
+    actor,
+    rows.map(({ id }) => id),
+  )
   return rows.map((row) => dtoOf(row, kind))
 }
 
@@ -107,6 +109,8 @@ export async function feedLinksOf(actor: Actor, subject: FeedSubject): Promise<F
 export async function feedByToken(token: string): Promise<(FeedSubject & { id: string }) | null> {
   if (!looksLikeLinkToken(token)) return null
   const row = await db().feedLink.findUnique({ where: { tokenHash: linkTokenHash(token) } })
-  const kind = row && kindOf(row.kind)
-  return row && kind && !row.revokedAt ? { id: row.id, kind, subjectId: row.subjectId } : null
+  const kind = row && feedKindOf(row.kind)
+  if (!row || !kind || row.revokedAt) return null
+  await noteLinkUse(row.id)
+  return { id: row.id, kind, subjectId: row.subjectId }
 }

@@ -125,3 +125,13 @@ export async function pathForStandingLink(
   const link = holder && (printableLink(holder, standingLinkId) ?? (await makeLinks(tx, [holder], standingLinkId))[0])
   return link?.path ?? null
 }
+
+/** Revokes these personal links, and with `renew` gives their people new ones. Callers check permissions. */
+export async function endPersonalLinks(tx: Tx, ids: string[], renew: boolean, now: Date): Promise<void> {
+  const where = { links: { some: { id: { in: ids } } } }
+  for (const { eventId } of await tx.participation.groupBy({ by: ["eventId"], where, orderBy: { eventId: "asc" } }))
+    await lockLinks(tx, eventId)
+  const holders = await tx.participation.findMany({ where, select: HOLDER })
+  await tx.personalLink.updateMany({ where: { id: { in: ids }, revokedAt: null }, data: { revokedAt: now } })
+  if (renew) await makeLinks(tx, holders)
+}

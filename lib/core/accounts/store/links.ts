@@ -3,6 +3,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { noteKnownPages } from "./known-links"
 import {
   type IssuedLink,
   type LinkHolder,
@@ -41,6 +42,7 @@ export function issueLinks(
     await tx.personalLink.updateMany({ where: { participationId, revokedAt: null }, data: { revokedAt: clock.now() } })
     const links = await makeLinks(tx, holders.value)
     await record(tx, actor, eventId, "link.issue", holders.value)
+    await noteKnownPages(tx, actor, participationIds)
     return accept(links)
   })
 }
@@ -75,6 +77,7 @@ export function linkTokensFor(
       for (const link of await makeLinks(tx, without)) known.set(link.participationId, link)
       await record(tx, actor, eventId, "link.issue", without)
     }
+    await noteKnownPages(tx, actor, participationIds)
     return accept([...new Set(participationIds)].flatMap((id) => known.get(id) ?? []))
   })
 }

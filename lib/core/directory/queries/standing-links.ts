@@ -1,20 +1,20 @@
+import { z } from "zod"
 import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { linkToken, linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { noteLinkUse } from "@/lib/core/accounts/store/known-links"
 import { eventsAllowing } from "@/lib/core/events/queries/access"
 import { servingOffice } from "@/lib/core/events/queries/office"
 import { OFFICE_ID } from "@/lib/core/events/schema"
-import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import type { Prisma, StandingLink } from "@/lib/generated/prisma/client"
-import { type Actor, actorId, type LinkActor, THE_PROGRAM } from "@/lib/kernel/actor"
-import { db, type Tx } from "@/lib/platform/db"
+import type { LinkActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
 import { derivedKey } from "@/lib/platform/secret"
-import { mayRunDirectory } from "../policy"
 import type { LinkHolder } from "../schema/inputs"
 
 export const standingToken = (linkId: string): string => linkToken(linkId, derivedKey("standing-link"))
 
 /** Null when the link was made with an earlier secret: it still works, but cannot be shown again. */
-function pathOf({ id, tokenHash }: StandingLink): string | null {
+export function standingPathOf({ id, tokenHash }: StandingLink): string | null {
   const token = standingToken(id)
   return linkTokenHash(token) === tokenHash ? `/s/${token}` : null
 }
@@ -25,44 +25,20 @@ export const linksOf = (holder: LinkHolder): Prisma.StandingLinkWhereInput => ({
   ...("personId" in holder ? { personId: holder.personId } : { unit: { name: holder.unit } }),
 })
 
+const keptReach = z.object({ eventIds: z.array(z.string()), nouns: z.array(z.string()) })
+
 /**
- * The events to which the links of this account lead; null = all. Whoever made a link knows its address, so it opens no page that
- * they could not open by the event's own link. It leads to the office's duty while its maker keeps that and sees the person.
+ * What a link opens. One of an earlier release has been shown to its maker whatever they might read. It keeps what it opened at the
+ * upgrade, and gains only the events in which that account issues links anyway.
  */
-async function reachOf({ createdById, personId }: StandingLink, tx: Tx): Promise<string[] | null> {
-  if (createdById === actorId(THE_PROGRAM)) return null
-  const user = await tx.user.findUnique({ where: { id: createdById }, select: { displayName: true, role: true } })
-  if (!user) return []
-  const issuer: Actor = { kind: "user", id: createdById, name: user.displayName, role: user.role }
-  if (mayIssueLinks(issuer, null)) return null
-  const events = await eventsAllowing(issuer, mayIssueLinks, tx)
-  if (!personId || !mayRunDirectory(issuer)) return events
-  const inOffice = { eventId: OFFICE_ID, personId }
-  const keepsDuty =
-    (await tx.participation.count({ where: inOffice })) > 0 &&
-    (await tx.person.count({ where: { id: personId, AND: await joinablePersons(tx, issuer) } })) > 0
-  return keepsDuty ? [...events, OFFICE_ID] : events
-}
-
-/** Whether the actor may know the address: its maker, and those who may issue links in every event. */
-export const mayKnowAddress = (actor: Actor, { createdById }: StandingLink): boolean =>
-  createdById === actorId(actor) || mayIssueLinks(actor, null)
-
-export type StandingLinkLine = { id: string; path: string | null; createdByName: string; createdAt: Date }
-
-/** The valid links of a holder: one, or two after a merge. Callers check that the actor sees the holder. */
-export async function standingLinksFor(actor: Actor, holder: LinkHolder): Promise<StandingLinkLine[]> {
-  const links = await db().standingLink.findMany({ where: linksOf(holder), orderBy: { createdAt: "asc" } })
-  const makers = await db().user.findMany({
-    where: { id: { in: links.map(({ createdById }) => createdById) } },
-    select: { id: true, displayName: true },
-  })
-  return links.map((link) => ({
-    id: link.id,
-    path: mayKnowAddress(actor, link) ? pathOf(link) : null,
-    createdByName: makers.find(({ id }) => id === link.createdById)?.displayName ?? "",
-    createdAt: link.createdAt,
-  }))
+export async function limitsOf(link: StandingLink): Promise<Pick<OpenedLink, "reach" | "nouns">> {
+  if (link.keptReach === null) return { reach: null, nouns: null }
+  const { eventIds, nouns } = keptReach.parse(link.keptReach)
+  const maker = await db().user.findUnique({ where: { id: link.createdById } })
+  const since = maker
+    ? await eventsAllowing({ kind: "user", id: maker.id, name: maker.displayName, role: maker.role }, mayIssueLinks)
+    : []
+  return { reach: [...new Set([...eventIds, ...since])], nouns }
 }
 
 /** For messages that leave now: the standing link of each of these participants who has one that leads to their event. */
@@ -80,8 +56,8 @@ export async function standingPathsOf(participationIds: readonly string[]): Prom
   })
   for (const { id, eventId, person } of places)
     for (const link of person.standingLinks) {
-      const path = pathOf(link)
-      if (path && ((await reachOf(link, db()))?.includes(eventId) ?? true)) paths.set(id, path)
+      const path = standingPathOf(link)
+      if (path && ((await limitsOf(link)).reach?.includes(eventId) ?? true)) paths.set(id, path)
     }
   return paths
 }
@@ -94,7 +70,14 @@ export type OpenedLink = {
   name: string
   /** The events to which it leads; null = all. */
   reach: string[] | null
+  /** Of the nouns that guard what they show by a link, those that it opens; null = all. */
+  nouns: string[] | null
 }
+
+export const opensNoun = (
+  { nouns }: Pick<OpenedLink, "nouns">,
+  noun: "car-accounts" | "veterans" | "suggestions",
+): boolean => nouns?.includes(noun) ?? true
 
 export const actorOfLink = ({ id, name }: OpenedLink): LinkActor => ({ kind: "standingLink", linkId: id, name })
 
@@ -109,7 +92,8 @@ export async function standingLinkByToken(token: string): Promise<OpenedLink | n
   const holder = link?.person ?? link?.unit
   if (!link || !holder || link.revokedAt) return null
   const { id, createdAt, personId } = link
-  return { id, createdAt, personId, name: holder.name, reach: await reachOf(link, db()) }
+  await noteLinkUse(id)
+  return { id, createdAt, personId, name: holder.name, ...(await limitsOf(link)) }
 }
 
 /** A filter for the events of a link that are known outside the office: published, or announced by a notice to `place`. The office's duty and visits need neither. */

@@ -1,8 +1,10 @@
 import { randomUUID } from "node:crypto"
 import type { z } from "zod"
+import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { pathForStandingLink } from "@/lib/core/accounts/store/link-rows"
 import { writeAudit } from "@/lib/core/audit/store"
+import type { LinkSource } from "@/lib/core/contracts/links"
 import { inParts } from "@/lib/core/people/store/in-parts"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -10,7 +12,7 @@ import { inTransaction, type Tx, transaction } from "@/lib/platform/db"
 import { mayRunDirectory } from "../policy"
 import { holdsOn } from "../queries/bodies"
 import { answersFor, personFor } from "../queries/person"
-import { eventsOfLink, linksOf, mayKnowAddress, type OpenedLink, standingToken } from "../queries/standing-links"
+import { eventsOfLink, linksOf, type OpenedLink, standingToken } from "../queries/standing-links"
 import { officeDay } from "../queries/today"
 import { unitFor } from "../queries/units"
 import type { LinkHolder, oneBodyInput } from "../schema/inputs"
@@ -88,6 +90,12 @@ export const issueLinksToMembers = (actor: Actor, { bodyId }: z.output<typeof on
     return accept({ count: links.length })
   })
 
+async function revoke(tx: Tx, links: readonly { id: string }[], now: Date): Promise<void> {
+  const ids = { in: links.map(({ id }) => id) }
+  await tx.standingLink.updateMany({ where: { id: ids }, data: { revokedAt: now } })
+  await tx.personalLink.updateMany({ where: { standingLinkId: ids, revokedAt: null }, data: { revokedAt: now } })
+}
+
 /** `revokeStandingLink` in the caller's transaction, who has checked the right. */
 export async function endStandingLinks(
   tx: Tx,
@@ -98,23 +106,40 @@ export async function endStandingLinks(
   await takeTurn(tx)
   const links = await tx.standingLink.findMany({ where: linksOf(holder) })
   if (links.length === 0) return accept(null)
-  const whole = "personId" in holder && (await answersFor(actor, [holder.personId], tx))
-  if (!whole && !links.every((link) => mayKnowAddress(actor, link))) return refuse({ code: "standing_link_of_another" })
-  const ids = { in: links.map(({ id }) => id) }
-  await tx.standingLink.updateMany({ where: { id: ids }, data: { revokedAt: now } })
-  await tx.personalLink.updateMany({ where: { standingLinkId: ids, revokedAt: null }, data: { revokedAt: now } })
+  await revoke(tx, links, now)
   await writeAudit(tx, actor, { action: "directory.link_revoke", subject })
   return accept(null)
 }
 
+/** Revokes these links. With `renew`, each holder who is left without one gets a new one. Callers check the right. */
+export const endStandingLinksById: LinkSource["end"] = async (tx, ids, { actor, renew, now }) => {
+  await takeTurn(tx)
+  await revoke(tx, await tx.standingLink.findMany({ where: { id: { in: ids }, revokedAt: null } }), now)
+  if (!renew) return
+  const left = { some: { id: { in: ids } }, none: { revokedAt: null } }
+  const persons = await tx.person.findMany({ where: { standingLinks: left }, select: { id: true } })
+  const units = await tx.unit.findMany({ where: { links: left }, select: { id: true } })
+  const holders = [...persons.map(({ id }) => ({ personId: id })), ...units.map(({ id }) => ({ unitId: id }))]
+  await tx.standingLink.createMany({ data: holders.map((holder) => newLink(actor, holder, now)) })
+}
+
+async function mayRevoke(tx: Tx, actor: Actor, holder: LinkHolder): Promise<boolean> {
+  if (mayIssueLinks(actor, null) || ("personId" in holder && (await answersFor(actor, [holder.personId], tx))))
+    return true
+  const others = await tx.standingLink.findMany({ where: { ...linksOf(holder), createdById: { not: actorId(actor) } } })
+  const linkId = { in: others.map(({ id }) => id) }
+  return (await tx.knownLink.count({ where: { userId: actorId(actor), linkId } })) === others.length
+}
+
 /**
  * Revokes a holder's standing links, and the addresses to which they have led. The links of the events themselves, such as those on
- * printed slips, stay. Refuses `standing_link_of_another` unless the actor made the link or answers for the whole person.
+ * printed slips, stay. Refuses `standing_link_of_another` unless the actor made or knows the link, or answers for the whole person.
  */
 export const revokeStandingLink = (actor: Actor, holder: LinkHolder, now: Date) =>
   inTransaction<Outcome<null>>(async (tx) => {
     const opened = await openHolder(tx, actor, holder)
     if (!opened.ok) return opened
+    if (!(await mayRevoke(tx, actor, holder))) return refuse({ code: "standing_link_of_another" })
     return endStandingLinks(tx, actor, { holder, subject: opened.value }, now)
   })
 

@@ -3,7 +3,10 @@ import type { z } from "zod"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { networkOf } from "@/lib/core/accounts/rules/throttle"
 import { count } from "@/lib/core/accounts/store/attempts"
+import { noteKnownLinks } from "@/lib/core/accounts/store/known-links"
 import { writeAudit } from "@/lib/core/audit/store"
+import type { LinkSource } from "@/lib/core/contracts/links"
+import { eventsAllowing } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
@@ -40,6 +43,7 @@ async function insertDevice(
   const { id, name, door } = await tx.doorDevice.create({
     data: { ...wanted, pairingHash: linkTokenHash(code), createdAt: now },
   })
+  if (!wanted.userId) await noteKnownLinks(tx, actor, [id])
   const after = { door, meetings: wanted.meetingIds.length }
   await writeAudit(tx, actor, {
     eventId: event.id,
@@ -149,3 +153,31 @@ export const bindCard = (actor: Actor, { eventId, participationId, card }: z.out
     await writeAudit(tx, actor, { eventId, action: card === "" ? "card.delete" : "card.create", subject })
     return accept(null)
   })
+
+/** Whoever saw a pairing code may have paired a phone of their own. A device has no successor: it is added and paired again. */
+export const liveLinks: LinkSource = {
+  async list(tx, { actor, ids, now }) {
+    const eventId = mayKeepRegister(actor, null) ? undefined : { in: await eventsAllowing(actor, mayKeepRegister, tx) }
+    const devices = await tx.doorDevice.findMany({
+      where: { id: ids && { in: ids }, eventId, userId: null, endedAt: null },
+      include: { event: { select: { id: true, title: true, endsOn: true, zone: true } } },
+    })
+    return devices
+      .filter(({ event }) => deviceExpiry(event) > now.getTime())
+      .map(({ id, name, seenAt, event }) => ({
+        id,
+        kind: "device",
+        holder: name,
+        event: { id: event.id, title: event.title },
+        handOver: "byHand",
+        href: `/events/${event.id}/attendance`,
+        usedAt: seenAt,
+      }))
+  },
+  async end(tx, ids, { now }) {
+    await tx.doorDevice.updateMany({
+      where: { id: { in: ids }, endedAt: null },
+      data: { endedAt: now, pairingHash: null },
+    })
+  },
+}

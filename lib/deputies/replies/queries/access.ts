@@ -1,7 +1,7 @@
-import { actorOfLink, type OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { actorOfLink, type OpenedLink, opensNoun } from "@/lib/core/directory/queries/standing-links"
 import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import { SIGNED } from "@/lib/deputies/suggestions/queries/filters"
-import { authorOfStandingLink, isMadeAtDesk } from "@/lib/deputies/suggestions/queries/own"
+import { authorOfStandingLink } from "@/lib/deputies/suggestions/queries/own"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { db, type Tx } from "@/lib/platform/db"
 import type { Handling, HandlingActor, SignerActor, UnitActor } from "../schema/handling"
@@ -9,19 +9,16 @@ import type { Handling, HandlingActor, SignerActor, UnitActor } from "../schema/
 export const isUnit = (actor: HandlingActor): actor is UnitActor => "unitId" in actor
 export const isSigner = (actor: HandlingActor): actor is SignerActor => "personId" in actor
 
-/** Whoever made a link knows its address, so it opens only what its maker may read. */
-const reachesDesk = async ({ id, reach }: OpenedLink): Promise<boolean> => reach === null || isMadeAtDesk(id)
-
-/** Null for the link of a person, and for one that was not made at the desk. */
+/** Null for the link of a person, and for one that does not open suggestions. */
 export async function unitOfLink(link: OpenedLink): Promise<UnitActor | null> {
   const { unitId } = await db().standingLink.findUniqueOrThrow({ where: { id: link.id }, select: { unitId: true } })
-  return unitId !== null && (await reachesDesk(link)) ? { ...actorOfLink(link), unitId } : null
+  return unitId !== null && opensNoun(link, "suggestions") ? { ...actorOfLink(link), unitId } : null
 }
 
 /** Whoever opens their own items by this link. The leader of a key suggestion need be no deputy. Null for the link of a unit. */
 export async function signerOfLink(link: OpenedLink): Promise<SignerActor | null> {
   const { personId } = link
-  return personId !== null && (await reachesDesk(link))
+  return personId !== null && opensNoun(link, "suggestions")
     ? { ...actorOfLink(link), personId }
     : authorOfStandingLink(link)
 }

@@ -1,9 +1,12 @@
-import { actorOfLink, type OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { mayIssueLinks } from "@/lib/core/accounts/policy"
+import type { LinkGuard } from "@/lib/core/contracts/links"
+import { actorOfLink, type OpenedLink, opensNoun } from "@/lib/core/directory/queries/standing-links"
+import { eventsAllowing } from "@/lib/core/events/queries/access"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { DelegateActor } from "@/lib/kernel/actor"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { ownSteps } from "../rules/own-steps"
 import { takesItems } from "../rules/signers"
 import type { LinkedAuthor, OwnStep } from "../schema/inputs"
@@ -28,10 +31,10 @@ async function isDeputy(personId: string): Promise<boolean> {
 }
 
 /** Whoever issues a link knows its address. So only the links of a session that takes items, or of its body, open a deputy's items. */
-async function opensItems(eventIds: readonly string[]): Promise<boolean> {
+async function opensItems(eventIds: readonly string[], tx: Tx = db()): Promise<boolean> {
   const ofEvents = { id: { in: [...eventIds] } }
   const OR = [{ event: ofEvents }, { body: { events: { some: ofEvents } } }]
-  return (await db().suggestionIntake.count({ where: { OR } })) > 0
+  return (await tx.suggestionIntake.count({ where: { OR } })) > 0
 }
 
 /** The deputy behind a personal link; null when the link opens no motions and suggestions. */
@@ -42,18 +45,22 @@ export async function authorOfDelegate(delegate: DelegateActor): Promise<LinkedA
   return place && (await isDeputy(place.personId)) ? { kind, name, eventId, participationId, ...place } : null
 }
 
-export async function isMadeAtDesk(linkId: string): Promise<boolean> {
-  const { createdById } = await db().standingLink.findUniqueOrThrow({ where: { id: linkId } })
-  const maker = await db().user.findUnique({ where: { id: createdById } })
-  return maker !== null && atDesk({ kind: "user", id: maker.id, name: maker.displayName, role: maker.role })
-}
-
 /** The same for a standing link. */
 export async function authorOfStandingLink(link: OpenedLink): Promise<LinkedAuthor | null> {
-  const { id, personId, reach } = link
+  const { personId, reach } = link
   if (!personId || !(await isDeputy(personId))) return null
-  if (reach && !(await opensItems(reach)) && !(await isMadeAtDesk(id))) return null
+  if (reach && !opensNoun(link, "suggestions") && !(await opensItems(reach))) return null
   return { ...actorOfLink(link), personId }
+}
+
+/** The links of signers and of units open items that only the desk reads. A session that takes items issues links to its deputies' anyway. */
+export const linkGuard: LinkGuard = async (tx, actor) => {
+  if (await atDesk(actor, tx)) return {}
+  const issues = await opensItems(await eventsAllowing(actor, mayIssueLinks, tx), tx)
+  return {
+    closedPersons: { OR: [{ keySuggestions: { some: {} } }, ...(issues ? [] : [{ signatures: { some: {} } }])] },
+    closedUnits: { suggestionAssignments: { some: { endedOn: "" } } },
+  }
 }
 
 /** The intakes in which a deputy can hand in now: sessions first. */

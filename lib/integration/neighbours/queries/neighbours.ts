@@ -1,3 +1,4 @@
+import { noteKnownLinks } from "@/lib/core/accounts/store/known-links"
 import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
@@ -34,6 +35,11 @@ export async function neighboursFor(actor: Actor, now: Date) {
     },
     orderBy: { id: "asc" },
   })
+  await noteKnownLinks(
+    db(),
+    actor,
+    rows.map(({ linkId }) => linkId).filter((id) => id !== null),
+  )
   return rows.map(({ linkId, tokenHash, shares, feeds, ...neighbour }) => {
     const token = linkId && shownToken(linkId, tokenHash)
     return {

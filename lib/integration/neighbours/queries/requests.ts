@@ -1,4 +1,5 @@
 import { linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { noteKnownLinks, noteLinkUse } from "@/lib/core/accounts/store/known-links"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { nameKey } from "@/lib/core/names/rules/normalise"
@@ -97,13 +98,20 @@ export async function requestsFor(actor: Actor, of: { meetingId: string } | { si
       return { ...shown, mayChange, path: token ? `/n/${token}` : null, busyThere: isOpen && isBusy(request) }
     }),
   )
+  await noteKnownLinks(
+    db(),
+    actor,
+    lines.filter(({ path }) => path).map(({ id }) => id),
+  )
   return lines.sort((a, b) => (a.time?.from ?? 0) - (b.time?.from ?? 0))
 }
 
 /** The request behind a link. The link is the permission. */
 export async function requestByToken(token: string, tx: Tx = db()): Promise<TimeRequestFacts | null> {
   if (!looksLikeLinkToken(token)) return null
-  return (await requestsWhere(tx, { tokenHash: linkTokenHash(token) }))[0] ?? null
+  const [request] = await requestsWhere(tx, { tokenHash: linkTokenHash(token) })
+  if (request) await noteLinkUse(request.id, tx)
+  return request ?? null
 }
 
 type PromisedTime = Interval & { name: string; isAgreed: boolean }

@@ -1,4 +1,5 @@
 import { linkToken, linkTokenHash, looksLikeLinkToken } from "@/lib/core/accounts/rules/link-token"
+import { noteKnownLinks, noteLinkUse } from "@/lib/core/accounts/store/known-links"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import type { Screen } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -27,9 +28,18 @@ export async function screensFor(actor: Actor) {
       path: hashOfScreen(screen.id) === tokenHash ? `/screen/${tokenOf(screen.id)}` : null,
     }),
   )
+  await noteKnownLinks(
+    db(),
+    actor,
+    rows.map(({ id }) => id),
+  )
   return { screens, venues }
 }
 
 /** The screen behind a link, which is the permission. */
-export const screenByToken = async (token: string): Promise<ScreenHead | null> =>
-  looksLikeLinkToken(token) ? db().screen.findUnique({ where: { tokenHash: linkTokenHash(token) } }) : null
+export async function screenByToken(token: string): Promise<ScreenHead | null> {
+  if (!looksLikeLinkToken(token)) return null
+  const screen = await db().screen.findUnique({ where: { tokenHash: linkTokenHash(token) } })
+  if (screen) await noteLinkUse(screen.id)
+  return screen
+}

@@ -1,3 +1,4 @@
+import { noteKnownPages } from "@/lib/core/accounts/store/known-links"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -6,7 +7,7 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import { db, inTransaction, type Tx } from "@/lib/platform/db"
 import { acceptUpload, type Upload } from "@/lib/platform/upload"
 import { placesWithTasks, STILL_TO_DO } from "../queries/tasks"
 import { checkEvidence } from "../rules/evidence"
@@ -167,5 +168,6 @@ export async function ownTaskPage(actor: UserActor, { eventId }: TemplateInput):
   const place = (await placesWithTasks(actor))?.find((candidate) => candidate.eventId === eventId)
   if (!place) return refuse({ code: "no_such_task" })
   const links = await linkTokensFor({ kind: "system", name: actor.name }, eventId, [place.id])
+  await noteKnownPages(db(), actor, [place.id])
   return links.ok ? accept({ path: `${links.value[0]?.path}/tasks` }) : links
 }

@@ -29,6 +29,7 @@ import { waiting as veterans } from "@/lib/veterans/queries/waiting"
 import { waiting as archive } from "@/lib/workflows/archive/queries/waiting"
 import { waiting as lateChange } from "@/lib/workflows/late-change/queries/waiting"
 import { waiting as lessons } from "@/lib/workflows/lessons/store/waiting"
+import { waiting as links } from "@/lib/workflows/links/queries/waiting"
 import { waiting as publishing } from "@/lib/workflows/publishing/queries/waiting"
 import { waiting as smallMeetings } from "@/lib/workflows/small-meetings/store/waiting"
 import { waiting as year } from "@/lib/workflows/year/queries/waiting"
@@ -67,4 +68,5 @@ export const WAITING: ByNoun<Waiting> = {
   lessons,
   archive,
   "late-change": lateChange,
+  links,
 }

@@ -91,3 +91,22 @@ test("a committee is pasted, a member replaced, the change offered, two records 
     await lookInBoth(page, `directory-${name}`)
   }
 }, 300_000)
+
+test("a link is replaced on the page of links, and those that a disabled account knows with one press", async () => {
+  const admin = await signedIn("admin", "/directory/links?kind=personal")
+  await admin.locator("tbody").getByRole("checkbox").first().check()
+  await pressButton(admin, "更换链接")
+  await sendDialog(admin)
+  await seeText(admin, "1 个原链接已失效")
+  await lookInBoth(admin, "directory-links")
+  await rows(`insert into "KnownLink" select u.id, link.id from "User" u,
+    (select id from "PersonalLink" where "revokedAt" is null and "standingLinkId" is null limit 2) link
+    where "loginName" = 'jingban' on conflict do nothing`)
+  await rows(`update "User" set "disabledAt" = now() where "loginName" = 'jingban'`)
+  await admin.goto("/admin/accounts")
+  await seeText(admin, "仍知悉有效链接的地址")
+  await lookAt(admin, "accounts-left-links")
+  await admin.getByRole("button", { name: /^全部更换/ }).click()
+  await seeText(admin, "个原链接已失效")
+  await admin.getByRole("button", { name: /^全部更换/ }).waitFor({ state: "detached" })
+})

@@ -16,6 +16,8 @@ const EXPORTS = {
   installation: "installation",
   jobs: "jobs",
   "link-cards": "linkCards",
+  "link-guards": "linkGuard",
+  "live-links": "liveLinks",
   "meeting-lines": "meetingLines",
   "meeting-state": "stillOpen",
   "on-change": "onChange",

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { allowancesFor, statementsFor } from "@/lib/cars/car-accounts/queries/allowances"
 import { carCostsOfEvent } from "@/lib/cars/car-accounts/queries/event-costs"
 import { previewList } from "@/lib/cars/car-accounts/queries/import"
-import { allowanceOfLink, driverLinksFor, driverOfLink, driverView } from "@/lib/cars/car-accounts/queries/links"
+import { allowanceOfLink, driverOfLink, driversToLink, driverView } from "@/lib/cars/car-accounts/queries/links"
 import { registerFor, registerTripFor } from "@/lib/cars/car-accounts/queries/register"
 import { search } from "@/lib/cars/car-accounts/queries/search"
 import { sheetOf } from "@/lib/cars/car-accounts/queries/sheets"
@@ -33,11 +33,12 @@ import { placeRide } from "@/lib/cars/cars/rules/moves"
 import { withCars } from "@/lib/cars/cars/store/lock"
 import { makeRequest } from "@/lib/cars/cars/store/requests"
 import { writeDraft } from "@/lib/cars/cars/store/write"
-import { standingLinkByToken, standingLinksFor } from "@/lib/core/directory/queries/standing-links"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
+import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
@@ -265,7 +266,7 @@ test("statements, slips and accounts add up, and each reader gets only their own
   const closed = [
     allowancesFor(clerk, 2027, EVENING),
     statementsFor(clerk, {}, EVENING),
-    driverLinksFor(clerk, EVENING),
+    driversToLink(clerk, EVENING),
     registerTripFor(door, tripId, EVENING),
   ]
   expect(await Promise.all(closed)).toEqual([null, null, null, null])
@@ -281,8 +282,14 @@ test("statements, slips and accounts add up, and each reader gets only their own
     1_996_400,
     null,
   ])
-  await db().standingLink.updateMany({ data: { createdById: (await makeUser("zuzhi", "ORGANISER")).id } })
-  expect(await allowanceOfLink(link, EVENING)).toBeNull()
+  const organiser = await makeUser("zuzhi", "ORGANISER")
+  await db().person.update({ where: { id: gao.id }, data: { keptFor: "" } })
+  await db().event.updateMany({ data: { shared: true } })
+  await db().body.updateMany({ data: { shared: true } })
+  expect(await standingLinksFor(organiser, { personId: gao.id })).toMatchObject([{ path: null }])
+  await db().carRule.updateMany({ data: { approverId: organiser.id } })
+  expect(await standingLinksFor(organiser, { personId: gao.id })).toMatchObject([{ path: expect.any(String) }])
+  expect(await allowanceOfLink({ ...link, nouns: [] }, EVENING)).toBeNull()
   const place = await db().participation.findFirstOrThrow({ where: { eventId: OFFICE_ID, personId: gao.id } })
   const lines = await linesOfPerson({
     eventId: OFFICE_ID,

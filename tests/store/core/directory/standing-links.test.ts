@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { linkTokensFor, revokeLink } from "@/lib/core/accounts/store/links"
-import { eventsOfLink, standingLinkByToken, standingLinksFor } from "@/lib/core/directory/queries/standing-links"
+import { eventsOfLink, standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import type { LinkHolder } from "@/lib/core/directory/schema/inputs"
 import { followStandingLink, issueStandingLink, revokeStandingLink } from "@/lib/core/directory/store/standing-links"
 import { drainOutbox } from "@/lib/core/notices/store/drain"
@@ -10,10 +10,12 @@ import type { Mail } from "@/lib/platform/channels/sender"
 import { db } from "@/lib/platform/db"
 import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
 import { unitFeed } from "@/lib/session/itineraries/queries/feeds/unit"
+import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { accepted, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { rowsWithTokens } from "@/tests/support/stored-tokens"
+import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
 
@@ -28,7 +30,7 @@ async function issued(actor: UserActor, holder: LinkHolder) {
   return { path: line?.path, open }
 }
 
-it("one address leads to a person's page in each event that its maker runs, is in the notices, and ends when it is revoked", async () => {
+it("one address leads to a person's page in each event, whoever made it, is in the notices, and ends when it is revoked", async () => {
   const first = await smallSession("1")
   const second = await smallSession("2")
   const { organiser } = first
@@ -37,7 +39,8 @@ it("one address leads to a person's page in each event that its maker runs, is i
   await db()
     .$executeRaw`UPDATE "Meeting" SET "startsAt" = "startsAt" + interval '7 days', "endsAt" = "endsAt" + interval '7 days' WHERE "eventId" = ${second.eventId}`
   await db().event.update({ where: { id: second.eventId }, data: { startsOn: "2027-01-20", endsOn: "2027-01-21" } })
-  const { path, open } = await issued(organiser, { personId })
+  accepted(await issueStandingLink(organiser, { personId }, ISSUED))
+  const { path, open } = await issued(await makeUser("admin", "ADMINISTRATOR"), { personId })
   expect(await eventsOfLink(await open()), "a draft is not announced").toEqual([])
   await published(first)
   await published(second)
@@ -45,16 +48,17 @@ it("one address leads to a person's page in each event that its maker runs, is i
   const mails: Mail[] = []
   await drainOutbox(() => NOW, { send: async (mail) => ({ sent: mails.push(mail) > 0 }), close: () => undefined })
   const own = mails.filter(({ to }) => to.startsWith("ligong"))
-  expect(own.map(({ text }) => text.includes(path)).sort(), "the other organiser's event sends its own link").toEqual([
-    false,
-    true,
-  ])
-  expect(await followStandingLink(await open(), second.eventId)).toBeNull()
-  expect((await personFeed(personId, (await open()).reach))?.parts).toHaveLength(1)
-  expect(await standingLinksFor(second.organiser, { personId })).toMatchObject([{ path: null }])
+  expect(own.map(({ text }) => text.includes(path))).toEqual([true, true])
+  expect((await personFeed(personId, (await open()).reach))?.parts).toHaveLength(2)
+  for (const each of [organiser, second.organiser])
+    expect(await standingLinksFor(each, { personId }), "it opens the other's event").toMatchObject([{ path: null }])
   expect(codeOf(await revokeStandingLink(second.organiser, { personId }, NOW))).toBe("standing_link_of_another")
+  await db().event.update({ where: { id: first.eventId }, data: { shared: true } })
+  expect(await standingLinksFor(second.organiser, { personId })).toMatchObject([{ path }])
+  const body = await db().body.create({ data: { name: "专班", kind: "other", members: { create: { personId } } } })
+  expect(await standingLinksFor(second.organiser, { personId }), "a restricted body").toMatchObject([{ path: null }])
+  await db().body.delete({ where: { id: body.id } })
 
-  await db().eventMember.create({ data: { eventId: second.eventId, userId: organiser.id } })
   expect((await eventsOfLink(await open())).map(({ id }) => id)).toEqual([second.eventId, first.eventId])
   accepted(await revokeLink(second.organiser, second.eventId, second.people.李龚))
   expect(await followStandingLink(await open(), second.eventId), "the event has revoked this person's links").toBeNull()

@@ -1,4 +1,4 @@
-import { standingLinkByToken, standingLinksFor } from "@/lib/core/directory/queries/standing-links"
+import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import type { LinkHolder } from "@/lib/core/directory/schema/inputs"
 import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { signerOfLink, unitOfLink } from "@/lib/deputies/replies/queries/access"
@@ -15,6 +15,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { db, inTransaction } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
+import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 
 const HANDED_ON = "2026-03-10"

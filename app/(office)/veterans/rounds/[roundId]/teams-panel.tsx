@@ -1,4 +1,4 @@
-import { getTranslations } from "next-intl/server"
+import { getLocale, getTranslations } from "next-intl/server"
 import QRCode from "qrcode"
 import { PersonPicker } from "@/components/core/directory/person-picker"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
@@ -8,9 +8,12 @@ import { FileLink } from "@/components/ui/file-link"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
+import { opensNoun } from "@/lib/core/directory/queries/standing-links"
 import type { Actor } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
 import { baseUrl } from "@/lib/platform/base-url"
 import type { Team } from "@/lib/veterans/schema/round"
+import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { issueStandingLinkAction } from "../../../directory/actions"
 import { Aside } from "../../_components/parts"
 import { deleteRoundTeamAction, saveRoundTeamAction } from "../../actions"
@@ -39,10 +42,10 @@ async function TeamDialog({ roundId, team, proposed }: { roundId: string; team?:
 }
 
 /** The way of a team's responsible person to the page of their phone. */
-async function TeamLink({ shown, actor, team: { id, name, leader } }: ShownRound & { actor: Actor; team: Team }) {
+async function TeamLink({ actor, team: { id, name, leader } }: { actor: Actor; team: Team }) {
   const t = await getTranslations("veterans")
-  const link = shown.links.get(id)
   if (!leader) return null
+  const [link] = await standingLinksFor(actor, { personId: leader.personId })
   if (!link && mayRunDirectory(actor))
     return (
       <ActionButton
@@ -53,10 +56,17 @@ async function TeamLink({ shown, actor, team: { id, name, leader } }: ShownRound
         input={{ holder: { personId: leader.personId } }}
       />
     )
-  if (!link?.leads || !link.path)
-    return <Aside>{t(!link ? "team.noLink" : link.leads ? "team.hasLink" : "team.foreignLink")}</Aside>
-  const address = baseUrl() + link.path
-  return <PhoneLink team={name} address={address} code={await QRCode.toDataURL(address, { margin: 1, width: 220 })} />
+  const leads = link && opensNoun(link, "veterans")
+  if (!leads || !link.path)
+    return <Aside>{t(!link ? "team.noLink" : leads ? "team.hasLink" : "team.foreignLink")}</Aside>
+  const address = `${baseUrl()}${link.path}/teams/${id}`
+  const outsiders = listed(link.outsiders, await getLocale())
+  return (
+    <>
+      <PhoneLink team={name} address={address} code={await QRCode.toDataURL(address, { margin: 1, width: 220 })} />
+      {outsiders ? <Aside>{(await getTranslations("directory"))("link.outsiders", { names: outsiders })}</Aside> : null}
+    </>
+  )
 }
 
 export async function TeamsPanel({ shown, actor }: ShownRound & { actor: Actor }) {
@@ -78,7 +88,7 @@ export async function TeamsPanel({ shown, actor }: ShownRound & { actor: Actor }
           <Aside>{team.others}</Aside>
         </div>,
         count,
-        round.closed ? "" : <TeamLink key="link" shown={shown} actor={actor} team={team} />,
+        round.closed ? "" : <TeamLink key="link" actor={actor} team={team} />,
         <div key="actions" className="flex flex-wrap gap-1">
           {count > 0 ? (
             <FileLink size="sm" href={`/veterans/paper?paper=routes&round=${roundId}&team=${team.id}`}>

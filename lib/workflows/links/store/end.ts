@@ -1,0 +1,90 @@
+import type { z } from "zod"
+import type { oneAccountInput } from "@/lib/core/accounts/schema"
+import type { LiveLink } from "@/lib/core/accounts/schema/live-links"
+import { manageAccounts } from "@/lib/core/accounts/store/account-rows"
+import { writeAudits } from "@/lib/core/audit/store"
+import type { LinkEnding } from "@/lib/core/contracts/links"
+import { mayOpenDirectory } from "@/lib/core/directory/policy"
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { inParts } from "@/lib/core/people/store/in-parts"
+import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { namedFor } from "../queries/left-behind"
+import { idsKnownBy, liveLinks, type SourcedLink } from "../queries/live"
+import type { EndedLinks, endLinksInput, NamedLink } from "../schema"
+
+/** A second press waits, and then finds the links gone. */
+const takeTurn = (tx: Tx): Promise<number> => tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('ending-links'))`
+
+/** Messages carry the address of their reader's page. A new standing link leads to every event, so its holder gets one message. */
+async function tellHolders(tx: Tx, links: readonly LiveLink[], now: Date): Promise<string[]> {
+  const byMessage = links.filter(({ handOver }) => handOver === "message")
+  const standing = new Set(byMessage.filter(({ kind }) => kind === "standing").map(({ personId }) => personId))
+  const due = byMessage.filter(({ kind, personId }) => kind === "standing" || !standing.has(personId))
+  const unreached: string[] = []
+  for (const [eventId, some] of groupedBy(due, ({ event }) => event?.id)) {
+    const words = (locale: Locale) => {
+      const t = wordsFor(locale, "links")
+      return { title: t("message.title"), body: t("message.body"), lines: [] }
+    }
+    const topic = some[0]?.event?.title ?? wordsFor(DEFAULT_LOCALE, "links")("title")
+    const personIds = some.map(({ personId }) => personId as string)
+    unreached.push(...(await tellPersons(tx, { noun: "links", topic, personIds, words, eventId }, now)))
+  }
+  return [...new Set(unreached)]
+}
+
+async function end(tx: Tx, links: readonly SourcedLink[], ending: LinkEnding): Promise<EndedLinks> {
+  const { actor, renew, now } = ending
+  for (const [source, some] of groupedBy(links, (link) => link.source))
+    for (const ids of inParts(some.map(({ id }) => id))) await source.end(tx, ids, ending)
+  const records = links.map(({ id, kind, holder: title, personId, event }) => ({
+    eventId: event?.id,
+    action: renew ? "links.replace" : "links.revoke",
+    subject: personId ? { kind: "person", id: personId, title } : { kind: "links", id, title },
+    after: { kind },
+  }))
+  for (const part of inParts(records)) await writeAudits(tx, actor, part)
+  const renewed = renew ? links : []
+  return {
+    count: links.length,
+    unreached: await tellHolders(tx, renewed, now),
+    byHand: renewed.filter(({ handOver }) => handOver === "byHand"),
+  }
+}
+
+const named = ({ id, kind, holder, event, href }: NamedLink): NamedLink => ({ id, kind, holder, event, href })
+
+/** Revokes links, or replaces them and tells their holders. Refusals: not_allowed, no_such_link. */
+export const endLinks = (actor: Actor, { linkIds, renew }: z.output<typeof endLinksInput>, now: Date) =>
+  inTransaction<Outcome<EndedLinks>>(async (tx) => {
+    if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
+    await takeTurn(tx)
+    const ids = [...new Set(linkIds)]
+    const links = await liveLinks(tx, { actor, now, ids })
+    if (links.length < ids.length) return refuse({ code: "no_such_link" })
+    const ended = await end(tx, links, { actor, renew, now })
+    return accept({ ...ended, byHand: ended.byHand.map(named) })
+  })
+
+/**
+ * Replaces every link whose address a disabled account knows. Those of its own person are revoked, because their successors would be
+ * sent to whoever has left. Refusals: not_allowed, no_such_account.
+ */
+export const replaceKnownLinks = (actor: Actor, { userId }: z.output<typeof oneAccountInput>, now: Date) =>
+  manageAccounts<Outcome<EndedLinks>>(actor, async (tx) => {
+    const user = await tx.user.findFirst({ where: { id: userId, disabledAt: { not: null } } })
+    if (!user) return refuse({ code: "no_such_account" })
+    await takeTurn(tx)
+    const links = await liveLinks(tx, { actor: THE_PROGRAM, now, ids: await idsKnownBy(tx, userId) })
+    const isOwn = ({ personId }: LiveLink): boolean => personId === user.personId
+    await end(tx, links.filter(isOwn), { actor, renew: false, now })
+    const others = links.filter((link) => !isOwn(link))
+    const { unreached, byHand } = await end(tx, others, { actor, renew: true, now })
+    await tx.knownLink.deleteMany({ where: { userId } })
+    return accept({ count: links.length, unreached, byHand: byHand.map((link) => namedFor(actor, link)) })
+  })
