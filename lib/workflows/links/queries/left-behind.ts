@@ -2,7 +2,7 @@ import { mayIssueLinks, mayManageAccounts } from "@/lib/core/accounts/policy"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { NamedLink } from "../schema"
-import { idsKnownBy, liveLinks } from "./live"
+import { idsKnownBy, linksFor } from "./live"
 
 /** The officer who keeps the accounts sees no events. */
 export const namedFor = (actor: Actor, { id, kind, holder, event, href }: NamedLink): NamedLink => ({
@@ -30,7 +30,7 @@ export type LeftLinks = { userId: string; name: string; links: (NamedLink & { is
 export async function linksLeftBehind(actor: Actor, now: Date): Promise<LeftLinks[]> {
   const left: LeftLinks[] = []
   for (const { id, displayName: name, personId } of await leaversFor(actor)) {
-    const live = await liveLinks(db(), { actor: THE_PROGRAM, now, ids: await idsKnownBy(db(), id) })
+    const live = await linksFor(db(), { actor: THE_PROGRAM, now, ids: await idsKnownBy(db(), id) })
     const links = live.map((link) => ({ ...namedFor(actor, link), isOwn: link.personId === personId }))
     if (links.length > 0) left.push({ userId: id, name, links })
   }

@@ -13,7 +13,7 @@ const SOURCES: readonly LinkSource[] = [STANDING, ...Object.values(LINK_SOURCES)
 export type SourcedLink = LiveLink & { readonly source: LinkSource }
 
 /** The links of all nouns that work, and whose addresses the actor may know. */
-export async function liveLinks(tx: Tx, input: LinksInput, sources = SOURCES): Promise<SourcedLink[]> {
+export async function linksFor(tx: Tx, input: LinksInput, sources = SOURCES): Promise<SourcedLink[]> {
   const found: SourcedLink[][] = []
   for (const source of sources)
     for (const ids of input.ids ? inParts(input.ids) : [undefined])
@@ -36,7 +36,7 @@ export async function knowersOf(links: readonly SourcedLink[], now: Date): Promi
   for (const { id, displayName: name, role, personId, disabledAt } of users) {
     const theirs = links.filter((link) => byUser.get(id)?.some(({ linkId }) => linkId === link.id))
     const input = { actor: { kind: "user", id, name, role } as const, now, ids: theirs.map((link) => link.id) }
-    const allowed = disabledAt ? [] : await liveLinks(db(), input, [...new Set(theirs.map(({ source }) => source))])
+    const allowed = disabledAt ? [] : await linksFor(db(), input, [...new Set(theirs.map(({ source }) => source))])
     for (const link of theirs) {
       const isAllowed = link.personId === personId || allowed.some((other) => other.id === link.id)
       knowers.get(link.id)?.push({ id, name, isOutsider: disabledAt !== null || !isAllowed })

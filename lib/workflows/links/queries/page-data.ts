@@ -5,7 +5,7 @@ import type { Paged } from "@/lib/core/directory/schema/inputs"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { LinksView } from "../schema"
-import { idsKnownBy, type Knower, knowersOf, liveLinks } from "./live"
+import { idsKnownBy, type Knower, knowersOf, linksFor } from "./live"
 
 export type LinkLine = LiveLink & { readonly usedAt: Date | null; readonly knowers: readonly Knower[] }
 
@@ -26,7 +26,7 @@ export async function linksPage(
   if (!mayOpenDirectory(actor)) return null
   const uses = new Map((await db().linkUse.findMany()).map(({ linkId, at }) => [linkId, at]))
   const ids = knownBy === "" ? undefined : await idsKnownBy(db(), knownBy)
-  const found = (await liveLinks(db(), { actor, now, ids }))
+  const found = (await linksFor(db(), { actor, now, ids }))
     .filter((link) => kind === "" || link.kind === kind || (kind === "limited" && link.isLimited))
     .filter(({ holder, event }) => holder.includes(q) || event?.title.includes(q))
     .map((link) => ({ ...link, usedAt: link.usedAt ?? uses.get(link.id) ?? null }))

@@ -4,11 +4,11 @@ import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { leaversFor } from "./left-behind"
-import { idsKnownBy, liveLinks } from "./live"
+import { idsKnownBy, linksFor } from "./live"
 
 async function knowsLiveLink(userId: string, now: Date): Promise<boolean> {
   for (const ids of inParts(await idsKnownBy(db(), userId)))
-    if ((await liveLinks(db(), { actor: THE_PROGRAM, now, ids })).length > 0) return true
+    if ((await linksFor(db(), { actor: THE_PROGRAM, now, ids })).length > 0) return true
   return false
 }
 

@@ -4,7 +4,7 @@ import type { LinkHolder } from "@/lib/core/directory/schema/inputs"
 import type { Actor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
-import { knowersOf, liveLinks, STANDING } from "../queries/live"
+import { knowersOf, linksFor, STANDING } from "../queries/live"
 
 type StandingLinkLine = {
   readonly id: string
@@ -20,7 +20,7 @@ type StandingLinkLine = {
 export async function standingLinksFor(actor: Actor, holder: LinkHolder): Promise<StandingLinkLine[]> {
   const now = clock.now()
   const links = await db().standingLink.findMany({ where: linksOf(holder), orderBy: { createdAt: "asc" } })
-  const shown = await liveLinks(db(), { actor, now, ids: links.map(({ id }) => id) }, [STANDING])
+  const shown = await linksFor(db(), { actor, now, ids: links.map(({ id }) => id) }, [STANDING])
   const knowers = await knowersOf(shown, now)
   await noteKnownLinks(db(), actor, [...knowers.keys()])
   return Promise.all(

@@ -14,7 +14,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { namedFor } from "../queries/left-behind"
-import { idsKnownBy, liveLinks, type SourcedLink } from "../queries/live"
+import { idsKnownBy, linksFor, type SourcedLink } from "../queries/live"
 import type { EndedLinks, endLinksInput, NamedLink } from "../schema"
 
 /** A second press waits, and then finds the links gone. */
@@ -65,7 +65,7 @@ export const endLinks = (actor: Actor, { linkIds, renew }: z.output<typeof endLi
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
     await takeTurn(tx)
     const ids = [...new Set(linkIds)]
-    const links = await liveLinks(tx, { actor, now, ids })
+    const links = await linksFor(tx, { actor, now, ids })
     if (links.length < ids.length) return refuse({ code: "no_such_link" })
     const ended = await end(tx, links, { actor, renew, now })
     return accept({ ...ended, byHand: ended.byHand.map(named) })
@@ -80,7 +80,7 @@ export const replaceKnownLinks = (actor: Actor, { userId }: z.output<typeof oneA
     const user = await tx.user.findFirst({ where: { id: userId, disabledAt: { not: null } } })
     if (!user) return refuse({ code: "no_such_account" })
     await takeTurn(tx)
-    const links = await liveLinks(tx, { actor: THE_PROGRAM, now, ids: await idsKnownBy(tx, userId) })
+    const links = await linksFor(tx, { actor: THE_PROGRAM, now, ids: await idsKnownBy(tx, userId) })
     const isOwn = ({ personId }: LiveLink): boolean => personId === user.personId
     await end(tx, links.filter(isOwn), { actor, renew: false, now })
     const others = links.filter((link) => !isOwn(link))
