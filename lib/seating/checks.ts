@@ -34,6 +34,7 @@ const CHECKS: Readonly<Record<Code, Check>> = {
   unusable_seat: check("blocksPublishing"),
   rostrum_order: check("blocksPublishing"),
   rostrum_unranked: { severity: "warning", mendedAt: "people" },
+  leaders_in_audience: check("warning"),
   rostrum_changed: { severity: "warning", mendedAt: "releases" },
   constraint_broken: check("blocksPublishing"),
   delegation_split: check("warning"),

@@ -17,7 +17,7 @@ export { type SeatReason, seatReason } from "./schema/reason"
 import { tableSettings } from "./schema/table"
 
 /** Who sits on the 主席台: by the kind of the meeting, or set by hand. */
-export const ROSTRUM_MODES = ["byKind", "executive", "presidium", "chairs", "empty"] as const
+export const ROSTRUM_MODES = ["byKind", "executive", "presidium", "leaders", "chairs", "empty"] as const
 export const DELEGATION_ORDERS = ["leftToRight", "centreOut", "rotated"] as const
 
 const category = z.enum(CATEGORIES)
@@ -128,6 +128,8 @@ export type SeatingFinding = {
   | { code: "rostrum_order"; row: string; count: number; name: string; onStage: "yes" | "no" }
   /** Their places by precedence are a guess. */
   | { code: "rostrum_unranked"; count: number; names: ListValue }
+  /** `seats`: how many are empty on the rostrum. */
+  | { code: "leaders_in_audience"; count: number; seats: number; names: ListValue }
   | { code: "delegation_split"; delegation: string; parts: number }
   | { code: "head_not_in_front"; delegation: string; name: string }
   | { code: "stroke_order"; delegation: string; count: number; name: string }

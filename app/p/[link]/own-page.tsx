@@ -11,6 +11,7 @@ import { PersonLines } from "@/components/session/itinerary/person-lines"
 import { EmptyState } from "@/components/ui/panel"
 import { carsInUse } from "@/lib/cars/cars/queries/own"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting, isVisit } from "@/lib/core/events/schema"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
@@ -79,7 +80,7 @@ export async function ownPage(link: string, search: URLSearchParams): Promise<Re
         words={words}
         link={link}
         name={part.name}
-        deputy={part.category === "DEPUTY" && !isSmallMeeting(event)}
+        deputy={part.category === "DEPUTY" && isOfCongress(event)}
         line={[event.shortTitle, part.groupName].filter(Boolean).join(" · ")}
         version={isSmallMeeting(event) ? null : (version?.number ?? null)}
         size={size}

@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { Badge } from "@/components/ui/badge"
 import { classNames } from "@/components/ui/class-names"
 import { headTally, linesAt, linesByGroup, memberLines, type RollLine } from "@/lib/day/attendance/rules/tally"
-import { entryTime } from "@/lib/day/attendance/rules/words"
+import { assemblyIn, entryTime } from "@/lib/day/attendance/rules/words"
 import type { Roll } from "@/lib/day/attendance/schema/register"
 import { TallyBar } from "./tally-bar"
 
@@ -40,7 +40,7 @@ export function BoardGroups({ roll, lines }: { roll: Roll; lines: readonly RollL
             className="flex flex-auto flex-wrap content-center items-center gap-x-3 border-line-2 border-b py-1.5 last:border-b-0"
           >
             <span className="w-32 leading-tight lg:w-[9.5em]">
-              {name || common(groups.length > 1 ? "noGroup" : "everybody")}
+              {name || common(groups.length > 1 ? "noGroup" : "everybody", assemblyIn(roll))}
             </span>
             <TallyBar tally={tally} className="h-4 w-14 lg:w-28" />
             <span className="w-[4.2em] whitespace-nowrap text-right text-ink-2">

@@ -9,7 +9,7 @@ import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
 import { linesAt } from "@/lib/day/attendance/rules/tally"
-import { entryTime } from "@/lib/day/attendance/rules/words"
+import { entryTime, groupText } from "@/lib/day/attendance/rules/words"
 import type { callInput, MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { CALL_KINDS } from "@/lib/day/attendance/schema/register"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -42,7 +42,7 @@ export function CallList({ note, reveal, ...input }: Props) {
             <span className="min-w-56 flex-1">
               <strong>{name}</strong>{" "}
               <span className="text-ink-2">
-                {group || common(`category.${category}`)} {duty}
+                {groupText(live.roll, { group, category }, common)} {duty}
               </span>{" "}
               {call ? (
                 <Badge mark tone={call === "UNREACHABLE" ? "seal" : "amber"}>

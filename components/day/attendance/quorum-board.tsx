@@ -1,5 +1,6 @@
 "use client"
 
+import { assemblyIn } from "@/lib/day/attendance/rules/words"
 import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
 import type { z } from "zod"
@@ -222,7 +223,7 @@ export function QuorumBoard({
           !roll.hall && lines.some(({ moves }) => moves.arrived) && "lg:grid-cols-[3fr_1fr]",
         )}
       >
-        <Scroller label={t("paper.byGroup")} className="rounded-lg border border-line bg-white">
+        <Scroller label={t("paper.byGroup", assemblyIn(roll))} className="rounded-lg border border-line bg-white">
           <BoardGroups roll={roll} lines={lines} />
         </Scroller>
         <div className="flex flex-col gap-1 rounded-lg border border-line bg-white p-3 empty:hidden">

@@ -4,7 +4,7 @@ import { useState } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { TextField } from "@/components/ui/field"
 import { ThumbButton } from "@/components/ui/thumb-button"
-import { entryTime, rollSeatText } from "@/lib/day/attendance/rules/words"
+import { entryTime, groupText, rollSeatText } from "@/lib/day/attendance/rules/words"
 import { messageWith } from "@/lib/kernel/sentence"
 import { ANSWER_TONES, type DoorAnswer, type DoorDesk, isUndoable } from "./use-door"
 
@@ -86,7 +86,7 @@ export function AnswerCard(props: Props) {
         </p>
         {person ? (
           <p className="m-0 text-[18px] leading-snug">
-            {person.group || common(`category.${person.category}`)}{" "}
+            {groupText(desk.roll, person, common)}{" "}
             {person.standsFor ? common("standsFor", { name: person.standsFor }) : ""}
             <span className="block text-[15px] text-ink-2">{person.unit}</span>
           </p>

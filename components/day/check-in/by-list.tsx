@@ -4,6 +4,7 @@ import { CheckField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
 import { ThumbButton } from "@/components/ui/thumb-button"
 import { headTally, linesAt, linesByGroup } from "@/lib/day/attendance/rules/tally"
+import { ungroupedText } from "@/lib/day/attendance/rules/words"
 import type { DoorDesk } from "./use-door"
 
 /**
@@ -20,6 +21,11 @@ export function ByList({ desk }: { desk: DoorDesk }) {
     desk.roll,
     desk.lines.filter(({ person }) => person.expected),
   )
+  const ungrouped = ungroupedText(
+    desk.roll,
+    desk.roll.people.filter(({ expected, group }) => expected && !group),
+    common,
+  )
   const open = (group: string | null) => {
     setChosen(group)
     setChanged([])
@@ -29,7 +35,7 @@ export function ByList({ desk }: { desk: DoorDesk }) {
       <div className="grid grid-cols-2 gap-2">
         {groups.map(([name, lines]) => (
           <ThumbButton key={name} onClick={() => open(name)}>
-            {name || common("noGroup")}{" "}
+            {name || ungrouped}{" "}
             <span className="font-normal text-ink-2">
               {headTally(lines)[leaving ? "inside" : "came"]}/{lines.length}
             </span>
@@ -42,7 +48,7 @@ export function ByList({ desk }: { desk: DoorDesk }) {
   const ticked = people.map(({ id }) => id).filter((id) => changed.includes(id) === leaving)
   return (
     <>
-      <FieldGroup legend={t(leaving ? "tickLeaving" : "untick", { group: chosen || common("noGroup") })} least={104}>
+      <FieldGroup legend={t(leaving ? "tickLeaving" : "untick", { group: chosen || ungrouped })} least={104}>
         {people.map(({ id, name }) => (
           <CheckField
             key={id}

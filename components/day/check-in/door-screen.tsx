@@ -4,7 +4,7 @@ import { useEffect, useState } from "react"
 import { classNames } from "@/components/ui/class-names"
 import { CheckField } from "@/components/ui/field"
 import { ThumbButton } from "@/components/ui/thumb-button"
-import { entryTime } from "@/lib/day/attendance/rules/words"
+import { assemblyIn, entryTime } from "@/lib/day/attendance/rules/words"
 import type { DoorWay, RegisterCopy } from "@/lib/day/attendance/schema/register"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { AnswerCard, AnswerLine, answerSubject } from "./answers"
@@ -54,7 +54,7 @@ function Direction({ desk }: { desk: DoorDesk }) {
   )
 }
 
-function DoorCounts({ desk: { lines, door } }: { desk: DoorDesk }) {
+function DoorCounts({ desk: { lines, door, roll } }: { desk: DoorDesk }) {
   const t = useTranslations("checkIn")
   const common = useTranslations("register")
   const atThisDoor = lines.filter(({ moves }) => moves.arrived?.door === door)
@@ -65,7 +65,7 @@ function DoorCounts({ desk: { lines, door } }: { desk: DoorDesk }) {
       </span>
       {[...groupedBy(atThisDoor, ({ person }) => person.category)].map(([category, own]) => (
         <span key={category}>
-          {common(`category.${category}`)} <strong className="text-ink">{own.length}</strong>
+          {common(`category.${category}`, assemblyIn(roll))} <strong className="text-ink">{own.length}</strong>
         </span>
       ))}
     </p>

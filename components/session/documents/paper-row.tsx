@@ -12,7 +12,7 @@ import { SheetPicture } from "./sheet-picture"
 type Props = {
   eventId: string
   version: string
-  sheet: Pick<PrintSheet, "meeting" | "seated" | "onStage" | "ways">
+  sheet: Pick<PrintSheet, "meeting" | "seated" | "onStage" | "ways" | "assembly">
   paper: PaperKind
 }
 
@@ -114,12 +114,12 @@ function sentence(
   t: Translator<"documents">,
   kind: PaperKind["kind"],
   chosen: Readonly<Record<string, string>>,
-  { seated, onStage, meeting }: Props["sheet"],
+  { seated, onStage, meeting, assembly }: Props["sheet"],
 ): string {
   if (kind === "name-cards") {
     const cards = chosen.part === "stage" ? onStage : chosen.part === "hall" ? seated - onStage : seated
     const how = messageOfData(t, `cards.hint.${chosen.cards}`)
     return t("about.name-cards", { count: cards + Number(chosen.spares ?? 0), how })
   }
-  return t(`about.${kind}`, { count: kind === "sign-in" || kind === "photo" ? meeting.expected : seated })
+  return t(`about.${kind}`, { count: kind === "sign-in" || kind === "photo" ? meeting.expected : seated, assembly })
 }

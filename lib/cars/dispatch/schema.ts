@@ -63,7 +63,7 @@ export type RideRequest = {
   readonly alsoWith?: readonly string[]
   /** Only these vehicles may take it. */
   readonly vehicles?: readonly string[]
-  /** From 0 (the default) to 3. If cars are short, the higher one is served. */
+  /** From 0 (the default) to 3, also between whole numbers. If cars are short, the higher one is served. */
   readonly priority?: number
 }
 

@@ -7,6 +7,7 @@ import { tableRoom } from "./around/sides"
 import { attendingOf } from "./attending"
 import { asRequired, checkConstraints } from "./check-constraints"
 import { checkDelegations } from "./check-delegations"
+import { checkLeaders } from "./check-leaders"
 import { checkStage } from "./check-stage"
 import { askedOf } from "./constraints/asked"
 import { hallIndex } from "./constraints/hall-index"
@@ -65,6 +66,7 @@ export function checkSeating(plan: PlanToCheck): SeatingFinding[] {
   const asked = constraints.length > 0 ? askedOf(plan, constraints) : null
   findings.push(
     ...checkRanks(plan, sitting),
+    ...checkLeaders(plan, sitting),
     ...(plan.geometry.tables.length > 0
       ? atTables(plan, sitting)
       : [

@@ -1,31 +1,59 @@
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import type { Participant } from "@/lib/core/people/schema"
-import type { SeatHallInput, SeatingNote } from "../schema"
+import { isPresiding } from "@/lib/core/rank/rules/presiding"
+import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
+import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
+import type { SeatHallInput, SeatingNote, SeatingSettings } from "../schema"
+import { tableRoom } from "./around/sides"
 import { attendingOf } from "./attending"
 
-type StageRole = "standing" | "executive" | "presidium" | "chair" | "guest"
+type StageRole = "standing" | "executive" | "presidium" | "chair" | "guest" | "leader"
 export type StagePerson = { person: Participant; as: StageRole }
 /** The people on the stage: `front` in the first row, `behind` in the others, both in order of precedence. */
 export type StagePeople = { front: StagePerson[]; behind: StagePerson[]; notes: SeatingNote[] }
 
 const STANDING = "常务主席"
 
-type Input = Pick<SeatHallInput, "participants" | "attendIds" | "chairGroup" | "chairIds" | "kind" | "settings">
+type Input = Pick<SeatHallInput, "participants" | "attendIds" | "chairGroup" | "chairIds" | "kind" | "settings"> &
+  Partial<Pick<SeatHallInput, "geometry">>
+
+export const rostrumModeOf = ({ settings, kind }: Pick<Input, "settings" | "kind">): SeatingSettings["rostrum"] =>
+  settings.rostrum === "byKind" ? kindRules(kind).rostrum : settings.rostrum
+
+/** The usable seats of the stage; none where people sit around tables and leave it unused. */
+export const rostrumSeatsOf = (geometry: HallGeometry): Seat[] =>
+  isRoundHall(geometry) || tableRoom(geometry, ({ blocked }) => !blocked)
+    ? []
+    : geometry.seats.filter(({ area, blocked }) => area === "stage" && !blocked)
+
+/** The leaders and the chairs by rank. Where the first row is too short, the last leaders give way, and never a chair. */
+function withLeaders(people: readonly Participant[], chairs: ReadonlySet<string>, seats: number): StagePeople {
+  const all = people.map((person): StagePerson => ({ person, as: isPresiding(person) ? "leader" : "chair" }))
+  const others = all.filter(({ person }) => !chairs.has(person.id))
+  const behind = others.slice(Math.max(0, seats - (all.length - others.length)))
+  return { front: all.filter((member) => !behind.includes(member)), behind, notes: [] }
+}
 
 /**
  * The people on the stage of a meeting. 全体会议: the standing chairpersons and this plenary's executive chairpersons in front, the
  * rest of the presidium behind; an invited guest with a rank sits where that rank falls. 主席团会议: the whole presidium by rank.
- * 预备会议: nobody, because the presidium has not been elected and its members sit with their delegations. Other kinds: the chairs.
+ * 预备会议: nobody, because the presidium has not been elected and its members sit with their delegations. Other kinds: the chairs,
+ * and where the plan says so the leaders too. Around tables they sit next to the chair by their rank alone.
  * Precedence is the stored rank, never guessed from titles; without a rank, list order.
  */
 export function stagePeople(input: Input, strokeRank: ReadonlyMap<string, number>): StagePeople {
-  const mode = input.settings.rostrum === "byKind" ? kindRules(input.kind).rostrum : input.settings.rostrum
+  const mode = rostrumModeOf(input)
   if (mode === "empty") return { front: [], behind: [], notes: [{ code: "rostrum_not_elected" }] }
   const chairs = new Set(input.chairIds)
   const attending = attendingOf(input.attendIds)
   const present = (belongs: (person: Participant) => boolean): Participant[] =>
     input.participants.filter((person) => belongs(person) && attending.has(person.id)).sort(byRank)
-  if (mode === "chairs") {
+  const stage = mode === "leaders" && input.geometry ? rostrumSeatsOf(input.geometry) : []
+  if (stage.length > 0) {
+    const leading = present((person) => chairs.has(person.id) || isPresiding(person))
+    return withLeaders(leading, chairs, stage.filter(({ rowIndex }) => rowIndex === 0).length)
+  }
+  if (mode === "chairs" || mode === "leaders") {
     return {
       front: present(({ id }) => chairs.has(id)).map((person) => ({ person, as: "chair" })),
       behind: [],

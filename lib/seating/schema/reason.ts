@@ -14,7 +14,7 @@ export const seatReason = z.discriminatedUnion("code", [
     row: stored,
     place: count,
     of: count,
-    as: z.enum(["standing", "executive", "presidium", "chair", "guest"]),
+    as: z.enum(["standing", "executive", "presidium", "chair", "guest", "leader"]),
     rank: count.nullable(),
   }),
   z.object({
@@ -22,7 +22,7 @@ export const seatReason = z.discriminatedUnion("code", [
     row: stored,
     place: count,
     of: count,
-    as: z.enum(["standing", "executive", "presidium", "chair", "guest"]),
+    as: z.enum(["standing", "executive", "presidium", "chair", "guest", "leader"]),
     rank: count.nullable(),
   }),
   z.object({ code: z.literal("head_in_front"), delegation: stored, duty: stored }),
@@ -64,7 +64,7 @@ export const seatReason = z.discriminatedUnion("code", [
   /** Around tables, without a stage: at the head by rank, the others starting from the head. */
   z.object({
     code: z.literal("table_head"),
-    as: z.enum(["standing", "executive", "presidium", "chair", "guest"]),
+    as: z.enum(["standing", "executive", "presidium", "chair", "guest", "leader"]),
     place: count,
     of: count,
     rank: count.nullable(),

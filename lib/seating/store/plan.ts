@@ -1,4 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
+import type { EventHead } from "@/lib/core/events/schema"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { Actor } from "@/lib/kernel/actor"
@@ -7,26 +9,26 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { seatingSituations } from "../queries/situation"
 import { defaultConstraints } from "../rules/constraints/defaults"
 import type { SeatingSituation } from "../rules/situation"
-import { type CreatePlanInput, seatingSettings } from "../schema"
+import { type CreatePlanInput, type SeatingSettings, seatingSettings } from "../schema"
 import type { Constraint } from "../schema/constraint"
 import type { SeatingRefusal } from "../schema/refusals"
 import { arrange } from "./arrange"
+
+type NewPlan = { planId: string; settings: SeatingSettings }
 
 /**
  * Creates an empty plan for a meeting in the hall of its room. Refusals: no_such_event, not_allowed, no_such_meeting,
  * meeting_without_hall, plan_exists.
  */
-export const createPlan = (
-  actor: Actor,
-  input: CreatePlanInput,
-): Promise<Outcome<{ planId: string }, SeatingRefusal>> => inTransaction((tx) => writePlan(tx, actor, input))
+export const createPlan = (actor: Actor, input: CreatePlanInput): Promise<Outcome<NewPlan, SeatingRefusal>> =>
+  inTransaction((tx) => writePlan(tx, actor, input))
 
 /** createPlan as part of a larger change, in the caller's transaction. */
 export async function writePlan(
   tx: Tx,
   actor: Actor,
   input: CreatePlanInput,
-): Promise<Outcome<{ planId: string }, SeatingRefusal>> {
+): Promise<Outcome<NewPlan, SeatingRefusal>> {
   const opened = await openDraft(tx, actor, input.eventId, "seating")
   if (!opened.ok) return opened
   const [situation] = await seatingSituations(input.eventId, input.meetingId, tx)
@@ -34,12 +36,13 @@ export async function writePlan(
   const { title } = situation.meeting
   if (situation.plan) return refuse({ code: "plan_exists", title })
   if (!situation.roomHallId) return refuse({ code: "meeting_without_hall", title })
+  const settings = usualSettings(opened.value.event, situation)
   const plan = await tx.seatingPlan.create({
     data: {
       eventId: input.eventId,
       meetingId: input.meetingId,
       hallId: situation.roomHallId,
-      settings: seatingSettings.parse({}),
+      settings,
       constraints: usualConstraints(situation),
     },
   })
@@ -49,7 +52,13 @@ export async function writePlan(
     subject: { kind: "seatingPlan", id: plan.id, title },
     after: { hall: situation.hall?.name ?? "" },
   })
-  return accept({ planId: plan.id })
+  return accept({ planId: plan.id, settings })
+}
+
+/** Only a congress has a presidium. The rostrum of any other meeting is for its leaders. */
+function usualSettings(event: EventHead, { participants }: SeatingSituation): SeatingSettings {
+  const hasPresidium = isOfCongress(event) || participants.some(({ presidiumDuty }) => presidiumDuty !== "")
+  return seatingSettings.parse(hasPresidium ? {} : { rostrum: "leaders" })
 }
 
 /** 常用要求: the initial requirements of a new plan. The office may change them. */
@@ -67,7 +76,7 @@ export async function createAndArrangePlan(
 ): Promise<Outcome<{ planId: string; seated: number; unseated: number }, SeatingRefusal>> {
   const made = await createPlan(actor, { eventId, meetingId })
   if (!made.ok) return made
-  const { planId } = made.value
-  const arranged = await arrange(actor, { eventId, planId, settings: seatingSettings.parse({}) })
+  const { planId, settings } = made.value
+  const arranged = await arrange(actor, { eventId, planId, settings })
   return arranged.ok ? accept({ planId, ...arranged.value }) : arranged
 }

@@ -6,6 +6,7 @@ import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { containedMeeting } from "@/lib/core/events/queries/container"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import { isVisit } from "@/lib/core/events/schema"
 import { CATEGORIES } from "@/lib/core/people/schema"
@@ -43,7 +44,9 @@ export default async function OverviewPage({ params }: { params: Promise<{ event
   const start = instantOf(event.startsOn, "00:00", event.zone)
   const daysLeft = start ? Math.ceil((start.getTime() - now.getTime()) / 86_400_000) : 0
   const people = CATEGORIES.flatMap((category) =>
-    found.byCategory[category] ? [`${t(`categories.${category}`)} ${found.byCategory[category]}`] : [],
+    found.byCategory[category]
+      ? [`${t(`categories.${category}`, { assembly: assemblyOf(event) })} ${found.byCategory[category]}`]
+      : [],
   )
   const waiting = (await waitingFor(actor, now, await currentLocale())).filter((item) => item.eventId === eventId)
   const blocking = findings.filter(blocksPublishing).length

@@ -9,6 +9,7 @@ import { Callout } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { MeetingPreview } from "@/lib/workflows/small-meetings/queries/preview"
+import { chairAmong } from "@/lib/workflows/small-meetings/rules/chair"
 import { type MeetingForm, NO_CHAIR } from "@/lib/workflows/small-meetings/schema"
 import { NameQuestions } from "./name-questions"
 import type { ChangeForm } from "./use-kept-form"
@@ -21,7 +22,7 @@ function Invitees({ form, preview: { people: all, busy }, change }: Listed) {
   const list = useList()
   const people = all.filter(({ key }) => !form.without.includes(key))
   const busyCount = people.filter(({ key }) => busy[key]).length
-  const chair = form.chair === NO_CHAIR ? NO_CHAIR : (people.find(({ key }) => key === form.chair) ?? people[0])?.key
+  const chair = form.chair === NO_CHAIR ? NO_CHAIR : chairAmong(people, form.chair)?.key
   return (
     <>
       <p role="status" className="m-0 flex flex-wrap items-center gap-x-3">

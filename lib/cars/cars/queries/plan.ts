@@ -1,6 +1,7 @@
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
+import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
@@ -83,6 +84,7 @@ export async function planOf(
     trips,
     holds: await holdsIn(tx, [...reach, ...trips]),
     holidays: [...days].filter((day) => isHoliday(day, ownDays)),
+    leaderIds: await leaderIdsOn(dayOf(now, zone), tx),
   }
 }
 

@@ -115,6 +115,12 @@ function outOfStep({ rule }: CarPlan, { id, out, back }: RideRequest, all: reado
     .map((other) => other.id)
 }
 
+/** By the highest rider: from 3 for the first of the leaders down to 1 for the last, and 0 without one. */
+function priorityOf({ leaderIds = [] }: CarPlan, { riderIds }: CarRequest): number {
+  const at = leaderIds.findIndex((id) => riderIds.includes(id))
+  return at < 0 ? 0 : 3 - (2 * at) / Math.max(1, leaderIds.length - 1)
+}
+
 function rideRequestOf(plan: CarPlan, request: CarRequest, [first, second]: readonly Ride[]): RideRequest[] {
   if (!first) return []
   const trips = plan.trips.filter(({ stops }) => stops.some(({ requestId }) => requestId === request.id))
@@ -126,6 +132,7 @@ function rideRequestOf(plan: CarPlan, request: CarRequest, [first, second]: read
     {
       id: request.id,
       load: headsOf(request),
+      priority: priorityOf(plan, request),
       out: legOf(plan, first),
       back: second && legOf(plan, second),
       carWaits: request.shape === "WAIT" && second !== undefined && trips.length < 2,

@@ -62,6 +62,8 @@ export type CarPlan = Fleet & {
   readonly holds: readonly Hold[]
   /** The ISO days on which cars are sealed. */
   readonly holidays: readonly string[]
+  /** The office's leaders in their order. If cars are short, the higher one is served. */
+  readonly leaderIds?: readonly string[]
 }
 
 /** A vehicle is broken down or in the workshop, or a driver is on leave. */

@@ -1,5 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
+import { inOrderOfRank } from "@/lib/core/rank/rules/order"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -55,7 +57,14 @@ const columnsOf = (wish: Wish) => ({
   payerUnitId: wish.payer?.kind === "unit" ? wish.payer.id : null,
   payerEventId: wish.payer?.kind === "event" ? wish.payer.id : null,
 })
-const riderRows = ({ riderIds }: Wish) => riderIds.map((personId, position) => ({ personId, position }))
+
+/** Riders are named by rank. A first rider who pays stays the first, because the form knows the payer by that. */
+async function riderRows(tx: Tx, { riderIds, payer, at }: Wish) {
+  const leaderIds = riderIds.length > 1 ? await leaderIdsOn(dayIn(await officeSettingsOf(tx), at), tx) : []
+  return inOrderOfRank(riderIds, leaderIds, (personId) => {
+    return { personId, own: personId === riderIds[0] && personId === payer?.id ? 1 : null }
+  }).map((personId, position) => ({ personId, position }))
+}
 
 const tidied = (wish: Wish): Wish => ({
   ...wish,
@@ -128,7 +137,7 @@ export async function makeRequest(
       askedById: actorId(actor),
       askedByName: actor.name,
       createdAt: now,
-      riders: { createMany: { data: riderRows(wish) } },
+      riders: { createMany: { data: await riderRows(tx, wish) } },
     },
   })
   const made = await requestById(tx, id)
@@ -193,7 +202,8 @@ export async function changeRequest(
   const plan = await planAround(tx, [before, wish], now)
   const stateOf = (leg: (typeof LEGS)[number]) => tripOf(plan.trips, { requestId, leg })?.state ?? "PLANNED"
   const isBooked = LEGS.some((leg) => stateOf(leg) === "DONE")
-  const changesBooks = before.payer?.id !== wish.payer?.id || `${before.riderIds}` !== `${wish.riderIds}`
+  const changesBooks =
+    before.payer?.id !== wish.payer?.id || `${before.riderIds.toSorted()}` !== `${wish.riderIds.toSorted()}`
   if (changedLegs(before, wish).some((leg) => stateOf(leg) !== "PLANNED") || (isBooked && changesBooks))
     return refuse({ code: "car_request_driven" })
   const isSameJourney =
@@ -210,7 +220,7 @@ export async function changeRequest(
       selfApproved: stands && before.selfApproved,
       returnReason: "",
       revision: { increment: 1 },
-      riders: { deleteMany: {}, createMany: { data: riderRows(wish) } },
+      riders: { deleteMany: {}, createMany: { data: await riderRows(tx, wish) } },
     },
   })
   const after = (await requestById(tx, requestId)) ?? before

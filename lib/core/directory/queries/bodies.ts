@@ -46,7 +46,7 @@ export const holdsOn = (day: string): Prisma.BodyMemberWhereInput => ({
   NOT: { person: { death: { day: { lte: day } } } },
 })
 
-/** Memberships in the given order, then by rank, and then in the order in which they were entered. Callers check the right. */
+/** Memberships in the given order, then by rank, then by 序号, and then in the order in which they were entered. Callers check the right. */
 export async function memberRows(
   tx: Tx,
   where: Prisma.BodyMemberWhereInput,
@@ -58,10 +58,10 @@ export async function memberRows(
   const rows = await tx.bodyMember.findMany({
     where,
     include: { person: { select: { name: true, unit: true, post: true } } },
-    orderBy: [...orderBy, { rank: { sort: "asc", nulls: "last" } }, { id: "asc" }],
+    orderBy: [...orderBy, { rank: { sort: "asc", nulls: "last" } }, { listNumber: { sort: "asc", nulls: "last" } }, { id: "asc" }],
     ...page,
   })
-  return rows.map(({ person, bodyId: _, ...member }) => ({ ...member, ...person }))
+  return rows.map(({ person, bodyId: _, listNumber: __, ...member }) => ({ ...member, ...person }))
 }
 
 /** The members of a body on an ISO day, by rank. None for a body that the actor does not keep. */

@@ -79,7 +79,7 @@ export async function situationOfBody(
       ...officePeople.map(({ id }) => id),
     ]),
     missingGlyphs: (text) => missingGlyphs(text, coverage),
-    fields: [...PERSON_FIELDS, ...PLACE_FIELDS],
+    fields: [...PERSON_FIELDS, ...PLACE_FIELDS, "listNumber"],
   }
 }
 

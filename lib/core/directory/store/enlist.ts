@@ -1,15 +1,19 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { groupKey, shortNameOf } from "@/lib/core/people/rules/groups"
 import { type Category, groupKindOf } from "@/lib/core/people/schema"
 import { inParts } from "@/lib/core/people/store/in-parts"
+import { leaderOrderOn } from "@/lib/core/rank/queries/leaders"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { bodyFor, membersOn } from "../queries/bodies"
 import { placeInEvent } from "../rules/offers"
+import { rankedMembers, withoutDelegation } from "../rules/ranked-members"
 import type { MemberPlace } from "../schema/body"
 
 /** Somebody to put on an event's list. Without a category they attend (出席). */
@@ -60,7 +64,10 @@ export async function enlistPersons(
     select: { id: true, personId: true, listNumber: true },
   })
   const ids = new Map(listed.filter(({ personId }) => wanted.has(personId)).map(({ id, personId }) => [personId, id]))
-  const coming = [...wanted.values()].filter(({ personId }) => !ids.has(personId))
+  const { event } = opened.value
+  const coming = [...wanted.values()]
+    .filter(({ personId }) => !ids.has(personId))
+    .map((person) => (isOfCongress(event) ? person : withoutDelegation(person, isSmallMeeting(event))))
   if (coming.length === 0) return accept({ added: 0, ids })
   const groupOf = await groupsFor(tx, eventId, coming)
   const last = listed.reduce((most, { listNumber }) => Math.max(most, listNumber), 0)
@@ -97,7 +104,10 @@ export async function enlistBody(
   const event = await tx.event.findUnique({ where: { id: eventId }, select: { startsOn: true, bodyId: true } })
   if (!event) return refuse({ code: "no_such_event" })
   const members = await membersOn(actor, bodyId, event.startsOn, tx)
-  const people = members.map((member) => placeInEvent(member, { category, ownBody: event.bodyId === bodyId }))
+  const { leaders } = await leaderOrderOn(event.startsOn, tx)
+  const people = rankedMembers(members, body.kind, leaders).map((member) =>
+    placeInEvent(member, { category, ownBody: event.bodyId === bodyId }),
+  )
   const enlisted = await enlistPersons(tx, actor, { eventId, people })
   if (!enlisted.ok) return enlisted
   const { id: eventBodyId } = await tx.eventBody.upsert({

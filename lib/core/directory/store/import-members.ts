@@ -7,8 +7,10 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { inTransaction, type Tx } from "@/lib/platform/db"
-import { memberRows } from "../queries/bodies"
+import { holdsOn, memberRows } from "../queries/bodies"
 import { type MembersFile, plannedMembers } from "../queries/import-members"
+import { officeDay } from "../queries/today"
+import { isNumbered } from "../rules/list-numbers"
 import { PLACE_FIELDS, placeOfValues } from "../rules/member-values"
 import type { BodyHead } from "../schema/body"
 import { bodySubject, lockBody } from "./bodies"
@@ -43,6 +45,20 @@ export async function writeUpdates(
 }
 
 /**
+ * Stores the 序号 of those who are members already, and returns how many have another one. Null when the file is not the whole list:
+ * the numbers of a supplement begin at 1 again.
+ */
+async function renumber(tx: Tx, body: BodyHead, plan: ImportPlan, now: Date): Promise<number | null> {
+  const members = await tx.bodyMember.findMany({ where: { bodyId: body.id, OR: holdsOn(await officeDay(now, tx)).OR } })
+  const numbers = new Map(plan.said.map(({ person, row }) => [person.id, row.values.listNumber]))
+  if (!isNumbered(plan) || members.some(({ id }) => !numbers.has(id))) return null
+  const ids = members.filter(({ id, listNumber }) => listNumber !== numbers.get(id)).map(({ id }) => id)
+  return tx.$executeRaw`
+    UPDATE "BodyMember" member SET "listNumber" = given.number
+    FROM unnest(${ids}::text[], ${ids.map((id) => numbers.get(id))}::int[]) AS given(id, number) WHERE member.id = given.id`
+}
+
+/**
  * Imports what the preview showed into a body. Members who are missing in the file stay. Refusals: those of the file, no_such_body,
  * import_changed_meanwhile, nothing_to_import, member_already.
  */
@@ -60,9 +76,12 @@ export const importMembers = (actor: Actor, input: MembersFile & { digest: strin
       unchanged: plan.unchanged,
       errors: plan.errors,
     }
-    if (done.created + done.updated === 0) return refuse({ code: "nothing_to_import" })
+    const renumbered = await renumber(tx, body.value, plan, now)
+    if (done.created + done.updated === 0 && !renumbered) return refuse({ code: "nothing_to_import" })
+    if (isNumbered(plan)) plan.create.sort((a, b) => a.values.listNumber - b.values.listNumber)
     const people = (await writePersons(tx, actor, "", plan.create)).map(({ personId, values }) => {
-      return { ...placeOfValues(values), personId, name: values.name }
+      const listNumber = renumbered === null ? undefined : values.listNumber
+      return { ...placeOfValues(values), personId, name: values.name, listNumber }
     })
     const added = await insertMembers(tx, actor, body.value, people, { fromDay: input.fromDay, untilDay: null })
     const updated = added.ok ? await writeUpdates(tx, actor, body.value, plan) : added

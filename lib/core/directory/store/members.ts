@@ -23,7 +23,7 @@ import { insertPerson } from "./new-person"
 import { deleteUnusedPersons } from "./unused"
 
 type Time = Pick<BodyMemberRow, "fromDay" | "untilDay">
-type NewMember = Time & MemberPlace & { personId: string; name: string }
+type NewMember = Time & MemberPlace & { personId: string; name: string; listNumber?: number }
 
 const KEPT = ["fromDay", "untilDay", "role", "rank", "category", "delegation"] as const
 
@@ -83,6 +83,7 @@ export async function insertMembers(
   const rows = members.map((member, at) => ({
     ...pick(member, KEPT),
     id: ids[at],
+    listNumber: member.listNumber,
     bodyId: body.id,
     personId: member.personId,
   }))

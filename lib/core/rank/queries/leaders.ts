@@ -44,6 +44,10 @@ export async function leaderOrderOn(day: string, tx: Tx = db()): Promise<LeaderO
   return leaderOrderOf(candidates, place)
 }
 
+/** The same as `inOrderOfRank` takes it. */
+export const leaderIdsOn = async (day: string, tx: Tx = db()): Promise<string[]> =>
+  (await leaderOrderOn(day, tx)).leaders.map(({ personId }) => personId)
+
 /** Today's order, as far as the actor may see its people. Only who sees all of them may confirm it. Null for roles without a directory. */
 export async function leaderOrderFor(actor: Actor, now: Date, tx: Tx = db()): Promise<ShownLeaderOrder | null> {
   const isKeeper = actor.kind === "user" && KEEPER_ROLES.some((role) => role === actor.role)

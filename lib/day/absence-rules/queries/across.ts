@@ -3,6 +3,8 @@ import { personFor } from "@/lib/core/directory/queries/person"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
+import { inOrderOfRank } from "@/lib/core/rank/rules/order"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import type { AttendanceRecord } from "../schema/record"
@@ -84,9 +86,10 @@ export async function bodyAttendance(
     select: { id: true, name: true, memberships: { where: { bodyId }, orderBy: { fromDay: "desc" }, take: 1 } },
     orderBy: { name: "asc" },
   })
-  const people = persons
-    .sort((a, b) => (a.memberships[0]?.rank ?? 10_000) - (b.memberships[0]?.rank ?? 10_000))
-    .map(({ id, name, memberships }) => ({ personId: id, name, groupName: memberships[0]?.delegation ?? "" }))
+  const people = inOrderOfRank(persons, await leaderIdsOn(today), ({ id, memberships }) => ({
+    personId: id,
+    inBody: memberships[0]?.rank,
+  })).map(({ id, name, memberships }) => ({ personId: id, name, groupName: memberships[0]?.delegation ?? "" }))
   const [records, leave, meetings, all] = await Promise.all([
     recordsOfYear(
       actor,

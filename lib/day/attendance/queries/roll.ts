@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { eventSettings } from "@/lib/core/events/schema"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { closedAt } from "@/lib/core/meeting-state/rules"
@@ -26,7 +27,7 @@ export const mandatesOf = (eventId: string, tx: Tx = db()) =>
  */
 export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date, tx: Tx = db()): Promise<Roll | null> {
   const [event, register, state, latest, presence, mandates, count] = await Promise.all([
-    tx.event.findUnique({ where: { id: eventId }, select: { settings: true } }),
+    tx.event.findUnique({ where: { id: eventId }, select: { settings: true, kind: true } }),
     tx.register.findFirst({ where: { meetingId, eventId }, select: { versionNumber: true } }),
     stateOfMeeting(meetingId, tx),
     latestPublished(tx, eventId),
@@ -38,9 +39,12 @@ export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date
   const version = register?.versionNumber ?? latest.number
   const plan = version === latest.number ? latest.snapshot : await publishedPlan(tx, eventId, version)
   const settings = eventSettings.parse(event.settings)
+  const assembly = assemblyOf({ kind: event.kind, settings })
   const endedAt = closedAt(state)
   const counts = count ? { counted: true, lastCount: { ...count, at: count.at.getTime() } } : { counted: false }
-  return plan && buildRoll(meetingId, { plan, version, settings, presence, mandates, now, endedAt, ...counts })
+  return (
+    plan && buildRoll(meetingId, { plan, version, assembly, settings, presence, mandates, now, endedAt, ...counts })
+  )
 }
 
 const digests = new Recent<string>(20_000)

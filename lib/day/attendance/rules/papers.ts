@@ -10,7 +10,7 @@ import { replay } from "./fold"
 import { neededFor } from "./quorum"
 import { type MeetingReceipt, mismatchesOf } from "./reconcile"
 import { chairSentence, headFigures, type RollLine } from "./tally"
-import { entryTime, rollSeatText, standingText } from "./words"
+import { assemblyIn, entryTime, groupText, rollSeatText, standingText } from "./words"
 
 export type RegisterWords = { readonly t: Say<"attendance">; readonly common: Say<"register">; readonly locale: Locale }
 export type FrozenCount = {
@@ -29,12 +29,12 @@ export type BookLine = RollLine & { readonly receipt: MeetingReceipt; readonly n
 
 const FIGURES = ["due", "came", "excused", "missing", "late", "out", "inside"] as const
 
-const groupTable = ({ groups, tally }: HeadFigures, { t, common }: RegisterWords): ReportTable =>
+const groupTable = (roll: Roll, { groups, tally }: HeadFigures, { t, common }: RegisterWords): ReportTable =>
   reportTable(
-    t("paper.byGroup"),
-    [[t("column.group"), 14], ...FIGURES.map((figure) => [t(`figure.${figure}`), 5] as const)],
+    t("paper.byGroup", assemblyIn(roll)),
+    [[t("column.group", assemblyIn(roll)), 14], ...FIGURES.map((figure) => [t(`figure.${figure}`), 5] as const)],
     [...groups, { name: t("paper.total"), tally }].map((group) => [
-      group.name || common("noGroup"),
+      group.name || common("noGroup", assemblyIn(roll)),
       ...FIGURES.map((figure) => group.tally[figure]),
     ]),
   )
@@ -119,7 +119,7 @@ export function headCountPaper(
       { kind: "aloud", text: chairSentence(figures, t) },
       ...[countSource(frozen, roll.zone, words), ...remarks].map((text) => ({ kind: "text" as const, text })),
       { kind: "facts", rows: facts },
-      groupTable(figures, words),
+      groupTable(roll, figures, words),
       { kind: "signatures", labels: [t("paper.signCounter"), t("paper.signSecretary")] },
     ],
   }
@@ -148,7 +148,7 @@ export function statisticsPaper(roll: Roll, lines: readonly BookLine[], words: R
     .map((line) => {
       const { person, moves } = line
       const way = moves.arrived ? t(`way.${moves.arrived.way}`) : ""
-      const group = person.group || common(`category.${person.category}`)
+      const group = groupText(roll, person, common)
       return [
         person.name,
         group,
@@ -173,10 +173,10 @@ export function statisticsPaper(roll: Roll, lines: readonly BookLine[], words: R
     subtitle: rollSubtitle(roll, locale),
     blocks: [
       { kind: "text", text: chairSentence(figures, t) },
-      groupTable(figures, words),
+      groupTable(roll, figures, words),
       reportTable(
         t("paper.people"),
-        columns.map(([key, width]) => [t(`column.${key}`), width]),
+        columns.map(([key, width]) => [t(`column.${key}`, assemblyIn(roll)), width]),
         rows,
       ),
     ],
@@ -199,12 +199,12 @@ export function reconciliationTables(roll: Roll, lines: readonly BookLine[], wor
   const table = (title: string, keep: (found: readonly string[]) => boolean) =>
     reportTable(
       title,
-      columns.map(([key, width]) => [t(`column.${key}`), width]),
+      columns.map(([key, width]) => [t(`column.${key}`, assemblyIn(roll)), width]),
       judged
         .filter(({ found }) => keep(found))
         .map(({ line, found }) => [
           line.person.name,
-          line.person.group || common(`category.${line.person.category}`),
+          groupText(roll, line.person, common),
           standingText(line, common),
           rollSeatText(line.person, common),
           t(`receipt.${line.receipt.standing}`),

@@ -72,7 +72,7 @@ function otherMeetings(plan: PlanSnapshot, meeting: HeldMeeting): Map<string, st
   return found
 }
 
-export type RollContext = Pick<Roll, "version" | "endedAt" | "counted" | "lastCount"> & {
+export type RollContext = Pick<Roll, "version" | "assembly" | "endedAt" | "counted" | "lastCount"> & {
   readonly plan: PlanSnapshot
   readonly settings: EventSettings
   readonly presence: Presence

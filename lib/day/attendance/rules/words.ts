@@ -1,6 +1,7 @@
 import type { Say } from "next-intl"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { timeOf, type Zone } from "@/lib/kernel/zoned"
-import type { LogEntry, RollPerson } from "../schema/register"
+import type { LogEntry, Roll, RollPerson } from "../schema/register"
 import type { RollLine } from "./tally"
 
 /** "迟到 12 分钟", "请假". */
@@ -14,3 +15,20 @@ export const rollSeatText = ({ seat }: RollPerson, t: Say<"register">): string =
 /** "08:12"; "" without an entry. */
 export const entryTime = (entry: Pick<LogEntry, "at"> | null, zone: Zone): string =>
   entry ? timeOf(new Date(entry.at), zone) : ""
+
+/** The values for a message that is worded by whose meeting it is. */
+export const assemblyIn = ({ assembly = "congress" }: Roll): { assembly: Assembly } => ({ assembly })
+
+/** Somebody's delegation, or else what they are at this meeting: 代表, 组成人员, 列席. */
+export const groupText = (
+  roll: Roll,
+  { group, category }: Pick<RollPerson, "group" | "category">,
+  t: Say<"register">,
+): string => group || t(`category.${category}`, assemblyIn(roll))
+
+/** The heading of people without a delegation. Outside a congress they are not "others", and may be everybody who comes. */
+export function ungroupedText(roll: Roll, people: readonly RollPerson[], t: Say<"register">): string {
+  const { assembly } = assemblyIn(roll)
+  const isMixed = assembly === "committee" && people.some(({ category }) => category !== "DEPUTY")
+  return t("noGroup", { assembly: isMixed ? "meeting" : assembly })
+}

@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { Category } from "@/lib/core/people/schema"
 import type { HallGeometry } from "@/lib/core/venues/schema"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
@@ -80,6 +81,8 @@ export type Roll = MeetingTimes & {
   readonly endsAt: number
   readonly room: string
   readonly eventTitle: string
+  /** A roll that a door has kept from an earlier release has none, and is worded as that of a congress. */
+  readonly assembly?: Assembly
   readonly zone: Zone
   readonly version: number
   readonly quorum: QuorumRule | null

@@ -3,6 +3,7 @@ import type { z } from "zod"
 import { linkPath, linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -38,7 +39,7 @@ async function printBadges(actor: UserActor, eventId: string, only: string, when
       const { category, name, line } = badgeFace(person)
       const code = checkInCode(linkTokenHash(tokens.get(person.id) ?? ""))
       return {
-        title: t(`badge.${category}`),
+        title: t(`badge.${category}`, { assembly: assemblyOf(access.event) }),
         name,
         line,
         code,

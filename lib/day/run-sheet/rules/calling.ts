@@ -1,3 +1,5 @@
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
+import type { EventHead } from "@/lib/core/events/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { isHead } from "@/lib/core/people/rules/heads"
@@ -28,7 +30,7 @@ function officeOf(person: Participant, eventTitle: string): string {
   return unit === "" ? "" : unit + post
 }
 
-type Occasion = { readonly event: { readonly title: string }; readonly meeting: MeetingPlan }
+type Occasion = { readonly event: Pick<EventHead, "title" | "kind" | "settings">; readonly meeting: MeetingPlan }
 
 /**
  * Somebody as they are called to speak about `subject`. The secretary-general of the session, and in the presidium its standing
@@ -41,7 +43,7 @@ export function calledAs(person: Participant, { event, meeting }: Occasion, subj
   const role = presidiumDuty === "秘书长" ? "大会秘书长" : presidiumDuty === "常务主席" ? "主席团常务主席" : ""
   const speaksInRole = (presidiumDuty === "秘书长" || inPresidium) && !subject.includes("工作报告")
   const title = (speaksInRole && role) || office || role || (isHead(person) && groupName ? `${groupName}团长` : "")
-  return title ? title + name : name + (category === "DEPUTY" ? "代表" : "同志")
+  return title ? title + name : name + (category === "DEPUTY" && isOfCongress(event) ? "代表" : "同志")
 }
 
 /** The chair: a plenary of the congress is led by an executive chair of its presidium (地方组织法 art. 17). */

@@ -1,3 +1,4 @@
+import { type Assembly, assemblyOf } from "@/lib/core/events/rules/assembly"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
@@ -35,6 +36,7 @@ export type PrintSheet = {
   /** The parts of the hall that can be printed separately; the stage is "stage". */
   sections: readonly { area: string; name: string }[]
   hasTables: boolean
+  assembly: Assembly
   /** The possible paper formats of the chart by section ("" = the whole hall), as seen from the hall. */
   ways: Readonly<Record<string, ChartAdvice[]>>
   /** Names with characters that the print fonts lack. */
@@ -48,13 +50,22 @@ export type PrintSheet = {
 
 /** What can be printed for one meeting, and which of its printed documents are outdated. Callers check permissions. */
 export async function printSheet(
-  { plan, version, release }: PlanToPrint,
+  { plan, version, release, access }: PlanToPrint,
   meeting: PrintMeeting,
   all: readonly PrintedRecord[],
   locale: Locale,
 ): Promise<PrintSheet> {
   // The contents of prints are stored in the office's language, whoever prints.
-  const paper: Paper = { plan, version, release, now: new Date(0), locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
+  const assembly = assemblyOf(access.event)
+  const paper: Paper = {
+    plan,
+    version,
+    release,
+    assembly,
+    now: new Date(0),
+    locale: "zh-CN",
+    t: wordsFor("zh-CN", "documents"),
+  }
   const records = all.filter((record) => record.meetingId === meeting.id)
   const seating = plan.seating.find((candidate) => candidate.meetingId === meeting.id)
   const hall = plan.halls.find((candidate) => candidate.id === seating?.hallId)
@@ -71,6 +82,7 @@ export async function printSheet(
     seated: seats.length,
     onStage: seats.filter((seat) => seat.seatId.startsWith("stage/")).length,
     sections,
+    assembly,
     hasTables: seats.length > 0 && tablePlanDocument(paper, meeting.id) !== null,
     ways: seats.length === 0 ? {} : waysOf(paper, meeting.id, ["", ...sections.map(({ area }) => area)]),
     rare: rareNames(paper, meeting.id, printFontCoverage()),

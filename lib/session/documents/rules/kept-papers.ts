@@ -1,7 +1,7 @@
 import type { Say } from "next-intl"
 import { phrases } from "@/lib/kernel/listed"
 import type { ReportBlock } from "../schema/report"
-import { categoryWords, type Paper, placeWords, timeWords } from "./paper"
+import { assemblyOn, categoryWords, type Paper, placeWords, timeWords } from "./paper"
 import { reportTable } from "./report"
 
 const LISTED = ["DEPUTY", "OBSERVER", "INVITED", "AUDITOR"] as const
@@ -15,19 +15,20 @@ export function nameListBlocks(paper: Paper, t: Say<"archive">): ReportBlock[] {
   const people = listedForGood(paper.plan.people).sort(
     (a, b) => a.groupPosition - b.groupPosition || a.listNumber - b.listNumber,
   )
+  const byGroup = assemblyOn(paper).assembly === "congress"
   return LISTED.map((category) =>
     reportTable(
       categoryWords(paper, category),
       [
         [t("columns.position"), 3],
         [t("list.name"), 8],
-        [t("list.group"), 9],
+        [t(byGroup ? "list.group" : "list.duty"), 9],
         [t("list.unit"), 16],
         [t("list.post"), 14],
       ],
       people
         .filter((person) => person.category === category)
-        .map(({ name, groupName, unit, post }, at) => [at + 1, name, groupName, unit, post]),
+        .map(({ name, groupName, duty, unit, post }, at) => [at + 1, name, byGroup ? groupName : duty, unit, post]),
     ),
   ).filter(({ rows }) => rows.length > 0)
 }

@@ -1,3 +1,5 @@
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import type { EventHead } from "@/lib/core/events/schema"
 import { type Locale, languageOf } from "@/lib/kernel/locale"
 import { momentLabel } from "@/lib/kernel/zoned"
 import type { LinksDocument } from "../schema/links"
@@ -30,7 +32,7 @@ type LinksPaper = {
   readonly now: Date
   readonly locale: Locale
   readonly author: string
-  readonly event: { readonly shortTitle: string; readonly zone: string }
+  readonly event: EventHead
 }
 
 /** Slips for the liaison of each delegation to hand out. `codes`: QR codes as SVG by address. */
@@ -51,7 +53,7 @@ export const linksDocument = (
   },
   event: event.shortTitle,
   hint: t("links.hint"),
-  groups: byGroup(people, t("links.noGroup")).map(([group, members]) => ({
+  groups: byGroup(people, t("links.noGroup", { assembly: assemblyOf(event) })).map(([group, members]) => ({
     title: t("links.group", { group, count: members.length }),
     people: members.map(({ name, duty, address }) => ({
       name,
@@ -63,12 +65,12 @@ export const linksDocument = (
 })
 
 /** The same as a workbook, one sheet for each delegation: for messages to each person. */
-export const linkSheets = (people: readonly Linked[], t: DocumentWords) =>
-  byGroup(people, t("links.noGroup")).map(([name, members]) => ({
+export const linkSheets = (people: readonly Linked[], { t, event }: LinksPaper) =>
+  byGroup(people, t("links.noGroup", { assembly: assemblyOf(event) })).map(([name, members]) => ({
     name,
     columns: [
       { header: t("column.name"), width: 16 },
-      { header: t("column.duty"), width: 12 },
+      { header: t("column.duty", { assembly: assemblyOf(event) }), width: 12 },
       { header: t("column.phone"), width: 16 },
       { header: t("column.link"), width: 78 },
     ],

@@ -1,4 +1,5 @@
 import type { Say } from "next-intl"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { displayNames, shortAdditions } from "@/lib/core/people/rules/display-names"
 import type { Participant } from "@/lib/core/people/schema"
 import { isFloorNumber } from "@/lib/core/venues/rules/floor"
@@ -25,6 +26,8 @@ export type Paper = {
   readonly release?: { readonly number: number; readonly approved: boolean } | null
   /** Of a small meeting, whose papers name no version and are final as soon as it is made. */
   readonly small?: boolean
+  /** Whose meeting it is; a congress where nothing says so. */
+  readonly assembly?: Assembly
   readonly now: Date
   /** Who prints, for the file's properties. */
   readonly author?: string
@@ -155,6 +158,8 @@ export function groupToldApart(paper: Paper, person: Participant): string {
 export const groupWords = (paper: Paper, person: Participant): string =>
   person.groupShortName || person.groupName || categoryWords(paper, person.category)
 
-/** Those who attend a small meeting need not be deputies. */
-export const categoryWords = ({ t, small }: Paper, category: Participant["category"]): string =>
-  small && category === "DEPUTY" ? t("attendees") : t(`category.${category}`)
+/** The values for a message that is worded by whose meeting it is. */
+export const assemblyOn = ({ assembly = "congress" }: Paper): { assembly: Assembly } => ({ assembly })
+
+export const categoryWords = (paper: Paper, category: Participant["category"]): string =>
+  paper.t(`category.${category}`, assemblyOn(paper))

@@ -5,6 +5,7 @@ import type { DocumentInput, SignInColumn, SignInDocument, SignInSheet } from ".
 import { columnSize } from "./fit"
 import {
   absencesOf,
+  assemblyOn,
   categoryWords,
   headOf,
   meetingOf,
@@ -91,7 +92,7 @@ export function signInDocument(
   const filled = { duty: rows.some((row) => row.duty), post: rows.some((row) => row.post), seat: seats.size > 0 }
   const columns = (["number", "name", "duty", "post", "seat", "signature", "time", "remark"] as const)
     .filter((kind) => !(kind in filled) || filled[kind as keyof typeof filled])
-    .map((kind) => ({ kind, title: t(`column.${kind}`) }))
+    .map((kind) => ({ kind, title: t(`column.${kind}`, assemblyOn(paper)) }))
   return {
     head: headOf(paper, t("title.signIn", { meeting: meeting.title }), plan.event.title),
     flipped: turn === "landscape",

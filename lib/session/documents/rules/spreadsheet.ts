@@ -1,3 +1,4 @@
+import { assemblyOn } from "./paper"
 import type { MessageKey } from "next-intl"
 import { spacedName } from "@/lib/core/names/rules/normalise"
 import type { DocumentInput } from "../schema"
@@ -26,7 +27,7 @@ const SIGNATURE_ROW = 30
  */
 export function buildSpreadsheet(paper: Paper, input: DocumentInput): PlainBook | null {
   const { t } = paper
-  const column = (key: MessageKey<"documents.column">, width: number) => ({ header: t(`column.${key}`), width })
+  const column = (key: MessageKey<"documents.column">, width: number) => ({ header: t(`column.${key}`, assemblyOn(paper)), width })
   const meetingId = input.meeting ?? ""
   const book = (
     head: { title: string; subtitle: string; stamp: string; draft: string },

@@ -1,8 +1,9 @@
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import type { HallGeometry, HallTable } from "@/lib/core/venues/schema"
 import type { TablePlanDocument } from "../schema/lists"
 import { fitSize } from "./fit"
-import { groupToldApart, headOf, meetingOf, type Paper, peopleById, placeWords, timeWords } from "./paper"
+import { assemblyOn, groupToldApart, headOf, meetingOf, type Paper, peopleById, placeWords, timeWords } from "./paper"
 
 const PLAN = { width: 178, height: 92 }
 const round = (length: number): number => Math.round(length * 100) / 100
@@ -14,6 +15,8 @@ export function tablePlanDocument(paper: Paper, meetingId: string): TablePlanDoc
   const hall = paper.plan.halls.find((candidate) => candidate.id === seating?.hallId)
   if (!meeting || !seating || !hall) return null
   const geometry = hallGeometry(hall.description)
+  // A committee around its U or square has a seat chart. Only its banquet is listed by table.
+  if (assemblyOn(paper).assembly !== "congress" && !isRoundHall(geometry)) return null
   const atTable = new Map<string, HallGeometry["seats"][number][]>()
   for (const seat of geometry.seats) {
     if (seat.table === undefined) continue

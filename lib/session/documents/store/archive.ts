@@ -1,4 +1,5 @@
 import type { ArchiveGap, ArchiveInput, ArchivePaper, ArchivePart } from "@/lib/core/contracts/archive"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isVisit } from "@/lib/core/events/schema"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { dayOf, momentLabel } from "@/lib/kernel/zoned"
@@ -21,7 +22,15 @@ export async function archivePart(input: ArchiveInput): Promise<ArchivePart> {
   const found = published.ok ? published : await planToPrint(actor, eventId, "draft")
   if (!found.ok) return { papers: [], missing: [] }
   const { plan, version } = found.value
-  const paper = { plan, version, now, locale, small: event.kind === "meeting", t: wordsFor(locale, "documents") }
+  const paper = {
+    plan,
+    version,
+    now,
+    locale,
+    small: event.kind === "meeting",
+    assembly: assemblyOf(event),
+    t: wordsFor(locale, "documents"),
+  }
   const meetings = plan.meetings.filter(({ cancelled }) => !cancelled)
   const notices = await db().notice.findMany({ where: { eventId }, orderBy: { createdAt: "asc" } })
   const people = listedForGood(plan.people).map(({ id }) => id)

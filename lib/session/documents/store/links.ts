@@ -51,7 +51,7 @@ export async function handOutLinks(
   const title = paper.t("title.links", { event: access.event.shortTitle })
   const bytes =
     format === "xlsx"
-      ? await aside("writeWorkbook", linkSheets(people, paper.t), { title, author: actor.name })
+      ? await aside("writeWorkbook", linkSheets(people, paper), { title, author: actor.name })
       : await aside("renderPdf", "links", linksDocument(people, await codesOf(people), title, paper), { tags: false })
   await recordHandOut(actor, {
     eventId,

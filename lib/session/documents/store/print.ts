@@ -3,6 +3,7 @@ import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { handOutRecord, recordHandOut, writeAudit } from "@/lib/core/audit/store"
 import { deadBefore } from "@/lib/core/directory/queries/deaths"
 import { mayTakeFiles } from "@/lib/core/events/policy"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -70,6 +71,7 @@ const paperOf = (
   version,
   release,
   small: isSmallMeeting(access.event),
+  assembly: assemblyOf(access.event),
   now,
   author,
   locale,

@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import type { EventPart } from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
@@ -44,7 +45,12 @@ const numbered = (lines: readonly string[]): string =>
   lines
     .map((text, at) => (lines.length > 1 ? `${at + 1}．${text}` : text) + (at === lines.length - 1 ? "。" : "；"))
     .join("\n")
-const ROLES = { DEPUTY: "出席：全体代表", OBSERVER: "列席：有关单位负责同志", INVITED: "特邀：有关人员" }
+const MEMBERS = { congress: "代表", committee: "组成人员", meeting: "参会人员" }
+const rolesIn = ({ event }: LetterContext) => ({
+  DEPUTY: `出席：全体${MEMBERS[assemblyOf(event)]}`,
+  OBSERVER: "列席：有关单位负责同志",
+  INVITED: "特邀：有关人员",
+})
 
 /** What the plan says for each part of a notice about a meeting, or about the event. */
 export function plannedParts(context: LetterContext, meetingId: string | null): LetterContent["planned"] {
@@ -54,7 +60,7 @@ export function plannedParts(context: LetterContext, meetingId: string | null): 
   const at = (minutes: number): string => officialTime(fromMinutes(minutes), event.zone)
   const [first] = main
   const lastDay = officialDate(fromMinutes(all.at(-1)?.from ?? 0), event.zone)
-  const roles = Object.entries(ROLES).flatMap(([category, words]) =>
+  const roles = Object.entries(rolesIn(context)).flatMap(([category, words]) =>
     plan.participants.some((participant) => participant.category === category) ? words : [],
   )
   return {
@@ -168,7 +174,12 @@ export function draftedLetter(
     }),
     title: title.slice(0, 120),
     format: "letter",
-    addressees: kind === "invitation" ? "各位特邀人员" : kind === "observers" ? "各列席单位" : "各位代表，各有关单位",
+    addressees:
+      kind === "invitation"
+        ? "各位特邀人员"
+        : kind === "observers"
+          ? "各列席单位"
+          : `各位${MEMBERS[assemblyOf(context.event)]}，各有关单位`,
     categories: kind === "invitation" ? ["INVITED"] : kind === "observers" ? ["OBSERVER"] : [],
     contact: phrases(
       [

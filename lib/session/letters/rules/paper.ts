@@ -1,3 +1,4 @@
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
 import { chineseNumber } from "@/lib/core/venues/rules/row-labels"
@@ -97,6 +98,8 @@ export function annexTables(
   const withSeat = people.filter(({ id }) => seated?.seats.has(id))
   const besideGroup = namesBeside(withSeat, ({ groupName }) => groupName)
   const besidePost = namesBeside(people, ({ groupName, unit, post }) => [groupName, unit, post].join("\n"))
+  const byGroup = isOfCongress(context.event)
+  const group = byGroup ? "代表团" : "会内职务"
   const tables = {
     schedule: () =>
       table(
@@ -115,11 +118,11 @@ export function annexTables(
       ...table(
         "参加人员名单",
         false,
-        { 序号: 3, 姓名: 6, 代表团: 9, 单位及职务: 16 },
-        people.map(({ id, groupName, unit, post }, at) => [
+        { 序号: 3, 姓名: 6, [group]: 9, 单位及职务: 16 },
+        people.map(({ id, groupName, duty, unit, post }, at) => [
           `${at + 1}`,
           besidePost.get(id) ?? "",
-          groupName,
+          byGroup ? groupName : duty,
           `${unit} ${post}`,
         ]),
       ),
@@ -148,8 +151,12 @@ export function annexTables(
       ...table(
         `${seated?.title ?? ""}座次表`,
         false,
-        { 姓名: 6, 代表团: 9, 座位: 9 },
-        withSeat.map(({ id, groupName }) => [besideGroup.get(id) ?? "", groupName, seated?.seats.get(id) ?? ""]),
+        { 姓名: 6, [group]: 9, 座位: 9 },
+        withSeat.map(({ id, groupName, duty }) => [
+          besideGroup.get(id) ?? "",
+          byGroup ? groupName : duty,
+          seated?.seats.get(id) ?? "",
+        ]),
       ),
       people: withSeat.map(({ id }) => id),
     }),

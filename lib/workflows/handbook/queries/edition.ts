@@ -1,5 +1,6 @@
 import type { HandbookPart } from "@/lib/core/contracts/handbook"
 import { mayEditArea, mayTakeFiles } from "@/lib/core/events/policy"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { answersInUse } from "@/lib/core/office/queries/areas"
 import type { Category } from "@/lib/core/people/schema"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -33,7 +34,15 @@ export async function editionFor(actor: UserActor, eventId: string, readers: Cat
   const { access, plan, version } = found.value
   const { event } = access
   const t = wordsFor(locale, "handbook")
-  const paper: Paper = { plan, version, now, locale, author: actor.name, t: wordsFor(locale, "documents") }
+  const paper: Paper = {
+    plan,
+    version,
+    now,
+    locale,
+    author: actor.name,
+    assembly: assemblyOf(event),
+    t: wordsFor(locale, "documents"),
+  }
   const [chosen, { snapshot }] = await Promise.all([
     db().handbook.findUnique({ where: { eventId } }),
     findingStream(event),

@@ -6,6 +6,7 @@ import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/s
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fullDayLabel, shortDay, spanLabel, timeOf } from "@/lib/kernel/zoned"
 import {
+  assemblyOn,
   categoryWords,
   type Paper,
   peopleById,
@@ -122,7 +123,7 @@ const lists = ({ paper, t }: Ground, people: readonly Participant[]): HandbookTa
       title,
       columns: [
         [paper.t("column.name"), 7],
-        [own[0]?.category === "STAFF" ? t("teamDuty") : paper.t("column.duty"), 5],
+        [own[0]?.category === "STAFF" ? t("teamDuty") : paper.t("column.duty", assemblyOn(paper)), 5],
         [paper.t("column.post"), 20],
       ],
       rows: [...own]

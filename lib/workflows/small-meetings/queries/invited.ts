@@ -1,5 +1,6 @@
 import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
-import type { BodyMemberRow } from "@/lib/core/directory/schema/body"
+import { isLedByOffice } from "@/lib/core/directory/rules/ranked-members"
+import type { BodyHead, BodyMemberRow } from "@/lib/core/directory/schema/body"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { nearNameFinder } from "@/lib/core/names/rules/near-names"
 import { nameKey } from "@/lib/core/names/rules/normalise"
@@ -7,6 +8,9 @@ import { joinablePersons, keptBodies, personsNamed } from "@/lib/core/people/que
 import { ownPhoneFinder, personsNear } from "@/lib/core/people/queries/near-persons"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
+import { leaderOrderOn } from "@/lib/core/rank/queries/leaders"
+import { inOrderOfRank } from "@/lib/core/rank/rules/order"
+import { dutyOfLeader } from "@/lib/core/rank/rules/presiding"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -28,14 +32,14 @@ const known = ({ id, name, unit, post }: Pick<Invitee, "name" | "unit" | "post">
   part: "DEPUTY",
 })
 
+type Member = Invitee & { inBody?: number | null }
+
 /**
  * Members by rank; those without one follow in the body's order of names. Where nobody has a rank, the order of the body's list
- * stands for it. Null for a body that the actor does not keep.
+ * stands for it.
  */
-async function membersOf(actor: Actor, bodyId: string, day: string, tx: Tx): Promise<Invitee[] | null> {
-  const body = await bodyFor(actor, bodyId, tx)
-  if (!body) return null
-  const rows = await membersOn(actor, bodyId, day, tx)
+async function membersOf(actor: Actor, body: BodyHead, day: string, tx: Tx): Promise<Member[]> {
+  const rows = await membersOn(actor, body.id, day, tx)
   const unranked = rows
     .filter(({ rank }) => rank === null)
     .map((row, index) => ({ ...row, groupId: null, groupPosition: 0, listNumber: index + 1 }))
@@ -46,6 +50,9 @@ async function membersOf(actor: Actor, bodyId: string, day: string, tx: Tx): Pro
   return ordered.map((row) => ({
     ...known({ ...row, id: row.personId }),
     part: row.category === "DEPUTY" ? "DEPUTY" : "OBSERVER",
+    isMember: true,
+    inBody: row.rank,
+    duty: row.role,
   }))
 }
 
@@ -107,6 +114,27 @@ async function pastedPeople(actor: Actor, who: WhoFields, listedIds: readonly st
 
 const UNRANKED = Number.MAX_SAFE_INTEGER
 
+/** In the order of rank, and leaders with their duty. A form has an order of its own only if it lists all members who come. */
+async function inOrder(
+  people: Member[],
+  who: WhoFields,
+  body: BodyHead | null,
+  day: string,
+  tx: Tx,
+): Promise<Invitee[]> {
+  const { leaders } = await leaderOrderOn(day, tx)
+  const leaderIds = leaders.map(({ personId }) => personId)
+  const hasOwnOrder = who.asListed && people.every(({ key, isMember }) => !isMember || who.personIds.includes(key))
+  const ownOrder = [...who.personIds, ...people.map(({ key }) => key)]
+  const isOwn = body !== null && isLedByOffice(body.kind)
+  return inOrderOfRank(people, leaderIds, ({ key, personId, inBody }) => {
+    return { personId, inBody, own: hasOwnOrder ? ownOrder.indexOf(key) : null }
+  }).map(({ inBody: _, ...person }) => {
+    const leader = leaders.find(({ personId }) => personId === person.personId)
+    return { ...person, duty: person.duty || dutyOfLeader(leader, isOwn && person.isMember === true) }
+  })
+}
+
 /**
  * Everybody whom the form names on an ISO day, once each and in the order of rank, those who attend before those who observe.
  * `alsoIds`: persons who may be named although the actor could not pick them, because they are on the list already.
@@ -117,8 +145,9 @@ export async function invitedBy(
   { day, alsoIds = [] }: { day: string; alsoIds?: readonly string[] },
   tx: Tx,
 ): Promise<Outcome<Invited>> {
-  const members = who.bodyId === "" ? [] : await membersOf(actor, who.bodyId, day, tx)
-  if (!members) return refuse({ code: "no_such_body" })
+  const body = who.bodyId === "" ? null : await bodyFor(actor, who.bodyId, tx)
+  if (who.bodyId !== "" && !body) return refuse({ code: "no_such_body" })
+  const members = body ? await membersOf(actor, body, day, tx) : []
   const allowed = {
     OR: [{ id: { in: [...alsoIds] } }, { AND: [await joinablePersons(tx, actor), { id: { not: "" } }] }],
   }
@@ -133,9 +162,10 @@ export async function invitedBy(
   const others = [...picked, ...pasted.people]
   const ranks = await knownRanks(actor, who.asListed ? [] : others.flatMap(({ personId }) => personId ?? []), tx)
   others.sort((a, b) => (ranks.get(a.key) ?? UNRANKED) - (ranks.get(b.key) ?? UNRANKED))
-  const listed = [...groupedBy([...members, ...others], ({ key }) => key).values()]
+  const named = [...groupedBy<Member, string>([...members, ...others], ({ key }) => key).values()]
     .flatMap(([first]) => (first && !who.without.includes(first.key) ? [first] : []))
     .map((person) => ({ ...person, part: who.parts[person.key] ?? person.part }))
+  const listed = await inOrder(named, who, body, day, tx)
   if (listed.length + pasted.questions.filter(({ answer }) => answer === "").length > MOST_PEOPLE)
     return refuse({ code: "meeting_too_large", most: MOST_PEOPLE })
   const people = [...listed.filter(({ part }) => part === "DEPUTY"), ...listed.filter(({ part }) => part !== "DEPUTY")]

@@ -29,6 +29,10 @@ export type NameQuestion = {
 /** Somebody who comes. `personId` is null until a pasted name has been entered as a new person. */
 export type Invitee = Pick<PastedName, "key" | "name" | "unit" | "post" | "phone" | "email" | "part"> & {
   personId: string | null
+  /** They come as a member of the body. */
+  isMember?: boolean
+  /** What they are on the list if it says nothing else: 常委会副主任. */
+  duty?: string
 }
 
 /** `people` in the order of rank. `unread`: pasted lines that name nobody, such as a heading. */

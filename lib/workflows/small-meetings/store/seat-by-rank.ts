@@ -26,12 +26,13 @@ export async function seatByRank(
   const own = await tx.seatingPlan.findUnique({ where: { meetingId }, include: { hall: { select: { roomId: true } } } })
   const model = own ?? (after ? await tx.seatingPlan.findUnique({ where: { meetingId: after } }) : null)
   const settings = model ? seatingSettings.parse(model.settings) : BY_RANK
-  const arrange = (planId: string): Promise<Outcome<unknown>> => arrangeSeats(tx, actor, { eventId, planId, settings })
-  if (own?.hall.roomId === roomId) return arrange(own.id)
+  if (own?.hall.roomId === roomId) return arrangeSeats(tx, actor, { eventId, planId: own.id, settings })
   if (own) {
     await tx.seatingPlan.delete({ where: { id: own.id } })
     await forgetSteps(tx, eventId, own.id)
   }
   const made = await writePlan(tx, actor, { eventId, meetingId })
-  return made.ok ? arrange(made.value.planId) : made
+  if (!made.ok) return made
+  const { rostrum } = settings.rostrum === "byKind" ? made.value.settings : settings
+  return arrangeSeats(tx, actor, { eventId, planId: made.value.planId, settings: { ...settings, rostrum } })
 }

@@ -37,6 +37,8 @@ export async function takeOffers(
       actor,
       {
         ...form,
+        // New members and new ranks take their place by rank.
+        asListed: form.bodyId === "",
         meetingId: small.meeting.id,
         revision: small.meeting.revision,
         personIds: [...form.personIds, ...joining],

@@ -17,7 +17,8 @@ import { checkBookable } from "@/lib/schedule/bookings/rules/check-slot"
 import { grantRoom, requestRoom } from "@/lib/schedule/bookings/store/confirmations"
 import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
 import { agendaItems } from "../rules/agenda"
-import { type MeetingForm, NO_CHAIR } from "../schema"
+import { chairAmong } from "../rules/chair"
+import type { MeetingForm } from "../schema"
 import type { Invitee } from "../schema/people"
 import { writeKeyTasks } from "./key-tasks"
 import { seatByRank } from "./seat-by-rank"
@@ -68,7 +69,7 @@ async function meetingFields(
   { eventId, form, people, kind, before, booking }: MeetingToWrite,
   ids: Map<string, string>,
 ) {
-  const chair = form.chair === NO_CHAIR ? undefined : (people.find(({ key }) => key === form.chair) ?? people[0])
+  const chair = chairAmong(people, form.chair)
   const chairId = chair && ids.get(chair.key)
   const scopeText = "全体与会人员"
   const isNamedOnce =

@@ -97,7 +97,7 @@ export async function writePeople(
   if (!gone.ok) return gone
   for (const [index, { person, row }] of wanted.entries()) {
     const category = row.category === "INVITED" && person.part === "OBSERVER" ? row.category : person.part
-    const patched = await patchPeople(tx, actor, eventId, [row], { category })
+    const patched = await patchPeople(tx, actor, eventId, [row], { category, duty: row.duty || (person.duty ?? "") })
     if (!patched.ok) return patched
     // The seats that follow from this order are in the audit log.
     const place = { rank: index + 1, listNumber: index + 1 }

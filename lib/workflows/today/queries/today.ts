@@ -81,9 +81,7 @@ export async function todayFor(actor: UserActor, now: Date, locale: Locale = DEF
       people: line.parallel > 1 ? 0 : (persons.get(line.id)?.length ?? 0),
       shown: line.eventId === null || line.isMeal ? null : phaseAt(stateOf(line.id), line, now.getTime()),
     })),
-    leaders: mayCreateEvent(actor)
-      ? await leaderDays(actor, { today, span, entries, persons, eventId: events[0]?.id })
-      : [],
+    leaders: mayCreateEvent(actor) ? await leaderDays(actor, { now, span, entries, persons }) : [],
     phrases: (await Promise.all(parts.map((part) => part.phrases?.(actor, now, span.to, locale) ?? []))).flat(),
     events,
     week,

@@ -101,7 +101,7 @@ async function arriveOneByOne(east: Page, west: Page, { deputy }: Opening): Prom
 
 /** All delegations report, without these people. */
 async function arriveByDelegation(door: Page, except: readonly string[]): Promise<void> {
-  await pressButton(door, "代表团名单")
+  await pressButton(door, "按名单")
   for (const { name } of await rows<{ name: string }>(`select name from "Group" where kind = 'DELEGATION'`)) {
     await pressButton(door, new RegExp(`^${name}`))
     for (const box of await door.getByRole("checkbox", { name: new RegExp(except.join("|")) }).all())

@@ -74,7 +74,7 @@ test("a paper is counted, read on a phone, handed out by number and collected wi
   await seeText(door, "已收回 0 份")
   expectPageConsole(/ERR_INTERNET_DISCONNECTED/)
   await door.context().setOffline(true)
-  const groups = door.getByLabel("代表团")
+  const groups = door.getByLabel("团组")
   for (let index = 1; index < (await groups.locator("option").count()); index++) {
     await groups.selectOption({ index })
     await pressButton(door, "整团收回")

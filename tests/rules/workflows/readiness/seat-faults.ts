@@ -116,6 +116,14 @@ export const SEAT_FAULTS: Record<string, Fault> = {
   unusable_seat: inPlan((plan, n) => exchanged(plan, seatOf(plan, `o${n % 6}`), "0/9/0")),
   rostrum_order: inPlan((plan, n) => exchanged(plan, "stage/0/2", `stage/0/${[0, 1, 3, 4][n % 4]}`)),
   rostrum_unranked: inPlan(({ participants }) => ({ participants: changed("r4", { rank: null })(participants) })),
+  leaders_in_audience: inPlan((plan) => ({
+    ...without(plan, "r4"),
+    attendIds: plan.attendIds.filter((id) => id !== "r4"),
+    participants: changed("o0", { duty: "常委会副主任" })(plan.participants).map((one) => ({
+      ...one,
+      presidiumDuty: "",
+    })),
+  })),
   rostrum_changed: (seats, n) => Object.assign(seats, { approved: changed(`r${n % 5}`, { post: "副主任" }) }),
   constraint_broken: inPlan((_, n) => ({
     constraints: [

@@ -400,3 +400,22 @@ test("a ride follows its meeting and ends with a leave, and keeps its rider from
   accepted(await followMeeting(organiser, { requestId: id, revision: (await request()).revision }, later(8)))
   expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
 })
+
+test("when cars are short the higher leader rides, and riders are named by rank", async () => {
+  const day = "2027-06-08"
+  const { read, ask, span } = deskOf(day)
+  await busyDay(dispatcher, day, places, leaderIds)
+  const unservedNames = async (): Promise<string[]> => {
+    const plan = await read()
+    const { unserved } = planDay(poseProblem(plan, span, ridesToDispatch(plan, day)).problem)
+    return unserved.map(({ request }) => whoOf(plan.requests.find(({ id }) => id === request)))
+  }
+  const [left] = await unservedNames()
+  const personId = leaderIds[LEADERS.indexOf(left)]
+  const order = [personId, ...leaderIds.filter((id) => id !== personId)]
+  await db().leaderRank.createMany({ data: order.map((id, index) => ({ personId: id, position: index + 1 })) })
+  expect(await unservedNames()).toEqual([expect.not.stringContaining(left)])
+  const { requestId } = accepted(await ask({ riderIds: [order[2], order[0]], time: "20:00", payer: "" }))
+  expect((await read()).requests.find(({ id }) => id === requestId).riderIds).toEqual([order[0], order[2]])
+  await db().leaderRank.deleteMany()
+})

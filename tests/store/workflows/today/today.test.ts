@@ -10,10 +10,13 @@ const at = (time: string) => new Date(`2027-01-${time}+08:00`)
 
 it("shows each reader the day, the leaders and the week of their own events, and no confidential title", async () => {
   const { organiser, clerk, outsider, eventId, people } = await smallSession()
-  const ranked = (name: string, rank: number) =>
-    db().participation.update({ where: { id: people[name] }, data: { rank } })
-  await ranked("张三", 2)
-  const { personId } = await ranked("李龚", 1)
+  const leading = (name: string, post: string) =>
+    db().participation.update({
+      where: { id: people[name] },
+      data: { person: { update: { unit: "县人大常委会", post } } },
+    })
+  await leading("张三", "副主任")
+  const { personId } = await leading("李龚", "主任")
   const { id: roomId } = await db().room.findFirstOrThrow()
   const secret = { roomId, title: "干部考察谈话", confidential: true, bookedById: clerk.id, bookedByName: clerk.name }
   await db().booking.create({ data: { ...secret, startsAt: at("15T09:00"), endsAt: at("15T10:00") } })

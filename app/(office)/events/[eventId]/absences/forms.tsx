@@ -1,3 +1,4 @@
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { useTranslations } from "next-intl"
 import { RuleFields } from "@/components/day/absence-rules/rule-fields"
 import { FormDialog } from "@/components/ui/action-form"
@@ -44,7 +45,7 @@ export function EnterRecords({ pageData: { event, people, today } }: { pageData:
           things={people.map(({ id, name, groupName, category }) => ({
             id,
             name,
-            group: groupName || common(`category.${category}`),
+            group: groupName || common(`category.${category}`, { assembly: assemblyOf(event) }),
           }))}
         />
       )}

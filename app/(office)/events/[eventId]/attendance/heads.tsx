@@ -6,6 +6,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import type { EventAccess } from "@/lib/core/events/queries/access"
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { mayReadPresence } from "@/lib/core/presence/policy"
 import { mayKeepDoor, mayKeepRegister } from "@/lib/day/attendance/policy"
@@ -58,7 +59,7 @@ export function AttendanceHead({
         tabs={[
           ["meetings", base, true],
           ["devices", `${base}/devices`, mayKeepRegister(actor, membership)],
-          ["rules", `${base}/rules`, mayRunEvent(actor, membership)],
+          [isOfCongress(event) ? "rules" : "ownRules", `${base}/rules`, mayRunEvent(actor, membership)],
         ]}
       />
     </>

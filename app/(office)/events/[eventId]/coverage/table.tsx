@@ -71,7 +71,7 @@ export function CoverageTable({
                 <td className="whitespace-nowrap">
                   <Link href={address({ group: key === opened ? "" : key })} scroll={false} className={link}>
                     <span aria-hidden="true">{key === opened ? "▾ " : "▸ "}</span>
-                    {groupName || wordsFor(locale, "documents")(`category.${category}`)}{" "}
+                    {groupName || wordsFor(locale, "people")(`category.${category}`)}{" "}
                     <span className="text-[13px] text-ink-2">{size}</span>
                   </Link>
                 </td>

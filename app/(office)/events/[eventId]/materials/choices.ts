@@ -1,8 +1,11 @@
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { MaterialPageData } from "@/lib/day/materials/queries/materials"
 
 export type PersonChoice = { readonly id: string; readonly name: string; readonly group: string }
 export type MaterialChoices = {
+  /** Only a congress has a presidium and heads of delegations. */
+  readonly ofCongress: boolean
   readonly eventId: string
   readonly nextNumber: number
   readonly meetings: readonly { readonly id: string; readonly name: string; readonly agenda: readonly string[] }[]
@@ -19,6 +22,7 @@ export function choicesOf(
   const isOffered = (id: string): boolean => materials.some(({ meetingId }) => meetingId === id)
   return {
     eventId: event.id,
+    ofCongress: isOfCongress(event),
     nextNumber: Math.max(0, ...materials.map(({ number }) => number)) + 1,
     meetings: meetings
       .filter(({ id, cancelled }) => !cancelled || isOffered(id))

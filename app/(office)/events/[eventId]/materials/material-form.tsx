@@ -32,13 +32,17 @@ function PeopleFields({ choices, material, meeting, form }: Props & { meeting: s
   const t = useTranslations("materials")
   const audience: readonly string[] = material?.audience ?? ["MEETING", ...(meeting ? [] : ["DEPUTY"])]
   const [ticked, setTicked] = useState<readonly string[] | null>(material ? audience : null)
+  const isOffered = (kind: string): boolean =>
+    kind === "MEETING"
+      ? meeting !== ""
+      : choices.ofCongress || audience.includes(kind) || !["PRESIDIUM", "HEADS"].includes(kind)
   const collectors = choices.people.filter(
     ({ id }) => choices.staffIds.includes(id) || material?.collectorIds.includes(id),
   )
   return (
     <>
       <FieldGroup legend={t("fields.audience")} least={150}>
-        {AUDIENCES.filter((kind) => kind !== "MEETING" || meeting !== "").map((kind) => {
+        {AUDIENCES.filter(isOffered).map((kind) => {
           const chosen = ticked ?? audience
           return (
             <CheckField

@@ -71,7 +71,7 @@ export function jobsOf(roads: Roads, { requests, vehicles, previous = [], now = 
     const ordered =
       open.length === 2 ? legsOf(inOrder(roads, request)) : open.map((named) => besideFixed(named, request, fixed))
     const legs = ordered.map((named) => ({ ...named, promise: promiseOf(named) }))
-    const priority = PRIORITY ** Math.min(3, Math.max(0, request.priority || 0))
+    const priority = Math.round(PRIORITY ** Math.min(3, Math.max(0, request.priority || 0)))
     const weight = priority * (legsOf(request).some(promiseOf) ? PROMISED : 1)
     jobs.push({ request, legs, firstRide, waits: request.carWaits === true && legs.length === 2, weight })
     firstRide += legs.length

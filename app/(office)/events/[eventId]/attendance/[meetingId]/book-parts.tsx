@@ -10,7 +10,7 @@ import type { bookFor } from "@/lib/day/attendance/queries/book"
 import { takesBack } from "@/lib/day/attendance/rules/fold"
 import type { BookLine } from "@/lib/day/attendance/rules/papers"
 import { linesByGroup } from "@/lib/day/attendance/rules/tally"
-import { entryTime } from "@/lib/day/attendance/rules/words"
+import { assemblyIn, entryTime, groupText } from "@/lib/day/attendance/rules/words"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { messageWith } from "@/lib/kernel/sentence"
 import { dayAndTime } from "@/lib/kernel/zoned"
@@ -33,11 +33,11 @@ export function BookActions({ book: { roll, lines }, target, now }: { book: Book
   const unsigned = linesByGroup(
     roll,
     lines.filter(({ moves }) => !moves.arrived),
-  ).flatMap(([group, own]) =>
+  ).flatMap(([, own]) =>
     own.map(({ person }) => ({
       id: person.id,
       name: person.name,
-      group: person.away ? common("standing.excused") : group || common(`category.${person.category}`),
+      group: person.away ? common("standing.excused") : groupText(roll, person, common),
     })),
   )
   return (
@@ -62,7 +62,7 @@ export function BookActions({ book: { roll, lines }, target, now }: { book: Book
         action={enterAttendanceAction}
         fixed={{ ...target, kind: "IN", way: "paper" }}
       >
-        <TickGroups name="participationIds" legend={t("column.group")} things={unsigned} />
+        <TickGroups name="participationIds" legend={t("column.group", assemblyIn(roll))} things={unsigned} />
         <FieldGroup least={240}>
           <TimeField name="time" label={t("column.time")} defaultValue={time(roll.startsAt)} required />
           <ReasonField given={t("book.paperReason")} />

@@ -15,7 +15,7 @@ import { bookFor, headCountsOf, registerWords } from "@/lib/day/attendance/queri
 import { placesInRoll } from "@/lib/day/attendance/rules/feed"
 import { bookRemark } from "@/lib/day/attendance/rules/papers"
 import { chairSentence, headFigures, WHEREABOUTS } from "@/lib/day/attendance/rules/tally"
-import { entryTime, rollSeatText, standingText } from "@/lib/day/attendance/rules/words"
+import { assemblyIn, entryTime, groupText, rollSeatText, standingText } from "@/lib/day/attendance/rules/words"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { DAY_STANDINGS, type RollPerson } from "@/lib/day/attendance/schema/register"
 import { timeOf } from "@/lib/kernel/zoned"
@@ -66,7 +66,7 @@ export default async function RegisterPage({ params, searchParams }: Props) {
         <Link key="name" href={address({ person: person.id })} className="inline-block min-h-6 font-medium text-blue">
           {person.name}
         </Link>,
-        ...(grouped ? [person.group || common(`category.${person.category}`)] : []),
+        ...(grouped ? [groupText(roll, person, common)] : []),
         rollSeatText(person, common),
         <Badge key="standing" mark tone={TONES[WHEREABOUTS[line.standing]]}>
           {standingText(line, common)}
@@ -105,7 +105,7 @@ export default async function RegisterPage({ params, searchParams }: Props) {
       <Panel>
         <List
           paged={{ found: total, page, pages, queryName: "find" }}
-          hint={t("book.find")}
+          hint={t("book.find", assemblyIn(roll))}
           filters={
             <SelectField name="standing" label={t("column.standing")} defaultValue={standing}>
               <option value="">{t("book.all")}</option>
@@ -116,7 +116,9 @@ export default async function RegisterPage({ params, searchParams }: Props) {
             </SelectField>
           }
           label={t("paper.people")}
-          columns={COLUMNS.filter((key) => grouped || key !== "group").map((key) => t(`column.${key}`))}
+          columns={COLUMNS.filter((key) => grouped || key !== "group").map((key) =>
+            t(`column.${key}`, assemblyIn(roll)),
+          )}
           rows={rows}
           empty={t("book.nobody")}
         />

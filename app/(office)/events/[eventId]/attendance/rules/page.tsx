@@ -7,6 +7,7 @@ import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-grou
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { DayField, TimeField } from "@/components/ui/when-field"
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { SHARES } from "@/lib/core/events/schema/shares"
 import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { attendanceRulesFor } from "@/lib/day/attendance/queries/page-data"
@@ -19,7 +20,7 @@ import { clock } from "@/lib/platform/clock"
 import { addMandateAction, attendanceSettingsAction, removeMandateAction } from "../actions"
 import { AttendanceHead, attendanceTitle } from "../heads"
 
-export const generateMetadata = attendanceTitle("rules")
+export const generateMetadata = attendanceTitle("ownRules")
 type Found = NonNullable<Awaited<ReturnType<typeof attendanceRulesFor>>>
 
 function Mandates({ found: { event, deputies, mandates }, now }: { found: Found; now: Date }) {
@@ -104,18 +105,22 @@ function RulesForm({ found: { event, approvers } }: { found: Found }) {
   return (
     <ActionForm action={attendanceSettingsAction} fixed={{ eventId: event.id }} submit={t("save")} done={t("saved")}>
       <FieldGroup legend={t("quorum.title")} least={300}>
-        {BODIES.map((body) => (
-          <SelectField
-            key={body}
-            name={`settings.localQuorum.${body}`}
-            label={t(`body.${body}`)}
-            hint={LEGAL_QUORUM[body].source}
-            defaultValue={settings.localQuorum[body]}
-          >
-            <option value="">{t("rules.byLaw", { share: t(`share.${LEGAL_QUORUM[body].share}`) })}</option>
-            {optionsFor(SHARES.slice(SHARES.indexOf(LEGAL_QUORUM[body].share) + 1), (share) => t(`share.${share}`))}
-          </SelectField>
-        ))}
+        {BODIES.map((body) =>
+          body !== "committee" && !isOfCongress(event) ? (
+            <input key={body} type="hidden" name={`settings.localQuorum.${body}`} value={settings.localQuorum[body]} />
+          ) : (
+            <SelectField
+              key={body}
+              name={`settings.localQuorum.${body}`}
+              label={t(`body.${body}`)}
+              hint={LEGAL_QUORUM[body].source}
+              defaultValue={settings.localQuorum[body]}
+            >
+              <option value="">{t("rules.byLaw", { share: t(`share.${LEGAL_QUORUM[body].share}`) })}</option>
+              {optionsFor(SHARES.slice(SHARES.indexOf(LEGAL_QUORUM[body].share) + 1), (share) => t(`share.${share}`))}
+            </SelectField>
+          ),
+        )}
         <TextField
           name="settings.localSource"
           label={t("rules.localSource")}
@@ -156,8 +161,8 @@ export default async function AttendanceRulesPage({ params }: { params: Promise<
   const found = (await attendanceRulesFor(actor, (await params).eventId)) ?? notFound()
   return (
     <>
-      <AttendanceHead actor={actor} access={found} here="rules" />
-      <Mandates found={found} now={clock.now()} />
+      <AttendanceHead actor={actor} access={found} here={isOfCongress(found.event) ? "rules" : "ownRules"} />
+      {isOfCongress(found.event) || found.mandates.length > 0 ? <Mandates found={found} now={clock.now()} /> : null}
       <Panel padded>
         <RulesForm found={found} />
       </Panel>
