@@ -58,7 +58,12 @@ export async function memberRows(
   const rows = await tx.bodyMember.findMany({
     where,
     include: { person: { select: { name: true, unit: true, post: true } } },
-    orderBy: [...orderBy, { rank: { sort: "asc", nulls: "last" } }, { listNumber: { sort: "asc", nulls: "last" } }, { id: "asc" }],
+    orderBy: [
+      ...orderBy,
+      { rank: { sort: "asc", nulls: "last" } },
+      { listNumber: { sort: "asc", nulls: "last" } },
+      { id: "asc" },
+    ],
     ...page,
   })
   return rows.map(({ person, bodyId: _, listNumber: __, ...member }) => ({ ...member, ...person }))

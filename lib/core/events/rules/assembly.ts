@@ -1,6 +1,6 @@
 import { type EventHead, isSmallMeeting } from "../schema"
 
-/** Whose meeting it is, as far as words go: its people are 代表, 组成人员 or 参会人员. Messages select by it as `assembly`. */
+/** Whose meeting it is, as far as words go: its people are 代表, 组成人员 or 参加人员. Messages select by it as `assembly`. */
 export type Assembly = "congress" | "committee" | "meeting"
 
 type Held = Pick<EventHead, "kind" | "settings">

@@ -1,10 +1,9 @@
-import { assemblyOn } from "./paper"
 import type { MessageKey } from "next-intl"
 import { spacedName } from "@/lib/core/names/rules/normalise"
 import type { DocumentInput } from "../schema"
 import { cardFacts } from "./cards/facts"
 import { indexDocument } from "./name-index"
-import { headOf, meetingOf, type Paper } from "./paper"
+import { assemblyOn, headOf, meetingOf, type Paper } from "./paper"
 import { scheduleDocument } from "./schedule"
 import { signInDocument } from "./sign-in"
 
@@ -27,7 +26,10 @@ const SIGNATURE_ROW = 30
  */
 export function buildSpreadsheet(paper: Paper, input: DocumentInput): PlainBook | null {
   const { t } = paper
-  const column = (key: MessageKey<"documents.column">, width: number) => ({ header: t(`column.${key}`, assemblyOn(paper)), width })
+  const column = (key: MessageKey<"documents.column">, width: number) => ({
+    header: t(`column.${key}`, assemblyOn(paper)),
+    width,
+  })
   const meetingId = input.meeting ?? ""
   const book = (
     head: { title: string; subtitle: string; stamp: string; draft: string },

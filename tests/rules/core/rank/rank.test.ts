@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest"
+import { rankedMembers } from "@/lib/core/directory/rules/ranked-members"
 import { leaderOrderOf } from "@/lib/core/rank/rules/leader-order"
 import { proposeLeaders } from "@/lib/core/rank/rules/propose"
 import type { LeaderCandidate, OfficeMembership } from "@/lib/core/rank/schema"
@@ -94,4 +95,18 @@ describe("a confirmed order", () => {
     expect([names(found.leaders), names(found.changed)]).toEqual([order, changed])
     expect(found.state).toBe(changed ? "changed" : "confirmed")
   })
+})
+
+test.each([
+  ["standing", ["丙 1 委员", "甲 2 主任", "乙 null "]],
+  ["committee", ["丙 1 委员", "甲 2 常委会主任", "乙 null "]],
+  ["congress", ["乙 null ", "甲 null ", "丙 1 委员"]],
+] as const)("a meeting of a body of the kind %s takes its members as %j", (kind, taken) => {
+  const members = [
+    { personId: "乙", rank: null, role: "" },
+    { personId: "甲", rank: null, role: "" },
+    { personId: "丙", rank: 1, role: "委员" },
+  ]
+  const ranked = rankedMembers(members, kind, [{ personId: "甲", name: "甲", post: "", title: "chair" }])
+  expect(ranked.map(({ personId, rank, role }) => `${personId} ${rank} ${role}`)).toEqual(taken)
 })

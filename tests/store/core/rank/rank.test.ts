@@ -131,6 +131,17 @@ test.each([
   expect(await seats()).toMatchObject({ state: "done", text: "已排定" })
 })
 
+test("on a rostrum that is too short the last leader gives way to the chair", async () => {
+  const { bodyId, member } = await bodyWith(
+    office.admin,
+    "常委会",
+    listOf("序号,姓名,常委会职务", String, "6,丁一,委员"),
+  )
+  const { rostrum, seats } = await inHall({ bodyId, chair: member("丁一").personId })
+  expect(await rostrum()).toBe("丁一 林素芬 郑怀远 欧阳明华 高峰")
+  expect(await seats()).toMatchObject({ state: "done" })
+})
+
 test("a whole list brings its 序号, and a supplement comes behind", async () => {
   const { bodyId } = await bodyWith(office.admin, "名单", "序号,姓名,性别\n2,乙乙,男\n1,甲甲,男", { kind: "list" })
   const members = async () => (await membersOn(office.admin, bodyId, "2027-03-01")).map(({ name }) => name).join(" ")
@@ -179,7 +190,7 @@ const textIn = async ({ bytes }: { bytes: Buffer }): Promise<string> =>
 test.each([
   ["a committee's meeting", true, "zh-CN", "组成人员"],
   ["a committee's meeting", true, "en", "Members"],
-  ["a meeting of no body", false, "zh-CN", "参会人员"],
+  ["a meeting of no body", false, "zh-CN", "参加人员"],
 ] as const)("%s shows nothing that only a congress has (%s, %s)", async (_, ofBody, locale, members) => {
   const { admin } = office
   const list = "姓名,常委会职务,代表团\n郑怀远,主任,城关代表团\n高峰,副主任,城关代表团\n丁一,委员,河东代表团"
@@ -200,7 +211,11 @@ test.each([
   const minutes = await minutesFor(admin, meetingId, now)
   const texts: Record<string, string> = {
     door: [
-      ungroupedText(roll, roll.people.filter(({ expected }) => expected), common),
+      ungroupedText(
+        roll,
+        roll.people.filter(({ expected }) => expected),
+        common,
+      ),
       ...roll.people.map((person) => groupText(roll, person, common)),
     ].join(),
     page: lines.map(({ label, text, finding }) => [label, text, finding?.text]).join(),

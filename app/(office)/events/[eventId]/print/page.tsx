@@ -79,7 +79,13 @@ export default async function PrintPage({ params, searchParams }: Props) {
                     eventId={eventId}
                     version={version}
                     paper={paper}
-                    sheet={{ meeting: sheet.meeting, seated: sheet.seated, onStage: sheet.onStage, ways: sheet.ways }}
+                    sheet={{
+                      meeting: sheet.meeting,
+                      seated: sheet.seated,
+                      onStage: sheet.onStage,
+                      assembly: sheet.assembly,
+                      ways: sheet.ways,
+                    }}
                   />
                 ))}
               </ul>
