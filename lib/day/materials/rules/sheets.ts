@@ -21,6 +21,8 @@ type SheetContext = EventState &
   PlaceWords & {
     readonly locale: Locale
     readonly heading: string
+    /** Its groups are delegations. */
+    readonly ofCongress: boolean
     readonly materials: readonly Material[]
     readonly people: readonly PlacedReader[]
   }
@@ -100,9 +102,9 @@ const COLUMNS = [
 type Widths = Partial<Record<(typeof COLUMNS)[number], number>>
 
 /** The columns of a table, in the order in which their widths are written. */
-const columnsOf = (widths: Widths, { t }: SheetContext): [string, number][] =>
+const columnsOf = (widths: Widths, { t, ofCongress }: SheetContext): [string, number][] =>
   Object.entries(widths).flatMap(([name, width]) =>
-    COLUMNS.filter((column) => column === name).map((column): [string, number] => [t(`column.${column}`), width]),
+    COLUMNS.filter((column) => column === name).map((column): [string, number] => [t(`column.${column === "group" && ofCongress ? "delegation" : column}`), width]),
   )
 
 /** 装袋清单: what goes into each kind of bag, and then who gets which. */

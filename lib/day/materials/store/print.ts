@@ -1,3 +1,4 @@
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import QRCode from "qrcode"
 import type { z } from "zod"
 import { recordHandOut } from "@/lib/core/audit/store"
@@ -58,7 +59,7 @@ export async function printMaterials(
   const heading = (!isAll && meetingOf(first, pageData)?.title) || event.shortTitle
   const people = await placedPeople(first, pageData.participants)
   const words = { t, changes: wordsFor(locale, "changes"), zone: event.zone, locale }
-  const sheet = SHEETS[kind]({ ...pageData, ...words, heading, materials, people })
+  const sheet = SHEETS[kind]({ ...pageData, ...words, heading, materials, people, ofCongress: isOfCongress(event) })
   if (sheet.blocks.length === 0) return refuse({ code: "nothing_to_print" })
   const blocks = await Promise.all(sheet.blocks.map(withCodes))
   const report = { title: t(`sheets.${kind}`), subtitle: heading, blocks, landscape: kind === "list" }

@@ -1,3 +1,4 @@
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { getTranslations } from "next-intl/server"
 import { z } from "zod"
 import { recordHandOut } from "@/lib/core/audit/store"
@@ -23,7 +24,8 @@ export const GET = route({}, async (request: Request, { params }: { params: Prom
   if (!access || !receipts) return new Response(null, { status: 404 })
   if (!maySeePersonalData(actor, access.membership)) return new Response(null, { status: 403 })
   const t = await getTranslations("notices")
-  const columns = (["name", "group", "duty", "phone", "open", "notice"] as const).map((key) => ({
+  const group = isOfCongress(access.event) ? "delegation" : "group"
+  const columns = (["name", group, "duty", "phone", "open", "notice"] as const).map((key) => ({
     header: t(`list.${key}`),
     width: key === "notice" ? 40 : 16,
   }))
