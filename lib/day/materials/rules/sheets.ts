@@ -104,7 +104,10 @@ type Widths = Partial<Record<(typeof COLUMNS)[number], number>>
 /** The columns of a table, in the order in which their widths are written. */
 const columnsOf = (widths: Widths, { t, ofCongress }: SheetContext): [string, number][] =>
   Object.entries(widths).flatMap(([name, width]) =>
-    COLUMNS.filter((column) => column === name).map((column): [string, number] => [t(`column.${column === "group" && ofCongress ? "delegation" : column}`), width]),
+    COLUMNS.filter((column) => column === name).map((column): [string, number] => [
+      t(`column.${column === "group" && ofCongress ? "delegation" : column}`),
+      width,
+    ]),
   )
 
 /** 装袋清单: what goes into each kind of bag, and then who gets which. */

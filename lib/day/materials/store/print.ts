@@ -1,7 +1,7 @@
-import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import QRCode from "qrcode"
 import type { z } from "zod"
 import { recordHandOut } from "@/lib/core/audit/store"
+import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
