@@ -25,7 +25,7 @@ export async function makeDirectory({ ids: { eventId } }: SmallSession) {
   const staff = await db().body.findFirstOrThrow({ where: { kind: "staff" } })
   const person = { sex: "", unit: "代表工委" }
   await act("addPerson", { ...person, name: "何建军", bodyId: staff.id })
-  await act("addPerson", { ...person, name: "何建君" })
+  await act("addPerson", { ...person, name: "何建君", namesake: true })
   await act("merge", { keptId: await personIdOf("何建军"), goneIds: [await personIdOf("何建君")] })
 
   const personId = await personIdOf("王伟")
