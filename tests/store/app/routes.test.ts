@@ -160,6 +160,7 @@ describe("whoever takes a file with people in it is in the audit log", () => {
       "GET /api/events/[eventId]/documents/tasks",
       "GET /cars/export",
       "GET /deputy-record/paper",
+      "GET /directory/export",
       "GET /events/[eventId]/notices/phone-list",
       "GET /events/[eventId]/people/[participationId]/copy",
       "GET /events/[eventId]/people/export",

@@ -7,7 +7,7 @@ import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import type { Doubles } from "@/lib/core/directory/queries/doubles"
 import type { UnitLine } from "@/lib/core/directory/queries/units"
-import { type ComparedPerson, pairKey } from "@/lib/core/directory/rules/doubles"
+import type { ComparedPerson } from "@/lib/core/directory/rules/doubles"
 import { NameLink, unitAddress } from "../_components/frame"
 import { mergeAction, mergeUnitsAction, tellPersonsApartAction, tellUnitsApartAction } from "../actions"
 
@@ -36,7 +36,7 @@ export function PersonPairs({ pairs, mayMerge }: { pairs: Doubles["people"]; may
     </div>
   )
   const rows = pairs.map(({ first, second, reason }) => ({
-    key: pairKey(first.id, second.id),
+    key: `${first.id} ${second.id}`,
     cells: [
       side(first, second),
       side(second, first),
@@ -83,7 +83,7 @@ export function UnitPairs({ pairs, mayMerge }: { pairs: Doubles["units"]; mayMer
     </div>
   )
   const rows = pairs.map(([first, second]) => ({
-    key: pairKey(first.name, second.name),
+    key: `${first.name}\n${second.name}`,
     cells: [
       side(first, second),
       side(second, first),

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest"
-import { saveUnit } from "@/lib/core/directory/store/units"
+import { mergeUnits, saveUnit } from "@/lib/core/directory/store/units"
 import { previewLedger } from "@/lib/deputies/replies/queries/import"
 import { ownHandlings, unitHandling } from "@/lib/deputies/replies/queries/own"
 import { handlingPage, yearAtDesk } from "@/lib/deputies/replies/queries/pages"
@@ -242,7 +242,7 @@ test("a reply that is too long, or from a unit that was merged, gets its sentenc
   expect(await reply(office, id, "2026-04-01", { text: "长".repeat(10_001) })).toMatchObject({
     refusal: { code: "handling_text_long", length: 10_001 },
   })
-  accepted(await saveUnit(desk, { before: "公路所", name: "交通局", shortName: "", liaisonIds: [] }))
+  accepted(await mergeUnits(desk, { gone: "公路所", kept: "交通局" }, on("2026-04-01")))
   expect(await reply(roads, id, "2026-04-01", { unit: "公路所" })).toMatchObject({
     refusal: { code: "unit_merged", unit: "交通局" },
   })
@@ -262,18 +262,22 @@ test("a ledger is imported as it is, again without harm, and comes out with the 
   })
   const imported = async (file: ReturnType<typeof ledgerOf>) => {
     const { sheets, unknownUnits } = accepted(await previewLedger(desk, { file, choices: null }, now))
-    const choices = { sheets: [...sheets], resolutions: { [unknownUnits[0].key]: "交通局" } }
+    const choices = {
+      sheets: [...sheets],
+      resolutions: Object.fromEntries(unknownUnits.slice(0, 1).map(({ key }) => [key, "交通局"])),
+    }
     const { digest } = accepted(await previewLedger(desk, { file, choices }, now))
     return [unknownUnits.map(({ name }) => name), await importLedger(desk, { file, choices, digest }, now)]
   }
   expect(await imported(ledgerOf(""))).toMatchObject([["县交通局", "城管局"], { value: { created: 3, errors: 1 } }])
-  expect(await imported(ledgerOf(""))).toMatchObject([["县交通局"], { refusal: { code: "nothing_to_import" } }])
+  // The answer that 县交通局 is 交通局 is remembered.
+  expect(await imported(ledgerOf(""))).toMatchObject([[], { refusal: { code: "nothing_to_import" } }])
   const parts = async () => (await yearAtDesk(desk, 2025, now)).handlings
   expect((await parts()).map((part) => `${part.unitName} ${stateOf(part)} ${part.followUpId !== null}`).sort()).toEqual(
     ["交通局 done false", "城管局 again true", "水利局 again true", "水利局 handling true", "财政局 moot false"],
   )
   expect((await parts())[0].item.signers).toEqual([{ personId: wang.personId, name: "王伟" }])
-  expect(await imported(ledgerOf("2025.6.10"))).toMatchObject([["县交通局"], { value: { updated: 1, unchanged: 2 } }])
+  expect(await imported(ledgerOf("2025.6.10"))).toMatchObject([[], { value: { updated: 1, unchanged: 2 } }])
   expect(yearFigures(await parts(), 2025, "2025-08-01")).toMatchObject({
     items: { all: 3, answered: 3 },
     replies: { handed: 4, answered: 4, inTime: 3, rated: 3, satisfied: 1, again: 2, overdue: 2 },

@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { beforeAll, expect, test } from "vitest"
-import { deleteUnit, saveUnit } from "@/lib/core/directory/store/units"
+import { deleteUnit, mergeUnits } from "@/lib/core/directory/store/units"
 import { circularOf } from "@/lib/follow-up/follow-up/queries/circulars"
 import { previewLedger } from "@/lib/follow-up/follow-up/queries/import"
 import { itemFor, wholeItem } from "@/lib/follow-up/follow-up/queries/items"
@@ -188,7 +188,7 @@ test("a ledger is imported once, its export reads back, and a merged unit keeps 
   expect(new Set(back.rows.map(({ status }) => status))).toEqual(new Set(["unchanged"]))
 
   expect(codeOf(await deleteUnit(administrator, { name: "水务局" }))).toBe("unit_in_use")
-  accepted(await saveUnit(administrator, { before: "水务局", name: "县交通局", shortName: "", liaisonIds: [] }))
+  accepted(await mergeUnits(administrator, { gone: "水务局", kept: "县交通局" }, now))
   expect((await ledgerOn(db(), { day: "2025-06-30" }, now)).lines.find(({ title }) => title === "排涝")?.unit).toBe(
     "县交通局",
   )
