@@ -1,9 +1,22 @@
 import type { Tx } from "@/lib/platform/db"
 
+/** Where a person lives or has lived, and the addresses of other people and of open places, which must stay. */
+export type Homes = { readonly own: readonly string[]; readonly others: readonly string[] }
+
+/** `others`: what all nouns know of other people's addresses. */
+export type Forgotten = {
+  readonly personId: string
+  readonly name: string
+  readonly pseudonym: string
+  readonly others: Homes["others"]
+}
+
 /** What a noun has to say when people are erased, beyond what follows from its tables. */
 export type Erasure = {
   /** Events whose participants the rule of retention must spare for now, the oldest first. */
-  readonly spares: (today: string) => Promise<{ id: string; title: string }[]>
-  /** Called in the transaction that erases a person from these events. */
-  readonly erasing: (tx: Tx, eventIds: readonly string[]) => Promise<void>
+  readonly spares?: (today: string) => Promise<{ id: string; title: string }[]>
+  /** The addresses that erasure takes out of all texts. */
+  readonly homes?: (tx: Tx, person: { personId: string; name: string }) => Promise<Homes>
+  /** Called in the transaction that erases a person from these events, before the texts are searched. */
+  readonly erasing?: (tx: Tx, eventIds: readonly string[], person: Forgotten) => Promise<void>
 }

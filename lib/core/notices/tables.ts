@@ -25,7 +25,6 @@ export const noticeTables = {
       unique: [["dedupeKey"]],
       internal: `id kind dedupeKey attempts nextTryAt lockedUntil sentAt failedAt lastError createdAt number channel
         fallback round paused orderKey takenAt unsureAt providerId deliveredAt readAt`,
-      notSearched: "Messages to and about the person are deleted.",
     },
   ),
 }

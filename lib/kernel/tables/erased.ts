@@ -9,9 +9,10 @@ export type Erased = {
   readonly shared: boolean
   /** Names of others that contain this one. They stay. */
   readonly longerNames: readonly string[]
-  /** Each is "" when somebody else has it too, like the number of an office. */
-  readonly phone: string
-  readonly email: string
+  /** Present and former ones, without those that somebody else has too, like the number of an office. */
+  readonly phones: readonly string[]
+  readonly emails: readonly string[]
+  readonly homes: readonly string[]
   /** As the list of a letter prints them. */
   readonly unitAndPost: string
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto"
 import { z } from "zod"
 import { lapsedCalls } from "@/lib/integration/tokens/store/jobs"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { seal, unseal } from "@/lib/platform/sealed"
 import { troubleCode } from "@/lib/platform/trouble"
 import type { Answer } from "./answers"
@@ -41,4 +41,18 @@ export async function once(
   })
   await db().apiCall.updateMany({ where, data: { answer: seal(JSON.stringify(answer), SEALED_AS) } })
   return accept(answer)
+}
+
+/** Rewrites the bodies of all kept answers. `change` returns the same value for one that stays. */
+export async function rewriteAnswers(tx: Tx, change: (body: unknown) => unknown): Promise<void> {
+  for (const { tokenId, key, answer: sealed } of await tx.apiCall.findMany({ where: { answer: { not: null } } })) {
+    const text = sealed && unseal(sealed, SEALED_AS)
+    const answer = text ? keptAnswer.parse(JSON.parse(text)) : null
+    if (!answer?.body) continue
+    const body: unknown = JSON.parse(answer.body)
+    const changed = change(body)
+    if (changed === body) continue
+    const data = { answer: seal(JSON.stringify({ ...answer, body: JSON.stringify(changed) }), SEALED_AS) }
+    await tx.apiCall.updateMany({ where: { tokenId, key }, data })
+  }
 }

@@ -61,7 +61,9 @@ export async function dueToErase(now: Date): Promise<Due> {
       AND NOT EXISTS (SELECT 1 FROM "User" account WHERE account."personId" = kept."personId")
     ORDER BY until, "personId"`
   const unarchived =
-    reached.length > 0 ? (await Promise.all(Object.values(ERASURES).map(({ spares }) => spares(today)))).flat() : []
+    reached.length > 0
+      ? (await Promise.all(Object.values(ERASURES).map(({ spares }) => spares?.(today) ?? []))).flat()
+      : []
   const places = await db().$queryRaw<{ personId: string; eventId: string }[]>`
     SELECT "personId", "eventId" FROM "Participation" WHERE "eventId" = ANY(${unarchived.map(({ id }) => id)})
       AND "personId" = ANY(${reached.map(({ personId }) => personId)}) AND category NOT IN ('STAFF', 'PRESS')`

@@ -1,6 +1,6 @@
 import type { Erased } from "@/lib/kernel/tables/erased"
 
-/** What stands in a text in the place of a phone number or an email address. */
+/** What stands in a text in the place of a phone number or an address. */
 const HIDDEN = "***"
 /** From this many digits on, people write a number in groups. */
 const GROUPED = 10
@@ -11,23 +11,27 @@ const NEVER = "$x"
 const anyOf = (patterns: readonly string[]): string => patterns.filter(Boolean).join("|") || NEVER
 const phonePattern = (phone: string): string => [...phone].map(literal).join(phone.length < GROUPED ? "" : "[ -]?")
 
-/** A regular expression for the person's phone and email address, however they are grouped. PostgreSQL reads it too. */
-export const detailsPattern = ({ phone, email }: Erased): string => anyOf([phonePattern(phone), literal(email)])
+/** A regular expression for the person's phones and addresses, however the digits are grouped. PostgreSQL reads it too. */
+export const detailsPattern = ({ phones, emails, homes }: Erased): string =>
+  anyOf([...phones.map(phonePattern), ...[...emails, ...homes].map(literal)])
 
 /** The same for the names of others that contain the person's, longest first. */
 export const longerNamesPattern = ({ longerNames }: Erased): string =>
   anyOf([...longerNames].sort((a, b) => b.length - a.length).map(literal))
 
 /**
- * Takes a person out of a text: the pseudonym stands for the name, and stars for phone and email address. `field`: the name of
+ * Takes a person out of a text: the pseudonym stands for the name, and stars for phones and addresses. `field`: the name of
  * the text's field; one for a phone is emptied instead, so that it shows as missing.
  */
 export function withoutName(who: Erased): (text: string, field: string) => string {
   const names = new RegExp(`(${longerNamesPattern(who)})|${literal(who.name)}`, "g")
   const details = new RegExp(
     anyOf([
-      who.phone && `(?<!\\w)(?:\\+?86[ -]?)?${phonePattern(who.phone)}(?!\\d)`,
-      who.email && `(?<![\\w.+-])${literal(who.email)}(?![\\w-]|\\.\\w)`,
+      ...who.phones.map((phone) => `(?<!\\w)(?:\\+?86[ -]?)?${phonePattern(phone)}(?!\\d)`),
+      ...who.emails.map((email) => `(?<![\\w.+-])${literal(email)}(?![\\w-]|\\.\\w)`),
+      ...[...who.homes]
+        .sort((a, b) => b.length - a.length)
+        .map((home) => literal(home) + (/\d$/.test(home) ? "(?!\\d)" : "")),
     ]),
     "gi",
   )

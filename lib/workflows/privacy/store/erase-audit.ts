@@ -4,11 +4,19 @@ import type { Erased } from "@/lib/kernel/tables/erased"
 import type { Tx } from "@/lib/platform/db"
 import { detailsPattern, longerNamesPattern } from "../rules/without-name"
 
+/** What an entry `e` holds in words. Its actor counts unless it is an account, whose name stays. */
+const TEXTS = Prisma.sql`concat_ws(' ', e."subjectTitle", e.before::text, e.after::text,
+  CASE WHEN e."actorId" LIKE 'link:%' OR e."actorId" = 'system' THEN e."actorName" END)`
+
 /** SQL: whether a text contains one of `marks`, the person's phone or address, or their name where it can mean nobody else. */
 export const mentions = (text: Prisma.Sql, who: Erased, marks: readonly string[]): Prisma.Sql =>
   Prisma.sql`EXISTS (SELECT 1 FROM (SELECT ${text} AS text OFFSET 0) stored WHERE stored.text ~* ${detailsPattern(who)}
     OR EXISTS (SELECT 1 FROM unnest(${[...marks]}::text[]) AS mark WHERE position(mark IN stored.text) > 0)
     OR NOT ${who.shared} AND position(${who.name} IN regexp_replace(stored.text, ${longerNamesPattern(who)}, ' ', 'g')) > 0)`
+
+/** SQL: whether a row's `eventId` is one of these. Null stands for all events. */
+export const inEvents = (eventIds: readonly string[] | null): Prisma.Sql =>
+  eventIds ? Prisma.sql`"eventId" = ANY(${[...eventIds]})` : Prisma.sql`true`
 
 /**
  * Takes the values out of every audit entry about the person, by the person, or that contains the name or one of `details`.
@@ -16,7 +24,7 @@ export const mentions = (text: Prisma.Sql, who: Erased, marks: readonly string[]
  */
 export async function eraseFromAudit(
   tx: Tx,
-  eventIds: readonly string[],
+  eventIds: readonly string[] | null,
   who: Erased,
   details: readonly string[],
 ): Promise<void> {
@@ -25,6 +33,6 @@ export async function eraseFromAudit(
     WITH about AS (
       SELECT e.id, ${ERASABLE} AS digest FROM "AuditEntry" e
       WHERE e.erased IS NULL AND (e."subjectId" = ANY(${known}) OR e."actorId" = ANY(${known.map((id) => `link:${id}`)})
-        OR (e."eventId" IS NULL OR e."eventId" = ANY(${[...eventIds]})) AND ${mentions(Prisma.sql`concat(e."subjectTitle", ' ', e.before::text, ' ', e.after::text)`, who, details)}))
+        OR (e."eventId" IS NULL OR ${inEvents(eventIds)}) AND ${mentions(TEXTS, who, details)}))
     SELECT audit_erase(array_agg(id), array_agg(digest), ${who.pseudonym}) FROM about HAVING count(*) > 0`
 }

@@ -8,7 +8,7 @@ import type { Tx } from "@/lib/platform/db"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 import { detailsPattern } from "../rules/without-name"
 import { withoutPerson } from "../rules/without-person"
-import { mentions } from "./erase-audit"
+import { inEvents, mentions } from "./erase-audit"
 
 const quoted = (name: string): Prisma.Sql => Prisma.raw(`"${name}"`)
 /** A text as it stands inside of a JSON string. */
@@ -16,10 +16,10 @@ const inJson = (text: string): string => JSON.stringify(text).slice(1, -1)
 
 const isSearched = ({ holds }: NamedColumn): boolean => holds === "prose" || holds === "contact" || holds === "personal"
 
-/** Puts the pseudonym in the place of a person in everything the events keep beside the person's own rows. `byRule` spares what is kept for good. */
+/** Puts the pseudonym in the place of a person in everything the events keep beside the person's own rows; with null, in every row. `byRule` spares what is kept for good. */
 export async function eraseFromRecords(
   tx: Tx,
-  eventIds: readonly string[],
+  eventIds: readonly string[] | null,
   who: Erased,
   { byRule = false } = {},
 ): Promise<void> {
@@ -36,8 +36,8 @@ export async function eraseFromRecords(
 }
 
 /** Answers that name the person as a substitute belong to whom they stood for. Among namesakes the phone or the approval decides. */
-async function eraseAsSubstitute(tx: Tx, eventIds: readonly string[], who: Erased): Promise<void> {
-  const places = Prisma.sql`"participationId" IN (SELECT id FROM "Participation" WHERE "eventId" = ANY(${[...eventIds]}))`
+async function eraseAsSubstitute(tx: Tx, eventIds: readonly string[] | null, who: Erased): Promise<void> {
+  const places = Prisma.sql`"participationId" IN (SELECT id FROM "Participation" WHERE ${inEvents(eventIds)})`
   const isMeant = (name: Prisma.Sql, phone: Prisma.Sql) =>
     Prisma.sql`${name} = ${who.name} AND (NOT ${who.shared} OR ${phone} ~ ${detailsPattern(who)})`
   const blank = { substituteName: who.pseudonym, substitutePost: "", substitutePhone: "" }
@@ -53,7 +53,7 @@ async function eraseAsSubstitute(tx: Tx, eventIds: readonly string[], who: Erase
 
 async function eraseFromTexts(
   tx: Tx,
-  eventIds: readonly string[],
+  eventIds: readonly string[] | null,
   who: Erased,
   table: string,
   searched: readonly NamedColumn[],
@@ -63,8 +63,8 @@ async function eraseFromTexts(
   const whole = Prisma.sql`concat_ws(' ', ${Prisma.join(columns.map(quoted))})`
   // Tables have keys of every shape; a locked row keeps its place. `given` makes the ids $1 and $2, as the declarations expect.
   const found = await tx.$queryRaw<{ place: string }[]>`
-    WITH given AS (SELECT ${[...eventIds]}::text[], ${[...who.ids]}::text[])
-    SELECT ctid::text AS place FROM ${quoted(table)} WHERE (${Prisma.raw(rowsSearched(TABLES, table))}) AND ${mentions(whole, who, marks)}
+    WITH given AS (SELECT ${[...(eventIds ?? [])]}::text[], ${[...who.ids]}::text[])
+    SELECT ctid::text AS place FROM ${quoted(table)} WHERE (${Prisma.raw(eventIds ? rowsSearched(TABLES, table) : "true")}) AND ${mentions(whole, who, marks)}
     FOR NO KEY UPDATE`
   // A snapshot may weigh megabytes.
   const parts = columns.includes("snapshot") ? found.map((row) => [row]) : inParts(found)

@@ -1,6 +1,7 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { answersFor, personFor } from "@/lib/core/directory/queries/person"
 import { forgetUnusedUnit } from "@/lib/core/directory/store/unused"
+import { maySeeEvent } from "@/lib/core/events/policy"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { forgetPerson } from "@/lib/core/undo-steps/store/erase"
 import { Prisma } from "@/lib/generated/prisma/client"
@@ -14,14 +15,13 @@ import { ERASURES } from "@/lib/workflows/nouns/answers/erasure"
 import { formerPlaces } from "../queries/former-places"
 import { handOutsAbout } from "../queries/hand-outs"
 import { type PersonRefusal, type WholePerson, wholePersonFor } from "../queries/person"
+import { tracesOf } from "../queries/traces"
 import type { ErasedPerson, PersonInput } from "../schema"
-import { eraseFromAudit, mentions } from "./erase-audit"
+import { eraseFromAnswers } from "./erase-answers"
+import { eraseFromAudit, inEvents, mentions } from "./erase-audit"
 import { eraseFromRecords } from "./erase-records"
 
 type Places = WholePerson["participations"]
-
-/** A shorter phone number or address says nothing in a text. */
-const SHORTEST_DETAIL = 6
 
 /**
  * Erases a person in every event: their data, seats, answers, links and appointments go. Published versions, releases and what is
@@ -46,13 +46,12 @@ export const eraseUnlisted = (actor: Actor, { personId }: { personId: string }):
     const places = await placesOf(tx, personId)
     // The office's own list has no page, and has everybody who ever got a message about a car.
     if (places.some(({ eventId }) => eventId !== OFFICE_ID)) return refuse({ code: "person_on_lists" })
-    const participations = [...places, ...(await formerPlaces([personId], tx))]
-    await lockEvents(tx, participations)
+    await lockEvents(tx, places)
     await erase(
       tx,
       actor,
       { eventId: null, participationId: personId },
-      { personId, name: person.name, participations },
+      { personId, name: person.name, participations: [...places, ...(await formerPlaces([personId], tx))] },
     )
     return accept(null)
   })
@@ -87,26 +86,36 @@ async function erase(
   { eventId, participationId }: { eventId: string | null; participationId: string },
   person: WholePerson,
 ) {
+  const { personId, name } = person
   const participationIds = person.participations.map(({ id }) => id)
-  const eventIds = [...new Set(person.participations.map((place) => place.eventId))]
   const copies = await handOutsAbout(participationIds, tx)
-  const { who, details } = await tracesOf(tx, person)
-  // The office's own tasks name people who are on no list of it.
-  const searched = [...new Set([...eventIds, OFFICE_ID])]
-  for (const { erasing } of Object.values(ERASURES)) await erasing(tx, eventIds)
-  await eraseFromRecords(tx, searched, who, { byRule: actor === THE_PROGRAM })
-  await forgetPerson(tx, person.personId)
-  await eraseSteps(tx, searched, who, [...who.ids, ...details])
-  await eraseFromAudit(tx, searched, who, details)
-  await eraseMessages(tx, participationIds, details)
-  await eraseLookups(tx, details)
+  const byRule = actor === THE_PROGRAM
+  const pseudonym = await nextPseudonym(tx)
+  const { aliases, personIds, eventIds, details, otherHomes } = await tracesOf(tx, person, {
+    pseudonym,
+    knowsFormer: byRule,
+  })
+  const [who] = aliases
+  const contacts = [...details, ...who.phones, ...who.emails]
+  for (const { erasing } of Object.values(ERASURES))
+    await erasing?.(tx, eventIds, { personId, name, pseudonym, others: otherHomes })
+  await eraseMessages(tx, [...who.ids], contacts)
+  for (const id of personIds) await forgetPerson(tx, id)
+  for (const alias of aliases) {
+    // The office's own tasks name people who are on no list of it.
+    await eraseFrom(tx, [...eventIds, OFFICE_ID], alias, details, byRule)
+    // A bare name is taken out of other people's events only by somebody who may see them all.
+    if (!byRule) await eraseFrom(tx, null, { ...alias, shared: alias.shared || !maySeeEvent(actor, null) }, [], byRule)
+  }
+  await eraseFromAnswers(tx, aliases)
+  await eraseLookups(tx, contacts)
   await tx.invitation.deleteMany({ where: { participationId: { in: participationIds } } })
   await tx.feedLink.deleteMany({ where: { kind: "PERSON", subjectId: person.personId } })
   await tx.occupancy.deleteMany({ where: { subjectKind: "PERSON", subjectId: person.personId } })
   await tx.participation.deleteMany({ where: { id: { in: participationIds } } })
   const { unit } = await tx.person.delete({ where: { id: person.personId } })
   await forgetUnusedUnit(tx, unit)
-  await tx.event.updateMany({ where: { id: { in: eventIds } }, data: { draftRevision: { increment: 1 } } })
+  await tx.event.updateMany({ where: { id: { in: [...eventIds] } }, data: { draftRevision: { increment: 1 } } })
   await writeAudit(tx, actor, {
     eventId,
     action: "person.erase",
@@ -116,26 +125,17 @@ async function erase(
   return { pseudonym: who.pseudonym, copies }
 }
 
-/** What the person is known by. `details`: phone and email address, whoever else has them too. */
-async function tracesOf(tx: Tx, { personId, participations }: WholePerson) {
-  const { name, phone, email, unit, post } = await tx.person.findUniqueOrThrow({ where: { id: personId } })
-  const details = [phone, email].filter((detail) => detail.length >= SHORTEST_DETAIL)
-  const alike = [{ name: { contains: name } }, { phone: { in: details } }, { email: { in: details } }]
-  const others = await tx.person.findMany({ where: { id: { not: personId }, OR: alike } })
-  const ownOnly = (detail: string): string =>
-    details.includes(detail) && !others.some((other) => other.phone === detail || other.email === detail) ? detail : ""
-  const merges = await tx.personMerge.findMany({ where: { keptId: personId }, select: { goneId: true } })
-  const who: Erased = {
-    ids: new Set([personId, ...merges.map(({ goneId }) => goneId), ...participations.map(({ id }) => id)]),
-    name,
-    pseudonym: await nextPseudonym(tx),
-    shared: name.length < 2 || others.some((other) => other.name === name),
-    longerNames: others.flatMap((other) => (other.name !== name && other.name.includes(name) ? other.name : [])),
-    phone: ownOnly(phone),
-    email: ownOnly(email),
-    unitAndPost: `${unit} ${post}`,
-  }
-  return { who, details }
+/** `eventIds`: null for all events. `marks`: further texts that make a step or an entry of the audit log theirs. */
+async function eraseFrom(
+  tx: Tx,
+  eventIds: readonly string[] | null,
+  who: Erased,
+  marks: readonly string[],
+  byRule: boolean,
+) {
+  await eraseFromRecords(tx, eventIds, who, { byRule })
+  await eraseSteps(tx, eventIds, who, [...who.ids, ...marks])
+  await eraseFromAudit(tx, eventIds, who, marks)
 }
 
 /** Deletes sent and waiting messages to the person. */
@@ -147,9 +147,14 @@ const eraseMessages = (tx: Tx, participationIds: readonly string[], details: rea
       WHERE position(mark IN payload::text) > 0)`
 
 /** What can still be taken back must not bring the person back. */
-const eraseSteps = (tx: Tx, eventIds: readonly string[], who: Erased, marks: readonly string[]): Promise<number> =>
+const eraseSteps = (
+  tx: Tx,
+  eventIds: readonly string[] | null,
+  who: Erased,
+  marks: readonly string[],
+): Promise<number> =>
   tx.$executeRaw`
-    DELETE FROM "Step" step WHERE "eventId" = ANY(${[...eventIds]})
+    DELETE FROM "Step" step WHERE ${inEvents(eventIds)}
       AND ${mentions(Prisma.sql`concat(words::text, data::text)`, who, marks)}`
 
 /** 已删除人员 7: each number is given once. */

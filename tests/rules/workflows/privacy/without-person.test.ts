@@ -7,8 +7,9 @@ const who = {
   pseudonym: "已删除人员 7",
   shared: false,
   longerNames: ["张伟民", "小张伟"],
-  phone: "13712345678",
-  email: "zw@example.cn",
+  phones: ["13712345678"],
+  emails: ["zw@example.cn"],
+  homes: ["和平街12号", "文昌路8"],
   unitAndPost: " ",
 }
 const person = (id: string, name: string) => ({
@@ -51,6 +52,7 @@ describe("a stored value without one person", () => {
     ["a longer name", ["张伟民、小张伟、张伟"], ["张伟民、小张伟、已删除人员 7"]],
     ["a phone however it is grouped", ["电话13712345678，+86 137-1234 5678"], ["电话***，***"]],
     ["a longer number", ["913712345678", "137123456789"], ["913712345678", "137123456789"]],
+    ["a home, and not its neighbour", ["住和平街12号，文昌路8，文昌路80"], ["住***，***，文昌路80"]],
     ["a field for a phone", { contactPhone: "137 1234 5678" }, { contactPhone: "" }],
     ["an address, not a longer one", ["ZW@example.cn, a.zw@example.cn."], ["***, a.zw@example.cn."]],
     ["votes under their name", { candidates: { 张伟: 3, 李娜: 4 } }, { candidates: { "已删除人员 7": 3, 李娜: 4 } }],

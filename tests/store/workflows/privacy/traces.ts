@@ -1,13 +1,16 @@
 import { asOwner } from "@/tests/support/database"
 
-/** The tables in which a text stands, wherever in a row it may be. */
+/** The tables in which a text stands, in any column of text, of an array or of JSON that the database lists. */
 export async function tablesWith(text: string): Promise<string[]> {
-  const tables = await asOwner("SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' ORDER BY 1")
+  const tables = await asOwner(`
+    SELECT table_name AS name, string_agg(quote_ident(column_name) || '::text', ', ') AS columns
+    FROM information_schema.columns WHERE table_schema = 'public'
+      AND data_type IN ('text', 'character varying', 'character', 'ARRAY', 'json', 'jsonb') GROUP BY 1`)
   const found = await asOwner(
     tables
       .map(
-        ({ name }) =>
-          `(SELECT '${name}' AS name FROM "${name}" row WHERE position('${text}' IN row::text) > 0 LIMIT 1)`,
+        ({ name, columns }) =>
+          `(SELECT '${name}' AS name FROM "${name}" WHERE position('${text}' IN concat_ws(' ', ${columns})) > 0 LIMIT 1)`,
       )
       .join(" UNION ALL "),
   )
