@@ -50,7 +50,15 @@ export default async function DirectoryPage({ searchParams }: { searchParams: Se
   )
   return (
     <>
-      <DirectoryHead part="people" actions={add} />
+      <DirectoryHead
+        part="people"
+        actions={
+          <>
+            <LinkButton href="/directory/import">{t("import.phoneList")}</LinkButton>
+            {add}
+          </>
+        }
+      />
       {list.total === 0 && !isFiltered ? (
         <Panel>
           <EmptyState

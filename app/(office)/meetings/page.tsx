@@ -2,6 +2,7 @@ import type { Metadata } from "next"
 import { redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { z } from "zod"
+import { RunBy } from "@/components/core/events/run-by"
 import { officerHome } from "@/components/shell/pages"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
@@ -46,13 +47,17 @@ async function MeetingTable({ lines, label, paged }: { lines: readonly MeetingLi
     currentLocale(),
     officeSettingsOf(),
   ])
-  const rows = lines.map(({ id, title, startsAt, endsAt, place, people, state }) => ({
+  const rows = lines.map(({ id, title, startsAt, endsAt, place, people, state, runBy }) => ({
     key: id,
-    values: [undefined, startsAt?.getTime()],
+    values: [title, startsAt?.getTime()],
     cells: [
-      <Link key="title" href={`/meetings/${id}`} className="font-medium text-blue">
-        {title}
-      </Link>,
+      runBy ? (
+        <RunBy key="title" title={title} names={runBy} />
+      ) : (
+        <Link key="title" href={`/meetings/${id}`} className="font-medium text-blue">
+          {title}
+        </Link>
+      ),
       startsAt && endsAt ? `${fullDayLabel(startsAt, zone, locale)} ${spanLabel(startsAt, endsAt, zone, locale)}` : "",
       place,
       people,

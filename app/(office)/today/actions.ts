@@ -1,8 +1,20 @@
 "use server"
 
 import { refresh } from "next/cache"
-import { timedAction } from "@/lib/platform/action"
+import { z } from "zod"
+import { formAction, timedAction } from "@/lib/platform/action"
 import { settleInput } from "@/lib/workflows/inbox/schema"
 import { settleWaiting } from "@/lib/workflows/inbox/store"
+import { listedBodyInput, officeNameInput } from "@/lib/workflows/start/schema"
+import { bodyForList, setUpOffice } from "@/lib/workflows/start/store/office"
 
 export const settleWaitingAction = timedAction("inbox.settle", settleInput, settleWaiting, refresh)
+
+export const nameOfficeAction = formAction("start.office_name", officeNameInput, setUpOffice, refresh)
+export const endSetUpAction = formAction(
+  "start.office_done",
+  z.object({}),
+  (actor) => setUpOffice(actor, { settingUp: false }),
+  refresh,
+)
+export const bodyForListAction = formAction("start.body", listedBodyInput, bodyForList)

@@ -7,7 +7,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { isWeekend } from "@/lib/kernel/when/days"
 import { dayLabel, shortDay, timeOf } from "@/lib/kernel/zoned"
 import type { Today } from "@/lib/workflows/today/queries/today"
-import { placeOf } from "./day-panels"
+import { LineTitle } from "./day-panels"
 
 export function EventsPanel({ events, locale }: { events: Today["events"]; locale: Locale }) {
   const t = useTranslations("today")
@@ -59,13 +59,9 @@ export function WeekStrip({ found, locale, keepsDoors }: { found: Today; locale:
         >
           <h2 className="m-0 font-semibold text-[14px]">{dayLabel(fromMinutes(from), zone, locale)}</h2>
           {lines.slice(0, LINES).map((line) => (
-            <Link
-              key={line.id}
-              href={placeOf(line, day, keepsDoors)}
-              className="block break-words py-0.5 text-ink no-underline hover:underline"
-            >
+            <LineTitle key={line.id} line={line} day={day} keepsDoors={keepsDoors} className="block break-words py-0.5">
               {timeOf(fromMinutes(line.from), zone)} {line.title || t("taken")}
-            </Link>
+            </LineTitle>
           ))}
           {lines.length > LINES ? (
             <Link href={`/rooms/week-list?day=${day}`} className="block py-0.5 text-blue">

@@ -1,22 +1,38 @@
 import { useTranslations } from "next-intl"
+import type { ReactNode } from "react"
 import { PhaseBadge } from "@/components/core/meeting-state/phase-badge"
 import { Link } from "@/components/ui/link"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { useList } from "@/components/ui/use-list"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { timeOf } from "@/lib/kernel/zoned"
 import type { Today } from "@/lib/workflows/today/queries/today"
 import { type CalendarLine, inLanes } from "@/lib/workflows/today/rules"
 
 /** Where a line of the calendar leads. Door staff go to the check-in. */
-export function placeOf({ id, eventId, parallel, href }: CalendarLine, day: string, keepsDoors: boolean): string {
+function placeOf({ id, eventId, parallel, href }: CalendarLine, day: string, keepsDoors: boolean): string {
   if (href) return href
   if (eventId === null) return `/rooms/bookings/${id}`
   if (keepsDoors) return `/events/${eventId}/attendance`
   return parallel > 1 ? `/events/${eventId}/schedule?day=${day}` : `/meetings/${id}`
 }
 
+type TitleProps = { line: CalendarLine; day: string; keepsDoors: boolean; className: string; children: ReactNode }
+
+/** A line's title: a link, unless it is a colleague's meeting that the reader cannot open. */
+export const LineTitle = ({ line, day, keepsDoors, className, children }: TitleProps) =>
+  line.runBy ? (
+    <span className={className}>{children}</span>
+  ) : (
+    <Link href={placeOf(line, day, keepsDoors)} className={`${className} text-ink no-underline hover:underline`}>
+      {children}
+    </Link>
+  )
+
 export function MeetingsPanel({ found: { meetings, zone, today }, keepsDoors }: { found: Today; keepsDoors: boolean }) {
   const t = useTranslations("today")
+  const events = useTranslations("events.sharing")
+  const list = useList()
   return (
     <Panel title={t("meetings.title")} aside={meetings.length > 0 ? t("count", { count: meetings.length }) : null}>
       {meetings.length === 0 ? <EmptyState title={t("meetings.none")} /> : null}
@@ -26,17 +42,15 @@ export function MeetingsPanel({ found: { meetings, zone, today }, keepsDoors }: 
             line.room,
             line.parallel > 1 ? t("meetings.parallel", { count: line.parallel }) : "",
             line.people > 0 ? t("people", { count: line.people }) : "",
+            line.runBy?.length ? events("runBy", { names: list([...line.runBy]) }) : "",
           ]
           return (
             <li key={line.id} className="flex items-baseline gap-3 border-line-2 border-b px-4 py-2.5 last:border-b-0">
               <span className="shrink-0 text-ink-2">{timeOf(fromMinutes(line.from), zone)}</span>
               <span className="min-w-0 flex-1 break-words">
-                <Link
-                  href={placeOf(line, today, keepsDoors)}
-                  className="mr-3 inline-block font-semibold text-ink no-underline hover:underline"
-                >
+                <LineTitle line={line} day={today} keepsDoors={keepsDoors} className="mr-3 inline-block font-semibold">
                   {line.title || t("taken")}
-                </Link>
+                </LineTitle>
                 <span className="inline-block text-[14px] text-ink-2">{facts.filter(Boolean).join(" · ")}</span>
               </span>
               {line.shown ? <PhaseBadge shown={line.shown} /> : null}

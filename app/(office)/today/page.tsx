@@ -15,10 +15,13 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { firstSteps } from "@/lib/workflows/start/queries/office"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { chooseAreasAction } from "../(settings)/rooms/settings/actions"
+import { FirstStepsPanel } from "./_set-up/first-steps"
 import { EventsPanel, WeekStrip } from "./ahead-panels"
 import { LeadersPanel, MeetingsPanel } from "./day-panels"
+import { SharingQuestion } from "./sharing-question"
 import { WaitingPanel } from "./waiting-panel"
 
 export async function generateMetadata() {
@@ -34,12 +37,17 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   ])
   if (isOfficer(actor.role)) redirect(officerHome(actor))
   const now = clock.now()
-  const [found, items] = await Promise.all([todayFor(actor, now, locale), waitingFor(actor, now, locale)])
+  const [found, items, steps, settings] = await Promise.all([
+    todayFor(actor, now, locale),
+    waitingFor(actor, now, locale),
+    firstSteps(actor, now),
+    officeSettingsOf(),
+  ])
   const { zone, events, isEmpty } = found
   const mayCreate = mayCreateEvent(actor)
   const keepsDoors = actor.role === "DOOR"
   const [next] = events
-  const asksForAreas = mayEditOffice(actor) && (await officeSettingsOf()).asksForAreas
+  const asksForAreas = mayEditOffice(actor) && settings.asksForAreas
   const lead = [
     ...found.phrases,
     ...(next ? [t("countdown", { event: next.shortTitle, days: Math.max(0, next.daysLeft) })] : []),
@@ -59,10 +67,21 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
         actions={
           <>
             <LinkButton href="/rooms/week-list">{t("weekList")}</LinkButton>
-            {mayCreate && !isEmpty ? newMeeting : null}
+            {mayCreate && (steps || !isEmpty) ? newMeeting : null}
           </>
         }
       />
+      {mayEditOffice(actor) && settings.sharing === "unasked" ? <SharingQuestion /> : null}
+      {steps || asksForAreas ? (
+        <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
+          {steps ? (
+            <div className="min-w-0 xl:flex-[4]">
+              <FirstStepsPanel steps={steps} />
+            </div>
+          ) : null}
+          {asksForAreas ? <AreasForm on={USUAL_AREAS} save={chooseAreasAction} className="xl:flex-[3]" /> : null}
+        </div>
+      ) : null}
       {isEmpty ? (
         <Panel className="mb-4">
           {mayCreate ? (
@@ -70,7 +89,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
               title={t("begin.title")}
               action={
                 <>
-                  {newMeeting}
+                  {steps ? null : newMeeting}
                   <LinkButton href="/start">{t("begin.fromFiles")}</LinkButton>
                 </>
               }
@@ -82,7 +101,6 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           )}
         </Panel>
       ) : null}
-      {asksForAreas ? <AreasForm on={USUAL_AREAS} save={chooseAreasAction} className="mb-4" /> : null}
       <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
         <div className="contents min-w-0 flex-col gap-4 xl:flex xl:flex-[5]">
           {keepsDoors && items.length === 0 ? null : (

@@ -1,14 +1,23 @@
+"use client"
+
 import { useTranslations } from "next-intl"
+import { useState } from "react"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import type { KeeperChoice } from "@/lib/core/directory/queries/body-pages"
 import { BODY_KINDS, type BodyHead } from "@/lib/core/directory/schema/body"
 
-type Props = { body?: Pick<BodyHead, "name" | "kind" | "term">; keepers: readonly KeeperChoice[] }
+type Props = {
+  body?: Pick<BodyHead, "name" | "kind" | "term"> & { restricted?: boolean }
+  keepers: readonly KeeperChoice[]
+  /** Whether the office shares. Otherwise every body is restricted to its keepers. */
+  shares: boolean
+}
 
 /** What a body is called, and who keeps it. */
-export function BodyFields({ body, keepers }: Props) {
+export function BodyFields({ body, keepers, shares }: Props) {
   const t = useTranslations("directory")
+  const [restricted, setRestricted] = useState(!shares || (body?.restricted ?? false))
   return (
     <>
       <TextField
@@ -31,6 +40,14 @@ export function BodyFields({ body, keepers }: Props) {
           maxLength={40}
         />
       </FieldGroup>
+      {shares ? (
+        <CheckField
+          name="restricted"
+          label={t("body.restrict")}
+          checked={restricted}
+          onChange={({ target }) => setRestricted(target.checked)}
+        />
+      ) : null}
       {keepers.length > 0 ? (
         <div>
           <FieldGroup legend={t("body.keepers")}>
@@ -38,7 +55,7 @@ export function BodyFields({ body, keepers }: Props) {
               <CheckField key={id} name="keeperIds[]" value={id} label={name} defaultChecked={ticked} />
             ))}
           </FieldGroup>
-          <p className="m-0 mt-1 text-ink-2 text-sm">{t("body.keepersHint")}</p>
+          <p className="m-0 mt-1 text-ink-2 text-sm">{t(restricted ? "body.keepersHint" : "body.keepersOfShared")}</p>
         </div>
       ) : null}
     </>

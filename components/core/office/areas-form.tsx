@@ -23,7 +23,7 @@ export function AreasForm({ on: stored, save, className }: Props) {
   return (
     <Panel title={t("title")} aside={t("aside")} className={className} padded>
       <ActionForm action={save} fixed={{ on }} submit={t("save")} done={t("saved")}>
-        <div className="grid gap-x-8 sm:grid-cols-2">
+        <div className="grid grid-cols-[repeat(auto-fit,minmax(min(19rem,100%),1fr))] gap-x-8">
           {OPTIONAL_AREAS.map((area) => (
             <label key={area} className="flex cursor-pointer items-center gap-3 border-line-2 border-b py-2.5">
               <input

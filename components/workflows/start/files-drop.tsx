@@ -11,8 +11,16 @@ import { MOST_FILES } from "@/lib/workflows/start/schema"
 import { FileLine } from "./file-line"
 import type { DroppedFiles } from "./use-dropped-files"
 
-/** Takes several files at once, and lists what each of them holds. `first`: choosing files is the next thing to do. */
-export function FilesDrop({ dropped, first }: { dropped: DroppedFiles; first: boolean }) {
+type Props = {
+  dropped: DroppedFiles
+  /** Choosing files is the next thing to do. */
+  first: boolean
+  /** The lists go into the office's directory, and not into an event. */
+  forOffice?: boolean
+}
+
+/** Takes several files at once, and lists what each of them holds. */
+export function FilesDrop({ dropped, first, forOffice = false }: Props) {
   const t = useTranslations("start.files")
   const list = useList()
   const id = useId()
@@ -36,7 +44,7 @@ export function FilesDrop({ dropped, first }: { dropped: DroppedFiles; first: bo
         onDrop={drop}
         className={classNames(
           "relative flex flex-wrap items-center gap-x-4 gap-y-2 rounded-lg border border-dashed px-4",
-          first && files.length === 0 ? "py-12" : "py-3",
+          first && files.length === 0 && !forOffice ? "py-12" : "py-3",
           over ? "border-seal bg-seal-soft" : "border-ink-3 bg-paper-2",
         )}
       >
@@ -64,7 +72,7 @@ export function FilesDrop({ dropped, first }: { dropped: DroppedFiles; first: bo
         </label>
         <PasteButton busy={busy} onFile={(file) => void dropped.add([file])} />
         <span id={`${id}-hint`} role="status" className="min-w-0 break-words text-ink-2 text-sm">
-          {reading === null ? t("hint") : t("reading", { name: reading })}
+          {reading === null ? t(forOffice ? "hintOfOffice" : "hint") : t("reading", { name: reading })}
         </span>
       </div>
       {notTaken.length > 0 ? (
@@ -73,7 +81,7 @@ export function FilesDrop({ dropped, first }: { dropped: DroppedFiles; first: bo
       {files.length > 0 ? (
         <ul className="m-0 list-none p-0" aria-label={t("list")}>
           {files.map((line) => (
-            <FileLine key={`${line.file.name} ${line.file.size}`} line={line} dropped={dropped} />
+            <FileLine key={`${line.file.name} ${line.file.size}`} line={line} dropped={dropped} forOffice={forOffice} />
           ))}
         </ul>
       ) : null}

@@ -152,6 +152,9 @@ export type MemberInput = z.output<typeof memberInput>
 export const removeMemberInput = oneEventInput.extend({ userId: idInput })
 
 /** One row of the list of events. */
+export const restrictInput = oneEventInput.extend({ restricted: z.boolean() })
+export type RestrictInput = z.output<typeof restrictInput>
+
 export type EventLine = {
   id: string
   title: string
@@ -162,6 +165,8 @@ export type EventLine = {
   meetings: number
   publishedVersion: number | null
   mayRun: boolean
+  /** False for an event that the office shares, of which the reader is no member. */
+  mayOpen: boolean
 }
 
 /** What would be deleted with an event. Shown before deleting. */

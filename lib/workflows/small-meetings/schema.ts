@@ -52,6 +52,8 @@ const meetingForm = whoFields.extend({
   note: z.string().trim().max(2000).default(""),
   contactName: z.string().trim().max(50).default(""),
   contactPhone: z.string().trim().max(30).default(""),
+  /** Colleagues who do not run it see only that the room is taken. Without it a correction changes nothing of that. */
+  restricted: z.boolean().optional(),
   /** The account that owns each key task; "" = whoever sends the form. */
   owners: z.object({ NOTICE: someId, MATERIALS: someId, NAME_CARDS: someId }).prefault({}),
   /** The sender shows questions. Otherwise an owner without a record is taken for their only namesake, in this meeting alone. */

@@ -1,7 +1,9 @@
 import { z } from "zod"
 import { createAccountInput } from "@/lib/core/accounts/schema"
+import { createBodyInput } from "@/lib/core/directory/schema/inputs"
 import { eventSettings, idInput, oneEventInput } from "@/lib/core/events/schema"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { officeSettings } from "@/lib/core/office/schema"
 import { participantInput } from "@/lib/core/people/schema"
 import type { SheetChoice } from "@/lib/kernel/sheets/import"
 
@@ -11,6 +13,12 @@ export type ListKind = (typeof LIST_KINDS)[number]
 
 /** Files that are taken at once. Each has the limits of its importer. */
 export const MOST_FILES = 20
+
+export const listedBodyInput = createBodyInput.pick({ name: true, kind: true, term: true })
+/** The body whose members a list holds. */
+export type ListedBody = z.output<typeof listedBodyInput>
+
+export const officeNameInput = z.object({ name: officeSettings.shape.name.unwrap().min(1) })
 
 /** One sheet of a workbook, or the whole of a file that has no sheets. */
 export type FilePart = {
@@ -23,6 +31,8 @@ export type FilePart = {
   glimpse: string
   /** How the importers of people and of schedules read it, whichever it is. Null for a file without sheets. */
   readAs: Record<"people" | "schedule", SheetChoice> | null
+  /** The body that its heading names, for a list that goes into the directory. */
+  body?: ListedBody | null
 }
 
 /** `title`: the name of an event in its headings, or "". `days`: the first and the last day of its meetings. */

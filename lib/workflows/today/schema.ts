@@ -15,6 +15,8 @@ export type CalendarEntry = Interval & {
   readonly personIds: readonly string[]
   /** The page of an entry that is neither a meeting nor a booking. */
   readonly href?: string
+  /** Set for a meeting that the reader cannot open: the colleagues who run it. */
+  readonly runBy?: readonly string[]
   /** See `OfficeEntry`. */
   readonly elsewhere?: true
 }

@@ -6,6 +6,7 @@ import { List } from "@/components/ui/list/list"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { bodyLines, keeperChoices } from "@/lib/core/directory/queries/body-pages"
+import { officeShares } from "@/lib/core/office/queries/settings"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { DirectoryHead, NameLink } from "../_components/frame"
@@ -20,9 +21,10 @@ export default async function BodiesPage() {
   const bodies = (await bodyLines(actor, clock.now())) ?? notFound()
   const t = await getTranslations("directory")
   const mayRun = mayRunDirectory(actor)
+  const shares = await officeShares()
   const add = mayRun ? (
     <NewBodyDialog>
-      <BodyFields keepers={await keeperChoices(actor, null)} />
+      <BodyFields shares={shares} keepers={await keeperChoices(actor, null)} />
     </NewBodyDialog>
   ) : undefined
   return (
@@ -35,12 +37,13 @@ export default async function BodiesPage() {
           <List
             label={t("parts.bodies")}
             columns={[t("body.name"), t("body.kind"), t("body.term"), t("headcount"), t("body.meetings")]}
-            rows={bodies.map(({ id, name, kind, term, archived, members, meetings }) => ({
+            rows={bodies.map(({ id, name, kind, term, archived, restricted, members, meetings }) => ({
               key: id,
               cells: [
                 <span key="name">
                   <NameLink href={`/directory/bodies/${id}`}>{name}</NameLink>{" "}
-                  {archived ? <Badge>{t("body.archived")}</Badge> : null}
+                  {archived ? <Badge>{t("body.archived")}</Badge> : null}{" "}
+                  {shares && restricted ? <Badge tone="amber">{t("body.restricted")}</Badge> : null}
                 </span>,
                 t(`kinds.${kind}`),
                 term,

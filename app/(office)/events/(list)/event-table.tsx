@@ -1,11 +1,14 @@
 import { getLocale, getTranslations } from "next-intl/server"
+import { RunBy } from "@/components/core/events/run-by"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
+import { runByOthers } from "@/lib/core/events/queries/sharing"
 import type { EventLine } from "@/lib/core/events/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayRange } from "@/lib/kernel/zoned"
+import { requireActor } from "@/lib/platform/auth"
 import { CopyEvent } from "./copy-event"
 
 export async function EventTable({
@@ -18,17 +21,25 @@ export async function EventTable({
   mayCopy: boolean
 }) {
   const [t, locale] = await Promise.all([getTranslations("events"), getLocale()])
+  const running = await runByOthers(
+    await requireActor(),
+    events.flatMap(({ id, mayOpen }) => (mayOpen ? [] : id)),
+  )
   const daysOf = ({ startsOn, endsOn }: EventLine): string => {
     const [from, to] = dayRange(new Date(startsOn), new Date(endsOn), "UTC", locale as Locale)
     return t("list.span", { from, to })
   }
   const rows = events.map((event) => ({
     key: event.id,
-    values: [undefined, event.startsOn],
+    values: [event.title, event.startsOn],
     cells: [
-      <Link key="title" href={`/events/${event.id}`} className="font-bold font-serif text-[17px] text-ink">
-        {event.title}
-      </Link>,
+      event.mayOpen ? (
+        <Link key="title" href={`/events/${event.id}`} className="font-bold font-serif text-[17px] text-ink">
+          {event.title}
+        </Link>
+      ) : (
+        <RunBy key="title" title={event.title} names={running.get(event.id) ?? []} className="font-serif text-[17px]" />
+      ),
       daysOf(event),
       event.people,
       event.meetings,

@@ -1,7 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { KEY_TASK_KINDS } from "@/lib/session/tasks/schema"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import type { MeetingForm } from "@/lib/workflows/small-meetings/schema"
@@ -63,6 +63,13 @@ export function MoreFields({ form, choices, errors, isNew, change }: Props) {
         ))}
       </div>
       <GroupError error={errors.owners} />
+      {choices.shares ? (
+        <CheckField
+          label={t("restricted")}
+          checked={form.restricted ?? false}
+          onChange={({ target }) => change({ restricted: target.checked })}
+        />
+      ) : null}
     </div>
   )
 }

@@ -1,4 +1,4 @@
-import { visibleEvents } from "@/lib/core/events/queries/list"
+import { knownEvents, visibleEvents } from "@/lib/core/events/queries/list"
 import { KEEPER_ROLES } from "@/lib/core/people/schema"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
@@ -13,14 +13,14 @@ import { officeDay } from "./today"
 
 type BodyLine = BodyHead & { members: number; meetings: number }
 
-/** The actor's bodies, archived ones last, with today's members and the meetings that the actor sees. Null without a directory. */
+/** The actor's bodies, archived ones last, with today's members and the meetings that the actor knows of. Null without a directory. */
 export async function bodyLines(actor: Actor, now: Date): Promise<BodyLine[] | null> {
   if (!mayOpenDirectory(actor)) return null
   const bodies = await shownBodies(actor, db(), true)
   const bodyId = { in: bodies.map(({ id }) => id) }
   const [members, meetings] = await Promise.all([
     db().bodyMember.groupBy({ by: ["bodyId"], where: { bodyId, ...holdsOn(await officeDay(now)) }, _count: true }),
-    db().event.groupBy({ by: ["bodyId"], where: { bodyId, ...visibleEvents(actor) }, _count: true }),
+    db().event.groupBy({ by: ["bodyId"], where: { bodyId, ...knownEvents(actor) }, _count: true }),
   ])
   return bodies
     .map((body) => ({

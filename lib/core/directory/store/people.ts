@@ -5,7 +5,6 @@ import { officeShares } from "@/lib/core/office/queries/settings"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
 import { withUnitMeant } from "@/lib/core/people/queries/unit-names"
 import { cleanValues } from "@/lib/core/people/rules/clean"
-import { inParts } from "@/lib/core/people/store/in-parts"
 import { personData } from "@/lib/core/people/store/person-data"
 import { type ChangedDetails, tellOtherEvents } from "@/lib/core/people/store/shared-details"
 import type { Actor } from "@/lib/kernel/actor"
@@ -29,12 +28,16 @@ export async function keepInDirectory(
   people: readonly { personId: string; name: string }[],
 ): Promise<void> {
   const keptFor = (await officeShares(tx)) ? "" : actorId(actor)
-  for (const part of inParts(people.map(({ personId }) => personId)))
-    await tx.person.updateMany({ where: { id: { in: part }, keptFor: null }, data: { keptFor } })
-  const records = people.map(({ personId, name }) => ({
-    action: "directory.person_add",
-    subject: { kind: "person", id: personId, title: name },
-  }))
+  const kept = await tx.$queryRaw<{ id: string }[]>`
+    UPDATE "Person" SET "keptFor" = ${keptFor}
+    WHERE id = ANY(${people.map(({ personId }) => personId)}) AND "keptFor" IS NULL RETURNING id`
+  const ids = new Set(kept.map(({ id }) => id))
+  const records = people
+    .filter(({ personId }) => ids.has(personId))
+    .map(({ personId, name }) => ({
+      action: "directory.person_add",
+      subject: { kind: "person", id: personId, title: name },
+    }))
   await writeAudits(tx, actor, records)
 }
 

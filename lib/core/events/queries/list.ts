@@ -25,12 +25,12 @@ export const eventTitles = (actor: Actor): Promise<{ id: string; title: string; 
     select: { id: true, title: true, kind: true },
   })
 
-/** The number of archived events this actor may see. */
+/** The number of archived events that this actor knows of. */
 export const archivedCount = (actor: Actor): Promise<number> =>
-  db().event.count({ where: { ...visibleEvents(actor), kind: "event", archivedAt: { not: null } } })
+  db().event.count({ where: { ...knownEvents(actor), kind: "event", archivedAt: { not: null } } })
 
 /**
- * The events this actor may see, latest first. `archived`: only archived ones (true), only others (false), or all
+ * The events that this actor knows of, latest first. `archived`: only archived ones (true), only others (false), or all
  * (undefined). Small meetings are left out unless `kinds` asks for them.
  */
 export async function eventsOf(
@@ -41,7 +41,7 @@ export async function eventsOf(
   const userId = idOf(actor)
   const rows = await db().event.findMany({
     where: {
-      ...visibleEvents(actor),
+      ...knownEvents(actor),
       kind: { in: [...kinds] },
       ...(archived === undefined ? {} : { archivedAt: archived ? { not: null } : null }),
     },
@@ -66,5 +66,6 @@ export async function eventsOf(
     meetings: meetingsOf.get(row.id) ?? 0,
     publishedVersion: row.versions[0]?.number ?? null,
     mayRun: mayRunEvent(actor, row.members[0] ?? null),
+    mayOpen: maySeeEvent(actor, row.members[0] ?? null),
   }))
 }

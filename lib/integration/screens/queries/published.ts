@@ -1,3 +1,4 @@
+import { postedMeetings } from "@/lib/core/events/queries/sharing"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -20,8 +21,10 @@ export async function publishedMeetings({ period, roomId, also }: Asked, now: Da
     where: { subjectKind: "ROOM", subjectId: roomId, cause: "MEETING", ...touching },
   })
   const holding = { id: { in: holds.flatMap(({ eventId }) => eventId ?? []) } }
+  // A room's own name cards also serve a restricted meeting.
+  const small = roomId ? { kind: "meeting" } : await postedMeetings()
   const events = await db().event.findMany({
-    where: { kind: { in: ["event", "meeting"] }, archivedAt: null, OR: also ? [holding, also] : [holding] },
+    where: { AND: { OR: [{ kind: "event" }, small] }, archivedAt: null, OR: also ? [holding, also] : [holding] },
     select: { id: true, kind: true },
     orderBy: { id: "asc" },
   })

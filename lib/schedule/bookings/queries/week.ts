@@ -1,4 +1,6 @@
 import { maySeeEvent } from "@/lib/core/events/policy"
+import { visibleEvents } from "@/lib/core/events/queries/list"
+import { postedEvents } from "@/lib/core/events/queries/sharing"
 import { AS_PUBLISHED } from "@/lib/core/holds/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -24,7 +26,7 @@ function entryOf(
   room: RoomFacts,
   booking: BookingDto | undefined,
   readable: ReadonlySet<string>,
-  small: ReadonlySet<string>,
+  posted: ReadonlyMap<string | null, string>,
 ): RoomEntry {
   const common = { roomId: hold.roomId, contested: !hold.exclusive }
   const bare = { setUpMinutes: 0, clearAwayMinutes: 0 }
@@ -61,10 +63,9 @@ function entryOf(
     ...(hold.role === AS_PUBLISHED
       ? { ...bare, id: hold.id, from: hold.from, to: hold.to, publishedFor: seen ? hold.causeId : "" }
       : {}),
-    // Like that of a booking, the title of a small meeting is known to the whole office.
-    title: seen || small.has(hold.eventId ?? "") ? hold.title : "",
+    title: seen || posted.has(hold.eventId) ? hold.title : "",
     eventId: seen ? hold.eventId : null,
-    ...(seen && small.has(hold.eventId ?? "") ? { smallMeetingId: hold.causeId } : {}),
+    ...(seen && posted.get(hold.eventId) === "meeting" ? { smallMeetingId: hold.causeId } : {}),
     booking: null,
   }
 }
@@ -73,19 +74,25 @@ function entryOf(
 async function entriesOf(actor: Actor, holds: readonly Standing[]): Promise<RoomEntry[]> {
   const bookingIds = holds.flatMap((hold) => (hold.cause === "BOOKING" ? hold.causeId : []))
   const eventIds = holds.flatMap((hold) => hold.eventId ?? [])
-  const [rooms, bookings, readable, smallEvents] = await Promise.all([
+  const [rooms, bookings, readable, events] = await Promise.all([
     roomFacts(holds.map((hold) => hold.roomId)),
     bookingDtos(actor, { id: { in: bookingIds } }, { take: bookingIds.length }),
     readableEvents(actor, eventIds),
     eventIds.length === 0
       ? []
-      : db().event.findMany({ where: { id: { in: eventIds }, kind: "meeting" }, select: { id: true } }),
+      : db().event.findMany({
+          where: {
+            id: { in: eventIds },
+            OR: [await postedEvents(actor), { AND: [visibleEvents(actor), { kind: "meeting" }] }],
+          },
+          select: { id: true, kind: true },
+        }),
   ])
-  const small = new Set(smallEvents.map(({ id }) => id))
+  const posted = new Map<string | null, string>(events.map(({ id, kind }) => [id, kind]))
   const byId = new Map(bookings.map((booking) => [booking.id, booking]))
   return holds.flatMap((hold) => {
     const room = rooms.get(hold.roomId)
-    return room ? entryOf(hold, room, byId.get(hold.causeId), readable, small) : []
+    return room ? entryOf(hold, room, byId.get(hold.causeId), readable, posted) : []
   })
 }
 

@@ -2,6 +2,8 @@ import type { Say } from "next-intl"
 import type { OfficeEntry } from "@/lib/core/contracts/calendar"
 import { maySeeEvent } from "@/lib/core/events/policy"
 import { eventsOf } from "@/lib/core/events/queries/list"
+import { postedMeetings } from "@/lib/core/events/queries/sharing"
+import type { EventLine } from "@/lib/core/events/schema"
 import { kindRules, MEETING_KINDS } from "@/lib/core/meetings/schema/kinds"
 import { roomsFor } from "@/lib/core/venues/queries/rooms"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -102,7 +104,7 @@ type Touching = { startsAt: { lt: Date }; endsAt: { gt: Date } }
 
 /**
  * Small meetings as they stand. Like bookings they are on everybody's list; only those who may open one read its remarks and who
- * comes.
+ * comes. Of a restricted one the others read time and place.
  */
 async function smallMeetings(actor: Actor, touching: Touching, t: Say<"bookings">): Promise<WeeklyItem[]> {
   if (isLinkHolder(actor) || (actor.kind === "user" && isOfficer(actor.role))) return []
@@ -116,9 +118,15 @@ async function smallMeetings(actor: Actor, touching: Touching, t: Say<"bookings"
     where: { ...touching, cancelledAt: null, event: { kind: "meeting" } },
     include: { room: true, confirmation: true, event: { select: { participations, members } } },
   })
-  return rows.flatMap(({ id, title, startsAt, endsAt, room, confirmation, event, chairText, note }): WeeklyItem[] => {
+  const posted = await db().event.findMany({
+    where: { id: { in: rows.map(({ eventId }) => eventId) }, ...(await postedMeetings()) },
+    select: { id: true },
+  })
+  return rows.flatMap(({ id, startsAt, endsAt, room, confirmation, event, note, ...row }): WeeklyItem[] => {
     if (!startsAt || !endsAt) return []
     const mayOpen = maySeeEvent(actor, event.members[0] ?? null)
+    const confidential = !posted.some((other) => other.id === row.eventId)
+    const { title, chairText } = mayOpen || !confidential ? row : { title: "", chairText: "" }
     const people = event.participations.map(({ person }) => ({ name: person.name, required: true }))
     const item = { id, title, from: toMinutes(startsAt), to: toMinutes(endsAt), places: room ? [room.name] : [] }
     return [
@@ -128,7 +136,7 @@ async function smallMeetings(actor: Actor, touching: Touching, t: Say<"bookings"
         chair: chairText,
         note: mayOpen ? note : "",
         session: "",
-        confidential: false,
+        confidential,
         requested: confirmation?.status === "REQUESTED" && confirmation.roomId === room?.id,
         draft: false,
         contested: confirmation?.status === "DECLINED" && confirmation.roomId === room?.id,
@@ -140,26 +148,35 @@ async function smallMeetings(actor: Actor, touching: Touching, t: Say<"bookings"
 type Own = Omit<SessionMeeting, "place"> & { roomId: string | null; draft: boolean }
 type Found = { own: Own[]; headings: Map<string, Heading> }
 
+/** When and where, without who comes and the remarks. */
+const outlineOf = ({ own, headings }: Found): Found => ({
+  own: own.map((meeting) => ({ ...meeting, people: "", chair: "", note: "" })),
+  headings: new Map([...headings].map(([id, { title }]) => [id, { title, people: "" }])),
+})
+
 /**
- * Meetings of the sessions this actor may see, with the headings above them: as published, or as drafted where a session
- * has no published version yet.
+ * Meetings of the sessions that this actor knows of, with the headings above them: as published, or as drafted where a session
+ * has no published version yet. Those of colleagues come in outline.
  */
 async function meetingsOf(actor: Actor, touching: Touching): Promise<Found> {
   const events = await eventsOf(actor, false)
-  const [published, drafted] = await Promise.all([
-    publishedMeetings(
-      events.filter((event) => event.publishedVersion !== null),
-      touching,
-    ),
-    draftedMeetings(
-      events.filter((event) => event.publishedVersion === null).map(({ id }) => id),
-      touching,
-    ),
-  ])
-  return {
-    own: [...published.own, ...drafted.own],
-    headings: new Map([...published.headings, ...drafted.headings]),
-  }
+  const read = (some: readonly EventLine[]): Promise<Found[]> =>
+    Promise.all([
+      publishedMeetings(
+        some.filter((event) => event.publishedVersion !== null),
+        touching,
+      ),
+      draftedMeetings(
+        some.filter((event) => event.publishedVersion === null).map(({ id }) => id),
+        touching,
+      ),
+    ])
+  const others = events.filter(({ mayOpen }) => !mayOpen)
+  const found = [
+    ...(await read(events.filter(({ mayOpen }) => mayOpen))),
+    ...(others.length > 0 ? (await read(others)).map(outlineOf) : []),
+  ]
+  return { own: found.flatMap(({ own }) => own), headings: new Map(found.flatMap(({ headings }) => [...headings])) }
 }
 
 async function publishedMeetings(events: readonly { id: string }[], { startsAt, endsAt }: Touching): Promise<Found> {

@@ -8,6 +8,8 @@ import { possibleOwners } from "./start"
 export type FormChoices = {
   userId: string
   zone: string
+  /** Only an office that shares can restrict a meeting. */
+  shares: boolean
   rooms: { id: string; name: string; venueName: string; layout: string; capacity: number; needsApproval: boolean }[]
   /** `title` and `roomId`: those of its next meeting. */
   bodies: { id: string; name: string; title: string; roomId: string }[]
@@ -15,7 +17,7 @@ export type FormChoices = {
 }
 
 export async function formChoices(actor: UserActor): Promise<FormChoices> {
-  const [{ zone }, rooms, series, owners] = await Promise.all([
+  const [{ zone, sharing }, rooms, series, owners] = await Promise.all([
     officeSettingsOf(),
     usableRooms(actor),
     seriesOf(actor),
@@ -24,6 +26,7 @@ export async function formChoices(actor: UserActor): Promise<FormChoices> {
   return {
     userId: actor.id,
     zone,
+    shares: sharing === "on",
     rooms: rooms.map(({ id, name, venueName, layouts, capacity, needsApproval = false }) => {
       return { id, name, venueName, layout: layouts[0]?.layout ?? "", capacity, needsApproval }
     }),

@@ -1,7 +1,8 @@
 import { shownBodies } from "@/lib/core/directory/queries/bodies"
 import { pageOf } from "@/lib/core/directory/rules/paging"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { visibleEvents } from "@/lib/core/events/queries/list"
+import { knownEvents } from "@/lib/core/events/queries/list"
+import { runByOthers } from "@/lib/core/events/queries/sharing"
 import { unreachedCounts } from "@/lib/core/notices/queries/unreached"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -21,17 +22,19 @@ export type MeetingLine = {
   place: string
   people: number
   state: "cancelled" | "checking" | "sent" | "unreached" | "unsent"
+  /** Set for a meeting that the reader cannot open: the colleagues who run it. */
+  runBy?: string[]
 }
 
 /** Without a `page`, all meetings are listed. `q` is a part of the title. */
 type Listing = { when: "upcoming" | "past"; page?: number; q?: string; bodyId?: string; now: Date }
 
-/** One page of the small meetings that the actor may see: the next first, or the latest first. */
+/** One page of the small meetings that the actor knows of: the next first, or the latest first. */
 export async function meetingListPage(
   actor: UserActor,
   { when, page, q, bodyId, now }: Listing,
 ): Promise<{ lines: MeetingLine[]; total: number; page: number; pages: number }> {
-  const event = { ...visibleEvents(actor), kind: "meeting", bodyId }
+  const event = { ...knownEvents(actor), kind: "meeting", bodyId }
   const time = when === "past" ? { endsAt: { lte: now } } : { OR: [{ endsAt: { gt: now } }, { endsAt: null }] }
   const where = { event, ...time, ...(q ? { title: { contains: q } } : {}) }
   const { skip, take, ...paging } = pageOf(await db().meeting.count({ where }), page ?? 1)
@@ -42,7 +45,7 @@ export async function meetingListPage(
     ...(page === undefined ? {} : { skip, take }),
   })
   const eventId = { in: rows.map((row) => row.eventId) }
-  const [people, versions, unreached] = await Promise.all([
+  const [people, versions, unreached, running] = await Promise.all([
     db().participation.groupBy({
       by: ["eventId"],
       where: { eventId, category: { in: ["DEPUTY", "OBSERVER", "INVITED"] }, standsForId: null },
@@ -50,6 +53,7 @@ export async function meetingListPage(
     }),
     db().planVersion.findMany({ where: { eventId }, select: { eventId: true, status: true } }),
     unreachedCounts(when === "upcoming" ? eventId.in : []),
+    runByOthers(actor, eventId.in),
   ])
   const lines = rows.map(({ id, eventId: own, title, startsAt, endsAt, room, cancelledAt }): MeetingLine => {
     const has = (status: string): boolean =>
@@ -64,6 +68,7 @@ export async function meetingListPage(
       place: placeOf(room),
       people: people.find((row) => row.eventId === own)?._count ?? 0,
       state,
+      runBy: running.get(own),
     }
   })
   return { lines, ...paging }
@@ -84,7 +89,7 @@ export async function seriesOf(actor: UserActor): Promise<Series[]> {
     bodies.map(async (body): Promise<Series> => {
       const { id: bodyId, name, settings } = body
       const latest = await db().meeting.findFirst({
-        where: { event: { ...heldBy(bodyId), ...visibleEvents(actor) } },
+        where: { event: { ...heldBy(bodyId), ...knownEvents(actor) } },
         orderBy: { startsAt: "desc" },
         select: { id: true, title: true, startsAt: true, roomId: true },
       })

@@ -1,6 +1,7 @@
 import { bodyFor, membersOn } from "@/lib/core/directory/queries/bodies"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
-import { visibleEvents } from "@/lib/core/events/queries/list"
+import { knownEvents } from "@/lib/core/events/queries/list"
+import { isRestricted } from "@/lib/core/events/queries/sharing"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -98,6 +99,7 @@ export async function formOfMeeting(actor: UserActor, { event, meeting, bodyId }
       listed.map(({ personId, category }) => [personId, category === "DEPUTY" ? category : "OBSERVER"]),
     ),
     asListed: true,
+    restricted: (await isRestricted(event.id)) ?? false,
     chair: chair?.personId ?? NO_CHAIR,
     agenda: agenda.map(({ title }) => title).join("\n"),
     note: meeting.note,
@@ -124,19 +126,24 @@ async function startAfter(actor: UserActor, last: SmallMeeting): Promise<FormSta
 async function startOfBody(actor: UserActor, body: BodyHead): Promise<FormStart> {
   const { id: bodyId, settings } = body
   const latest = await db().meeting.findFirst({
-    where: { event: { ...heldBy(bodyId), ...visibleEvents(actor) } },
+    where: { event: { ...heldBy(bodyId), ...knownEvents(actor) } },
     orderBy: { startsAt: "desc" },
-    select: { id: true },
+    select: { id: true, title: true, roomId: true },
   })
   const last = latest && (await smallMeetingFor(actor, latest.id))
   if (last) return startAfter(actor, last)
-  const title = await nextTitleOf(body)
+  // Of a colleague's meeting only the title and the room are known.
+  const title = await nextTitleOf(body, latest?.title)
   const blank = blankForm(actor)
   const contact = {
     contactName: settings.customs.contactName || blank.contactName,
     contactPhone: settings.customs.contactPhone,
   }
-  return { form: { ...blank, ...contact, title, bodyId, roomId: settings.roomId }, after: "", bookingId: "" }
+  return {
+    form: { ...blank, ...contact, title, bodyId, roomId: latest?.roomId ?? settings.roomId },
+    after: "",
+    bookingId: "",
+  }
 }
 
 /** The form for a booking that the actor may read; null for any other. */

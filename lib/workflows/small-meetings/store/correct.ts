@@ -1,6 +1,8 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { restrictEvent } from "@/lib/core/events/store/restrict"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
+import { officeShares } from "@/lib/core/office/queries/settings"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -58,6 +60,10 @@ export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date)
       await writeAudit(tx, actor, { eventId, action: "event.settings", subject, ...contact })
     const settings = { ...event.settings, ...contact.after }
     await tx.event.update({ where: { id: eventId }, data: { ...eventColumns(input), settings, number: number.value } })
+    if (input.restricted !== undefined && (await officeShares(tx))) {
+      const restricted = await restrictEvent(actor, { eventId, restricted: input.restricted })
+      if (!restricted.ok) return restricted
+    }
     const seen = { ...before, revision: input.revision }
     const written = await writeMeeting(tx, actor, {
       eventId,

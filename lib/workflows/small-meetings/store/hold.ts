@@ -5,9 +5,8 @@ import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { enlistBody } from "@/lib/core/directory/store/enlist"
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
-import { isCopyShared } from "@/lib/core/events/store/create"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { officeSettingsOf, officeShares } from "@/lib/core/office/queries/settings"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import type { UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
@@ -111,7 +110,7 @@ export const holdMeeting = (actor: UserActor, input: HoldInput, now: Date): Prom
       (await checkerFor(tx, bodyId, actor.id)) !== null,
     )
     const columns = eventColumns(input)
-    const shared = !body?.restricted && (await isCopyShared(tx, earlier?.event.id ?? ""))
+    const shared = !input.restricted && !body?.restricted && (await officeShares(tx))
     const { id: eventId } = await tx.event.create({
       data: {
         ...columns,

@@ -21,7 +21,7 @@ export async function recogniseFile(actor: Actor, file: SpreadsheetFile, now: Da
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
   if (isProgramme({ name: "", bytes: file.bytes })) return accept(recogniseDocument(file.bytes))
   const tables = await aside("readTables", file)
-  return tables.ok ? accept(recogniseTables(tables.value, dayOf(now, DEFAULT_ZONE))) : tables
+  return tables.ok ? accept(recogniseTables(tables.value, dayOf(now, DEFAULT_ZONE), file.name)) : tables
 }
 
 /** `notes`: what was passed over in a JSON file. `unread`: the cells of a drawing that are no seats, or hold a formula. */

@@ -1,9 +1,15 @@
 import type { RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
 import type { ImportChoices, ImportPreview } from "@/lib/kernel/sheets/import"
-import { type FilePart, LIST_KINDS, type ListKind } from "../schema"
+import { type FilePart, LIST_KINDS, type ListedBody, type ListKind } from "../schema"
 
 /** One run of an importer on these sheets of a file. `choices`: for the importers of people and schedules. */
-export type ImportJob<File> = { file: File; kind: ListKind; sheets: number[]; choices: ImportChoices | null }
+export type ImportJob<File> = {
+  file: File
+  kind: ListKind
+  sheets: number[]
+  choices: ImportChoices | null
+  body?: ListedBody
+}
 
 function choicesFor(kind: ListKind, parts: readonly FilePart[]): ImportChoices | null {
   if (kind !== "people" && kind !== "schedule") return null
@@ -23,13 +29,36 @@ export const importJobs = <File>(files: readonly { file: File; parts: readonly F
     }),
   )
 
+/** The same for the office itself, which takes no schedule. Phone lists come first, and then each body's list on its own. */
+export function officeJobs<File>(files: readonly { file: File; parts: readonly FilePart[] }[]): ImportJob<File>[] {
+  const only = (isWanted: (part: FilePart) => boolean) =>
+    files.map(({ file, parts }) => ({
+      file,
+      parts: parts.map((part) => (isWanted(part) ? part : { ...part, kind: null })),
+    }))
+  const ofBodies = files.flatMap(({ parts }) => parts).filter(({ kind }) => kind === "people")
+  return [
+    ...importJobs(only(({ kind, body }) => kind !== "schedule" && !(kind === "people" && body))),
+    ...ofBodies.flatMap((part) => {
+      const { body } = part
+      return body ? importJobs(only((other) => other === part)).map((job) => ({ ...job, body })) : []
+    }),
+  ]
+}
+
 /** The user has already seen which sheets are read, and as what. */
 const SEEN_NOTES: readonly string[] = ["unread_sheets", "hidden_sheets"]
+
+/** That somebody is in the directory with the same name and phone needs no look. */
+const SURE: readonly string[] = ["known_person"]
 
 /** True when a list only adds rows, and nothing in it was assumed, doubted or left out. Any other preview is shown. */
 export const isPlainList = ({ sheets, rows, notes = [] }: ImportPreview): boolean =>
   rows.length > 0 &&
-  rows.every(({ status, problems, candidates }) => status === "create" && problems.length === 0 && !candidates) &&
+  rows.every(
+    ({ status, problems, candidates }) =>
+      status === "create" && problems.every(({ code }) => SURE.includes(code)) && !candidates,
+  ) &&
   notes.every(({ code }) => SEEN_NOTES.includes(code)) &&
   sheets.every(({ include, unmapped }) => !include || unmapped.length === 0)
 

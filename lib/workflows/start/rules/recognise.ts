@@ -13,6 +13,7 @@ import type { SheetChoice, SheetInfo } from "@/lib/kernel/sheets/import"
 import { detectTable, type FieldSpec, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { DEFAULT_ZONE, dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { FilePart, ListKind, RecognisedFile } from "../schema"
+import { bodyOfList } from "./body-of-list"
 import { headingsOf, titleIn } from "./title"
 
 function daysOf(times: readonly Interval[], zone: Zone): RecognisedFile["days"] {
@@ -99,7 +100,7 @@ const choiceOf = ({ kind, headerRow, mapping }: SheetInfo, index: number): Sheet
 })
 
 /** What each sheet of a file holds. Empty sheets are left out, and hidden ones are none of the lists. `today`: an ISO day. */
-export function recogniseTables(tables: readonly Table[], today: string): RecognisedFile {
+export function recogniseTables(tables: readonly Table[], today: string, fileName = ""): RecognisedFile {
   const asPeople = guessSheets(tables)
   const alone = tables.filter(({ rows }) => rows.length > 0).length === 1
   const read = tables.flatMap((table, index) => {
@@ -108,7 +109,8 @@ export function recogniseTables(tables: readonly Table[], today: string): Recogn
     if (!people || !schedule) return []
     const kind = table.hidden ? null : kindOf(table, people, schedule, alone)
     const readAs = { people: choiceOf(people, index), schedule: choiceOf(schedule.sheet, index) }
-    const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), readAs }
+    const body = bodyOfList([...headingsOf(table), table.sheet, ...(alone ? [fileName] : [])])
+    const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), readAs, body }
     const times = kind === "schedule" && schedule.dated ? schedule.times : []
     return [{ part, times, title: kind === null ? "" : titleIn(headingsOf(table)) }]
   })

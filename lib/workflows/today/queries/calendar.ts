@@ -1,5 +1,6 @@
 import type { OfficeEntry } from "@/lib/core/contracts/calendar"
-import { visibleEvents } from "@/lib/core/events/queries/list"
+import { knownEvents } from "@/lib/core/events/queries/list"
+import { runByOthers } from "@/lib/core/events/queries/sharing"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { answersInUse } from "@/lib/core/office/queries/areas"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -17,12 +18,12 @@ export async function officeEntries(actor: UserActor, period: Interval, locale?:
   return lists.flat()
 }
 
-/** The meetings of the actor's events, the confirmed bookings and the office's other entries of a period, by time. */
+/** The meetings of the events that the actor knows of, the confirmed bookings and the office's other entries of a period, by time. */
 export async function calendarOf(actor: UserActor, { from, to }: Interval, locale?: Locale): Promise<CalendarEntry[]> {
   const touching = { startsAt: { lt: fromMinutes(to) }, endsAt: { gt: fromMinutes(from) } }
   const [meetings, bookings, rooms, others] = await Promise.all([
     db().meeting.findMany({
-      where: { ...touching, cancelledAt: null, event: { archivedAt: null, ...visibleEvents(actor) } },
+      where: { ...touching, cancelledAt: null, event: { archivedAt: null, ...knownEvents(actor) } },
       select: {
         id: true,
         eventId: true,
@@ -41,12 +42,26 @@ export async function calendarOf(actor: UserActor, { from, to }: Interval, local
     db().room.findMany({ select: { id: true, name: true } }),
     officeEntries(actor, { from, to }, locale),
   ])
+  const running = await runByOthers(
+    actor,
+    meetings.map(({ eventId }) => eventId),
+  )
   const roomNames = new Map<string | null, string>(rooms.map(({ id, name }) => [id, name]))
   const ofMeetings = meetings.flatMap(({ startsAt, endsAt, roomId, kind, parent, ...meeting }): CalendarEntry[] => {
     if (!startsAt || !endsAt) return []
     const times = { from: toMinutes(startsAt), to: toMinutes(endsAt) }
     const isMeal = kindRules(kind).meal === "isMeal"
-    return [{ ...meeting, ...times, room: roomNames.get(roomId) ?? "", heading: parent, isMeal, personIds: [] }]
+    return [
+      {
+        ...meeting,
+        ...times,
+        room: roomNames.get(roomId) ?? "",
+        heading: parent,
+        isMeal,
+        personIds: [],
+        runBy: running.get(meeting.eventId),
+      },
+    ]
   })
   const ofBookings = bookings.flat().map(
     ({ roomId, ...booking }): CalendarEntry => ({

@@ -1,6 +1,6 @@
 import type { TodayPart } from "@/lib/core/contracts/today"
 import { mayCreateEvent } from "@/lib/core/events/policy"
-import { visibleEvents } from "@/lib/core/events/queries/list"
+import { knownEvents, visibleEvents } from "@/lib/core/events/queries/list"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
 import { answersInUse } from "@/lib/core/office/queries/areas"
@@ -58,12 +58,12 @@ export async function todayFor(actor: UserActor, now: Date, locale: Locale = DEF
   const [calendar, events, anyEvent] = await Promise.all([
     calendarOf(actor, spanOf(Math.min(0, -sinceMonday), Math.max(7, 7 - sinceMonday)), locale),
     eventsAhead(actor, today, parts),
-    db().event.findFirst({ where: { kind: { not: "office" }, ...visibleEvents(actor) }, select: { id: true } }),
+    db().event.findFirst({ where: { kind: { not: "office" }, ...knownEvents(actor) }, select: { id: true } }),
   ])
   const span = spanOf(0, 1)
   const entries = calendar.filter((entry) => overlaps(entry, span))
   const [persons, stateOf] = await Promise.all([
-    personsAt(entries),
+    personsAt(entries.filter(({ runBy }) => !runBy)),
     meetingStates({ meetingIds: entries.map(({ id }) => id) }),
   ])
   const week = Array.from({ length: 7 }, (_, index) => {

@@ -18,11 +18,12 @@ import { clock } from "@/lib/platform/clock"
 import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
 import { updateOfficeSettingsAction } from "../../../rooms/actions"
 import { chooseAreasAction } from "./actions"
+import { SharingPanel } from "./sharing-panel"
 
 /** The notice of the next year usually appears in its last two months. */
 const DAYS_AHEAD = 70
 
-const TOPICS = ["office", "areas", "ownDays", "kindNames", "privacy", "severities"] as const
+const TOPICS = ["office", "areas", "sharing", "ownDays", "kindNames", "privacy", "severities"] as const
 
 export async function generateMetadata() {
   return { title: (await getTranslations("shell"))("nav.officeSettings") }
@@ -53,7 +54,9 @@ export default async function OfficeSettingsPage({ searchParams }: { searchParam
         }))}
       />
       <Provisional years={provisionalYears(today, dayAfter(today, DAYS_AHEAD), settings.ownDays)} className="mb-3" />
-      {topic === "areas" ? (
+      {topic === "sharing" ? (
+        <SharingPanel actor={actor} />
+      ) : topic === "areas" ? (
         <AreasForm
           on={OPTIONAL_AREAS.filter((area) => !settings.areasOff.includes(area))}
           save={chooseAreasAction}

@@ -6,12 +6,14 @@ import {
   memberInput,
   oneEventInput,
   removeMemberInput,
+  restrictInput,
   updateEventInput,
   updateRulesInput,
   updateSettingsInput,
 } from "@/lib/core/events/schema"
 import { putMember, removeMember } from "@/lib/core/events/store/members"
 import { deleteEvent, setArchived } from "@/lib/core/events/store/remove"
+import { restrictEvent } from "@/lib/core/events/store/restrict"
 import { updateEvent, updateRules, updateSettings } from "@/lib/core/events/store/update"
 import { formAction } from "@/lib/platform/action"
 
@@ -36,6 +38,7 @@ export const updateRulesAction = formAction(
   refresh,
 )
 
+export const restrictEventAction = formAction("event.restrict", restrictInput, restrictEvent, refresh)
 export const putMemberAction = formAction("event.member_put", memberInput, putMember, refresh)
 export const removeMemberAction = formAction("event.member_remove", removeMemberInput, removeMember, refresh)
 

@@ -1,15 +1,19 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { ActionButton } from "@/components/ui/action-form"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
 import { eventAdministration } from "@/lib/core/events/queries/settings"
+import { isRestricted } from "@/lib/core/events/queries/sharing"
+import { isVisit } from "@/lib/core/events/schema"
 import { checkLines } from "@/lib/core/findings/rules/find"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { requireActor } from "@/lib/platform/auth"
 import { checksInUse } from "@/lib/workflows/readiness/rules/registry"
+import { restrictEventAction } from "./actions"
 import { CustomsForm } from "./customs-form"
 import { DetailsForm } from "./details-form"
 import { EndOfEvent } from "./end-of-event"
@@ -33,6 +37,7 @@ export default async function SettingsPage({ params, searchParams }: Props) {
   const topic = TOPICS.find((known) => known === asked.topic) ?? "general"
   const [t, shell] = await Promise.all([getTranslations("events"), getTranslations("shell")])
   const rules = await getTranslations("rules")
+  const restricted = isVisit(event) ? null : await isRestricted(event.id)
   const tabs = TOPICS.map((key) => ({
     href: `/events/${eventId}/settings?topic=${key}`,
     label: t(`settings.topics.${key}`),
@@ -48,6 +53,17 @@ export default async function SettingsPage({ params, searchParams }: Props) {
             <Panel title={t("settings.members")} aside={t("settings.membersAside")}>
               <Members eventId={event.id} members={found.members} others={found.others} me={actor.id} />
             </Panel>
+            {restricted === null ? null : (
+              <Panel title={t("sharing.title")} padded>
+                <p className="m-0 mb-3">{t(restricted ? "sharing.isRestricted" : "sharing.isShared")}</p>
+                <ActionButton
+                  label={t(restricted ? "sharing.share" : "sharing.restrict")}
+                  done={t("sharing.saved")}
+                  action={restrictEventAction}
+                  input={{ eventId: event.id, restricted: !restricted }}
+                />
+              </Panel>
+            )}
             <Panel title={t("settings.details")} padded>
               <DetailsForm event={event} />
             </Panel>

@@ -6,6 +6,7 @@ import { Panel } from "@/components/ui/panel"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import { checkerChoices, keeperChoices } from "@/lib/core/directory/queries/body-pages"
+import { officeShares } from "@/lib/core/office/queries/settings"
 import { roomsFor } from "@/lib/core/venues/queries/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { requireActor } from "@/lib/platform/auth"
@@ -50,7 +51,7 @@ export default async function BodySettingsPage({ params }: { params: BodyParams 
       <div className="flex max-w-4xl flex-col gap-4">
         <Panel padded title={t("settings.details")}>
           <ActionForm {...saving} action={updateBodyAction}>
-            <BodyFields body={body} keepers={keepers} />
+            <BodyFields shares={await officeShares()} body={body} keepers={keepers} />
           </ActionForm>
         </Panel>
         <Panel padded title={t("settings.meetings")} aside={t("settings.meetingsLead")}>

@@ -14,6 +14,7 @@ import { bodyTitle } from "@/lib/core/directory/rules/words"
 import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { isSmallMeeting } from "@/lib/core/events/schema"
+import { officeShares } from "@/lib/core/office/queries/settings"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -57,6 +58,7 @@ export default async function FromDirectoryPage({ params }: { params: Promise<{ 
         {optionsFor(CATEGORIES, (category) => people(`category.${category}`))}
       </SelectField>
       <BodyFields
+        shares={await officeShares()}
         body={{
           name: "",
           kind: settings.attendance.body === "congress" ? "congress" : "standing",

@@ -1,21 +1,22 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { ReactNode } from "react"
-import { GivenFileContext } from "@/components/core/import-wizard/given-file"
-import { Badge } from "@/components/ui/badge"
+import { type ReactNode, useEffect } from "react"
 import { Button } from "@/components/ui/button"
-import { Callout, Panel } from "@/components/ui/panel"
+import { Panel } from "@/components/ui/panel"
 import { FilesDrop } from "@/components/workflows/start/files-drop"
+import { takeOver } from "@/components/workflows/start/hand-over"
 import { useDroppedFiles } from "@/components/workflows/start/use-dropped-files"
+import { decodeOutcome } from "@/lib/kernel/encoded"
+import { isPlainList } from "@/lib/workflows/start/rules/imports"
+import { Importing, Results } from "../../../../start/_imports/importing"
+import { type Job, useImports } from "../../../../start/_imports/use-imports"
 import { recogniseFileAction } from "../../../../start/actions"
 import { confirmImportAction, previewImportAction } from "../../people/actions"
 import { PeopleImport } from "../../people/import/people-import"
 import { confirmScheduleAction, previewScheduleAction } from "../../schedule/import/actions"
 import { ScheduleImport } from "../../schedule/import/schedule-import"
 import { Step } from "./step"
-import { type ImportResult, type Job, useImports } from "./use-imports"
-import { HallQuestion, RoomsQuestion } from "./venue-questions"
 
 type Props = {
   eventId: string
@@ -30,23 +31,23 @@ type Props = {
 export function FilesStep({ eventId, complete, understood, children }: Props) {
   const t = useTranslations("start")
   const dropped = useDroppedFiles(recogniseFileAction)
-  const { job, asks, waiting, results, begin, settle } = useImports(eventId)
-  if (job) {
-    const about = { name: job.file.name, kind: t(`kinds.${job.kind}`), waiting }
+  const imports = useImports((next) => importList(eventId, next))
+  const { job, results, begin } = imports
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the files are handed over once, when the page opens
+  useEffect(() => {
+    const files = takeOver(eventId)
+    if (files.length > 0) begin(files)
+  }, [eventId])
+  if (job)
     return (
-      <div className="flex flex-col gap-4">
-        <Results results={results} />
-        <Callout
-          tone={asks ? "amber" : "blue"}
-          title={t(asks ? "importing.asks" : "importing.running", about)}
-          action={asks ? <Button onClick={() => settle(null)}>{t("importing.skip")}</Button> : null}
-        >
-          {t("importing.stay", about)}
-        </Callout>
-        {asks ? <Question key={waiting} eventId={eventId} job={job} onDone={settle} /> : null}
-      </div>
+      <Importing imports={imports} job={job}>
+        {job.kind === "people" ? (
+          <PeopleImport eventId={eventId} preview={previewImportAction} confirm={confirmImportAction} />
+        ) : (
+          <ScheduleImport eventId={eventId} preview={previewScheduleAction} confirm={confirmScheduleAction} />
+        )}
+      </Importing>
     )
-  }
   const importAll = (): void => {
     begin(dropped.files)
     dropped.clear()
@@ -69,35 +70,14 @@ export function FilesStep({ eventId, complete, understood, children }: Props) {
   )
 }
 
-function Results({ results }: { results: readonly ImportResult[] }) {
-  const t = useTranslations("start")
-  if (results.length === 0) return null
-  return (
-    <ul className="m-0 flex list-none flex-wrap gap-x-5 gap-y-1 p-0 text-sm" aria-label={t("importing.results")}>
-      {results.map(({ name, kind, leftOut }, at) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: results are only added, and one file may have several of a kind
-        <li key={at} className="min-w-0 break-words">
-          {[name, kind && t(`kinds.${kind}`)].filter(Boolean).join(" · ")}{" "}
-          <Badge tone={leftOut === 0 ? "pine" : "amber"} mark>
-            {leftOut === null ? t("importing.notImported") : t("importing.imported", { leftOut })}
-          </Badge>
-        </li>
-      ))}
-    </ul>
-  )
-}
-
-/** The preview of the list's own importer. */
-function Question({ eventId, job, onDone }: { eventId: string; job: Job; onDone: (leftOut: number) => void }) {
-  if (job.kind === "rooms") return <RoomsQuestion job={job} onDone={onDone} />
-  if (job.kind === "hall") return <HallQuestion job={job} onDone={onDone} />
-  return (
-    <GivenFileContext value={{ file: job.file, choices: job.choices, onDone }}>
-      {job.kind === "people" ? (
-        <PeopleImport eventId={eventId} preview={previewImportAction} confirm={confirmImportAction} />
-      ) : (
-        <ScheduleImport eventId={eventId} preview={previewScheduleAction} confirm={confirmScheduleAction} />
-      )}
-    </GivenFileContext>
-  )
+async function importList(eventId: string, { file, kind, choices }: Job): Promise<boolean> {
+  const input = { eventId, file, choices }
+  if (kind === "people") {
+    const people = decodeOutcome(await previewImportAction(input))
+    if (!people.ok || !isPlainList(people.value)) return false
+    return (await confirmImportAction({ ...input, digest: people.value.digest })).ok
+  }
+  const schedule = decodeOutcome(await previewScheduleAction(input))
+  if (!schedule.ok || schedule.value.programme || !isPlainList(schedule.value)) return false
+  return (await confirmScheduleAction({ ...input, digest: schedule.value.digest })).ok
 }

@@ -13,8 +13,8 @@ import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
 import type { RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
 import type { HallPreview } from "@/lib/workflows/start/queries/files"
-import { importRoomsAction, previewRoomsAction } from "../../../../venues/actions"
-import { placeHallFileAction, previewHallFileAction } from "../actions"
+import { placeHallFileAction, previewHallFileAction } from "../../events/[eventId]/start/actions"
+import { importRoomsAction, previewRoomsAction } from "../../venues/actions"
 import type { Job } from "./use-imports"
 
 type Props = { job: Job; onDone: (leftOut: number) => void }

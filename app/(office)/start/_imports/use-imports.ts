@@ -1,22 +1,21 @@
 "use client"
 
-import { useEffect, useState } from "react"
-import { takeOver } from "@/components/workflows/start/hand-over"
+import { useState } from "react"
 import type { DroppedFile } from "@/components/workflows/start/use-dropped-files"
-import { decodeOutcome } from "@/lib/kernel/encoded"
-import { type ImportJob, importJobs, isPlainList, isPlainRoomList } from "@/lib/workflows/start/rules/imports"
+import { type ImportJob, importJobs, isPlainRoomList } from "@/lib/workflows/start/rules/imports"
 import type { ListKind } from "@/lib/workflows/start/schema"
-import { importRoomsAction, previewRoomsAction } from "../../../../venues/actions"
-import { confirmImportAction, previewImportAction } from "../../people/actions"
-import { confirmScheduleAction, previewScheduleAction } from "../../schedule/import/actions"
-import { placeHallFileAction, previewHallFileAction } from "../actions"
+import { placeHallFileAction, previewHallFileAction } from "../../events/[eventId]/start/actions"
+import { importRoomsAction, previewRoomsAction } from "../../venues/actions"
 
 export type Job = ImportJob<File>
 /** `kind` null: it was none of the lists. `leftOut`: rows with errors; null when nothing of it was imported. */
 export type ImportResult = { name: string; kind: ListKind | null; leftOut: number | null }
 
 /** Imports a list whose preview raises no question. False: the user must see the preview, and nothing was written. */
-async function importPlainly(eventId: string, { file, kind, sheets, choices }: Job): Promise<boolean> {
+type ImportPlainly = (job: Job) => Promise<boolean>
+
+async function importPlainly(importList: ImportPlainly, job: Job): Promise<boolean> {
+  const { file, kind, sheets } = job
   if (kind === "rooms") {
     const plan = await previewRoomsAction({ file, sheets })
     return plan.ok && isPlainRoomList(plan.value) && (await importRoomsAction({ file, sheets })).ok
@@ -28,15 +27,7 @@ async function importPlainly(eventId: string, { file, kind, sheets, choices }: J
     const room = hall.value.rooms.find(({ id, hasHall }) => id === hall.value.roomId && !hasHall)
     return room !== undefined && (await placeHallFileAction({ file, sheet, roomId: room.id })).ok
   }
-  const input = { eventId, file, choices }
-  if (kind === "people") {
-    const people = decodeOutcome(await previewImportAction(input))
-    if (!people.ok || !isPlainList(people.value)) return false
-    return (await confirmImportAction({ ...input, digest: people.value.digest })).ok
-  }
-  const schedule = decodeOutcome(await previewScheduleAction(input))
-  if (!schedule.ok || schedule.value.programme || !isPlainList(schedule.value)) return false
-  return (await confirmScheduleAction({ ...input, digest: schedule.value.digest })).ok
+  return importList(job)
 }
 
 /** The files, and the sheets of other files, that are none of the lists. */
@@ -48,8 +39,8 @@ const passedOver = (files: readonly DroppedFile[]): ImportResult[] =>
     })
     .map((name) => ({ name, kind: null, leftOut: null }))
 
-/** Imports files one list after another, and stops at each whose preview the user must see. */
-export function useImports(eventId: string) {
+/** Imports files one list after another, and stops at each whose preview the user must see. `importList`: for people and schedules. */
+export function useImports(importList: ImportPlainly) {
   const [queue, setQueue] = useState<{ jobs: readonly Job[]; asks: boolean }>({ jobs: [], asks: false })
   const [results, setResults] = useState<readonly ImportResult[]>([])
   const note = ({ file, kind }: Job, leftOut: number | null): void =>
@@ -58,20 +49,16 @@ export function useImports(eventId: string) {
     for (const [at, job] of jobs.entries()) {
       setQueue({ jobs: jobs.slice(at), asks: false })
       // When the server cannot be reached, the preview says so, and the user decides whether to go on.
-      if (!(await importPlainly(eventId, job).catch(() => false))) return setQueue({ jobs: jobs.slice(at), asks: true })
+      if (!(await importPlainly(importList, job).catch(() => false)))
+        return setQueue({ jobs: jobs.slice(at), asks: true })
       note(job, 0)
     }
     setQueue({ jobs: [], asks: false })
   }
-  const begin = (files: readonly DroppedFile[]): void => {
+  const begin = (files: readonly DroppedFile[], jobs: readonly Job[] = importJobs(files)): void => {
     setResults(passedOver(files))
-    void proceed(importJobs(files))
+    void proceed(jobs)
   }
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the files are handed over once, when the page opens
-  useEffect(() => {
-    const files = takeOver(eventId)
-    if (files.length > 0) begin(files)
-  }, [eventId])
   const [job, ...rest] = queue.jobs
   return {
     job,
@@ -86,3 +73,4 @@ export function useImports(eventId: string) {
     },
   }
 }
+export type Imports = ReturnType<typeof useImports>

@@ -1,0 +1,123 @@
+import { getTranslations } from "next-intl/server"
+import type { ReactNode } from "react"
+import { ActionButton, ActionForm } from "@/components/ui/action-form"
+import { TextField } from "@/components/ui/field"
+import { Link } from "@/components/ui/link"
+import { Panel } from "@/components/ui/panel"
+import { listed } from "@/lib/kernel/listed"
+import { currentLocale } from "@/lib/platform/i18n"
+import type { FirstSteps } from "@/lib/workflows/start/queries/office"
+import { endSetUpAction, nameOfficeAction } from "../actions"
+import { OfficeFiles } from "./office-files"
+
+type StepProps = {
+  mark: string
+  done?: string
+  title: string
+  summary: string
+  action?: ReactNode
+  children?: ReactNode
+}
+
+/** `done`: the word that says so, for those who do not see the tick. */
+function Step({ mark, done, title, summary, action, children }: StepProps) {
+  return (
+    <li className="grid grid-cols-[1.75rem_minmax(0,1fr)_auto] items-center gap-x-3 gap-y-2 border-line-2 border-b px-4 py-3 last:border-b-0">
+      <span
+        aria-hidden="true"
+        className={`flex h-6 w-6 items-center justify-center rounded-full border text-sm ${done ? "border-pine bg-pine text-white" : "border-line"}`}
+      >
+        {done ? "✓" : mark}
+      </span>
+      <div>
+        <h3 className="m-0 font-semibold text-base">
+          {title} {done ? <span className="sr-only">{done}</span> : null}
+        </h3>
+        <p className="m-0 text-ink-2 text-sm">{summary}</p>
+      </div>
+      <div>{action}</div>
+      {children ? <div className="col-span-full flex min-w-0 flex-col gap-3 sm:col-start-2">{children}</div> : null}
+    </li>
+  )
+}
+
+/** The four steps that lead a new office from its first sign-in to working together. */
+export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
+  const [t, start, channels, locale] = await Promise.all([
+    getTranslations("start.office"),
+    getTranslations("start"),
+    getTranslations("channels"),
+    currentLocale(),
+  ])
+  const { name, people, units, rooms, bodies, colleagues } = steps
+  const doneIf = (isDone: boolean): string | undefined => (isDone ? start("states.done") : undefined)
+  const link = (href: string, label: string, about: string): ReactNode => (
+    <Link href={href} aria-label={`${label} · ${about}`} className="inline-block py-1 text-blue">
+      {label}
+    </Link>
+  )
+  const lists = [
+    t("files.people", { people, units }),
+    ...bodies.map((body) => t("files.body", body)),
+    t("files.rooms", { rooms }),
+  ]
+  return (
+    <Panel
+      title={t("title")}
+      actions={<ActionButton size="sm" label={t("putAway")} action={endSetUpAction} input={{}} />}
+    >
+      <ol className="m-0 list-none p-0">
+        <Step
+          mark="1"
+          done={doneIf(name !== "")}
+          title={t("name.title")}
+          summary={name || t("name.lead")}
+          action={name ? link("/rooms/settings", t("change"), t("name.title")) : null}
+        >
+          {name ? null : (
+            <ActionForm action={nameOfficeAction} fixed={{}} submit={t("name.save")}>
+              <TextField
+                name="name"
+                hideLabel
+                label={t("name.title")}
+                placeholder={t("name.example")}
+                required
+                maxLength={60}
+              />
+            </ActionForm>
+          )}
+        </Step>
+        <Step
+          mark="2"
+          done={doneIf(people > 0 && rooms > 0)}
+          title={t("files.title")}
+          summary={people + rooms > 0 ? listed(lists, locale) : t("files.lead")}
+          action={people > 0 ? link("/directory", t("look"), t("files.title")) : null}
+        >
+          <OfficeFiles first={people === 0} />
+        </Step>
+        <Step
+          mark="4"
+          done={doneIf(colleagues > 0)}
+          title={t("colleagues.title")}
+          summary={t("colleagues.lead", { count: colleagues })}
+        />
+        <Step
+          mark="·"
+          title={t("channels.title")}
+          summary={
+            steps.channels.length > 0
+              ? t("channels.on", {
+                  names: listed(
+                    steps.channels.map((kind) => channels(`kinds.${kind}`)),
+                    locale,
+                  ),
+                })
+              : t("channels.none")
+          }
+          action={link("/admin/channels", t("channels.open"), t("channels.title"))}
+        />
+      </ol>
+    </Panel>
+  )
+}

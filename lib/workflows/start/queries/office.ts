@@ -1,0 +1,46 @@
+import { openChannels } from "@/lib/core/channels/queries"
+import { bodyLines } from "@/lib/core/directory/queries/body-pages"
+import { unitsFor } from "@/lib/core/directory/queries/units"
+import { mayCreateEvent } from "@/lib/core/events/policy"
+import { mayEditOffice } from "@/lib/core/office/policy"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import type { Actor } from "@/lib/kernel/actor"
+import type { ChannelKind } from "@/lib/kernel/channels"
+import { db } from "@/lib/platform/db"
+
+export type FirstSteps = {
+  name: string
+  people: number
+  units: number
+  bodies: { name: string; members: number }[]
+  rooms: number
+  /** The other accounts that can sign in. */
+  colleagues: number
+  channels: ChannelKind[]
+}
+
+/** How far a new office is set up. Null once the steps are put away, and for all but its administrators. */
+export async function firstSteps(actor: Actor, now: Date): Promise<FirstSteps | null> {
+  const { name, settingUp } = await officeSettingsOf()
+  if (!settingUp || !mayEditOffice(actor) || !mayCreateEvent(actor)) return null
+  const [people, units, bodies, rooms, accounts, channels] = await Promise.all([
+    joinablePersons(db(), actor).then((where) => db().person.count({ where })),
+    unitsFor(actor),
+    bodyLines(actor, now),
+    db().room.count(),
+    db().user.count({ where: { disabledAt: null } }),
+    openChannels(),
+  ])
+  return {
+    name,
+    people,
+    units: units.length,
+    bodies: (bodies ?? [])
+      .filter(({ archived }) => !archived)
+      .map((body) => ({ name: body.name, members: body.members })),
+    rooms,
+    colleagues: accounts - 1,
+    channels: [...channels.keys()],
+  }
+}
