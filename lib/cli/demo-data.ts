@@ -1,6 +1,8 @@
 import { createHmac } from "node:crypto"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
+import { chooseSharing } from "@/lib/core/directory/store/sharing"
 import type { Role, UserActor } from "@/lib/kernel/actor"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { hashPassword } from "@/lib/platform/password-hash"
 import { derivedKey } from "@/lib/platform/secret"
@@ -50,6 +52,8 @@ async function demoUser(account: (typeof ACCOUNTS)[number]): Promise<UserActor> 
 /** One account for each role. Those that are missing are made. */
 export async function demoUsers(): Promise<Map<Role, UserActor>> {
   const users = new Map<Role, UserActor>()
+  // Like a new installation. One that has accounts already is asked.
+  if ((await db().user.count()) === 0) await chooseSharing(THE_PROGRAM, { on: true, restricted: [] })
   for (const account of ACCOUNTS) users.set(account.role, await demoUser(account))
   return users
 }

@@ -4,8 +4,10 @@ import path from "node:path"
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest"
 import { z } from "zod"
 import { main } from "@/lib/cli/main"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { clock } from "@/lib/platform/clock"
-import { closeDb } from "@/lib/platform/db"
+import { closeDb, db } from "@/lib/platform/db"
 import { makeDatabase } from "@/tests/support/clone"
 import { commandOf } from "@/tests/support/command"
 import { FETCHED, fetchedSurface, parameterSurface } from "@/tests/support/releases/address-surface"
@@ -80,6 +82,17 @@ describe.each(RELEASES)("the back-up of %s", (release) => {
     expect(tables.length).toBeGreaterThan(35)
     expect(tables.filter(({ rows }) => rows === 0)).toEqual([])
     expect(lost, "a migration that changes stored values says how in tests/support/releases/migrated.ts").toEqual([])
+  })
+
+  it("shares nothing until its administrator says so", async () => {
+    const [opened] = await ask(
+      database.url,
+      `SELECT (SELECT count(*) FROM "Body" WHERE shared) + (SELECT count(*) FROM "Event" WHERE shared)
+        + (SELECT count(*) FROM "Person" WHERE "keptFor" IS NOT NULL) AS rows`,
+    )
+    const colleague = { kind: "user", id: "new", name: "新同事", role: "ORGANISER" } as const
+    const seen = await db().person.count({ where: await joinablePersons(db(), colleague) })
+    expect([Number(opened?.rows), seen, (await officeSettingsOf()).sharing]).toEqual([0, 0, "unasked"])
   })
 
   it("gives the same feeds, exports and answers, at addresses with the same parameters", async () => {

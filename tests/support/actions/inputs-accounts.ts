@@ -42,6 +42,7 @@ export const accountInputs: Record<string, Trial> = {
   updateRulesAction: {
     input: { eventId, rules: { severities: { no_room: "blocksPublishing" }, termChanges: true, meals: [] } },
   },
+  restrictEventAction: { input: { eventId, restricted: true } },
   putMemberAction: { input: { eventId, userId: strangerId, areas: ["people"] } },
   removeMemberAction: { input: { eventId, userId: memberId } },
   archiveEventAction: { input: { eventId, archived: true } },

@@ -50,6 +50,7 @@ export const roomInputs: Record<string, Trial> = {
   previewHolidayNoticeAction: { input: { text: noticeOf(2026) } },
   enterHolidayNoticeAction: { input: { text: noticeOf(2026) } },
   removeHolidayNoticeAction: { input: { year: 2041 }, mayRefuse: ["no_such_holiday_notice"] },
+  chooseSharingAction: { input: { on: true } },
   chooseAreasAction: { input: { on: ["duty"] } },
   updateOfficeSettingsAction: { input: { name: "县人大常委会办公室" } },
 }

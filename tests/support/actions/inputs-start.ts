@@ -4,11 +4,22 @@ import { HALL, WORLD } from "./world"
 const { eventId, personId, staffId, otherRoomId } = WORLD
 const hall = { file: new File([JSON.stringify(HALL)], "hall.json"), sheet: 0 }
 const ofVenues = ["other_organiser", "other_clerk"] as const
+const ofDirectory = ["other_organiser", "other_clerk", "idle_clerk"] as const
+const phoneList = () => ({ file: new File(["姓名,手机\n赵新,13900000001\n"], "通讯录.csv"), choices: null })
 
 export const startInputs: Record<string, Trial> = {
   recogniseFileAction: {
     input: { file: new File(["姓名,单位\n王伟,县委办"], "a.csv") },
     allowedFor: ["other_organiser"],
+  },
+  nameOfficeAction: { input: { name: "县人大常委会办公室" } },
+  endSetUpAction: { input: {} },
+  bodyForListAction: { input: { name: "主任会议", kind: "chairpersons" }, allowedFor: ["other_organiser"] },
+  previewPhoneListAction: { input: phoneList(), allowedFor: ofDirectory },
+  importPhoneListAction: {
+    input: { ...phoneList(), digest: "0".repeat(64) },
+    allowedFor: ofDirectory,
+    mayRefuse: ["import_changed_meanwhile"],
   },
   createSessionAction: {
     input: { title: "县十届人大三次会议", startsOn: "2027-03-02", endsOn: "2027-03-03", zone: "Asia/Shanghai" },

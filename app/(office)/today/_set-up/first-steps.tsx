@@ -1,5 +1,6 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
+import { LeaderOrder } from "@/components/core/rank/leader-order"
 import { ActionButton, ActionForm } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
@@ -7,6 +8,7 @@ import { Panel } from "@/components/ui/panel"
 import { listed } from "@/lib/kernel/listed"
 import { currentLocale } from "@/lib/platform/i18n"
 import type { FirstSteps } from "@/lib/workflows/start/queries/office"
+import { confirmLeaderOrderAction } from "../../directory/rank/actions"
 import { endSetUpAction, nameOfficeAction } from "../actions"
 import { OfficeFiles } from "./office-files"
 
@@ -49,7 +51,7 @@ export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
     getTranslations("channels"),
     currentLocale(),
   ])
-  const { name, people, units, rooms, bodies, colleagues } = steps
+  const { name, people, units, rooms, bodies, order, colleagues } = steps
   const doneIf = (isDone: boolean): string | undefined => (isDone ? start("states.done") : undefined)
   const link = (href: string, label: string, about: string): ReactNode => (
     <Link href={href} aria-label={`${label} · ${about}`} className="inline-block py-1 text-blue">
@@ -95,6 +97,14 @@ export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
           action={people > 0 ? link("/directory", t("look"), t("files.title")) : null}
         >
           <OfficeFiles first={people === 0} />
+        </Step>
+        <Step
+          mark="3"
+          done={doneIf(order?.isConfirmed ?? false)}
+          title={t("leaders.title")}
+          summary={t("leaders.lead")}
+        >
+          {order && people > 0 ? <LeaderOrder order={order} confirm={confirmLeaderOrderAction} /> : null}
         </Step>
         <Step
           mark="4"

@@ -91,7 +91,7 @@ export type PersonDetails = z.output<typeof personDetails>
  */
 const newPerson = personDetails.extend({ namesake: z.boolean().default(false), unattended: z.boolean().optional() })
 export type NewPerson = z.output<typeof newPerson>
-/** Without a body the person goes on the user's list of other contacts. */
+/** Without a body the person is kept in the directory alone. */
 export const addPersonInput = newPerson.extend({ bodyId: perhapsId, fromDay: perhapsDay })
 export const updatePersonInput = personDetails.extend({ personId: idInput })
 /** The successor is picked, or else entered. `fromDay`: their first day. */

@@ -5,6 +5,8 @@ import { mayCreateEvent } from "@/lib/core/events/policy"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { leaderOrderFor } from "@/lib/core/rank/queries/leaders"
+import type { ShownLeaderOrder } from "@/lib/core/rank/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import type { ChannelKind } from "@/lib/kernel/channels"
 import { db } from "@/lib/platform/db"
@@ -15,6 +17,7 @@ export type FirstSteps = {
   units: number
   bodies: { name: string; members: number }[]
   rooms: number
+  order: ShownLeaderOrder | null
   /** The other accounts that can sign in. */
   colleagues: number
   channels: ChannelKind[]
@@ -40,6 +43,7 @@ export async function firstSteps(actor: Actor, now: Date): Promise<FirstSteps | 
       .filter(({ archived }) => !archived)
       .map((body) => ({ name: body.name, members: body.members })),
     rooms,
+    order: await leaderOrderFor(actor, now),
     colleagues: accounts - 1,
     channels: [...channels.keys()],
   }
