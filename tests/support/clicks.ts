@@ -14,3 +14,26 @@ export async function countClicks(page: Page): Promise<() => Promise<number>> {
   await page.evaluate(listen)
   return () => page.evaluate(() => Number(sessionStorage.getItem("clicks")))
 }
+
+/** Like `countClicks`, but a field counts too: once for each field that is typed into without a click on it. */
+export async function countClicksAndFields(page: Page): Promise<() => Promise<number>> {
+  const listen = (): void => {
+    let counted: EventTarget | null = null
+    addEventListener("pointerdown", ({ target }) => {
+ counted = target
+}, true)
+    addEventListener(
+      "input",
+      ({ target }) => {
+        const isTicked = target instanceof HTMLInputElement && ["checkbox", "radio", "file"].includes(target.type)
+        if (target !== counted && !isTicked)
+          sessionStorage.setItem("clicks", String(Number(sessionStorage.getItem("clicks")) + 1))
+        counted = target
+      },
+      true,
+    )
+  }
+  await page.addInitScript(listen)
+  await page.evaluate(listen)
+  return countClicks(page)
+}

@@ -15,6 +15,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { mayHoldMeetings } from "@/lib/workflows/small-meetings/policy"
 import { firstSteps } from "@/lib/workflows/start/queries/office"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { chooseAreasAction } from "../(settings)/rooms/settings/actions"
@@ -67,7 +68,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
         actions={
           <>
             <LinkButton href="/rooms/week-list">{t("weekList")}</LinkButton>
-            {mayCreate && (steps || !isEmpty) ? newMeeting : null}
+            {(mayCreate ? steps || !isEmpty : mayHoldMeetings(actor)) ? newMeeting : null}
           </>
         }
       />

@@ -1,5 +1,6 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
+import { InviteColleagues } from "@/components/core/accounts/invite-colleagues"
 import { LeaderOrder } from "@/components/core/rank/leader-order"
 import { ActionButton, ActionForm } from "@/components/ui/action-form"
 import { TextField } from "@/components/ui/field"
@@ -8,6 +9,7 @@ import { Panel } from "@/components/ui/panel"
 import { listed } from "@/lib/kernel/listed"
 import { currentLocale } from "@/lib/platform/i18n"
 import type { FirstSteps } from "@/lib/workflows/start/queries/office"
+import { inviteColleaguesAction } from "../../admin/accounts/actions"
 import { confirmLeaderOrderAction } from "../../directory/rank/actions"
 import { endSetUpAction, nameOfficeAction } from "../actions"
 import { OfficeFiles } from "./office-files"
@@ -111,6 +113,7 @@ export async function FirstStepsPanel({ steps }: { steps: FirstSteps }) {
           done={doneIf(colleagues > 0)}
           title={t("colleagues.title")}
           summary={t("colleagues.lead", { count: colleagues })}
+          action={<InviteColleagues action={inviteColleaguesAction} />}
         />
         <Step
           mark="·"

@@ -44,7 +44,13 @@ export async function writePersons(
   eventId: string,
   create: readonly PlannedCreate[],
 ): Promise<(PlannedCreate & { personId: string })[]> {
-  const planned = create.map((row) => ({ ...row, personId: row.personId ?? newId(), known: row.personId !== null }))
+  // In the order of the file, which is all that a phone list says of rank.
+  const ids = create.map(() => newId()).sort()
+  const planned = create.map((row, at) => ({
+    ...row,
+    personId: row.personId ?? ids[at] ?? newId(),
+    known: row.personId !== null,
+  }))
   const people = planned
     .filter(({ known }) => !known)
     .map(({ values, personId }) => ({ id: personId, ...personData(values) }))

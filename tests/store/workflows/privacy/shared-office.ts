@@ -1,6 +1,12 @@
-import { addPersonInput, createBodyInput, unitInput, updatePersonInput } from "@/lib/core/directory/schema/inputs"
+import {
+  addPersonInput,
+  createBodyInput,
+  unitInput,
+  updateMemberInput,
+  updatePersonInput,
+} from "@/lib/core/directory/schema/inputs"
 import { createBody, updateBody } from "@/lib/core/directory/store/bodies"
-import { addMembers } from "@/lib/core/directory/store/members"
+import { updateMember } from "@/lib/core/directory/store/members"
 import { addPerson, updatePerson } from "@/lib/core/directory/store/people"
 import { chooseSharing } from "@/lib/core/directory/store/sharing"
 import { saveUnit } from "@/lib/core/directory/store/units"
@@ -18,13 +24,14 @@ import { db } from "@/lib/platform/db"
 import { veteranInput } from "@/lib/veterans/schema/veteran"
 import { setUpRoll } from "@/lib/veterans/store/roll"
 import { saveVeteran } from "@/lib/veterans/store/veterans"
+import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
 import { holdInput } from "@/lib/workflows/small-meetings/schema"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { accepted, MONDAY } from "@/tests/support/small-office"
 import { makeUser } from "@/tests/support/users"
 
-/** `texts`: what stands for the row in the office. `change`: an act that only those may do who may change it. */
+/** `texts`: what stands for the row in the office. `change`: saves it again, which only those can who may change it. */
 type Row = { texts: string[]; change: (actor: UserActor) => Promise<Outcome<unknown>> }
 
 const DAY = "2027-03-01"
@@ -70,6 +77,7 @@ export async function sharedOffice() {
     to: "11:00",
     bodyId,
     inSeries: false,
+    chair: "none",
     agenda: "审议除险方案",
     note: "自带图纸",
   })
@@ -79,7 +87,7 @@ export async function sharedOffice() {
     to: "13:00",
     restricted: true,
     names: "上官东",
-    answers: { 上官东: "new" },
+    answers: { [readPastedNames("上官东").names[0].key]: "new" },
   })
   const days = { startsOn: DAY, endsOn: DAY, zone: "Asia/Shanghai" }
   const { eventId } = accepted(await createEvent(owner, { title: "十届三次会议", shortTitle: "", ...days }))
@@ -110,17 +118,12 @@ export async function sharedOffice() {
   const veteranId = (await db().veteran.findFirstOrThrow()).personId
 
   const changePerson: Row["change"] = (actor) => updatePerson(actor, updatePersonInput.parse({ ...person, personId }))
-  const enrolIn =
+  const changeMemberOf =
     (id: string): Row["change"] =>
-    (actor) =>
-      addMembers(actor, {
-        bodyId: id,
-        personIds: [personId],
-        fromDay: "",
-        role: "",
-        category: "DEPUTY",
-        delegation: "",
-      })
+    async (actor) => {
+      const { id: memberId } = await db().bodyMember.findFirstOrThrow({ where: { bodyId: id } })
+      return updateMember(actor, updateMemberInput.parse({ memberId, role: "委员" }))
+    }
   const changeSitting: Row["change"] = async (actor) => {
     const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
     return updateMeeting(actor, updateMeetingInput.parse({ ...sitting, meetingId, revision }))
@@ -130,29 +133,35 @@ export async function sharedOffice() {
     通讯录中的手机号码: { texts: [person.phone], change: changePerson },
     单位及其简称: { texts: [unit.shortName], change: (actor) => saveUnit(actor, unitInput.parse(unit)) },
     机构的名称和设置: { texts: [body.name], change: (actor) => updateBody(actor, { ...body, bodyId }) },
-    机构的成员: { texts: ["司徒南"], change: enrolIn(bodyId) },
+    机构的成员: { texts: ["司徒南"], change: changeMemberOf(bodyId) },
     会议室: {
       texts: ["听松厅"],
       change: (actor) => saveRoom(actor, roomInput.parse({ id: room.id, venueId, name: "听松厅", layouts })),
     },
-    "日常会议的名称、时间和地点": {
+    "日常会议的名称、时间、地点和主持人": {
       texts: ["水利座谈会"],
-      change: (actor) => restrictEvent(actor, { eventId: small.eventId, restricted: true }),
+      change: (actor) => restrictEvent(actor, { eventId: small.eventId, restricted: false }),
     },
     "大会各场会议的名称、时间和地点": { texts: [sitting.title], change: changeSitting },
     会议的议程和备注: { texts: ["审议除险方案", "自带图纸", sitting.note], change: changeSitting },
     请假事由: {
       texts: [asked.reason],
-      change: (actor) => decidePresence(actor, { presenceId: leave.id, decision: "APPROVED", note: "" }, MONDAY),
+      change: async (actor) => {
+        await db().presence.update({ where: { id: leave.id }, data: asked })
+        return decidePresence(actor, leave.id, { decision: "APPROVED", note: "" }, MONDAY)
+      },
     },
-    仅限经办人的机构及其成员: { texts: [closed.name, "夏侯北"], change: enrolIn(closedId) },
+    仅限经办人的机构及其成员: { texts: [closed.name, "夏侯北"], change: changeMemberOf(closedId) },
     仅限经办人的会议及其人员: {
       texts: ["人事酝酿会", "上官东"],
-      change: (actor) => restrictEvent(actor, { eventId: hidden.eventId, restricted: false }),
+      change: (actor) => restrictEvent(actor, { eventId: hidden.eventId, restricted: true }),
     },
     老干部的家庭住址: {
       texts: [veteran.address],
-      change: (actor) => saveVeteran(actor, veteranInput.parse({ ...veteran, personId: veteranId }), MONDAY),
+      change: async (actor) => {
+        const { personId: id, revision } = await db().veteran.findFirstOrThrow()
+        return saveVeteran(actor, veteranInput.parse({ ...veteran, personId: id, revision }), MONDAY)
+      },
     },
   }
   const ids = {

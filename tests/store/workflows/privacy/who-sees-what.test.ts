@@ -4,9 +4,8 @@ import { beforeAll, expect, it, vi } from "vitest"
 import { createTokenInput } from "@/lib/integration/tokens/schema"
 import { createToken } from "@/lib/integration/tokens/store/tokens"
 import type { UserActor } from "@/lib/kernel/actor"
-import { refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
-import { db, inTransaction } from "@/lib/platform/db"
+import { db } from "@/lib/platform/db"
 import { makeSessionToken, nowSeconds, SESSION_COOKIE } from "@/lib/platform/session-token"
 import { call, DESCRIPTION } from "@/tests/support/api/client"
 import { freshDatabase } from "@/tests/support/database"
@@ -72,14 +71,6 @@ async function sentTo(actor: UserActor): Promise<[place: string, text: string][]
   return sent
 }
 
-/** Tries a change, and takes it back. */
-async function mayChange(actor: UserActor, row: string): Promise<boolean> {
-  const tried = await inTransaction(async () =>
-    refuse({ code: "tried", ok: (await office.rows[row].change(actor)).ok }),
-  )
-  return tried.refusal.ok
-}
-
 it("has a row in the table for all that the office holds, and a column for each account", () => {
   expect(table.map(([row]) => row)).toEqual(Object.keys(office.rows))
   expect(columns).toEqual(Object.keys(office.readers))
@@ -95,6 +86,6 @@ it.each(columns)("%s sees and changes what the table says", async (column) => {
       if (cell === "—") expect.soft(places, `${row}: ${text}`).toEqual([])
       else expect.soft(places.length, `${row}: ${text}`).toBeGreaterThan(0)
     }
-    expect.soft(await mayChange(actor, row), `changing ${row}`).toBe(cell === "改")
+    expect.soft((await office.rows[row].change(actor)).ok, `changing ${row}`).toBe(cell === "改")
   }
 })
