@@ -19,9 +19,13 @@ export async function countClicks(page: Page): Promise<() => Promise<number>> {
 export async function countClicksAndFields(page: Page): Promise<() => Promise<number>> {
   const listen = (): void => {
     let counted: EventTarget | null = null
-    addEventListener("pointerdown", ({ target }) => {
- counted = target
-}, true)
+    addEventListener(
+      "pointerdown",
+      ({ target }) => {
+        counted = target
+      },
+      true,
+    )
     addEventListener(
       "input",
       ({ target }) => {

@@ -1,4 +1,5 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
+import { visibleEvents } from "@/lib/core/events/queries/list"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
@@ -18,7 +19,7 @@ async function waitingUntil(now: Date): Promise<Map<string, Date>> {
   return new Map(rows.filter((row) => row.failures >= limitOf(row)).map(({ account, until }) => [account, until]))
 }
 
-/** All accounts, active ones first; null when the actor may not manage them. */
+/** All accounts, active ones first, each with those of its events that the actor sees; null when the actor may not manage them. */
 export async function accountsFor(actor: Actor): Promise<AccountRow[] | null> {
   if (!mayManageAccounts(actor)) return null
   const waiting = await waitingUntil(clock.now())
@@ -26,7 +27,10 @@ export async function accountsFor(actor: Actor): Promise<AccountRow[] | null> {
     orderBy: [{ displayName: "asc" }, { loginName: "asc" }],
     include: {
       person: { select: { id: true, name: true, unit: true } },
-      memberships: { select: { event: { select: { id: true, shortTitle: true } } } },
+      memberships: {
+        where: { event: visibleEvents(actor) },
+        select: { event: { select: { id: true, shortTitle: true } } },
+      },
     },
   })
   const accounts = rows.map((row) => ({
