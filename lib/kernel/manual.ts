@@ -3,6 +3,7 @@ export const MANUAL_LANGUAGE = "zh-CN"
 
 /** The pages of the clerk's manual, one for each job: `docs/manual/<name>.md`. */
 export const MANUAL_PAGES = [
+  "first-steps",
   "today",
   "small-meeting",
   "next-meeting",

@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, expect, it, vi } from "vitest"
+import "@/tests/support/readers/as-reader"
+import { beforeAll, expect, it, vi } from "vitest"
 import { exportInput } from "@/lib/cars/car-accounts/schema/papers"
 import { attendancePaperInput } from "@/lib/day/attendance/schema/inputs"
 import { votePaperInput } from "@/lib/day/votes/schema/paper"
@@ -11,6 +12,7 @@ import { FOLLOW_UP, makeFollowUpWorld } from "@/tests/support/actions/follow-up-
 import { SUGGESTIONS } from "@/tests/support/actions/suggestions-world"
 import { WORLD } from "@/tests/support/actions/world"
 import { freshDatabase } from "@/tests/support/database"
+import { jar } from "@/tests/support/readers/as-reader"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { discoverPages, type FoundPage, pageSource } from "@/tests/support/readers/page-source"
 import { discoverRoutes, type FoundRoute } from "@/tests/support/routes/discover"
@@ -18,35 +20,7 @@ import { ROUTES } from "@/tests/support/routes/rows"
 import { later } from "../late-change/desk"
 import { type EventWithSecrets, eventWithSecrets, READERS, type Reader, SECRETS, standsIn } from "./secrets"
 
-// Files share their modules: what is replaced here must be loaded anew, before and after.
 vi.hoisted(() => vi.resetModules())
-afterAll(() => {
-  vi.restoreAllMocks()
-  vi.resetModules()
-})
-const jar = vi.hoisted(() => new Map<string, string>())
-vi.mock("next/headers", () => ({
-  cookies: async () => ({ get: (name: string) => (jar.has(name) ? { name, value: jar.get(name) } : undefined) }),
-  headers: async () => new Headers(),
-}))
-// The words are not what is tried here, but the values in them are.
-const say = vi.hoisted(() => {
-  const fill = (key: string, values?: object): string => [key, ...Object.values(values ?? {})].join(" ")
-  return Object.assign(fill, { has: () => true, rich: fill, raw: fill })
-})
-vi.mock("next-intl/server", () => ({
-  getTranslations: async () => say,
-  getLocale: async () => "zh-CN",
-  getMessages: async () => ({}),
-  getRequestConfig: (config: unknown) => config,
-}))
-vi.mock("next-intl", async (original) => ({
-  ...(await original<object>()),
-  useTranslations: () => say,
-  useLocale: () => "zh-CN",
-  NextIntlClientProvider: "div",
-}))
-
 freshDatabase()
 
 /** Places that nobody opens here, with the reason why no secret of an event can stand in them. */
