@@ -1,6 +1,8 @@
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import type { PlannedImport } from "@/lib/core/people/queries/import-preview"
+import { ownPhoneFinder } from "@/lib/core/people/queries/near-persons"
 import { officePeopleNamed } from "@/lib/core/people/queries/situation"
+import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { planDigest } from "@/lib/core/people/rules/import/digest"
 import { notesOfPeople } from "@/lib/core/people/rules/import/notes"
 import { namesIn, planImport } from "@/lib/core/people/rules/import/plan"
@@ -41,6 +43,8 @@ export async function plannedPeople(
     imported: new Map(),
     groups: [],
     officePeople,
+    ownPhoneOf: await ownPhoneFinder(tx, actor),
+    units: await unitsByOtherName(tx),
     kept: await readOnlyPersons(tx, actor, ids),
     missingGlyphs: (text) => missingGlyphs(text, coverage),
     fields: [...PERSON_FIELDS],

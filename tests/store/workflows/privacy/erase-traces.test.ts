@@ -108,7 +108,8 @@ it("a deputy leaves events that they have left, and records of theirs that were 
   const { eventId, organiser } = session
   const earlier = await smallSession("earlier")
   const add = async (at: SmallSession, name: string, phone: string, actor = at.organiser): Promise<string> =>
-    accepted(await createParticipant(actor, { ...BLANK_PERSON, eventId: at.eventId, category: "STAFF", name, phone })).id
+    accepted(await createParticipant(actor, { ...BLANK_PERSON, eventId: at.eventId, category: "STAFF", name, phone }))
+      .id
   const participationId = await add(session, "欧阳松", "13711110001")
   const left = await add(earlier, "欧阳松", "13711110001", administrator)
   expect(await personAt(left)).toBe(await personAt(participationId))
