@@ -7,7 +7,7 @@ import { db } from "@/lib/platform/db"
 import type { LinksView } from "../schema"
 import { idsKnownBy, type Knower, knowersOf, linksFor } from "./live"
 
-export type LinkLine = LiveLink & { readonly usedAt: Date | null; readonly knowers: readonly Knower[] }
+type LinkLine = LiveLink & { readonly usedAt: Date | null; readonly knowers: readonly Knower[] }
 
 const NAMES = new Intl.Collator("zh-CN")
 const byHolder = (a: LiveLink, b: LiveLink): number => NAMES.compare(a.holder, b.holder) || (a.id < b.id ? -1 : 1)
