@@ -28,6 +28,18 @@ type Props = {
   save: Act<OfficeSettings>
 }
 
+function SelfApprovalField({ allowed, onChange }: { allowed: boolean; onChange: (allowed: boolean) => void }) {
+  const t = useTranslations("bookings")
+  return (
+    <CheckField
+      className="sm:col-span-2"
+      label={t("office.selfApproval")}
+      checked={allowed}
+      onChange={(event) => onChange(event.target.checked)}
+    />
+  )
+}
+
 export function OfficeForm({ topic, settings, checks, save }: Props) {
   const t = useTranslations("bookings")
   const events = useTranslations("events")
@@ -113,12 +125,7 @@ export function OfficeForm({ topic, settings, checks, save }: Props) {
               onChange={set("dayTo")}
               error={hoursRight ? undefined : t("office.hoursWrong")}
             />
-            <CheckField
-              className="sm:col-span-2"
-              label={t("office.selfApproval")}
-              checked={selfApproval}
-              onChange={(event) => setSelfApproval(event.target.checked)}
-            />
+            <SelfApprovalField allowed={selfApproval} onChange={setSelfApproval} />
           </div>
         </Panel>
       )}

@@ -9,6 +9,8 @@ export type Forgotten = {
   readonly name: string
   readonly pseudonym: string
   readonly others: Homes["others"]
+  /** A stored value without the person; the same value when they are not in it. */
+  readonly without: (stored: unknown) => unknown
 }
 
 /** What a noun has to say when people are erased, beyond what follows from its tables. */

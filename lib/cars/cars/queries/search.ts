@@ -25,7 +25,9 @@ export async function search({ actor, query, locale, best }: SearchQuestion): Pr
   const now = toMinutes(clock.now())
   const at = { gt: fromMinutes(now - DAY), lt: fromMinutes(now + DAYS_AHEAD * DAY) }
   const { hidesRiders } = await carReaderOf(actor)
-  const requests = (await requestsOf(db(), { at, state: { not: "CANCELLED" } })).filter((one) => !hidesRiders(one))
+  const requests = (await requestsOf(db(), { at, state: { not: "CANCELLED" } })).filter(
+    (request) => !hidesRiders(request),
+  )
   const [, year, number] = /^(\d{4})-(\d{3,6})$/.exec(query.trim()) ?? []
   const trips = year ? await db().trip.findMany({ where: { year: Number(year), number: Number(number) } }) : []
   const onDay = (instant: Date) => ({

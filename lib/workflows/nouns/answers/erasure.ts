@@ -1,6 +1,7 @@
 import { erasure as cars } from "@/lib/cars/cars/store/erasure"
 import type { Erasure } from "@/lib/core/contracts/erasure"
 import type { ByNoun } from "@/lib/core/contracts/noun"
+import { erasure as tokens } from "@/lib/integration/tokens/store/erasure"
 import { erasure as veterans } from "@/lib/veterans/store/erasure"
 import { erasure as archive } from "@/lib/workflows/archive/store/erasure"
 
@@ -8,5 +9,6 @@ import { erasure as archive } from "@/lib/workflows/archive/store/erasure"
 export const ERASURES: ByNoun<Erasure> = {
   cars,
   veterans,
+  tokens,
   archive,
 }

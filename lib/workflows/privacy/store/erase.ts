@@ -16,8 +16,8 @@ import { formerPlaces } from "../queries/former-places"
 import { handOutsAbout } from "../queries/hand-outs"
 import { type PersonRefusal, type WholePerson, wholePersonFor } from "../queries/person"
 import { tracesOf } from "../queries/traces"
+import { withoutPerson } from "../rules/without-person"
 import type { ErasedPerson, PersonInput } from "../schema"
-import { eraseFromAnswers } from "./erase-answers"
 import { eraseFromAudit, inEvents, mentions } from "./erase-audit"
 import { eraseFromRecords } from "./erase-records"
 
@@ -97,8 +97,9 @@ async function erase(
   })
   const [who] = aliases
   const contacts = [...details, ...who.phones, ...who.emails]
+  const without = (stored: unknown): unknown => aliases.reduce((rest, alias) => withoutPerson(rest, alias), stored)
   for (const { erasing } of Object.values(ERASURES))
-    await erasing?.(tx, eventIds, { personId, name, pseudonym, others: otherHomes })
+    await erasing?.(tx, eventIds, { personId, name, pseudonym, others: otherHomes, without })
   await eraseMessages(tx, [...who.ids], contacts)
   for (const id of personIds) await forgetPerson(tx, id)
   for (const alias of aliases) {
@@ -107,7 +108,6 @@ async function erase(
     // A bare name is taken out of other people's events only by somebody who may see them all.
     if (!byRule) await eraseFrom(tx, null, { ...alias, shared: alias.shared || !maySeeEvent(actor, null) }, [], byRule)
   }
-  await eraseFromAnswers(tx, aliases)
   await eraseLookups(tx, contacts)
   await tx.invitation.deleteMany({ where: { participationId: { in: participationIds } } })
   await tx.feedLink.deleteMany({ where: { kind: "PERSON", subjectId: person.personId } })
