@@ -21,7 +21,7 @@ export const followUpInputs: Record<string, Trial> = {
   },
   moveItemAction: { ...running, input: { itemId, kind: "urge" } },
   changeItemAction: { ...running, input: { ...details, itemId, revision: 7 }, mayRefuse: ["changed_meanwhile"] },
-  deleteItemAction: { ...running, input: { itemId } },
+  deleteItemAction: { ...running, input: { itemId }, mayRefuse: ["own_approval"] },
   correctItemStepAction: { ...running, input: { stepId, text: "请抓紧" } },
   removeItemStepAction: { ...running, input: { stepId }, mayRefuse: ["item_step_stays"] },
   draftCircularAction: { ...keeping, input: { month: "2020-02" } },
