@@ -42,12 +42,11 @@ export async function sharingPreview(actor: Actor): Promise<SharingPreview | nul
     db().user.findMany({ where: { role: { in: [...KEEPER_ROLES] }, disabledAt: null }, orderBy: { id: "asc" } }),
     db().body.findMany({
       where: SHAREABLE_BODIES,
-      include: { _count: { select: { members: true } } },
       orderBy: { id: "asc" },
     }),
     db().event.findMany({
       where: { ...SHAREABLE_EVENTS, bodyId: null },
-      select: { id: true, title: true, startsOn: true, _count: { select: { participations: true } } },
+      select: { id: true, title: true, startsOn: true },
       orderBy: [{ startsOn: "desc" }, { id: "desc" }],
     }),
     db().event.count({ where: SHAREABLE_EVENTS }),
@@ -57,16 +56,22 @@ export async function sharingPreview(actor: Actor): Promise<SharingPreview | nul
     const where = await joinablePersons(db(), { kind: "user", id, name, role })
     colleagues.push({ id, name, people: await db().person.count({ where }) })
   }
+  const members = await db().bodyMember.groupBy({ by: ["bodyId"], where: { untilDay: null }, _count: true })
+  const places = await db().participation.groupBy({ by: ["eventId"], _count: true })
+  const counts = new Map([
+    ...members.map(({ bodyId, _count }) => [bodyId, _count] as const),
+    ...places.map(({ eventId, _count }) => [eventId, _count] as const),
+  ])
   const seesAll = maySeePersonalData(actor, null)
   return {
     people,
     colleagues,
     counts: { bodies: bodies.length, events: eventCount },
     bodies: seesAll
-      ? bodies.map(({ id, name, term, _count }) => ({ id, name: bodyTitle({ name, term }), people: _count.members }))
+      ? bodies.map(({ id, name, term }) => ({ id, name: bodyTitle({ name, term }), people: counts.get(id) ?? 0 }))
       : [],
     events: seesAll
-      ? events.map(({ id, title, startsOn, _count }) => ({ id, name: title, startsOn, people: _count.participations }))
+      ? events.map(({ id, title, startsOn }) => ({ id, name: title, startsOn, people: counts.get(id) ?? 0 }))
       : [],
   }
 }
