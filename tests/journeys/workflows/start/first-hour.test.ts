@@ -81,7 +81,7 @@ test("three files and 30 clicks and fields lead to a seated committee meeting, a
   await page.getByRole("dialog").locator("[type=submit]").click()
   await page.getByRole("cell", { name: "chenli" }).waitFor()
   await page.getByRole("dialog").getByRole("button", { name: "已记录" }).click()
-  await page.getByRole("button", { name: "保存", exact: true }).click()
+  await pressButton(page, "保存所选功能")
   await page.getByRole("switch").first().waitFor({ state: "detached" })
   await holdCommitteeMeeting(page, "2026-12-01")
   await seeText(page, "座次已排定")
