@@ -11,15 +11,25 @@ import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { mayOpenDirectory } from "../policy"
 import { bodiesOf, memberRows } from "../queries/bodies"
 import { personFor, readOnlyPersons } from "../queries/person"
 import type { BodyHead } from "../schema/body"
 import type { addPersonInput, PersonDetails, updatePersonInput } from "../schema/inputs"
-import { lockBody } from "./bodies"
+import { insertBody, lockBody } from "./bodies"
 import { dropMember, insertMembers } from "./members"
 import { insertPerson } from "./new-person"
 import { deleteUnusedPersons } from "./unused"
+
+/** The list that a program's new people join when it names no body. The released API promises that, and programs end these memberships. */
+export async function otherContacts(tx: Tx, actor: Actor): Promise<Outcome<BodyHead>> {
+  const name = wordsFor("zh-CN", "directory")("otherContacts")
+  const known = (await bodiesOf(actor, tx)).find((body) => body.name === name)
+  return known
+    ? lockBody(tx, actor, known.id, "keep")
+    : insertBody(tx, actor, { name, kind: "list", term: "", keeperIds: [actorId(actor)] })
+}
 
 /** Keeps people in the directory, with or without a body: for the office, or for the actor while the office does not share. */
 export async function keepInDirectory(
@@ -49,7 +59,8 @@ export const usualPlace = ({ kind }: BodyHead) =>
 export const addPerson = (actor: Actor, input: z.output<typeof addPersonInput>) =>
   inTransaction<Outcome<{ personId: string }>>(async (tx) => {
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
-    const body = input.bodyId ? await lockBody(tx, actor, input.bodyId, "keep") : null
+    const chosen = input.bodyId ? await lockBody(tx, actor, input.bodyId, "keep") : null
+    const body = chosen ?? (input.unattended ? await otherContacts(tx, actor) : null)
     if (body && !body.ok) return body
     const person = await insertPerson(tx, actor, input)
     if (!person.ok) return person

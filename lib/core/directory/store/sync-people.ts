@@ -15,7 +15,7 @@ import { readOnlyPersons } from "../queries/person"
 import type { PersonDetails } from "../schema/inputs"
 import { lockBody } from "./bodies"
 import { insertMembers } from "./members"
-import { keepInDirectory, usualPlace, writeDetailsOfAll } from "./people"
+import { otherContacts, usualPlace, writeDetailsOfAll } from "./people"
 
 /** What is left out stays as it is. */
 type Given = Partial<PersonDetails> & { name: string }
@@ -112,11 +112,11 @@ export async function syncPersons(tx: Tx, actor: Actor, input: SyncInput): Promi
   const joining = new Map(
     (chosen ? lines : fresh).filter(({ id }) => !memberIds.has(id)).map(({ id, details }) => [id, details.name]),
   )
-  const people = [...joining].map(([personId, name]) => ({ personId, name }))
-  if (!chosen) await keepInDirectory(tx, actor, people)
-  else if (people.length > 0) {
-    const places = people.map((person) => ({ ...person, ...usualPlace(chosen.value) }))
-    const added = await insertMembers(tx, actor, chosen.value, places, { fromDay: "", untilDay: null })
+  if (joining.size > 0) {
+    const body = chosen ?? (await otherContacts(tx, actor))
+    if (!body.ok) return body
+    const people = [...joining].map(([personId, name]) => ({ personId, name, ...usualPlace(body.value) }))
+    const added = await insertMembers(tx, actor, body.value, people, { fromDay: "", untilDay: null })
     if (!added.ok) return added
   }
   return accept(

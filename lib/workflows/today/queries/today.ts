@@ -63,7 +63,7 @@ export async function todayFor(actor: UserActor, now: Date, locale: Locale = DEF
   const span = spanOf(0, 1)
   const entries = calendar.filter((entry) => overlaps(entry, span))
   const [persons, stateOf] = await Promise.all([
-    personsAt(entries.filter(({ runBy }) => !runBy)),
+    personsAt(entries),
     meetingStates({ meetingIds: entries.map(({ id }) => id) }),
   ])
   const week = Array.from({ length: 7 }, (_, index) => {

@@ -41,7 +41,7 @@ async function keptByOne() {
   const { id: roomId } = accepted(
     await addRoom(first, { venue: "机关", layout: "回形", name: "第一会议室", capacity: 12 }),
   )
-  const committee = await bodyWith(first, "常委会", "姓名\n赵一\n")
+  const committee = await bodyWith(first, "常委会", "姓名,常委会职务\n赵一,主任\n")
   const group = await bodyWith(first, "党组", "姓名\n钱二\n")
   const roll = await bodyWith(first, "老同志", "姓名\n孙三\n")
   accepted(await setUpRoll(first, { bodyId: roll.bodyId, keeperIds: [] }))
@@ -73,6 +73,9 @@ it("shows a colleague nothing until the administrator shares, and then all that 
   expect(await namesFor(second)).toEqual(["周海燕", "李四", "赵一"].sort())
   expect(preview.people).toBe((await namesFor(second)).length + 1)
   expect(await meetingsFor(second)).toEqual([["常委会第九次会议", ["周海燕"]]])
+  expect((await todayFor(second, MONDAY)).leaders).toMatchObject([
+    { name: "赵一", blocks: [{ title: "常委会第九次会议" }] },
+  ])
   expect((await formStart(second, { body: committee.bodyId })).form).toMatchObject({
     title: "常委会第十次会议",
     roomId,
