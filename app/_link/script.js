@@ -56,7 +56,11 @@ document.addEventListener("texts-saved", ({ target }) =>
 
 /** Shows those of a PeopleFilter whose text holds the query, or whose initials or pinyin begin with it. Ticked ones stay. */
 function findPeople(field) {
-  const plain = (text) => text.normalize("NFKC").toLowerCase().replace(/[\s'·]/g, "")
+  const plain = (text) =>
+    text
+      .normalize("NFKC")
+      .toLowerCase()
+      .replace(/[\s'·]/g, "")
   const query = plain(field.value).replace(/ü/g, "v")
   const isFound = ({ dataset, textContent }) => dataset.key.includes(`\n${query}`) || plain(textContent).includes(query)
   const people = [...field.parentElement.querySelectorAll("[data-key]")]

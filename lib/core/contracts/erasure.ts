@@ -1,10 +1,10 @@
 import type { Tx } from "@/lib/platform/db"
 
 /** Where a person lives or has lived, and the addresses of other people and of open places, which must stay. */
-export type Homes = { readonly own: readonly string[]; readonly others: readonly string[] }
+type Homes = { readonly own: readonly string[]; readonly others: readonly string[] }
 
 /** `others`: what all nouns know of other people's addresses. */
-export type Forgotten = {
+type Forgotten = {
   readonly personId: string
   readonly name: string
   readonly pseudonym: string
