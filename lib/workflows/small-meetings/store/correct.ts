@@ -1,5 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
-import { restrictEvent } from "@/lib/core/events/store/restrict"
+import { restrictEventIn } from "@/lib/core/events/store/restrict"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
 import { officeShares } from "@/lib/core/office/queries/settings"
@@ -61,7 +61,7 @@ export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date)
     const settings = { ...event.settings, ...contact.after }
     await tx.event.update({ where: { id: eventId }, data: { ...eventColumns(input), settings, number: number.value } })
     if (input.restricted !== undefined && (await officeShares(tx))) {
-      const restricted = await restrictEvent(actor, { eventId, restricted: input.restricted })
+      const restricted = await restrictEventIn(tx, actor, { eventId, restricted: input.restricted })
       if (!restricted.ok) return restricted
     }
     const seen = { ...before, revision: input.revision }

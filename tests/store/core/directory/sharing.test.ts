@@ -18,7 +18,7 @@ import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { todayFor } from "@/lib/workflows/today/queries/today"
 import { freshDatabase } from "@/tests/support/database"
-import { accepted, MONDAY, refusalOf } from "@/tests/support/small-office"
+import { accepted, MONDAY, refusalOf, smallOffice } from "@/tests/support/small-office"
 import { makeUser } from "@/tests/support/users"
 import { bodyWith, sheetOf } from "./office"
 
@@ -84,6 +84,17 @@ it("shows a colleague nothing until the administrator shares, and then all that 
     "body_is_restricted",
   )
   expect(refusalOf(await chooseSharing(admin, { on: false, restricted: [] }))).toBe("office_shares_already")
+})
+
+it("saves the correction of a small meeting together with its restriction", async () => {
+  const { hold, correct } = await smallOffice("云溪县人大", ["赵一"])
+  accepted(await chooseSharing(THE_PROGRAM, { on: true, restricted: [] }))
+  const { meetingId, eventId } = await hold()
+  for (const restricted of [true, false]) {
+    const title = restricted ? "党组会" : "座谈会"
+    await correct(meetingId, { title, restricted })
+    expect(await db().event.findUnique({ where: { id: eventId } })).toMatchObject({ title, shared: !restricted })
+  }
 })
 
 it("restricts a body's meetings with it, and never shares the roll of veterans", async () => {
