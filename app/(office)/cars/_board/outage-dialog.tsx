@@ -56,7 +56,6 @@ export function OutageDialog({ desk }: { desk: Desk }) {
           </SelectField>
           <FieldGroup>
             <TimeField
-              endField="to"
               name="from"
               label={t("outage.from")}
               defaultValue={day === today ? timeOf(fromMinutes(plan.now), plan.zone) : "00:00"}
