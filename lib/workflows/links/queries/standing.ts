@@ -37,8 +37,7 @@ type Closed = { readonly event: Prisma.EventWhereInput; readonly guards: readonl
 async function closedTo(tx: Tx, actor: Actor): Promise<Closed> {
   const guards: GuardedHolders[] = []
   for (const guard of Object.values(LINK_GUARDS)) guards.push(await guard(tx, actor))
-  const shared = mayRunDirectory(actor) ? [{ shared: true }] : []
-  return { guards, event: { NOT: [await linkedEvents(tx, actor), { id: OFFICE_ID }, ...shared] } }
+  return { guards, event: { NOT: [await linkedEvents(tx, actor), { id: OFFICE_ID }] } }
 }
 
 async function openPersons(tx: Tx, actor: Actor, { event, guards }: Closed): Promise<Prisma.PersonWhereInput> {

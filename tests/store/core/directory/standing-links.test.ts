@@ -54,10 +54,15 @@ it("one address leads to a person's page in each event, whoever made it, is in t
     expect(await standingLinksFor(each, { personId }), "it opens the other's event").toMatchObject([{ path: null }])
   expect(codeOf(await revokeStandingLink(second.organiser, { personId }, NOW))).toBe("standing_link_of_another")
   await db().event.update({ where: { id: first.eventId }, data: { shared: true } })
+  expect(await standingLinksFor(second.organiser, { personId }), "sharing opens no leave").toMatchObject([
+    { path: null },
+  ])
+  await db().eventMember.create({ data: { eventId: first.eventId, userId: second.organiser.id } })
   expect(await standingLinksFor(second.organiser, { personId })).toMatchObject([{ path }])
   const body = await db().body.create({ data: { name: "专班", kind: "other", members: { create: { personId } } } })
   expect(await standingLinksFor(second.organiser, { personId }), "a restricted body").toMatchObject([{ path: null }])
   await db().body.delete({ where: { id: body.id } })
+  await db().eventMember.create({ data: { eventId: second.eventId, userId: organiser.id } })
 
   expect((await eventsOfLink(await open())).map(({ id }) => id)).toEqual([second.eventId, first.eventId])
   accepted(await revokeLink(second.organiser, second.eventId, second.people.李龚))
