@@ -14,6 +14,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { AccountMenu } from "./account-menu"
 import { inviteColleaguesAction } from "./actions"
 import { LinksLeftBehind } from "./left-links"
+import { WorkLeftBehind } from "./left-work"
 import { NewAccount } from "./new-account"
 
 export async function generateMetadata(): Promise<Metadata> {
@@ -88,6 +89,7 @@ export default async function AccountsPage() {
         }
       />
       <LinksLeftBehind actor={actor} />
+      <WorkLeftBehind actor={actor} />
       <Panel>
         <List label={t("page.title")} columns={columns} rows={rows} />
       </Panel>

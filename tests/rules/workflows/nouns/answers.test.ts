@@ -15,6 +15,7 @@ const EXPORTS = {
   handbook: "handbookParts",
   installation: "installation",
   jobs: "jobs",
+  "left-work": "leftWork",
   "link-cards": "linkCards",
   "link-guards": "linkGuard",
   "live-links": "liveLinks",
