@@ -11,6 +11,8 @@ type Forgotten = {
   readonly others: Homes["others"]
   /** A stored value without the person; the same value when they are not in it. */
   readonly without: (stored: unknown) => unknown
+  /** Takes the values out of the audit entries of this kind of subject whose title contains the text. */
+  readonly forgetSubject: (kind: string, title: string) => Promise<void>
 }
 
 /** What a noun has to say when people are erased, beyond what follows from its tables. */

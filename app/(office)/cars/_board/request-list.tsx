@@ -60,14 +60,16 @@ function Cars({ desk, request }: Props) {
 
 function Buttons({ desk, request }: Props) {
   const t = useTranslations("cars")
-  const { plan, choices, changeable, behind, mayApprove } = desk.board
+  const { plan, choices, changeable, behind, approvable } = desk.board
   const about = whoOf(request)
   const isOver = legsOf(request).every((leg) => tripOf(plan.trips, { requestId: request.id, leg })?.state === "DONE")
   const mayChange = changeable.includes(request.id) && !isOver
   const onDone = ({ toCall }: { toCall: string[] }): void => desk.addToCall(toCall)
   return (
     <div className="flex flex-wrap gap-1.5">
-      {mayApprove && request.state === "WAITING" ? <ApproveButton request={request} size="sm" /> : null}
+      {approvable.includes(request.id) && request.state === "WAITING" ? (
+        <ApproveButton request={request} size="sm" />
+      ) : null}
       {mayChange && behind.includes(request.id) ? (
         <ActionButton
           label={t("request.follow")}

@@ -47,7 +47,7 @@ export function RidePanel({ desk, rideKey }: { desk: Desk; rideKey: RideKey }) {
       {hindrance?.code === "place_without_drive" && mayDispatch ? (
         <LinkButton href="/cars/places">{t("tabs.places")}</LinkButton>
       ) : null}
-      {mayApprove && (request.state === "WAITING" || hindrance?.code === "car_sealed") ? (
+      {board.approvable.includes(request.id) && (request.state === "WAITING" || hindrance?.code === "car_sealed") ? (
         <ApproveButton request={request} />
       ) : null}
       {mayDispatch && !trip && !hindrance && !desk.pending ? <WaysOut desk={desk} ride={ride} /> : null}

@@ -127,7 +127,7 @@ function TakeOffer({
 }) {
   const t = useTranslations("cars")
   const refusalWords = useRefusalWords()
-  const { plan, mayApprove } = desk.board
+  const { plan, approvable } = desk.board
   if (way.vehicle === CAR_TO_HIRE)
     return (
       <LinkButton tone="primary" href="/cars/fleet">
@@ -137,7 +137,7 @@ function TakeOffer({
   const refusal = judgeDraft(plan, draft)
   const seen = { requestId: ride.requestId, revision: ride.request.revision }
   if (refusal?.code === "hire_unapproved")
-    return mayApprove ? (
+    return approvable.includes(ride.requestId) ? (
       <ActionButton
         tone="primary"
         label={t("ways.approveHire")}

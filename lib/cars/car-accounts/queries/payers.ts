@@ -1,6 +1,6 @@
 import { mayDispatch } from "@/lib/cars/cars/policy"
+import { PRIVATE_REQUESTS } from "@/lib/cars/cars/queries/reader"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
-import { PRIVATE_ORIGIN } from "@/lib/cars/cars/schema/request"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
@@ -15,7 +15,7 @@ const EVENTS = 50
  */
 export async function payersFor(actor: Actor, tx: Tx = db()): Promise<NamedPayer[]> {
   const named = { select: { id: true, name: true }, orderBy: { name: "asc" } } as const
-  const shown = mayDispatch(actor, await carRuleOf(tx)) ? {} : { request: { originKind: { not: PRIVATE_ORIGIN } } }
+  const shown = mayDispatch(actor, await carRuleOf(tx)) ? {} : { request: { NOT: PRIVATE_REQUESTS } }
   const persons = await tx.person.findMany({
     where: { OR: [{ carEntries: { some: {} } }, { rides: { some: shown } }] },
     ...named,

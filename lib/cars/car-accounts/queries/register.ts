@@ -38,7 +38,7 @@ export function shownTo(reader: CarReader, trip: TripSheet): TripSheet {
     })),
     rides: trip.rides.map((ride) =>
       hidden.has(ride.requestId)
-        ? { ...ride, contact: "", who, riders: [], purpose: "", holidayReason: "" }
+        ? { ...ride, contact: "", who, riders: [], riderIds: [], purpose: "", holidayReason: "" }
         : { ...ride, contact: "", riders: ride.riders.map(({ name }) => ({ name, phone: "" })) },
     ),
     corrections: trip.corrections.map((correction) => ({

@@ -46,7 +46,7 @@ function rideOf(trip: Trip, request: CarRequest, travel: Travel, phones: Readonl
   const wait = waitOf(trip, request)
   return {
     ...pick(request, ["contact", "purpose", "holidayReason", "approvedByName", "selfApproved"]),
-    ...pick(request, ["askedById", "originKind", "originKey"]),
+    ...pick(request, ["askedById", "riderIds", "originKind", "originKey"]),
     requestId: request.id,
     who: whoOf(request),
     heads: headsOf(request),

@@ -32,6 +32,7 @@ export type SheetRide = {
   readonly approvedByName: string
   readonly selfApproved: boolean
   readonly askedById: string
+  readonly riderIds: readonly string[]
   readonly originKind: string
   readonly originKey: string
   readonly payer: NamedPayer

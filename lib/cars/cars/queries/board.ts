@@ -1,10 +1,11 @@
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../policy"
+import { isOwnRequest } from "../rules/approval"
 import { isBehind } from "../rules/meeting"
 import { isLive, planSeen } from "../rules/rides"
 import { type CarPlan, CHANGE_KINDS, type ChangeKind } from "../schema/trip"
@@ -25,6 +26,8 @@ export type Board = {
   /** The ids of the requests that the reader may change, and of those whose meeting has moved. */
   readonly changeable: readonly string[]
   readonly behind: readonly string[]
+  /** The ids of the requests that the reader may approve: not their own, unless the office allows that. */
+  readonly approvable: readonly string[]
   /** The latest change of the day that has not been taken back. */
   readonly lastChange: { readonly id: string; readonly kind: ChangeKind; readonly byName: string } | null
   readonly choices: RequestChoices
@@ -33,7 +36,7 @@ export type Board = {
 /** The board of an ISO day, or with "" of today. Null for those who see no trips. */
 export async function boardFor(actor: Actor, asked: string, now: Date, locale: Locale): Promise<Board | null> {
   if (!maySeeTrips(actor)) return null
-  const { zone } = await officeSettingsOf()
+  const { zone, selfApproval } = await officeSettingsOf()
   const today = dayOf(now, zone)
   const day = asked || today
   const plan = await planOfDay(db(), day, now)
@@ -49,6 +52,9 @@ export async function boardFor(actor: Actor, asked: string, now: Date, locale: L
     ? await db().carChange.findFirst({ where: { day, undoneAt: null }, orderBy: { id: "desc" } })
     : null
   const kind = CHANGE_KINDS.find((known) => known === change?.kind)
+  const mayApprove = mayApproveCars(actor, plan.rule)
+  const account = await db().user.findUnique({ where: { id: actorId(actor) }, select: { id: true, personId: true } })
+  const approvable = plan.requests.filter((request) => mayApprove && (selfApproval || !isOwnRequest(request, account)))
   return {
     day,
     today,
@@ -60,7 +66,8 @@ export async function boardFor(actor: Actor, asked: string, now: Date, locale: L
     },
     seen: planSeen(plan),
     mayDispatch: dispatches,
-    mayApprove: mayApproveCars(actor, plan.rule),
+    mayApprove,
+    approvable: approvable.map(({ id }) => id),
     changeable: changeable.map(({ id }) => id),
     behind: changeable
       .filter((request) => isLive(request) && isBehind(request, slots.get(request.meetingId) ?? null))

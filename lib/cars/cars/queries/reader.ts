@@ -15,6 +15,13 @@ export function placesShownTo(actor: Actor, roles: CarRoles): Prisma.PlaceWhereI
   return { home: false, OR: [{ unlisted: false }, { ends: { some: { askedById: actorId(actor) } } }] }
 }
 
+const VETERANS: Prisma.PersonWhereInput = { memberships: { some: { body: { roll: { isNot: null } } } } }
+
+/** A filter for the rides of veterans, whether a round made them or somebody asked in the form. */
+export const PRIVATE_REQUESTS: Prisma.CarRequestWhereInput = {
+  OR: [{ originKind: PRIVATE_ORIGIN }, { riders: { some: { person: VETERANS } } }],
+}
+
 /** What one account sees of places and requests. Pages, exports, search and the API all ask this. */
 export type CarReader = {
   readonly dispatches: boolean
@@ -23,7 +30,7 @@ export type CarReader = {
   readonly hidesPlace: (id: string) => boolean
   /** The name of a place, or the word that stands for it. */
   readonly placeName: (id: string, name: string) => string
-  readonly hidesRiders: (request: Pick<CarRequest, "originKind" | "askedById">) => boolean
+  readonly hidesRiders: (request: Pick<CarRequest, "originKind" | "askedById" | "riderIds">) => boolean
   readonly shown: <Request extends CarRequest>(request: Request) => Request
 }
 
@@ -37,7 +44,10 @@ export async function carReaderOf(actor: Actor, locale: Locale = DEFAULT_LOCALE)
     : await db().place.findMany({ where: { NOT: placesShownTo(actor, rule) }, select: { id: true, home: true } })
   const words = new Map(hidden.map(({ id, home }) => [id, t(home ? "places.home" : "places.hidden")]))
   const handles = ({ askedById }: Pick<CarRequest, "askedById">): boolean => dispatches || askedById === actorId(actor)
-  const hidesRiders: CarReader["hidesRiders"] = (request) => request.originKind === PRIVATE_ORIGIN && !handles(request)
+  const veterans = dispatches ? [] : await db().person.findMany({ where: VETERANS, select: { id: true } })
+  const veteranIds = new Set(veterans.map(({ id }) => id))
+  const hidesRiders: CarReader["hidesRiders"] = (request) =>
+    (request.originKind === PRIVATE_ORIGIN || request.riderIds.some((id) => veteranIds.has(id))) && !handles(request)
   const hiddenRiders = t("request.hiddenRiders")
   return {
     dispatches,

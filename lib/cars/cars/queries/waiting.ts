@@ -9,6 +9,7 @@ import { dayAndTime, dayLabel, dayOf, instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../policy"
+import { isOwnRequest } from "../rules/approval"
 import { driverUnfit, vehicleUnfit } from "../rules/fitness"
 import { isBehind } from "../rules/meeting"
 import { isLive, legsOf, whoOf } from "../rules/rides"
@@ -115,11 +116,16 @@ export const waiting: Waiting = async (input) => {
   const reader = await carReaderOf(actor, locale)
   const requests = found.map(reader.shown)
   const approver = rule.approverId ? await db().user.findUnique({ where: { id: rule.approverId } }) : null
-  const isApproversOwn = ({ askedById, riderIds }: ServedRequest): boolean =>
-    askedById === approver?.id || riderIds.some((id) => id === approver?.personId)
+  const account = await db().user.findUnique({ where: { id: actor.id }, select: { id: true, personId: true } })
+  // By the requests as they are stored, since the reader may not see who rides.
+  const ownOf = (owner: typeof account): string[] =>
+    found.filter((request) => isOwnRequest(request, owner)).map(({ id }) => id)
+  const [readersOwn, approversOwn] = [ownOf(account), ownOf(approver)]
   const { selfApproval } = await officeSettingsOf()
-  const toApprove = (request: ServedRequest): boolean =>
-    !selfApproval && isApproversOwn(request) ? !approves && mayApproveCars(actor, rule) : approves
+  const toApprove = ({ id }: ServedRequest): boolean =>
+    selfApproval
+      ? approves
+      : !readersOwn.includes(id) && (approversOwn.includes(id) ? mayApproveCars(actor, rule) : approves)
   const slots = await slotsOf(
     db(),
     requests.map(({ meetingId }) => meetingId),

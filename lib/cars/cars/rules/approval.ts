@@ -8,6 +8,12 @@ import { dayIn, isLive, whoOf } from "./rides"
 export const ruleWantsApproval = ({ approval }: CarSettings, places: readonly { far: boolean }[]): boolean =>
   approval === "ALL" || (approval === "FAR" && places.some(({ far }) => far))
 
+/** A request is an account's own when it asked for it, or its person rides in it. */
+export const isOwnRequest = (
+  { askedById, riderIds }: Pick<CarRequest, "askedById" | "riderIds">,
+  account: { id: string; personId: string | null } | null,
+): boolean => askedById === account?.id || riderIds.some((id) => id === account?.personId)
+
 const isSealed = (plan: Pick<CarPlan, "holidays" | "zone">, minute: number): boolean =>
   plan.holidays.includes(dayIn(plan, minute))
 

@@ -1,7 +1,7 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { checkOwnApproval, isOneOf } from "@/lib/core/office/queries/own-approval"
+import { checkOwnApproval } from "@/lib/core/office/queries/own-approval"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -15,6 +15,7 @@ import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../p
 import { nameablePersons, placesFor } from "../queries/choices"
 import { meetingFor, slotsOf } from "../queries/meetings"
 import { requestsOf } from "../queries/requests"
+import { isOwnRequest } from "../rules/approval"
 import { payerOf } from "../rules/form"
 import { isBehind, slotKey } from "../rules/meeting"
 import { isLive, whoOf } from "../rules/rides"
@@ -161,10 +162,10 @@ async function setApproval(
   return accept({ toCall: [] })
 }
 
-/** A request is the approver's own when they asked for it or ride in it. Refusals: car_request_closed, own_approval. */
+/** Refusals: car_request_closed, own_approval. */
 export const approveRequest = (actor: Actor, input: Seen) =>
   withRequest(actor, input, mayApproveCars, async (tx, request, rule) => {
-    const isOwn = request.askedById === actorId(actor) || (await isOneOf(tx, actor, request.riderIds))
+    const isOwn = isOwnRequest(request, await tx.user.findUnique({ where: { id: actorId(actor) } }))
     const own = await checkOwnApproval(tx, actor, { isOwn, mayApprove: (user) => mayApproveCars(user, rule) })
     return own.ok ? setApproval(tx, actor, request, "approve", own.value.selfApproved) : own
   })

@@ -1,6 +1,7 @@
 import type { Erasure } from "@/lib/core/contracts/erasure"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
+import { PRIVATE_REQUESTS } from "../queries/reader"
 import { OPEN_PLACES } from "../schema/fleet"
 import { PRIVATE_ORIGIN } from "../schema/request"
 import { lockCars } from "./lock"
@@ -29,7 +30,7 @@ function ownPlaces(tx: Tx, { personId, name }: { personId: string; name: string 
 /** The contact of a veteran's ride is their phone, followed by their address of that time. */
 const addressIn = (contact: string): string => contact.replace(/^[\d\s+-]+/, "")
 
-/** Rides stay for the register and the accounts. They lose whom to call, and their private places lose name and address. */
+/** Rides stay for the register and the accounts. They lose whom to call and a private purpose, and their private places lose name and address. */
 export const erasure: Erasure = {
   homes: async (tx, person) => {
     const places = await ownPlaces(tx, person)
@@ -52,11 +53,18 @@ export const erasure: Erasure = {
     const isRider = (await tx.carRider.count({ where: { personId } })) > 0
     if (isRider) await lockCars(tx)
     const places = (await ownPlaces(tx, person)).filter(({ name }) => !others.some((other) => other.includes(name)))
-    for (const [index, { id }] of places.entries())
+    for (const [index, { id, name }] of places.entries()) {
+      await person.forgetSubject("place", name)
       await tx.place.update({
         where: { id },
         data: { name: `${pseudonym}（${index + 1}）`, otherNames: [], address: "" },
       })
+    }
+    const ownPlace = { in: places.map(({ id }) => id) }
+    await tx.carRequest.updateMany({
+      where: { ...aloneIn(personId), OR: [PRIVATE_REQUESTS, { fromId: ownPlace }, { toId: ownPlace }] },
+      data: { purpose: "", returnReason: "" },
+    })
     await tx.carRequest.updateMany({
       where: aloneIn(personId),
       data: { contact: "", groupName: pseudonym, groupCount: 1, revision: { increment: 1 } },

@@ -7,8 +7,8 @@ import { erasure as archive } from "@/lib/workflows/archive/store/erasure"
 
 /** What a noun has to say when people are erased. */
 export const ERASURES: ByNoun<Erasure> = {
+  tokens,
   cars,
   veterans,
-  tokens,
   archive,
 }

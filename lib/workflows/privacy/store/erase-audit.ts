@@ -18,6 +18,16 @@ export const mentions = (text: Prisma.Sql, who: Erased, marks: readonly string[]
 export const inEvents = (eventIds: readonly string[] | null): Prisma.Sql =>
   eventIds ? Prisma.sql`"eventId" = ANY(${[...eventIds]})` : Prisma.sql`true`
 
+async function eraseEntries(tx: Tx, where: Prisma.Sql, pseudonym: string): Promise<void> {
+  await tx.$executeRaw`
+    WITH about AS (SELECT e.id, ${ERASABLE} AS digest FROM "AuditEntry" e WHERE e.erased IS NULL AND (${where}))
+    SELECT audit_erase(array_agg(id), array_agg(digest), ${pseudonym}) FROM about HAVING count(*) > 0`
+}
+
+/** For a record that was the person's alone and does not bear their name, such as a private place. */
+export const eraseSubjectFromAudit = (tx: Tx, kind: string, title: string, pseudonym: string): Promise<void> =>
+  eraseEntries(tx, Prisma.sql`e."subjectKind" = ${kind} AND position(${title} IN e."subjectTitle") > 0`, pseudonym)
+
 /**
  * Takes the values out of every audit entry about the person, by the person, or that contains the name or one of `details`.
  * What happened, when, and by whom in the office stays, and the chain stays provable (lib/core/audit/queries/linked.ts).
@@ -29,10 +39,7 @@ export async function eraseFromAudit(
   details: readonly string[],
 ): Promise<void> {
   const known = [...who.ids]
-  await tx.$executeRaw`
-    WITH about AS (
-      SELECT e.id, ${ERASABLE} AS digest FROM "AuditEntry" e
-      WHERE e.erased IS NULL AND (e."subjectId" = ANY(${known}) OR e."actorId" = ANY(${known.map((id) => `link:${id}`)})
-        OR (e."eventId" IS NULL OR ${inEvents(eventIds)}) AND ${mentions(TEXTS, who, details)}))
-    SELECT audit_erase(array_agg(id), array_agg(digest), ${who.pseudonym}) FROM about HAVING count(*) > 0`
+  const about = Prisma.sql`e."subjectId" = ANY(${known}) OR e."actorId" = ANY(${known.map((id) => `link:${id}`)})
+    OR (e."eventId" IS NULL OR ${inEvents(eventIds)}) AND ${mentions(TEXTS, who, details)}`
+  await eraseEntries(tx, about, who.pseudonym)
 }

@@ -18,7 +18,7 @@ import { type PersonRefusal, type WholePerson, wholePersonFor } from "../queries
 import { tracesOf } from "../queries/traces"
 import { withoutPerson } from "../rules/without-person"
 import type { ErasedPerson, PersonInput } from "../schema"
-import { eraseFromAudit, inEvents, mentions } from "./erase-audit"
+import { eraseFromAudit, eraseSubjectFromAudit, inEvents, mentions } from "./erase-audit"
 import { eraseFromRecords } from "./erase-records"
 
 type Places = WholePerson["participations"]
@@ -98,8 +98,10 @@ async function erase(
   const [who] = aliases
   const contacts = [...details, ...who.phones, ...who.emails]
   const without = (stored: unknown): unknown => aliases.reduce((rest, alias) => withoutPerson(rest, alias), stored)
+  const forgetSubject = (kind: string, title: string): Promise<void> =>
+    eraseSubjectFromAudit(tx, kind, title, pseudonym)
   for (const { erasing } of Object.values(ERASURES))
-    await erasing?.(tx, eventIds, { personId, name, pseudonym, others: otherHomes, without })
+    await erasing?.(tx, eventIds, { personId, name, pseudonym, others: otherHomes, without, forgetSubject })
   await eraseMessages(tx, [...who.ids], contacts)
   for (const id of personIds) await forgetPerson(tx, id)
   for (const alias of aliases) {

@@ -2,9 +2,14 @@ import { PRIVATE_ORIGIN } from "@/lib/cars/cars/schema/request"
 import { db } from "@/lib/platform/db"
 import { later } from "../late-change/desk"
 
-type Secrets = Readonly<Record<"driverPhone" | "rider" | "purpose" | "street" | "typedPlace", { text: string }>>
+type Secrets = Readonly<
+  Record<
+    "driverPhone" | "rider" | "purpose" | "askedRider" | "askedPurpose" | "street" | "typedPlace",
+    { text: string }
+  >
+>
 
-/** A trip that fetches a veteran, and a request to a typed place that waits for the approver. Returns the trip's id. */
+/** A trip that fetches a veteran, a form's request for another, and a request to a typed place that waits for the approver. Returns the trip's id. */
 export async function carsWithSecrets(approverId: string, secrets: Secrets): Promise<{ tripId: string }> {
   const placeId = async (name: string, kind = {}) => (await db().place.create({ data: { name, ...kind } })).id
   const baseId = await placeId("机关")
@@ -24,6 +29,19 @@ export async function carsWithSecrets(approverId: string, secrets: Secrets): Pro
       toId: typed,
       groupName: "调研组",
       groupCount: 2,
+      originKind: "form",
+      state: "WAITING",
+    },
+  })
+  const roll = await db().body.findFirstOrThrow({ where: { roll: { isNot: null } } })
+  const veteran = { create: { name: secrets.askedRider.text, memberships: { create: { bodyId: roll.id } } } }
+  await db().carRequest.create({
+    data: {
+      ...asked,
+      fromId: baseId,
+      toId: await placeId("县医院"),
+      purpose: secrets.askedPurpose.text,
+      riders: { create: { position: 0, person: veteran } },
       originKind: "form",
       state: "WAITING",
     },

@@ -77,7 +77,10 @@ it("a veteran leaves rides, private places, the driver's messages and what they 
   accepted(await issueStandingLink(administrator, { personId }, NOW))
   const { id: linkId } = await db().standingLink.findFirstOrThrow({ where: { personId } })
   const own = { fromId: baseId, toName: "槐树巷7号女儿家", shape: "ONE_WAY", day: "2027-01-13", time: "09:00" }
-  accepted(await askOwnCar({ kind: "standingLink", linkId, name: "钱松龄", personId }, ownRequestInput.parse(own), NOW))
+  const holder = { kind: "standingLink", linkId, name: "钱松龄", personId } as const
+  accepted(await askOwnCar(holder, ownRequestInput.parse(own), NOW))
+  const toClinic = { ...own, toName: "市肿瘤医院", time: "14:00", purpose: "钱松龄化疗复查" }
+  accepted(await askOwnCar(holder, ownRequestInput.parse(toClinic), NOW))
   const requests = await db().carRequest.findMany()
   for (const toId of new Set(requests.flatMap((request) => [request.fromId, request.toId])))
     await inTransaction((tx) => saveDistance(tx, administrator, { fromId: baseId, toId, minutes: 9, kilometres: 3 }))
@@ -96,10 +99,12 @@ it("a veteran leaves rides, private places, the driver's messages and what they 
       钱松龄: ["AuditEntry", "CarRequest", "OutboxMessage"],
       13955501234: ["CarRequest"],
       和平街12号: ["CarRequest"],
+      化疗复查: ["AuditEntry", "CarRequest"],
       槐树巷7号: ["AuditEntry", "OutboxMessage", "Place"],
     },
     async () => accepted(await eraseUnlisted(administrator, { personId })),
   )
+  expect(await tablesWith("市肿瘤医院"), "only the driver was told where to go").toEqual(["OutboxMessage"])
   expect(await tablesWith("和平街40号")).toEqual(expect.arrayContaining(["CarRequest", "Veteran"]))
   expect([await db().place.count({ where: { name: "城关镇和平街" } }), await db().trip.count()]).toEqual([1, trips])
 })

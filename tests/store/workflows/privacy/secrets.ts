@@ -51,6 +51,8 @@ export const SECRETS = {
   driverPhone: { text: "13955501234", for: RUNS },
   rider: { text: "钱松龄", for: RUNS },
   purpose: { text: "肿瘤复查", for: RUNS },
+  askedRider: { text: "孙鹤年", for: RUNS },
+  askedPurpose: { text: "透析治疗", for: RUNS },
   street: { text: "梧桐里", for: RUNS },
   // The checker approves cars.
   typedPlace: { text: "安宁心理诊所", for: ["administrator", "checker"] },
