@@ -26,7 +26,7 @@ const isByDoer = ({ kind }: ShownStep): boolean => DOER_MOVES.some((each) => eac
 
 /** The words of a step are corrected by whoever entered it, or by the supervisor. A link corrects its own while the item is open. */
 export function mayCorrectStep(party: Party, who: Who, item: Item, step: ShownStep): boolean {
-  if (step.kind === "open" || step.kind === "correct" || step.kind === "recount") return false
+  if (step.kind === "open" || step.kind === "correct" || step.kind === "recount" || step.kind === "passOn") return false
   if (isMadeElsewhere(item, step.kind)) return false
   if (party.kind !== "link") return follows(party, who, item) || (who.userId !== null && step.byUserId === who.userId)
   const isOwn = step.byUserId === null && step.byPersonId === who.personId && step.byName === who.name

@@ -1,4 +1,4 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { mayKeepFollowUp, mayReadFollowUp, mayRunFollowUp } from "../policy"
 import type { Move } from "../schema/inputs"
 import {
@@ -50,9 +50,9 @@ export const mayReadItem = (party: Party, who: Who, item: Item): boolean =>
     ? answersFor(who, item) || hasAsked(who, item) || helpersThatAre(who, item).length > 0
     : mayReadFollowUp(party)
 
-/** The supervisor, and those who stand in for one. */
-export const follows = (party: Party, who: Who, item: Pick<Item, "supervisorId">): boolean =>
-  party.kind !== "link" && (who.userId === item.supervisorId || mayRunFollowUp(party))
+/** The supervisor, and those who stand in for one. Nobody stands in where they are owner or helper. */
+export const follows = (party: Party, who: Who, item: Item): boolean =>
+  party.kind !== "link" && (who.userId === item.supervisorId || (mayRunFollowUp(party) && !hasPartIn(who, item)))
 
 /** Whether a party may enter a step of this kind, whatever the state of the item. */
 export function mayMove(party: Party, who: Who, item: Item, kind: MoveKind): boolean {
@@ -71,6 +71,14 @@ export function mayMove(party: Party, who: Who, item: Item, kind: MoveKind): boo
     default:
       return follows(party, who, item)
   }
+}
+
+/** Why `mayMove` says no. */
+export function moveRefusal(party: Party, who: Who, item: Item, kind: MoveKind): Refusal {
+  if (kind === "close") return { code: "item_supervisor_closes", name: item.supervisor }
+  const isOwn = party.kind !== "link" && hasPartIn(who, item)
+  if (isOwn && kind === "extend") return { code: "item_own_extension" }
+  return { code: isOwn && kind === "withdraw" ? "item_own_work" : "not_allowed" }
 }
 
 export const isMadeElsewhere = (item: Pick<Item, "answerPath">, kind: MoveKind): boolean =>

@@ -17,6 +17,7 @@ function changeBy(before: Standing, step: Step): Partial<Standing> {
     case "open":
     case "assist":
     case "urge":
+    case "passOn":
       return {}
     case "correct":
       return { firstDue: due, due }

@@ -43,8 +43,8 @@ export const SUPERVISOR_MOVES = [
 ] as const
 export const MOVE_KINDS = [...DOER_MOVES, ...SUPERVISOR_MOVES] as const
 export type MoveKind = (typeof MOVE_KINDS)[number]
-/** `correct`: a deadline that was mistyped. `recount`: a holiday notice has moved it. */
-export const STEP_KINDS = ["open", "correct", "recount", ...MOVE_KINDS] as const
+/** `correct`: a deadline that was mistyped. `recount`: a holiday notice has moved it. `passOn`: it has got another supervisor. */
+export const STEP_KINDS = ["open", "correct", "recount", ...MOVE_KINDS, "passOn"] as const
 export type StepKind = (typeof STEP_KINDS)[number]
 
 /** 按期办结, 延期后办结, 逾期办结. */

@@ -6,7 +6,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { itemFor, wholeItem } from "../queries/items"
 import { isDeletable, isDueCorrectable, isRemovable, mayChangeItem, mayCorrectStep } from "../rules/corrections"
 import { readDue } from "../rules/deadline"
-import { checkWords, follows } from "../rules/moves"
+import { checkWords, follows, moveRefusal } from "../rules/moves"
 import { hearersOf } from "../rules/reminders"
 import { stepText } from "../rules/words"
 import type { changeItemInput, correctStepInput, oneItemInput, oneStepInput } from "../schema/inputs"
@@ -51,6 +51,12 @@ async function correctDates(
   return accept({ handedOn, due })
 }
 
+/** A new supervisor stands in the item's history. `approver` keeps their name. */
+async function recordPassOn(books: Books, before: WholeItem, after: WholeItem): Promise<void> {
+  const step = { ...pick(before, ["unitId", "ownerId", "ownerName"]), itemId: before.id, day: books.today }
+  await appendStep(books, { ...step, kind: "passOn", approver: after.supervisor })
+}
+
 /** Changes the words, the people and the check points of an item. Refusals: no_such_item, not_allowed, changed_meanwhile, item_due_fixed. */
 export const changeItem = (actor: Actor, input: Change, now: Date) =>
   inTransaction<Outcome<{ id: string }>>(async (tx) => {
@@ -90,6 +96,7 @@ export const changeItem = (actor: Actor, input: Change, now: Date) =>
     const after = (await wholeItem(tx, item.id)) ?? item
     const apart = await checkSupervisor(books, after, isPassedOn)
     if (!apart.ok) return apart
+    if (isPassedOn) await recordPassOn(books, item, after)
     const facts = ({ title, supervisor, due, helpers }: WholeItem) => {
       return { title, supervisor, dueAt: due, helping: helpers.map(({ name }) => name) }
     }
@@ -105,7 +112,7 @@ export const deleteItem = (actor: Actor, { itemId }: z.output<typeof oneItemInpu
     const found = await itemFor(actor, itemId, tx)
     if (!found) return refuse({ code: "no_such_item" })
     const { item, who } = found
-    if (!follows(actor, who, item)) return refuse({ code: "not_allowed" })
+    if (!follows(actor, who, item)) return refuse(moveRefusal(actor, who, item, "withdraw"))
     if (!isDeletable(item)) return refuse({ code: "item_has_work" })
     if (item.steps.some(({ knownOn }) => knownOn < books.openFrom)) return refuse({ code: "item_in_circular" })
     const struck = await checkStrikeOut(tx, actor, who, item)

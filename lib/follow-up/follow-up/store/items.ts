@@ -11,7 +11,7 @@ import type { Upload } from "@/lib/platform/upload"
 import { mayKeepFollowUp } from "../policy"
 import { itemFor } from "../queries/items"
 import { hasPartIn, isDoer } from "../rules/doers"
-import { helpersThatAre, isMadeElsewhere, mayMove } from "../rules/moves"
+import { helpersThatAre, isMadeElsewhere, mayMove, moveRefusal } from "../rules/moves"
 import type { ItemDraft, itemInput, MoveInput, typedItemInput } from "../schema/inputs"
 import { type Item, type Party, SUPERVISOR_MOVES, type Who, type WholeItem } from "../schema/item"
 import { actorOf, type Books, openBooks } from "./books"
@@ -77,10 +77,7 @@ async function stepAs(
   if (!found) return refuse({ code: "no_such_item" })
   const { item, who } = found
   if (item.steps.some(({ id }) => id === input.stepId)) return accept(item)
-  if (!mayMove(party, who, item, input.kind))
-    return refuse(
-      input.kind === "close" ? { code: "item_supervisor_closes", name: item.supervisor } : { code: "not_allowed" },
-    )
+  if (!mayMove(party, who, item, input.kind)) return refuse(moveRefusal(party, who, item, input.kind))
   if (isMadeElsewhere(item, input.kind)) return refuse({ code: "item_answered_elsewhere" })
   const struck = input.kind === "withdraw" ? await checkStrikeOut(tx, actorOf(party), who, item) : accept({})
   if (!struck.ok) return struck

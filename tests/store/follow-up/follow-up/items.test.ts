@@ -249,6 +249,26 @@ test("who may not close an item may not strike it out, and a stand-in only where
   expect(steps.at(-1)).toMatchObject({ kind: "withdraw", selfApproved: true })
 })
 
+test("an organiser does not stand in for the supervisor of their own item, and a new supervisor is in its history", async () => {
+  const day = "2032-03-03"
+  const { id: personId } = await db().person.create({ data: { name: "承办科长" } })
+  const owner = await makeUser("own-item", "ORGANISER", { personId })
+  const item = accepted(await open(day, { ownerId: personId }))
+  const usual = { itemId: item.id, revision: item.revision, title: "修渠", sourceKind: "instruction" }
+  const change = (actor: UserActor, more: object) =>
+    changeItem(actor, changeItemInput.parse({ ...usual, supervisorId: supervisor.id, ...more }), on(day))
+  expect([
+    codeOf(await enter(owner, item.id, day, { kind: "handOver", unit: "县水利局", ownerId })),
+    codeOf(await enter(owner, item.id, day, { kind: "extend", deadline: "30天" })),
+    codeOf(await change(owner, { deadline: "2032-12-31" })),
+    codeOf(await change(owner, { supervisorId: administrator.id })),
+  ]).toEqual(["not_allowed", "item_own_extension", "not_allowed", "not_allowed"])
+  accepted(await change(administrator, { supervisorId: administrator.id }))
+  const step = (await wholeItem(db(), item.id))?.steps.at(-1) ?? expect.fail("no step")
+  const words = { t: wordsFor("zh-CN", "followUp"), locale: "zh-CN", today: day } as const
+  expect(stepText(step, [], words)).toBe("administrator将督办人改为administrator")
+})
+
 test("a circular is not issued by its only author, unless the office allows it, which its paper then says", async () => {
   const [month, now] = ["2032-04", on("2032-04-30")]
   accepted(await draftCircular(supervisor, { month }, now))
