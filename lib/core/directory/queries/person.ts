@@ -76,6 +76,18 @@ async function eventsPage(actor: Actor, personId: string, page: number, q: strin
   return { ...paging, rows }
 }
 
+/** Somebody on no list is erased in the directory, and anybody else from their latest place on a list. Null when one of those is closed to the actor. */
+async function erasureOf(actor: Actor, personId: string): Promise<"here" | { id: string; eventId: string } | null> {
+  const onLists = { personId, event: { kind: { not: "office" } } }
+  const places = await db().participation.findMany({
+    where: onLists,
+    select: { id: true, eventId: true },
+    orderBy: { id: "desc" },
+  })
+  const open = await db().participation.count({ where: { ...onLists, AND: { event: visibleEvents(actor) } } })
+  return open < places.length ? null : (places[0] ?? "here")
+}
+
 /** A person across events and bodies, as far as the actor may see those. Null as for `personFor`. */
 export async function personPage(actor: Actor, personId: string, page: number, q = "") {
   const person = await personFor(actor, personId)
@@ -100,6 +112,7 @@ export async function personPage(actor: Actor, personId: string, page: number, q
     diedOn: (await db().death.findUnique({ where: { personId } }))?.day ?? null,
     mayEdit: !readOnly.has(personId),
     mayMerge: whole,
+    erasure: whole ? await erasureOf(actor, personId) : null,
     events,
     memberships,
     namesakes: namesakes

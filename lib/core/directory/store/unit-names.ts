@@ -16,16 +16,23 @@ export const lockUnits = (tx: Tx): Promise<number> => tx.$executeRaw`SELECT pg_a
 export const keepUnit = (tx: Tx, name: string) => tx.unit.upsert({ where: { name }, create: { name }, update: {} })
 
 /**
- * Frees a name for the unit `forUnit` ("" = a new one), whoever sees what. Only a row that nobody entered and that nothing needs any
- * more gives way. Refusals: unit_known, unit_name_taken.
+ * Whether a name is free for the unit `forUnit` ("" = a new one), whoever sees what. Only a row that nobody entered and that nothing
+ * needs any more gives way. Refusals: unit_known, unit_name_taken.
  */
-export async function claimUnitName(tx: Tx, name: string, forUnit: string, input: string): Promise<Outcome<null>> {
+export async function checkUnitName(tx: Tx, name: string, forUnit: string, input: string): Promise<Outcome<null>> {
   const other = await tx.otherUnitName.findUnique({ where: { name }, include: { unit: true } })
   if (other && other.unit.name !== forUnit) return refuse({ code: "unit_name_taken", input, name })
   const row = await tx.unit.findUnique({ where: { name } })
   const isNeeded = row !== null && (row.enteredById !== "" || (await referredUnits(tx, [name])).length > 0)
   if (isNeeded || (await tx.person.count({ where: { unit: name } })) > 0)
     return refuse({ code: "unit_known", input, name })
+  return accept(null)
+}
+
+/** Frees a name for the unit `forUnit`. Refusals: as `checkUnitName`. */
+export async function claimUnitName(tx: Tx, name: string, forUnit: string, input: string): Promise<Outcome<null>> {
+  const free = await checkUnitName(tx, name, forUnit, input)
+  if (!free.ok) return free
   await tx.otherUnitName.deleteMany({ where: { name } })
   await tx.unit.deleteMany({ where: { name } })
   return accept(null)

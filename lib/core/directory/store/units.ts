@@ -14,7 +14,7 @@ import { unitFor } from "../queries/units"
 import type { mergeUnitsInput, oneUnitInput, unitInput } from "../schema/inputs"
 import { passOver } from "./merge"
 import { endStandingLinks } from "./standing-links"
-import { claimUnitName, keepUnit, lockUnits } from "./unit-names"
+import { checkUnitName, claimUnitName, keepUnit, lockUnits } from "./unit-names"
 
 /** Gives the people and plans of a unit another unit's name. Refuses unit_shared unless the actor may change all its people. */
 async function passName(tx: Tx, actor: Actor, before: string, name: string): Promise<Outcome<null>> {
@@ -75,6 +75,10 @@ export const saveUnit = (
       const claimed = await claimUnitName(tx, name, before, "name")
       const renamed = claimed.ok && old ? await passName(tx, actor, before, name) : claimed
       if (!renamed.ok) return renamed
+    }
+    if (![name, before, old?.shortName, ""].includes(shortName)) {
+      const free = await checkUnitName(tx, shortName, before, "shortName")
+      if (!free.ok) return free
     }
     // A liaison whom the actor does not see is not cleared.
     const data = { name, shortName, ...(liaison || old?.liaison ? { liaisonId: liaison?.id ?? null } : {}) }

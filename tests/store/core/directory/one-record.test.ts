@@ -70,6 +70,7 @@ describe("units", () => {
       expect(codeOf(await save(clerk, { before, name: "档案馆" }))).toBe("unit_name_taken")
     }
     expect(codeOf(await addUnitName(clerk, { name: "临时单位", otherName: FINANCE }))).toBe("unit_known")
+    expect(codeOf(await save(clerk, { before: "临时单位", name: "临时单位", shortName: FINANCE }))).toBe("unit_known")
     expect(await unitFor(organiser, "县档案馆")).toMatchObject({ otherNames: ["档案馆"] })
     expect(await unitFor(clerk, "县档案馆")).toBeNull()
   })

@@ -84,7 +84,12 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
             <LinkButton href="/directory">{t("back")}</LinkButton>
             {recordLabel ? <LinkButton href={recordPath(personId, Number(year))}>{recordLabel}</LinkButton> : null}
             {edit}
-            {person.mayMerge && person.events.total === 0 ? <ErasePersonDialog personId={personId} /> : null}
+            {person.erasure === "here" ? <ErasePersonDialog personId={personId} /> : null}
+            {person.erasure && person.erasure !== "here" ? (
+              <LinkButton href={`/events/${person.erasure.eventId}/people/${person.erasure.id}#personal-data`}>
+                {t("person.personalData")}
+              </LinkButton>
+            ) : null}
           </>
         }
       />

@@ -22,7 +22,9 @@ export async function PersonalData({ person, target }: { person: WholePerson; ta
   }))
   return (
     <Panel className="mt-4" padded title={t("title")} aside={t("lead")}>
-      <h3 className="m-0 mb-1 font-semibold text-[15px]">{t("copies.title")}</h3>
+      <h3 id="personal-data" className="m-0 mb-1 font-semibold text-[15px]">
+        {t("copies.title")}
+      </h3>
       {lines.length === 0 ? (
         <p className="mt-0 text-ink-2">{t("copies.empty")}</p>
       ) : (
