@@ -46,7 +46,7 @@ export const highestTitle = (titles: readonly (LeaderTitle | null)[]): LeaderTit
 export function titleIn(text: string, unit: UnitPart, place: string): LeaderTitle | null {
   const posts = text
     .normalize("NFKC")
-    .replace(/\(.*?\)/g, "")
+    .replace(/\([^()]*\)/g, "")
     .split(/[、,;/\s]|兼任?/)
   const titles: (LeaderTitle | null)[] = []
   let part = unit

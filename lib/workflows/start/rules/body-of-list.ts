@@ -2,8 +2,9 @@ import type { ListedBody } from "../schema"
 
 const TERM = /第?[一二三四五六七八九十\d]{1,3}届/u
 const PHONE_LIST = /通讯录|电话|联系方式|联络表|花名册|工作人员/u
-const COMMITTEE =
-  /(?:人民代表大会|人大)?(?:常务委员会|常委会)?((?:(?!人大|常委会|人民代表大会|届)\p{Script=Han}){2,14}?(?:工作委员会|委员会|工委))/u
+/** What stands before the name of a committee, or between two names. */
+const BEFORE_COMMITTEE = /人民代表大会常务委员会|人民代表大会|人大常务委员会|人大|常委会|届|\P{Script=Han}/u
+const COMMITTEE = /^.{2,14}?(?:工作委员会|委员会|工委)/u
 
 const STANDING = /(?:常委会|常务委员会)(?:组成人员|委员|成员|主任|名单|名册|$)|^组成人员/u
 
@@ -18,7 +19,10 @@ function bodyIn(text: string): Named | null {
   if (text.includes("主任会议")) return usual("chairpersons")
   if (STANDING.test(text)) return usual("standing")
   if (PHONE_LIST.test(text)) return null
-  const committee = COMMITTEE.exec(text)?.[1]
+  const committee = text
+    .split(BEFORE_COMMITTEE)
+    .map((part) => COMMITTEE.exec(part)?.[0])
+    .find(Boolean)
   if (committee && !committee.includes("常务")) return { kind: "committee", name: committee }
   return /代表(?:名单|名册|$)/u.test(text) ? usual("congress") : null
 }

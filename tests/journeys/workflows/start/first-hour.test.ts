@@ -65,7 +65,7 @@ test("three files and 30 clicks and fields lead to a seated committee meeting, a
   const chooser = page.waitForEvent("filechooser")
   await page.getByText("选择文件", { exact: true }).click()
   await (await chooser).setFiles(FILES)
-  await page.getByLabel(/电话表.*是谁的名单/).waitFor()
+  await page.getByLabel(/电话表.*所属的机构/).waitFor()
   await lookAt(page, "set-up-files")
   await pressButton(page, "导入以上文件")
   // The committee's list has no phones, so its preview says whom it takes its names for.
