@@ -44,7 +44,7 @@ test("a driver reports without a network, a reading is corrected, and the month'
   await page.goto("/cars/allowances")
   await pressButton(page, "设定额度")
   for (const name of ["高远航", "罗建成"]) {
-    await page.getByRole("dialog").getByRole("combobox").fill(name)
+    await page.getByRole("dialog").getByRole("combobox").first().fill(name)
     await page.getByRole("option", { name }).click()
   }
   await sendDialog(page, { fen: "1,000" })

@@ -39,7 +39,7 @@ test("a committee is pasted, a member replaced, the change offered, two records 
   await page.goto(members)
   await pressButton(page, "更换 · 闻人远")
   await lookAt(page, "directory-replace")
-  await sendDialog(page, { "person.name": "罗海霞" }, "通讯录中已有")
+  await sendDialog(page, { "person.name": "罗海霞" }, "通讯录中已有：罗海霞")
   await sendDialog(page, { "person.name": "司徒静" })
   await page.goto(`/events/${eventId}/people`)
   await follow(page, "查看变动")

@@ -8,7 +8,7 @@ import { countClicks } from "@/tests/support/clicks"
 
 useBrowser()
 
-const NAMES = [..."田朱程康崔徐黎孟余方诸曹刘马姚高谢何任罗"].map(
+const NAMES = [..."钱孔程康崔徐黎孟余方诸曹刘马姚高谢何任罗"].map(
   (surname, index) => `${surname}思${"远明"[index % 2]}`,
 )
 const JARGON = /活动|草稿|版本|第\s*\d+\s*版/

@@ -16,7 +16,13 @@ describe("the audit log shows words, not what is stored", () => {
   it.each([
     ["a task", { status: "OPEN" }, { status: "DONE" }, "状态: 待接收 → 已办结", "Status: Open → Done"],
     ["an approval", { status: "SUBMITTED" }, { status: "CHECKED" }, "状态: 待核对 → 待批准", ""],
-    ["a person", { category: "DEPUTY" }, { category: "OBSERVER" }, "类别: 出席 → 列席", "Category: Deputy → Observer"],
+    [
+      "a person",
+      { category: "DEPUTY" },
+      { category: "OBSERVER" },
+      "类别: 出席 → 列席",
+      "Category: Attending → Observer",
+    ],
     ["a custom", { evenRule: "E1" }, { evenRule: "centerFixed" }, "双数排法: 1、2 号居中", ""],
     [
       "a list of codes",

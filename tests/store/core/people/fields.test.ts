@@ -20,7 +20,7 @@ beforeAll(async () => {
 })
 
 /** Columns that tie rows together, or that only the program keeps. */
-const TIES = ["id", "createdAt", "eventId", "personId", "groupId", "standsForId", "imported", "unlistedAt"]
+const TIES = ["id", "createdAt", "eventId", "personId", "groupId", "standsForId", "imported", "unlistedAt", "keptFor"]
 
 it("every column of a person has its entry in the table of fields", async () => {
   const columns = await db().$queryRaw<{ table: string; name: string }[]>`
