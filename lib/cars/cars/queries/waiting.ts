@@ -120,7 +120,8 @@ export const waiting: Waiting = async (input) => {
   // By the requests as they are stored, since the reader may not see who rides.
   const ownOf = (owner: typeof account): string[] =>
     found.filter((request) => isOwnRequest(request, owner)).map(({ id }) => id)
-  const [readersOwn, approversOwn] = [ownOf(account), ownOf(approver)]
+  const readersOwn = ownOf(account)
+  const approversOwn = ownOf(approver)
   const { selfApproval } = await officeSettingsOf()
   const toApprove = ({ id }: ServedRequest): boolean =>
     selfApproval
