@@ -1,7 +1,7 @@
 import type { Locale } from "@/lib/kernel/locale"
 
 /** A disabled account, and its person of the directory. `today` is an ISO day. */
-export type Leaver = {
+type Leaver = {
   readonly userId: string
   readonly personId: string | null
   readonly today: string
