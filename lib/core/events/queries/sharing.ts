@@ -1,10 +1,10 @@
 import { officeShares } from "@/lib/core/office/queries/settings"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx } from "@/lib/platform/db"
-import { mayRunEvent, maySeeShared } from "../policy"
+import { maySeeShared } from "../policy"
 import { visibleEvents } from "./list"
+import { runnersOf } from "./runners"
 
 /** A filter for the small meetings whose titles stand on boards and doors. Only an office that shares can restrict one. */
 export const postedMeetings = async (tx: Tx = db()): Promise<Prisma.EventWhereInput> =>
@@ -21,17 +21,7 @@ export async function runByOthers(actor: Actor, eventIds: readonly string[]): Pr
   const id = { in: [...new Set(eventIds)] }
   const own = await db().event.findMany({ where: { id, ...visibleEvents(actor) }, select: { id: true } })
   const others = id.in.filter((eventId) => !own.some((event) => event.id === eventId))
-  if (others.length === 0) return new Map()
-  const members = await db().eventMember.findMany({
-    where: { eventId: { in: others }, user: { disabledAt: null } },
-    select: { eventId: true, areas: true, user: { select: { id: true, displayName: true, role: true } } },
-    orderBy: { id: "asc" },
-  })
-  const running = groupedBy(
-    members.filter(({ areas, user }) => mayRunEvent({ kind: "user", ...user, name: user.displayName }, { areas })),
-    ({ eventId }) => eventId,
-  )
-  return new Map(others.map((eventId) => [eventId, (running.get(eventId) ?? []).map(({ user }) => user.displayName)]))
+  return runnersOf(others)
 }
 
 /** Whether an event is restricted to its members. Null in an office that does not share, where all are. Callers check the right. */
