@@ -15,7 +15,7 @@ export type CopyRows = { NoticeRecipient: { noticeId: string; participationId: s
 type Source = Rows<typeof noticeTables & typeof peopleTables & typeof accountTables> &
   CopyRows & { PlanVersion: { id: string; number: number }[] }
 const reads = {
-  Notice: ["id", "kind", "versionId", "meetingId", "asksAbout", "createdAt"],
+  Notice: ["id", "kind", "versionId", "meetingId", "asksAbout", "wantsAnswer", "createdAt"],
   NoticeRecipient: ["noticeId", "participationId", "readAt"],
   PlanVersion: ["id", "number"],
   PersonalLink: ["participationId", "lastOpenedAt"],
@@ -50,24 +50,28 @@ function visitsIn({ PersonalLink }: Read): HasLooked {
     )
 }
 
-/** For everybody who was sent the plan, where the latest notice about it stands. */
+/** For everybody who was asked to answer for the plan, where the latest notice about it stands. */
 function receiptsIn(rows: Read, answers: readonly StandingAnswer[], hasLooked: HasLooked) {
   const notices = byId(rows.Notice)
   const versions = byId(rows.PlanVersion)
   const answersOf = groupedBy(answers, ({ participationId }) => participationId)
   const latest = new Map<string, { readAt: string | null; notice: Read["Notice"][number]; number: number }>()
+  const asked = new Set<string>()
   for (const { participationId, noticeId, readAt } of rows.NoticeRecipient) {
     const notice = rowAt(notices, noticeId)
     const number = versions.get(notice.versionId ?? "")?.number ?? 0
+    if (notice.kind === "PUBLISHED" && notice.wantsAnswer) asked.add(participationId)
     if (notice.kind === "PUBLISHED" && number >= (latest.get(participationId)?.number ?? 0))
       latest.set(participationId, { readAt, notice, number })
   }
-  return [...latest].map(([id, { readAt, notice, number }]) => {
-    const answer = answersOf.get(id)?.find((given) => answersNotice(given, notice))
-    const answeredSince = answer !== undefined && millisecondsOf(answer.saidAt) >= millisecondsOf(notice.createdAt)
-    const unseen = number > 1 && !answeredSince && readAt === null && !hasLooked(id, notice.createdAt)
-    return { id, unanswered: !answer, unseen, outdated: !unseen && (answer?.seenVersion ?? number) < number }
-  })
+  return [...latest]
+    .filter(([id]) => asked.has(id))
+    .map(([id, { readAt, notice, number }]) => {
+      const answer = answersOf.get(id)?.find((given) => answersNotice(given, notice))
+      const answeredSince = answer !== undefined && millisecondsOf(answer.saidAt) >= millisecondsOf(notice.createdAt)
+      const unseen = number > 1 && !answeredSince && readAt === null && !hasLooked(id, notice.createdAt)
+      return { id, unanswered: !answer, unseen, outdated: !unseen && (answer?.seenVersion ?? number) < number }
+    })
 }
 
 /** `refusalsSent`: the ids of the refused answers whose refusal has left the outbox, which is in no file. */

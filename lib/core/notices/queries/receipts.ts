@@ -84,11 +84,16 @@ export const ANSWER_COLUMNS = Prisma.sql`said.id AS "presenceId", coalesce(said.
   coalesce(said."substitutePhone", '') AS "substitutePhone", said.decision::text,
   coalesce(said."decisionNote", '') AS "decisionNote"`
 
+/** SQL condition: notice `n` is about the plan, and its recipient `r` was at some time asked to answer for the plan. */
+const OF_PLAN = Prisma.sql`n.kind = 'PUBLISHED' AND (n."wantsAnswer" OR EXISTS (
+  SELECT FROM "NoticeRecipient" own JOIN "Notice" asking ON asking.id = own."noticeId"
+  WHERE own."participationId" = r."participationId" AND asking.kind = 'PUBLISHED' AND asking."wantsAnswer"))`
+
 /** SQL: the copies `r` of a notice `n`, or everybody's latest about the plan with its version's `number`, and the answer `said`. */
 export const answeredCopies = (eventId: string, noticeId: string | null, only?: readonly string[]) => Prisma.sql`(
     SELECT DISTINCT ON (r."participationId") r.id, r."noticeId", r."participationId", r."readAt", r."mailedAt", v.number
     FROM "Notice" n JOIN "NoticeRecipient" r ON r."noticeId" = n.id LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
-    WHERE n."eventId" = ${eventId} AND ${noticeId === null ? Prisma.sql`n.kind = 'PUBLISHED'` : Prisma.sql`n.id = ${noticeId}`}
+    WHERE n."eventId" = ${eventId} AND ${noticeId === null ? OF_PLAN : Prisma.sql`n.id = ${noticeId}`}
       ${only ? Prisma.sql`AND r."participationId" = ANY(${only})` : Prisma.empty}
     ORDER BY r."participationId", v.number DESC) r
   JOIN "Notice" n ON n.id = r."noticeId" LEFT JOIN "Presence" said ON ${saidAbout}`

@@ -6,9 +6,15 @@ import { dayAndTime, fullDayLabel, spanLabel } from "@/lib/kernel/zoned"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot, SnapshotMeeting } from "@/lib/session/itineraries/schema"
 
-/** What somebody is told of a small meeting: come, it has changed, you need not come, it is off. */
-export const NOTICE_OCCASIONS = ["invited", "changed", "excused", "cancelled"] as const
+/**
+ * What somebody is told of a small meeting: come, it has changed, you need not come, it is off. `informed`: it has changed, said to
+ * somebody who only works for it and is not asked to answer.
+ */
+export const NOTICE_OCCASIONS = ["invited", "changed", "informed", "excused", "cancelled"] as const
 export type NoticeOccasion = (typeof NOTICE_OCCASIONS)[number]
+
+/** Whether the notice speaks of the plan that the reader knew, and not of the new one. */
+export const isCalledOff = (occasion: NoticeOccasion): boolean => occasion === "excused" || occasion === "cancelled"
 
 /** What a notice says beyond the plan. */
 export type NoticeSender = { issuer: string; contactName: string; contactPhone: string; arriveEarlyMinutes: number }
@@ -43,7 +49,8 @@ export function occasionsOf(
   const occasions = new Map<string, NoticeOccasion>()
   for (const { id } of after.people) {
     // A late change has words of its own for those who only work for the meeting.
-    const occasion = occasionOf(id) ?? (changes.get(id)?.some(({ code }) => code === "late_change") ? "changed" : null)
+    const late = expected.has(id) || away.has(id) ? "changed" : "informed"
+    const occasion = occasionOf(id) ?? (changes.get(id)?.some(({ code }) => code === "late_change") ? late : null)
     if (occasion) occasions.set(id, occasion)
   }
   return occasions
@@ -81,15 +88,16 @@ export function meetingNoticeWords(
     meeting.note,
     sender.arriveEarlyMinutes > 0 ? t("meeting.early", { minutes: sender.arriveEarlyMinutes }) : "",
   ]
+  const wordedAs = occasion === "informed" ? "changed" : occasion
   const contact = `${sender.contactName} ${sender.contactPhone}`.trim()
   const lines = [
-    t(`meeting.opening.${occasion}`, { title: meeting.title, time, place }),
-    ...(occasion === "invited" || occasion === "changed" ? details : []),
+    t(`meeting.opening.${wordedAs}`, { title: meeting.title, time, place }),
+    ...(wordedAs === "invited" || wordedAs === "changed" ? details : []),
     contact && t("meeting.contact", { contact }),
     sender.issuer,
   ]
   return {
-    title: t(`meeting.title.${occasion}`, { when: dayAndTime(from, zone, locale) }),
+    title: t(`meeting.title.${wordedAs}`, { when: dayAndTime(from, zone, locale) }),
     body: lines.filter((line) => line !== "").join("\n"),
   }
 }

@@ -10,6 +10,7 @@ import type { PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { noticeSenderOf } from "../queries/notice-sender"
 import {
+  isCalledOff,
   meetingNoticeWords,
   NOTICE_OCCASIONS,
   type NoticeOccasion,
@@ -41,7 +42,9 @@ export async function tellOfMeeting(
     const seat = plan.seating[0]?.seats.find((taken) => taken.participationId === participationId)
     const lines = (locale: Locale): string[] => {
       const t = wordsFor(locale, "changes")
-      const own = changes.filter(({ code }) => occasion === "changed" || code === "late_change")
+      const own = changes.filter(
+        ({ code }) => occasion === "changed" || occasion === "informed" || code === "late_change",
+      )
       const seatLine =
         occasion === "invited" && seat
           ? [wordsFor(locale, "notices")("meeting.seat", { seat: seatWords(seat, t) })]
@@ -59,7 +62,7 @@ export async function tellOfMeeting(
     const copies = [...occasions].filter(([, own]) => own === occasion).map(([id]) => copyOf(id, occasion))
     if (copies.length === 0) continue
     const wantsAnswer = occasion === "invited" || occasion === "changed"
-    const known = wantsAnswer ? plan : (before ?? plan)
+    const known = isCalledOff(occasion) ? (before ?? plan) : plan
     const words = (locale: Locale) =>
       meetingNoticeWords(occasion, known, sender, { locale, t: wordsFor(locale, "notices") })
     const draft = {

@@ -13,6 +13,7 @@ import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { noticeSenderOf } from "@/lib/workflows/publishing/queries/notice-sender"
 import {
+  isCalledOff,
   meetingNoticeWords,
   NOTICE_OCCASIONS,
   type NoticeOccasion,
@@ -100,7 +101,7 @@ export async function noticePageData(actor: UserActor, small: SmallMeeting): Pro
   const occasions = occasionsOf(before, after, before ? diffSnapshots(before, after) : new Map())
   const wording = { locale: DEFAULT_LOCALE, t: wordsFor(DEFAULT_LOCALE, "notices") }
   const texts = NOTICE_OCCASIONS.map((occasion): NoticeText => {
-    const plan = occasion === "invited" || occasion === "changed" ? after : (before ?? after)
+    const plan = isCalledOff(occasion) ? (before ?? after) : after
     const people = after.people
       .filter(({ id }) => occasions.get(id) === occasion)
       .sort((a, b) => a.listNumber - b.listNumber)
