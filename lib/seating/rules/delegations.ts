@@ -59,13 +59,17 @@ export function delegationBlocks(
   to: number,
   delegations: readonly Delegation[],
   shared: boolean,
-  { deputyRows: depth, deputyLayout: layout }: Pick<SeatingSettings, "deputyRows" | "deputyLayout">,
+  {
+    deputyRows: depth,
+    deputyLayout: layout,
+    insideOrder,
+  }: Pick<SeatingSettings, "deputyRows" | "deputyLayout" | "insideOrder">,
 ): Blocks | null {
   const rows = Math.max(0, to - from)
   const part = gridOfRows(grid, from, to)
   const asks = delegations.map((delegation) => ({ key: delegation.key, seats: delegationSeats(delegation) }))
   if (layout !== "strips") {
-    const bands = bandStrips(part, asks, layout)
+    const bands = bandStrips(part, asks, layout, insideOrder)
     return bands && { seats: bands.seats, rows: bands.depth }
   }
   const wished = depth !== null && depth <= rows ? columnStrips(part, asks, depth, depth) : null
