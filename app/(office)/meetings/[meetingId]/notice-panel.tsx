@@ -2,6 +2,7 @@ import { getTranslations } from "next-intl/server"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
+import { FoldedNames } from "@/components/ui/folded-names"
 import { Callout, Panel } from "@/components/ui/panel"
 import { mayReadPresence } from "@/lib/core/presence/policy"
 import { listed } from "@/lib/kernel/listed"
@@ -25,7 +26,7 @@ async function UnreachedPeople({
   eventId: string
   ways: boolean
 }) {
-  const [t, locale] = await Promise.all([getTranslations("smallMeetings.notice"), currentLocale()])
+  const t = await getTranslations("smallMeetings.notice")
   const nameOf = ({ name, unit, phone }: Unreached): string => {
     const details = [unit, phone].filter(Boolean).join(" ")
     return details === "" ? name : t("personWith", { name, details })
@@ -38,9 +39,9 @@ async function UnreachedPeople({
     <Callout tone="amber" title={t("unreached", { count: people.length })}>
       {groups.map(([why, some]) =>
         some.length === 0 ? null : (
-          <p key={why} className="m-0 mb-1">
-            {t(why, { names: listed(some.map(nameOf), locale) })}
-          </p>
+          <div key={why} className="mb-1">
+            <FoldedNames names={some.map(nameOf)} sentence={(names) => t(why, { names })} />
+          </div>
         ),
       )}
       <p className="m-0 text-ink-2">{t("unreachedHint")}</p>
