@@ -179,8 +179,8 @@ it("says when a scan is taken back and another door's still counts", () => {
 })
 
 it.each([
-  [4, "应出席常委会组成人员43人，实到24人，请假0人，缺席19人；已离场4人，在场20人，不足法定人数，还差2人。"],
-  [2, "应出席常委会组成人员43人，实到24人，请假0人，缺席19人，符合法定人数。"],
+  [4, "应出席组成人员43人，实到24人，请假0人，缺席19人；已离场4人，在场20人，不足法定人数，还差2人。"],
+  [2, "应出席组成人员43人，实到24人，请假0人，缺席19人，符合法定人数。"],
 ])("with %i of 24 gone before the opening, the quorum is that of the room", (out, sentence) => {
   const tally = { due: 43, came: 24, excused: 0, missing: 19, late: 0, out, inside: 24 - out }
   const figures = { quorum: LEGAL_QUORUM.committee, tally, groups: [], excused: [], missing: [], out: [] }
