@@ -3,7 +3,9 @@
 import { useTranslations } from "next-intl"
 import { NewNameField } from "@/components/core/directory/new-name-field"
 import { UnitPicker } from "@/components/core/directory/unit-picker"
+import { useAssembly } from "@/components/core/events/assembly"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { fieldLabel } from "@/lib/core/people/rules/field-label"
 import type { Draft, Typed } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, inputOf, type ParticipantInput } from "@/lib/core/people/schema"
 import { FIELD_NAMES, type FieldName, fieldOf, NEEDS_FIELDS } from "@/lib/core/people/schema/fields"
@@ -29,11 +31,12 @@ type Props = {
 /** The controls for these fields, as defined in the table of fields: text lines, then ticks, then long texts. */
 export function PersonFields({ fields, draft, wrong, groups, isNew, change }: Props) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
   const bad = useTranslations("refusals")("bad_input")
   const ofKind = (...kinds: string[]) => fields.filter((field) => kinds.includes(fieldOf(field).kind))
   const ticks = ofKind("tick")
   const common = (field: FieldName) => ({
-    label: t(`fields.${field}`),
+    label: fieldLabel(field, assembly, t),
     value: String(draft[inputOf(field)]),
     error: wrong.includes(inputOf(field)) ? bad : undefined,
     onChange: (event: { target: { value: string } }) => change(inputOf(field), event.target.value),
@@ -65,7 +68,7 @@ export function PersonFields({ fields, draft, wrong, groups, isNew, change }: Pr
           {ticks.map((field) => (
             <CheckField
               key={field}
-              label={t(`fields.${field}`)}
+              label={fieldLabel(field, assembly, t)}
               checked={draft[inputOf(field)] === true}
               onChange={(event) => change(inputOf(field), event.target.checked)}
             />

@@ -3,10 +3,12 @@
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { useRef, useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { RemoveDialog } from "@/components/core/people-table/remove-dialog"
 import { Button, LinkButton } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
+import { fieldsShown } from "@/lib/core/people/rules/field-label"
 import { type Draft, draftOf, sentOf, type Typed } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, type ParticipantInput, participantInput, type RosterRow } from "@/lib/core/people/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -16,13 +18,16 @@ type Props = {
   eventId: string
   person: RosterRow | null
   groups: readonly GroupRow[]
+  /** The fields in which somebody in the event has a value. */
+  inUse: readonly string[]
   save: (id: string | null, input: ParticipantInput) => Promise<Outcome<object>>
   remove?: (input: { eventId: string; ids: string[] }) => Promise<Outcome<{ removed: number }>>
 }
 
 /** The form to add, change or delete a person of the event. */
-export function PersonForm({ eventId, person, groups, save, remove }: Props) {
+export function PersonForm({ eventId, person, groups, inUse, save, remove }: Props) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
   const router = useRouter()
   const [draft, setDraft] = useState(() => draftOf(person))
   const [wrong, setWrong] = useState<readonly string[]>([])
@@ -66,7 +71,7 @@ export function PersonForm({ eventId, person, groups, save, remove }: Props) {
         <PersonFields fields={FORM_PARTS.person} {...part} />
       </Panel>
       <Panel title={t("form.role")} padded>
-        <PersonFields fields={FORM_PARTS.role} {...part} />
+        <PersonFields fields={fieldsShown(FORM_PARTS.role, assembly, inUse)} {...part} />
       </Panel>
       <Panel title={t("form.needs")} padded>
         <PersonFields fields={FORM_PARTS.needs} {...part} />

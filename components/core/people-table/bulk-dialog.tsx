@@ -2,10 +2,12 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { FieldChoices, isChosen } from "@/components/core/people-form/field-choices"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { CheckField, inputClass } from "@/components/ui/field"
+import { fieldLabel, fieldsShown } from "@/lib/core/people/rules/field-label"
 import { draftOf, readTyped } from "@/lib/core/people/rules/typed-value"
 import { bulkPatch, type GroupRow, inputOf, type ParticipantPatch } from "@/lib/core/people/schema"
 import { BULK_FIELDS, type FieldName, fieldOf } from "@/lib/core/people/schema/fields"
@@ -15,13 +17,16 @@ type Props = {
   open: boolean
   busy: boolean
   groups: readonly GroupRow[]
+  /** The fields in which somebody in the event has a value. */
+  inUse: readonly string[]
   onClose: () => void
   onSave: (patch: ParticipantPatch) => void
 }
 
 /** Sets the ticked fields to the same value for all selected people. Other fields are not changed. */
-export function BulkDialog({ count, open, busy, groups, onClose, onSave }: Props) {
+export function BulkDialog({ count, open, busy, groups, inUse, onClose, onSave }: Props) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
   const [ticked, setTicked] = useState<readonly FieldName[]>([])
   const [draft, setDraft] = useState(() => draftOf(null))
   const save = () => {
@@ -42,10 +47,10 @@ export function BulkDialog({ count, open, busy, groups, onClose, onSave }: Props
       }
     >
       <div className="flex flex-col gap-2">
-        {BULK_FIELDS.map((field) => {
+        {fieldsShown(BULK_FIELDS, assembly, inUse).map((field) => {
           const value = String(draft[inputOf(field)])
           const control = {
-            "aria-label": t(`fields.${field}`),
+            "aria-label": fieldLabel(field, assembly, t),
             className: inputClass,
             disabled: !ticked.includes(field),
             value,
@@ -59,7 +64,7 @@ export function BulkDialog({ count, open, busy, groups, onClose, onSave }: Props
               style={{ gridTemplateColumns: "minmax(130px, 200px) 1fr" }}
             >
               <CheckField
-                label={t(`fields.${field}`)}
+                label={fieldLabel(field, assembly, t)}
                 checked={ticked.includes(field)}
                 onChange={(event) =>
                   setTicked(event.target.checked ? [...ticked, field] : ticked.filter((other) => other !== field))

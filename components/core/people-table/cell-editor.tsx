@@ -3,7 +3,9 @@
 import { useTranslations } from "next-intl"
 import { type KeyboardEvent, useRef, useState } from "react"
 import { UnitPicker } from "@/components/core/directory/unit-picker"
+import { useAssembly } from "@/components/core/events/assembly"
 import { FieldChoices, isChosen } from "@/components/core/people-form/field-choices"
+import { fieldLabel } from "@/lib/core/people/rules/field-label"
 import { readTyped, typedOf } from "@/lib/core/people/rules/typed-value"
 import {
   type GroupRow,
@@ -26,6 +28,7 @@ type Props = {
 /** An edited cell: Enter saves and moves down, leaving the cell saves, Escape cancels. */
 export function CellEditor({ row, field, groups, onDone }: Props) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
   const before = String(typedOf(field, row))
   const [text, setText] = useState(before)
   const [wrong, setWrong] = useState(false)
@@ -51,7 +54,7 @@ export function CellEditor({ row, field, groups, onDone }: Props) {
     }
   }
   const common = {
-    "aria-label": t("table.editCell", { name: row.displayName, field: t(`fields.${field}`) }),
+    "aria-label": t("table.editCell", { name: row.displayName, field: fieldLabel(field, assembly, t) }),
     "aria-invalid": wrong || undefined,
     value: text,
     onKeyDown,

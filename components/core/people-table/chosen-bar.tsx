@@ -14,11 +14,13 @@ type Props = {
   eventId: string
   chosen: ReturnType<typeof useChosen>
   groups: readonly GroupRow[]
+  /** The fields in which somebody in the event has a value. */
+  inUse: readonly string[]
   actions: PeopleActions
 }
 
 /** Actions for the selected people: change, delete, clear the selection. */
-export function ChosenBar({ eventId, chosen: { chosen, clear }, groups, actions }: Props) {
+export function ChosenBar({ eventId, chosen: { chosen, clear }, groups, inUse, actions }: Props) {
   const t = useTranslations("people")
   const [dialog, setDialog] = useState<"" | "bulk" | "remove">("")
   const done = () => {
@@ -51,6 +53,7 @@ export function ChosenBar({ eventId, chosen: { chosen, clear }, groups, actions 
         count={ids.length}
         busy={bulk.busy}
         groups={groups}
+        inUse={inUse}
         onClose={() => setDialog("")}
         onSave={(patch) => void bulk.run({ eventId, ids, patch })}
       />

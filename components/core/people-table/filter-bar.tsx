@@ -2,8 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
+import { fieldsShown } from "@/lib/core/people/rules/field-label"
 import { NEED_FILTERS } from "@/lib/core/people/rules/roster-view"
 import { CATEGORIES, type GroupRow } from "@/lib/core/people/schema"
 import { type RosterView, viewQuery } from "@/lib/core/people/schema/roster-view"
@@ -16,6 +18,8 @@ type Props = {
   groups: readonly GroupRow[]
   /** The number of people in this view. */
   found: number
+  /** The fields in which somebody in the event has a value. */
+  inUse: readonly string[]
   personal: boolean
   mayExport: boolean
   /** Tools for the whole list. */
@@ -23,9 +27,13 @@ type Props = {
 }
 
 /** The filter of the list, as a form that also works without scripts, and the export of the current view. */
-export function FilterBar({ base, view, address, groups, found, personal, mayExport, children }: Props) {
+export function FilterBar({ base, view, address, groups, found, inUse, personal, mayExport, children }: Props) {
   const t = useTranslations("people")
-  const needs = NEED_FILTERS.filter((need) => personal || (need !== "needs" && need !== "noPhone"))
+  const assembly = useAssembly()
+  const hasPresidium = fieldsShown(["presidiumDuty"], assembly, inUse).length > 0
+  const needs = NEED_FILTERS.filter((need) => personal || (need !== "needs" && need !== "noPhone")).filter(
+    (need) => hasPresidium || need !== "presidium",
+  )
   const filtered = view.search !== "" || view.category !== "" || view.groupId !== "" || view.need !== ""
   const clear = () => {
     for (const control of address.form.current?.elements ?? [])
@@ -61,7 +69,12 @@ export function FilterBar({ base, view, address, groups, found, personal, mayExp
           </option>
         ))}
       </Choice>
-      <Choice name="groupId" label={t("filter.group")} value={view.groupId} any={t("filter.allGroups")}>
+      <Choice
+        name="groupId"
+        label={t("filter.group", { assembly })}
+        value={view.groupId}
+        any={t("filter.allGroups", { assembly })}
+      >
         {groups.map((group) => (
           <option key={group.id} value={group.id}>
             {group.name}
@@ -76,7 +89,7 @@ export function FilterBar({ base, view, address, groups, found, personal, mayExp
           </option>
         ))}
       </Choice>
-      <CheckField label={t("filter.grouped")} name="grouped" value="1" defaultChecked={view.grouped} />
+      <CheckField label={t("filter.grouped", { assembly })} name="grouped" value="1" defaultChecked={view.grouped} />
       <input type="hidden" name="sort" value={view.sort} />
       <input type="hidden" name="desc" value={view.desc ? "1" : ""} />
       <noscript>

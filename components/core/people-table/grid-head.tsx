@@ -1,7 +1,9 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Link } from "@/components/ui/link"
+import { fieldLabel, labelOutsideCongress } from "@/lib/core/people/rules/field-label"
 import type { RosterColumn } from "@/lib/core/people/rules/roster-view"
 import type { PeopleModel } from "./features"
 import type { useChosen } from "./use-chosen"
@@ -22,6 +24,8 @@ type Props = {
 /** Column headings. Clicking sorts the whole list ascending, then descending, then in list order. */
 export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
+  const headOf = (id: RosterColumn): string => labelOutsideCongress(id, assembly, t) ?? t(`short.${id}`)
   return (
     <thead>
       <tr>
@@ -53,17 +57,17 @@ export function GridHead({ table, columns, mayEdit, chosen, sortHref }: Props) {
                   href={sortHref(next ? id : "", next === "desc")}
                   replace
                   scroll={false}
-                  title={t("table.sortBy", { column: t(`fields.${id}`) })}
+                  title={t("table.sortBy", { column: fieldLabel(id, assembly, t) })}
                   className="font-medium text-ink-2 no-underline hover:text-ink"
                 >
-                  {t(`short.${id}`)}
+                  {headOf(id)}
                   {id === "name" && sorted ? <span className="text-[12px]">{t("table.strokes")}</span> : null}
                   <span aria-hidden="true" className="inline-block w-4 text-center">
                     {sorted ? (sorted === "desc" ? "↓" : "↑") : ""}
                   </span>
                 </Link>
               ) : (
-                t(`short.${id}`)
+                headOf(id)
               )}
             </th>
           )

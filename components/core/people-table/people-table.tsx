@@ -67,10 +67,15 @@ export function PeopleTable(props: Props) {
   }
   return (
     <Panel>
-      <FilterBar {...{ base, view, address, groups, mayExport }} found={list.found} personal={maySeePersonal}>
+      <FilterBar
+        {...{ base, view, address, groups, mayExport }}
+        found={list.found}
+        inUse={list.columns}
+        personal={maySeePersonal}
+      >
         {mayEdit ? <UndoButtons history={history} /> : null}
       </FilterBar>
-      {chosen.chosen.size > 0 ? <ChosenBar {...{ eventId, chosen, groups, actions }} /> : null}
+      {chosen.chosen.size > 0 ? <ChosenBar {...{ eventId, chosen, groups, actions }} inUse={list.columns} /> : null}
       {rows.length === 0 ? (
         <p className="px-4 py-8 text-center text-ink-2">{t("table.nothing")}</p>
       ) : (

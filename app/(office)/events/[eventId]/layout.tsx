@@ -2,8 +2,10 @@ import type { Metadata } from "next"
 import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
+import { AssemblyProvider } from "@/components/core/events/assembly"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { containedMeeting } from "@/lib/core/events/queries/container"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isVisit, OFFICE_ID } from "@/lib/core/events/schema"
 import { requireActor } from "@/lib/platform/auth"
 import { EventFrame } from "../../event-frame"
@@ -24,18 +26,19 @@ export default async function EventLayout({ children, params }: Props) {
   if (eventId === OFFICE_ID) redirect("/duty")
   const access = await eventFor(actor, eventId)
   if (!access) notFound()
+  const page = <AssemblyProvider assembly={assemblyOf(access.event)}>{children}</AssemblyProvider>
   if (isVisit(access.event))
-    return <PlainFrame wayBack={{ href: `/visits/${eventId}`, title: access.event.title }}>{children}</PlainFrame>
+    return <PlainFrame wayBack={{ href: `/visits/${eventId}`, title: access.event.title }}>{page}</PlainFrame>
   const meeting = await containedMeeting(access.event.id)
   if (meeting !== undefined) {
     const wayBack = meeting
       ? { href: `/meetings/${meeting.id}`, title: meeting.title }
       : { href: "/today", title: (await getTranslations("shell"))("nav.today") }
-    return <PlainFrame wayBack={wayBack}>{children}</PlainFrame>
+    return <PlainFrame wayBack={wayBack}>{page}</PlainFrame>
   }
   return (
     <EventFrame actor={actor} access={access}>
-      {children}
+      {page}
     </EventFrame>
   )
 }

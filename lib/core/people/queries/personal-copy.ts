@@ -1,6 +1,9 @@
 import type { CopyContext, CopyLine, PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { eventSettings } from "@/lib/core/events/schema"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { fieldLabel } from "../rules/field-label"
 import { fieldText } from "../rules/field-text"
 import { FIELD_NAMES, fieldOf } from "../schema/fields"
 import { listedPeople } from "./participants"
@@ -10,19 +13,20 @@ async function detailsOf({ participations, t, locale }: CopyContext): Promise<Co
   const people = wordsFor(locale, "people")
   const events = await db().event.findMany({
     where: { id: { in: participations.map(({ eventId }) => eventId) } },
-    select: { id: true, shortTitle: true },
+    select: { id: true, shortTitle: true, kind: true, settings: true },
   })
-  const titles = new Map(events.map(({ id, shortTitle }) => [id, shortTitle]))
   const lines: CopyLine[] = []
   for (const [index, { id, eventId }] of participations.entries()) {
     const [listed] = await listedPeople(eventId, db(), [id])
-    if (!listed) continue
+    const event = events.find((found) => found.id === eventId)
+    if (!listed || !event) continue
+    const assembly = assemblyOf({ kind: event.kind, settings: eventSettings.parse(event.settings) })
     for (const field of FIELD_NAMES) {
       const own = fieldOf(field).owner === "person"
       const text = fieldText(field, listed[field], people)
       if (text === "" || (own && index > 0)) continue
-      const section = own ? t("sections.details") : `${t("sections.events")} ${titles.get(eventId) ?? ""}`
-      lines.push([section, people(`fields.${field}`), text])
+      const section = own ? t("sections.details") : `${t("sections.events")} ${event.shortTitle}`
+      lines.push([section, fieldLabel(field, assembly, people), text])
     }
   }
   return lines.sort(([a], [b]) => Number(b === t("sections.details")) - Number(a === t("sections.details")))

@@ -9,6 +9,7 @@ import { maskedPhone } from "../rules/masked-phone"
 import { strokePlaces } from "../rules/name-order"
 import { openPart } from "../rules/open-part"
 import { inView, type RosterPage, rosterPage } from "../rules/roster-page"
+import { columnsInUse, type RosterColumn } from "../rules/roster-view"
 import type { GroupRow, RosterPerson, RosterRow } from "../schema"
 import type { RosterView } from "../schema/roster-view"
 import { withHanging } from "./hanging"
@@ -85,9 +86,9 @@ export async function rosterPersonFor(
   actor: Actor,
   eventId: string,
   id: string,
-): Promise<(Omit<Roster, "rows"> & { person: RosterRow }) | null> {
+): Promise<(Omit<Roster, "rows"> & { person: RosterRow; columns: RosterColumn[] }) | null> {
   const roster = await rosterFor(actor, eventId)
   const found = roster?.rows.filter((person) => person.id === id) ?? []
   const [person] = await withHanging(eventId, found)
-  return roster && person ? { ...roster, person } : null
+  return roster && person ? { ...roster, person, columns: columnsInUse(roster.rows) } : null
 }

@@ -1,11 +1,21 @@
 import type { Translator } from "next-intl"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { RosterPerson } from "../schema"
 import { type FieldName, fieldOf, LISTED_FIELDS } from "../schema/fields"
+import { fieldLabel, fieldsShown } from "./field-label"
 import { fieldText } from "./field-text"
 
+/** `inUse`: the fields in which somebody in the event has a value, also outside the rows. */
+type Headed = { assembly: Assembly; inUse: readonly string[] }
+
 /** The list as a spreadsheet that can be imported again. `personal`: include personal data. */
-export function rosterSheet(rows: readonly RosterPerson[], personal: boolean, t: Translator<"people">) {
-  const fields = LISTED_FIELDS.filter((name) => personal || fieldOf(name).open)
+export function rosterSheet(
+  rows: readonly RosterPerson[],
+  personal: boolean,
+  t: Translator<"people">,
+  { assembly, inUse }: Headed,
+) {
+  const fields = fieldsShown(LISTED_FIELDS, assembly, inUse).filter((name) => personal || fieldOf(name).open)
   // A few choices repeat in thousands of rows.
   const known = new Map<string, string>()
   const textOf = (name: FieldName, value: RosterPerson[FieldName]): string => {
@@ -17,7 +27,7 @@ export function rosterSheet(rows: readonly RosterPerson[], personal: boolean, t:
   }
   return {
     name: t("title"),
-    columns: fields.map((name) => ({ header: t(`fields.${name}`), width: fieldOf(name).width })),
+    columns: fields.map((name) => ({ header: fieldLabel(name, assembly, t), width: fieldOf(name).width })),
     rows: rows.map((row) =>
       fields.map((name) => (fieldOf(name).kind === "number" ? Number(row[name]) || null : textOf(name, row[name]))),
     ),

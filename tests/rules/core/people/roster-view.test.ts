@@ -77,7 +77,8 @@ describe("in which order", () => {
 
 it("without the right to personal data the export has no phone, needs or remark", () => {
   const t = wordsFor("zh-CN", "people")
-  const headers = (personal: boolean) => rosterSheet(people, personal, t).columns.map(({ header }) => header)
+  const headers = (personal: boolean) =>
+    rosterSheet(people, personal, t, { assembly: "congress", inUse: [] }).columns.map(({ header }) => header)
   expect(headers(true)).toContain(t("fields.phone"))
   for (const field of ["phone", "email", "diet", "wheelchair", "nearExit", "companions", "remark"] as const)
     expect(headers(false)).not.toContain(t(`fields.${field}`))

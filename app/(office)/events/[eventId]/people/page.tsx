@@ -6,6 +6,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { offersFor } from "@/lib/core/directory/queries/offers"
 import { mayTakeFiles } from "@/lib/core/events/policy"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { rosterPageFor } from "@/lib/core/people/queries/roster"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { rosterView } from "@/lib/core/people/schema/roster-view"
@@ -41,7 +42,7 @@ export default async function PeoplePage({ params, searchParams }: Props) {
         lead={list.total > 0 ? t("lead", { total: list.total, counts }) : undefined}
         actions={
           <>
-            <LinkButton href={`${base}/groups`}>{t("groupsAction")}</LinkButton>
+            <LinkButton href={`${base}/groups`}>{t("groupsAction", { assembly: assemblyOf(event) })}</LinkButton>
             <LinkButton href={`${base}/order`}>{t("orderAction")}</LinkButton>
             {mayEdit ? (
               <>

@@ -8,9 +8,11 @@ import { Panel } from "@/components/ui/panel"
 import { feedLinksOf } from "@/lib/core/accounts/store/feed-links"
 import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { type Assembly, assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isVisit } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { rosterPersonFor } from "@/lib/core/people/queries/roster"
+import { fieldLabel } from "@/lib/core/people/rules/field-label"
 import { fieldText } from "@/lib/core/people/rules/field-text"
 import type { RosterRow } from "@/lib/core/people/schema"
 import { FIELD_NAMES, type FieldName } from "@/lib/core/people/schema/fields"
@@ -72,9 +74,9 @@ export default async function PersonPage({ params }: { params: Params }) {
         }
       />
       {mayEdit ? (
-        <EditPerson key={person.id} eventId={eventId} person={person} groups={groups} />
+        <EditPerson key={person.id} eventId={eventId} person={person} groups={groups} inUse={found.columns} />
       ) : (
-        <ReadOnly person={person} back={`/events/${eventId}/people`} />
+        <ReadOnly person={person} assembly={assemblyOf(found.event)} back={`/events/${eventId}/people`} />
       )}
       {mayEdit ? <PersonalLink eventId={eventId} participationId={person.id} name={person.name} /> : null}
       {whole.ok ? <PersonalData person={whole.value} target={{ eventId, participationId: person.id }} /> : null}
@@ -85,7 +87,7 @@ export default async function PersonPage({ params }: { params: Params }) {
 /** Said in the head of the page already. */
 const IN_HEAD: readonly FieldName[] = ["name", "category", "groupName", "duty"]
 
-async function ReadOnly({ person, back }: { person: RosterRow; back: string }) {
+async function ReadOnly({ person, assembly, back }: { person: RosterRow; assembly: Assembly; back: string }) {
   const t = await getTranslations("people")
   return (
     <Panel padded>
@@ -95,7 +97,7 @@ async function ReadOnly({ person, back }: { person: RosterRow; back: string }) {
           .filter(({ text }) => text !== "")
           .map(({ field, text }) => (
             <div key={field} className="contents">
-              <dt className="text-ink-2">{t(`fields.${field}`)}</dt>
+              <dt className="text-ink-2">{fieldLabel(field, assembly, t)}</dt>
               <dd className="m-0">{text}</dd>
             </div>
           ))}

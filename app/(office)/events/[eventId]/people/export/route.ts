@@ -1,13 +1,16 @@
 import { getTranslations } from "next-intl/server"
 import { recordHandOut } from "@/lib/core/audit/store"
 import { mayTakeFiles } from "@/lib/core/events/policy"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { rosterFor } from "@/lib/core/people/queries/roster"
 import { inView } from "@/lib/core/people/rules/roster-page"
 import { rosterSheet } from "@/lib/core/people/rules/roster-sheet"
+import { columnsInUse } from "@/lib/core/people/rules/roster-view"
 import { rosterView } from "@/lib/core/people/schema/roster-view"
 import { disposition } from "@/lib/kernel/download-name"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
+import { wantsFirstOutput } from "@/lib/platform/first-output"
 import { route } from "@/lib/platform/route"
 
 /** The list as a workbook, with the same filter and order, and the same permission for phones and needs. */
@@ -20,7 +23,9 @@ export const GET = route({}, async (request: Request, { params }: { params: Prom
   const t = await getTranslations("people")
   const people = inView(roster.rows, view)
   const title = `${roster.event.shortTitle}${t("exportFile")}`
-  const bytes = await aside("writeWorkbook", [rosterSheet(people, roster.maySeePersonal, t)], {
+  const assembly = wantsFirstOutput() ? "congress" : assemblyOf(roster.event)
+  const sheet = rosterSheet(people, roster.maySeePersonal, t, { assembly, inUse: columnsInUse(roster.rows) })
+  const bytes = await aside("writeWorkbook", [sheet], {
     title,
     author: actor.name,
   })

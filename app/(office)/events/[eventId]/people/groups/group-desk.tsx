@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { ConfirmDialog } from "@/components/ui/dialog"
 import { List } from "@/components/ui/list/list"
@@ -17,6 +18,7 @@ type Props = { eventId: string; groups: GroupWithSize[]; mayEdit: boolean }
 /** Delegations and work groups: their order, names and short names. */
 export function GroupDesk({ eventId, groups, mayEdit }: Props) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
   const [edited, setEdited] = useState<GroupWithSize | "new" | null>(null)
   const [removed, setRemoved] = useState<GroupWithSize | null>(null)
   const order = useAction(orderGroupsAction)
@@ -34,17 +36,17 @@ export function GroupDesk({ eventId, groups, mayEdit }: Props) {
     <div className="flex max-w-4xl flex-col gap-4">
       {groups.length === 0 ? (
         <Panel>
-          <EmptyState title={t("groups.empty")} />
+          <EmptyState title={t("groups.empty", { assembly })} />
         </Panel>
       ) : null}
       {GROUP_KINDS.map((kind) => {
         const list = groups.filter((group) => group.kind === kind)
         if (list.length === 0) return null
         return (
-          <Panel key={kind} title={t(`kind.${kind}`)}>
+          <Panel key={kind} title={t(`kind.${kind}`, { assembly })}>
             <List
               fixed
-              label={t(`kind.${kind}`)}
+              label={t(`kind.${kind}`, { assembly })}
               columns={[
                 { title: t("groups.name"), className: "font-medium max-sm:w-full" },
                 t("groups.shortName"),

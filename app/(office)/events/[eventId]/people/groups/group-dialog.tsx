@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useId, useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { SelectField, TextField } from "@/components/ui/field"
@@ -20,6 +21,7 @@ export function GroupDialog({
   onClose: () => void
 }) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
   const form = useId()
   const [kind, setKind] = useState(group?.kind ?? "DELEGATION")
   const [name, setName] = useState(group?.name ?? "")
@@ -33,7 +35,7 @@ export function GroupDialog({
     <Dialog
       open
       onClose={onClose}
-      title={group ? t("groups.editTitle", { name: group.name }) : t("groups.addTitle")}
+      title={group ? t("groups.editTitle", { name: group.name }) : t("groups.addTitle", { assembly })}
       footer={
         <Button type="submit" form={form} tone="primary" busy={save.busy}>
           {t("form.save")}
@@ -58,7 +60,7 @@ export function GroupDialog({
           >
             {GROUP_KINDS.map((choice) => (
               <option key={choice} value={choice}>
-                {t(`kind.${choice}`)}
+                {t(`kind.${choice}`, { assembly })}
               </option>
             ))}
           </SelectField>
@@ -72,7 +74,7 @@ export function GroupDialog({
         />
         <TextField
           label={t("groups.shortName")}
-          hint={t("groups.shortHint")}
+          hint={t("groups.shortHint", { assembly })}
           value={shortName}
           maxLength={12}
           onChange={(event) => setShortName(event.target.value)}

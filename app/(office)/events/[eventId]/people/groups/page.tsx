@@ -2,15 +2,24 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { groupListFor } from "@/lib/core/people/queries/groups"
 import { requireActor } from "@/lib/platform/auth"
 import { GroupDesk } from "./group-desk"
 
-export async function generateMetadata() {
-  return { title: (await getTranslations("people"))("groups.title") }
+type Props = { params: Promise<{ eventId: string }> }
+
+async function titleOf({ params }: Props): Promise<string> {
+  const { event } = (await eventFor(await requireActor(), (await params).eventId)) ?? notFound()
+  return (await getTranslations("people"))("groups.title", { assembly: assemblyOf(event) })
 }
 
-export default async function GroupsPage({ params }: { params: Promise<{ eventId: string }> }) {
+export async function generateMetadata(props: Props) {
+  return { title: await titleOf(props) }
+}
+
+export default async function GroupsPage({ params }: Props) {
   const actor = await requireActor()
   const { eventId } = await params
   const found = await groupListFor(actor, eventId)
@@ -19,7 +28,7 @@ export default async function GroupsPage({ params }: { params: Promise<{ eventId
   return (
     <>
       <PageHead
-        title={t("groups.title")}
+        title={await titleOf({ params })}
         lead={t("groups.lead")}
         actions={<LinkButton href={`/events/${eventId}/people`}>{t("form.back")}</LinkButton>}
       />

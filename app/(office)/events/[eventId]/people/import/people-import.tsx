@@ -1,10 +1,12 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import { ImportWizard } from "@/components/core/import-wizard/import-wizard"
 import { LinkButton } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
 import type { PeoplePreview } from "@/lib/core/people/queries/import-preview"
+import { fieldLabel } from "@/lib/core/people/rules/field-label"
 import { IMPORT_FIELDS } from "@/lib/core/people/rules/import/fields"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import type { ImportDone } from "@/lib/core/people/store/import"
@@ -18,12 +20,13 @@ type Props = { eventId: string; preview: typeof previewImportAction; confirm: ty
 /** The import of people: the generic wizard with the fields, words and consequences of a list of people. */
 export function PeopleImport({ eventId, preview, confirm }: Props) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
   const valueWords = useValueWords()
   return (
     <ImportWizard<PeoplePreview, ImportDone>
-      fields={IMPORT_FIELDS.map((key) => ({ key, label: t(`fields.${key}`), required: key === "name" }))}
+      fields={IMPORT_FIELDS.map((key) => ({ key, label: fieldLabel(key, assembly, t), required: key === "name" }))}
       kinds={CATEGORIES.map((value) => ({ value, label: t(`category.${value}`) }))}
-      lead={t("import.lead")}
+      lead={t("import.lead", { assembly })}
       preview={(file, choices) => preview({ eventId, file, choices }).then(decodeOutcome)}
       confirm={(file, choices, digest) => confirm({ eventId, file, choices, digest })}
       worthConfirming={(shown) => shown.renumbered > 0}
@@ -43,12 +46,13 @@ export function PeopleImport({ eventId, preview, confirm }: Props) {
 
 function Consequences({ preview }: { preview: PeoplePreview }) {
   const t = useTranslations("people")
+  const assembly = useAssembly()
   const locale = useLocale()
   const { newGroups, missing, renumbered } = preview
   return (
     <>
       {newGroups.length > 0 ? (
-        <Callout title={t("import.newGroups", { count: newGroups.length })}>
+        <Callout title={t("import.newGroups", { assembly, count: newGroups.length })}>
           {newGroups
             .map((group) => t(group.shortName === group.name ? "import.newGroupPlain" : "import.newGroup", group))
             .join("　")}

@@ -1,9 +1,8 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PageHead } from "@/components/ui/page-head"
-import { mayEditArea } from "@/lib/core/events/policy"
-import { eventFor } from "@/lib/core/events/queries/access"
-import { groupsOf } from "@/lib/core/people/queries/participants"
+import { rosterFor } from "@/lib/core/people/queries/roster"
+import { columnsInUse } from "@/lib/core/people/rules/roster-view"
 import { requireActor } from "@/lib/platform/auth"
 import { EditPerson } from "../edit-person"
 
@@ -14,13 +13,13 @@ export async function generateMetadata() {
 export default async function NewPersonPage({ params }: { params: Promise<{ eventId: string }> }) {
   const actor = await requireActor()
   const { eventId } = await params
-  const access = await eventFor(actor, eventId)
-  if (!access || !mayEditArea(actor, access.membership, "people")) notFound()
+  const roster = await rosterFor(actor, eventId)
+  if (!roster?.mayEdit) notFound()
   const t = await getTranslations("people")
   return (
     <>
       <PageHead title={t("form.newTitle")} />
-      <EditPerson eventId={eventId} person={null} groups={await groupsOf(eventId)} />
+      <EditPerson eventId={eventId} person={null} groups={roster.groups} inUse={columnsInUse(roster.rows)} />
     </>
   )
 }
