@@ -1,4 +1,5 @@
 import type { Say } from "next-intl"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { AttendanceRecord } from "../schema/record"
@@ -34,12 +35,16 @@ export const figureColumns = (t: Say<"absenceRules">) => [
 
 type Somebody = { readonly personId: string; readonly name: string; readonly groupName: string }
 
-/** The figures of a period by delegation and by person, without reasons, so that they can be published. `people`: those of its rows. */
+/**
+ * The figures of a period by delegation and by person, without reasons, so that they can be published. `people`: those of its rows.
+ * `byGroup` is null outside a congress when nobody is in a group.
+ */
 export function attendanceStatistics<P extends Somebody>(
   all: readonly P[],
   records: readonly AttendanceRecord[],
   period: string,
   t: Say<"absenceRules">,
+  assembly: Assembly,
 ) {
   const byPerson = groupedBy(
     records.filter((record) => !record.summary && inPeriod(record, period)),
@@ -52,17 +57,21 @@ export function attendanceStatistics<P extends Somebody>(
   const people = [...groups.values()].flat()
   const figures = (some: readonly P[]) => figuresOf(some.flatMap(({ personId }) => byPerson.get(personId) ?? []))
   const columns = figureColumns(t)
+  const hasGroups = assembly === "congress" || people.some(({ groupName }) => groupName !== "")
+  const group = t("column.group", { assembly })
   return {
     people,
-    byGroup: reportTable(
-      t("byGroup"),
-      [[t("column.group"), 12], ...columns],
-      [...groups].map(([name, members]) => [name, ...figures(members)]),
-    ),
+    byGroup: hasGroups
+      ? reportTable(
+          t("byGroup", { assembly }),
+          [[group, 12], ...columns],
+          [...groups].map(([name, members]) => [name, ...figures(members)]),
+        )
+      : null,
     byPerson: reportTable(
       t("byPerson"),
-      [[t("column.name"), 8], [t("column.group"), 8], ...columns],
-      people.map((person) => [person.name, person.groupName, ...figures([person])]),
+      [[t("column.name"), 8], ...(hasGroups ? [[group, 8] as const] : []), ...columns],
+      people.map((person) => [person.name, ...(hasGroups ? [person.groupName] : []), ...figures([person])]),
     ),
   }
 }

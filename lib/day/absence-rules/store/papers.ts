@@ -1,9 +1,11 @@
 import type { Say } from "next-intl"
 import type { z } from "zod"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { wantsFirstOutput } from "@/lib/platform/first-output"
 import { wordsFor } from "@/lib/platform/messages"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
@@ -84,12 +86,19 @@ export async function printAbsences(
   }
   const period = input.period ?? pageData.today.slice(0, 4)
   const series = chosenSeries(seriesIn(pageData.records, period), input.series, pageData)
-  const { people, byGroup, byPerson } = attendanceStatistics(pageData.people, series?.records ?? [], period, t)
+  const assembly = wantsFirstOutput() ? "congress" : assemblyOf(pageData.event)
+  const { people, byGroup, byPerson } = attendanceStatistics(
+    pageData.people,
+    series?.records ?? [],
+    period,
+    t,
+    assembly,
+  )
   if (!series || people.length === 0) return refuse({ code: "nothing_to_print" })
   const report = {
     title: t("paper.statistics", { period: periodText(period, t) }),
     subtitle: [(await officeSettingsOf()).name, seriesName(series, t)].filter(Boolean).join(" · "),
-    blocks: [byGroup, byPerson],
+    blocks: byGroup ? [byGroup, byPerson] : [byPerson],
   }
   return handOutReport(
     actor,

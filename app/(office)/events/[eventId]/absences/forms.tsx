@@ -41,7 +41,7 @@ export function EnterRecords({ pageData: { event, people, today } }: { pageData:
       {people.length === 1 ? null : (
         <TickGroups
           name="participationIds"
-          legend={t("column.group")}
+          legend={t("column.group", { assembly: assemblyOf(event) })}
           things={people.map(({ id, name, groupName, category }) => ({
             id,
             name,

@@ -13,6 +13,7 @@ import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { countingTexts, proposalTexts } from "@/lib/day/absence-rules/rules/notes"
 import { chosenSeries, seriesIn, seriesName, seriesTable } from "@/lib/day/absence-rules/rules/series"
@@ -46,7 +47,13 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
   const allSeries = seriesIn(pageData.records, period)
   const chosen = chosenSeries(allSeries, seriesInput.catch("").parse(asked.series), pageData)
   const series = chosen?.key ?? ""
-  const { people, byGroup, byPerson } = attendanceStatistics(pageData.people, chosen?.records ?? [], period, t)
+  const { people, byGroup, byPerson } = attendanceStatistics(
+    pageData.people,
+    chosen?.records ?? [],
+    period,
+    t,
+    assemblyOf(pageData.event),
+  )
   const keepsBody = pageData.body !== null && (await bodyFor(actor, pageData.body.id)) !== null
   const persons = new Map(pageData.people.map((person) => [person.personId, person]))
   const link = (person: NamedPerson | undefined) => (
@@ -127,7 +134,7 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
             </FileLink>
           </PageFilters>
           {allSeries.length > 1 ? <ReportPanel table={seriesTable(allSeries, t)} /> : null}
-          <ReportPanel table={byGroup} />
+          {byGroup ? <ReportPanel table={byGroup} /> : null}
           <ReportPanel table={byPerson} first={(_, row) => link(people[row])} />
         </div>
       )}

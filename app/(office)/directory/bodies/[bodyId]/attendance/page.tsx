@@ -86,7 +86,13 @@ export default async function BodyAttendancePage({
             <ReportPanel table={seriesTable(allSeries, t)} />
             <ReportPanel table={meetingTable(records, t)} />
             {allSeries.map(({ key, category, records: own }) => {
-              const { people: rows, byPerson } = attendanceStatistics(people, own, year, t)
+              const { people: rows, byPerson } = attendanceStatistics(
+                people,
+                own,
+                year,
+                t,
+                body.kind === "congress" ? "congress" : "committee",
+              )
               const title = `${byPerson.title} · ${t(`category.${category}`)}`
               return (
                 <ReportPanel
