@@ -3,6 +3,7 @@ import type { ReactNode } from "react"
 import { OfficeShell } from "@/components/shell/office-shell"
 import type { EventAccess } from "@/lib/core/events/queries/access"
 import { eventStage } from "@/lib/core/events/queries/stage"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -30,7 +31,7 @@ export async function EventFrame({
     <OfficeShell
       actor={actor}
       areasOff={await areasOff()}
-      event={{ id: event.id, shortTitle: event.shortTitle, days, stage, membership }}
+      event={{ id: event.id, shortTitle: event.shortTitle, days, stage, membership, assembly: assemblyOf(event) }}
     >
       <ServerTroubles actor={actor} />
       {children}

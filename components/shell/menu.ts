@@ -1,3 +1,4 @@
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { Membership } from "@/lib/core/events/schema"
 import type { AreasOff } from "@/lib/core/office/schema/areas"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -17,8 +18,14 @@ export type MenuPage = { key: EventPage | OfficePage; entry: MenuEntry; href: st
 export const officeMenuOf = (actor: UserActor, off?: AreasOff): MenuPage[] =>
   officePagesOf(actor, off).map((key) => ({ key, entry: OFFICE_PAGES[key].entry, href: OFFICE_PAGES[key].path }))
 
-export const eventMenuOf = (actor: UserActor, eventId: string, membership: Membership, off?: AreasOff): MenuPage[] =>
-  eventPagesOf(actor, membership, off).map((key) => ({
+export const eventMenuOf = (
+  actor: UserActor,
+  eventId: string,
+  membership: Membership,
+  off?: AreasOff,
+  assembly?: Assembly,
+): MenuPage[] =>
+  eventPagesOf(actor, membership, off, assembly).map((key) => ({
     key,
     entry: EVENT_PAGES[key].entry,
     href: `/events/${eventId}${EVENT_PAGES[key].path}`,

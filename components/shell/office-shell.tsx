@@ -1,6 +1,7 @@
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { Link } from "@/components/ui/link"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { Membership } from "@/lib/core/events/schema"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import type { AreasOff } from "@/lib/core/office/schema/areas"
@@ -25,7 +26,7 @@ export async function OfficeShell({
 }: {
   actor: UserActor
   /** The event whose menu is shown in place of the office's. */
-  event?: NavEvent & { id: string; membership: Membership }
+  event?: NavEvent & { id: string; membership: Membership; assembly: Assembly }
   /** Stands above the page in place of the tabs, on the pages of a small meeting. */
   wayBack?: { href: string; title: string }
   areasOff: AreasOff
@@ -33,7 +34,7 @@ export async function OfficeShell({
 }) {
   const t = await getTranslations("shell")
   const menuOf = (off: AreasOff) =>
-    event ? eventMenuOf(actor, event.id, event.membership, off) : officeMenuOf(actor, off)
+    event ? eventMenuOf(actor, event.id, event.membership, off, event.assembly) : officeMenuOf(actor, off)
   const pages = menuOf(areasOff)
   const flat = isOfficer(actor.role)
   const named = event && { shortTitle: event.shortTitle, days: event.days, stage: event.stage }

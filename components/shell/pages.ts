@@ -1,4 +1,5 @@
 import { mayEditArea } from "@/lib/core/events/policy"
+import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { Area, Membership } from "@/lib/core/events/schema"
 import type { AreasOff, OptionalArea } from "@/lib/core/office/schema/areas"
 import { isOfficer, type Officer, type UserActor } from "@/lib/kernel/actor"
@@ -47,6 +48,8 @@ type Page = {
   office?: true
   /** Only for those who run events. */
   runs?: true
+  /** Only a congress has it. */
+  congress?: true
 }
 
 /**
@@ -71,7 +74,7 @@ export const EVENT_PAGES = {
   command: { entry: "onSite", path: "/command", office: true },
   attendance: { entry: "onSite", path: "/attendance" },
   runSheets: { entry: "onSite", path: "/run-sheets" },
-  bulletins: { entry: "onSite", path: "/bulletins", office: true },
+  bulletins: { entry: "onSite", path: "/bulletins", office: true, congress: true },
   duty: { entry: "onSite", path: "/duty", office: true },
   incidents: { entry: "onSite", path: "/incidents" },
   absences: { entry: "after", path: "/absences", runs: true },
@@ -170,10 +173,15 @@ const isOff = (page: EventPage | OfficePage, off: AreasOff): boolean =>
 const isRunning = (actor: UserActor): boolean => actor.role === "ADMINISTRATOR" || actor.role === "ORGANISER"
 
 /** The pages of an event that this actor may use, in order. */
-export const eventPagesOf = (actor: UserActor, membership: Membership, off: AreasOff = []): EventPage[] =>
+export const eventPagesOf = (
+  actor: UserActor,
+  membership: Membership,
+  off: AreasOff = [],
+  assembly: Assembly = "congress",
+): EventPage[] =>
   (Object.keys(EVENT_PAGES) as EventPage[]).filter((key) => {
-    const { area, office, runs }: Page = EVENT_PAGES[key]
-    if (isOff(key, off)) return false
+    const { area, office, runs, congress }: Page = EVENT_PAGES[key]
+    if (isOff(key, off) || (congress && assembly !== "congress")) return false
     if (runs) return isRunning(actor)
     if (office && actor.role === "DOOR") return false
     return !area || actor.role !== "CLERK" || (membership?.areas.includes(area) ?? false)

@@ -9,6 +9,7 @@ import {
 import type { FoundLink } from "@/components/shell/search-dialog"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { areasOff } from "@/lib/core/office/queries/areas"
 import { findListed } from "@/lib/core/people/queries/search"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
@@ -47,7 +48,7 @@ export async function foundLinks(
   const pages = [
     ...(access
       ? [
-          ...eventPagesOf(actor, access.membership, off).map((key) =>
+          ...eventPagesOf(actor, access.membership, off, assemblyOf(access.event)).map((key) =>
             page(key, t(`nav.${key}`), "page", `${base}${EVENT_PAGES[key].path}`),
           ),
           ...eventActionsOf(actor, access.membership).map((key) =>

@@ -1,6 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import { SelectField } from "@/components/ui/field"
 import { RECEIPT_LISTS, type ReceiptList, type ReceiptView } from "@/lib/core/notices/schema/receipt-view"
 import type { NamedGroup } from "./types"
@@ -10,6 +11,7 @@ type Props = { view: ReceiptView; counts: Readonly<Record<ReceiptList, number>>;
 /** The fields that choose which recipients are shown. */
 export function ReceiptFilter({ view, counts, groups }: Props) {
   const t = useTranslations("notices")
+  const assembly = useAssembly()
   return (
     <>
       <SelectField hideLabel label={t("list.filter")} name="list" defaultValue={view.list}>
@@ -21,8 +23,14 @@ export function ReceiptFilter({ view, counts, groups }: Props) {
       </SelectField>
       {groups.length > 1 ? (
         // Chosen in the overview of the delegations too.
-        <SelectField key={view.group} hideLabel label={t("list.group")} name="group" defaultValue={view.group}>
-          <option value="">{t("list.everyGroup")}</option>
+        <SelectField
+          key={view.group}
+          hideLabel
+          label={t("list.group", { assembly })}
+          name="group"
+          defaultValue={view.group}
+        >
+          <option value="">{t("list.everyGroup", { assembly })}</option>
           {groups.map(({ id, name }) => (
             <option key={id} value={id ?? "-"}>
               {name || t("noGroup")}

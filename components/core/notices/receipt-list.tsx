@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { PhoneToCall, type RevealAction } from "@/components/core/people-table/phone-to-call"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
@@ -38,6 +39,8 @@ type Props = {
 /** The recipients of a notice one page at a time, at first those who should be phoned. */
 export function ReceiptList({ view, list, groups, eventId, reveal, mayEnter, enter }: Props) {
   const t = useTranslations("notices")
+  const assembly = useAssembly()
+  const showsGroups = assembly === "congress" || groups.some(({ id }) => id !== null)
   const [entering, setEntering] = useState<ListedReceipt | null>(null)
   return (
     <>
@@ -49,7 +52,14 @@ export function ReceiptList({ view, list, groups, eventId, reveal, mayEnter, ent
         filters={<ReceiptFilter view={view} counts={list.counts} groups={groups} />}
         columns={[
           { title: t("list.name"), className: "whitespace-nowrap font-medium" },
-          { title: t("list.group"), className: "max-sm:flex-1 max-sm:basis-2/5 sm:whitespace-nowrap" },
+          ...(showsGroups
+            ? [
+                {
+                  title: t("list.group", { assembly }),
+                  className: "max-sm:flex-1 max-sm:basis-2/5 sm:whitespace-nowrap",
+                },
+              ]
+            : []),
           ...(reveal ? [{ title: t("list.phone"), className: "whitespace-nowrap" }] : []),
           t("list.open"),
           { title: t("list.reach"), className: "whitespace-nowrap text-ink-2" },
@@ -61,7 +71,7 @@ export function ReceiptList({ view, list, groups, eventId, reveal, mayEnter, ent
             <span key="name">
               {row.name} <span className="font-normal text-ink-2">{row.duty}</span>
             </span>,
-            row.groupName,
+            ...(showsGroups ? [row.groupName] : []),
             ...(reveal ? [<Phone key="phone" row={row} reveal={reveal} eventId={eventId} />] : []),
             <div key="standing">
               <Badge tone={TONES[row.standing]} mark>

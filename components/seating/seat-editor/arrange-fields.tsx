@@ -1,5 +1,6 @@
 "use client"
 
+import { useAssembly } from "@/components/core/events/assembly"
 import { RotationFields } from "@/components/seating/rotation/rotation-fields"
 import { FillingFields } from "@/components/seating/seat-orders/filling-fields"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
@@ -8,6 +9,8 @@ import { DELEGATION_ORDERS, ROSTRUM_MODES, type SeatingSettings } from "@/lib/se
 import { useSeatingWords } from "./use-words"
 
 const BEHIND = ["rank", "stroke"] as const
+/** Another meeting is offered these only while its plan has them. */
+const OF_CONGRESS: readonly string[] = ["executive", "presidium", "rotated"]
 const oneOf = <T extends string>(all: readonly T[], text: string): T | undefined =>
   all.find((choice) => choice === text)
 
@@ -22,13 +25,17 @@ export function ArrangeFields({
   severalFloors: boolean
 }) {
   const { t } = useSeatingWords()
+  const assembly = useAssembly()
+  const ofCongress = assembly === "congress"
+  const offered = <K extends "rostrum" | "delegationOrder">(key: K, all: readonly SeatingSettings[K][]) =>
+    all.filter((setting) => ofCongress || setting === value[key] || !OF_CONGRESS.includes(setting))
   const set = (change: Partial<SeatingSettings>) => onChange({ ...value, ...change })
   const choice = <K extends "rostrum" | "behindOrder" | "delegationOrder">(
     key: K,
     all: readonly SeatingSettings[K][],
   ) => (
     <SelectField
-      label={t(`fields.${key}.label` as "fields.rostrum.label")}
+      label={t(`fields.${key}.label` as "fields.delegationOrder.label", { assembly })}
       value={value[key]}
       onChange={(event) => {
         const chosen = oneOf<SeatingSettings[K]>(all, event.target.value)
@@ -44,30 +51,32 @@ export function ArrangeFields({
   )
   return (
     <div className="grid content-start gap-3 sm:grid-cols-2">
-      {choice("rostrum", ROSTRUM_MODES)}
+      {choice("rostrum", offered("rostrum", ROSTRUM_MODES))}
       {choice("behindOrder", BEHIND)}
       <FillingFields value={value} onChange={set} />
       {choice(
         "delegationOrder",
         // Orders from the centre do not apply when delegations sit along the rows.
-        DELEGATION_ORDERS.filter(
+        offered("delegationOrder", DELEGATION_ORDERS).filter(
           (order) => order !== "centreOut" || order === value.delegationOrder || value.deputyLayout === "strips",
         ),
       )}
-      <RotationFields value={value} onChange={set} />
+      {ofCongress || value.rotateMembers || value.delegationOrder === "rotated" ? (
+        <RotationFields value={value} onChange={set} />
+      ) : null}
       <CheckField
-        label={t("fields.headsInFront")}
+        label={t("fields.headsInFront", { assembly })}
         checked={value.headsInFront}
         onChange={(event) => set({ headsInFront: event.target.checked })}
       />
       <CheckField
-        label={t("fields.deputyHeadsNext")}
+        label={t("fields.deputyHeadsNext", { assembly })}
         checked={value.deputyHeadsNext}
         disabled={!value.headsInFront}
         onChange={(event) => set({ deputyHeadsNext: event.target.checked })}
       />
       <TextField
-        label={t("fields.deputyRows.label")}
+        label={t("fields.deputyRows.label", { assembly })}
         hint={t("fields.deputyRows.hint")}
         inputMode="numeric"
         disabled={value.deputyLayout !== "strips"}

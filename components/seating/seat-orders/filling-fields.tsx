@@ -2,6 +2,7 @@
 
 import { useParams } from "next/navigation"
 import { useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import { SelectField } from "@/components/ui/field"
 import { Link } from "@/components/ui/link"
 import type { SeatingSettings } from "@/lib/seating/schema"
@@ -17,12 +18,13 @@ export function FillingFields({
   onChange: (change: Partial<SeatingSettings>) => void
 }) {
   const t = useTranslations("orders")
+  const assembly = useAssembly()
   const { eventId } = useParams<{ eventId: string }>()
   const walk = (key: "insideOrder" | "zoneOrder") => (
     <div className="flex items-end gap-3 sm:col-span-2">
       <SelectField
         className="flex-1"
-        label={t(`fields.${key}`)}
+        label={t(`fields.${key}`, { assembly })}
         value={value[key]}
         onChange={(event) => {
           const order = FILLING_ORDERS.find((candidate) => candidate === event.target.value)
@@ -41,7 +43,7 @@ export function FillingFields({
   return (
     <>
       <SelectField
-        label={t("fields.deputyLayout.label")}
+        label={t("fields.deputyLayout.label", { assembly })}
         value={value.deputyLayout}
         onChange={(event) => {
           const layout = DEPUTY_LAYOUTS.find((candidate) => candidate === event.target.value)
@@ -50,7 +52,7 @@ export function FillingFields({
       >
         {DEPUTY_LAYOUTS.map((layout) => (
           <option key={layout} value={layout}>
-            {t(`fields.deputyLayout.${layout}`)}
+            {t(`fields.deputyLayout.${layout}`, { assembly })}
           </option>
         ))}
       </SelectField>

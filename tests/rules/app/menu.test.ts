@@ -33,3 +33,10 @@ it.each([
 ] as const)("%s has only %j of the office", (role, keys) => {
   expect(officeMenuOf(as(role)).map(({ key }) => key)).toEqual(keys)
 })
+
+it.each([
+  ["congress", true],
+  ["committee", false],
+] as const)("the menu of a %s has the delegations' bulletins: %s", (assembly, has) => {
+  expect(eventMenuOf(as("ADMINISTRATOR"), "e", null, [], assembly).some(({ key }) => key === "bulletins")).toBe(has)
+})

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type ReactNode, useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { ApproverField } from "@/components/core/notices/approver-field"
 import { Button } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
@@ -22,6 +23,7 @@ type Props = {
 /** Who joins: the page works out where they sit once their name and group are known. A guest is offered the rostrum. */
 export function JoinsFields({ categories, groups, address, onShow, children }: Props) {
   const t = useTranslations("lateChange")
+  const assembly = useAssembly()
   const { name = "", category = "DEPUTY", groupId = "", post = "", rank = "" } = address
   const [own, setOwn] = useState<Joins>({ name, category, groupId, post, rank })
   const guest = own.category === "INVITED"
@@ -62,14 +64,16 @@ export function JoinsFields({ categories, groups, address, onShow, children }: P
           onChange={(event) => setOwn({ ...own, rank: event.target.value })}
         />
       ) : null}
-      <SelectField
-        label={t("joins.group")}
-        value={own.groupId}
-        onChange={(event) => setOwn({ ...own, groupId: event.target.value })}
-      >
-        <option value="">{t("joins.noGroup")}</option>
-        <Options choices={groups} />
-      </SelectField>
+      {assembly === "congress" || groups.length > 0 ? (
+        <SelectField
+          label={t("joins.group", { assembly })}
+          value={own.groupId}
+          onChange={(event) => setOwn({ ...own, groupId: event.target.value })}
+        >
+          <option value="">{t("joins.noGroup")}</option>
+          <Options choices={groups} />
+        </SelectField>
+      ) : null}
       {text("post", 100)}
       {children}
       <div>

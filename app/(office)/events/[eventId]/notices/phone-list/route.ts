@@ -3,12 +3,13 @@ import { z } from "zod"
 import { recordHandOut } from "@/lib/core/audit/store"
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { isOfCongress } from "@/lib/core/events/rules/assembly"
+import { assemblyOf, isOfCongress } from "@/lib/core/events/rules/assembly"
 import { receiptsFor } from "@/lib/core/notices/queries/receipts"
 import { isOpen } from "@/lib/core/presence/rules/answer"
 import { disposition } from "@/lib/kernel/download-name"
 import { aside } from "@/lib/platform/aside"
 import { currentActor } from "@/lib/platform/auth"
+import { wantsFirstOutput } from "@/lib/platform/first-output"
 import { route } from "@/lib/platform/route"
 
 const query = z.object({ notice: z.string().max(64).nullable().catch(null) })
@@ -25,8 +26,9 @@ export const GET = route({}, async (request: Request, { params }: { params: Prom
   if (!maySeePersonalData(actor, access.membership)) return new Response(null, { status: 403 })
   const t = await getTranslations("notices")
   const group = isOfCongress(access.event) ? "delegation" : "group"
+  const assembly = wantsFirstOutput() ? "congress" : assemblyOf(access.event)
   const columns = (["name", group, "duty", "phone", "open", "notice"] as const).map((key) => ({
-    header: t(`list.${key}`),
+    header: t(`list.${key}`, { assembly }),
     width: key === "notice" ? 40 : 16,
   }))
   const open = receipts.filter((row) => isOpen(row.standing))
