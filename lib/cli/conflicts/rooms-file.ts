@@ -1,4 +1,5 @@
 import { basename } from "node:path"
+import { placeRooms } from "@/lib/core/venues/rules/import/places"
 import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
 import type { ImportProblem } from "@/lib/core/venues/rules/import/types"
 import type { RoomDto, TravelMinutes } from "@/lib/core/venues/schema"
@@ -14,6 +15,7 @@ export type Rooms = { rooms: RoomDto[]; travel: TravelMinutes }
  */
 export async function readRooms(file: string, asides: Asides): Promise<Rooms> {
   const read = readRoomsFile(await tablesOf(file))
+  const placed = placeRooms(read.rooms, [])
   const reasonOf = ({ code, value }: ImportProblem) =>
     ({ namespace: "venues", key: `import.problems.${code}`, values: { value } }) as const
   const [first] = read.problems
@@ -21,15 +23,16 @@ export async function readRooms(file: string, asides: Asides): Promise<Rooms> {
     throw new InputError("row", { file, sheet: first.sheet, row: first.row }, reasonOf(first))
   if (read.rooms.length === 0) throw new InputError("nothing", { file, what: "rooms" })
   const where = `${basename(file)} `
-  for (const problem of read.problems) {
+  for (const problem of [...read.problems, ...placed.problems]) {
     const aside = { ...reasonOf(problem), line: problem.row, where }
-    if (["remark_line", "out_of_use", "layout_unread"].includes(problem.code)) asides.notes.push(aside)
+    if (["remark_line", "out_of_use", "layout_unread", "location_unread"].includes(problem.code))
+      asides.notes.push(aside)
     else asides.left.push(aside)
   }
-  asides.notes.push(...read.notes.map(noteOf))
+  asides.notes.push(...[...read.notes, ...placed.notes].map(noteOf))
   const unsized = read.rooms.flatMap(({ name, layouts }) => (layouts ? [] : name))
   if (unsized.length > 0) asides.notes.push(noteOf({ code: "rooms_unsized", data: { rooms: { list: unsized } } }))
-  const rooms = read.rooms.map((room): RoomDto => {
+  const rooms = placed.rooms.map((room): RoomDto => {
     const layouts = room.layouts ?? []
     return {
       id: `${room.venue}/${room.name}`,

@@ -42,7 +42,10 @@ export function foundSheets(
 }
 
 /** Columns with content that are not read because nothing stands above them. */
-function withoutHeading(rows: Table["rows"], sheet: SheetInfo | undefined): string[] {
+export function withoutHeading(
+  rows: Table["rows"],
+  sheet: Pick<SheetInfo, "headerRow" | "mapping"> | undefined,
+): string[] {
   if (!sheet) return []
   const { headerRow, mapping } = sheet
   const used = new Set(Object.values(mapping))

@@ -39,6 +39,7 @@ export const ROOM_FIELDS = [
     required: true,
   },
   { key: "floor", synonyms: ["楼层", "层", "所在楼层", "floor", "level"] },
+  { key: "location", synonyms: ["位置", "所在位置", "具体位置", "会议室位置", "会场位置", "location"] },
   {
     key: "capacity",
     synonyms: [

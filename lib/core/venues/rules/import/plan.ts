@@ -1,6 +1,7 @@
 import { clockText } from "@/lib/kernel/day-minutes"
 import { enumerated } from "@/lib/kernel/listed"
 import type { RoomDto, RoomInput, TravelMinutes } from "../../schema"
+import { placeRooms } from "./places"
 import type {
   FieldChange,
   FileRoom,
@@ -19,12 +20,13 @@ export type KnownVenues = { venues: readonly KnownVenue[]; rooms: readonly RoomD
  * twice changes nothing. Travel times to unknown venues are problems.
  */
 export function planRoomsImport(file: RoomsFile, known: KnownVenues): RoomsImportPlan {
-  const problems = [...file.problems]
-  const venues = planVenues(file.rooms, known.venues)
+  const placed = placeRooms(file.rooms, known.rooms)
+  const problems = [...file.problems, ...placed.problems]
+  const venues = planVenues(placed.rooms, known.venues)
   const venueIds = new Map<string, string>(known.venues.map((venue) => [venue.name, venue.id]))
   const names = new Set([...venueIds.keys(), ...venues.map((venue) => venue.name)])
   const rooms: PlannedRoom[] = []
-  for (const room of file.rooms) {
+  for (const room of placed.rooms) {
     const before = known.rooms.find(
       (candidate) => candidate.venueId === venueIds.get(room.venue) && candidate.name === room.name,
     )
@@ -48,7 +50,7 @@ export function planRoomsImport(file: RoomsFile, known: KnownVenues): RoomsImpor
       change: before === null ? "create" : before === minutes ? "unchanged" : "update",
     })
   }
-  return { notes: file.notes, sheets: file.sheets, venues, rooms, travel, problems }
+  return { notes: [...file.notes, ...placed.notes], sheets: file.sheets, venues, rooms, travel, problems }
 }
 
 /** True when the plan writes nothing. */

@@ -3,6 +3,7 @@ import { isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { MAX_CAPACITY, MAX_MARGIN_MINUTES, roomInput } from "../../schema"
 import { type Hours, hoursAreRight, readClock, readHours } from "../hours"
 import { layoutsIn, listOf, marginIn, tidy, wholeNumber } from "./cells"
+import { splitLocation, venueOfSheet } from "./places"
 import type { FileRoom, ImportProblem } from "./types"
 
 /** Before the name of a layout in a mapping: its column has the capacities. */
@@ -62,21 +63,28 @@ function readRoomRow(
   const say: Say = (field, code, value) => problems.push({ sheet, row, field, code, value: value.slice(0, 60) })
   for (const [field, cell] of Object.entries(cells)) if (isFormula(cell)) say(field, "formula", textOf(cell))
   const text = (field: string): string => (saysNone(tidy(cells[field])) ? "" : tidy(cells[field]))
-  const venue = (cells.venue === undefined ? sheet.trim() : text("venue") || venueAbove).slice(0, 200)
+  const inferred = cells.venue === undefined
+  const named = inferred ? venueOfSheet(sheet) : text("venue") || venueAbove
+  const { building, rest } = splitLocation(text("location"))
+  const venue = (inferred ? named || building : named).slice(0, 200)
   const name = text("name")
-  if (venue === "") say("venue", "venue_missing", "")
+  if (venue === "" && !inferred) say("venue", "venue_missing", "")
   if (name === "") say("name", "room_missing", "")
   for (const [field, value, limit] of [
     ["venue", venue, 60],
     ["name", name, 60],
-    ["floor", text("floor"), 20],
+    ["floor", text("floor"), FLOOR_LIMIT],
     ["address", text("address"), 120],
     ["layout", text("layout"), 20],
   ] as const)
     if (value.length > limit) say(field, "too_long", value)
-  const room: FileRoom = { venue, name, sheet, row }
+  const room: FileRoom = { venue, name, sheet, row, ...(inferred ? { venueInferred: true } : {}) }
   if (cells.address !== undefined && text("address") !== "") room.address = text("address")
   if (cells.floor !== undefined) room.floor = text("floor")
+  const within = building === venue ? rest : text("location")
+  const floor = floorWith(text("floor"), within)
+  if (within !== "" && floor.length > FLOOR_LIMIT) say("location", "location_unread", text("location"))
+  else if (within !== "") room.floor = floor
   if (cells.equipment !== undefined) room.equipment = listOf(text("equipment"))
   if (room.equipment && !roomInput.shape.equipment.safeParse(room.equipment).success)
     say("equipment", "too_long", text("equipment"))
@@ -90,8 +98,16 @@ function readRoomRow(
     if (minutes !== null) room[field] = minutes
   }
   Object.assign(room, hoursIn(text, say))
-  return { room: problems.every(({ code }) => code === "layout_unread") ? room : null, problems }
+  return {
+    room: problems.every(({ code }) => code === "layout_unread" || code === "location_unread") ? room : null,
+    problems,
+  }
 }
+
+const FLOOR_LIMIT = 20
+
+/** A floor and the place within the building, which may repeat it. */
+const floorWith = (floor: string, within: string): string => (within.startsWith(floor) ? within : `${floor} ${within}`)
 
 /** The name of a layout (剧院式 …) is free text. A capacity without one belongs to the usual layout. */
 const DEFAULT_LAYOUT = "常用"

@@ -1,4 +1,6 @@
-import { readRows } from "@/lib/kernel/sheets/records"
+import type { FileNote } from "@/lib/kernel/file-note"
+import { withoutHeading } from "@/lib/kernel/sheets/import-sheets"
+import { columnsRead, readRows } from "@/lib/kernel/sheets/records"
 import { type Cell, detectTable, isBlank, type Mapping, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { isLayout, tidy } from "./cells"
 import { ROOM_FIELDS, TRAVEL_FIELDS } from "./fields"
@@ -23,6 +25,7 @@ export function readRoomsFile(tables: readonly Table[], choices: MappingChoices 
     const sheet = understand(table, choices[table.sheet])
     file.sheets.push(sheet)
     if (sheet.kind !== "none") file.notes.push(...(table.notes ?? []))
+    if (sheet.kind === "rooms" || sheet.kind === "travel-list") file.notes.push(...columnsLeft(table, sheet))
     if (sheet.kind === "rooms") {
       const { rooms, problems } = readRoomRows(
         table.sheet,
@@ -40,6 +43,21 @@ export function readRoomsFile(tables: readonly Table[], choices: MappingChoices 
     }
   }
   return { ...file, travel: bothWays(file.travel) }
+}
+
+/** Names the columns of a list that are not read: by their headings, or by their letters where they have none. */
+function columnsLeft({ rows }: Table, sheet: ReadSheet): FileNote[] {
+  const fields = sheet.kind === "rooms" ? ROOM_FIELDS : TRAVEL_FIELDS
+  const read = columnsRead(rows[sheet.headerRow] ?? [], sheet.mapping, fields)
+  const isDivided = sheet.headerRow > 0 && dividedHeader(rows, sheet.headerRow - 1) === sheet.headerRow
+  const upper = isDivided ? headersOf(rows[sheet.headerRow - 1] ?? []) : []
+  const headings = new Map([...upper, ...sheet.headers].map(({ column, header }) => [column, header]))
+  const headed = [...headings].filter(([column]) => !read.has(column)).map(([, header]) => header)
+  const bare = withoutHeading(rows, sheet)
+  return [
+    ...(headed.length > 0 ? [{ code: "columns_left", data: { count: headed.length, columns: { list: headed } } }] : []),
+    ...(bare.length > 0 ? [{ code: "no_heading", data: { sheet: sheet.sheet, columns: { list: bare } } }] : []),
+  ]
 }
 
 function understand(table: Table, choice: Mapping | undefined): ReadSheet {

@@ -4,6 +4,8 @@ import type { RoomInput } from "../../schema"
 
 const IMPORT_PROBLEMS = [
   "venue_missing",
+  "venue_unclear",
+  "room_twice",
   "room_missing",
   "too_long",
   "not_a_number",
@@ -21,6 +23,8 @@ const IMPORT_PROBLEMS = [
   "out_of_use",
   // The room is read without this layout.
   "layout_unread",
+  // The room is read without its location.
+  "location_unread",
 ] as const
 
 /**
@@ -35,10 +39,18 @@ export type ImportProblem = {
   value: string
 }
 
-/** A room as read from the file. Fields without a column are missing and keep their value. */
-export type FileRoom = { venue: string; name: string; address?: string; sheet: string; row: number } & Partial<
-  Omit<RoomInput, "id" | "venueId" | "name">
->
+/**
+ * A room as read from the file. Fields without a column are missing and keep their value. `venueInferred`: its sheet has no column of
+ * venues, and `venue` is "" where nothing else names one.
+ */
+export type FileRoom = {
+  venue: string
+  venueInferred?: true
+  name: string
+  address?: string
+  sheet: string
+  row: number
+} & Partial<Omit<RoomInput, "id" | "venueId" | "name">>
 
 export type FileTravel = { from: string; to: string; minutes: number; sheet: string; row: number }
 
