@@ -112,7 +112,7 @@ function withoutDitto(cells: Record<string, Cell>, above: Readonly<Record<string
 }
 
 const REMARK =
-  /^(?:[※★*#●]|(?:合计|总计|共计|小计|说明|备注|附注|注|附件|填表人?|填报人?|制表人?|审核人?|联系人|联系电话|打印日期|制表日期|抄送|印发)(?:[:：\s（(\d]|$|共))/u
+  /^(?:[※★*#●]|```|~~~|(?:合计|总计|共计|小计|说明|备注|附注|注|附件|填表人?|填报人?|制表人?|审核人?|联系人|联系电话|打印日期|制表日期|抄送|印发)(?:[:：\s（(\d]|$|共))/u
 
 /** True for a line that belongs to the sheet and not to its list: 合计 12 人, 注：…, 填表人：…. */
 export const isRemark = (text: string): boolean => REMARK.test(text)

@@ -7,6 +7,10 @@ import { spacedRows } from "./spaced"
 
 /** Of two that fit equally the first counts: nobody types a tab into a cell. */
 const DELIMITERS = ["\t", ",", ";", "，", "|"] as const
+/** The lines of Markdown around a block that was copied from a chat. They would count against the delimiter. */
+const FENCE = /^[ \t]{0,8}(?:`{3,9}|~{3,9}) ?[a-z]{0,12}[ \t]{0,8}$/gim
+/** 何立秋 13,800,138,000: these commas part no cells. Behind a comma they could, and are left. */
+const GROUPED_MOBILE = /(?<=[\p{Script=Han} \t:：，|])1[3-9](?:,\d{3}){3}(?!\d)/gu
 /** So much shows how a file is written. */
 const SAMPLE_ROWS = 60
 const SAMPLE_SIGNS = 100_000
@@ -88,7 +92,8 @@ function cellsOf(text: string, lines: readonly string[]): { rows: string[][]; no
 }
 
 /** The rows of separated values or of typed lines, all cells as text. Blank lines are kept, so that row numbers match the file. */
-export function readCsv(text: string, sheet: string): Table {
+export function readCsv(pasted: string, sheet: string): Table {
+  const text = pasted.replace(FENCE, "").replace(GROUPED_MOBILE, (digits) => digits.replaceAll(",", ""))
   const lines = text.split(/\r\n|[\r\n]/)
   const { rows: written, notes } = cellsOf(text, lines)
   const rows = written.map((line) => line.map((value): Cell => (value.trim() === "" ? null : cellText(value))))

@@ -21,6 +21,8 @@ const LABEL =
 const SAME_ELSEWHERE = /[(（]?\s?(?:微信同号|同微信|微信|本人)\s?[)）]?\s?$/u
 /** What is left behind a number that was copied from a sentence or a list. */
 const MARKS_BEHIND = /[\s,，、;；。]/u
+/** 13,800,138,000, as a spreadsheet shows a number. 801,802,803 is a list of extensions. */
+const THOUSANDS = /^\d{1,2}(?:,\d{3}){2,4}(?:\.0+)?$/
 const EXTENSION = /^(.*\d)\s*(?:转|分机|ext\.?|#)\s*\d{1,6}$/iu
 
 /**
@@ -50,7 +52,8 @@ export function normalisePhone(raw: string | number | null | undefined): Normali
     .replace(/^['’]/, "")
     .replace(LABEL, "")
     .replace(SAME_ELSEWHERE, "")
-  const written = withoutEnd(labelled, MARKS_BEHIND)
+  const bare = withoutEnd(labelled, MARKS_BEHIND)
+  const written = THOUSANDS.test(bare) ? bare.replaceAll(",", "") : bare
   if (written === "") return { phone: "" }
   if (/\d\s?[/／、,，;；|\n]+\s?\+?\d|\d{7}\s\+?\d{7}/u.test(written)) return { problem: "phone_several" }
   const text = wholeNumber(written)
