@@ -163,11 +163,9 @@ export async function startOfBooking(
   return { form: { ...blankForm(actor), ...times, title, roomId, note, personIds, parts }, after: "", bookingId }
 }
 
-/** What the form begins with for the parameters of its address. Null when they name something that the actor may not see. */
-export async function formStart(
-  actor: UserActor,
-  { body, after, booking }: { body?: string; after?: string; booking?: string },
-): Promise<FormStart | null> {
+type StartAddress = { body?: string; after?: string; booking?: string }
+
+async function rememberedStart(actor: UserActor, { body, after, booking }: StartAddress): Promise<FormStart | null> {
   if (booking) return startOfBooking(actor, booking)
   if (after) {
     const last = await smallMeetingFor(actor, after)
@@ -176,4 +174,21 @@ export async function formStart(
   if (!body) return { form: blankForm(actor), after: "", bookingId: "" }
   const head = await bodyFor(actor, body)
   return head && startOfBody(actor, head)
+}
+
+/** The number in the directory record that the account is tied to; a further one where the record has none of its own. */
+async function phoneOfAccount({ id }: UserActor): Promise<string> {
+  const person = await db().person.findFirst({
+    where: { users: { some: { id } } },
+    select: { phone: true, otherPhones: { orderBy: { phone: "asc" }, take: 1 } },
+  })
+  return person?.phone || (person?.otherPhones[0]?.phone ?? "")
+}
+
+/** What the form begins with for the parameters of its address. Null when they name something that the actor may not see. */
+export async function formStart(actor: UserActor, address: StartAddress): Promise<FormStart | null> {
+  const start = await rememberedStart(actor, address)
+  // The actor's number must not stand beside a colleague's name.
+  if (start?.form.contactPhone !== "" || start.form.contactName !== blankForm(actor).contactName) return start
+  return { ...start, form: { ...start.form, contactPhone: await phoneOfAccount(actor) } }
 }
