@@ -6,7 +6,7 @@ import { ImportWizard } from "@/components/core/import-wizard/import-wizard"
 import { LinkButton } from "@/components/ui/button"
 import { PHONE_LIST_FIELDS } from "@/lib/core/directory/rules/phone-list"
 import type { MembersImported } from "@/lib/core/directory/store/import-members"
-import { IMPORT_FIELDS } from "@/lib/core/people/rules/import/fields"
+import { IMPORT_FIELDS, OFFICE_PHONE_KEYS } from "@/lib/core/people/rules/import/fields"
 import { decodeOutcome } from "@/lib/kernel/encoded"
 import type { ImportPreview } from "@/lib/kernel/sheets/import"
 import { importPhoneListAction, previewPhoneListAction } from "./actions"
@@ -20,9 +20,10 @@ export function PhoneListImport() {
     label: people(`fields.${key}`),
     required: key === "name",
   }))
+  const officePhones = OFFICE_PHONE_KEYS.map((key) => ({ key, label: t(`import.${key}`), required: false }))
   return (
     <ImportWizard<ImportPreview, MembersImported>
-      fields={fields}
+      fields={[...fields, ...officePhones]}
       lead={t("import.lead")}
       preview={(file, choices) => previewPhoneListAction({ file, choices }).then(decodeOutcome)}
       confirm={(file, choices, digest) => importPhoneListAction({ file, choices, digest })}

@@ -1,5 +1,4 @@
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
-import type { PlannedImport } from "@/lib/core/people/queries/import-preview"
 import { ownPhoneFinder } from "@/lib/core/people/queries/near-persons"
 import { officePeopleNamed } from "@/lib/core/people/queries/situation"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
@@ -14,15 +13,18 @@ import { personData } from "@/lib/core/people/store/person-data"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { ImportChoices, ImportPreview } from "@/lib/kernel/sheets/import"
+import type { ImportChoices, ImportPreview, SheetChoice } from "@/lib/kernel/sheets/import"
 import { aside } from "@/lib/platform/aside"
 import { db, type Tx } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
+import { withListNumbers } from "../rules/list-numbers"
 import { PLACE_FIELDS, valuesOfPlace } from "../rules/member-values"
+import { withOfficeColumns } from "../rules/office-phones"
 import { withRoleColumn } from "../rules/role-column"
 import type { BodyHead } from "../schema/body"
 import { bodyFor, holdsOn } from "./bodies"
+import { type PlannedWithPhones, plannedOfficePhones } from "./office-phones"
 import { readOnlyPersons } from "./person"
 import { officeDay } from "./today"
 
@@ -90,17 +92,24 @@ export async function plannedMembers(
   body: BodyHead,
   { file, choices }: MembersFile,
   now: Date,
-): Promise<Outcome<PlannedImport>> {
+): Promise<Outcome<PlannedWithPhones>> {
   const read = await aside("readTables", file)
   if (!read.ok) return read
-  const sheets = choices
-    ? chosenSheets(read.value, choices.sheets)
-    : guessSheets(read.value).map((sheet) =>
-        body.kind === "staff" ? { ...sheet, kind: "STAFF" } : withRoleColumn(sheet, read.value),
-      )
+  const guessed = (): SheetChoice[] =>
+    guessSheets(read.value)
+      .map((sheet) => (body.kind === "staff" ? { ...sheet, kind: "STAFF" } : withRoleColumn(sheet, read.value)))
+      .map((sheet) => withOfficeColumns(sheet, read.value))
+  const sheets = chosenSheets(read.value, choices?.sheets ?? guessed())
   const situation = await situationOfBody(tx, actor, body.id, namesIn(read.value, sheets), await officeDay(now, tx))
   const plan = planImport(read.value, sheets, choices?.resolutions ?? {}, { ...situation, rolesIn: "body" })
-  return accept({ sheets, notes: notesOfPeople(read.value, sheets), plan, digest: planDigest(plan) })
+  const members = await tx.bodyMember.findMany({
+    where: { id: { in: situation.existing.map(({ id }) => id) } },
+    select: { id: true, listNumber: true },
+  })
+  const numbered = withListNumbers(plan, members)
+  const phones = await plannedOfficePhones(tx, numbered.plan, situation.kept)
+  const notes = [...notesOfPeople(read.value, sheets), ...numbered.notes]
+  return accept({ sheets, notes, ...phones, digest: planDigest(plan, [...phones.newPhones]) })
 }
 
 /** What importing a file into a body would do. Refusals: those of the file, no_such_body. */
@@ -109,8 +118,8 @@ export async function previewMembers(actor: Actor, input: MembersFile, now: Date
   if (!body) return refuse({ code: "no_such_body" })
   const planned = await plannedMembers(db(), actor, body, input, now)
   if (!planned.ok) return planned
-  const { plan, ...rest } = planned.value
-  return accept({ ...rest, rows: plan.rows, missing: plan.missing.map(({ name }) => name) })
+  const { plan, sheets, notes, digest } = planned.value
+  return accept({ sheets, notes, digest, rows: plan.rows, missing: plan.missing.map(({ name }) => name) })
 }
 
 /** previewMembers for the way to the browser. */

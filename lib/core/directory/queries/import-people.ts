@@ -1,5 +1,4 @@
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
-import type { PlannedImport } from "@/lib/core/people/queries/import-preview"
 import { ownPhoneFinder } from "@/lib/core/people/queries/near-persons"
 import { officePeopleNamed } from "@/lib/core/people/queries/situation"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
@@ -18,7 +17,9 @@ import { db, type Tx } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { mayOpenDirectory } from "../policy"
+import { withOfficeColumns } from "../rules/office-phones"
 import { asDirectoryPlan, withoutLists } from "../rules/phone-list"
+import { type PlannedWithPhones, plannedOfficePhones } from "./office-phones"
 import { readOnlyPersons } from "./person"
 
 export type PeopleFile = { file: SpreadsheetFile; choices: ImportChoices | null }
@@ -28,15 +29,19 @@ export async function plannedPeople(
   tx: Tx,
   actor: Actor,
   { file, choices }: PeopleFile,
-): Promise<Outcome<PlannedImport>> {
+): Promise<Outcome<PlannedWithPhones>> {
   if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
   const read = await aside("readTables", file)
   if (!read.ok) return read
   const tables = read.value
-  const given = choices ?? { sheets: guessSheets(tables), resolutions: {} }
+  const given = choices ?? {
+    sheets: guessSheets(tables).map((sheet) => withOfficeColumns(sheet, tables)),
+    resolutions: {},
+  }
   const sheets = chosenSheets(tables, given.sheets.map(withoutLists))
   const officePeople = await officePeopleNamed(tx, actor, namesIn(tables, sheets), [], { id: "" })
   const ids = officePeople.map(({ id }) => id)
+  const kept = await readOnlyPersons(tx, actor, ids)
   const coverage = printFontCoverage()
   const plan = planImport(tables, sheets, given.resolutions, {
     existing: [],
@@ -45,21 +50,23 @@ export async function plannedPeople(
     officePeople,
     ownPhoneOf: await ownPhoneFinder(tx, actor),
     units: await unitsByOtherName(tx),
-    kept: await readOnlyPersons(tx, actor, ids),
+    kept,
     missingGlyphs: (text) => missingGlyphs(text, coverage),
     fields: [...PERSON_FIELDS],
   })
   const stored = await tx.person.findMany({ where: { id: { in: ids } } })
   const own = asDirectoryPlan(plan, new Map(stored.map((person) => [person.id, personData(person)])))
-  return accept({ sheets, notes: notesOfPeople(tables, sheets), plan: own, digest: planDigest(own) })
+  const phones = await plannedOfficePhones(tx, own, kept)
+  const digest = planDigest(own, [...phones.newPhones])
+  return accept({ sheets, notes: notesOfPeople(tables, sheets), ...phones, digest })
 }
 
 /** What importing a phone list would do. Refusals: those of `plannedPeople`. */
 export async function previewPeople(actor: Actor, input: PeopleFile): Promise<Outcome<ImportPreview>> {
   const planned = await plannedPeople(db(), actor, input)
   if (!planned.ok) return planned
-  const { plan, ...rest } = planned.value
-  return accept({ ...rest, rows: plan.rows })
+  const { plan, sheets, notes, digest } = planned.value
+  return accept({ sheets, notes, digest, rows: plan.rows })
 }
 
 /** `previewPeople` for the way to the browser. */

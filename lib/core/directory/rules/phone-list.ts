@@ -1,10 +1,16 @@
+import { OFFICE_PHONE_COLUMNS } from "@/lib/core/people/rules/import/fields"
 import type { ImportPlan } from "@/lib/core/people/rules/import/plan"
 import { PERSON_FIELDS } from "@/lib/core/people/schema/fields"
 import { type FieldChange, rowKey, type SheetChoice } from "@/lib/kernel/sheets/import"
 import type { PersonDetails } from "../schema/inputs"
 
 /** The columns of a phone list: a person's own details, and the numbers of its rows. */
-export const PHONE_LIST_FIELDS: readonly string[] = [...PERSON_FIELDS, "unitAndPost", "listNumber"]
+export const PHONE_LIST_FIELDS: readonly string[] = [
+  ...PERSON_FIELDS,
+  ...OFFICE_PHONE_COLUMNS,
+  "unitAndPost",
+  "listNumber",
+]
 
 /** A sheet without the columns that only an event or a body keeps, so that the preview names them as not read. */
 export const withoutLists = <Sheet extends SheetChoice>(sheet: Sheet): Sheet => ({

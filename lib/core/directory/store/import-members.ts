@@ -10,11 +10,12 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { holdsOn, memberRows } from "../queries/bodies"
 import { type MembersFile, plannedMembers } from "../queries/import-members"
 import { officeDay } from "../queries/today"
-import { isNumbered } from "../rules/list-numbers"
+import { isNumbered, renumbersAll } from "../rules/list-numbers"
 import { PLACE_FIELDS, placeOfValues } from "../rules/member-values"
 import type { BodyHead } from "../schema/body"
 import { bodySubject, lockBody } from "./bodies"
 import { changeMember, insertMembers } from "./members"
+import { writeOfficePhones } from "./office-phones"
 import { writeDetails } from "./people"
 
 export type MembersImported = { created: number; updated: number; unchanged: number; errors: number }
@@ -51,7 +52,7 @@ export async function writeUpdates(
 async function renumber(tx: Tx, body: BodyHead, plan: ImportPlan, now: Date): Promise<number | null> {
   const members = await tx.bodyMember.findMany({ where: { bodyId: body.id, OR: holdsOn(await officeDay(now, tx)).OR } })
   const numbers = new Map(plan.said.map(({ person, row }) => [person.id, row.values.listNumber]))
-  if (!isNumbered(plan) || members.some(({ id }) => !numbers.has(id))) return null
+  if (!renumbersAll(plan, members)) return null
   const ids = members.filter(({ id, listNumber }) => listNumber !== numbers.get(id)).map(({ id }) => id)
   return tx.$executeRaw`
     UPDATE "BodyMember" member SET "listNumber" = given.number
@@ -68,18 +69,21 @@ export const importMembers = (actor: Actor, input: MembersFile & { digest: strin
     if (!body.ok) return body
     const planned = await plannedMembers(tx, actor, body.value, input, now)
     if (!planned.ok) return planned
-    const { plan, digest } = planned.value
+    const { plan, digest, newPhones } = planned.value
     if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     const done = {
       created: plan.create.length,
-      updated: plan.update.length,
+      updated: plan.rows.filter(({ status }) => status === "update").length,
       unchanged: plan.unchanged,
       errors: plan.errors,
     }
     const renumbered = await renumber(tx, body.value, plan, now)
-    if (done.created + done.updated === 0 && !renumbered) return refuse({ code: "nothing_to_import" })
+    if (done.created + done.updated === 0) return refuse({ code: "nothing_to_import" })
     if (isNumbered(plan)) plan.create.sort((a, b) => a.values.listNumber - b.values.listNumber)
-    const people = (await writePersons(tx, actor, "", plan.create)).map(({ personId, values }) => {
+    const written = await writePersons(tx, actor, "", plan.create)
+    const listed = plan.said.map(({ row, person }) => ({ row, personId: person.personId }))
+    await writeOfficePhones(tx, actor, [...written, ...listed], newPhones)
+    const people = written.map(({ personId, values }) => {
       const listNumber = renumbered === null ? undefined : values.listNumber
       return { ...placeOfValues(values), personId, name: values.name, listNumber }
     })

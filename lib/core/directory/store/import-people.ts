@@ -5,6 +5,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { type PeopleFile, plannedPeople } from "../queries/import-people"
 import type { MembersImported } from "./import-members"
+import { writeOfficePhones } from "./office-phones"
 import { keepInDirectory } from "./people"
 
 /**
@@ -17,7 +18,7 @@ export const importPeople = (actor: Actor, input: PeopleFile & { digest: string 
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('phone list'))`
     const planned = await plannedPeople(tx, actor, input)
     if (!planned.ok) return planned
-    const { plan, digest } = planned.value
+    const { plan, digest, newPhones } = planned.value
     if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
     const counted = (status: string): number => plan.rows.filter((row) => row.status === status).length
     const done = {
@@ -28,6 +29,7 @@ export const importPeople = (actor: Actor, input: PeopleFile & { digest: string 
     }
     if (done.created + done.updated === 0) return refuse({ code: "nothing_to_import" })
     const people = await writePersons(tx, actor, "", plan.create)
+    await writeOfficePhones(tx, actor, people, newPhones)
     await keepInDirectory(
       tx,
       actor,

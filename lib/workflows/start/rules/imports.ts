@@ -1,4 +1,5 @@
 import type { RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
+import type { FileNote } from "@/lib/kernel/file-note"
 import type { ImportChoices, ImportPreview } from "@/lib/kernel/sheets/import"
 import { type FilePart, LIST_KINDS, type ListedBody, type ListKind } from "../schema"
 
@@ -29,12 +30,15 @@ export const importJobs = <File>(files: readonly { file: File; parts: readonly F
     }),
   )
 
+const forDirectory = (part: FilePart): FilePart =>
+  part.readAs?.directory ? { ...part, readAs: { ...part.readAs, people: part.readAs.directory } } : part
+
 /** The same for the office itself, which takes no schedule. Phone lists come first, and then each body's list on its own. */
 export function officeJobs<File>(files: readonly { file: File; parts: readonly FilePart[] }[]): ImportJob<File>[] {
   const only = (isWanted: (part: FilePart) => boolean) =>
     files.map(({ file, parts }) => ({
       file,
-      parts: parts.map((part) => (isWanted(part) ? part : { ...part, kind: null })),
+      parts: parts.map((part) => (isWanted(part) ? forDirectory(part) : { ...part, kind: null })),
     }))
   const ofBodies = files.flatMap(({ parts }) => parts).filter(({ kind }) => kind === "people")
   return [
@@ -62,9 +66,13 @@ export const isPlainList = ({ sheets, rows, notes = [] }: ImportPreview): boolea
   notes.every(({ code }) => SEEN_NOTES.includes(code)) &&
   sheets.every(({ include, unmapped }) => !include || unmapped.length === 0)
 
+const isOfRowNumbers = ({ code, data }: FileNote): boolean =>
+  code === "columns_left" && JSON.stringify(data?.columns) === JSON.stringify({ list: ["序号"] })
+
 /** The same for a list of rooms. Rooms that the office already has may stand in it, as long as they do not change. */
 export const isPlainRoomList = ({ notes, problems, sheets, venues, rooms, travel }: RoomsImportPlan): boolean =>
-  notes.length + problems.length === 0 &&
+  problems.length === 0 &&
+  notes.every(isOfRowNumbers) &&
   [...venues, ...rooms, ...travel].every(({ change }) => change !== "update") &&
   sheets.every(
     ({ kind, headers, mapping }) =>

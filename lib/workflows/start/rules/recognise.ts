@@ -1,3 +1,4 @@
+import { withOfficeColumns } from "@/lib/core/directory/rules/office-phones"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { SCHEDULE_FIELDS } from "@/lib/core/meetings/rules/import/fields"
 import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
@@ -108,7 +109,12 @@ export function recogniseTables(tables: readonly Table[], today: string, fileNam
     const schedule = table.rows.length > 0 ? asSchedule(table, today) : null
     if (!people || !schedule) return []
     const kind = table.hidden ? null : kindOf(table, people, schedule, alone)
-    const readAs = { people: choiceOf(people, index), schedule: choiceOf(schedule.sheet, index) }
+    const asList = choiceOf(people, index)
+    const readAs = {
+      people: asList,
+      directory: withOfficeColumns(asList, tables),
+      schedule: choiceOf(schedule.sheet, index),
+    }
     const body = bodyOfList([...headingsOf(table), table.sheet, ...(alone ? [fileName] : [])])
     const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), readAs, body }
     const times = kind === "schedule" && schedule.dated ? schedule.times : []

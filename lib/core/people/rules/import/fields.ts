@@ -58,6 +58,33 @@ export const PEOPLE_FIELDS: readonly (FieldSpec & { key: ImportField })[] = IMPO
   unless: UNLESS[key],
 }))
 
+/** Columns that only the directory keeps, as further numbers of a person. */
+const OFFICE_PHONES = [
+  {
+    key: "officePhone",
+    synonyms: [
+      "办公电话",
+      "办公室电话",
+      "座机",
+      "固定电话",
+      "固话",
+      "单位电话",
+      "办公号码",
+      "Office phone",
+      "Landline",
+    ],
+    unless: ["手机", "移动", "家庭", "住宅", "紧急"],
+  },
+  {
+    key: "extension",
+    synonyms: ["内线", "内线电话", "内线号码", "分机", "Extension"],
+    unless: ["手机", "移动", "电话"],
+  },
+] as const satisfies readonly FieldSpec[]
+export const OFFICE_PHONE_KEYS = OFFICE_PHONES.map(({ key }) => key)
+export const OFFICE_PHONE_COLUMNS: readonly string[] = OFFICE_PHONE_KEYS
+export const WITH_OFFICE_PHONES: readonly FieldSpec[] = [...PEOPLE_FIELDS, ...OFFICE_PHONES]
+
 /** The maximum length of other cells. */
 const CELL_LIMIT = 200
 

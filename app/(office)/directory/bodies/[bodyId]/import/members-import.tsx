@@ -10,7 +10,7 @@ import { useList } from "@/components/ui/use-list"
 import { DayField } from "@/components/ui/when-field"
 import type { MembersPreview } from "@/lib/core/directory/queries/import-members"
 import type { MembersImported } from "@/lib/core/directory/store/import-members"
-import { IMPORT_FIELDS } from "@/lib/core/people/rules/import/fields"
+import { IMPORT_FIELDS, OFFICE_PHONE_KEYS } from "@/lib/core/people/rules/import/fields"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { decodeOutcome } from "@/lib/kernel/encoded"
 import { importMembersAction, previewMembersAction } from "../../../actions"
@@ -31,9 +31,10 @@ export function MembersImport({ bodyId, proposedDay }: { bodyId: string; propose
     label: key === "duty" ? t("member.role") : key === "rank" ? t("member.rank") : people(`fields.${key}`),
     required: key === "name",
   }))
+  const officePhones = OFFICE_PHONE_KEYS.map((key) => ({ key, label: t(`import.${key}`), required: false }))
   return (
     <ImportWizard<MembersPreview, MembersImported>
-      fields={fields}
+      fields={[...fields, ...officePhones]}
       kinds={CATEGORIES.map((value) => ({ value, label: people(`category.${value}`) }))}
       lead={t("import.lead")}
       preview={(file, choices) => previewMembersAction({ bodyId, file, choices }).then(decodeOutcome)}
