@@ -30,7 +30,7 @@ export type FilePart = {
   /** Its first rows as text, so that the user knows it again. */
   glimpse: string
   /** How the importers of people and of schedules read it, whichever it is. Null for a file without sheets. */
-  readAs: (Record<"people" | "schedule", SheetChoice> & { directory?: SheetChoice }) | null
+  readAs: (Record<"people" | "schedule", SheetChoice> & Partial<Record<"phoneList" | "members", SheetChoice>>) | null
   /** The body that its heading names, for a list that goes into the directory. */
   body?: ListedBody | null
 }

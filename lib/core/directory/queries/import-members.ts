@@ -18,10 +18,9 @@ import { aside } from "@/lib/platform/aside"
 import { db, type Tx } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
+import { directoryColumns } from "../rules/columns"
 import { withListNumbers } from "../rules/list-numbers"
 import { PLACE_FIELDS, valuesOfPlace } from "../rules/member-values"
-import { withOfficeColumns } from "../rules/office-phones"
-import { withRoleColumn } from "../rules/role-column"
 import type { BodyHead } from "../schema/body"
 import { bodyFor, holdsOn } from "./bodies"
 import { type PlannedWithPhones, plannedOfficePhones } from "./office-phones"
@@ -95,10 +94,7 @@ export async function plannedMembers(
 ): Promise<Outcome<PlannedWithPhones>> {
   const read = await aside("readTables", file)
   if (!read.ok) return read
-  const guessed = (): SheetChoice[] =>
-    guessSheets(read.value)
-      .map((sheet) => (body.kind === "staff" ? { ...sheet, kind: "STAFF" } : withRoleColumn(sheet, read.value)))
-      .map((sheet) => withOfficeColumns(sheet, read.value))
+  const guessed = (): SheetChoice[] => guessSheets(read.value).map((sheet) => directoryColumns(sheet, read.value, body))
   const sheets = chosenSheets(read.value, choices?.sheets ?? guessed())
   const situation = await situationOfBody(tx, actor, body.id, namesIn(read.value, sheets), await officeDay(now, tx))
   const plan = planImport(read.value, sheets, choices?.resolutions ?? {}, { ...situation, rolesIn: "body" })

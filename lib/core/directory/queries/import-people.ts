@@ -17,7 +17,7 @@ import { db, type Tx } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { mayOpenDirectory } from "../policy"
-import { withOfficeColumns } from "../rules/office-phones"
+import { directoryColumns } from "../rules/columns"
 import { asDirectoryPlan, withoutLists } from "../rules/phone-list"
 import { type PlannedWithPhones, plannedOfficePhones } from "./office-phones"
 import { readOnlyPersons } from "./person"
@@ -35,7 +35,7 @@ export async function plannedPeople(
   if (!read.ok) return read
   const tables = read.value
   const given = choices ?? {
-    sheets: guessSheets(tables).map((sheet) => withOfficeColumns(sheet, tables)),
+    sheets: guessSheets(tables).map((sheet) => directoryColumns(sheet, tables, null)),
     resolutions: {},
   }
   const sheets = chosenSheets(tables, given.sheets.map(withoutLists))

@@ -6,7 +6,7 @@ import { mapColumns, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 const ROLE_HEADING = /^(在?.{0,3}(常委会|委员会|专委会|工委|主任会议)|人大|机构|本会)[内中]?(担任|所任)?(职务|任职)$/
 
 /** A column such as 常委会职务 holds the roles. The other columns are read again without it, because it may have been taken for the post. */
-function withHeadedRoles<Sheet extends SheetChoice>(sheet: Sheet, { rows }: Table): Sheet | null {
+export function withHeadedRoles<Sheet extends SheetChoice>(sheet: Sheet, { rows }: Table): Sheet | null {
   const header = rows[sheet.headerRow] ?? []
   const duty = header.findIndex((cell) => ROLE_HEADING.test(textOf(cell).replace(/\s/g, "")))
   if (duty < 0) return null

@@ -30,8 +30,10 @@ export const importJobs = <File>(files: readonly { file: File; parts: readonly F
     }),
   )
 
-const forDirectory = (part: FilePart): FilePart =>
-  part.readAs?.directory ? { ...part, readAs: { ...part.readAs, people: part.readAs.directory } } : part
+function forDirectory(part: FilePart): FilePart {
+  const people = part.readAs?.[part.body ? "members" : "phoneList"]
+  return part.readAs && people ? { ...part, readAs: { ...part.readAs, people } } : part
+}
 
 /** The same for the office itself, which takes no schedule. Phone lists come first, and then each body's list on its own. */
 export function officeJobs<File>(files: readonly { file: File; parts: readonly FilePart[] }[]): ImportJob<File>[] {

@@ -1,4 +1,4 @@
-import { withOfficeColumns } from "@/lib/core/directory/rules/office-phones"
+import { directoryColumns } from "@/lib/core/directory/rules/columns"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { SCHEDULE_FIELDS } from "@/lib/core/meetings/rules/import/fields"
 import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
@@ -109,13 +109,14 @@ export function recogniseTables(tables: readonly Table[], today: string, fileNam
     const schedule = table.rows.length > 0 ? asSchedule(table, today) : null
     if (!people || !schedule) return []
     const kind = table.hidden ? null : kindOf(table, people, schedule, alone)
+    const body = bodyOfList([...headingsOf(table), table.sheet, ...(alone ? [fileName] : [])])
     const asList = choiceOf(people, index)
     const readAs = {
       people: asList,
-      directory: withOfficeColumns(asList, tables),
+      phoneList: directoryColumns(asList, tables, null),
+      members: directoryColumns(asList, tables, body ?? { kind: "list" }),
       schedule: choiceOf(schedule.sheet, index),
     }
-    const body = bodyOfList([...headingsOf(table), table.sheet, ...(alone ? [fileName] : [])])
     const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), readAs, body }
     const times = kind === "schedule" && schedule.dated ? schedule.times : []
     return [{ part, times, title: kind === null ? "" : titleIn(headingsOf(table)) }]

@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from "vitest"
 import { previewMembers } from "@/lib/core/directory/queries/import-members"
 import { previewPeople } from "@/lib/core/directory/queries/import-people"
+import { importMembers } from "@/lib/core/directory/store/import-members"
 import { importPeople } from "@/lib/core/directory/store/import-people"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { ImportPreview } from "@/lib/kernel/sheets/import"
@@ -70,6 +71,27 @@ test("the first steps of an office keep office numbers too", async () => {
   const { digest } = accepted(await previewPeople(admin, input))
   accepted(await importPeople(admin, { ...input, digest }))
   expect(await numbersOf("韩雪梅")).toEqual(["13800000010", "8401"])
+})
+
+test("the first steps of an office read 常委会职务 as the role, and leave the post", async () => {
+  accepted(await importList("姓名,单位,职务,手机\n欧阳明华,县总工会,主席,13800000011"))
+  const file = sheetOf("县人大常委会组成人员名单\n姓名,单位,常委会职务,手机\n欧阳明华,县总工会,副主任,13800000011")
+  const { parts } = recogniseTables(accepted(await readTables(file)), "2027-01-05")
+  const [job] = officeJobs([{ file, parts }])
+  expect(job?.body).toBeDefined()
+  const { bodyId } = await bodyWith(admin, "常委会", "姓名\n卫长青")
+  const input = { bodyId, fromDay: "", file, choices: job?.choices ?? null }
+  const { digest } = accepted(await previewMembers(admin, input, NOW))
+  accepted(await importMembers(admin, { ...input, digest }, NOW))
+  const member = await db().bodyMember.findFirst({ where: { person: { name: "欧阳明华" } }, include: { person: true } })
+  expect(member).toMatchObject({ role: "副主任", person: { post: "主席" } })
+})
+
+test("a phone list does not take 常委会职务 for the post, and says that it is not read", async () => {
+  accepted(await importList("姓名,职务,手机\n蒋文斌,财政局局长,13800000012"))
+  const { rows, notes } = await previewOf("姓名,常委会职务,手机\n蒋文斌,委员,13800000012")
+  expect(rows).toMatchObject([{ status: "unchanged" }])
+  expect(JSON.stringify(notes)).toContain("常委会职务")
 })
 
 test("an office number that cannot be read is named at its cell", async () => {

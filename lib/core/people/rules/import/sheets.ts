@@ -40,7 +40,7 @@ function infoOf(table: Table, choice: SheetChoice): SheetInfo {
     hidden: table.hidden ?? false,
     rowCount: headerRow < 0 && !include ? 0 : rowsUnder(table.rows, headerRow),
     head: headOf(table.rows.slice(0, Math.max(HEAD_ROWS, 1)), (cell) => textOf(cell as Cell)),
-    unmapped: mapColumns(table.rows, headerRow, PEOPLE_FIELDS).unmapped.filter(({ column }) => !read.has(column)),
+    unmapped: mapColumns(table.rows, headerRow, []).unmapped.filter(({ column }) => !read.has(column)),
   }
 }
 
