@@ -68,6 +68,9 @@ async function bundle(modules, options) {
 /** Compiles `huiwu check`. Returns the files that were read. */
 export const compileCheck = (options = {}) => bundle([IN_ONE_FILE], { plugins: [packages], ...options })
 
+/** Compiles any module into a folder of its own. Returns the files that were read. */
+export const compileInto = (outdir, module) => bundle([module], { outdir, splitting: true, plugins: [packages] })
+
 export async function compile() {
   const modules = [...new Set([...ENTRIES, ...modulesRunAside()])]
   rmSync(COMPILED, { recursive: true, force: true })

@@ -1,7 +1,7 @@
 // `npm test [-- <noun> … [--journeys] | --changed [REV]]`. The linter and the type checker come first, and the run stops when they
 // fail. It ends with the line "N passed, N failed"; whatever could not be run counts as failed. Above it stand the times, the tests
 // that were skipped, and what failed.
-import { mkdirSync } from "node:fs"
+import { mkdirSync, rmSync } from "node:fs"
 import { moduleLoader, root } from "./load.mjs"
 import { browser } from "./test/browser.mjs"
 import { beside, fail, finish, hasFailed, vitest } from "./test/steps.mjs"
@@ -10,6 +10,8 @@ const NEXT = "node_modules/next/dist/bin/next"
 
 process.chdir(root)
 mkdirSync("test-results", { recursive: true })
+// What earlier runs have compiled (tests/support/crash-loader.mjs).
+rmSync("test-results/scripts", { recursive: true, force: true })
 const load = await moduleLoader({ fromSources: true })
 const { testsAskedFor } = await load("tests/support/select/asked")
 const { isGenerated, isStale } = await load("lib/cli/build")

@@ -1,10 +1,10 @@
 import { chmodSync, mkdtempSync, rmSync } from "node:fs"
-import { tmpdir } from "node:os"
 import path from "node:path"
 import { migrate } from "@/lib/platform/migrate"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
 import { urlOf } from "@/lib/platform/postgres/place"
 import { killDatabase, type Trial, undisturbed } from "./crash-rounds"
+import { scratch } from "./test-server"
 import { ask } from "./whole-state"
 
 /** A server of its own, whose process is killed `rounds` times while the trial's script runs, and comes back by itself. */
@@ -12,7 +12,7 @@ export async function killedDatabase(
   prepare: (server: string, from: string) => Promise<Trial>,
   rounds: number,
 ): ReturnType<typeof killDatabase> {
-  const data = mkdtempSync(path.join(tmpdir(), "huiwu-killed-"))
+  const data = mkdtempSync(path.join(scratch(), "huiwu-killed-"))
   chmodSync(data, 0o711)
   let tell = (): void => undefined
   const server = await startEmbedded(data, { onRecovered: () => tell() })

@@ -22,7 +22,7 @@ const SETTINGS = { max_connections: "300", fsync: "off", full_page_writes: "off"
 const IN_MEMORY = "/dev/shm"
 
 /** Each clone is a thousand new files. They are made in memory where that has four gigabytes to spare. */
-function scratch(): string {
+export function scratch(): string {
   const room = existsSync(IN_MEMORY) ? statfsSync(IN_MEMORY) : undefined
   return room && room.bavail * room.bsize > 4e9 ? IN_MEMORY : tmpdir()
 }

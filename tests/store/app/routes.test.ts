@@ -228,12 +228,17 @@ describe("what is posted", () => {
     expect(taken()).toBe(0)
   })
 
-  it.each(each(posts))("%s is refused as soon as it turns out to be too large", async (_, route) => {
+  // All at once: each waits for the end of its body.
+  it("is refused by every route as soon as it turns out to be too large", async () => {
     await signIn()
-    const { body, taken, ended } = endless()
-    expect((await ask(route, { headers: { origin: HOST }, body })).status).toBe(413)
-    expect(taken()).toBeLessThanOrEqual((limitsOf(route.run)?.bytes ?? 0) + 2 * 65_536)
-    await ended
+    await Promise.all(
+      posts.map(async (route) => {
+        const { body, taken, ended } = endless()
+        expect.soft((await ask(route, { headers: { origin: HOST }, body })).status, route.name).toBe(413)
+        expect.soft(taken(), route.name).toBeLessThanOrEqual((limitsOf(route.run)?.bytes ?? 0) + 2 * 65_536)
+        await ended
+      }),
+    )
   })
 
   it("is not waited for without end", async () => {

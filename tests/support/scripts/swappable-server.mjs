@@ -4,10 +4,14 @@ import { subscribe } from "node:diagnostics_channel"
 import { once } from "node:events"
 import { createServer } from "node:net"
 import { setTimeout as pause } from "node:timers/promises"
+import { setFlagsFromString } from "node:v8"
 
 const port = Number(process.env.HUIWU_SWAP_PORT)
 // The processes beside the server load this file too.
 delete process.env.HUIWU_SWAP_PORT
+
+// An office's server collects early to save memory. This one has memory to spare, and processor time is short.
+setFlagsFromString("--heap-growing-percent=200")
 
 const beside = new Set()
 subscribe("child_process", ({ process: child }) => {
