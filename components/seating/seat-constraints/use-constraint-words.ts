@@ -5,6 +5,7 @@ import { seatWords } from "@/components/seating/seat-map/seat-words"
 import type { Constraint, Where, Who } from "@/lib/seating/schema/constraint"
 import type { ConstraintsDto } from "@/lib/seating/schema/constraints-page"
 import type { Infeasible } from "@/lib/seating/schema/infeasible"
+import { useSeatingWords } from "../seat-editor/use-words"
 
 /** The number of names shown before "and n more". */
 const SHOWN = 4
@@ -22,7 +23,7 @@ function lazily<T>(make: () => T): () => T {
 export function useConstraintWords(plan: Pick<ConstraintsDto, "people" | "groups" | "seats" | "tables">) {
   const t = useTranslations("constraints")
   const venues = useTranslations("venues")
-  const categories = useTranslations("seating.category")
+  const { category: categories } = useSeatingWords()
   const personOf = lazily(() => new Map(plan.people.map((person) => [person.id, person])))
   const groupOf = lazily(() => new Map(plan.groups.map((group) => [group.id, group.name])))
   const seatOf = lazily(() => new Map(plan.seats.map((seat) => [seat.id, seat])))

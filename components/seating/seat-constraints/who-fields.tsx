@@ -1,11 +1,11 @@
 "use client"
 
-import { useTranslations } from "next-intl"
 import { Picker } from "@/components/core/directory/picker"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { personCandidate } from "@/lib/seating/rules/person-candidate"
 import { TRAITS, type Who } from "@/lib/seating/schema/constraint"
 import type { ConstraintsDto } from "@/lib/seating/schema/constraints-page"
+import { useSeatingWords } from "../seat-editor/use-words"
 import { TickList } from "./tick-list"
 import { useConstraintWords } from "./use-constraint-words"
 
@@ -20,7 +20,7 @@ export function WhoFields({
   onChange: (who: Who) => void
 }) {
   const { t } = useConstraintWords(plan)
-  const category = useTranslations("seating.category")
+  const { category } = useSeatingWords()
   return (
     <fieldset className="m-0 grid min-w-0 gap-3 border-0 p-0">
       <legend className="mb-1 font-semibold text-[15px]">{t("form.who")}</legend>

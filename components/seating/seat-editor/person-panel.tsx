@@ -58,7 +58,7 @@ export function PersonPanel({
     )
   }
   const way = seat && seat.area !== "stage" ? wayTo(seat, geometry) : null
-  const identity = [t(`category.${person.category}`), person.duty, person.unit, person.post].filter(Boolean).join(" · ")
+  const identity = [words.category(person.category), person.duty, person.unit, person.post].filter(Boolean).join(" · ")
   return (
     <Panel
       title={person.shownName}

@@ -23,7 +23,7 @@ type Listed = {
 /** The list alternative to the drawing: everybody with their seat in walking order, with the same actions. */
 export function PlanTable({ scene, hand, onSelect, onMove }: Listed) {
   const { plan, index, mayEdit } = scene
-  const { t } = useSeatingWords()
+  const { t, assembly } = useSeatingWords()
   const chosen = useHandState(hand.store, (state) => state.chosen)
   const [filter, setFilter] = useState<ListFilter>("")
   const [asked, setPage] = useState(1)
@@ -78,7 +78,7 @@ export function PlanTable({ scene, hand, onSelect, onMove }: Listed) {
               </th>
               <th className="px-4 py-2 font-medium">{t("list.seat")}</th>
               <th className="px-2 py-2 font-medium">{t("list.name")}</th>
-              <th className="px-2 py-2 font-medium">{t("list.group")}</th>
+              <th className="px-2 py-2 font-medium">{t("list.group", { assembly })}</th>
               <th className="hidden px-2 py-2 font-medium sm:table-cell">{t("panel.why")}</th>
               {mayEdit ? <th className="hidden px-2 py-2 font-medium sm:table-cell">{t("list.actions")}</th> : null}
             </tr>
@@ -121,7 +121,7 @@ function PersonRow({ scene, hand, person, onSelect, onMove }: Listed & { person:
           {person.shownName}
         </button>
       </td>
-      <td className="px-2 py-1 text-ink-2">{person.groupName || person.unit || t(`category.${person.category}`)}</td>
+      <td className="px-2 py-1 text-ink-2">{person.groupName || person.unit || words.category(person.category)}</td>
       <td className="hidden px-2 py-1 text-ink-2 sm:table-cell">{place ? words.reason(place.reason) : ""}</td>
       {mayEdit ? (
         <td className="hidden whitespace-nowrap px-2 py-1 sm:table-cell">

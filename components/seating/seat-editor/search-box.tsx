@@ -90,7 +90,7 @@ export function SearchBox({
         aria-controls={`${id}-list`}
         aria-activedescendant={shown && found[at] ? `${id}-${at}` : undefined}
         className={inputClass}
-        placeholder={t("search.placeholder")}
+        placeholder={t("search.placeholder", { assembly: words.assembly })}
         value={query}
         onChange={(event) => {
           setQuery(event.target.value)

@@ -19,7 +19,7 @@ export function SelectionPanel({
   hand: Hand
   open: (dialog: OpenDialog) => void
 }) {
-  const { t } = useSeatingWords()
+  const { t, category } = useSeatingWords()
   const chosen = useHandState(hand.store, (state) => state.chosen)
   const ids = [...chosen].flatMap((seatId) => index.taken.get(seatId)?.participationId ?? [])
   const locked = ids.filter((id) => index.placeOf.get(id)?.locked).length
@@ -29,7 +29,7 @@ export function SelectionPanel({
     const person = people.get(id)
     if (!person) continue
     const deputy = person.category === "DEPUTY" && person.groupId !== null
-    const name = deputy ? person.groupName : t(`category.${person.category}`)
+    const name = deputy ? person.groupName : category(person.category)
     const known = counts.get(name)
     if (known) known.count++
     else counts.set(name, { count: 1, place: deputy ? (groupPlace.get(person.groupId ?? "") ?? null) : null })

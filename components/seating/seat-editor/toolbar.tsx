@@ -48,7 +48,7 @@ export function Toolbar({
   onGroup: () => void
   entries: MenuEntry[]
 }) {
-  const { t } = useSeatingWords()
+  const { t, assembly } = useSeatingWords()
   const undoing = useTranslations("undo")
   const tool = useHandState(hand.store, (state) => state.tool)
   const inGroup = useHandState(hand.store, ({ selectedId }) => groupOfSelected(selectedId, index, people) !== null)
@@ -88,7 +88,7 @@ export function Toolbar({
             onClick={onGroup}
           >
             <Users size={15} aria-hidden="true" />
-            {t("toolbar.group")}
+            {t("toolbar.group", { assembly })}
           </button>
         </>
       ) : null}

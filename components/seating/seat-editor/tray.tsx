@@ -28,7 +28,7 @@ const kindOf = (person: SeatingPerson): string => (person.category === "DEPUTY" 
  * selected empty seat); they can also be dragged. On a narrow screen this is a sheet at the bottom.
  */
 export function Tray({ people, why, carriedIds, mayEdit, onPick, onPickMany, onGrip }: Props) {
-  const { t } = useSeatingWords()
+  const { t, category } = useSeatingWords()
   const [all, setAll] = useState(false)
   const [open, setOpen] = useState(false)
   const [kind, setKind] = useState<string | null>(null)
@@ -109,7 +109,7 @@ export function Tray({ people, why, carriedIds, mayEdit, onPick, onPickMany, onG
                   >
                     <span>{person.shownName}</span>
                     <span className="min-w-0 truncate text-[13px] text-ink-2">
-                      {t(`category.${person.category}`)}
+                      {category(person.category)}
                       {person.groupName || person.unit ? ` · ${person.groupName || person.unit}` : ""}
                     </span>
                     {why(person) ? <span className="w-full text-[13px] text-amber">{why(person)}</span> : null}

@@ -17,13 +17,13 @@ export function useLooks(
   groupPlace: ReadonlyMap<string, number>,
   only: string | null,
 ): SeatLooks {
-  const { t } = useSeatingWords()
+  const { t, category } = useSeatingWords()
   const locale = useLocale()
   const [memory] = useState<{ looks: SeatLooks }>({ looks: {} })
   return useMemo(() => {
     const problems = new Set(plan.findings.flatMap((finding) => (blocksPublishing(finding) ? finding.seatIds : [])))
     const spoken = (person: SeatingPerson): string =>
-      phrases([person.shownName, person.groupName || t(`category.${person.category}`)], locale)
+      phrases([person.shownName, person.groupName || category(person.category)], locale)
     const input = {
       seats,
       people,
@@ -41,5 +41,18 @@ export function useLooks(
     // Only a cache: the result does not depend on it.
     memory.looks = seatLooks(input, memory.looks)
     return memory.looks
-  }, [memory, plan.findings, plan.holds, plan.reserves, plan.groups, seats, people, groupPlace, only, t, locale])
+  }, [
+    memory,
+    plan.findings,
+    plan.holds,
+    plan.reserves,
+    plan.groups,
+    seats,
+    people,
+    groupPlace,
+    only,
+    t,
+    locale,
+    category,
+  ])
 }

@@ -1,7 +1,10 @@
 "use client"
 
 import { useLocale, useTranslations } from "next-intl"
+import { useCallback } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { seatWords } from "@/components/seating/seat-map/seat-words"
+import type { Category } from "@/lib/core/people/schema"
 import type { Seat } from "@/lib/core/venues/schema"
 import { messageWith, plainValues } from "@/lib/kernel/sentence"
 import { reasonValues, wordValues } from "@/lib/seating/rules/word-values"
@@ -12,8 +15,16 @@ export function useSeatingWords() {
   const t = useTranslations("seating")
   const locale = useLocale()
   const venues = useTranslations("venues")
+  const assembly = useAssembly()
+  const category = useCallback(
+    (code: Category): string =>
+      code === "DEPUTY" && assembly !== "congress" ? t("member", { assembly }) : t(`category.${code}`),
+    [t, assembly],
+  )
   return {
     t,
+    assembly,
+    category,
     seat: (seat: Seat | undefined): string => (seat ? seatWords(venues, seat) : t("noSeat")),
     reason: (reason: SeatReason | null): string =>
       reason
