@@ -3,13 +3,14 @@ import { useState } from "react"
 import { TextField } from "@/components/ui/field"
 import { Callout } from "@/components/ui/panel"
 import { ThumbButton } from "@/components/ui/thumb-button"
+import { useDraft } from "../use-draft"
 import { CARD, type Phone } from "./trip-cards"
 
 /** Tells the dispatcher of a breakdown or a delay. `isUnsent`: such a report is still on the phone. */
 export function TroubleReport({ tripId, phone, isUnsent }: { tripId: string; phone: Phone; isUnsent: boolean }) {
   const t = useTranslations("carAccounts")
-  const [phase, setPhase] = useState<"closed" | "open" | "reported">("closed")
-  const [note, setNote] = useState("")
+  const [note, setNote] = useDraft(`trouble ${tripId}`)
+  const [phase, setPhase] = useState<"closed" | "open" | "reported">(note === "" ? "closed" : "open")
   const report = (kind: "breakdown" | "delay"): void => {
     phone.record({ kind, tripId, note: note.trim() })
     setNote("")

@@ -6,6 +6,7 @@ import { clockText } from "@/lib/kernel/day-minutes"
 import { cardCarWords, dayWords } from "@/lib/veterans/rules/day-words"
 import { LONGEST_NOTE, LONGEST_WISH, type StopCard, type StopResult } from "@/lib/veterans/schema/phone"
 import type { TeamDeed } from "@/lib/veterans/schema/round"
+import { useDraft } from "../use-draft"
 
 export const resultWords = (result: StopResult, checkUp: boolean, t: Say<"veterans">): string =>
   result === "visited"
@@ -22,7 +23,7 @@ export function StopPanel({ card, checkUp, today, record }: Props) {
   const t = useTranslations("veterans")
   const locale = useLocale()
   const [typing, setTyping] = useState<"wish" | "declined" | null>(null)
-  const [text, setText] = useState("")
+  const [text, setText] = useDraft(`${typing} ${card.personId}`)
   const [settled, setSettled] = useState(false)
   const { personId, result, minute, lastWish } = card
   useEffect(() => {
