@@ -92,7 +92,7 @@ export function RequestForm(props: Props) {
         ) : null}
       </FieldGroup>
       <FieldGroup least={180}>
-        <DayField name="day" label={t("request.day")} defaultValue={given.day} required />
+        <DayField name="day" endField="backDay" label={t("request.day")} defaultValue={given.day} required />
         <TimeField name="time" endField="backTime" label={t("request.time")} defaultValue={given.time} required />
         <SelectField name="timeIs" label={t("request.timeIs")} defaultValue={given.timeIs}>
           {optionsFor(["leave", "arrive"], (timeIs) => t(`request.${timeIs}`))}

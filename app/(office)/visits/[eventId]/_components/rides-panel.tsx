@@ -61,7 +61,7 @@ function RideDialog({
           defaultValue={ride ? dayOf(fromMinutes(ride.at), event.zone) : event.startsOn}
           required
         />
-        <TimeField name="time" label={t("rides.time")} defaultValue={clock(ride?.at)} required />
+        <TimeField name="time" endField="backTime" label={t("rides.time")} defaultValue={clock(ride?.at)} required />
         <TimeField
           name="backTime"
           label={t("rides.backTime")}

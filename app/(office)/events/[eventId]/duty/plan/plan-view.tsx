@@ -149,7 +149,14 @@ export async function PlanView({ eventId, asked }: Props) {
         </Panel>
         <form className="flex flex-wrap items-end gap-3">
           {(["from", "to"] as const).map((end) => (
-            <DayField key={end} name={end} label={t(`days.${end}`)} required defaultValue={given[end]} />
+            <DayField
+              key={end}
+              name={end}
+              endField={end === "from" ? "to" : undefined}
+              label={t(`days.${end}`)}
+              required
+              defaultValue={given[end]}
+            />
           ))}
           {DUTY_ROLES.map((role) => (
             <TextField
