@@ -3,6 +3,7 @@ import { setDisabled } from "@/lib/core/accounts/store/access"
 import { itemInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import { openItem } from "@/lib/follow-up/follow-up/store/items"
 import { db } from "@/lib/platform/db"
+import { setUpRoll } from "@/lib/veterans/store/roll"
 import { workOfLeavers } from "@/lib/workflows/inbox/queries/leavers"
 import { accepted, NOW } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
@@ -50,4 +51,16 @@ it("names what is open in the name of a disabled account, until each has been gi
   await db().carRule.updateMany({ data: { dispatcherId: second.id } })
   await db().followUpItem.updateMany({ data: { supervisorId: second.id } })
   expect(await kinds()).toEqual([])
+})
+
+it("names the veterans' roll when its last keeper has left", async () => {
+  const admin = await makeUser("head", "ADMINISTRATOR")
+  const keepers = [await makeUser("keeper", "ORGANISER"), await makeUser("other", "ORGANISER")]
+  accepted(await setUpRoll(keepers[0], { bodyId: null, keeperIds: keepers.map(({ id }) => id) }))
+  const titles = async () =>
+    (await workOfLeavers(admin, NOW, "zh-CN")).flatMap(({ lines }) => lines.map(({ title }) => title))
+  accepted(await setDisabled(admin, keepers[0].id, true))
+  expect(await titles()).not.toContain("老干部名册")
+  accepted(await setDisabled(admin, keepers[1].id, true))
+  expect(await titles()).toContain("老干部名册")
 })
