@@ -87,6 +87,22 @@ test("the first steps of an office read 常委会职务 as the role, and leave t
   expect(member).toMatchObject({ role: "副主任", person: { post: "主席" } })
 })
 
+test("工作单位及职务 does not put a known person's unit into their post", async () => {
+  accepted(await importList("姓名,单位,职务\n沈国梁,县人大法工委,主任\n杨秀英,县妇联,副主席"))
+  const list = "姓名,工作单位及职务\n沈国梁,县人大法工委主任\n杨秀英,县妇联 主席"
+  const { bodyId } = await bodyWith(admin, "社建委", list)
+  const members = await db().bodyMember.findMany({
+    where: { bodyId },
+    include: { person: true },
+    orderBy: { id: "asc" },
+  })
+  expect(members).toMatchObject([
+    { role: "", person: { unit: "县人大法工委", post: "主任" } },
+    { role: "", person: { unit: "县妇联", post: "主席" } },
+  ])
+  expect(shown(await previewIn(bodyId, list))).toEqual(["unchanged", "unchanged"])
+})
+
 test("a phone list does not take 常委会职务 for the post, and says that it is not read", async () => {
   accepted(await importList("姓名,职务,手机\n蒋文斌,财政局局长,13800000012"))
   const { rows, notes } = await previewOf("姓名,常委会职务,手机\n蒋文斌,委员,13800000012")

@@ -15,6 +15,7 @@ import { isByLines, recordsIn } from "./records"
 import { keepPost } from "./role"
 import { givenFields, type ParsedRow, type ParsedSheet, parseRow } from "./row"
 import type { PersonRecord } from "./sheet-people"
+import { partKnownUnits } from "./unit-and-post"
 import { checkWithinFile } from "./within-file"
 
 export type PlannedCreate = {
@@ -170,6 +171,7 @@ export function planImport(
   const parsed = checkedRows(tables, choices, situation)
   const newGroups = checkGroups(parsed, situation.groups)
   checkWithinFile(parsed)
+  partKnownUnits(parsed, [...situation.existing, ...situation.officePeople])
   const { matched, candidates } = matchRows(parsed, situation.existing, situation.imported, resolutions)
   const unlisted = parsed.filter((row) => !matched.has(row) && !hasErrors(row.problems))
   const known = matchKnown(unlisted, situation.officePeople, resolutions, situation.unattended ?? false)

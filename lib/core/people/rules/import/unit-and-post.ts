@@ -1,0 +1,25 @@
+import { nameKey } from "@/lib/core/names/rules/normalise"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { PersonValues } from "../../schema"
+import type { ParsedRow } from "./row"
+
+/**
+ * A column 工作单位及职务 is read as the post, because nothing tells where the unit ends. Where it begins with the unit of a `known`
+ * person of that name, it is parted there.
+ */
+export function partKnownUnits(
+  rows: readonly ParsedRow[],
+  known: readonly Pick<PersonValues, "name" | "unit" | "post">[],
+): void {
+  const combined = rows.filter(({ cells, values }) => cells.unitAndPost && !cells.post && values.unit === "")
+  if (combined.length === 0) return
+  const byName = groupedBy(known, ({ name }) => nameKey(name))
+  for (const { values } of combined) {
+    const namesakes = byName.get(nameKey(values.name)) ?? []
+    if (namesakes.some(({ post }) => post === values.post)) continue
+    const units = namesakes.map(({ unit }) => unit).filter((unit) => values.post.startsWith(unit))
+    const [unit = ""] = units.sort((a, b) => b.length - a.length)
+    const post = values.post.slice(unit.length).replace(/^[\s，,、·]+/u, "")
+    if (unit !== "" && post !== "") Object.assign(values, { unit, post })
+  }
+}
