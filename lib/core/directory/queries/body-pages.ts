@@ -4,11 +4,12 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { mayOpenDirectory, mayRunDirectory } from "../policy"
+import { personOrder } from "../rules/order"
 import { pageOf } from "../rules/paging"
 import type { BodyHead, BodyMemberRow } from "../schema/body"
 import type { DirectoryView, Paged } from "../schema/inputs"
 import { bodyFor, holdsOn, memberRows, shownBodies } from "./bodies"
-import { foundBy, personOrder } from "./people"
+import { foundBy } from "./people"
 import { officeDay } from "./today"
 
 type BodyLine = BodyHead & { members: number; meetings: number }
@@ -32,8 +33,7 @@ export async function bodyLines(actor: Actor, now: Date): Promise<BodyLine[] | n
 }
 
 function memberOrder(sort: DirectoryView["sort"]): Prisma.BodyMemberOrderByWithRelationInput[] {
-  const ofPerson = personOrder(sort).map((person) => ({ person }))
-  if (sort === "" || ofPerson.length > 0) return ofPerson
+  if (sort === "") return []
   const field = sort.replace("-", "")
   const way = sort === field ? "asc" : "desc"
   return [field === "rank" ? { rank: { sort: way, nulls: "last" } } : { [field]: way }]
@@ -54,13 +54,11 @@ export async function membersPage(
   const where = { bodyId, ...time, person: await foundBy(view.q) }
   const { skip, take, ...paging } = pageOf(await db().bodyMember.count({ where }), view.page, size)
   const isEmpty = (await db().bodyMember.findFirst({ where: { bodyId }, select: { id: true } })) === null
-  return {
-    ...paging,
-    body,
-    today,
-    isEmpty,
-    rows: await memberRows(db(), where, { skip, take, orderBy: memberOrder(view.sort) }),
-  }
+  const ofPerson = personOrder(view.sort)
+  const rows = ofPerson
+    ? (await memberRows(db(), where)).sort(ofPerson).slice(skip, skip + take)
+    : await memberRows(db(), where, { skip, take, orderBy: memberOrder(view.sort) })
+  return { ...paging, body, today, isEmpty, rows }
 }
 
 export type KeeperChoice = { id: string; name: string; ticked: boolean }

@@ -10,6 +10,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db } from "@/lib/platform/db"
 import { mayOpenDirectory } from "../policy"
+import { byName, personOrder } from "../rules/order"
 import { pageOf } from "../rules/paging"
 import type { DirectoryPerson } from "../schema/body"
 import type { DirectoryView, Paged } from "../schema/inputs"
@@ -54,11 +55,18 @@ const containing = (query: string): Prisma.StringFilter => ({
   mode: /[a-z]/i.test(query) ? "insensitive" : "default",
 })
 
-/** A filter for the people whom a query finds by a part of name, unit or post, or by pinyin. */
-export async function foundByWords(query: string): Promise<Prisma.PersonWhereInput> {
+async function foundByWhole(query: string): Promise<Prisma.PersonWhereInput> {
   const spelt = IN_LETTERS.test(query) ? await namesSpelt(query) : []
   const name = containing(splitAnnotation(query).name || query)
   return { OR: [{ name }, { name: { in: spelt } }, { unit: containing(query) }, { post: containing(query) }] }
+}
+
+/** A filter for the people whom a query, or each of its words, finds by a part of name, unit or post, or by pinyin. */
+export async function foundByWords(query: string): Promise<Prisma.PersonWhereInput> {
+  const whole = await foundByWhole(query)
+  const words = query.split(/\s+/).filter(Boolean)
+  if (words.length < 2 || IN_LETTERS.test(query)) return whole
+  return { OR: [whole, { AND: await Promise.all(words.map(foundByWhole)) }] }
 }
 
 /** The same, or by the whole of one of their phone numbers. An empty query finds all. */
@@ -66,12 +74,6 @@ export const foundBy = async (query: string): Promise<Prisma.PersonWhereInput> =
   query === "" ? {} : { OR: [await foundByWords(query), { phone: query }, { otherPhones: { some: { phone: query } } }] }
 
 const BY_NAME = [{ name: "asc" }, { id: "asc" }] satisfies Prisma.PersonOrderByWithRelationInput[]
-
-/** The order that an address asks for, if it names a field of the person. */
-export function personOrder(sort: DirectoryView["sort"]): Prisma.PersonOrderByWithRelationInput[] {
-  const field = sort.replace("-", "")
-  return ["name", "unit", "post"].includes(field) ? [{ [field]: sort === field ? "asc" : "desc" }] : []
-}
 
 /** `near`: the query does not find this person, but differs from the name in one character. */
 export type FoundPerson = DirectoryPerson & { near?: true }
@@ -124,8 +126,10 @@ export async function peoplePage(
       view.body ? { memberships: { some: { ...current, bodyId: view.body } } } : {},
     ],
   }
-  const { skip, take, ...paging } = pageOf(await db().person.count({ where }), view.page, size)
-  const people = await db().person.findMany({ where, orderBy: [...personOrder(view.sort), ...BY_NAME], skip, take })
+  const select = { id: true, name: true, unit: true, post: true, phone: true }
+  const all = await db().person.findMany({ where, select, orderBy: { id: "asc" } })
+  const { skip, take, ...paging } = pageOf(all.length, view.page, size)
+  const people = all.sort(personOrder(view.sort) ?? byName).slice(skip, skip + take)
   const memberships = await db().bodyMember.findMany({
     where: { ...current, personId: { in: people.map(({ id }) => id) } },
     select: { personId: true, body: { select: { name: true } } },

@@ -26,7 +26,8 @@ export async function checkUnitName(tx: Tx, name: string, forUnit: string, input
   const isNeeded = row !== null && (row.enteredById !== "" || (await referredUnits(tx, [name])).length > 0)
   if (isNeeded || (await tx.person.count({ where: { unit: name } })) > 0)
     return refuse({ code: "unit_known", input, name })
-  return accept(null)
+  const joined = name.replace(/(?<=\p{Script=Han})\s+(?=\p{Script=Han})/gu, "")
+  return joined === name || joined === forUnit ? accept(null) : checkUnitName(tx, joined, forUnit, input)
 }
 
 /** Frees a name for the unit `forUnit`. Refusals: as `checkUnitName`. */

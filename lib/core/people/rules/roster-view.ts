@@ -40,13 +40,15 @@ const NEEDS: Readonly<Record<string, (row: RosterPerson) => boolean>> = {
 }
 
 /**
- * Searches by name or pinyin (from the start), by unit, post or group (anywhere), and by the last digits of the phone.
+ * Searches by name or pinyin (from the start), by unit, post or group (anywhere), and by the last digits of the phone. Of several words, each must be found.
  */
 function found(row: RosterPerson, search: string): boolean {
   const text = search.trim()
   if (text === "" || matchesKey(row.searchKey, text)) return true
   if (/^\d{3,}$/.test(text)) return row.phone.endsWith(text) || row.phone.startsWith(text)
-  return [row.unit, row.post, row.groupName, row.duty].some((words) => words.includes(text))
+  if ([row.unit, row.post, row.groupName, row.duty].some((words) => words.includes(text))) return true
+  const parts = text.split(/\s+/)
+  return parts.length > 1 && parts.every((part) => found(row, part))
 }
 
 export function filterRoster<P extends RosterPerson>(rows: readonly P[], filter: RosterFilter): P[] {

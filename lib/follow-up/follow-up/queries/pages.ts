@@ -94,7 +94,7 @@ export async function ledgerPage(actor: Actor, { view, order, q, page }: LedgerV
     ),
   }
   if (view === "ended" || q !== "") {
-    const where = q === "" ? { endedOn: { not: null } } : namedBy(q)
+    const where = q === "" ? { endedOn: { not: null } } : { OR: [namedBy(q), { AND: q.split(/\s+/).map(namedBy) }] }
     const { skip, take, ...paging } = pageOf(await db().followUpItem.count({ where }), page)
     const first = {
       due: [],

@@ -42,6 +42,8 @@ describe("what is shown", () => {
   it.each<[string, Partial<RosterFilter>, string[]]>([
     ["everybody", {}, ["欧阳志远", "丁一", "王𬱖"]],
     ["by initials", { search: "oyzy" }, ["欧阳志远"]],
+    ["by two words", { search: "oyzy 1004" }, ["欧阳志远"]],
+    ["by two words of which one is not there", { search: "oyzy 9999" }, []],
     ["by characters", { search: "志" }, ["欧阳志远"]],
     ["by the end of the phone", { search: "1004" }, ["欧阳志远"]],
     ["not by two digits", { search: "04" }, []],

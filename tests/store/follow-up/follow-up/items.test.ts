@@ -203,6 +203,7 @@ test("a search goes by deadline, deputies are no leaders, a clerk's acceptance s
   const { steps } = accepted(await enter(administrator, first.id, day, { kind: "accept" }))
   const words = { t: wordsFor("zh-CN", "followUp"), locale: "zh-CN", today: later } as const
   const lines = (await ledgerPage(clerk, ledgerView.parse({ q: "加固" }), on(later)))?.list.rows ?? []
+  expect((await ledgerPage(clerk, ledgerView.parse({ q: "固 加" }), on(later)))?.list.rows).toEqual(lines)
   accepted(await draftCircular(clerk, { month: "2020-01" }, on("2031-05-01")))
   const made = await circularOf("2020-01", on("2031-05-01"))
   expect({

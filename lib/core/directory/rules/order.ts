@@ -1,0 +1,16 @@
+import type { DirectoryView } from "../schema/inputs"
+
+const PINYIN = new Intl.Collator("zh-CN", { numeric: true })
+const FIELDS = ["name", "unit", "post"] as const
+
+type Sorted = Record<(typeof FIELDS)[number], string>
+
+/** The order of pinyin that an address asks for, if it names a field of the person. The database knows only the order of code points. */
+export function personOrder(sort: DirectoryView["sort"]): ((a: Sorted, b: Sorted) => number) | null {
+  const field = FIELDS.find((name) => name === sort.replace("-", ""))
+  if (!field) return null
+  const way = sort === field ? 1 : -1
+  return (a, b) => way * PINYIN.compare(a[field], b[field]) || PINYIN.compare(a.name, b.name)
+}
+
+export const byName = (a: Sorted, b: Sorted): number => PINYIN.compare(a.name, b.name)
