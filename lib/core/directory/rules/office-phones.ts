@@ -1,4 +1,4 @@
-import { OFFICE_PHONE_COLUMNS, WITH_OFFICE_PHONES } from "@/lib/core/people/rules/import/fields"
+import { isOfficePhone, OFFICE_PHONE_KEYS, WITH_OFFICE_PHONES } from "@/lib/core/people/rules/import/fields"
 import type { ImportPlan } from "@/lib/core/people/rules/import/plan"
 import type { ParsedRow } from "@/lib/core/people/rules/import/row"
 import { personPhone } from "@/lib/core/people/rules/phone"
@@ -11,8 +11,8 @@ import { withFurtherChanges } from "./further-changes"
 export function withOfficeColumns(sheet: SheetChoice, tables: readonly Table[]): SheetChoice {
   const { mapping } = mapColumns(tables[sheet.index]?.rows ?? [], sheet.headerRow, WITH_OFFICE_PHONES)
   const found = Object.entries(mapping)
-  if (!found.some(([key]) => OFFICE_PHONE_COLUMNS.includes(key))) return sheet
-  const phones = found.filter(([key]) => key === "phone" || OFFICE_PHONE_COLUMNS.includes(key))
+  if (!found.some(([key]) => isOfficePhone(key))) return sheet
+  const phones = found.filter(([key]) => key === "phone" || isOfficePhone(key))
   const others = Object.entries(sheet.mapping).filter(
     ([key, column]) => key !== "phone" && !phones.some(([, taken]) => taken === column),
   )
@@ -42,7 +42,7 @@ function readCell(cell: string): ReadNumber[] {
 function officePhonesIn({ cells }: ParsedRow): { phones: string[]; problems: CellProblem[] } {
   const phones = new Set<string>()
   const problems: CellProblem[] = []
-  for (const field of OFFICE_PHONE_COLUMNS) {
+  for (const field of OFFICE_PHONE_KEYS) {
     const cell = cells[field] ?? ""
     for (const read of readCell(cell))
       if ("phone" in read) phones.add(read.phone)

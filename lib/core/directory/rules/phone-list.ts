@@ -1,4 +1,4 @@
-import { OFFICE_PHONE_COLUMNS } from "@/lib/core/people/rules/import/fields"
+import { OFFICE_PHONE_KEYS } from "@/lib/core/people/rules/import/fields"
 import type { ImportPlan } from "@/lib/core/people/rules/import/plan"
 import { PERSON_FIELDS } from "@/lib/core/people/schema/fields"
 import { type FieldChange, rowKey, type SheetChoice } from "@/lib/kernel/sheets/import"
@@ -7,7 +7,7 @@ import type { PersonDetails } from "../schema/inputs"
 /** The columns of a phone list: a person's own details, and the numbers of its rows. */
 export const PHONE_LIST_FIELDS: readonly string[] = [
   ...PERSON_FIELDS,
-  ...OFFICE_PHONE_COLUMNS,
+  ...OFFICE_PHONE_KEYS,
   "unitAndPost",
   "listNumber",
 ]

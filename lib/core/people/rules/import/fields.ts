@@ -82,7 +82,7 @@ const OFFICE_PHONES = [
   },
 ] as const satisfies readonly FieldSpec[]
 export const OFFICE_PHONE_KEYS = OFFICE_PHONES.map(({ key }) => key)
-export const OFFICE_PHONE_COLUMNS: readonly string[] = OFFICE_PHONE_KEYS
+export const isOfficePhone = (column: string): boolean => OFFICE_PHONES.some(({ key }) => key === column)
 export const WITH_OFFICE_PHONES: readonly FieldSpec[] = [...PEOPLE_FIELDS, ...OFFICE_PHONES]
 
 /** The maximum length of other cells. */

@@ -3,7 +3,7 @@ import { oncePer } from "@/lib/kernel/recent"
 import type { SheetChoice } from "@/lib/kernel/sheets/import"
 import { isRemark, isTotal, readRows, type SheetRecord } from "@/lib/kernel/sheets/records"
 import { isBlank, linesOf, type Table, textOf } from "@/lib/kernel/sheets/sheet"
-import { OFFICE_PHONE_COLUMNS, PEOPLE_FIELDS, WITH_OFFICE_PHONES } from "./fields"
+import { OFFICE_PHONE_KEYS, PEOPLE_FIELDS, WITH_OFFICE_PHONES } from "./fields"
 import { below, headingOf, type ListHeading } from "./headings"
 import { withMerged } from "./merged"
 import { readNameLines } from "./name-lines"
@@ -58,7 +58,7 @@ function doubted(record: PersonRecord): PersonRecord {
 }
 
 function inColumns(table: Table, { headerRow, mapping, kind }: SheetChoice): SheetPeople {
-  const fields = OFFICE_PHONE_COLUMNS.some((column) => column in mapping) ? WITH_OFFICE_PHONES : PEOPLE_FIELDS
+  const fields = OFFICE_PHONE_KEYS.some((column) => column in mapping) ? WITH_OFFICE_PHONES : PEOPLE_FIELDS
   const records = readRows(table.rows, headerRow, mapping, fields, true)
   const byColumn = "groupName" in mapping
   const isRemarkLine = (record: SheetRecord): boolean => {
