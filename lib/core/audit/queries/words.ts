@@ -69,14 +69,17 @@ const KEYED: Readonly<Record<string, { names: readonly string[]; values: readonl
 const CLOCKS = new Set(["opensAt", "closesAt", "dayFrom", "dayTo"])
 const INSTANT = /^\d{4}-\d{2}-\d{2}T[\d:.]+Z$/
 
+/** A label that differs outside a congress. An entry does not say whose meeting it was. */
+const BY_ASSEMBLY = /^\{assembly, select, congress \{([^{}]*)\}/
+
 /** The text at a path of the messages, also of a group with a label. Null when there is none. */
 function textAt(words: Words, path: readonly string[]): string | null {
   const found = path.reduce<string | Words | undefined>(
     (at, key) => (typeof at === "object" && Object.hasOwn(at, key) ? at[key] : undefined),
     words,
   )
-  if (typeof found === "string") return found
-  return typeof found?.label === "string" ? found.label : null
+  const text = typeof found === "string" ? found : found?.label
+  return typeof text === "string" ? (BY_ASSEMBLY.exec(text)?.[1] ?? text) : null
 }
 
 /** The own name of a field, and the group that it stands in. */
