@@ -94,8 +94,7 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
           // A worker keeps its web server and its browser for the next file.
           isolate: false,
-          // A journey waits for its page about a tenth of the time, which a third worker fills.
-          maxWorkers: 3,
+          maxWorkers: 2,
         },
       },
     ],
