@@ -140,9 +140,12 @@ test("the page at a door is read on its tablet", async () => {
   const link = await office.waitForFunction(() =>
     document.querySelector('#links a[href^="/door/"]')?.getAttribute("href"),
   )
+  const door = (await link.jsonValue()) ?? ""
+  // An open page of the office would ask for its menu without a session.
+  await office.goto("about:blank")
   await office.context().clearCookies()
   await office.setViewportSize({ width: 800, height: 480 })
-  await office.goto((await link.jsonValue()) ?? "")
+  await office.goto(door)
   await shows(office, "第一会议室")
   await shows(office, "下一场")
   await fitsWidth(office)
