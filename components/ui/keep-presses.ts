@@ -3,7 +3,11 @@
  * buttons that send a form work without scripts and are left alone. The pages' policy allows exactly this text (proxy.ts).
  */
 export const KEEP_PRESSES = `(function(){
-var waiting=window.earlyPresses=[];
+var waiting=window.earlyPresses=[],texts=window.earlyTexts=new Map();
+addEventListener("input",function keep(event){
+if(!window.earlyPresses)return removeEventListener("input",keep,true);
+if(/^(text|textarea|search|tel|email|url|number)$/.test(event.target.type))texts.set(event.target,event.target.value)
+},true);
 addEventListener("click",function keep(event){
 if(!window.earlyPresses)return removeEventListener("click",keep,true);
 var button=event.target.closest&&event.target.closest("button");

@@ -1,13 +1,12 @@
-import { test } from "vitest"
+import type { Page } from "playwright-core"
+import { expect, test } from "vitest"
 import { useBrowser } from "@/tests/support/browser"
 import { sample } from "../steps/database"
 import { signedIn } from "../steps/sign-in"
 
 useBrowser()
 
-test("a button pressed before the page's scripts have arrived acts once they have", async () => {
-  const page = await signedIn("zuzhi")
-  const path = `/events/${await sample.eventId()}/schedule?day=2027-01-14`
+async function beforeScripts(page: Page, path: string, act: () => Promise<void>): Promise<void> {
   let arrive = () => {}
   const arrived = new Promise<void>((resolve) => {
     arrive = resolve
@@ -17,8 +16,24 @@ test("a button pressed before the page's scripts have arrived acts once they hav
     await route.continue()
   })
   const opened = page.goto(path)
-  await page.getByRole("button", { name: "人员", exact: true }).press("Enter")
+  await act()
   arrive()
   await opened
+}
+
+test("a button pressed before the page's scripts have arrived acts once they have", async () => {
+  const page = await signedIn("zuzhi")
+  const path = `/events/${await sample.eventId()}/schedule?day=2027-01-14`
+  await beforeScripts(page, path, () => page.getByRole("button", { name: "人员", exact: true }).press("Enter"))
   await page.getByText("须参加 43 人").waitFor()
+})
+
+test("text typed before the page's scripts have arrived stays when the form changes", async () => {
+  const page = await signedIn("zuzhi")
+  const title = page.locator('#meeting-form input[maxlength="120"]').first()
+  await beforeScripts(page, "/meetings/new", () => title.fill("防汛工作专题会议"))
+  await page.locator('#meeting-form [name="to"]').fill("17:30")
+  await page.keyboard.press("Tab")
+  await page.waitForFunction(() => JSON.stringify(sessionStorage).includes("17:30"))
+  expect(await title.inputValue()).toBe("防汛工作专题会议")
 })
