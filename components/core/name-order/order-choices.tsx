@@ -2,6 +2,7 @@
 
 import { usePathname, useRouter, useSearchParams } from "next/navigation"
 import { useTranslations } from "next-intl"
+import { useAssembly } from "@/components/core/events/assembly"
 import { SelectField } from "@/components/ui/field"
 import { STROKE_RULES } from "@/lib/core/events/schema"
 import type { GroupRow } from "@/lib/core/people/schema"
@@ -19,6 +20,7 @@ export function OrderChoices({
   compare: string
 }) {
   const t = useTranslations("names.page")
+  const assembly = useAssembly()
   const router = useRouter()
   const path = usePathname()
   const query = useSearchParams()
@@ -32,14 +34,14 @@ export function OrderChoices({
   return (
     <>
       <SelectField label={t("show")} hideLabel value={group} onChange={(event) => choose("group", event.target.value)}>
-        <option value="">{t("deputies")}</option>
+        <option value="">{t("deputies", { assembly })}</option>
         <option value="all">{t("everybody")}</option>
         {groups.map(({ id, name }) => (
           <option key={id} value={id}>
             {name}
           </option>
         ))}
-        <option value="-">{t("without")}</option>
+        <option value="-">{t("without", { assembly })}</option>
       </SelectField>
       <SelectField
         label={t("compareWith")}

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { useAssembly } from "@/components/core/events/assembly"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
@@ -31,6 +32,7 @@ export function OrderList({
   setSortAs: SetSortAs
 }) {
   const t = useTranslations("names.page")
+  const assembly = useAssembly()
   const [asking, setAsking] = useState<OrderedPerson | null>(null)
   return (
     <>
@@ -40,7 +42,7 @@ export function OrderList({
         columns={[
           { title: t("number"), className: "text-ink-2 tabular-nums sm:w-14" },
           t("name"),
-          { title: t("group"), className: "text-ink-2" },
+          { title: t("group", { assembly }), className: "text-ink-2" },
           { title: t("why"), actions: true, className: "ml-auto whitespace-nowrap text-right" },
         ]}
         rows={people.map((person, index) => {

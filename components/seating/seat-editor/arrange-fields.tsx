@@ -24,7 +24,7 @@ export function ArrangeFields({
   onChange: (value: SeatingSettings) => void
   severalFloors: boolean
 }) {
-  const { t } = useSeatingWords()
+  const { t, category: categoryWord } = useSeatingWords()
   const assembly = useAssembly()
   const ofCongress = assembly === "congress"
   const offered = <K extends "rostrum" | "delegationOrder">(key: K, all: readonly SeatingSettings[K][]) =>
@@ -103,7 +103,7 @@ export function ArrangeFields({
             {CATEGORIES.map((category) => (
               <CheckField
                 key={category}
-                label={t(`category.${category}`)}
+                label={categoryWord(category)}
                 checked={value.upstairs.includes(category)}
                 onChange={(event) =>
                   set({

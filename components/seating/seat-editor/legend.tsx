@@ -21,7 +21,7 @@ export function Legend({
   only: string | null
   onOnly: (groupId: string | null) => void
 }) {
-  const { t } = useSeatingWords()
+  const { t, category: categoryWord } = useSeatingWords()
   const counts = useMemo(() => {
     const counted = new Map<string, number>()
     for (const { participationId } of seats) {
@@ -50,7 +50,7 @@ export function Legend({
       {CATEGORIES.filter((category) => category !== "DEPUTY" && counts.has(category)).map((category) => (
         <span key={category} className="inline-flex min-h-7 items-center gap-1.5 px-1.5 text-[14px]">
           <GroupSwatch groupIndex={null} />
-          {t(`category.${category}`)} <span className="tabular-nums">{counts.get(category)}</span>
+          {categoryWord(category)} <span className="tabular-nums">{counts.get(category)}</span>
         </span>
       ))}
     </fieldset>

@@ -23,7 +23,7 @@ type Listed = {
 /** The list alternative to the drawing: everybody with their seat in walking order, with the same actions. */
 export function PlanTable({ scene, hand, onSelect, onMove }: Listed) {
   const { plan, index, mayEdit } = scene
-  const { t, assembly } = useSeatingWords()
+  const { t, assembly, category: categoryWord } = useSeatingWords()
   const chosen = useHandState(hand.store, (state) => state.chosen)
   const [filter, setFilter] = useState<ListFilter>("")
   const [asked, setPage] = useState(1)
@@ -56,7 +56,7 @@ export function PlanTable({ scene, hand, onSelect, onMove }: Listed) {
           ))}
           {rest.map((category) => (
             <option key={category} value={category}>
-              {t(`category.${category}`)}
+              {categoryWord(category)}
             </option>
           ))}
         </SelectField>

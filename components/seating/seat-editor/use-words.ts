@@ -28,9 +28,10 @@ export function useSeatingWords() {
     seat: (seat: Seat | undefined): string => (seat ? seatWords(venues, seat) : t("noSeat")),
     reason: (reason: SeatReason | null): string =>
       reason
-        ? messageWith(t, `reasons.${reason.code}`, plainValues(reasonValues(reason), locale))
+        ? messageWith(t, `reasons.${reason.code}`, { ...plainValues(reasonValues(reason), locale), assembly })
         : t("reasons.by_hand"),
-    note: (note: SeatingNote): string => messageWith(t, `notes.${note.code}`, plainValues(wordValues(note), locale)),
+    note: (note: SeatingNote): string =>
+      messageWith(t, `notes.${note.code}`, { ...plainValues(wordValues(note), locale), assembly }),
     finding: (finding: SeatingFinding): string =>
       messageWith(t, `findings.${finding.code}`, plainValues(wordValues(finding), locale)),
   }

@@ -19,7 +19,7 @@ export function explainPlan(input: SeatHallInput, result: SeatHallResult, locale
   return [
     ...result.notes.map((note) => ({
       code: note.code,
-      why: messageWith(t, `notes.${note.code}`, plainValues(wordValues(note), locale)),
+      why: messageWith(t, `notes.${note.code}`, { ...plainValues(wordValues(note), locale), assembly: "congress" }),
     })),
     ...findings.map((finding) => ({
       code: finding.code,

@@ -60,7 +60,10 @@ export function planOf({ input, result, hall, meeting, rules }: Seated, locale: 
   ]
   const why = (reason: SeatReason | undefined): string =>
     reason
-      ? messageWith(seating, `reasons.${reason.code}`, plainValues(reasonValues(reason), locale))
+      ? messageWith(seating, `reasons.${reason.code}`, {
+          ...plainValues(reasonValues(reason), locale),
+          assembly: "congress",
+        })
       : seating("reasons.by_hand")
   const assignments = planSeats(seats, input.geometry, roster)
   return {

@@ -103,9 +103,19 @@ describe.each(LOCALES)("every code has a whole sentence in %s", (locale) => {
   const t = wordsOf(locale)
   const whole = (text: string): void => expect(text).not.toMatch(/[{}]|undefined|null|\s{2}/)
   it.each(reasons)("reason $code", (reason) =>
-    whole(t(`reasons.${reason.code}`, plainValues(reasonValues(reason), locale))),
+    whole(t(`reasons.${reason.code}`, { ...plainValues(reasonValues(reason), locale), assembly: "congress" })),
   )
-  it.each(notes)("note $code", (note) => whole(t(`notes.${note.code}`, plainValues(wordValues(note), locale))))
+  it("speaks of no delegation in the reasons that a committee's members get", () => {
+    const codes = ["list_position", "stroke_position", "accessible_seat", "zone_order"]
+    const said = reasons
+      .filter(({ code }) => codes.includes(code))
+      .map((one) => t(`reasons.${one.code}`, { ...plainValues(reasonValues(one), locale), assembly: "committee" }))
+    expect(said.length).toBeGreaterThanOrEqual(codes.length)
+    expect(said.join()).not.toMatch(/团|代表|delegation|deput/)
+  })
+  it.each(notes)("note $code", (note) =>
+    whole(t(`notes.${note.code}`, { ...plainValues(wordValues(note), locale), assembly: "congress" })),
+  )
   it.each(findings)("finding $code", (finding) =>
     whole(t(`findings.${finding.code}`, plainValues(wordValues(finding), locale))),
   )
@@ -114,9 +124,9 @@ describe.each(LOCALES)("every code has a whole sentence in %s", (locale) => {
 it("says why, as the office would", () => {
   const t = wordsOf("zh-CN")
   const [reason] = reasons.filter(({ code }) => code === "stroke_position")
-  expect(reason && t(`reasons.${reason.code}`, plainValues(reasonValues(reason), "zh-CN"))).toBe(
-    "本团笔画次序第 9：李（7 画），在杜芳之后、杨军之前",
-  )
+  expect(
+    reason && t(`reasons.${reason.code}`, { ...plainValues(reasonValues(reason), "zh-CN"), assembly: "congress" }),
+  ).toBe("本团笔画次序第 9：李（7 画），在杜芳之后、杨军之前")
 })
 
 it("no code is left out above", () => {
