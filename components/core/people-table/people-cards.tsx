@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { Link } from "@/components/ui/link"
 import { isMasked } from "@/lib/core/people/rules/masked-phone"
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { RosterRow } from "@/lib/core/people/schema"
 import { needsText } from "./cell-text"
 import type { PeopleModel } from "./features"
@@ -52,7 +53,7 @@ export function PeopleCards({ table, mayEdit, chosen, hrefOf, headOf, onReveal }
                   </span>
                 </p>
                 <p className="m-0 flex flex-wrap gap-x-2 text-[14px] text-ink-2">
-                  <span className="min-w-0">{[row.unit, row.post].filter(Boolean).join(" ")}</span>
+                  <span className="min-w-0">{unitAndPost(row)}</span>
                   {isMasked(row.phone) ? (
                     <MaskedPhone row={row} onReveal={onReveal} />
                   ) : row.phone ? (

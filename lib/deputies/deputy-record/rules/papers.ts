@@ -1,3 +1,4 @@
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clauses } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
@@ -101,7 +102,7 @@ export const sheetBlocks = (records: YearOfRecords, bodyName: string, t: RecordW
     const facts = [
       [t("column.name"), deputy.name],
       [t("column.delegation"), deputy.delegation],
-      [t("column.post"), [deputy.unit, deputy.post].filter(Boolean).join(" ")],
+      [t("column.post"), unitAndPost(deputy)],
       [t("mandate.label"), mandateText(deputy, records.year, t)],
     ] as const
     const details = reportTable(

@@ -1,11 +1,11 @@
 import { deadBefore } from "@/lib/core/directory/queries/deaths"
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName } from "@/lib/core/venues/rules/seat-name"
 import { seatsInWalkingOrder } from "@/lib/core/venues/rules/walking-order"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
-import { postOf } from "@/lib/seating/rules/release/difference"
 import { meetingOnCards } from "../rules"
 import { CARD_DAYS_AHEAD } from "../schema"
 import { publishedMeetings } from "./published"
@@ -34,7 +34,7 @@ async function textsOf({ plan, seating }: ShownMeeting, onlySeat?: string): Prom
   return new Map(
     seats.map(({ seatId, participationId }) => {
       const person = dead.has(participationId) ? undefined : people.get(participationId)
-      return [seatId, person ? { name: person.name, post: postOf(person) } : BLANK]
+      return [seatId, person ? { name: person.name, post: unitAndPost(person) } : BLANK]
     }),
   )
 }

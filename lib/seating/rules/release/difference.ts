@@ -1,11 +1,8 @@
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { Participant } from "@/lib/core/people/schema"
 import type { SeatParts } from "../../schema"
 import type { ReleaseSeat, SeatDifference, SeatedList } from "../../schema/release"
-
-/** "县农业局 局长": the text below the name on cards with posts. */
-export const postOf = (person: Pick<Participant, "unit" | "post">): string =>
-  [person.unit, person.post].filter((text) => text !== "").join(" ")
 
 const onStage = (seat: ReleaseSeat | undefined): boolean => seat?.seatId.startsWith("stage/") ?? false
 
@@ -33,7 +30,7 @@ export function seatDifferences(before: SeatedList, after: SeatedList): SeatDiff
     if (!was && !is) continue
     const earlier = was && is ? old.get(id) : undefined
     const nameBefore = earlier && earlier.name !== person.name ? earlier.name : null
-    const postBefore = earlier && postOf(earlier) !== postOf(person) ? postOf(earlier) : null
+    const postBefore = earlier && unitAndPost(earlier) !== unitAndPost(person) ? unitAndPost(earlier) : null
     if (sameSeat(was, is) && nameBefore === null && postBefore === null) continue
     const difference = {
       participationId: id,
@@ -43,7 +40,7 @@ export function seatDifferences(before: SeatedList, after: SeatedList): SeatDiff
       after: partsOf(is),
       nameBefore,
       postBefore,
-      post: postOf(person),
+      post: unitAndPost(person),
       onStage: onStage(was) || onStage(is),
     }
     found.push({ difference, person })

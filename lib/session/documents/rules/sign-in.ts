@@ -1,5 +1,6 @@
 import { namesBeside } from "@/lib/core/people/rules/display-names"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import type { Participant } from "@/lib/core/people/schema"
 import type { DocumentInput, SignInColumn, SignInDocument, SignInSheet } from "../schema"
 import { columnSize } from "./fit"
@@ -49,13 +50,13 @@ export function signInDocument(
   const seats = seatsOf(paper, meetingId)
   const absences = absencesOf(paper, meeting)
   const sheetOf = (title: string, members: readonly Participant[]): SignInSheet => {
-    const names = namesBeside(members, postWords)
+    const names = namesBeside(members, unitAndPost)
     return {
       title,
       rows: nameOrder(members, plan.event.settings).map((person, index) => {
         const seat = seats.get(person.id)
         const name = names.get(person.id) ?? person.name
-        const post = postWords(person)
+        const post = unitAndPost(person)
         return {
           number: index + 1,
           name,
@@ -116,8 +117,6 @@ function totalWords(
   const leave = members.filter((person) => onLeave.has(person.id)).length
   return leave === 0 ? t("signIn.total", { count }) : t("signIn.totalWithLeave", { count, leave })
 }
-
-const postWords = ({ unit, post }: Participant): string => [unit, post].filter((text) => text !== "").join(" ")
 
 function widthsOf(columns: readonly SignInColumn[], turn: DocumentInput["turn"]): number[] {
   const { width, ...own } = SHEETS[turn]

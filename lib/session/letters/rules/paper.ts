@@ -1,6 +1,7 @@
 import { isOfCongress } from "@/lib/core/events/rules/assembly"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { namesBeside } from "@/lib/core/people/rules/display-names"
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { chineseNumber } from "@/lib/core/venues/rules/row-labels"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -123,7 +124,7 @@ export function annexTables(
           `${at + 1}`,
           besidePost.get(id) ?? "",
           byGroup ? groupName : duty,
-          `${unit} ${post}`,
+          unitAndPost({ unit, post }),
         ]),
       ),
       people: people.map(({ id }) => id),

@@ -2,6 +2,7 @@ import type { Say } from "next-intl"
 import type { HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { nameOrder } from "@/lib/core/people/rules/name-order"
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { CATEGORIES, type Category, type Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fullDayLabel, shortDay, spanLabel, timeOf } from "@/lib/kernel/zoned"
@@ -130,7 +131,7 @@ const lists = ({ paper, t }: Ground, people: readonly Participant[]): HandbookTa
         .sort((a, b) => dutyPlace(a) - dutyPlace(b))
         .map(({ id, duty, unit, post }) => ({
           key: id,
-          cells: [toldApart(paper, id), duty, post.includes(unit) ? post : `${unit} ${post}`.trim()],
+          cells: [toldApart(paper, id), duty, unitAndPost({ unit, post })],
         })),
     }),
   )

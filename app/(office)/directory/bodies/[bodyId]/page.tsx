@@ -6,6 +6,7 @@ import { EmptyState, Panel } from "@/components/ui/panel"
 import { membersPage } from "@/lib/core/directory/queries/body-pages"
 import { timeOfMember } from "@/lib/core/directory/rules/words"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { exportAddress, PersonLink, type SearchParams } from "../../_components/frame"
@@ -48,7 +49,7 @@ export default async function MembersPage({
       [member.category === "DEPUTY" ? "" : people(`category.${member.category}`), member.delegation]
         .filter(Boolean)
         .join(" · "),
-      [member.unit, member.post].filter(Boolean).join(" "),
+      unitAndPost(member),
       timeOfMember(member, t),
       <MemberActions key="actions" member={member} today={today} />,
     ],

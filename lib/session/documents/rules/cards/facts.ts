@@ -1,6 +1,6 @@
+import { unitAndPost } from "@/lib/core/people/rules/unit-and-post"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatsInWalkingOrder } from "@/lib/core/venues/rules/walking-order"
-import { postOf } from "@/lib/seating/rules/release/difference"
 import type { CardChoice, CardFact } from "../../schema/cards"
 import { groupToldApart, meetingOf, type Paper, peopleById, seatWords } from "../paper"
 
@@ -23,7 +23,7 @@ export function cardFacts(paper: Paper, meetingId: string, { part, posts }: Card
         {
           id: person.id,
           name: person.name,
-          post: showsPost ? postOf(person) : "",
+          post: showsPost ? unitAndPost(person) : "",
           seatId: seat.seatId,
           seat: seatWords(paper, seat),
           group,
