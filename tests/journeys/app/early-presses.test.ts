@@ -2,6 +2,7 @@ import type { Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { useBrowser } from "@/tests/support/browser"
 import { sample } from "../steps/database"
+import { fillField } from "../steps/pick"
 import { signedIn } from "../steps/sign-in"
 
 useBrowser()
@@ -32,7 +33,7 @@ test("text typed before the page's scripts have arrived stays when the form chan
   const page = await signedIn("zuzhi")
   const title = page.locator('#meeting-form input[maxlength="120"]').first()
   await beforeScripts(page, "/meetings/new", () => title.fill("防汛工作专题会议"))
-  await page.locator('#meeting-form [name="to"]').fill("17:30")
+  await fillField(page.locator('#meeting-form [name="to"]'), "17:30")
   await page.keyboard.press("Tab")
   await page.waitForFunction(() => JSON.stringify(sessionStorage).includes("17:30"))
   expect(await title.inputValue()).toBe("防汛工作专题会议")
