@@ -10,10 +10,14 @@ const patient = { testTimeout: 300_000, hookTimeout: 300_000 }
 
 const shared = {
   env: { TZ: "Asia/Kathmandu" },
-  setupFiles: ["tests/support/quiet.ts"],
+  setupFiles: ["tests/support/thrifty.mjs", "tests/support/quiet.ts"],
   ...patient,
-  // Most of what tests allocate dies young, and is collected less often in a larger space.
-  execArgv: ["--max-semi-space-size=64"],
+  execArgv: [
+    // Most of what tests allocate dies young, and is collected less often in a larger space.
+    "--max-semi-space-size=64",
+    // No processor is idle, so helper threads only add work.
+    "--single-threaded-gc",
+  ],
   // Sources are translated once for all runs, until they change.
   experimental: { fsModuleCache: true },
 }

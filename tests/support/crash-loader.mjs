@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, writeFile
 import { basename, join, relative } from "node:path"
 import { pathToFileURL } from "node:url"
 import { root, stampOf } from "../../bin/load.mjs"
+import "./thrifty.mjs"
 
 const KEPT = join(root, "test-results/scripts")
 

@@ -5,6 +5,7 @@ import { once } from "node:events"
 import { createServer } from "node:net"
 import { setTimeout as pause } from "node:timers/promises"
 import { setFlagsFromString } from "node:v8"
+import "../thrifty.mjs"
 
 const port = Number(process.env.HUIWU_SWAP_PORT)
 // The processes beside the server load this file too.
