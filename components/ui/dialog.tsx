@@ -18,6 +18,7 @@ export function Dialog({
   children,
   footer,
   wide,
+  above,
 }: {
   open: boolean
   onClose: () => void
@@ -26,6 +27,8 @@ export function Dialog({
   children?: ReactNode
   footer?: ReactNode
   wide?: boolean
+  /** It may open over another dialog. */
+  above?: boolean
 }) {
   const t = useTranslations("shell")
   const popup = useRef<HTMLDivElement>(null)
@@ -39,11 +42,14 @@ export function Dialog({
       }}
     >
       <Base.Portal>
-        <Base.Backdrop className="fixed inset-0 z-40" style={{ background: "rgba(28,27,25,.35)" }} />
+        <Base.Backdrop
+          className="fixed inset-0"
+          style={{ background: "rgba(28,27,25,.35)", zIndex: above ? 60 : 40 }}
+        />
         <Base.Popup
           ref={popup}
-          className="fixed top-1/2 left-1/2 z-50 flex max-h-[92vh] w-[calc(100vw-24px)] flex-col rounded-lg border border-line bg-white shadow-float"
-          style={{ transform: "translate(-50%, -50%)", maxWidth: wide ? 880 : 560 }}
+          className="fixed top-1/2 left-1/2 flex max-h-[92vh] w-[calc(100vw-24px)] flex-col rounded-lg border border-line bg-white shadow-float"
+          style={{ transform: "translate(-50%, -50%)", maxWidth: wide ? 880 : 560, zIndex: above ? 70 : 50 }}
         >
           <div className="flex items-start gap-3 border-line-2 border-b px-5 py-3">
             <div className="min-w-0 flex-1">

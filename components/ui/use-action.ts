@@ -2,7 +2,9 @@
 
 import { useEffect, useRef, useState, useTransition } from "react"
 import type { Outcome, Refusal } from "@/lib/kernel/outcome"
+import type { Edited, Editing } from "@/lib/kernel/overwrite"
 import { holdFocus } from "./hold-focus"
+import { useEditing } from "./overwrite/use-editing"
 import { useRefusalWords } from "./refusal-words"
 import { useToast } from "./toasts"
 import { forgetTypedWork, formInUse } from "./typed-work"
@@ -13,9 +15,10 @@ import { refuseUpload } from "./upload-limit"
  * Runs a server action: `run(input)` resolves to its outcome. A refusal is shown as a toast and kept in `refusal` until
  * the next run. `done`: the message after success. Network errors are reported as well. The focus stays near what was
  * pressed, even when that disappears. What was typed in its form then counts as saved, unless the action only `previews`.
+ * A form that would overwrite a colleague's work asks first. For that, a function around the action passes on its second argument.
  */
 export function useAction<I, T, R extends Refusal>(
-  action: (input: I) => Promise<Outcome<T, R>>,
+  action: (input: I, editing?: Editing) => Promise<Outcome<T, R> & Edited>,
   options: {
     done?: string | ((value: T) => string)
     onDone?: (value: T) => void
@@ -26,6 +29,7 @@ export function useAction<I, T, R extends Refusal>(
   const fail = useFailure()
   const words = useRefusalWords()
   const tell = useToast()
+  const edit = useEditing()
   const [busy, start] = useTransition()
   const [refusal, setRefusal] = useState<R | null>(null)
 
@@ -38,14 +42,14 @@ export function useAction<I, T, R extends Refusal>(
   // The last one of a list takes its list with it.
   useEffect(() => () => queueMicrotask(giveBack.current ?? (() => {})), [])
 
-  const run = (input: I): Promise<Outcome<T, R> | null> =>
+  const send = (input: I, editing: Editing, form: Element | null): Promise<(Outcome<T, R> & Edited) | null> =>
     new Promise((resolve) => {
-      const form = options.previews ? null : formInUse()
       giveBack.current = holdFocus()
       start(async () => {
         try {
           // Whoever can send a file shows any refusal by its words.
-          const outcome = (refuseUpload(input) as Outcome<T, R> | null) ?? (await action(input))
+          const outcome: Outcome<T, R> & Edited =
+            (refuseUpload(input) as Outcome<T, R> | null) ?? (await action(input, editing))
           if (outcome.ok) {
             forgetTypedWork(form)
             setRefusal(null)
@@ -53,7 +57,7 @@ export function useAction<I, T, R extends Refusal>(
             options.onDone?.(outcome.value)
           } else {
             setRefusal(outcome.refusal)
-            if (!options.quiet) tell(words(outcome.refusal), "refused")
+            if (!options.quiet && !outcome.overwrite) tell(words(outcome.refusal), "refused")
           }
           resolve(outcome)
         } catch (error) {
@@ -62,6 +66,11 @@ export function useAction<I, T, R extends Refusal>(
         }
       })
     })
+
+  const run = (input: I): Promise<Outcome<T, R> | null> => {
+    const form = options.previews ? null : formInUse()
+    return edit((sent, editing) => send(sent, editing, form), input, form !== null)
+  }
 
   return { run, busy, refusal, clear: () => setRefusal(null) }
 }

@@ -1,5 +1,6 @@
 /** Why nothing, or perhaps nothing, was saved, though the input was right. */
 export type NotSaved =
+  | { readonly code: "changed_meanwhile" }
   | { readonly code: "database_away" }
   | { readonly code: "database_busy" }
   | { readonly code: "disk_full" }

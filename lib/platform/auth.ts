@@ -21,6 +21,8 @@ export type SignedInUser = {
   /** The office wants one, and this user has none yet. */
   readonly mustAddSecondFactor: boolean
   readonly sessionId: string
+  /** The newest entry of the audit log, read before all else that the request reads. */
+  readonly revision: number
 }
 
 const ADMINISTERING: readonly Role[] = ["ADMINISTRATOR", ...OFFICERS]
@@ -37,6 +39,7 @@ export const signedInUser = cache(async (): Promise<SignedInUser | null> => {
   if (!token) return null
   const [found] = await db().$queryRaw<(SignedInUser & { seenAt: Date })[]>`
     ${PREPARED} SELECT u.id, u."loginName", u."displayName" AS name, u.role::text AS role, u."personId", s.id AS "sessionId", s."seenAt",
+      (SELECT coalesce(max(id), 0)::float8 FROM "AuditEntry") AS revision,
       NOT s."byProvider" AND (u."mustChangePassword" OR coalesce(nullif((asks.settings->>'passwordDays')::int, 0) * interval '1 day'
         < ${clock.now()}::timestamptz - u."passwordSetAt", false)) AS "mustChangePassword",
       u."secondFactor" IS NOT NULL AS "hasSecondFactor",

@@ -12,6 +12,7 @@ import { fieldsShown } from "@/lib/core/people/rules/field-label"
 import { type Draft, draftOf, sentOf, type Typed } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, type ParticipantInput, participantInput, type RosterRow } from "@/lib/core/people/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
+import type { Editing } from "@/lib/kernel/overwrite"
 import { FORM_PARTS, PersonFields } from "./person-fields"
 
 type Props = {
@@ -20,7 +21,7 @@ type Props = {
   groups: readonly GroupRow[]
   /** The fields in which somebody in the event has a value. */
   inUse: readonly string[]
-  save: (id: string | null, input: ParticipantInput) => Promise<Outcome<object>>
+  save: (id: string | null, input: ParticipantInput, editing?: Editing) => Promise<Outcome<object>>
   remove?: (input: { eventId: string; ids: string[] }) => Promise<Outcome<{ removed: number }>>
 }
 
@@ -34,7 +35,7 @@ export function PersonForm({ eventId, person, groups, inUse, save, remove }: Pro
   const [asking, setAsking] = useState(false)
   const form = useRef<HTMLFormElement>(null)
   const list = `/events/${eventId}/people`
-  const saving = useAction((input: ParticipantInput) => save(person?.id ?? null, input), {
+  const saving = useAction((input: ParticipantInput, editing) => save(person?.id ?? null, input, editing), {
     done: (saved) => t("kept" in saved && saved.kept ? "form.savedKept" : "form.saved", { name: String(draft.name) }),
   })
   const removing = useAction(remove ?? (async () => ({ ok: true as const, value: { removed: 0 } })), {

@@ -3,7 +3,9 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { clientAddress } from "@/lib/platform/client-address"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
+import { editUnderWay, noteWritten } from "@/lib/platform/editing"
 import type { HandOut } from "./schema"
+import { refuseOverwriting } from "./store/overwrites"
 
 export type AuditRecord = {
   eventId?: string | null
@@ -30,16 +32,25 @@ const rowOf = (actor: Actor, record: AuditRecord, address: string | null) => ({
 /** The row of a record, for changes that are written in one statement (lib/core/holds/store/take.ts). */
 export const auditRow = async (actor: Actor, record: AuditRecord) => rowOf(actor, record, await clientAddress())
 
-/** Writes one audit row in the caller's transaction. Never pass secrets (passwords, tokens) in before/after. */
+/**
+ * Writes one audit row in the caller's transaction. Never pass secrets (passwords, tokens) in before/after. An edit lists each field
+ * that it replaces on both sides, or says `_unlisted` (rules/clashes.ts): that keeps a colleague's work from being overwritten.
+ */
 export async function writeAudit(tx: Tx, actor: Actor, record: AuditRecord): Promise<void> {
-  await tx.auditEntry.create({ data: await auditRow(actor, record) })
+  await refuseOverwriting(tx, actor, [record])
+  const { id } = await tx.auditEntry.create({ data: await auditRow(actor, record), select: { id: true } })
+  noteWritten([Number(id)])
 }
 
 /** Writes the audit rows of one change to many subjects (an import, a bulk edit) in one statement. */
 export async function writeAudits(tx: Tx, actor: Actor, records: readonly AuditRecord[]): Promise<void> {
   if (records.length === 0) return
   const address = await clientAddress()
-  await tx.auditEntry.createMany({ data: records.map((record) => rowOf(actor, record, address)) })
+  const data = records.map((record) => rowOf(actor, record, address))
+  if (!editUnderWay()) return void (await tx.auditEntry.createMany({ data }))
+  await refuseOverwriting(tx, actor, records)
+  const written = await tx.auditEntry.createManyAndReturn({ data, select: { id: true } })
+  noteWritten(written.map(({ id }) => Number(id)))
 }
 
 /** More people than this are kept as a number only: then everybody of the event may be among them. */

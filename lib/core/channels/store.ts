@@ -47,7 +47,7 @@ export const saveChannel = (actor: Actor, { kind, ...asked }: z.output<typeof sa
     await writeAudit(tx, actor, {
       action: "channel.update",
       subject: { kind: "channel", id: kind, title: kind },
-      after: { disabled: !settings.on, address },
+      after: { disabled: !settings.on, address, _unlisted: true },
     })
     return accept(null)
   })

@@ -11,7 +11,7 @@ import { hashOfScreen } from "./queries/screens"
 import { MOST_SCREENS, type saveScreenInput, type screenInput } from "./schema"
 
 const audit = (tx: Tx, actor: Actor, action: string, { id, name }: Screen): Promise<void> =>
-  writeAudit(tx, actor, { action, subject: { kind: "screen", id, title: name } })
+  writeAudit(tx, actor, { action, subject: { kind: "screen", id, title: name }, after: { _unlisted: true } })
 
 /**
  * Adds a screen with its link, or corrects one, whose link stays. The same form again adds none.

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import type { Evidence, TextMend } from "@/lib/core/findings/schema"
 import type { Actor } from "@/lib/kernel/actor"
@@ -18,7 +19,8 @@ export const saveWording = (actor: Actor, { eventId, wordingId, revision, ...fie
   inEventAs(actor, eventId, mayEditWordings, async (tx) => {
     const all = await wordingsOf(eventId, tx)
     const before = all.find(({ id }) => id === wordingId)
-    if (wordingId && before?.revision !== revision) return refuse({ code: "changed_meanwhile" })
+    if (wordingId && (await isOutdated(tx, { id: wordingId }, before?.revision, revision)))
+      return refuse({ code: "changed_meanwhile" })
     if (fields.meetingId && (await tx.meeting.count({ where: { id: fields.meetingId, eventId } })) === 0)
       return refuse({ code: "no_such_meeting" })
     if (all.reduce((sum, wording) => sum + (wording === before ? 0 : wording.text.length), fields.text.length) > MOST)
@@ -29,7 +31,7 @@ export const saveWording = (actor: Actor, { eventId, wordingId, revision, ...fie
       await tx.wording.upsert({
         where: { id },
         create: { ...fields, id, eventId },
-        update: { ...fields, revision: revision + 1 },
+        update: { ...fields, revision: { increment: 1 } },
       })
     const action = fields.text === "" ? "wording.delete" : before ? "wording.update" : "wording.create"
     await writeAudit(tx, actor, {

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
@@ -70,7 +71,8 @@ const changeRound = (actor: Actor, input: RoundInput, now: Date) =>
   onRound<{ roundId: string }>(actor, input.roundId, now, async ({ tx }, { facts: { round }, lines }) => {
     const read = readForm({ ...input, kind: round.kind })
     if (!read.ok) return read
-    if (round.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
+    if (await isOutdated(tx, roundSubject(round), round.revision, input.revision))
+      return refuse({ code: "changed_meanwhile" })
     const roundId = round.id
     const { fromDay, untilDay, scope, startMinute } = read.value
     await tx.round.update({ where: { id: roundId }, data: { ...read.value, lastPlan: [], revision: { increment: 1 } } })

@@ -118,7 +118,13 @@ export const arrangeStop = (actor: Actor, input: z.output<typeof arrangeStopInpu
       action: "round.arrange",
       subject: roundSubject(round),
       before: { group: found.value.team?.name ?? "", time: stop.day },
-      after: { name: veteran.name, group: team?.name ?? "", time: team ? day : "" },
+      after: {
+        name: veteran.name,
+        group: team?.name ?? "",
+        time: team ? day : "",
+        _part: veteran.personId,
+        _unlisted: true,
+      },
     })
     const refusal = (await syncRides(tx, actor, now)).get(personId)
     return refusal ? refuse(refusal) : accept(null)

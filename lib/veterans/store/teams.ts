@@ -41,7 +41,7 @@ export const saveTeam = (
       action: "round.team",
       subject: roundSubject(round),
       before: before && { name: before.name, owner: before.leader?.name ?? "" },
-      after: { name, owner: leader.value.name },
+      after: { name, owner: leader.value.name, ...(before ? { _part: before.id, _unlisted: true } : {}) },
     })
     return accept(null)
   })

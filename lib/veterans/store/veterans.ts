@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { memberRows } from "@/lib/core/directory/queries/bodies"
 import { readOnlyPersons } from "@/lib/core/directory/queries/person"
 import { changeMember, insertMembers } from "@/lib/core/directory/store/members"
@@ -86,7 +87,8 @@ const changeVeteran = (actor: Actor, input: VeteranInput, now: Date) =>
     const { personId, name } = veteran
     const read = readForm(input, today)
     if (!read.ok) return read
-    if (veteran.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
+    if (await isOutdated(tx, personSubject(veteran), veteran.revision, input.revision))
+      return refuse({ code: "changed_meanwhile" })
     const { person, details } = read.value
     const differs = (["name", "phone", "sex", "post"] as const).some((field) => person[field] !== veteran[field])
     if (differs && (await readOnlyPersons(tx, actor, [personId])).size > 0)

@@ -58,7 +58,7 @@ export async function writeWish(
   await writeAudit(tx, actor, {
     action: "veterans.wish",
     subject: personSubject(veteran),
-    after: { dueAt: task.dueAt },
+    after: { dueAt: task.dueAt, _part: id, _unlisted: true },
   })
   return accept(null)
 }

@@ -6,6 +6,7 @@ import { discoverActions, type FoundAction, filesWithServerActions } from "../..
 import { ACTION_INPUTS, type Trial } from "../../support/actions/inputs"
 import { FORM_INPUTS } from "../../support/actions/inputs-others"
 import { type KeptRows, keepRows } from "../../support/actions/kept-world"
+import { twoClerks } from "../../support/actions/two-clerks"
 import {
   ADMINISTRATOR,
   ENDED,
@@ -228,6 +229,24 @@ describe("allowed to an administrator or the delegate: so the inputs above are r
     }
     const led = await postForm(form, tokenOfLink(LINK.id), fields)
     expect(led).toContain(refusals[form] ? `refused=${refusals[form]}` : "said=")
+  })
+})
+
+describe("the second of two clerks who save one form does not wipe out what the first has typed", () => {
+  const held: string[] = []
+
+  it.each(guardedBy("session").map((action) => [action.name, action]))("%s", async (name, action) => {
+    await signIn(ADMINISTRATOR)
+    const found = await twoClerks(action, trialOf(action).input, world)
+    held.push(...found.held.map((field) => `${name} ${field}`))
+    expect(found.lost).toEqual([])
+  })
+
+  it("was tried on a person, a hotel and the notes of the handbook, among many", () => {
+    expect(held).toEqual(
+      expect.arrayContaining(["updatePersonAction post", "saveHotelAction address", "chooseHandbookAction notes"]),
+    )
+    expect(held.length).toBeGreaterThan(80)
   })
 })
 

@@ -6,7 +6,7 @@ const ROOT = join(import.meta.dirname, "../../..")
 export type FoundAction = {
   readonly name: string
   readonly file: string
-  readonly run: (input: unknown) => Promise<unknown>
+  readonly run: (input: unknown, editing?: unknown) => Promise<unknown>
 }
 
 const sources = (folder: string): string[] =>

@@ -4,6 +4,8 @@ import { asOwner } from "../database"
 export type KeptRows = {
   /** The tables whose rows differ from the kept ones. */
   readonly changedTables: () => Promise<string[]>
+  /** The tables that were written to and hold this text. */
+  readonly tablesWith: (text: string) => Promise<string[]>
   /** Puts all rows back, which takes a small part of the time that writing them through the stores does. */
   readonly restore: () => Promise<void>
 }
@@ -40,6 +42,13 @@ const KEEP = `
     END LOOP;
   END $$;
 
+  CREATE FUNCTION kept.holding(wanted text) RETURNS SETOF text LANGUAGE plpgsql SECURITY DEFINER AS $$ DECLARE one text; holds boolean; BEGIN
+    FOR one IN SELECT DISTINCT name FROM kept._written LOOP
+      EXECUTE format('SELECT EXISTS (SELECT FROM %I held WHERE strpos(held::text, $1) > 0)', one) INTO holds USING wanted;
+      IF holds THEN RETURN NEXT one; END IF;
+    END LOOP;
+  END $$;
+
   -- A replica runs no triggers, and checks no foreign keys.
   CREATE FUNCTION kept.restore() RETURNS void LANGUAGE plpgsql SET session_replication_role = replica AS $$ DECLARE one record; BEGIN
     FOR one IN SELECT * FROM kept._tables WHERE name IN (TABLE kept._written) LOOP
@@ -58,6 +67,8 @@ export async function keepRows(): Promise<KeptRows> {
   return {
     changedTables: async () =>
       (await db().$queryRaw<{ changed: string }[]>`SELECT kept.changed()`).map(({ changed }) => changed),
+    tablesWith: async (text) =>
+      (await db().$queryRaw<{ holding: string }[]>`SELECT kept.holding(${text})`).map(({ holding }) => holding),
     restore: async () => void (await db().$executeRaw`SELECT kept.restore()`),
   }
 }

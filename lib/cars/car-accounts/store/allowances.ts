@@ -44,7 +44,7 @@ async function setGrant(writing: Writing, payer: NamedPayer, year: number, fen: 
     action: "car_account.allowance",
     subject: subjectOf(payer),
     before,
-    after: { accountYear: String(year), accountYuan: fen / 100 },
+    after: { accountYear: String(year), accountYuan: fen / 100, _part: year },
   })
 }
 

@@ -31,7 +31,7 @@ export const saveExpense = (
       action: "car_account.expense",
       subject,
       before: before && audited(before),
-      after: audited(data),
+      after: { ...audited(data), _part: expenseId, _unlisted: Boolean(before) },
     })
     return accept(null)
   })

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { checkOwnApproval } from "@/lib/core/office/queries/own-approval"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -85,7 +86,8 @@ export const submitRequest = (actor: Actor, form: RequestForm, now: Date) =>
       const before = form.requestId ? await requestById(tx, form.requestId) : undefined
       if (form.requestId && !(before && mayChangeRequest(actor, rule, before)))
         return refuse({ code: "no_such_car_request" })
-      if (before && before.revision !== form.revision) return refuse({ code: "car_request_changed" })
+      if (before && (await isOutdated(tx, { id: before.id }, before.revision, form.revision)))
+        return refuse({ code: "car_request_changed" })
       const meeting = form.meetingId && !before ? await meetingFor(tx, actor, form.meetingId) : undefined
       if (meeting === null) return refuse({ code: "no_such_meeting" })
       const journey = await journeyFor(tx, actor, form, before)

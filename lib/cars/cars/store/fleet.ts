@@ -18,6 +18,7 @@ const VEHICLE_FIELDS = [
   "insuranceUntil",
   "hired",
   "retired",
+  "note",
 ] as const
 const DRIVER_FIELDS = ["licence", "licenceUntil", "hired", "retired"] as const
 

@@ -27,7 +27,7 @@ export async function saveDistance(
   await tx.placeDistance.deleteMany({ where: { OR: both } })
   await tx.placeDistance.createMany({ data: both.map((ends) => ({ ...ends, minutes, metres })) })
   const subject = { kind: "place", id: fromId, title: places.map(({ name }) => name).join(" – ") }
-  await writeAudit(tx, actor, { action: "place.distance", subject, after: { minutes, kilometres } })
+  await writeAudit(tx, actor, { action: "place.distance", subject, after: { minutes, kilometres, _unlisted: true } })
   return accept(null)
 }
 
@@ -60,7 +60,7 @@ export async function savePlace(tx: Tx, actor: Actor, input: PlaceInput): Promis
     action: "place.save",
     subject: { kind: "place", id: row.id, title: row.name },
     before: before && pick(before, ["name"]),
-    after: pick(row, ["name"]),
+    after: { name: row.name, _unlisted: true },
   })
   if (baseId && baseId !== row.id && minutes !== undefined && kilometres !== undefined) {
     const saved = await saveDistance(tx, actor, { fromId: baseId, toId: row.id, minutes, kilometres })

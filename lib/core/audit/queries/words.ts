@@ -124,6 +124,8 @@ export function auditWords(locale: Locale) {
     )
 
   return {
+    field,
+    text,
     actor: (name: string): string => at("audit.actors", name) ?? name,
     /** "meeting.move" → 移动会议 */
     action(action: string): string {

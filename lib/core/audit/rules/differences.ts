@@ -4,11 +4,11 @@ import type { Difference } from "../schema"
 const MAX_TEXT = 300
 const MAX_FIELDS = 60
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
+export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value)
 
 /** A value on one line: the items of a list with 、 between them, the parts of an item with spaces. */
-function plain(value: unknown): string {
+export function plain(value: unknown): string {
   if (value === null || value === undefined) return ""
   if (Array.isArray(value)) return enumerated(value.map(item))
   return String(value)

@@ -108,7 +108,14 @@ export async function writeDecision(
     action: "presence.decide",
     subject: { kind: "participation", id: participationId, title: participation.person.name },
     before: { decision: row.decision },
-    after: { answer: row.answer, decision, note, ...(enteredByName ? { approvedBy: decidedByName } : {}) },
+    after: {
+      answer: row.answer,
+      decision,
+      note,
+      ...(enteredByName ? { approvedBy: decidedByName } : {}),
+      _part: row.id,
+      _unlisted: true,
+    },
   })
   return accept({ eventId: event.id })
 }

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -22,7 +23,9 @@ export const updateMeeting = (
     const opened = await openMeetings(tx, actor, input.eventId)
     if (!opened.ok) return opened
     const { event, summary, wrote } = opened.value
-    const found = await expectCurrent(opened.value, input.meetingId, input.revision)
+    const stored = opened.value.find(input.meetingId)?.revision
+    const isStale = input.revision !== null && (await isOutdated(tx, { id: input.meetingId }, stored, input.revision))
+    const found = await expectCurrent(opened.value, input.meetingId, isStale ? input.revision : null)
     if (!found.ok) return found
     const before = found.value
     const checked = await checkFields(opened.value, input, before.id)

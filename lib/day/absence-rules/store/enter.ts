@@ -8,6 +8,7 @@ import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { namedPeople } from "@/lib/day/attendance/queries/page-data"
 import type { Actor } from "@/lib/kernel/actor"
 import type { FileNote } from "@/lib/kernel/file-note"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { notesOfTables } from "@/lib/kernel/sheets/import-sheets"
@@ -78,7 +79,11 @@ export const enterRecords = (
       eventId,
       action: "attendance.create",
       subject: { kind: "event", id: eventId, title: fields.meeting },
-      after,
+      after: {
+        ...after,
+        _part: fingerprint([fields.date, fields.meeting, ...participationIds].sort().join()),
+        _unlisted: true,
+      },
     })
     return accept(null)
   })

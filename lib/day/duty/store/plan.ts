@@ -37,7 +37,7 @@ export const setDutyMembers = (actor: Actor, input: z.output<typeof dutyMembersI
     await writeAudit(tx, actor, {
       ...dutyRecord(open, "duty.members"),
       before: { people: open.facts.members.length },
-      after: { people: data.length },
+      after: { people: data.length, _unlisted: true },
     })
     return accept(null)
   })

@@ -61,7 +61,7 @@ export async function writeVersion(
     eventId,
     action: before ? "contingency.update" : "contingency.create",
     subject: { kind: "contingency", id, title: fields.title },
-    after: { version, ...pick(fields, ["ownerId", "backupId"]) },
+    after: { version, ...pick(fields, ["ownerId", "backupId"]), _unlisted: true },
   })
   return accept(null)
 }

@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import type { Actor } from "@/lib/kernel/actor"
@@ -71,7 +72,8 @@ export const saveMaterial = (actor: Actor, input: SaveInput): Promise<Outcome<{ 
     const all = await materialsOf(event.id, tx)
     const before = all.find(({ id }) => id === materialId)
     if (materialId && !before) return refuse({ code: "no_such_material" })
-    if (before && before.revision !== revision) return refuse({ code: "changed_meanwhile" })
+    if (before && (await isOutdated(tx, { id: before.id }, before.revision, revision)))
+      return refuse({ code: "changed_meanwhile" })
     const others = all.filter((other) => other !== before)
     const fault = faultInWords(input) ?? faultAmong(input, others, before) ?? (await faultInEvent(tx, event, input))
     if (fault) return refuse(fault)

@@ -96,6 +96,7 @@ export const saveElection = (
     await open.audit(id === null ? "election.create" : "election.update", {
       title,
       names: setup.posts.flatMap(({ candidates }) => candidates),
+      ...(id === null ? {} : { _part: id, _unlisted: true }),
     })
     return accept({ electionId: saved.id })
   })

@@ -21,7 +21,7 @@ export async function answerCorrection(
       where: { id },
       data: { state, answer, answeredBy: actor.name, answeredAt: now },
     })
-    await open.audit(`record.${state}`, { reason: before.text, result: answer })
+    await open.audit(`record.${state}`, { reason: before.text, result: answer, _part: before.id, _unlisted: true })
     await tellDeputy(open, (t) => t("mail.answered", { state, answer }), now)
     return accept(null)
   })
@@ -36,7 +36,7 @@ export const strikeLine = (actor: Actor, { reason, ...line }: z.output<typeof st
       create: { ...line, ...struck },
       update: struck,
     })
-    await audit("record.strike", { reason, _line: line.lineKey })
+    await audit("record.strike", { reason, _line: line.lineKey, _part: line.lineKey, _unlisted: true })
     return accept(null)
   })
 

@@ -23,7 +23,7 @@ export const savePoints = (actor: Actor, { points, ...key }: z.output<typeof poi
     await writeAudit(tx, actor, {
       action: "record.points",
       subject: bodySubject(body.value),
-      after: { title: String(key.fromYear), note: rules },
+      after: { title: String(key.fromYear), note: rules, _part: key.fromYear, _unlisted: true },
     })
     return accept(null)
   })

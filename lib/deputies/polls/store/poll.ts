@@ -53,7 +53,11 @@ export const savePoll = (actor: Actor, input: z.output<typeof savePollInput>, no
     const saved = before
       ? await tx.poll.update({ where: { id: before.id }, data })
       : await tx.poll.create({ data: { eventId, meetingId, kind, ...data } })
-    await audit(before ? "poll.update" : "poll.create", { title, count })
+    await audit(before ? "poll.update" : "poll.create", {
+      title,
+      count,
+      ...(before ? { _part: before.id, _unlisted: true } : {}),
+    })
     return accept({ electionId: saved.id })
   })
 

@@ -68,7 +68,7 @@ export const sendBackItems = (actor: Actor, { itemIds, reason }: Input<typeof re
   onItems<number>(actor, { itemIds, states: ["handedIn", "accepted", "sentBack"] }, now, async (writing, items) => {
     const changed = items.filter((item) => item.state !== "sentBack" || item.reason !== reason)
     await leaveMerges(writing.tx, changed)
-    await changeItems(writing, "send_back", changed, { state: "sentBack", reason }, { reason })
+    await changeItems(writing, "send_back", changed, { state: "sentBack", reason }, { reason, _unlisted: true })
     for (const item of changed)
       await tellSigners(writing, item, item.signers.slice(0, 1), ({ t }) => t("mail.sentBack", { reason }))
     return accept(items.length)
@@ -186,7 +186,13 @@ export const renumberItem = (actor: Actor, input: Input<typeof numberInput>, now
         const other = await writing.tx.suggestion.findFirst({ where, select: { title: true } })
         if (other) return refuse({ code: "suggestion_number_taken", input: "number", number, ...other })
       }
-      await changeItems(writing, "number", items, { number, serial: serialOf(number) }, { code: number })
+      await changeItems(
+        writing,
+        "number",
+        items,
+        { number, serial: serialOf(number) },
+        { code: number, _unlisted: true },
+      )
       return accept(1)
     },
   )

@@ -62,8 +62,13 @@ export const saveIntake = (actor: Actor, input: z.output<typeof intakeInput>, no
     await writeAudit(tx, actor, {
       action: "suggestion.intake",
       subject: { kind: "intake", id, title },
-      before: before && { dueAt: before.motionDeadline, endsAt: before.closesAt, people: before.signersNeeded },
-      after: { dueAt: motionDeadline, endsAt: closesAt, people: signersNeeded },
+      before: before && {
+        title: before.title,
+        dueAt: before.motionDeadline,
+        endsAt: before.closesAt,
+        people: before.signersNeeded,
+      },
+      after: { title, dueAt: motionDeadline, endsAt: closesAt, people: signersNeeded },
     })
     return accept({ intakeId: id })
   })

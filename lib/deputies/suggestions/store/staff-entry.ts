@@ -177,7 +177,7 @@ export const saveAtDesk = (actor: Actor, input: DeskItemInput, now: Date) =>
     await tx.suggestion.updateMany({ where: { id }, data: { kind, wasMotion, contact, delegation, ...handedIn } })
     const twin = isOpen && !isDraft && (await twinFault(tx, { text, id, intake: item.intake }, lead.personId))
     if (twin) return refuse(twin)
-    const after = { names: signers.value.map(({ name }) => name), version: item.version }
+    const after = { names: signers.value.map(({ name }) => name), version: item.version, _unlisted: true }
     await writeAudit(tx, actor, {
       action: isOpen ? "suggestion.enter" : "suggestion.correct",
       subject: itemSubject(item),

@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -67,7 +68,8 @@ export const changeItem = (actor: Actor, input: Change, now: Date) =>
     const isPassedOn = input.supervisorId !== item.supervisorId
     const needsSupervisor = isPassedOn || input.deadline !== "" || (input.handedOn || item.handedOn) !== item.handedOn
     if (!(needsSupervisor ? follows : mayChangeItem)(actor, who, item)) return refuse({ code: "not_allowed" })
-    if (input.revision !== item.revision) return refuse({ code: "changed_meanwhile" })
+    if (await isOutdated(tx, { id: item.id }, item.revision, input.revision))
+      return refuse({ code: "changed_meanwhile" })
     if (isPassedOn && item.state === "closed") return refuse({ code: "item_moved_on", state: item.state })
     if (isPassedOn && (await tx.user.count({ where: { id: input.supervisorId } })) === 0)
       return refuse({ code: "item_no_supervisor", input: "supervisorId" })
@@ -170,7 +172,10 @@ export async function correctStep(
       data: { ...pick(input, ["text", "evidence", "reply"]), approver },
     })
     await settleItem(books, item.id)
-    await auditItem(books, "follow_up.step_correct", item, { before: { note: step.text }, after: { note: input.text } })
+    await auditItem(books, "follow_up.step_correct", item, {
+      before: { note: step.text },
+      after: { note: input.text, _part: step.id, _unlisted: true },
+    })
     return accept(null)
   })
 }

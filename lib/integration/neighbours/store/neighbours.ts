@@ -39,7 +39,7 @@ export const saveNeighbour = (actor: Actor, { neighbourId, ...data }: z.output<t
     if (before && before.name !== saved.name) await writeHolds(tx, saved.id, now)
     await auditNeighbour(tx, actor, before ? "neighbour.update" : "neighbour.create", saved, {
       before: before && { name: before.name },
-      after: { name: saved.name },
+      after: { name: saved.name, _unlisted: true },
     })
     return accept({ id: saved.id })
   })

@@ -101,7 +101,7 @@ export const saveRequest = (actor: Actor, input: z.output<typeof saveRequestInpu
       })
     }
     for (const saved of await requestsWhere(tx, { id }))
-      await audit(tx, actor, before ? "neighbour.request_update" : "neighbour.request", saved)
+      await audit(tx, actor, before ? "neighbour.request_update" : "neighbour.request", saved, { _unlisted: true })
     return accept({ id })
   })
 

@@ -30,7 +30,7 @@ async function writeArrival({ tx }: Writing, { participationId, due, at: _, ...a
 const audit = (
   { tx, actor, event }: Writing,
   action: string,
-  after: Record<string, string | number>,
+  after: Record<string, string | number | boolean>,
   person?: { id: string; name: string },
 ) =>
   writeAudit(tx, actor, {
@@ -78,7 +78,7 @@ export const saveArrival = (
       receiptText: reply ? unitReply.parse(reply.content).arrival : "",
     }
     await writeArrival(writing, arrival)
-    await audit(writing, "arrival.save", { time: instant.toISOString() }, person)
+    await audit(writing, "arrival.save", { time: instant.toISOString(), _unlisted: true }, person)
     return pickUpKey ? regroup(writing, buses.arrivals, [arrival]) : syncPickUps(writing, [before?.pickUpKey ?? ""])
   })
 

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -50,7 +51,8 @@ export const saveBus = (actor: UserActor, input: BusInput, now: Date) =>
   changingRides(actor, input.eventId, now, async (writing, { buses: { buses }, context }) => {
     const { tx, event } = writing
     const before = buses.find(({ id }) => id === input.busId)
-    if (input.busId && before?.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
+    if (input.busId && (await isOutdated(tx, { id: input.busId }, before?.revision, input.revision)))
+      return refuse({ code: "changed_meanwhile" })
     const others = buses.filter((bus) => bus !== before)
     if (others.length >= MOST_BUSES) return refuse({ code: "too_many_records", most: MOST_BUSES })
     if (others.some(({ name }) => name === input.name)) return refuse({ code: "bus_name_taken", input: "name" })

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { isVisit } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
@@ -26,7 +27,8 @@ export const saveCostAccount = (actor: UserActor, input: z.output<typeof costAcc
     // What a reception costs may not be booked as the costs of a meeting.
     if (isVisit(event)) return refuse({ code: "not_allowed" })
     const before = await tx.costAccount.findUnique({ where: { eventId } })
-    if ((before?.revision ?? null) !== input.revision) return refuse({ code: "changed_meanwhile" })
+    if (await isOutdated(tx, { kind: "costs", id: eventId }, before?.revision ?? null, input.revision))
+      return refuse({ code: "changed_meanwhile" })
     const data = { meetingClass, personDays, subsidyFen: input.subsidy }
     const update = { ...data, revision: { increment: 1 } }
     await tx.costAccount.upsert({ where: { eventId }, create: { ...data, eventId }, update })
@@ -61,7 +63,7 @@ export const setSubsidyClaims = (
       action: "subsidy.update",
       subject: { kind: "subsidy", id: eventId, title: event.title },
       before: { people: known.size },
-      after: { people: wanted.size },
+      after: { people: wanted.size, _unlisted: true },
     })
     return accept(null)
   })

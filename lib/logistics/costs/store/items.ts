@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { type EventHead, isVisit } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -36,7 +37,8 @@ export const saveCostItem = (actor: UserActor, input: z.output<typeof costItemIn
     const { eventId, itemId, part, title } = input
     if (!partsOf(event).includes(part)) return refuse({ code: "bad_input", fields: ["part"] })
     const before = itemId ? await tx.costItem.findFirst({ where: { id: itemId, eventId } }) : null
-    if (itemId && before?.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
+    if (itemId && (await isOutdated(tx, { id: itemId }, before?.revision, input.revision)))
+      return refuse({ code: "changed_meanwhile" })
     if (!before && (await tx.costItem.count({ where: { eventId } })) >= MOST_COST_ITEMS)
       return refuse({ code: "too_many_records", most: MOST_COST_ITEMS })
     const data = { part, title, budgetFen: input.budget, actualFen: input.actual }

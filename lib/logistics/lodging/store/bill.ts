@@ -31,6 +31,9 @@ export const saveBill = (actor: Actor, { eventId, hotelId, lines }: z.output<typ
     await open.tx.hotelBillLine.deleteMany({ where: { hotelId } })
     await open.tx.hotelBillLine.createMany({ data })
     const before = totalsOf(open.lodging.bill.filter((line) => line.hotelId === hotelId))
-    await auditLodging(open, "lodging.bill", hotel.name, { before, after: totalsOf(data) })
+    await auditLodging(open, "lodging.bill", hotel.name, {
+      before,
+      after: { ...totalsOf(data), _part: `bill ${hotel.id}`, _unlisted: true },
+    })
     return accept(null)
   })

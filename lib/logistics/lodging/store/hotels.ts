@@ -63,7 +63,7 @@ export const saveHotel = (actor: Actor, { eventId, hotelId, ...data }: z.output<
       ? await open.tx.hotel.update({ where: { id: old.id }, data })
       : await open.tx.hotel.create({ data: { ...data, eventId } })
     const before = old && { name: old.name, address: old.address, phone: old.phone }
-    await auditLodging(open, "lodging.hotel", data.name, { before, after: data })
+    await auditLodging(open, "lodging.hotel", data.name, { before, after: { ...data, _part: id } })
     const renamed = old?.name === data.name ? [] : rooms.filter((room) => room.hotelId === id)
     const rewritten = await holdAgain(
       open,
@@ -118,7 +118,12 @@ export const saveRooms = (actor: Actor, input: z.output<typeof saveRoomsInput>, 
     }))
     await auditLodging(open, "lodging.rooms", hotel.name, {
       before: old && { room: old.number, capacity: old.beds, roomPrice: old.priceFen / 100 },
-      after: { room: enumerated(numbers), capacity: beds, roomPrice: priceFen && priceFen / 100 },
+      after: {
+        room: enumerated(numbers),
+        capacity: beds,
+        roomPrice: priceFen && priceFen / 100,
+        ...(old ? { _part: old.id, _unlisted: true } : {}),
+      },
     })
     const written = await writeRooms(renamed ? await openLodging(open) : open, rooms)
     return written.ok && renamed ? holdAgain(open, [renamed.id]) : written

@@ -75,7 +75,7 @@ export const saveNeed = (actor: Actor, input: z.output<typeof saveNeedInput>, no
       action: "lodging.need",
       subject: { kind: "participation", id: participationId, title: person.name },
       before: old && { startsOn: old.arrivesOn, endsOn: old.leavesOn },
-      after: { startsOn: nights.value.arrivesOn, endsOn: nights.value.leavesOn },
+      after: { startsOn: nights.value.arrivesOn, endsOn: nights.value.leavesOn, _unlisted: true },
     })
     return followNeeds(open)
   })
@@ -102,7 +102,7 @@ export const saveGroupNeed = (
       if (!group) return refuse({ code: "no_such_group" })
       await open.tx.groupBedNeed.deleteMany({ where: group.where })
       await open.tx.groupBedNeed.create({ data: { ...group.where, ...nights.value } })
-      const after = { ...group.shown, startsOn: asked.arrivesOn, endsOn: asked.leavesOn }
+      const after = { ...group.shown, startsOn: asked.arrivesOn, endsOn: asked.leavesOn, _part: key, _unlisted: true }
       await auditLodging(open, "lodging.group_need", open.event.title, { after })
     }
     return followNeeds(open)

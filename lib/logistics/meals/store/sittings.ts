@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import type { Writing } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
@@ -86,7 +87,8 @@ async function keepWaves({ tx, event }: Writing, ids: readonly string[]): Promis
 export const saveSitting = (actor: UserActor, input: z.output<typeof saveSittingInput>, now: Date) =>
   inMeals<{ id: string }>(actor, input.eventId, now, async (writing, { sittings, context }) => {
     const before = sittings.find(({ id }) => id === input.sittingId)
-    if (input.sittingId && before?.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
+    if (input.sittingId && (await isOutdated(writing.tx, { id: input.sittingId }, before?.revision, input.revision)))
+      return refuse({ code: "changed_meanwhile" })
     const others = sittings.filter((other) => other !== before)
     if (others.length >= MOST_SITTINGS) return refuse({ code: "too_many_records", most: MOST_SITTINGS })
     const meeting = context.meetings.find(({ id }) => id === input.meetingId)

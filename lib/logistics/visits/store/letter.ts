@@ -39,7 +39,10 @@ export async function saveLetter(
       update: data,
       omit: { file: true },
     })
-    await audit("visit.letter", { before: visit.letter && audited(visit.letter), after: audited(stored) })
+    await audit("visit.letter", {
+      before: visit.letter && audited(visit.letter),
+      after: { ...audited(stored), _unlisted: true },
+    })
     return accept(null)
   })
 }

@@ -129,7 +129,7 @@ export const confirmRoom = (actor: Actor, input: ConfirmRoom, now: Date): Promis
       eventId,
       action: input.approve ? "confirmation.approve" : "confirmation.decline",
       subject: { kind: "meeting", id, title },
-      after: { room: room.title, time, note: input.note },
+      after: { room: room.title, time, note: input.note, _unlisted: true },
     })
     return accept(null)
   })

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { hasLeadTime, leadDeadline, worksFor } from "@/lib/core/events/rules/lead-time"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
@@ -53,9 +54,8 @@ export const updateTask = (actor: Actor, { eventId, taskId, revision, ...fields 
   planTasks(actor, eventId, "task.update", async (open) => {
     const [task] = tasksAmong(open, [taskId]) ?? []
     if (!task || !tasksAmong(open, fields.afterIds ?? [])) return NO_SUCH_TASK
-    return task.revision === revision
-      ? accept({ put: [await counted(open, changedTask(task, fields, open.now))] })
-      : refuse({ code: "changed_meanwhile" })
+    if (await isOutdated(open.tx, { id: taskId }, task.revision, revision)) return refuse({ code: "changed_meanwhile" })
+    return accept({ put: [await counted(open, changedTask(task, fields, open.now))] })
   })
 
 /** Assigns tasks to one owner, or removes the owner with null. */
@@ -142,7 +142,7 @@ export const saveAreaLeads = (actor: Actor, { eventId, leads }: z.output<typeof 
       eventId,
       action: "task.leads",
       subject: { kind: "event", id: eventId, title: event.title },
-      after: { _leads: leads },
+      after: { _leads: leads, _unlisted: true },
     })
     return accept({ put: tasks.map((task) => withAreaLead(task, leads, now)) })
   })

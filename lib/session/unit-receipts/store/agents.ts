@@ -51,7 +51,7 @@ export const setUnitAgent = (actor: Actor, { participationId, ...place }: z.outp
       eventId,
       action: `unit.${role}`,
       subject: { kind: "group", id: eventId, title: unit },
-      after: { name: agent?.name ?? "" },
+      after: { name: agent?.name ?? "", _part: unit, _unlisted: true },
     })
     const words = (locale: Locale) => ({
       title: wordsFor(locale, "unitReceipts")(`roles.${role}`),

@@ -88,7 +88,7 @@ export const takeReplies = (actor: Actor, { eventId, lines }: z.output<typeof re
         eventId,
         action: "receipt.update",
         subject: { kind: "participation", id: participationId, title: member.name },
-        after: { answer: content.answer },
+        after: { answer: content.answer, _unlisted: true },
       })
     }
     return accept(lines.length)

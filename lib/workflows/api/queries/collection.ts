@@ -30,6 +30,8 @@ export type Collection<Row extends Identified = Identified, Filter = unknown> = 
   readonly filter: z.ZodObject & z.ZodType<Filter>
   /** Callers can give its rows ids of their own. */
   readonly hasExternalIds?: true
+  /** Its table has no column `revision`. The API gives each row one: the millisecond of its last noted change. */
+  readonly revisedByChanges?: true
   /** Whether the account sees any of it. */
   may?(actor: Actor): boolean
   /** The rows of the slice that the caller may see, by id. */
@@ -64,6 +66,27 @@ async function withExternalIds<Row extends Identified>(
   return rows.map((row) => Object.assign(row, { externalId: known.get(row.id) ?? null }))
 }
 
+/** The revision of each of these rows. One that has not changed since changes are noted has none here, and counts as 0. */
+async function revisionsOf({ table }: Collection, ids: string[]): Promise<Map<string, number>> {
+  const last = await db().apiChange.groupBy({
+    by: ["rowId"],
+    where: { kind: table, rowId: { in: ids } },
+    _max: { at: true },
+  })
+  return new Map(last.map(({ rowId, _max }) => [rowId, _max.at?.getTime() ?? 0]))
+}
+
+/** The rows with what the API adds to them. */
+async function asAnswered<Row extends Identified>(of: Collection<Row>, caller: Caller, rows: Row[]): Promise<Row[]> {
+  const named = await withExternalIds(of, caller, rows)
+  if (!of.revisedByChanges || rows.length === 0) return named
+  const revisions = await revisionsOf(
+    of,
+    rows.map(({ id }) => id),
+  )
+  return named.map((row) => Object.assign(row, { revision: revisions.get(row.id) ?? 0 }))
+}
+
 /** One row. Refuses no_such_record, also for a row that the caller may not see. */
 export async function readOne<Row extends Identified>(
   of: Collection<Row>,
@@ -71,7 +94,7 @@ export async function readOne<Row extends Identified>(
   id: string,
 ): Promise<Outcome<Row>> {
   const rows = of.may?.(caller.actor) === false ? [] : await of.read(caller, sliceOf([id]), of.filter.parse({}))
-  const [row] = await withExternalIds(of, caller, rows)
+  const [row] = await asAnswered(of, caller, rows)
   return row ? accept(row) : refuse({ code: "no_such_record" })
 }
 
@@ -138,7 +161,7 @@ export async function readList(
   const page = entries.slice(0, input.limit)
   const last = entries.length > input.limit ? page.at(-1) : undefined
   return accept({
-    data: await withExternalIds(
+    data: await asAnswered(
       of,
       caller,
       page.flatMap(({ row }) => row ?? []),

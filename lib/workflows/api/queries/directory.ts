@@ -14,6 +14,7 @@ export const people = collection({
   row: personRow,
   filter: personFilter,
   hasExternalIds: true,
+  revisedByChanges: true,
   may: mayOpenDirectory,
   read: async ({ actor, token: { privateFields } }, slice, { bodyId, ...equal }) => {
     const member = bodyId ? { memberships: { some: { bodyId, body: keptBodies(actor) } } } : {}
@@ -59,6 +60,7 @@ export const memberships = collection({
   description: "Who is or was a member of which body.",
   row: membershipRow,
   filter: membershipFilter,
+  revisedByChanges: true,
   may: mayOpenDirectory,
   read: async ({ actor }, slice, filter) => {
     const rows = await db().bodyMember.findMany({

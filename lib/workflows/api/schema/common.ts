@@ -35,6 +35,15 @@ export const withRevision = {
     .describe("With it, a change of what has changed since is refused (409)."),
 }
 
+/** For a row whose revision is an instant, which is larger. */
+export const withLongRevision = {
+  revision: z
+    .int()
+    .min(0)
+    .optional()
+    .describe(withRevision.revision.description ?? ""),
+}
+
 const PRIVATE = "Only for a token that may read private fields."
 export const privateText = z.string().optional().describe(PRIVATE)
 

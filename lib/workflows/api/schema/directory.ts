@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import { CATEGORIES, FIELDS, SEXES } from "@/lib/core/people/schema/fields"
-import { externalId, idOf, isoDate, privateText, text, withExternalId } from "./common"
+import { externalId, idOf, isoDate, privateText, text, withExternalId, withLongRevision } from "./common"
 
 export const MOST_IN_BATCH = 1000
 
@@ -38,7 +38,7 @@ export const newPerson = details.extend({
   bodyId,
   namesake: z.boolean().optional().describe("Confirms that this is another person than those of the same name."),
 })
-export const personChange = details.partial().extend(withExternalId)
+export const personChange = details.partial().extend({ ...withExternalId, ...withLongRevision })
 export const peopleBatch = z.strictObject({
   bodyId,
   people: z.array(details.extend({ externalId })).min(1).max(MOST_IN_BATCH),
@@ -64,6 +64,8 @@ export const newUnit = z.strictObject({
   liaisonId: idOf("a person").nullable().optional(),
   ...withExternalId,
 })
+
+export const unitChange = newUnit.partial().extend(withLongRevision)
 
 export const bodyRow = z.object({
   id: z.string(),
@@ -95,4 +97,5 @@ export const newMembership = place.extend({ bodyId: idOf("a body"), personId: id
 export const membershipChange = place.extend({
   untilDay: calendarDay.nullable().optional(),
   rank: FIELDS.rank.input.optional(),
+  ...withLongRevision,
 })

@@ -21,6 +21,9 @@ async function checkExternalId(
   return other && other !== id ? refuse({ code: "external_id_taken", externalId, id: other }) : accept(null)
 }
 
+const isStale = ({ revision }: Input, row: object): boolean =>
+  revision !== undefined && revision !== Reflect.get(row, "revision")
+
 /** The usual operations of a collection. Each write answers with the row as it is afterwards. */
 export function resource<Row extends { id: string }>(of: Collection<Row>) {
   const {
@@ -29,7 +32,7 @@ export function resource<Row extends { id: string }>(of: Collection<Row>) {
     names: [single, plural],
   } = of
   const ownId = of.hasExternalIds ? { externalId: z.string().nullable().describe("The id in your own system.") } : {}
-  const answer = of.row.extend(ownId).meta({ id: single })
+  const answer = of.row.extend({ ...ownId, ...(of.revisedByChanges ? { revision: z.int() } : {}) }).meta({ id: single })
   const ofRow = { area, path: `${path}/{id}`, answer }
   const { externalId, ...usual } = listing.shape
   const named = async (call: Call, id: string, input: Input): Promise<Outcome<Row>> => {
@@ -95,9 +98,12 @@ export function resource<Row extends { id: string }>(of: Collection<Row>) {
         run: async (call) => {
           const row = await readOne(of, call, call.id)
           if (!row.ok) return row
+          if (of.revisedByChanges && isStale(call.body, row.value)) return refuse({ code: "changed_meanwhile" })
           const free = await checkExternalId(of, call, call.body, call.id)
           if (!free.ok) return free
-          const changes = Object.keys(call.body).some((field) => field !== "externalId")
+          const changes = Object.keys(call.body).some(
+            (field) => field !== "externalId" && !(of.revisedByChanges && field === "revision"),
+          )
           return andThen(changes ? write(call, call.body, row.value) : free, () => named(call, call.id, call.body))
         },
       }),

@@ -75,6 +75,6 @@ export const saveArchiveRules = (actor: Actor, rules: ArchiveRules) =>
     if (new Set(codes).size < codes.length) return refuse({ code: "retention_codes_alike" })
     await tx.archiveRules.upsert({ where: { id: RULES_ID }, create: { id: RULES_ID, rules }, update: { rules } })
     const subject = { kind: "archive", id: RULES_ID, title: rules.fonds }
-    await writeAudit(tx, actor, { action: "archive.rules", subject, after: { _rules: rules } })
+    await writeAudit(tx, actor, { action: "archive.rules", subject, after: { _rules: rules, _unlisted: true } })
     return accept(null)
   })

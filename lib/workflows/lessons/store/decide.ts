@@ -39,6 +39,11 @@ export const decideLesson = (actor: Actor, input: Input, when: Moment) =>
     if (source === "own" && !kept) await tx.lesson.deleteMany({ where: name })
     else await tx.lesson.upsert({ where: { eventId_source_key: name }, create: { ...name, ...data }, update: data })
     const subject = { kind: "lesson", id: eventId, title: data.text }
-    await writeAudit(tx, actor, { eventId, action: kept ? "lesson.keep" : "lesson.drop", subject })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: kept ? "lesson.keep" : "lesson.drop",
+      subject,
+      after: { _part: `${source} ${key}`, _unlisted: true },
+    })
     return accept(null)
   })

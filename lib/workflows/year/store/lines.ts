@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import type { Actor } from "@/lib/kernel/actor"
@@ -40,7 +41,7 @@ export const saveLine = (actor: Actor, input: LineInput, now: Date) =>
     const old = await tx.yearLine.findUnique({ where: { id } })
     if (old && revision === undefined) return accept(null)
     if (revision !== undefined && old?.year !== year) return refuse({ code: "no_such_line" })
-    if (old && old.revision !== revision) return refuse({ code: "changed_meanwhile" })
+    if (old && (await isOutdated(tx, { id }, old.revision, revision))) return refuse({ code: "changed_meanwhile" })
     const placed = await checkPlace(tx, input)
     if (!placed.ok) return placed
     if (bodyId !== "" && bodyId !== old?.bodyId && !(await bodyFor(actor, bodyId, tx)))

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
@@ -39,12 +40,14 @@ export const adoptProposal = (actor: UserActor, { year, origins }: z.output<type
 export const savePlan = (actor: Actor, { year, revision, intro, adoptedOn }: z.output<typeof planInput>) =>
   onPlans<null>(actor, async (tx) => {
     const old = await tx.yearPlan.findUnique({ where: { year } })
-    if ((old?.revision ?? 0) !== revision) return refuse({ code: "changed_meanwhile" })
-    const data = { intro, adoptedOn, revision: revision + 1 }
+    if (await isOutdated(tx, yearSubject(year), old?.revision ?? 0, revision))
+      return refuse({ code: "changed_meanwhile" })
+    const data = { intro, adoptedOn, revision: (old?.revision ?? 0) + 1 }
     await tx.yearPlan.upsert({ where: { year }, create: { year, ...data }, update: data })
     await writeAudit(tx, actor, {
       action: "year.update",
       subject: yearSubject(year),
+      before: old && { note: old.intro, startsOn: old.adoptedOn },
       after: { note: intro, startsOn: adoptedOn },
     })
     return accept(null)
@@ -57,6 +60,6 @@ export const saveRhythm = (actor: Actor, { bodyId, ...rhythm }: z.output<typeof 
     if (!body) return refuse({ code: "no_such_body" })
     await tx.bodyRhythm.upsert({ where: { bodyId }, create: { bodyId, ...rhythm }, update: rhythm })
     const subject = { kind: "body", id: bodyId, title: body.name }
-    await writeAudit(tx, actor, { action: "year.rhythm", subject, after: { _rhythm: rhythm } })
+    await writeAudit(tx, actor, { action: "year.rhythm", subject, after: { _rhythm: rhythm, _unlisted: true } })
     return accept(null)
   })

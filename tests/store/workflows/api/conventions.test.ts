@@ -153,6 +153,26 @@ async function readAll(search = ""): Promise<{ names: string[]; deleted: string[
   return { names, deleted: pages.flatMap(({ deleted }) => deleted), asOf: pages.at(-1).asOf }
 }
 
+test("a person, a unit and a membership are not changed from an older revision, and are without one", async () => {
+  const made = async (path: string, body: object) => (await call(token, `POST ${path}`, body)).body
+  const person = await made("/people", { name: "罗修订" })
+  const unit = await made("/units", { name: "修订局" })
+  const [body] = (await call(token, "GET /bodies")).body.data
+  const [membership] = (await call(token, `GET /memberships?bodyId=${body.id}`)).body.data
+  for (const [path, row, field] of [
+    ["people", person, "post"],
+    ["units", unit, "shortName"],
+    ["memberships", membership, "role"],
+  ]) {
+    const change = (to: object) => call(token, `PATCH /${path}/${row.id}`, to)
+    const first = (await change({ [field]: "甲", revision: row.revision })).body
+    expect(first[field]).toBe("甲")
+    expect(outcomeOf(await change({ [field]: "乙", revision: row.revision }))).toBe("409 changed_meanwhile")
+    expect((await change({ [field]: "丙", revision: first.revision })).body[field]).toBe("丙")
+    expect((await change({ [field]: "丁" })).body[field]).toBe("丁")
+  }
+})
+
 test("changed since tells of what was deleted, and of a transaction that commits after the reading", async () => {
   const { body } = await sync(["丁一", "丁二", "丁三", "丁四", "丁五"].map((name) => ({ externalId: name, name })))
   const [slow, gone, renamed] = body.people.map(({ id }: Json) => id)

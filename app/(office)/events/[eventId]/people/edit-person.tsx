@@ -16,10 +16,10 @@ export function EditPerson({ eventId, person, groups, inUse }: Props) {
       person={person}
       groups={groups}
       inUse={inUse}
-      save={(id, input) =>
+      save={(id, input, editing) =>
         id === null
           ? createParticipantAction({ eventId, ...input })
-          : updateParticipantAction({ eventId, id, patch: input })
+          : updateParticipantAction({ eventId, id, patch: input }, editing)
       }
       remove={deleteParticipantsAction}
     />

@@ -26,6 +26,7 @@ const units = collection({
   row: shapes.unitRow,
   filter: z.object({}),
   hasExternalIds: true,
+  revisedByChanges: true,
   may: mayOpenDirectory,
   read: async ({ actor }, slice) => {
     const seen = new Map((await unitsFor(actor)).map((unit) => [unit.name, unit]))
@@ -61,7 +62,7 @@ export const directoryOperations: readonly Operation[] = [
   person.update(
     { summary: "Change a person" },
     shapes.personChange,
-    async ({ actor, id }, { externalId: _, ...change }) => {
+    async ({ actor, id }, { externalId: _, revision: __, ...change }) => {
       const before = await personFor(actor, id)
       return before
         ? updatePerson(actor, { ...personData(before), ...change, personId: id })
@@ -100,7 +101,7 @@ export const directoryOperations: readonly Operation[] = [
       summary: "Change a unit",
       description: "A new name goes to all its people. That of another unit is refused (409).",
     },
-    shapes.newUnit.partial(),
+    shapes.unitChange,
     ({ actor }, change, before) => {
       const { name, shortName, liaisonId } = { ...before, ...change }
       return saveUnit(actor, { before: before.name, name, shortName, liaisonIds: listOf(liaisonId) })

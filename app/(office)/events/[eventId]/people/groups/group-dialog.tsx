@@ -27,8 +27,10 @@ export function GroupDialog({
   const [name, setName] = useState(group?.name ?? "")
   const [shortName, setShortName] = useState(group?.shortName ?? "")
   const save = useAction(
-    (input: GroupInput) =>
-      group ? updateGroupAction({ eventId, id: group.id, ...input }) : createGroupAction({ eventId, ...input }),
+    (input: GroupInput, editing) =>
+      group
+        ? updateGroupAction({ eventId, id: group.id, ...input }, editing)
+        : createGroupAction({ eventId, ...input }),
     { done: t("groups.saved", { name }), onDone: onClose },
   )
   return (

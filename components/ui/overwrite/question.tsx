@@ -1,0 +1,93 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { type ReactNode, useEffect, useState } from "react"
+import type { Clash } from "@/lib/kernel/overwrite"
+import { textIn } from "@/lib/kernel/worded"
+import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
+import { Button } from "../button"
+import { Dialog } from "../dialog"
+import { type Asking, askWith, type Choice } from "./use-editing"
+
+type Open = Asking & { readonly answer: (choice: Choice) => void }
+
+/** Shows the second of two people who save one record what the first has changed, above the form, and lets them choose. */
+export function OverwriteQuestion(): ReactNode {
+  const t = useTranslations("audit.overwrite")
+  const [open, setOpen] = useState<Open | null>(null)
+  useEffect(
+    () =>
+      askWith((asking) => new Promise<Choice>((answer) => setOpen({ ...asking, answer })).finally(() => setOpen(null))),
+    [],
+  )
+  // The form's own dialog would take the same Escape, and offer to throw away what was typed.
+  useEffect(() => {
+    if (!open) return
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key !== "Escape") return
+      event.stopPropagation()
+      open.answer("back")
+    }
+    addEventListener("keydown", onKey, true)
+    return () => removeEventListener("keydown", onKey, true)
+  }, [open])
+  if (!open) return null
+  const { overwrite, mayTakeTheirs, answer } = open
+  return (
+    <Dialog
+      open
+      above
+      onClose={() => answer("back")}
+      title={t("title", { title: overwrite.title })}
+      lead={t(mayTakeTheirs ? "leadBoth" : "lead")}
+      footer={
+        <>
+          <Button onClick={() => answer("back")}>{t("back")}</Button>
+          <Button onClick={() => answer("overwrite")}>{t("overwrite")}</Button>
+          {mayTakeTheirs ? (
+            <Button tone="primary" onClick={() => answer("theirs")}>
+              {t("takeTheirs")}
+            </Button>
+          ) : null}
+        </>
+      }
+    >
+      <ul className="m-0 flex list-none flex-col gap-4 p-0">
+        {overwrite.clashes.map((clash, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the list does not change while it is shown
+          <ClashLines key={index} clash={clash} />
+        ))}
+      </ul>
+    </Dialog>
+  )
+}
+
+function ClashLines({ clash }: { clash: Clash }): ReactNode {
+  const t = useTranslations("audit.overwrite")
+  const locale = useLocale()
+  return (
+    <li>
+      <p className="m-0">
+        <strong>{textIn(clash.label, locale)}</strong>{" "}
+        <span className="text-[14px] text-ink-2">
+          {t("by", { by: textIn(clash.by, locale), at: stampOf(new Date(clash.at), DEFAULT_ZONE) })}
+        </span>
+      </p>
+      {clash.values ? (
+        <dl className="m-0">
+          {(["was", "theirs", "mine"] as const).map((side) => {
+            const value = clash.values?.[side]
+            return value ? (
+              <div key={side} className="flex gap-3">
+                <dt className="w-20 shrink-0 text-ink-2">{t(side)}</dt>
+                <dd className="m-0 min-w-0 whitespace-pre-wrap break-words">{textIn(value, locale) || t("empty")}</dd>
+              </div>
+            ) : null
+          })}
+        </dl>
+      ) : (
+        <p className="m-0">{t("unlisted")}</p>
+      )}
+    </li>
+  )
+}

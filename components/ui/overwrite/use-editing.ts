@@ -1,0 +1,69 @@
+"use client"
+
+import { useEffect, useRef } from "react"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { type Edited, type Editing, type Overwrite, OWN_SAVES, REVISION_META, withTheirs } from "@/lib/kernel/overwrite"
+
+/** The head of a page can arrive a moment after its forms (milliseconds). */
+const HEAD_ARRIVES = 1000
+
+export type Choice = "overwrite" | "theirs" | "back"
+export type Asking = { readonly overwrite: Overwrite; readonly mayTakeTheirs: boolean }
+type Ask = (asking: Asking) => Promise<Choice>
+
+let ask: Ask | null = null
+let own: Editing["own"] = []
+
+/** Names who puts the question to the user. Returns how to take that back. */
+export function askWith(asker: Ask): () => void {
+  ask = asker
+  return () => {
+    ask = null
+  }
+}
+
+function revisionOfPage(): number | null {
+  const meta = document.querySelector<HTMLMetaElement>(`meta[name=${REVISION_META}]`)
+  return meta && Number(meta.content)
+}
+
+type Send<I, O> = (input: I, editing: Editing) => Promise<(O & Edited) | null>
+
+/**
+ * Sends a form with the revision that the page had when the form appeared. When that would overwrite a colleague's work, the user
+ * chooses, and it is sent again. `isForm` false: a button, which only remembers what it wrote.
+ */
+export function useEditing(): <I, O extends Outcome<unknown>>(
+  send: Send<I, O>,
+  input: I,
+  isForm: boolean,
+) => Promise<O | null> {
+  const opened = useRef<number | null>(null)
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      opened.current ??= revisionOfPage()
+    }, HEAD_ARRIVES)
+    return () => clearTimeout(timer)
+  }, [])
+
+  return async (send, typed, isForm) => {
+    opened.current ??= revisionOfPage()
+    let input = typed
+    let revision = isForm ? opened.current : null
+    let overwrites = false
+    for (;;) {
+      const outcome = await send(input, { revision, own, overwrites })
+      if (outcome?.wrote) own = [...own, outcome.wrote].slice(-OWN_SAVES)
+      const overwrite = outcome?.overwrite
+      if (!overwrite || !ask) return outcome
+      const merged = withTheirs(input, overwrite.clashes)
+      const choice = await ask({ overwrite, mayTakeTheirs: merged !== null })
+      if (choice === "back") return outcome
+      if (choice === "theirs" && merged !== null) input = merged
+      else {
+        revision = overwrite.revision
+        overwrites = true
+      }
+    }
+  }
+}

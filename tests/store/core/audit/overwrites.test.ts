@@ -1,0 +1,73 @@
+import { beforeAll, expect, test } from "vitest"
+import { updatePerson } from "@/lib/core/directory/store/people"
+import { updateParticipant } from "@/lib/core/people/store/edit"
+import { personData } from "@/lib/core/people/store/person-data"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { asEdit } from "@/lib/platform/editing"
+import { savePlan } from "@/lib/workflows/year/store/plan"
+import { makeWorld, WORLD } from "@/tests/support/actions/world"
+import { freshDatabase } from "@/tests/support/database"
+import { makeUser } from "@/tests/support/users"
+
+freshDatabase()
+
+let first: UserActor
+let second: UserActor
+beforeAll(async () => {
+  await makeWorld()
+  first = await makeUser("jia", "ADMINISTRATOR")
+  second = await makeUser("yi", "ADMINISTRATOR")
+})
+
+const openForm = async () => ({
+  revision: Number((await db().auditEntry.findFirst({ orderBy: { id: "desc" } }))?.id ?? 0),
+  own: [],
+})
+const stored = () => db().person.findFirstOrThrow({ where: { participations: { some: { id: WORLD.personId } } } })
+const onList = (actor, patch) => updateParticipant(actor, { eventId: WORLD.eventId, id: WORLD.personId, patch })
+const inDirectory = (actor, person, change) =>
+  updatePerson(actor, { ...personData(person), ...change, personId: person.id })
+
+test("a phone that was changed on an event's list is not put back by an older form of the directory", async () => {
+  const [seen, shown] = [await openForm(), await stored()]
+  await onList(first, { phone: "13900000001" })
+  const held = await asEdit(seen, () => inDirectory(second, shown, { post: "副局长" }))
+  expect(held).toMatchObject({
+    refusal: { code: "changed_meanwhile" },
+    overwrite: {
+      title: shown.name,
+      clashes: [
+        { label: { "zh-CN": "电话" }, by: { en: first.name }, stored: { theirs: "13900000001", mine: shown.phone } },
+      ],
+    },
+  })
+  expect(await stored()).toMatchObject({ phone: "13900000001", post: shown.post })
+  const both = await asEdit(seen, () => inDirectory(second, shown, { post: "副局长", phone: "13900000001" }))
+  expect(both.ok).toBe(true)
+  expect(await stored()).toMatchObject({ phone: "13900000001", post: "副局长" })
+})
+
+test("a tab is not held up by its own saves, but by those of the same user in another", async () => {
+  const seen = await openForm()
+  const { wrote } = await asEdit(seen, () => onList(first, { remark: "一" }))
+  expect((await asEdit(seen, () => onList(first, { remark: "二" }))).ok).toBe(false)
+  expect((await asEdit({ ...seen, own: [wrote] }, () => onList(first, { remark: "三" }))).ok).toBe(true)
+})
+
+test("a record with a revision of its own asks the same question, and again if it has changed once more", async () => {
+  const save = (actor, revision, intro) => savePlan(actor, { year: 2031, revision, intro, adoptedOn: "" })
+  await save(first, 0, "原稿")
+  const seen = await openForm()
+  await save(first, 1, "甲稿")
+  expect(await save(second, 1, "乙稿")).toMatchObject({ refusal: { code: "changed_meanwhile" } })
+  const overwrite = (asked) =>
+    asEdit({ revision: asked.overwrite.revision, own: [], overwrites: true }, () => save(second, 1, "乙稿"))
+  const asked = await asEdit(seen, () => save(second, 1, "乙稿"))
+  expect(asked.overwrite.clashes[0].values).toMatchObject({ was: { en: "原稿" }, theirs: { en: "甲稿" } })
+  await save(first, 2, "甲二稿")
+  const again = await overwrite(asked)
+  expect(again.ok).toBe(false)
+  expect((await overwrite(again)).ok).toBe(true)
+  expect(await db().yearPlan.findUnique({ where: { year: 2031 } })).toMatchObject({ intro: "乙稿", revision: 4 })
+})
