@@ -88,6 +88,13 @@ class RefusedInTransaction extends Error {
   }
 }
 
+const lastChecks = new WeakMap<Tx, (() => Promise<Outcome<null>>)[]>()
+
+/** Has `inTransaction` ask `check` when the work is done. Its refusal rolls all back, and is returned in place of the work's outcome. */
+export function beforeCommit(tx: Tx, check: () => Promise<Outcome<null>>): void {
+  lastChecks.set(tx, [...(lastChecks.get(tx) ?? []), check])
+}
+
 /** How often work is begun when the database ends it in the middle. */
 const TRIES = 3
 
@@ -108,6 +115,10 @@ export async function inTransaction<O extends Outcome<unknown>>(
           at = "working"
           const outcome = await work(tx)
           if (!outcome.ok) throw new RefusedInTransaction(outcome.refusal)
+          for (const check of lastChecks.get(tx) ?? []) {
+            const checked = await check()
+            if (!checked.ok) throw new RefusedInTransaction(checked.refusal)
+          }
           at = "committing"
           return outcome
         },

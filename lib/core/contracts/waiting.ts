@@ -11,6 +11,9 @@ export type CurrentEvent = {
   readonly endsOn: string
   readonly zone: string
   readonly membership: Membership
+  /** Its closed meetings, and whether they are all that it has. What only prepares a meeting waits no longer. */
+  readonly closedIds: readonly string[]
+  readonly isAdjourned: boolean
   /** The deadline of what has none of its own: the end of the day before the event, or of today once that has passed. */
   readonly due: Date
 }

@@ -64,6 +64,8 @@ export type MeetingPlan = {
   dress: string
   position: number
   cancelled: boolean
+  /** It is recorded as closed. The findings' copy of the plan does not say so. */
+  closed?: boolean
   revision: number
   agenda: readonly { title: string; minutes: number | null; speaker: string }[]
   /** Planned length in minutes while the meeting has no time. */
@@ -209,6 +211,7 @@ export type MeetingRefusal =
   | { readonly code: "no_such_event" }
   | { readonly code: "not_allowed" }
   | { readonly code: "event_archived" }
+  | { readonly code: "meeting_closed"; readonly title: string }
   | { readonly code: "no_such_meeting" }
   | { readonly code: "no_such_room" }
   | { readonly code: "no_such_parent" }

@@ -1,6 +1,6 @@
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
-import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
+import { eventIn, goesOn, idsWhere } from "@/lib/core/events/queries/current"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { type PresenceScope, partOfSpan } from "@/lib/core/presence/rules/scope"
@@ -22,7 +22,7 @@ function scopeParameter({ meetingId, from, to }: PresenceScope, zone: string, ot
 
 /** People whose absence was approved and who still have a seat at a meeting to come. Approving leave moves no seat. */
 export const seatsToClear: Waiting = async ({ actor, now, locale, events }) => {
-  const eventIds = idsWhere(events, (e) => e.endsOn >= dayOf(now, e.zone) && mayRunEvent(actor, e.membership))
+  const eventIds = idsWhere(events, (e) => goesOn(e, now) && mayRunEvent(actor, e.membership))
   if (eventIds.length === 0) return []
   const seated = await db().$queryRaw<Seated[]>`
     SELECT m."eventId", place.id AS who, person.name, m.id AS "meetingId", m.title, m."startsAt"

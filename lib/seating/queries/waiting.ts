@@ -27,6 +27,7 @@ const releases: Waiting = async ({ actor, locale, events }) => {
     ORDER BY r."submittedAt"`
   const t = wordsFor(locale, "seating")
   return rows
+    .filter(({ eventId, meetingId }) => !eventIn(events, eventId).closedIds.includes(meetingId))
     .filter(({ eventId, authorId }) => mayDecideRelease(actor, eventIn(events, eventId).membership, authorId))
     .map(({ id, status, note, by, eventId, meetingId, meeting, startsAt }): WaitingItem => {
       const code = status === "CHECKED" ? "release_to_approve" : "release_to_check"

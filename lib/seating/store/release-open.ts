@@ -1,4 +1,5 @@
 import type { EventAccess } from "@/lib/core/events/queries/access"
+import { isArchived } from "@/lib/core/events/queries/closed"
 import { lockEvent } from "@/lib/core/events/store/lock"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -19,9 +20,6 @@ export type OpenRelease = EventAccess & {
   meetingId: string
   title: string
 }
-
-export const archived = async (tx: Tx, eventId: string): Promise<boolean> =>
-  (await tx.event.findUnique({ where: { id: eventId }, select: { archivedAt: true } }))?.archivedAt != null
 
 /**
  * Opens a release for a step. Locks the event, so that of two simultaneous decisions the second sees the first, reads
@@ -46,7 +44,7 @@ export async function openRelease(
     select: { id: true, number: true, status: true, authorId: true, authorName: true, snapshot: true },
   })
   if (!release) return refuse({ code: "no_such_release" })
-  if (await archived(tx, eventId)) return refuse({ code: "event_archived" })
+  if (await isArchived(eventId, tx)) return refuse({ code: "event_archived" })
   const { membership } = locked.value
   const own = release.authorId === actorId(actor)
   const may =

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { isArchived } from "@/lib/core/events/queries/closed"
 import { admitChecker } from "@/lib/core/events/store/checker"
 import { lockEvent } from "@/lib/core/events/store/lock"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -16,7 +17,7 @@ import type {
   SubmitReleaseInput,
 } from "../schema/release"
 import { releaseFormat } from "../schema/release-format"
-import { archived, type OpenRelease, openRelease } from "./release-open"
+import { type OpenRelease, openRelease } from "./release-open"
 
 type Step = Promise<Outcome<{ number: number }, ReleaseRefusal>>
 
@@ -30,7 +31,7 @@ export const submitRelease = (actor: Actor, input: SubmitReleaseInput, now: Date
     if (!locked.ok) return locked
     const { event, membership } = locked.value
     if (!maySubmitRelease(actor, membership)) return refuse({ code: "not_allowed" })
-    if (await archived(tx, event.id)) return refuse({ code: "event_archived" })
+    if (await isArchived(event.id, tx)) return refuse({ code: "event_archived" })
     const plan = await tx.seatingPlan.findFirst({ where: { id: input.planId, eventId: event.id } })
     const current = plan && (await seatingNow(tx, event, plan.meetingId))
     if (!current) return refuse({ code: "no_such_plan" })

@@ -18,7 +18,7 @@ export async function SmallMeetingButtons({ meetingId }: { meetingId: string }) 
   const { cancelledAt, revision, title, eventId } = small.meeting
   return (
     <>
-      {small.mayRun && !cancelledAt ? (
+      {small.mayRun && !cancelledAt && phase !== "closed" ? (
         <>
           <LinkButton href={`/meetings/${meetingId}/edit`}>{t("correct")}</LinkButton>
           {isAhead ? (

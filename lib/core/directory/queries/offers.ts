@@ -1,5 +1,6 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { keptBodies } from "@/lib/core/people/queries/joinable"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
@@ -45,6 +46,7 @@ export async function offersFor(actor: Actor, eventId: string, now: Date): Promi
   const access = await eventFor(actor, eventId)
   if (!access || !mayEditArea(actor, access.membership, "people")) return []
   if (access.event.startsOn < dayOf(now, access.event.zone)) return []
+  if ((await closedOf(eventId)).isAdjourned) return []
   const offers = await openOffers(db(), actor, access.event)
   if (offers.length === 0) return []
   const people = await db().person.findMany({

@@ -11,7 +11,8 @@ import { openOffers } from "./offers"
 export const waiting: Waiting = async ({ actor, now, locale, events }) => {
   const ids = idsWhere(
     events,
-    (event) => event.startsOn >= dayOf(now, event.zone) && mayEditArea(actor, event.membership, "people"),
+    (event) =>
+      !event.isAdjourned && event.startsOn >= dayOf(now, event.zone) && mayEditArea(actor, event.membership, "people"),
   )
   if (ids.length === 0) return []
   const taking = await db().eventBody.groupBy({

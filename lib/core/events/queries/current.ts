@@ -3,6 +3,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
+import { closedIn } from "./closed"
 import { visibleEvents } from "./list"
 
 /** For so many days after its end, things can still wait in an event that was not archived. */
@@ -22,16 +23,22 @@ export async function currentEvents(actor: UserActor, now: Date): Promise<Curren
     },
     orderBy: [{ startsOn: "asc" }, { id: "asc" }],
   })
+  const closedOf = await closedIn(rows.map(({ id }) => id))
   return rows.map(({ members, ...event }) => {
     const today = dayOf(now, event.zone)
     const lastDay = event.startsOn > today ? dayAfter(event.startsOn, -1) : today
-    return { ...event, membership: members[0] ?? null, due: instantOf(lastDay, "23:59", event.zone) ?? now }
+    const due = instantOf(lastDay, "23:59", event.zone) ?? now
+    return { ...event, ...closedOf(event.id), membership: members[0] ?? null, due }
   })
 }
 
 /** The ids of the events that `may` allows. */
 export const idsWhere = (events: ReadonlyMap<string, CurrentEvent>, may: (event: CurrentEvent) => boolean): string[] =>
   [...events.values()].filter(may).map(({ id }) => id)
+
+/** Whether an event is still to come or under way. */
+export const goesOn = ({ endsOn, zone, isAdjourned }: CurrentEvent, now: Date): boolean =>
+  !isAdjourned && endsOn >= dayOf(now, zone)
 
 /** The event of a row that was selected by the ids of these events. */
 export function eventIn(events: ReadonlyMap<string, CurrentEvent>, eventId: string): CurrentEvent {

@@ -4,11 +4,13 @@ import type { Tx } from "@/lib/platform/db"
 import { mayEditArea, mayRunEvent } from "../policy"
 import { type EventAccess, eventFor } from "../queries/access"
 import type { Area } from "../schema"
+import { type ClosedRefusal, keepClosed } from "./keep-closed"
 
 export type DraftRefusal =
   | { readonly code: "no_such_event" }
   | { readonly code: "not_allowed" }
   | { readonly code: "event_archived" }
+  | ClosedRefusal
 
 /**
  * Locks the event's row, so that writers of one event take turns and cannot deadlock, checks the right and returns the
@@ -30,7 +32,7 @@ export async function lockDraft(
   return locked[0]?.archivedAt ? refuse({ code: "event_archived" }) : accept(access)
 }
 
-/** Opens the draft of an event for a change: lockDraft, and a new revision. Every write to the plan starts here. */
+/** Opens the draft of an event for a change: lockDraft, `keepClosed`, and a new revision. Every write to the plan starts here. */
 export async function openDraft(
   tx: Tx,
   actor: Actor,
@@ -38,7 +40,9 @@ export async function openDraft(
   area: Area | "run",
 ): Promise<Outcome<EventAccess, DraftRefusal>> {
   const locked = await lockDraft(tx, actor, eventId, area)
-  if (locked.ok) await tx.event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
+  if (!locked.ok) return locked
+  await keepClosed(tx, eventId)
+  await tx.event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
   return locked
 }
 

@@ -6,10 +6,11 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction } from "@/lib/platform/db"
 import { contentsOf } from "../queries/contents"
+import { type ClosedRefusal, keepClosed } from "./keep-closed"
 import { lockToRun, type RunRefusal } from "./running"
 import { unusedPersons } from "./unused-persons"
 
-export type DeleteEventRefusal = RunRefusal | HoldRefusal | { readonly code: "event_was_published" }
+export type DeleteEventRefusal = RunRefusal | HoldRefusal | ClosedRefusal | { readonly code: "event_was_published" }
 
 /**
  * Deletes an event with all its contents (queries/contents.ts) and those of its people whom nothing else needs. Refused once a version
@@ -22,6 +23,7 @@ export function deleteEvent(actor: Actor, eventId: string): Promise<Outcome<{ ev
     if (!access.ok) return access
     const published = await tx.planVersion.count({ where: { eventId, number: { not: null } } })
     if (published > 0) return refuse({ code: "event_was_published" })
+    await keepClosed(tx, eventId)
     const { title, startsOn, endsOn } = access.value.event
     const contents = await contentsOf(eventId, tx)
     const holds = await tx.occupancy.findMany({

@@ -19,7 +19,8 @@ export async function meetingPlansOf(
     ${PREPARED} SELECT coalesce(json_agg(meeting ORDER BY m.position, m."startsAt", m.id), '[]')::text AS rows
     FROM "Meeting" m, LATERAL (
       SELECT m.*, ARRAY(SELECT s FROM "MeetingScope" s WHERE "meetingId" = m.id ORDER BY s.position) AS scopes,
-        ARRAY(SELECT a FROM "AgendaItem" a WHERE "meetingId" = m.id ORDER BY a.position) AS agenda) meeting
+        ARRAY(SELECT a FROM "AgendaItem" a WHERE "meetingId" = m.id ORDER BY a.position) AS agenda,
+        EXISTS (SELECT FROM "MeetingState" WHERE "meetingId" = m.id AND phase = 'closed') AS closed) meeting
     WHERE m."eventId" = ${eventId} ${only === null ? Prisma.empty : Prisma.sql`AND m.id = ANY(${[only].flat()})`}`
   const rows: (Omit<MeetingRow, Instant> & Record<Instant, string | null>)[] = JSON.parse(found?.rows ?? "[]")
   return rows.map((row) =>

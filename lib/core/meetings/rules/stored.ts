@@ -28,6 +28,7 @@ export const planOfRow = ({
   cancelledAt,
   scopes,
   agenda,
+  closed,
   createdAt: _,
   imported: _imported,
   ...row
@@ -36,6 +37,7 @@ export const planOfRow = ({
   from: startsAt && toMinutes(startsAt),
   to: endsAt && toMinutes(endsAt),
   cancelled: cancelledAt !== null,
+  ...(closed ? { closed } : {}),
   waitsFor: storedWaits.parse(row.waitsFor),
   scopes: scopes.map(
     ({ role, kind, ref, participationId, optional }) =>

@@ -59,6 +59,7 @@ const roles = passingRoles({
   byName: true,
   held: async (absence, { before, after, now }) =>
     before.meetings
+      .filter((meeting) => !meeting.closed)
       .filter((meeting) => !meeting.cancelled && (meeting.to ?? Infinity) > toMinutes(now) && absence.covers(meeting))
       .flatMap((meeting) =>
         NAMED_ROLES.filter((role) => holdsRole(meeting, role, absence.person, before.participants)).map((role) =>

@@ -1,5 +1,5 @@
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
-import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
+import { eventIn, goesOn, idsWhere } from "@/lib/core/events/queries/current"
 import { limitSettings } from "@/lib/core/events/schema/limits"
 import { lastDayOfNotice } from "@/lib/core/office/rules/deadline"
 import { dayAfter } from "@/lib/kernel/when/days"
@@ -18,7 +18,7 @@ type Unannounced = { eventId: string; kind: string; limits: unknown; meetingId: 
 
 /** Events and meetings of which nobody was told, and whose notice period runs out. */
 const noticesDue: Waiting = async ({ actor, now, locale, events }) => {
-  const eventIds = idsWhere(events, (e) => e.endsOn >= dayOf(now, e.zone) && maySendNotices(actor, e.membership))
+  const eventIds = idsWhere(events, (e) => goesOn(e, now) && maySendNotices(actor, e.membership))
   if (eventIds.length === 0) return []
   const rows = await db().$queryRaw<Unannounced[]>`
     SELECT e.id AS "eventId", e.kind, e.settings->'limits' AS limits, first.id AS "meetingId", first."startsAt"
@@ -51,7 +51,7 @@ const noticesDue: Waiting = async ({ actor, now, locale, events }) => {
 
 /** Messages that were given up on every channel, until their event is over. */
 const failedDeliveries: Waiting = async ({ actor, now, locale, zone, events }) => {
-  const eventIds = idsWhere(events, (e) => e.endsOn >= dayOf(now, e.zone) && maySendNotices(actor, e.membership))
+  const eventIds = idsWhere(events, (e) => goesOn(e, now) && maySendNotices(actor, e.membership))
   if (eventIds.length === 0) return []
   const failed = await db().outboxMessage.findMany({
     where: { ...GIVEN_UP, failedAt: { gt: daysLater(now, -FAILED_DAYS, zone) } },

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { type Closed, closedOf } from "@/lib/core/events/queries/closed"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { isOpen } from "@/lib/core/presence/rules/answer"
 import type { Actor } from "@/lib/kernel/actor"
@@ -20,6 +21,12 @@ import { tellPeople } from "./tell-people"
 /** `mails`: added to the outbox now. `already`: reminded today. `byPhone`: without an address. */
 export type Reminded = { mails: number; already: number; byPhone: number }
 
+/** A notice about coming wants no answer once its meeting, or all of its event, has closed. A question of its own still does. */
+export const asksNoLonger = (
+  { meetingId, asksAbout }: { meetingId: string | null; asksAbout: string },
+  { closedIds, isAdjourned }: Closed,
+): boolean => (meetingId === null ? isAdjourned && asksAbout === "EVENT" : closedIds.includes(meetingId))
+
 /**
  * Sends a reminder to everybody who has not answered a notice (null: the published plan), at most once a day in the
  * event's zone.
@@ -34,8 +41,16 @@ export const remindOpen = (
     const access = await eventForNotices(tx, actor, eventId)
     if (!access.ok) return access
     const { event } = access.value
-    const notice = noticeId === null ? null : await tx.notice.findFirst({ where: { id: noticeId, eventId } })
+    const notice =
+      noticeId === null
+        ? null
+        : await tx.notice.findFirst({
+            where: { id: noticeId, eventId },
+            include: { meeting: { select: { title: true } } },
+          })
     if (noticeId !== null && !notice) return refuse({ code: "no_such_notice" })
+    if (asksNoLonger(notice ?? { meetingId: null, asksAbout: "EVENT" }, await closedOf(eventId, tx)))
+      return refuse({ code: "meeting_closed", title: notice?.meeting?.title ?? event.title })
     const open = (await receiptRows(tx, eventId, noticeId, false)).filter((row) => isOpen(row.standing))
     const result = await remindRows(tx, event, open, { occasion: dayOf(now, event.zone), turn: 1 }, now)
     const subject = { kind: "notice", id: noticeId ?? eventId, title: notice?.title ?? event.title }

@@ -35,6 +35,10 @@ export function presenceIndex(receipts: readonly Said[]): Presence {
 /** 0 = the whole event, 1 = a span of time, 2 = one meeting. */
 const narrowness = ({ scope }: Said): number => (partOf(scope) === null ? 0 : scope.meetingId === null ? 1 : 2)
 
+/** What is said of the whole event after a meeting has closed (milliseconds; null: it has not) does not say who came to that meeting. */
+export const isAfterClose = ({ scope, saidAt }: Said, closedAt: number | null): boolean =>
+  closedAt !== null && partOf(scope) === null && saidAt.getTime() > closedAt
+
 export type Away = Said & { readonly standing: Exclude<Standing, "unanswered" | "attends" | "refused"> }
 
 /**

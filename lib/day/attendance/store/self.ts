@@ -28,7 +28,7 @@ export async function checkInSelf(delegate: DelegateActor, typed: string, now: D
   if (!device) return refuse({ code: "door_code_wrong" })
   const input = { eventId, meetingId: device.openMeetingId }
   const shared = await currentRoll(input, now)
-  if (shared?.state.phase === "closed") return refuse({ code: "meeting_closed" })
+  if (shared?.state.phase === "closed") return refuse({ code: "meeting_closed", title: shared.roll.title })
   if (!shared?.roll.people.some(({ id, expected }) => id === participationId && expected))
     return refuse({ code: "not_expected_here" })
   const entry: NewEntry = { participationId, kind: "IN", way: "self", at: now.getTime(), door: device.door }

@@ -29,7 +29,7 @@ async function waitingIn(event: CurrentEvent, { now, locale }: WaitingInput): Pr
       eventId: event.id,
     }
     const count = material.copies.filter(isMissing).length
-    const isOver = isPast(material, calendar, toMinutes(now))
+    const isOver = event.isAdjourned || isPast(material, calendar, toMinutes(now))
     if (count > 0 && (isOver || material.copies.some(({ backAt }) => backAt !== null)))
       return [
         { ...item, code: "copies_to_collect", due: isOver ? now : null, sentence: t("toDo.collect", { title, count }) },

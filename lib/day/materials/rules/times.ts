@@ -27,6 +27,7 @@ export function timeInUse(material: Pick<Material, "meetingId">, calendar: Calen
 }
 
 export const isPast = (material: Material, calendar: Calendar, now: number): boolean =>
+  meetingOf(material, calendar)?.closed === true ||
   (timeInUse(material, calendar)?.to ?? Number.POSITIVE_INFINITY) <= now
 
 /** 送达期限 in minutes: the end of its day, but no later than the start of its meeting. Null while there is nothing to count from. */

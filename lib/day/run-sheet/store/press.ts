@@ -87,7 +87,7 @@ export async function takePresses(
     const before = await stateOfMeeting(meetingId, tx)
     const closed = before.phase === "closed"
     if (closed && presses.some(({ kind, at }) => (kind === "back" || kind === "reset") && at > before.since))
-      return refuse({ code: "meeting_closed" })
+      return refuse({ code: "meeting_closed", title: live.sheet.title })
     // Presses from the future move back together, and keep their distance.
     const ahead = Math.max(0, ...presses.map(({ at }) => at - now.getTime() - AHEAD))
     const all = withPresses(

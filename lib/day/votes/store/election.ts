@@ -113,7 +113,7 @@ export const approveElection = electionStep(
 export const issueBallots = electionStep<z.output<typeof issueInput>>(
   { action: "election.issue", from: ["approved"], to: "issued" },
   async (open, { issued, received, headCountId }, actor, now) => {
-    if (open.roll.endedAt !== null) return refuse({ code: "meeting_closed" })
+    if (open.roll.endedAt !== null) return refuse({ code: "meeting_closed", title: open.roll.title })
     const counted = await countForVote(open, actor, headCountId, now)
     if (!counted) return refuse({ code: "no_such_entry" })
     for (const step of [await withoutProblems(open), mayVote(counted.figures)]) if (!step.ok) return step

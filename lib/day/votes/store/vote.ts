@@ -25,7 +25,8 @@ export async function countForVote(
 export const recordVote = (actor: Actor, input: z.output<typeof voteInput>, now: Date) =>
   inRegister(actor, input, now, async (open) => {
     // A vote for which heads were counted in the meeting may be typed afterwards.
-    if (open.roll.endedAt !== null && input.headCountId === "") return refuse({ code: "meeting_closed" })
+    if (open.roll.endedAt !== null && input.headCountId === "")
+      return refuse({ code: "meeting_closed", title: open.roll.title })
     const counted = await countForVote(open, actor, input.headCountId, now)
     if (!counted) return refuse({ code: "no_such_entry" })
     const vote = voteFigures.parse(input)

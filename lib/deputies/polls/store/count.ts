@@ -15,7 +15,7 @@ import { pollStep } from "./step"
 export const issuePollBallots = pollStep<z.output<typeof issueInput>>(
   { action: "poll.issue", from: ["approved"], to: "issued" },
   async (open, input, actor, now) => {
-    if (open.roll.endedAt !== null) return refuse({ code: "meeting_closed" })
+    if (open.roll.endedAt !== null) return refuse({ code: "meeting_closed", title: open.roll.title })
     const counted = await countForVote(open, actor, input.headCountId, now)
     if (!counted) return refuse({ code: "no_such_entry" })
     for (const step of [mayVote(counted.figures), checkIssue(input, counted.figures)]) if (!step.ok) return step

@@ -1,10 +1,13 @@
-import type { EventHead } from "@/lib/core/events/schema"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
+import { closedAt } from "@/lib/core/meeting-state/rules"
 import { readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { isAfterClose, presenceIndex } from "@/lib/core/presence/rules/at-meeting"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { readLog } from "@/lib/day/attendance/queries/log"
 import { readRoll } from "@/lib/day/attendance/queries/roll"
@@ -15,6 +18,7 @@ import { enumerated } from "@/lib/kernel/listed"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { type LetterContext, placeOfMeeting } from "@/lib/session/letters/rules/draft"
 import { writtenDay } from "../rules/paper"
 import type { Speaker } from "../rules/speakers"
@@ -22,13 +26,27 @@ import { type Attender, listsOf, openingOf } from "../rules/start"
 
 const ROLES = ["ATTEND", "CHAIR", "SPEAK"] as const
 
+/** A closed meeting of a session is for those for whom it was published: the session's list goes on changing. */
+async function asHeld(tx: Tx, event: EventHead, meeting: MeetingPlan): Promise<MeetingPlan> {
+  const published = meeting.closed && !isSmallMeeting(event) ? await latestPublished(tx, event.id) : null
+  const held = published?.snapshot.meetings.find(({ id }) => id === meeting.id)
+  if (!held) return meeting
+  const lists = { ATTEND: held.attend, CHAIR: held.chair, SPEAK: held.speak }
+  const scopes = ROLES.flatMap((role) =>
+    lists[role].map((participationId) => ({ role, kind: "PERSON" as const, ref: "", participationId })),
+  )
+  return { ...meeting, scopes }
+}
+
 /** A meeting in its event's plan, with everybody who may speak at it. Callers check permissions. */
 export async function meetingInPlan(tx: Tx, event: EventHead, meetingId: string) {
   const read = await readPlan(event, tx)
-  const meeting = read.meetings.find(({ id }) => id === meetingId)
-  if (!meeting) return null
+  const drafted = read.meetings.find(({ id }) => id === meetingId)
+  if (!drafted) return null
+  const meeting = await asHeld(tx, event, drafted)
+  const meetings = read.meetings.map((other) => (other === drafted ? meeting : other))
   const { participants } = await read.roster()
-  const ground: LetterContext = { event, plan: { meetings: read.meetings, participants, rooms: await read.rooms() } }
+  const ground: LetterContext = { event, plan: { meetings, participants, rooms: await read.rooms() } }
   const called = resolveScope(meeting.scopes, participants, ROLES)
   const names = displayNames(participants)
   const speakers = participants.map(
@@ -55,7 +73,10 @@ async function checkedIn(tx: Tx, { id: meetingId, eventId }: MeetingPlan, now: D
 /** Who was called, with leave and substitutes. */
 async function expectedAt(tx: Tx, { meeting, ground, called, names }: InPlan): Promise<Attender[]> {
   const { participants } = ground.plan
-  const coming = new Set(comingTo(meeting, participants, await presenceOf(meeting.eventId, tx), ROLES))
+  const endedAt = meeting.closed ? closedAt(await stateOfMeeting(meeting.id, tx)) : null
+  const said = [...(await presenceOf(meeting.eventId, tx)).values()].flat()
+  const presence = presenceIndex(said.filter((receipt) => !isAfterClose(receipt, endedAt)))
+  const coming = new Set(comingTo(meeting, participants, presence, ROLES))
   return participants
     .filter(({ id }) => called.has(id) || coming.has(id))
     .sort((a, b) => importanceOf(a) - importanceOf(b))

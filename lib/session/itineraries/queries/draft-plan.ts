@@ -8,12 +8,14 @@ import type { Tx } from "@/lib/platform/db"
 import { storedSeats } from "@/lib/seating/queries/stored-seats"
 import { openHolds } from "@/lib/seating/rules/hold"
 import { planState } from "@/lib/seating/schema"
+import { withClosed } from "../rules/closed"
 import { buildSnapshot } from "../rules/snapshot"
 import type { PlanSnapshot } from "../schema"
+import { latestPublished } from "./versions"
 
 /**
  * The current draft as one plan. Under the event's lock it is exactly one revision. `read`: its meetings and people, if
- * they have been read already. `presence`: as it would be, in place of what is stored.
+ * they have been read already. `presence`: as it would be, in place of what is stored. Closed meetings are as they were published.
  */
 export async function draftPlan(
   tx: Tx,
@@ -46,7 +48,7 @@ export async function draftPlan(
     [],
   )
   const halls = new Map(plans.map(({ hall }) => [hall.id, { ...hall, description: storedHall(hall.description) }]))
-  return buildSnapshot({
+  const draft = buildSnapshot({
     event,
     groups,
     people,
@@ -65,4 +67,7 @@ export async function draftPlan(
       return { meetingId, hallId: hall.id, taken, companions }
     }),
   })
+  const closedIds = meetings.filter(({ closed }) => closed).map(({ id }) => id)
+  const published = closedIds.length > 0 ? await latestPublished(tx, eventId) : null
+  return published ? withClosed(draft, published.snapshot, closedIds) : draft
 }

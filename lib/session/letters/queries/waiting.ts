@@ -1,18 +1,17 @@
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayCheckVersion } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
+import { eventIn, goesOn, idsWhere } from "@/lib/core/events/queries/current"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { lettersOf } from "../queries"
 
 /** Papers that this user can sign, and signed ones that they can send, until their event is over. */
 export const waiting: Waiting = async ({ actor, now, locale, events }) => {
-  const eventIds = idsWhere(events, ({ endsOn, zone }) => endsOn >= dayOf(now, zone))
+  const eventIds = idsWhere(events, (event) => goesOn(event, now))
   if (eventIds.length === 0) return []
   const unsent = await db().letter.findMany({
     where: { eventId: { in: eventIds }, noticeId: null },

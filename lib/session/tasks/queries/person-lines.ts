@@ -27,6 +27,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   FROM "Task" task LEFT JOIN "Meeting" meeting ON meeting.id = task."meetingId"
   LEFT JOIN "MeetingState" state ON state."meetingId" = task."meetingId"
   WHERE task."ownerId" = place.id AND task.status <> 'DONE' AND meeting."cancelledAt" IS NULL
+    AND (task.stage = 'after' OR state.phase IS DISTINCT FROM 'closed')
   ORDER BY urgent DESC, freed DESC, task."dueAt", task.position, task.id LIMIT 1`
 
 export const lines: PersonLines["lines"] = (found, { now }) =>

@@ -1,12 +1,12 @@
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { eventIn } from "@/lib/core/events/queries/current"
-import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
 import { daysLater } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayReadTasks } from "../policy"
+import { hasLapsed } from "../rules/task"
 import { acceptOwnTasks } from "../store/work"
 import { STILL_TO_DO } from "./tasks"
 
@@ -38,10 +38,7 @@ export const waiting: Waiting = async ({ actor, now, locale, zone, personId, eve
     orderBy: [{ dueAt: "asc" }, { id: "asc" }],
   })
   if (undone.length === 0) return []
-  const stateOf = await meetingStates({ meetingIds: undone.flatMap(({ meetingId }) => meetingId ?? []) })
-  const tasks = undone.filter(
-    ({ stage, meetingId }) => stage === "after" || stateOf(meetingId ?? "").phase !== "closed",
-  )
+  const tasks = undone.filter((task) => !hasLapsed(task, eventIn(events, task.eventId).closedIds))
   const t = wordsFor(locale, "tasks")
   const common = { kind: t("waiting.kind"), href: "/my-tasks", marks: "myTasks" }
   const due = tasks

@@ -20,6 +20,12 @@ export const isCalledOff = (
   meeting: { readonly cancelled: boolean } | undefined,
 ): boolean => status !== "DONE" && meeting?.cancelled === true
 
+/** True for an unfinished task that was to be done before or during a meeting that has closed. Nobody is chased for it any more. */
+export const hasLapsed = (
+  { status, stage, meetingId }: { status: string; stage: string; meetingId: string | null },
+  closedIds: readonly string[],
+): boolean => status !== "DONE" && stage !== "after" && closedIds.includes(meetingId ?? "")
+
 export const KEY_TASK_AREAS = {
   NOTICE: "notice",
   MATERIALS: "materials",

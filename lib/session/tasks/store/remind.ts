@@ -1,3 +1,4 @@
+import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
@@ -14,7 +15,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { mayPlanTasks } from "../policy"
 import { taskRecords } from "../queries/tasks"
 import { remindersFor } from "../rules/reminders"
-import { dueText, isCalledOff, peopleOfTask } from "../rules/task"
+import { dueText, hasLapsed, isCalledOff, peopleOfTask } from "../rules/task"
 
 /** Days after an event for which its tasks are followed up. */
 const FOLLOWED = 180
@@ -32,9 +33,10 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
       { told: row.told as Told, meeting: row.meeting?.title, cancelled: Boolean(row.meeting?.cancelledAt) },
     ]),
   )
+  const { closedIds } = await closedOf(eventId, tx)
   const due = (await taskRecords(eventId, tx)).flatMap((task) => {
     const known = state.get(task.id)
-    if (!known) return []
+    if (!known || hasLapsed(task, closedIds)) return []
     const reminders = remindersFor({ ...task, calledOff: isCalledOff(task, known) }, known.told, event, now)
     return reminders.map((reminder) => ({ ...reminder, ...known, task }))
   })

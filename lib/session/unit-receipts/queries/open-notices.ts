@@ -1,3 +1,4 @@
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
@@ -8,13 +9,14 @@ const NEWEST = 10
 /** The latest notices about one meeting or one question, each with those of these people who have yet to answer. Callers check permissions. */
 export async function openNoticesOf(eventId: string, members: readonly UnitMember[], now: Date, tx: Tx = db()) {
   const ids = members.map(({ id }) => id)
+  const { closedIds } = await closedOf(eventId, tx)
   const notices = await tx.notice.findMany({
     where: {
       eventId,
       wantsAnswer: true,
       asksAbout: { not: "EVENT" },
       recipients: { some: { participationId: { in: ids } } },
-      OR: [{ meetingId: null }, { meeting: { cancelledAt: null, endsAt: { gt: now } } }],
+      OR: [{ meetingId: null }, { meeting: { id: { notIn: [...closedIds] }, cancelledAt: null, endsAt: { gt: now } } }],
     },
     select: { id: true, title: true, asksAbout: true, meetingId: true },
     orderBy: { id: "desc" },

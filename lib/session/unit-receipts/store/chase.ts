@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { recordLook, writeAudit } from "@/lib/core/audit/store"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { awaitingHeads } from "@/lib/core/leave/queries/marks"
@@ -8,7 +9,7 @@ import type { ReceiptRow } from "@/lib/core/notices/queries/receipts"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { enterAnswerIn } from "@/lib/core/notices/store/answer"
 import { noticeCopy } from "@/lib/core/notices/store/open"
-import { remindRows } from "@/lib/core/notices/store/remind"
+import { asksNoLonger, remindRows } from "@/lib/core/notices/store/remind"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { lookAtPhone } from "@/lib/core/people/store/reveal"
 import { isOpen } from "@/lib/core/presence/rules/answer"
@@ -58,7 +59,8 @@ async function tellLiaisons(
 
 async function chaseIn(tx: Tx, event: EventHead, now: Date): Promise<void> {
   const { ladder } = event.settings.notices
-  for (const { id, title, answerBy, chasedAt, createdAt } of await tx.notice.findMany({
+  const closed = await closedOf(event.id, tx)
+  for (const { id, title, answerBy, chasedAt, createdAt, ...about } of await tx.notice.findMany({
     where: { eventId: event.id, wantsAnswer: true, answerBy: { gt: new Date(now.getTime() - HOUR) } },
   })) {
     // A step whose time had passed when the notice was sent is not taken.
@@ -67,7 +69,7 @@ async function chaseIn(tx: Tx, event: EventHead, now: Date): Promise<void> {
         Number(answerBy) - hours * HOUR > Number(chasedAt ?? createdAt) &&
         Number(answerBy) - hours * HOUR <= Number(now),
     )
-    if (due.length === 0) continue
+    if (due.length === 0 || asksNoLonger(about, closed)) continue
     const ids = await tx.$queryRaw<
       { id: string }[]
     >`SELECT r.id FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" WHERE n.id = ${id} AND ${SILENT}`

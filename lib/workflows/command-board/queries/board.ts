@@ -1,5 +1,6 @@
 import { mayReadFindings } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { officeDutyUntil } from "@/lib/day/duty/queries/today"
@@ -11,7 +12,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import { Recent } from "@/lib/kernel/recent"
 import { isOverdue } from "@/lib/session/tasks/rules/key-tasks"
-import { isCalledOff } from "@/lib/session/tasks/rules/task"
+import { hasLapsed, isCalledOff } from "@/lib/session/tasks/rules/task"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { isRed } from "@/lib/workflows/readiness/rules/board"
 import type { CommandNews } from "../schema"
@@ -26,8 +27,10 @@ async function readBoard(event: EventHead, now: Date): Promise<CommandNews> {
   const ofOffice = snapshot.duty.shifts.length === 0 ? await officeDutyUntil(THE_PROGRAM, now, minute + 1) : []
   const nameOf = (id: string | null = null): string => listedAs(snapshot.plan.participants, id)?.name ?? ""
   const meetings = new Map(snapshot.plan.meetings.map((meeting) => [meeting.id, meeting]))
+  const { closedIds } = await closedOf(event.id)
   const overdue = snapshot.work
     .filter((task) => isOverdue(task, now) && !isCalledOff(task, meetings.get(task.meetingId ?? "")))
+    .filter((task) => !hasLapsed(task, closedIds))
     .reverse()
     .sort((a, b) => a.priority - b.priority)
   const row = rows.find(({ meetings }) => (meetings[0]?.from ?? 0) > minute)

@@ -19,8 +19,8 @@ export const touchedOf = ({ id: meetingId, title, from }: MeetingPlan): MeetingT
 })
 
 /** Not over and not cancelled. */
-export const stillToCome = ({ cancelled, to }: MeetingPlan, now: Date): boolean =>
-  !cancelled && (to === null || to > toMinutes(now))
+export const stillToCome = ({ cancelled, closed, to }: MeetingPlan, now: Date): boolean =>
+  !cancelled && !closed && (to === null || to > toMinutes(now))
 
 /** The meetings still to come that are for this person, in any role. `scope`: only those it covers. */
 export function meetingsOf(

@@ -1,5 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
+import { meetingStates } from "@/lib/core/meeting-state/queries"
+import { closedAt } from "@/lib/core/meeting-state/rules"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { db, type Tx } from "@/lib/platform/db"
@@ -58,7 +60,7 @@ export async function lessonsOf(
   tx: Tx = db(),
 ): Promise<Lesson[]> {
   const eventId = event.id
-  const [decided, incidents, tasks, typed, cancelled, oneOff, waivers] = await Promise.all([
+  const [decided, incidents, tasks, typed, cancelled, oneOff, waivers, stateOf] = await Promise.all([
     decidedLessons(eventId, tx),
     tx.incident.findMany({ where: { eventId }, orderBy: { id: "asc" } }),
     taskRecords(eventId, tx),
@@ -66,11 +68,16 @@ export async function lessonsOf(
     tx.meeting.findMany({ where: { eventId, cancelledAt: { not: null } }, select: { id: true } }),
     tx.task.findMany({ where: { eventId, oneOff: true }, select: { id: true } }),
     waiversOf(tx, eventId, findings, locale),
+    meetingStates({ eventId }, tx),
   ])
   const live = tasks.filter(
     (task) => !cancelled.some(({ id }) => id === task.meetingId) && !oneOff.some(({ id }) => id === task.id),
   )
-  const happened = { now: now.getTime(), incidents, tasks: live, addedIds: new Set(typed.keys()), waivers }
+  const timed = live.map((task) => {
+    const lapsedAt = task.stage === "after" ? null : closedAt(stateOf(task.meetingId ?? ""))
+    return { ...task, lateUntil: Math.min(Date.parse(task.doneAt ?? now.toISOString()), lapsedAt ?? Infinity) }
+  })
+  const happened = { incidents, tasks: timed, addedIds: new Set(typed.keys()), waivers }
   const proposed = proposeLessons(happened, wordsFor(locale, "lessons"))
   return [
     ...proposed.map(

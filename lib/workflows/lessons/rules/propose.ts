@@ -1,18 +1,23 @@
 import type { Say } from "next-intl"
 import type { WorkArea } from "@/lib/core/findings/schema/areas"
+import { DAY } from "@/lib/kernel/day-minutes"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
 import { LESSON_LIMITS, type Proposed } from "../schema"
 
 /** Working days before the next event, where nothing says more. */
 export const USUAL_LEAD = 3
-const DAY_MS = 86_400_000
+/** Minutes of lateness from which there is something to learn. */
+const WORTH_A_LESSON = 60
 
 export type Happened = {
-  /** Milliseconds. */
-  readonly now: number
   readonly incidents: readonly { id: string; title: string; place: string }[]
-  /** Without those of cancelled meetings, and those that an incident or a late change raised. */
-  readonly tasks: readonly Pick<TaskRecord, "id" | "title" | "area" | "proof" | "dueAt" | "doneAt" | "leadDays">[]
+  /**
+   * Without those of cancelled meetings, and those that an incident or a late change raised. `lateUntil`, in milliseconds: when it
+   * was finished or its meeting closed without it, or else now.
+   */
+  readonly tasks: readonly (Pick<TaskRecord, "id" | "title" | "area" | "proof" | "dueAt" | "doneAt" | "leadDays"> & {
+    readonly lateUntil: number
+  })[]
   readonly addedIds: ReadonlySet<string>
   /** `about`: the finding in words. */
   readonly waivers: readonly { key: string; about: string; area: WorkArea; reason: string }[]
@@ -21,18 +26,27 @@ export type Happened = {
 /** Cuts between characters, to a length in the units that forms count. */
 const cut = (text: string, most: number): string => text.slice(0, most).replace(/[\ud800-\udbff]$/, "")
 
-/** Days, rounded up, by which a task was finished late or is overdue. */
-const daysLate = ({ dueAt, doneAt }: Happened["tasks"][number], now: number): number =>
-  dueAt ? Math.max(0, Math.ceil(((doneAt ? Date.parse(doneAt) : now) - Date.parse(dueAt)) / DAY_MS)) : 0
+const minutesLate = ({ dueAt, lateUntil }: Happened["tasks"][number]): number =>
+  dueAt ? Math.floor((lateUntil - Date.parse(dueAt)) / 60_000) : 0
+
+/** "1 天 15 小时", "2 小时 15 分钟". */
+function spanText(minutes: number, t: Say<"lessons">): string {
+  const parts = { days: Math.floor(minutes / DAY), hours: Math.floor((minutes % DAY) / 60), minutes: minutes % 60 }
+  return (["days", "hours", "minutes"] as const)
+    .flatMap((unit) => (parts[unit] > 0 ? t(`span.${unit}`, { count: parts[unit] }) : []))
+    .join(" ")
+}
 
 /** What an event may teach the next, each with a first wording. A task that was added by hand and late is listed once, as added. */
-export function proposeLessons({ now, incidents, tasks, addedIds, waivers }: Happened, t: Say<"lessons">): Proposed[] {
+export function proposeLessons({ incidents, tasks, addedIds, waivers }: Happened, t: Say<"lessons">): Proposed[] {
   const usual = { form: "check", leadDays: USUAL_LEAD } as const
   const ofTasks = tasks.flatMap((task): Proposed[] => {
     const { id: key, title, area, proof, doneAt } = task
     const lead = Math.max(task.leadDays ?? USUAL_LEAD, 1)
-    const days = daysLate(task, now)
-    const lateness = t(doneAt ? "causes.late" : "causes.unfinished", { title, days })
+    const minutes = minutesLate(task)
+    const isLate = minutes >= WORTH_A_LESSON
+    const wasDone = doneAt !== null && Date.parse(doneAt) <= task.lateUntil
+    const lateness = t(wasDone ? "causes.late" : "causes.unfinished", { title, span: spanText(minutes, t) })
     const form = proof === "words" ? "task" : "check"
     if (addedIds.has(key))
       return [
@@ -43,11 +57,11 @@ export function proposeLessons({ now, incidents, tasks, addedIds, waivers }: Hap
           form,
           leadDays: lead,
           text: title,
-          cause: days > 0 ? lateness : t("causes.added", { title }),
+          cause: isLate ? lateness : t("causes.added", { title }),
         },
       ]
     const text = t("texts.late", { title })
-    return days > 0 ? [{ source: "late", key, area, form: "check", leadDays: lead + 2, text, cause: lateness }] : []
+    return isLate ? [{ source: "late", key, area, form: "check", leadDays: lead + 2, text, cause: lateness }] : []
   })
   const all: Proposed[] = [
     ...incidents.map(

@@ -1,5 +1,6 @@
 import { authorsOf, mayRunEvent } from "@/lib/core/events/policy"
 import type { EventAccess } from "@/lib/core/events/queries/access"
+import { isArchived } from "@/lib/core/events/queries/closed"
 import { lockEvent } from "@/lib/core/events/store/lock"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
@@ -7,7 +8,10 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import type { VersionStatus } from "@/lib/session/itineraries/rules/flow"
 
-export type LockRefusal = { readonly code: "no_such_event" } | { readonly code: "not_allowed" }
+export type LockRefusal =
+  | { readonly code: "no_such_event" }
+  | { readonly code: "not_allowed" }
+  | { readonly code: "event_archived" }
 
 /** Locks the event (see lockEvent). Only for actors who run it. */
 export async function lockEventToRun(
@@ -17,7 +21,8 @@ export async function lockEventToRun(
 ): Promise<Outcome<EventAccess, LockRefusal>> {
   const locked = await lockEvent(tx, actor, eventId)
   if (!locked.ok) return locked
-  return mayRunEvent(actor, locked.value.membership) ? locked : refuse({ code: "not_allowed" })
+  if (!mayRunEvent(actor, locked.value.membership)) return refuse({ code: "not_allowed" })
+  return (await isArchived(eventId, tx)) ? refuse({ code: "event_archived" }) : locked
 }
 
 type VersionRow = {
@@ -46,6 +51,7 @@ export async function lockVersion(
   if (!found) return refuse({ code: "no_such_version" })
   const locked = await lockEvent(tx, actor, found.eventId)
   if (!locked.ok) return refuse({ code: "no_such_version" })
+  if (await isArchived(found.eventId, tx)) return refuse({ code: "event_archived" })
   // Read again, because it may have changed while waiting for the lock.
   const version = await tx.planVersion.findUnique({
     where: { id: versionId },

@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { followPublished } from "@/lib/core/meetings/store/published-holds"
@@ -14,15 +15,16 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { Recent } from "@/lib/kernel/recent"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import { beforeCommit, inTransaction, type Tx } from "@/lib/platform/db"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { inviteByMail } from "@/lib/session/invitations/store/send"
 import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { changeWords, startsOf } from "@/lib/session/itineraries/rules/change-words"
+import { closedChangedBy } from "@/lib/session/itineraries/rules/closed"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { decideStep } from "@/lib/session/itineraries/rules/flow"
 import type { PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
-import type { Change, ItineraryEntry } from "@/lib/session/itineraries/schema"
+import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { datesLine, firstMeetingLines, nextEntry } from "../rules/first-mail"
 import { checkLocked, type StepRefusal } from "./check"
 import { lockVersion } from "./lock"
@@ -70,7 +72,7 @@ export const confirmUrgent = (
       : refuse({ code: "not_urgent" })
   })
 
-/** Publishes a version that may be published, in a transaction that has locked its event. */
+/** Publishes a version that may be published, in a transaction that has locked its event. `checkClosed` may refuse that transaction. */
 export async function publish(
   tx: Tx,
   actor: Actor,
@@ -96,6 +98,7 @@ export async function publish(
     now,
   )
   const plan = await frozenPlan(tx, event.id, versionId)
+  if (plan && last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))
   if (plan) await recordWebhooks(tx, publishedNews(event.id, number, last?.snapshot ?? null, plan), now)
   const subject = { kind: "version", id: versionId, title: event.title }
   await writeAudit(tx, actor, {
@@ -105,6 +108,12 @@ export async function publish(
     after: { number, affected },
   })
   return { eventId: event.id, number, affected, mails }
+}
+
+/** Refuses a version that was proposed before a meeting closed, and would change that meeting. */
+async function checkClosed(tx: Tx, plan: PlanSnapshot, published: PlanSnapshot): Promise<Outcome<null>> {
+  const changed = closedChangedBy(plan, published, (await closedOf(plan.event.id, tx)).closedIds)
+  return changed ? refuse({ code: "version_changes_closed", title: changed.title }) : accept(null)
 }
 
 async function tell(

@@ -1,3 +1,4 @@
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
 import { lockDraft } from "@/lib/core/events/store/draft"
@@ -19,7 +20,10 @@ import { finishNoticeTask } from "./key-tasks"
 export type Announced = { people: number; checkerName: string }
 export const NOBODY_TOLD: Announced = { people: 0, checkerName: "" }
 
-/** Locks a small meeting for those who run it. */
+const checkOpen = async (tx: Tx, { id, title }: EventHead): Promise<Outcome<null>> =>
+  (await closedOf(id, tx)).isAdjourned ? refuse({ code: "meeting_closed", title }) : accept(null)
+
+/** Locks a small meeting for those who run it. Refuses one that is closed. */
 export async function openMeeting(tx: Tx, actor: UserActor, meetingId: string): Promise<Outcome<SmallMeeting>> {
   const seen = await smallMeetingFor(actor, meetingId, tx)
   if (!seen) return refuse({ code: "no_such_meeting" })
@@ -27,7 +31,9 @@ export async function openMeeting(tx: Tx, actor: UserActor, meetingId: string): 
   if (!locked.ok) return locked
   // It may have changed while waiting for the lock.
   const small = await smallMeetingFor(actor, meetingId, tx)
-  return small ? accept(small) : refuse({ code: "no_such_meeting" })
+  if (!small) return refuse({ code: "no_such_meeting" })
+  const open = await checkOpen(tx, small.event)
+  return open.ok ? accept(small) : open
 }
 
 const withdrawProposals = (tx: Tx, eventId: string): Promise<unknown> =>
@@ -111,6 +117,8 @@ export const approveMeetingNotice = (
     if (!checked.ok) return checked.refusal.code === "already_published" ? accept(NOBODY_TOLD) : checked
     const { event } = checked.value
     if (!isSmallMeeting(event)) return refuse({ code: "no_such_meeting" })
+    const open = await checkOpen(tx, event)
+    if (!open.ok) return open
     const { affected } = await publish(tx, actor, event, versionId, now, null)
     await finishNoticeTask(tx, actor, event.id, now)
     return accept({ people: affected, checkerName: "" })

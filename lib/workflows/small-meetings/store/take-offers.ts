@@ -2,9 +2,10 @@ import type { z } from "zod"
 import { openOffers } from "@/lib/core/directory/queries/offers"
 import type { settleOffersInput } from "@/lib/core/directory/schema/inputs"
 import { settleOffers } from "@/lib/core/directory/store/offers"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import type { UserActor } from "@/lib/kernel/actor"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { smallMeetingFor } from "../queries/meeting"
 import { formOfMeeting } from "../queries/start"
@@ -25,6 +26,8 @@ export async function takeOffers(
   })
   const small = row && (await smallMeetingFor(actor, row.id))
   if (!small || input.accepted.length === 0) return settleOffers(actor, input)
+  // Settling commits by itself, so the correction's refusal would come too late.
+  if ((await closedOf(input.eventId)).isAdjourned) return refuse({ code: "meeting_closed", title: small.meeting.title })
   const form = await formOfMeeting(actor, small)
   return ledgerTransaction(async (tx): Promise<Outcome<{ taken: number }>> => {
     const taken = (await openOffers(tx, actor, small.event)).filter(({ key }) => input.accepted.includes(key))

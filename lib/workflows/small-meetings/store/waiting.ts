@@ -25,7 +25,7 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
   return newest.flatMap((version): WaitingItem[] => {
     const event = events.get(version.eventId)
     const [meeting] = version.event.meetings
-    if (!event || !meeting?.startsAt) return []
+    if (!event || event.isAdjourned || !meeting?.startsAt) return []
     const { title, startsAt } = meeting
     const item = {
       id: version.id,

@@ -107,7 +107,7 @@ test("an event's lessons are listed, and those that are kept become tasks of the
   const listed = async () => (await lessonPageData(organiser, eventId, when)).lessons
   const lessons = await listed()
   expect(lessons.map(({ source }) => source).sort()).toEqual(["added", "incident", "late", "waived"])
-  expect(lessons.find(({ source }) => source === "late").cause).toBe("“发出通知”逾期 2 天完成")
+  expect(lessons.find(({ source }) => source === "late").cause).toBe("“发出通知”逾期 1 天 15 小时完成")
   for (const { source, key } of lessons)
     accepted(
       await decideLesson(organiser, { eventId, source, key, kept: source === "added" || source === "incident" }, when),

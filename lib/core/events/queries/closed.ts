@@ -1,0 +1,23 @@
+import { db, PREPARED, type Tx } from "@/lib/platform/db"
+
+/** The closed meetings of an event. `isAdjourned`: it has no other meeting that takes place at a time. */
+export type Closed = { readonly closedIds: readonly string[]; readonly isAdjourned: boolean }
+
+/** What is closed in each of these events, in one query. Callers check permissions. */
+export async function closedIn(eventIds: readonly string[], tx: Tx = db()): Promise<(eventId: string) => Closed> {
+  const rows = await tx.$queryRaw<(Closed & { eventId: string })[]>`
+    ${PREPARED} SELECT "eventId", "closedIds", NOT EXISTS (
+      SELECT 1 FROM "Meeting" WHERE "eventId" = closed."eventId" AND "cancelledAt" IS NULL AND "startsAt" IS NOT NULL
+        AND id <> ALL("closedIds")) AS "isAdjourned"
+    FROM (SELECT "eventId", array_agg("meetingId") AS "closedIds" FROM "MeetingState"
+      WHERE "eventId" = ANY(${[...eventIds]}) AND phase = 'closed' GROUP BY 1) closed`
+  return (eventId) => rows.find((row) => row.eventId === eventId) ?? { closedIds: [], isAdjourned: false }
+}
+
+/** `closedIn` for one event. */
+export const closedOf = async (eventId: string, tx: Tx = db()): Promise<Closed> =>
+  (await closedIn([eventId], tx))(eventId)
+
+/** Callers check permissions. */
+export const isArchived = async (eventId: string, tx: Tx): Promise<boolean> =>
+  (await tx.event.count({ where: { id: eventId, archivedAt: { not: null } } })) > 0
