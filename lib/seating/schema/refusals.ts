@@ -20,6 +20,7 @@ export type SeatingRefusal =
   | { readonly code: "no_such_event" }
   | { readonly code: "not_allowed" }
   | { readonly code: "event_archived" }
+  | { readonly code: "meeting_closed"; readonly title: string }
   | { readonly code: "no_such_meeting" }
   | { readonly code: "no_such_plan" }
   | { readonly code: "constraints_changed_meanwhile" }

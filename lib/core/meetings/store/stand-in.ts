@@ -13,7 +13,7 @@ const firstHolder = z.object({ inScope: z.boolean(), texts: z.array(z.string()) 
 
 /**
  * Puts one person in the place of another who chairs or speaks at a meeting: in its scope, and with name and post in its words.
- * A successor always comes into the scope, so that their own page shows the role. False: `from` does not have the role.
+ * A successor always comes into the scope, so that their own page shows the role. False: `from` does not have the role, or the meeting is closed.
  */
 export async function standInAt(
   { tx, actor, event }: Writing,
@@ -24,7 +24,7 @@ export async function standInAt(
   const opened = await openMeetings(tx, actor, event.id)
   if (!opened.ok) return opened
   const before = opened.value.find(meetingId)
-  if (!before || !from || !to) return accept(false)
+  if (!before || before.closed || !from || !to) return accept(false)
   const { participants: people } = await opened.value.roster()
   const first = firstHolder.parse(memo)
   const postOf = (id: string): string => people.find((person) => person.id === id)?.post ?? ""

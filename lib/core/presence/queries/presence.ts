@@ -1,5 +1,6 @@
 import { db, type Tx } from "@/lib/platform/db"
-import type { Presence } from "../rules/at-meeting"
+import { type Presence, presenceIndex } from "../rules/at-meeting"
+import { WHOLE_EVENT } from "../rules/scope"
 import { presenceOfRows } from "../rules/stored"
 
 /**
@@ -13,6 +14,25 @@ export async function presenceOf(eventId: string, tx: Tx = db()): Promise<Presen
     orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
   return presenceOfRows(rows)
+}
+
+/**
+ * `presenceOf` for registers and minutes: a leave from the whole event that has ended still holds for the meetings that closed
+ * while it stood.
+ */
+export async function presenceOnRecord(eventId: string, tx: Tx = db()): Promise<Presence> {
+  const presence = await presenceOf(eventId, tx)
+  const ended = await tx.presence.findMany({
+    where: { participation: { eventId }, ...WHOLE_EVENT, noticeId: null, decision: "APPROVED", endedAt: { not: null } },
+  })
+  if (ended.length === 0) return presence
+  const closed = await tx.meetingState.findMany({ where: { eventId, phase: "closed" } })
+  const rows = ended.flatMap((row) =>
+    closed
+      .filter(({ since }) => row.saidAt <= since && Number(since) < Number(row.endedAt))
+      .map(({ meetingId }) => ({ ...row, meetingId })),
+  )
+  return presenceIndex([...presenceOfRows(rows).values(), ...presence.values()].flat())
 }
 
 /**

@@ -1,5 +1,5 @@
 import { eventSettings } from "@/lib/core/events/schema"
-import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
 import { logsOfPeople } from "@/lib/day/attendance/queries/log"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
@@ -43,7 +43,7 @@ async function fromRegisters(
     const [rows, logs, presence] = await Promise.all([
       db().register.findMany({ where: { eventId: event.id, ...closed }, orderBy: { startsAt: "asc" } }),
       logsOfPeople(places.map(({ id }) => id)),
-      presenceOf(event.id),
+      presenceOnRecord(event.id),
     ])
     const registers = rows.flatMap(({ startsAt, endedAt, ...row }) =>
       startsAt && endedAt ? { ...row, startsAt, endedAt, entries: logs.get(row.meetingId) ?? [] } : [],

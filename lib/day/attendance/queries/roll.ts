@@ -6,7 +6,7 @@ import { closedAt } from "@/lib/core/meeting-state/rules"
 import type { MeetingState } from "@/lib/core/meeting-state/schema"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
-import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { Recent } from "@/lib/kernel/recent"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
@@ -31,7 +31,7 @@ export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date
     tx.register.findFirst({ where: { meetingId, eventId }, select: { versionNumber: true } }),
     stateOfMeeting(meetingId, tx),
     latestPublished(tx, eventId),
-    presenceOf(eventId, tx),
+    presenceOnRecord(eventId, tx),
     mandatesOf(eventId, tx),
     tx.headCount.findFirst({ where: { meetingId }, select: { number: true, at: true }, orderBy: { number: "desc" } }),
   ])

@@ -6,7 +6,7 @@ import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { importanceOf } from "@/lib/core/people/rules/heads"
-import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
 import { isAfterClose, presenceIndex } from "@/lib/core/presence/rules/at-meeting"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { readLog } from "@/lib/day/attendance/queries/log"
@@ -29,9 +29,9 @@ const ROLES = ["ATTEND", "CHAIR", "SPEAK"] as const
 /** A closed meeting of a session is for those for whom it was published: the session's list goes on changing. */
 async function asHeld(tx: Tx, event: EventHead, meeting: MeetingPlan): Promise<MeetingPlan> {
   const published = meeting.closed && !isSmallMeeting(event) ? await latestPublished(tx, event.id) : null
-  const held = published?.snapshot.meetings.find(({ id }) => id === meeting.id)
-  if (!held) return meeting
-  const lists = { ATTEND: held.attend, CHAIR: held.chair, SPEAK: held.speak }
+  const asPublished = published?.snapshot.meetings.find(({ id }) => id === meeting.id)
+  if (!asPublished) return meeting
+  const lists = { ATTEND: asPublished.attend, CHAIR: asPublished.chair, SPEAK: asPublished.speak }
   const scopes = ROLES.flatMap((role) =>
     lists[role].map((participationId) => ({ role, kind: "PERSON" as const, ref: "", participationId })),
   )
@@ -74,8 +74,8 @@ async function checkedIn(tx: Tx, { id: meetingId, eventId }: MeetingPlan, now: D
 async function expectedAt(tx: Tx, { meeting, ground, called, names }: InPlan): Promise<Attender[]> {
   const { participants } = ground.plan
   const endedAt = meeting.closed ? closedAt(await stateOfMeeting(meeting.id, tx)) : null
-  const said = [...(await presenceOf(meeting.eventId, tx)).values()].flat()
-  const presence = presenceIndex(said.filter((receipt) => !isAfterClose(receipt, endedAt)))
+  const receipts = [...(await presenceOnRecord(meeting.eventId, tx)).values()].flat()
+  const presence = presenceIndex(receipts.filter((receipt) => !isAfterClose(receipt, endedAt)))
   const coming = new Set(comingTo(meeting, participants, presence, ROLES))
   return participants
     .filter(({ id }) => called.has(id) || coming.has(id))

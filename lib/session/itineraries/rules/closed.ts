@@ -14,25 +14,25 @@ const listedIn = ({ people }: PlanSnapshot): Set<string> => new Set(people.map((
 /** The draft with its closed meetings and their seats as they were published, whoever has come, gone or changed sides since. */
 export function withClosed(draft: PlanSnapshot, published: PlanSnapshot, closedIds: readonly string[]): PlanSnapshot {
   const listed = listedIn(draft)
-  const held = new Map(published.meetings.filter(({ id }) => closedIds.includes(id)).map((old) => [old.id, old]))
+  const closed = new Map(published.meetings.filter(({ id }) => closedIds.includes(id)).map((old) => [old.id, old]))
   const seating = published.seating
-    .filter(({ meetingId }) => held.has(meetingId))
+    .filter(({ meetingId }) => closed.has(meetingId))
     .map((plan) => ({ ...plan, seats: plan.seats.filter(({ participationId }) => listed.has(participationId)) }))
   const withNeeded = <T extends { id: string }>(own: readonly T[], old: readonly T[], ids: (string | null)[]): T[] => [
     ...own,
     ...old.filter(({ id }) => ids.includes(id) && own.every((known) => known.id !== id)),
   ]
-  const roomIds = [...held.values()].map(({ roomId }) => roomId)
+  const roomIds = [...closed.values()].map(({ roomId }) => roomId)
   const hallIds = seating.map(({ hallId }) => hallId)
   return {
     ...draft,
     rooms: withNeeded(draft.rooms, published.rooms, roomIds),
     halls: withNeeded(draft.halls, published.halls, hallIds),
     meetings: draft.meetings.map((meeting) => {
-      const old = held.get(meeting.id)
+      const old = closed.get(meeting.id)
       return old ? { ...amongListed(old, listed), ...pick(meeting, ["parentId", "code"]) } : meeting
     }),
-    seating: [...draft.seating.filter(({ meetingId }) => !held.has(meetingId)), ...seating].sort((a, b) =>
+    seating: [...draft.seating.filter(({ meetingId }) => !closed.has(meetingId)), ...seating].sort((a, b) =>
       a.meetingId.localeCompare(b.meetingId),
     ),
   }

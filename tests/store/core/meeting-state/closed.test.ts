@@ -154,6 +154,23 @@ test("a late change passes by a meeting that was closed before its time", async 
   expect([await seats(), await meetingPlansOf(eventId), await present()]).toEqual(before)
 })
 
+test("an absence can be taken back after a meeting has closed, which keeps its chair and the leave", async () => {
+  const { session, idOf, asked, confirm, chairedBy } = await lateDesk()
+  const { eventId, organiser, opening: meetingId } = session
+  const leave = { what: "leave", who: idOf("李龚"), scope: "event", reason: "住院", approvedBy: "主任" }
+  const { changeId } = accepted(await confirm(asked(leave, { answers: chairedBy("王伟") })))
+  await published(session)
+  const noon = at("2027-01-13", "12:00")
+  await close(organiser, eventId, meetingId, noon)
+  accepted(await undoChange(organiser, { eventId, changeId }, noon))
+  const chairs = await db().meetingScope.findMany({ where: { meetingId, role: "CHAIR" } })
+  expect(chairs.map(({ participationId }) => participationId)).toEqual([idOf("王伟")])
+  const { head } = (await minutesFor(organiser, meetingId, noon))?.written ?? {}
+  expect(head?.leave).toBe("李龚")
+  const roll = await readRoll({ eventId, meetingId }, noon)
+  expect(roll?.people.filter(({ away }) => away).map(({ name }) => name)).toEqual(["李龚"])
+})
+
 test("a closed small meeting takes no offer, no correction and no other people, and the API says why", async () => {
   const clerk = await makeUser("丁小满", "CLERK")
   const { id: roomId } = accepted(await addRoom(clerk, { venue: "机关", layout: "回形", name: "二会", capacity: 24 }))
