@@ -91,12 +91,22 @@ export async function paperOfLetter(
   })
 }
 
-/** The letter of one of a delegate's own notices; null for any other. */
-export const ownLetter = ({ participationId }: DelegateActor, recipientId: string) =>
-  db().letter.findFirst({
+/** The letter of one of a delegate's own notices, and of minutes their newest correction; null for any other. */
+export async function ownLetter({ participationId, eventId }: DelegateActor, recipientId: string) {
+  const files = { select: { id: true, name: true }, orderBy: { id: "asc" } } as const
+  const select = { id: true, number: true, content: true, files } as const
+  const sent = await db().letter.findFirst({
     where: { notice: { recipients: { some: { id: recipientId, participationId } } } },
-    select: { id: true, number: true, files: { select: { id: true, name: true }, orderBy: { id: "asc" } } },
+    select,
   })
+  const content = sent && letterContent.parse(sent.content)
+  if (content?.kind !== "minutes") return sent
+  return db().letter.findFirst({
+    where: { eventId, notice: { meetingId: content.meetingId }, content: { path: ["kind"], equals: "minutes" } },
+    select,
+    orderBy: { id: "desc" },
+  })
+}
 
 /**
  * 发文机关 and its 代字 for an event that has no letter yet: those of its body, or else the office's name, or else what the office's

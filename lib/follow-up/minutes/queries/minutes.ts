@@ -3,9 +3,11 @@ import { SUPERVISOR_ROLES } from "@/lib/follow-up/follow-up/policy"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
+import { letterContent } from "@/lib/session/letters/schema"
 import { anyPaper } from "@/lib/session/letters/schema/paper"
 import { mayReadMinutes } from "../policy"
-import { saysTheSame } from "../rules/paper"
+import { correctionNote, differencesOf } from "../rules/correction"
+import { minutesPaper, saysTheSame } from "../rules/paper"
 import { itemOfVote } from "../rules/start"
 import { type DecisionGap, HEAD_FIELDS, type MinutesStage, minutesHead } from "../schema/minutes"
 import { blockList } from "../schema/text"
@@ -57,6 +59,8 @@ const NOBODY: Omit<Answering, "blockId"> = {
   gaps: ["owner", "supervisor", "due"],
 }
 
+const UNSIGNED = { number: "", signedBy: "", date: "" }
+
 type Staged = { submitted: boolean; letter: { signedAt: Date | null; noticeId: string | null } | null }
 
 export function stageOf(minutes: Staged | null): MinutesStage {
@@ -107,7 +111,10 @@ export async function minutesPageData(tx: Tx, access: EventAccess, meetingId: st
       votes: votesOf(part),
     }
   })
-  const written = { head, items, votes: votesOf(), corrects: row?.corrects?.number ?? "" }
+  const correction = row?.corrects && row.letter ? letterContent.parse(row.letter.content).correction : undefined
+  const corrects = row?.corrects ? correctionNote(row.corrects.number, correction) : ""
+  const written = { head, items, votes: votesOf(), corrects }
+  const issued = row?.corrects?.paper ? anyPaper.open(row.corrects.paper) : null
   const paper = row?.letter?.paper ? anyPaper.open(row.letter.paper) : null
   const stage = stageOf(row)
   return {
@@ -122,6 +129,12 @@ export async function minutesPageData(tx: Tx, access: EventAccess, meetingId: st
     isCheckedIn: filled.isCheckedIn,
     /** What was signed. */
     paper,
+    /** Of a correction: the paper that it replaces, who corrects it and why, and what differs. */
+    issued,
+    correction,
+    differences: issued
+      ? differencesOf(issued, stage === "issued" && paper ? paper : minutesPaper(written, UNSIGNED))
+      : [],
     /** The register or a vote has changed since the signature. */
     isStale: stage === "signed" && paper !== null && !saysTheSame(paper, written),
     removed: stored.filter(({ removed }) => removed).map(({ id, title }) => ({ id, title })),

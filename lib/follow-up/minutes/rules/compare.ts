@@ -71,3 +71,17 @@ export const compared = (older: readonly Block[], newer: readonly Block[]): Comp
       pieces: piecesOf(was.text, is.text),
     }),
   )
+
+/** A line of two texts that differs. `was` is "" for a new one, and `is` for one that is gone. */
+export type ChangedLine = { readonly was: string; readonly is: string; readonly pieces: readonly ComparedPiece[] }
+
+/** The lines in which two texts differ. Those that stand between the same neighbours are taken for each other, in their order. */
+export const changedLines = (older: readonly string[], newer: readonly string[]): ChangedLine[] =>
+  alongCommon<string, [string, string]>(
+    older,
+    newer,
+    (line) => line,
+    (gone, come) =>
+      Array.from({ length: Math.max(gone.length, come.length) }, (_, at) => [gone[at] ?? "", come[at] ?? ""]),
+    (was, is) => [was, is],
+  ).flatMap(([was, is]) => (was === is ? [] : { was, is, pieces: piecesOf(was, is) }))

@@ -23,13 +23,14 @@ const LIST_LABELS: Readonly<Record<NameList, string>> = {
 }
 
 type Answering = Readonly<Record<"blockId" | "unit" | "owner" | "supervisor" | "due", string>>
+type Decision = Answering & { readonly number: number }
 type WrittenItem = {
   readonly title: string
   readonly blocks: readonly Block[]
-  readonly decisions: readonly (Answering & { readonly number: number })[]
+  readonly decisions: readonly Decision[]
   readonly votes: readonly string[]
 }
-/** `corrects`: the number of the minutes that these replace, or "". `votes`: those that belong to no item. */
+/** `corrects`: the paragraph that makes them a correction, or "". `votes`: those that belong to no item. */
 export type WrittenMinutes = {
   readonly head: MinutesHead
   readonly items: readonly WrittenItem[]
@@ -37,10 +38,7 @@ export type WrittenMinutes = {
   readonly corrects: string
 }
 
-function decisionText(
-  text: string,
-  { number, unit, owner, supervisor, due }: WrittenItem["decisions"][number],
-): string {
+function decisionText(text: string, { number, unit, owner, supervisor, due }: Decision): string {
   const who = clauses(
     [
       unit && `责任单位：${unit}`,
@@ -54,6 +52,7 @@ function decisionText(
   return `议定事项${number}：${sentence}${who && `${who}。`}`
 }
 
+const oneLine = (text: string): string => text.replace(/[\t\n\r]+/g, " ").trim()
 const plainLine = (text: string) => ({ level: 0, text })
 
 /** The text of minutes, paragraph by paragraph. `whole`: with what is for the record alone. */
@@ -65,13 +64,13 @@ export function minutesBody({ head, items, votes, corrects }: WrittenMinutes, wh
       .filter(({ kind }) => whole || kind !== "note")
       .map((block) => {
         const decision = item.decisions.find(({ blockId }) => blockId === block.id)
-        const text = block.text.replace(/[\t\n\r]+/g, " ").trim()
+        const text = oneLine(block.text)
         return plainLine(decision ? decisionText(text, decision) : text)
       }),
     ...item.votes.map(plainLine),
   ]
   return [
-    ...(corrects ? [plainLine(`本纪要更正${corrects}，以本件为准。`)] : []),
+    ...(corrects ? [plainLine(corrects)] : []),
     ...head.opening.split("\n").flatMap((text) => (text.trim() ? plainLine(text.trim()) : [])),
     ...[...items, ...last].flatMap(ofItem),
   ]
@@ -104,6 +103,9 @@ export const minutesPaper = (
 export const saysTheSame = (paper: LetterPaper, minutes: WrittenMinutes): boolean =>
   isSame(paper, minutesPaper(minutes, pick(paper, ["number", "signedBy", "date"])))
 
-/** The number of the minutes that a paper says it corrects, or "". */
-export const correctedBy = ({ body }: LetterPaper): string =>
-  /^本纪要更正(.+)，以本件为准。$/.exec(body[0]?.text ?? "")?.[1] ?? ""
+/** Whether a paper has this decision in these words, under whatever number. */
+export function saysDecision({ body }: LetterPaper, decision: Decision & { readonly text: string }): boolean {
+  const wording = (line: string): string => line.replace(/^议定事项\d+：/, "")
+  const wanted = wording(decisionText(oneLine(decision.text), decision))
+  return body.some(({ text }) => wording(text) === wanted)
+}

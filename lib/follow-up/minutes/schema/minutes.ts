@@ -67,9 +67,11 @@ export const decisionInput = ofItem.extend({
 /** `revision`: that of the text which the user has read. */
 export const issueInput = minutesInput.extend({ revision: z.int32() })
 export const signInput = issueInput.extend({ serial: z.int().min(1).max(99_999).optional() })
+/** `toAll`: all readers are told, and not only those whom it concerns. */
+const ofCorrection = { reason: z.string().trim().max(LONGEST.item).optional(), toAll: z.boolean().optional() }
 export const stepInput = z.discriminatedUnion("step", [
   minutesInput.extend({ step: z.enum(["reopen", "correct", "dropCorrection", "remove"]) }),
-  minutesInput.extend({ step: z.literal("submit"), signerId: idInput }),
+  minutesInput.extend({ step: z.literal("submit"), signerId: idInput, ...ofCorrection }),
   minutesInput.extend({ step: z.literal("return"), note: z.string().trim().min(1).max(500) }),
 ])
 

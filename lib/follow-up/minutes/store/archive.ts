@@ -4,6 +4,7 @@ import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { letterContent } from "@/lib/session/letters/schema"
 import { stageOf } from "../queries/minutes"
 import { bulletinTitle } from "../rules/bulletin"
 import { minutesPath } from "../schema/minutes"
@@ -13,7 +14,7 @@ import { printBulletin, printMinutes } from "./files"
 export async function archivePart({ actor, event, now, locale }: ArchiveInput): Promise<ArchivePart> {
   const t = wordsFor(locale, "minutes")
   const eventId = event.id
-  const letter = { select: { number: true, signedAt: true, noticeId: true } }
+  const letter = { select: { id: true, content: true, number: true, signedAt: true, noticeId: true } }
   const meetings = await db().meeting.findMany({
     where: { eventId, cancelledAt: null },
     select: {
@@ -49,11 +50,13 @@ export async function archivePart({ actor, event, now, locale }: ArchiveInput): 
       [isIssued ? record.letter : null, "pdf"],
     ] as const) {
       if (!issued?.signedAt) continue
-      const { number, signedAt } = issued
+      const { id, number, signedAt } = issued
+      // A correction has the number of what it corrects.
+      const { correction } = letterContent.parse(issued.content)
       papers.push({
-        key: `minutes:${number}`,
+        key: `minutes:${correction ? id : number}`,
         kind: "minutes",
-        title: `${title}纪要`,
+        title: `${title}纪要${correction ? "（更正件）" : ""}`,
         number,
         day: dayOf(signedAt, event.zone),
         file: print(file),

@@ -91,6 +91,12 @@ export const answerForDecision = (actor: Actor, input: Input, now: Date) =>
 const cut = (text: string, most: number): string =>
   text.length <= most ? text : `${text.slice(0, most - 1).replace(/\p{Cs}$/u, "")}…`
 
+/** The text of a decision as its follow-up item has it. */
+export const itemWords = (text: string): { title: string; demand: string } => ({
+  title: cut(text.trim(), ITEM_LIMITS.title),
+  demand: text.length > ITEM_LIMITS.title ? cut(text, ITEM_LIMITS.text) : "",
+})
+
 /** Opens a follow-up item for each decision that has none. Refusals: those of `openItemIn`. */
 export async function handOverDecisions(
   { tx, written, meeting, ground, day, event }: InMinutes,
@@ -104,8 +110,7 @@ export async function handOverDecisions(
   for (const decision of written.items.flatMap(({ decisions }) => decisions).filter(({ itemId }) => itemId === null)) {
     const { id, text, unit, ownerId, owner, supervisorId, due } = decision
     const draft = {
-      title: cut(text.trim(), ITEM_LIMITS.title),
-      demand: text.length > ITEM_LIMITS.title ? cut(text, ITEM_LIMITS.text) : "",
+      ...itemWords(text),
       sourceKind: "decision",
       sourceId: id,
       sourceText: cut(`${written.head.title.replaceAll("\n", "")}（${number}）`, ITEM_LIMITS.short),

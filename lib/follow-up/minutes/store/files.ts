@@ -39,7 +39,10 @@ async function handOut(
 /** What was signed, or else what would be signed now. */
 export function paperOfMinutes({ paper, isStale, written, row, event }: MinutesPageData, now: Date): LetterPaper {
   if (paper && !isStale) return paper
-  const number = row?.letter?.number || `${written.head.series}〔${dayOf(now, event.zone).slice(0, 4)}〕\u3000号`
+  const number =
+    row?.letter?.number ||
+    row?.corrects?.number ||
+    `${written.head.series}〔${dayOf(now, event.zone).slice(0, 4)}〕\u3000号`
   return minutesPaper(written, { number, signedBy: "", date: officialDate(now, event.zone) })
 }
 

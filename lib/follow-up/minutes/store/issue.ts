@@ -11,14 +11,15 @@ import { pick } from "@/lib/kernel/pick"
 import { dayOf } from "@/lib/kernel/zoned"
 import { letterRecipients, officialDate, plannedParts } from "@/lib/session/letters/rules/draft"
 import { letterContent } from "@/lib/session/letters/schema"
-import { anyPaper, minutesFormat } from "@/lib/session/letters/schema/paper"
+import { type LetterPaper, minutesFormat } from "@/lib/session/letters/schema/paper"
 import { checkPrintable, takeNumber } from "@/lib/session/letters/store/signing"
 import { mayWriteMinutes } from "../policy"
 import type { MinutesPageData } from "../queries/minutes"
 import { signersFor } from "../queries/signers"
 import { gapsOf } from "../rules/gaps"
-import { correctedBy, minutesPaper, saysTheSame } from "../rules/paper"
+import { minutesPaper } from "../rules/paper"
 import type { issueInput, signInput, stepInput } from "../schema/minutes"
+import { checkCorrection, noteCorrection, sendCorrection } from "./correction"
 import { handOverDecisions } from "./decisions"
 import { type InMinutes, inMinutes, unsign } from "./open"
 import { writeSpeeches } from "./speeches"
@@ -28,13 +29,14 @@ const IN_MESSAGE = 3000
 
 const maySign = (actor: Actor, membership: Membership): boolean => mayCheckVersion(actor, membership, [])
 
-const contentOf = ({ written: { head }, meeting, ground }: MinutesPageData) =>
+const contentOf = ({ written: { head }, meeting, ground, correction }: MinutesPageData) =>
   letterContent.parse({
     ...pick(head, ["title", "issuer", "series"]),
     kind: "minutes",
     format: "full",
     meetingId: meeting.id,
     planned: plannedParts(ground, meeting.id),
+    correction,
   })
 
 /** Those whom the meeting was for, whether they came or not, as participation ids. */
@@ -44,21 +46,22 @@ type Stage = Partial<Pick<InMinutes["row"], "submitted" | "returnedFor" | "lette
 const writeStage = ({ tx, row }: InMinutes, data: Stage) =>
   tx.minutes.update({ where: { id: row.id }, data: { ...data, outline: { increment: 1 } } })
 
-/** 签发, by somebody who wrote none of it, of the text that they have read. Refusals: letter_own, changed_meanwhile, `gapsOf`, and those of signing.ts. */
+/**
+ * 签发, by somebody who wrote none of it, of the text that they have read. A correction keeps its number, and is sent by its signature.
+ * Refusals: letter_own, changed_meanwhile, `gapsOf`, `checkCorrection`, and those of signing.ts.
+ */
 export const signMinutes = (actor: Actor, { meetingId, revision, serial }: z.output<typeof signInput>, now: Date) =>
   inMinutes(actor, meetingId, now, maySign, async (pageData) => {
-    const { tx, row, event, written, stage, isStale } = pageData
+    const { tx, row, event, written, stage, isStale, issued } = pageData
     if (row.authorIds.includes(actorId(actor))) return refuse({ code: "letter_own" })
     if (stage === "issued") return refuse({ code: "minutes_issued" })
     if (row.revision !== revision || (stage === "signed" && !isStale)) return refuse({ code: "changed_meanwhile" })
     const [gap] = gapsOf(written)
     if (gap) return refuse(gap)
-    const number = await takeNumber(
-      tx,
-      { series: written.head.series, number: row.letter?.number ?? "" },
-      serial,
-      dayOf(now, event.zone),
-    )
+    const explained = issued ? checkCorrection(pageData, pageData.correction?.reason) : accept(null)
+    if (!explained.ok) return explained
+    const known = { series: written.head.series, number: row.letter?.number ?? "" }
+    const number = issued ? accept(issued.number) : await takeNumber(tx, known, serial, dayOf(now, event.zone))
     if (!number.ok) return number
     const signature = { number: number.value, signedBy: actor.name }
     const paper = minutesFormat.freeze(minutesPaper(written, { ...signature, date: officialDate(now, event.zone) }))
@@ -70,8 +73,56 @@ export const signMinutes = (actor: Actor, { meetingId, revision, serial }: z.out
       : await tx.letter.create({ data: { ...data, eventId: event.id }, select: { id: true } })
     await writeStage(pageData, { letterId: letter.id, submitted: false, returnedFor: "" })
     await pageData.audit("sign", { after: { number: number.value } })
-    return accept(null)
+    return issued ? sendSigned({ ...pageData, paper, isStale: false }, actor, now) : accept(null)
   })
+
+function inMessage(whole: string): string {
+  const text = [...whole]
+  return text.slice(0, IN_MESSAGE).join("") + (text.length > IN_MESSAGE ? "……（全文见纪要原件）" : "")
+}
+
+/** Returns the id of the notice. */
+async function sendWhole(pageData: InMinutes, actor: Actor, paper: LetterPaper, now: Date): Promise<Outcome<string>> {
+  const notice = {
+    eventId: pageData.event.id,
+    title: `${paper.title.join("")}（${paper.number}）`,
+    body: inMessage(paper.body.map((line) => line.text).join("\n")),
+    gist: paper.title.join(""),
+    answerBy: null,
+    wantsAnswer: false,
+    meetingId: pageData.meeting.id,
+    asksAbout: "NOTICE" as const,
+    audience: { ...audience.parse({}), participationIds: readersOf(pageData) },
+    letterId: pageData.row.letter?.id,
+  }
+  const sent = await writeNotice(pageData.tx, actor, notice, now)
+  return sent.ok ? accept(sent.value.noticeId) : sent
+}
+
+async function sendSigned(pageData: InMinutes, actor: Actor, now: Date): Promise<Outcome<null>> {
+  const { tx, row, written, paper, issued } = pageData
+  if (!row.letter || !paper) return refuse({ code: "letter_unsigned" })
+  const [gap] = gapsOf(written)
+  if (gap || pageData.isStale) return refuse(gap ?? { code: "minutes_stale" })
+  const handedOver = await handOverDecisions(pageData, actor, paper.number, now)
+  if (!handedOver.ok) return handedOver
+  const sent = issued
+    ? accept(await sendCorrection(pageData, actor, { issued, paper, readers: readersOf(pageData), inMessage }, now))
+    : await sendWhole(pageData, actor, paper, now)
+  if (!sent.ok) return sent
+  await tx.letter.update({ where: { id: row.letter.id }, data: { noticeId: sent.value }, select: { id: true } })
+  // The list may have gained people since their names were typed.
+  for (const { id: partId, blocks } of written.items)
+    await writeSpeeches(
+      tx,
+      { partId },
+      blocks.map((block) => block.text),
+      pageData.speakers,
+    )
+  await writeStage(pageData, {})
+  await pageData.audit("send", { after: { number: paper.number } })
+  return accept(null)
+}
 
 /**
  * Sends signed minutes with their PDF to those whom the meeting was for, and hands their decisions to the follow-up. Refusals:
@@ -79,45 +130,9 @@ export const signMinutes = (actor: Actor, { meetingId, revision, serial }: z.out
  */
 export const issueMinutes = (actor: Actor, { meetingId, revision }: z.output<typeof issueInput>, now: Date) =>
   inMinutes(actor, meetingId, now, maySendNotices, async (pageData) => {
-    const { tx, row, event, written, stage, paper } = pageData
-    if (stage === "issued") return refuse({ code: "minutes_issued" })
-    if (!row.letter || !paper) return refuse({ code: "letter_unsigned" })
-    if (row.revision !== revision) return refuse({ code: "changed_meanwhile" })
-    const [gap] = gapsOf(written)
-    if (gap || pageData.isStale) return refuse(gap ?? { code: "minutes_stale" })
-    const handedOver = await handOverDecisions(pageData, actor, paper.number, now)
-    if (!handedOver.ok) return handedOver
-    const text = [...paper.body.map((line) => line.text).join("\n")]
-    const notice = {
-      eventId: event.id,
-      title: `${paper.title.join("")}（${paper.number}）`,
-      body: text.slice(0, IN_MESSAGE).join("") + (text.length > IN_MESSAGE ? "……（全文见纪要原件）" : ""),
-      gist: paper.title.join(""),
-      answerBy: null,
-      wantsAnswer: false,
-      meetingId,
-      asksAbout: "NOTICE" as const,
-      audience: { ...audience.parse({}), participationIds: readersOf(pageData) },
-      letterId: row.letter.id,
-    }
-    const sent = await writeNotice(tx, actor, notice, now)
-    if (!sent.ok) return sent
-    await tx.letter.update({
-      where: { id: row.letter.id },
-      data: { noticeId: sent.value.noticeId },
-      select: { id: true },
-    })
-    // The list may have gained people since their names were typed.
-    for (const { id: partId, blocks } of written.items)
-      await writeSpeeches(
-        tx,
-        { partId },
-        blocks.map((block) => block.text),
-        pageData.speakers,
-      )
-    await writeStage(pageData, {})
-    await pageData.audit("send", { after: { number: paper.number } })
-    return accept(null)
+    if (pageData.stage === "issued") return refuse({ code: "minutes_issued" })
+    if (pageData.paper && pageData.row.revision !== revision) return refuse({ code: "changed_meanwhile" })
+    return sendSigned(pageData, actor, now)
   })
 
 /** Lets whoever is asked to sign see the event. Refuses minutes_no_signer. */
@@ -133,27 +148,40 @@ async function admitSigner(pageData: InMinutes, actor: Actor, userId: string): P
 }
 
 /** What a step writes. Null: the minutes are there already. */
-function stageAfter({ row, stage, written }: InMinutes, input: z.output<typeof stepInput>): Outcome<Stage | null> {
+function stageAfter(
+  { row, stage, written, issued, differences }: InMinutes,
+  input: z.output<typeof stepInput>,
+): Outcome<Stage | null> {
   if (input.step === "correct") return accept(stage === "issued" ? { correctsId: row.letterId, letterId: null } : null)
   if (stage === "issued") return input.step === "dropCorrection" ? accept(null) : refuse({ code: "minutes_issued" })
   if (input.step === "return") return accept({ submitted: false, returnedFor: input.note })
   if (input.step === "reopen") return accept(stage === "draft" ? null : { submitted: false })
-  if (input.step === "dropCorrection") {
-    const issued = row.corrects?.paper ? anyPaper.open(row.corrects.paper) : null
-    const isAsIssued = issued && saysTheSame(issued, { ...written, corrects: correctedBy(issued) })
-    return isAsIssued
+  if (input.step === "dropCorrection")
+    return issued && differences.length === 0
       ? accept({ letterId: row.correctsId, correctsId: null, submitted: false, returnedFor: "" })
       : refuse({ code: "minutes_corrected" })
-  }
   const [gap] = gapsOf(written)
   if (gap) return refuse(gap)
   return accept(stage === "draft" ? { submitted: true, returnedFor: "" } : null)
 }
 
+async function submitCorrection(
+  pageData: InMinutes,
+  { name: by }: Actor,
+  { reason = "", toAll = false }: { reason?: string; toAll?: boolean },
+): Promise<Outcome<null>> {
+  const explained = checkCorrection(pageData, reason)
+  if (!explained.ok) return explained
+  const letterId = await noteCorrection(pageData, contentOf({ ...pageData, correction: { by, reason, toAll } }))
+  await writeStage(pageData, { letterId, submitted: true, returnedFor: "" })
+  await pageData.audit("submit", { after: { reason } })
+  return accept(null)
+}
+
 /**
  * `submit` puts minutes before those who sign, who may `return` them. `reopen` takes them back, with their signature. `correct` opens
  * issued minutes for a paper that replaces them, and `dropCorrection` takes that back while nothing has changed. `remove` deletes
- * minutes that were never issued. Refusals: minutes_issued, minutes_corrected, minutes_no_signer, and `gapsOf`.
+ * minutes that were never issued. Refusals: minutes_issued, minutes_corrected, minutes_no_signer, `gapsOf` and `checkCorrection`.
  */
 export const stepMinutes = (actor: Actor, input: z.output<typeof stepInput>, now: Date) =>
   inMinutes(actor, input.meetingId, now, input.step === "return" ? maySign : mayWriteMinutes, async (pageData) => {
@@ -171,6 +199,7 @@ export const stepMinutes = (actor: Actor, input: z.output<typeof stepInput>, now
     if (!next.value) return accept(null)
     const admitted = input.step === "submit" ? await admitSigner(pageData, actor, input.signerId) : null
     if (admitted && !admitted.ok) return admitted
+    if (input.step === "submit" && pageData.issued) return submitCorrection(pageData, actor, input)
     if (input.step === "return" || input.step === "reopen") await unsign(tx, row)
     if (input.step === "dropCorrection") await dropUnsent()
     await writeStage(pageData, next.value)

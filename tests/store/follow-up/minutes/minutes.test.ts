@@ -20,7 +20,7 @@ import { restoreVersion, syncMinutes } from "@/lib/follow-up/minutes/store/text"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { db } from "@/lib/platform/db"
-import { lettersFor } from "@/lib/session/letters/queries"
+import { lettersFor, ownLetter } from "@/lib/session/letters/queries"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at, type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -191,23 +191,79 @@ test("minutes begin filled in, lose no typing, are signed by a second person, an
     "minutes_issued",
     "decision_issued",
   ])
-  accepted(await sign())
-  accepted(await send())
-  expect([(await desk()).paper?.body[0]?.text, await db().followUpItem.count()]).toEqual([
-    "本纪要更正云人常纪〔2027〕1号，以本件为准。",
-    1,
+  accepted(await type(organiser, "nine", [decided], [{ ...decided, text: "请交通局修通南平公路" }]))
+  const explain = (reason: string) =>
+    stepMinutes(organiser, { meetingId, step: "submit", signerId: checker.id, reason }, NOW)
+  expect([await sign(), await explain("")].map(codeOf)).toEqual(["minutes_reason_needed", "minutes_reason_needed"])
+  accepted(await explain("地名有误"))
+  const marked = (await desk()).differences.map(({ pieces }) => pieces.filter(({ how }) => how !== "same"))
+  expect(marked).toEqual([
+    [
+      { how: "removed", text: "坪" },
+      { how: "added", text: "平" },
+    ],
+    [{ how: "added", text: "列席：周海燕" }],
   ])
+  await db().person.updateMany({ data: { email: "a@example.cn" } })
+  await db().outboxMessage.deleteMany()
+  // The signature sends a correction, under the old number even in the next year.
+  accepted(await signMinutes(checker, (await desk()).seen, at("2028-01-03", "09:00")))
+  const corrected = await desk()
+  expect([corrected.stage, corrected.paper?.number, corrected.paper?.body[0]?.text]).toEqual([
+    "issued",
+    "云人常纪〔2027〕1号",
+    "本件为更正件，以本件为准。更正人：organiser。更正理由：地名有误",
+  ])
+  expect(await db().followUpItem.findMany()).toMatchObject([{ title: "请交通局修通南平公路" }])
+  const told = await db().notice.findUniqueOrThrow({
+    where: { id: corrected.row.letter?.noticeId ?? "" },
+    include: { recipients: true },
+  })
+  // 周海燕 is newly listed, and 赵四 answers for the decision.
+  expect(told.recipients.map(({ participationId }) => participationId)).toEqual([session.people.周海燕])
+  expect(told.body).toMatch(/原文：.*南坪.*\n更正为：.*南平/)
+  expect(told.body).not.toContain("建议四月修路")
+  const mails = (await db().outboxMessage.findMany()).map(({ payload }) => JSON.stringify(payload))
+  expect(mails).toHaveLength(2)
+  expect(mails.filter((mail) => /请交通局修通南平公路 · .*地名有误/.test(mail))).toHaveLength(1)
+  const participationId = session.people.王伟 ?? ""
+  const copy = await db().noticeRecipient.findFirstOrThrow({ where: { participationId } })
+  const read = await ownLetter({ kind: "delegate", eventId, participationId, name: "王伟" }, copy.id)
+  expect(read?.id).toBe(corrected.row.letterId)
+
+  // A second correction that concerns nobody is issued all the same.
+  accepted(await step("correct"))
+  accepted(await step("dropCorrection"))
+  accepted(await step("correct"))
+  expect(codeOf(await explain("无改动"))).toBe("minutes_unchanged")
+  accepted(await type(organiser, "ten", [paragraph("f", "迟到的一段。")], [paragraph("f", "补记的一段。")]))
+  accepted(await explain("用词不当"))
+  accepted(await sign())
+  expect([(await desk()).stage, await db().outboxMessage.count()]).toEqual(["issued", 2])
   const { papers } = await archivePart({ ...(await desk()), actor: organiser, ...WHEN })
-  expect(papers.map(({ number }) => number)).toEqual([undefined, "云人常纪〔2027〕1号", "云人常纪〔2027〕2号"])
+  expect(papers.map(({ number }) => number)).toEqual([undefined, "云人常纪〔2027〕1号", "云人常纪〔2027〕1号"])
+  expect(new Set(papers.map(({ key }) => key)).size).toBe(3)
 
   const times = { startsAt: at("2027-01-14", "09:00"), endsAt: at("2027-01-14", "10:00") }
   const next = await db().meeting.create({ data: { eventId, title: "第3次全体会议", kind: "PLENARY", ...times } })
   await db().event.update({ where: { id: eventId }, data: { draftRevision: { increment: 1 } } })
   for (const id of [next.id, session.debate]) accepted(await startMinutes(organiser, { meetingId: id }, NOW))
   expect((await desk(next.id)).written.items[0]?.blocks[0]?.text).toBe(
-    "“请交通局修通南坪公路”由交通局赵四负责，时限为2027年1月27日，尚在办理。",
+    "“请交通局修通南平公路”由交通局赵四负责，时限为2027年1月27日，尚在办理。",
   )
   expect((await desk(session.debate)).written.items.map(({ title }) => title)).toEqual(["会议内容"])
+
+  // A decision is struck out, and all readers are told: 赵四 of his item too.
+  accepted(await step("correct"))
+  accepted(await type(organiser, "eleven", [{ ...decided, text: "请交通局修通南平公路" }], []))
+  const struck = { meetingId, step: "submit", signerId: checker.id, reason: "未作决定", toAll: true } as const
+  accepted(await stepMinutes(organiser, struck, NOW))
+  accepted(await sign())
+  const all = (await db().outboxMessage.findMany()).map(({ payload }) => JSON.stringify(payload))
+  expect([/删除：议定事项1/, /已从纪要中删除/].map((words) => all.filter((mail) => words.test(mail)).length)).toEqual([
+    4, 1,
+  ])
+  await db().person.updateMany({ where: { name: { notIn: ["李龚", "张三"] } }, data: { email: "" } })
 })
 
 test("a bulletin is written by its recorder alone, and counts once the head has confirmed the text that they read", async () => {

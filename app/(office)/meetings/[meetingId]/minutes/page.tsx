@@ -9,6 +9,7 @@ import { openDecisionsBefore } from "@/lib/follow-up/minutes/queries/open-decisi
 import { minutesPath } from "@/lib/follow-up/minutes/schema/minutes"
 import { dayOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
+import { CorrectButton } from "./_components/correct-button"
 import { MinutesFrame, type MinutesPageProps, openPage, titleOfPage } from "./_components/frame"
 import { HeadPanel } from "./_components/head-panel"
 import { ItemEditor } from "./_components/item-editor"
@@ -69,7 +70,14 @@ export default async function MinutesPage(props: MinutesPageProps) {
         editable={editable}
         people={people}
       >
-        {mayWrite && (stage === "signed" || stage === "issued") ? <Callout title={t(`locked.${stage}`)} /> : null}
+        {mayWrite && (stage === "signed" || stage === "issued") ? (
+          <Callout
+            title={t(`locked.${stage}`)}
+            action={
+              stage === "issued" ? <CorrectButton label={t("steps.correct")} meetingId={meetingId} path={path} /> : null
+            }
+          />
+        ) : null}
         {opening}
         {editable ? <p className="m-0 text-ink-2 text-sm">{t("editor.lead")}</p> : null}
         {written.items.map(({ id: partId, title, blocks, revision, votes, answering }, at) => (

@@ -15,6 +15,7 @@ import { clock } from "@/lib/platform/clock"
 import type { LetterPaper } from "@/lib/session/letters/schema/paper"
 import { MinutesFrame, type MinutesPageProps, openPage, titleOfPage } from "../_components/frame"
 import { HeadDialog } from "../_components/head-panel"
+import { Comparison } from "../versions/comparison"
 import { Steps } from "./steps"
 
 export const generateMetadata = titleOfPage("issue")
@@ -52,7 +53,7 @@ export default async function IssuePage(props: MinutesPageProps) {
     getTranslations("refusals"),
     getLocale(),
   ])
-  const { row, stage, event, isStale } = pageData
+  const { row, stage, event, isStale, issued, differences } = pageData
   const path = minutesPath(meetingId)
   if (!row) redirect(path)
   const gaps = stage === "issued" ? [] : gapsOf(pageData.written)
@@ -66,7 +67,7 @@ export default async function IssuePage(props: MinutesPageProps) {
   )
   return (
     <MinutesFrame pageData={pageData} page="issue">
-      {stage === "issued" ? <UndoSending eventId={event.id} /> : null}
+      {stage === "issued" && !issued ? <UndoSending eventId={event.id} /> : null}
       {gaps.length > 0 ? (
         <Callout
           tone="amber"
@@ -88,7 +89,7 @@ export default async function IssuePage(props: MinutesPageProps) {
       ) : null}
       {isStale ? <Callout tone="amber" title={refusals("minutes_stale")} /> : null}
       <Panel padded title={t("issue.title")} aside={signed}>
-        <p className="mt-0 mb-3 text-ink-2">{t(`issue.next.${stage}`)}</p>
+        <p className="mt-0 mb-3 text-ink-2">{issued ? t("correction.next", { stage }) : t(`issue.next.${stage}`)}</p>
         <Steps
           actor={actor}
           pageData={pageData}
@@ -96,6 +97,12 @@ export default async function IssuePage(props: MinutesPageProps) {
           signers={editable ? await signersFor(actor, pageData) : []}
         />
       </Panel>
+      {issued ? (
+        <Panel padded title={t("correction.differences")} aside={t("versions.legend")}>
+          {differences.length === 0 ? refusals("minutes_unchanged") : null}
+          <Comparison blocks={differences.map(({ pieces }) => ({ kind: "text", pieces }))} />
+        </Panel>
+      ) : null}
       <Panel
         padded
         title={t("onPage.minutes")}

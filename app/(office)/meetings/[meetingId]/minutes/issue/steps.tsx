@@ -1,14 +1,16 @@
 import { useTranslations } from "next-intl"
-import { FormDialog } from "@/components/ui/action-form"
+import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
-import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
+import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { mayCheckVersion } from "@/lib/core/events/policy"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { mayWriteMinutes } from "@/lib/follow-up/minutes/policy"
 import type { MinutesPageData } from "@/lib/follow-up/minutes/queries/minutes"
+import { LONGEST, minutesPath } from "@/lib/follow-up/minutes/schema/minutes"
 import { readersOf } from "@/lib/follow-up/minutes/store/issue"
 import type { UserActor } from "@/lib/kernel/actor"
+import { CorrectButton } from "../_components/correct-button"
 import { issueMinutesAction, signMinutesAction, stepMinutesAction } from "../actions"
 
 type Props = {
@@ -22,14 +24,16 @@ type Props = {
 export function Steps({ actor, pageData, isComplete, signers }: Props) {
   const t = useTranslations("minutes")
   const letters = useTranslations("letters")
-  const { row, stage, membership, meeting, event, written, isStale } = pageData
+  const { row, stage, membership, meeting, event, written, isStale, issued, correction } = pageData
   if (!row) return null
   const meetingId = meeting.id
   const seen = { meetingId, revision: row.revision }
   const mayWrite = mayWriteMinutes(actor, membership)
-  const maySign = mayCheckVersion(actor, membership, row.authorIds) && stage !== "issued"
+  // A correction is signed once it has its reason.
+  const isExplained = !issued || (correction !== undefined && stage !== "draft") || stage === "signed"
+  const maySign = mayCheckVersion(actor, membership, row.authorIds) && stage !== "issued" && isExplained
   const decisions = written.items.flatMap((item) => item.decisions).filter(({ itemId }) => itemId === null).length
-  const asking = (step: "reopen" | "correct" | "dropCorrection" | "remove") => (
+  const asking = (step: "reopen" | "dropCorrection" | "remove") => (
     <FormDialog
       label={t(`steps.${step}`)}
       lead={t(`steps.${step}Lead`)}
@@ -40,7 +44,10 @@ export function Steps({ actor, pageData, isComplete, signers }: Props) {
   )
   return (
     <div className="flex flex-wrap gap-2">
-      {maySign && isComplete && (stage !== "signed" || isStale) ? (
+      {maySign && isComplete && issued && (stage !== "signed" || isStale) ? (
+        <ActionButton tone="primary" label={t("correction.sign")} action={signMinutesAction} input={seen} />
+      ) : null}
+      {maySign && isComplete && !issued && (stage !== "signed" || isStale) ? (
         <FormDialog
           tone="primary"
           label={letters("sign")}
@@ -64,6 +71,18 @@ export function Steps({ actor, pageData, isComplete, signers }: Props) {
           <SelectField name="signerId" label={t("steps.signer")} required>
             {namedOptions(signers)}
           </SelectField>
+          {issued ? (
+            <>
+              <TextField
+                name="reason"
+                label={t("correction.reason")}
+                defaultValue={correction?.reason}
+                maxLength={LONGEST.item}
+                required
+              />
+              <CheckField name="toAll" label={t("correction.toAll")} defaultChecked={correction?.toAll} />
+            </>
+          ) : null}
         </FormDialog>
       ) : null}
       {stage === "signed" && !isStale && isComplete && maySendNotices(actor, membership) ? (
@@ -92,7 +111,9 @@ export function Steps({ actor, pageData, isComplete, signers }: Props) {
         </LinkButton>
       ) : null}
       {mayWrite && (stage === "submitted" || stage === "signed") ? asking("reopen") : null}
-      {mayWrite && stage === "issued" ? asking("correct") : null}
+      {mayWrite && stage === "issued" ? (
+        <CorrectButton label={t("steps.correct")} meetingId={meetingId} path={minutesPath(meetingId)} />
+      ) : null}
       {mayWrite && stage === "draft" ? asking(row.correctsId ? "dropCorrection" : "remove") : null}
     </div>
   )

@@ -1,0 +1,94 @@
+import { createNotice } from "@/lib/core/notices/store/create"
+import { type Reworded, rewordItems } from "@/lib/follow-up/follow-up/store/reword"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { LetterContent } from "@/lib/session/letters/schema"
+import type { LetterPaper } from "@/lib/session/letters/schema/paper"
+import { concernedBy } from "../rules/correction"
+import { saysDecision } from "../rules/paper"
+import { itemWords } from "./decisions"
+import type { InMinutes } from "./open"
+
+/** Refuses a correction that changes nothing (minutes_unchanged) or gives no reason (minutes_reason_needed). */
+export function checkCorrection({ differences }: InMinutes, reason = ""): Outcome<null> {
+  if (differences.length === 0) return refuse({ code: "minutes_unchanged" })
+  return reason === "" ? refuse({ code: "minutes_reason_needed", input: "reason" }) : accept(null)
+}
+
+/** Keeps who corrects and why with the paper to be, which has the number of the issued one. Returns the id of its letter. */
+export async function noteCorrection({ tx, row, event }: InMinutes, content: LetterContent): Promise<string> {
+  const data = { content, number: row.corrects?.number, authorIds: row.authorIds }
+  const { id } = row.letter
+    ? await tx.letter.update({ where: { id: row.letter.id }, data, select: { id: true } })
+    : await tx.letter.create({ data: { ...data, eventId: event.id }, select: { id: true } })
+  return id
+}
+
+/** The items of the decisions that read differently now, or are gone. One that is gone loses its item. */
+async function rewordedDecisions({ tx, row, written }: InMinutes, issued: LetterPaper): Promise<Reworded[]> {
+  const decisions = written.items.flatMap((item) => item.decisions)
+  const where = { part: { minutesId: row.id }, itemId: { not: null }, id: { notIn: decisions.map(({ id }) => id) } }
+  const gone = await tx.minutesDecision.findMany({ where, select: { itemId: true } })
+  await tx.minutesDecision.updateMany({ where, data: { itemId: null } })
+  return [
+    ...decisions
+      .filter((decision) => !saysDecision(issued, decision))
+      .map(({ itemId, text }) => ({ itemId, words: itemWords(text) })),
+    ...gone.map(({ itemId }) => ({ itemId, words: null })),
+  ].flatMap(({ itemId, words }) => (itemId === null ? [] : { itemId, words }))
+}
+
+type Sending = {
+  readonly issued: LetterPaper
+  readonly paper: LetterPaper
+  readonly readers: readonly string[]
+  /** Cuts a text to what a message holds. */
+  readonly inMessage: (text: string) => string
+}
+
+/**
+ * Carries a signed correction into the follow-up, and sends its differences to those whom it concerns and who do not hear of it
+ * through their item. Returns the id of its notice, which may be for nobody.
+ */
+export async function sendCorrection(
+  pageData: InMinutes,
+  actor: Actor,
+  { issued, paper, readers, inMessage }: Sending,
+  now: Date,
+): Promise<string> {
+  const { tx, row, event, meeting, ground, speakers, differences, correction } = pageData
+  const itemHearers = await rewordItems(
+    tx,
+    actor,
+    await rewordedDecisions(pageData, issued),
+    correction?.reason ?? "",
+    now,
+  )
+  const toldIds = ground.plan.participants.filter(({ personId }) => itemHearers.has(personId)).map(({ id }) => id)
+  const concerned = concernedBy(issued, paper, speakers, new Set(readers)).filter((id) => !toldIds.includes(id))
+  const title = `${paper.title.join("")}（${paper.number}）更正`
+  const lines = differences.flatMap(({ was, is }) => [
+    was && `${is ? "原文" : "删除"}：${was}`,
+    is && `${was ? "更正为" : "增加"}：${is}`,
+  ])
+  const body = inMessage([pageData.written.corrects, ...lines].filter(Boolean).join("\n"))
+  const draft = {
+    event,
+    kind: "EXPLICIT",
+    versionId: null,
+    meetingId: meeting.id,
+    asksAbout: "MEETING",
+    words: () => ({ title, body }),
+    wantsAnswer: false,
+    answerBy: null,
+    letterId: row.letter?.id,
+    now,
+  } as const
+  const copies = [...new Set([...concerned, ...(correction?.toAll ? readers : [])])].map((participationId) => ({
+    participationId,
+    changes: [],
+    lines: () => [],
+    short: () => ({ kind: "notice" as const, gist: title }),
+  }))
+  return (await createNotice(tx, actor, draft, copies)).noticeId
+}
