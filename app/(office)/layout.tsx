@@ -3,11 +3,11 @@ import type { Metadata } from "next"
 import type { ReactNode } from "react"
 import { AllWords } from "@/components/shell/all-words"
 import { FileProgress } from "@/components/shell/file-progress"
+import { EditingQuestion } from "@/components/ui/editing/question"
 import { ListExports } from "@/components/ui/list/export-button"
-import { OverwriteQuestion } from "@/components/ui/overwrite/question"
 import { TypedWorkGuard } from "@/components/ui/typed-work-guard"
 import { mayTakeFiles } from "@/lib/core/events/policy"
-import { REVISION_META } from "@/lib/kernel/overwrite"
+import { REVISION_META } from "@/lib/kernel/editing"
 import { requireActor, signedInUser } from "@/lib/platform/auth"
 
 /** Unlike the layout itself, this is worked out anew with every page, and the back button brings it back with its page. */
@@ -24,7 +24,7 @@ export default async function OfficeLayout({ children }: { children: ReactNode }
       <TypedWorkGuard />
       <ListExports allowed={mayTakeFiles(actor)}>{children}</ListExports>
       <FileProgress />
-      <OverwriteQuestion />
+      <EditingQuestion />
     </AllWords>
   )
 }

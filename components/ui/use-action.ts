@@ -1,10 +1,10 @@
 "use client"
 
 import { useEffect, useRef, useState, useTransition } from "react"
+import type { Edited, Editing } from "@/lib/kernel/editing"
 import type { Outcome, Refusal } from "@/lib/kernel/outcome"
-import type { Edited, Editing } from "@/lib/kernel/overwrite"
+import { useEditing } from "./editing/use-editing"
 import { holdFocus } from "./hold-focus"
-import { useEditing } from "./overwrite/use-editing"
 import { useRefusalWords } from "./refusal-words"
 import { useToast } from "./toasts"
 import { forgetTypedWork, formInUse } from "./typed-work"
@@ -15,7 +15,8 @@ import { refuseUpload } from "./upload-limit"
  * Runs a server action: `run(input)` resolves to its outcome. A refusal is shown as a toast and kept in `refusal` until
  * the next run. `done`: the message after success. Network errors are reported as well. The focus stays near what was
  * pressed, even when that disappears. What was typed in its form then counts as saved, unless the action only `previews`.
- * A form that would overwrite a colleague's work asks first. For that, a function around the action passes on its second argument.
+ * A save that would overwrite a colleague's work, or that touches something else, asks first.
+ * For that, a function around the action passes on its second argument.
  */
 export function useAction<I, T, R extends Refusal>(
   action: (input: I, editing?: Editing) => Promise<Outcome<T, R> & Edited>,
@@ -56,8 +57,8 @@ export function useAction<I, T, R extends Refusal>(
             if (options.done) tell(typeof options.done === "function" ? options.done(outcome.value) : options.done)
             options.onDone?.(outcome.value)
           } else {
-            setRefusal(outcome.refusal)
-            if (!options.quiet && !outcome.overwrite) tell(words(outcome.refusal), "refused")
+            setRefusal(outcome.question ? null : outcome.refusal)
+            if (!options.quiet && !outcome.question) tell(words(outcome.refusal), "refused")
           }
           resolve(outcome)
         } catch (error) {

@@ -1,15 +1,16 @@
 import { AsyncLocalStorage } from "node:async_hooks"
+import type { Consequences, Edited, Editing, Question } from "@/lib/kernel/editing"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { refuse } from "@/lib/kernel/outcome"
-import type { Edited, Editing, Overwrite } from "@/lib/kernel/overwrite"
 import type { NotSaved } from "@/lib/kernel/saving"
 
 type Edit = Editing & { wrote?: [number, number] }
 const edits = new AsyncLocalStorage<Edit>()
 
-/** Thrown inside a transaction, which it rolls back, by the audit log (lib/core/audit/store/overwrites.ts). */
-export class WouldOverwrite extends Error {
-  constructor(readonly overwrite: Overwrite) {
-    super("changed_meanwhile")
+/** Thrown inside a transaction, which it rolls back, to ask the user of the form first. */
+export class HeldUp extends Error {
+  constructor(readonly question: Question) {
+    super("held_up")
   }
 }
 
@@ -26,7 +27,7 @@ export function noteWritten(revisions: readonly number[]): void {
   for (const id of revisions) edit.wrote = [Math.min(edit.wrote?.[0] ?? id, id), Math.max(edit.wrote?.[1] ?? id, id)]
 }
 
-/** Saves a form. Refuses `changed_meanwhile`, with the difference, when that would undo what somebody else has done since. */
+/** Saves a form. A save that is held up is refused, with the question to put to the user. */
 export async function asEdit<O extends object>(
   editing: Editing,
   save: () => Promise<O>,
@@ -36,7 +37,15 @@ export async function asEdit<O extends object>(
     const outcome = await edits.run(edit, save)
     return { ...outcome, wrote: edit.wrote }
   } catch (error) {
-    if (error instanceof WouldOverwrite) return { ...refuse({ code: "changed_meanwhile" }), overwrite: error.overwrite }
-    throw error
+    if (!(error instanceof HeldUp)) throw error
+    const { question } = error
+    return { ...refuse({ code: "overwrite" in question ? "changed_meanwhile" : "not_agreed" }), question }
   }
+}
+
+/** Holds a save up until its user has agreed to these consequences. Programs and commands are not asked. */
+export function askFirst(parts: Consequences["parts"]): void {
+  const edit = edits.getStore()
+  const digest = fingerprint(JSON.stringify(parts))
+  if (edit && parts.length > 0 && edit.agreed !== digest) throw new HeldUp({ consequences: { digest, parts } })
 }

@@ -11,8 +11,8 @@ import { useAction } from "@/components/ui/use-action"
 import { fieldsShown } from "@/lib/core/people/rules/field-label"
 import { type Draft, draftOf, sentOf, type Typed } from "@/lib/core/people/rules/typed-value"
 import { type GroupRow, type ParticipantInput, participantInput, type RosterRow } from "@/lib/core/people/schema"
+import type { Editing } from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
-import type { Editing } from "@/lib/kernel/overwrite"
 import { FORM_PARTS, PersonFields } from "./person-fields"
 
 type Props = {

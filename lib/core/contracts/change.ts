@@ -44,6 +44,8 @@ export type Change = {
   readonly what: "leave" | "substitute" | "joins" | "details" | "rank" | "seat" | "time" | "hall"
   readonly event: EventHead
   readonly now: Date
+  /** It does not come from the desk, and no version carries what its answers tell: they tell people themselves. */
+  readonly atOnce?: true
   /** The person, seat, meeting or room that it is about. */
   readonly subject: Named
   readonly before: EventState

@@ -56,7 +56,7 @@ export async function twoClerks(action: FoundAction, given: unknown, world: Kept
     const saved = await save(typedInto(input, path, first), opened)
     if (!saved.ok || !(await isStored(first))) continue
     const later = await save(typedInto(input, path, second), opened)
-    if (later.overwrite) found.held.push(path.join("."))
+    if (later.question?.overwrite) found.held.push(path.join("."))
     else if (!(await isStored(first))) found.lost.push(path.join("."))
     if (typeof saved.value?.revision === "number") input = { ...input, revision: saved.value.revision }
   }

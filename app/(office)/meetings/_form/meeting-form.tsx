@@ -8,6 +8,7 @@ import { TextField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useAction } from "@/components/ui/use-action"
 import { DayField, TimeField } from "@/components/ui/when-field"
+import type { Editing } from "@/lib/kernel/editing"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { FormChoices } from "@/lib/workflows/small-meetings/queries/choices"
@@ -102,11 +103,11 @@ export function MeetingForm({ start, choices, corrects }: Props) {
   const [tries, setTries] = useState(0)
   const [isSaved, setSaved] = useState(false)
   const hints = usePreview({ ...pick(form, PREVIEWED), meetingId, bookingId }, tries)
-  const save = async (typed: Values): Promise<Outcome<{ meetingId: string; words: string }>> => {
+  const save = async (typed: Values, editing?: Editing): Promise<Outcome<{ meetingId: string; words: string }>> => {
     const values = { ...typed, showsQuestions: true }
     if (corrects) {
-      const corrected = await correctMeetingAction({ ...values, meetingId, revision: corrects.revision })
-      return corrected.ok ? accept({ meetingId, words: announcedWords(corrected.value) }) : corrected
+      const corrected = await correctMeetingAction({ ...values, meetingId, revision: corrects.revision }, editing)
+      return corrected.ok ? { ...corrected, value: { meetingId, words: announcedWords(corrected.value) } } : corrected
     }
     const made = await holdMeetingAction({ ...values, after, bookingId })
     return made.ok ? accept({ meetingId: made.value.meetingId, words: t("made") }) : made

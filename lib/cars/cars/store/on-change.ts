@@ -1,11 +1,21 @@
 import { z } from "zod"
-import type { AnswerLine, Change, OnChange, Responder, Told, Writing } from "@/lib/core/contracts/change"
+import type {
+  Absence,
+  AnswerLine,
+  Applying,
+  Change,
+  OnChange,
+  Responder,
+  Told,
+  Writing,
+} from "@/lib/core/contracts/change"
 import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { fromMinutes } from "@/lib/kernel/interval"
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { dayAndTime } from "@/lib/kernel/zoned"
+import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { fleetOf } from "../queries/fleet"
 import { daySpan, planOf } from "../queries/plan"
@@ -16,7 +26,7 @@ import { judgeDraft } from "../rules/judge"
 import { changesVenue, type MeetingSlot, timesFollowing } from "../rules/meeting"
 import { placeRide } from "../rules/moves"
 import { refitted } from "../rules/refit"
-import { isLive, legsOf, tripOf, tripsAfter, whoOf } from "../rules/rides"
+import { isLive, legsOf, mayLeaveRide, tripOf, tripsAfter, whoOf } from "../rules/rides"
 import { type CarRequest, LEGS } from "../schema/request"
 import { followSlot } from "./follow"
 import { lockCars } from "./lock"
@@ -47,11 +57,12 @@ type Step = {
   readonly request: CarRequest
   readonly line: AnswerLine
   readonly told: readonly Told[]
-  readonly run: (writing: Writing & { idOf: (id: string) => string }) => Promise<Outcome<unknown>>
+  /** Null: the request stays as it is. */
+  readonly run: ((writing: Applying) => Promise<Outcome<unknown>>) | null
 }
 
-const listedRiders = ({ before }: Change, { riderIds }: CarRequest) =>
-  before.participants.filter(({ personId }) => riderIds.includes(personId))
+const listedRiders = ({ before, atOnce }: Change, { riderIds }: CarRequest) =>
+  atOnce ? [] : before.participants.filter(({ personId }) => riderIds.includes(personId))
 
 async function slotAfter({ moved }: Change, meetingId: string | null, tx: Tx): Promise<MeetingSlot | null> {
   const meeting = moved.find(({ id }) => id === meetingId)
@@ -77,7 +88,7 @@ async function following(change: Change, request: CarRequest, tx: Tx): Promise<S
   const key = request.id
   if (trips.some(({ state }) => state !== "PLANNED")) {
     const line = { key, tone: "warning", words: say((t) => t("change.driven", { who })) } as const
-    return [{ request, line, told: [], run: async () => accept(null) }]
+    return [{ request, line, told: [], run: null }]
   }
   const draft = ends ? null : refitted(plan, after)
   const loses =
@@ -102,8 +113,27 @@ async function following(change: Change, request: CarRequest, tx: Tx): Promise<S
 function leaving(change: Change, request: CarRequest): Step[] {
   const { absence } = change
   const meeting = change.before.meetings.find(({ id }) => id === request.meetingId)
-  if (!absence || !meeting || !absence.covers(meeting)) return []
-  const { person, substitute } = absence
+  if (absence && !meeting) return otherRide(change, absence, request)
+  return absence && meeting && absence.covers(meeting) ? [withoutAbsent(change, absence, request)] : []
+}
+
+/**
+ * A ride for something else during the absence is asked about. It goes unless the user keeps it, when the leave names its day.
+ * Leave from a whole event says nothing of the person's day, so then it stays unless the user ticks it.
+ */
+function otherRide(change: Change, absence: Absence, request: CarRequest): Step[] {
+  const { event, now, chosen } = change
+  const day = dayOf(fromMinutes(request.at), event.zone)
+  const isDuring = absence.covers(fromMinutes(request.at)) && event.startsOn <= day && day <= event.endsOn
+  const namesDay = absence.scope.from !== null
+  if (!isDuring || !mayLeaveRide(request, toMinutes(now)) || (!namesDay && isSmallMeeting(event))) return []
+  const ticked = (chosen(request.id) ?? (namesDay ? "yes" : "")) !== ""
+  const step = withoutAbsent(change, { ...absence, substitute: null }, request)
+  const line = { ...step.line, ticked }
+  return [ticked ? { ...step, line } : { request, line, told: [], run: null }]
+}
+
+function withoutAbsent(change: Change, { person, substitute }: Absence, request: CarRequest): Step {
   const words = say((t, locale) => {
     const values = { who: person.name, when: dayAndTime(fromMinutes(request.at), change.event.zone, locale) }
     return substitute ? t("change.passes", { ...values, other: substitute.name }) : t("change.leaves", values)
@@ -125,7 +155,7 @@ function leaving(change: Change, request: CarRequest): Step[] {
     words,
     about: `car ${request.id}`,
   }))
-  return [{ request, line: { key: request.id, words }, told: lines, run }]
+  return { request, line: { key: request.id, words }, told: lines, run }
 }
 
 /** Gives a request its old times and riders back, and its old vehicles where they are free. False when it has no car again. */
@@ -151,10 +181,10 @@ const rides: Responder = {
   title: () => say((t) => t("title")),
   page: "cars",
   async answer(change, tx) {
-    const { absence, moved, event, now } = change
+    const { absence, moved, now } = change
     if (!absence && moved.length === 0) return { lines: [] }
     const concerned = absence
-      ? { meeting: { eventId: event.id }, at: { gt: now }, riders: { some: { personId: absence.person.personId } } }
+      ? { at: { gt: now }, riders: { some: { personId: absence.person.personId } } }
       : { meetingId: { in: moved.map(({ id }) => id) } }
     const steps: Step[] = []
     for (const request of await requestsOf(tx, { ...LIVE, ...concerned }))
@@ -163,10 +193,11 @@ const rides: Responder = {
       lines: steps.map(({ line }) => line),
       told: steps.flatMap(({ told }) => told),
       async apply(applying) {
-        if (steps.length === 0) return accept([])
+        const changing = steps.flatMap(({ request, run }) => (run ? { id: request.id, run } : []))
+        if (changing.length === 0) return accept([])
         await lockCars(applying.tx)
-        const before = await servedRequests(applying.tx, { id: { in: steps.map(({ request }) => request.id) } })
-        for (const { run } of steps) {
+        const before = await servedRequests(applying.tx, { id: { in: changing.map(({ id }) => id) } })
+        for (const { run } of changing) {
           const done = await run(applying)
           if (!done.ok) return done
         }

@@ -1,9 +1,9 @@
 import { type Actor, actorId } from "@/lib/kernel/actor"
+import type { Clash, Editing, Plain } from "@/lib/kernel/editing"
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Clash, Editing, Plain } from "@/lib/kernel/overwrite"
 import { inEveryLanguage, type Worded } from "@/lib/kernel/worded"
 import type { Tx } from "@/lib/platform/db"
-import { editUnderWay, WouldOverwrite } from "@/lib/platform/editing"
+import { editUnderWay, HeldUp } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { withNames } from "../queries/names"
 import { auditWords } from "../queries/words"
@@ -51,7 +51,8 @@ async function worded({ entry, field }: FieldClash<Author>, tx: Tx): Promise<Cla
 async function holdUp(title: string, found: readonly FieldClash<Author>[], tx: Tx): Promise<never> {
   const clashes: Clash[] = []
   for (const clash of found) clashes.push(await worded(clash, tx))
-  throw new WouldOverwrite({ title, revision: Math.max(...found.map(({ entry }) => Number(entry.id))), clashes })
+  const revision = Math.max(...found.map(({ entry }) => Number(entry.id)))
+  throw new HeldUp({ overwrite: { title, revision, clashes } })
 }
 
 const isOwn = ({ own }: Editing, id: number): boolean => own.some(([first, last]) => first <= id && id <= last)

@@ -10,6 +10,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import type { Tx } from "@/lib/platform/db"
+import { followAtOnce, freeing } from "@/lib/workflows/publishing/store/at-once"
 import { hasGoneOut } from "../queries/meeting"
 import type { CorrectInput } from "../schema"
 import { type Announced, announce, NOBODY_TOLD, openMeeting } from "./announce"
@@ -74,10 +75,11 @@ export const correctMeeting = (actor: UserActor, input: CorrectInput, now: Date)
       before: seen,
       now,
     })
-    return written.ok ? passOn(tx, actor, before.id, now) : written
+    const followed = written.ok ? await followAtOnce({ tx, actor, eventId, meetingId: before.id, now }) : written
+    return followed.ok ? passOn(tx, actor, before.id, now) : followed
   })
 
-/** 取消: calls a small meeting off, frees its room and its number, and tells those who have had the notice. */
+/** 取消: calls a small meeting off, frees its room, its number and its cars, and tells those who have had the notice. */
 export const callOffMeeting = (
   actor: UserActor,
   { meetingId, revision }: { meetingId: string; revision: number },
@@ -88,6 +90,6 @@ export const callOffMeeting = (
     if (!opened.ok) return opened
     if (opened.value.meeting.cancelledAt) return accept(NOBODY_TOLD)
     keepNoSteps(tx)
-    const cancelled = await cancelMeeting(actor, { eventId: opened.value.event.id, meetingId, revision }, now)
+    const cancelled = await freeing(cancelMeeting)(actor, { eventId: opened.value.event.id, meetingId, revision }, now)
     return cancelled.ok ? passOn(tx, actor, meetingId, now) : cancelled
   })

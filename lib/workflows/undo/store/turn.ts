@@ -14,6 +14,7 @@ import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { AFTER_RESTORE } from "@/lib/workflows/nouns/answers/after-restore"
 import { TURNS } from "@/lib/workflows/nouns/answers/turn"
+import { turnAtOnce } from "@/lib/workflows/publishing/store/at-once"
 import type { Turned, UndoOrRedoInput } from "../schema"
 
 /** Lets every noun look at what has come back. Returns the tables in which something has not. */
@@ -52,7 +53,9 @@ async function turnIn(tx: Tx, actor: UserActor, input: UndoOrRedoInput): Promise
   if (later) return refuse(later)
   keepNoSteps(tx)
   const removed = removedBy(step.data)
-  const turned = await TURNS[area](tx, actor, { ...step, removed }, input.redo, access.event.zone)
+  const turned = await turnAtOnce({ tx, actor, event: access.event, now: clock.now() }, step, input.redo, () =>
+    TURNS[area](tx, actor, { ...step, removed }, input.redo, access.event.zone),
+  )
   if (!turned.ok) return turned
   const tables = await missingAfter(tx, removed)
   if (tables.length > 0 && !input.anyway) return refuse({ code: "rows_cannot_return", tables })

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { clashesOf } from "@/lib/core/audit/rules/clashes"
-import { withTheirs } from "@/lib/kernel/overwrite"
+import { withTheirs } from "@/lib/kernel/editing"
 
 const entry = (before, after, more = {}) => ({ action: "x.update", before, after, own: false, ...more })
 const phone = entry({ phone: "1" }, { phone: "2" })

@@ -22,20 +22,25 @@ import { approveRequest, followMeeting, returnRequest, submitRequest, withdrawRe
 import { carryOutDraft, undoChange } from "@/lib/cars/cars/store/changes"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { enterPlace, removePlace, removeVehicle } from "@/lib/cars/cars/store/keep-fleet"
+import { requestById } from "@/lib/cars/cars/store/requests"
 import { planDay } from "@/lib/cars/dispatch/rules/plan"
 import { waysOut } from "@/lib/cars/dispatch/rules/ways-out"
 import { busyDay, smallFleet } from "@/lib/cli/demo/parts/cars"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { cancelMeeting } from "@/lib/core/meetings/store/cancel"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { timeOf } from "@/lib/kernel/zoned"
 import { db, inTransaction } from "@/lib/platform/db"
+import { asEdit } from "@/lib/platform/editing"
 import { nounSentence } from "@/lib/platform/noun-words"
 import { refusalWords } from "@/lib/platform/refusal-words"
 import { undoChange as undoLateChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
+import { freeing } from "@/lib/workflows/publishing/store/at-once"
 import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries/stream"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -370,6 +375,51 @@ test("a ride follows its meeting and ends with a leave, and keeps its rider from
   expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
   accepted(await undoLateChange(organiser, { eventId, changeId: leave.changeId }, later(7)))
   expect(await times()).toEqual(promised)
+
+  const hour = later(7)
+  const errand = { ...form, meetingId: "", riderIds: [personId], toId: places.get("东山镇"), toName: "", time: "19:00" }
+  const other = accepted(
+    await submitRequest(organiser, requestFormInput.parse({ ...errand, shape: "ONE_WAY", backTime: "" }), hour),
+  )
+  const stateOfOther = async () => (await db().carRequest.findUniqueOrThrow({ where: { id: other.requestId } })).state
+  for (const [scope, answers, state] of [
+    [`day:${form.day}`, {}, "CANCELLED"],
+    [`day:${form.day}`, { [`cars:${other.requestId}`]: "" }, "APPROVED"],
+    [`morning:${form.day}`, {}, "APPROVED"],
+    ["event", {}, "APPROVED"],
+  ]) {
+    const asked = {
+      ...late.asked({ what: "leave", who: participationId, scope, reason: "因病", approvedBy: "主任" }),
+      answers,
+    }
+    const sick = accepted(await late.confirm(asked))
+    expect(await stateOfOther(), `${scope}`).toBe(state)
+    accepted(await undoLateChange(organiser, { eventId, changeId: sick.changeId }, hour))
+    expect(await stateOfOther()).toBe("APPROVED")
+  }
+  accepted(
+    await withdrawRequest(
+      organiser,
+      { requestId: other.requestId, revision: (await requestById(db(), other.requestId)).revision },
+      hour,
+    ),
+  )
+
+  const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: opening } })
+  const cancel = (agreed?: string) =>
+    asEdit({ revision: null, own: [], agreed }, () =>
+      freeing(cancelMeeting)(organiser, { eventId, meetingId: opening, revision }, hour),
+    )
+  const { consequences } = (await cancel()).question
+  expect(consequences.parts[0].lines[0]["zh-CN"]).toBe(`${name}不再需要用车，申请取消`)
+  expect(await times()).toEqual(promised)
+  accepted(await cancel(consequences.digest))
+  const step = await db().step.findFirstOrThrow({ where: { eventId }, orderBy: { id: "desc" } })
+  for (const redo of [false, true, false]) {
+    if (!redo) expect(await request()).toMatchObject({ state: "CANCELLED", rides: [] })
+    accepted(await undoOrRedo(organiser, { eventId, stepId: String(step.id), redo }))
+    if (!redo) expect(await times()).toEqual(promised)
+  }
 
   const onPage = async () =>
     (await meetingLines({ actor: organiser, event, meeting: { id: opening }, locale: "zh-CN" }))[0].text

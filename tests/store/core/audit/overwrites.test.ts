@@ -33,8 +33,8 @@ test("a phone that was changed on an event's list is not put back by an older fo
   const [seen, shown] = [await openForm(), await stored()]
   await onList(first, { phone: "13900000001" })
   const held = await asEdit(seen, () => inDirectory(second, shown, { post: "副局长" }))
-  expect(held).toMatchObject({
-    refusal: { code: "changed_meanwhile" },
+  expect(held.refusal).toEqual({ code: "changed_meanwhile" })
+  expect(held.question).toMatchObject({
     overwrite: {
       title: shown.name,
       clashes: [
@@ -62,9 +62,9 @@ test("a record with a revision of its own asks the same question, and again if i
   await save(first, 1, "甲稿")
   expect(await save(second, 1, "乙稿")).toMatchObject({ refusal: { code: "changed_meanwhile" } })
   const overwrite = (asked) =>
-    asEdit({ revision: asked.overwrite.revision, own: [], overwrites: true }, () => save(second, 1, "乙稿"))
+    asEdit({ revision: asked.question.overwrite.revision, own: [], overwrites: true }, () => save(second, 1, "乙稿"))
   const asked = await asEdit(seen, () => save(second, 1, "乙稿"))
-  expect(asked.overwrite.clashes[0].values).toMatchObject({ was: { en: "原稿" }, theirs: { en: "甲稿" } })
+  expect(asked.question.overwrite.clashes[0].values).toMatchObject({ was: { en: "原稿" }, theirs: { en: "甲稿" } })
   await save(first, 2, "甲二稿")
   const again = await overwrite(asked)
   expect(again.ok).toBe(false)

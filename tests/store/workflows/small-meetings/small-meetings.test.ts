@@ -1,4 +1,8 @@
 import { beforeAll, expect, it } from "vitest"
+import { formOfMeeting as carFormOfMeeting } from "@/lib/cars/cars/queries/meetings"
+import { requestFormInput } from "@/lib/cars/cars/schema/request"
+import { submitRequest } from "@/lib/cars/cars/store/ask"
+import { smallFleet } from "@/lib/cli/demo/parts/cars"
 import { offersFor } from "@/lib/core/directory/queries/offers"
 import { eventsOf } from "@/lib/core/events/queries/list"
 import { putMember } from "@/lib/core/events/store/members"
@@ -8,6 +12,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
+import { asEdit } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { createBookingInput } from "@/lib/schedule/bookings/schema"
 import { confirmRoom } from "@/lib/schedule/bookings/store/confirmations"
@@ -402,4 +407,27 @@ it("a member who is replaced after the notice gives up the seat, and both are to
   const { state, texts } = await deskOf(clerk, meetingId)
   expect([state, texts.flatMap(({ names }) => names)]).toEqual(["sent", expect.arrayContaining(["董学军", "马晓东"])])
   expect(await offersFor(clerk, eventId, NOW)).toEqual([])
+})
+
+it("takes its cars along when it is corrected, asks only then, and frees them when it is called off", async () => {
+  const places = await smallFleet("2027-03-01", admin.id, checker.id)
+  const { meetingId } = valueIn(await holdMeeting(clerk, form("2027-04-20", "乘车甲 乘车乙"), NOW))
+  const { id: riderId } = await db().person.findFirstOrThrow({ where: { name: "乘车甲" } })
+  const { form: given } = await carFormOfMeeting(clerk, meetingId)
+  const wish = requestFormInput.parse({ ...given, riderIds: [riderId], toId: places.get("县政府"), toName: "" })
+  const { requestId } = valueIn(await submitRequest(clerk, wish, NOW))
+  const request = () => db().carRequest.findUniqueOrThrow({ where: { id: requestId } })
+  const { at } = await request()
+  const inForm = (change: object, agreed?: string) =>
+    asEdit({ revision: null, own: [], agreed }, () => corrected(meetingId, change))
+
+  expect(codeOf(await inForm({ agenda: "座谈" }))).toBe("ok")
+  const later = { from: "11:00", to: "12:30" }
+  const asked = await inForm(later)
+  expect([codeOf(asked), (await request()).at]).toEqual(["not_agreed", at])
+  valueIn(await inForm(later, asked.question.consequences.digest))
+  expect(Number((await request()).at) - Number(at)).toBe(3_600_000)
+  const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
+  valueIn(await callOffMeeting(clerk, { meetingId, revision }, NOW))
+  expect((await request()).state).toBe("CANCELLED")
 })

@@ -19,10 +19,10 @@ import { moveMeetings } from "@/lib/core/meetings/store/move"
 import { deleteMeeting } from "@/lib/core/meetings/store/remove"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { accept } from "@/lib/kernel/outcome"
-import { formAction } from "@/lib/platform/action"
-import { clock } from "@/lib/platform/clock"
+import { formAction, timedAction } from "@/lib/platform/action"
 import { previewMove } from "@/lib/schedule/conflicts/queries/preview-move"
 import { changePlan } from "@/lib/schedule/conflicts/store/change-plan"
+import { freeing } from "@/lib/workflows/publishing/store/at-once"
 
 export const createMeetingAction = formAction("meeting.create", createMeetingInput, changePlan(createMeeting), () =>
   refresh(),
@@ -34,16 +34,11 @@ export const moveMeetingsAction = formAction("meeting.moves", moveMeetingsInput,
   refresh(),
 )
 export const copyMeetingAction = formAction("meeting.copy", copyMeetingInput, changePlan(copyMeeting), () => refresh())
-export const cancelMeetingAction = formAction(
-  "meeting.cancel",
-  cancelMeetingInput,
-  (actor, input) => cancelMeeting(actor, input, clock.now()),
-  () => refresh(),
-)
+export const cancelMeetingAction = timedAction("meeting.cancel", cancelMeetingInput, freeing(cancelMeeting), refresh)
 export const restoreMeetingAction = formAction("meeting.restore", cancelMeetingInput, changePlan(restoreMeeting), () =>
   refresh(),
 )
-export const deleteMeetingAction = formAction("meeting.delete", deleteMeetingInput, deleteMeeting, () => refresh())
+export const deleteMeetingAction = timedAction("meeting.delete", deleteMeetingInput, freeing(deleteMeeting), refresh)
 export const setAgendaAction = formAction("meeting.agenda", setAgendaInput, changePlan(setAgenda), () => refresh())
 
 /** Previews the effects of a move while the dialog is open. Writes nothing. */

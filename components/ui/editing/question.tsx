@@ -2,7 +2,7 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { type ReactNode, useEffect, useState } from "react"
-import type { Clash } from "@/lib/kernel/overwrite"
+import type { Clash, Consequences } from "@/lib/kernel/editing"
 import { textIn } from "@/lib/kernel/worded"
 import { DEFAULT_ZONE, stampOf } from "@/lib/kernel/zoned"
 import { Button } from "../button"
@@ -11,8 +11,8 @@ import { type Asking, askWith, type Choice } from "./use-editing"
 
 type Open = Asking & { readonly answer: (choice: Choice) => void }
 
-/** Shows the second of two people who save one record what the first has changed, above the form, and lets them choose. */
-export function OverwriteQuestion(): ReactNode {
+/** Asks, above the form, about a save that was held up: what a colleague has changed meanwhile, or what else the save would do. */
+export function EditingQuestion(): ReactNode {
   const t = useTranslations("audit.overwrite")
   const [open, setOpen] = useState<Open | null>(null)
   useEffect(
@@ -32,7 +32,9 @@ export function OverwriteQuestion(): ReactNode {
     return () => removeEventListener("keydown", onKey, true)
   }, [open])
   if (!open) return null
-  const { overwrite, mayTakeTheirs, answer } = open
+  const { question, mayTakeTheirs, answer } = open
+  if ("consequences" in question) return <ConsequencesDialog {...question} answer={answer} />
+  const { overwrite } = question
   return (
     <Dialog
       open
@@ -43,7 +45,7 @@ export function OverwriteQuestion(): ReactNode {
       footer={
         <>
           <Button onClick={() => answer("back")}>{t("back")}</Button>
-          <Button onClick={() => answer("overwrite")}>{t("overwrite")}</Button>
+          <Button onClick={() => answer("goOn")}>{t("overwrite")}</Button>
           {mayTakeTheirs ? (
             <Button tone="primary" onClick={() => answer("theirs")}>
               {t("takeTheirs")}
@@ -89,5 +91,44 @@ function ClashLines({ clash }: { clash: Clash }): ReactNode {
         <p className="m-0">{t("unlisted")}</p>
       )}
     </li>
+  )
+}
+
+function ConsequencesDialog({
+  consequences,
+  answer,
+}: {
+  consequences: Consequences
+  answer: Open["answer"]
+}): ReactNode {
+  const t = useTranslations("audit.consequences")
+  const locale = useLocale()
+  return (
+    <Dialog
+      open
+      above
+      onClose={() => answer("back")}
+      title={t("title")}
+      footer={
+        <>
+          <Button onClick={() => answer("back")}>{t("back")}</Button>
+          <Button tone="primary" onClick={() => answer("goOn")}>
+            {t("goOn")}
+          </Button>
+        </>
+      }
+    >
+      {consequences.parts.map(({ title, lines }) => (
+        <section key={textIn(title, locale)}>
+          <h3 className="m-0 font-semibold text-[16px]">{textIn(title, locale)}</h3>
+          <ul className="my-1 list-disc pl-5">
+            {lines.map((line, index) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: the list does not change while it is shown
+              <li key={index}>{textIn(line, locale)}</li>
+            ))}
+          </ul>
+        </section>
+      ))}
+    </Dialog>
   )
 }

@@ -16,6 +16,8 @@ export const editingInput = z.object({
   own: z.array(z.tuple([revision, revision])).max(OWN_SAVES),
   /** The user has seen what others changed up to `revision`, and wants to replace it. */
   overwrites: z.boolean().optional(),
+  /** The `digest` of the consequences that the user has agreed to. */
+  agreed: z.string().max(64).optional(),
 })
 export type Editing = z.output<typeof editingInput>
 
@@ -37,8 +39,17 @@ export type Clash = {
 /** Why a save was held up. Sent again with this `revision`, it overwrites. */
 export type Overwrite = { readonly title: string; readonly revision: number; readonly clashes: readonly Clash[] }
 
+/** What else a change does. Sent again with this `digest` as `agreed`, it is done. */
+export type Consequences = {
+  readonly digest: string
+  readonly parts: readonly { readonly title: Worded; readonly lines: readonly Worded[] }[]
+}
+
+/** What the user is asked before a save goes through. */
+export type Question = { readonly overwrite: Overwrite } | { readonly consequences: Consequences }
+
 /** What an outcome also carries when its action was sent with `Editing`. */
-export type Edited = { readonly wrote?: [number, number]; readonly overwrite?: Overwrite }
+export type Edited = { readonly wrote?: [number, number]; readonly question?: Question }
 
 const isTree = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype

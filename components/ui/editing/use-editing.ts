@@ -1,14 +1,14 @@
 "use client"
 
 import { useEffect, useRef } from "react"
+import { type Edited, type Editing, OWN_SAVES, type Question, REVISION_META, withTheirs } from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
-import { type Edited, type Editing, type Overwrite, OWN_SAVES, REVISION_META, withTheirs } from "@/lib/kernel/overwrite"
 
 /** The head of a page can arrive a moment after its forms (milliseconds). */
 const HEAD_ARRIVES = 1000
 
-export type Choice = "overwrite" | "theirs" | "back"
-export type Asking = { readonly overwrite: Overwrite; readonly mayTakeTheirs: boolean }
+export type Choice = "goOn" | "theirs" | "back"
+export type Asking = { readonly question: Question; readonly mayTakeTheirs: boolean }
 type Ask = (asking: Asking) => Promise<Choice>
 
 let ask: Ask | null = null
@@ -30,7 +30,7 @@ function revisionOfPage(): number | null {
 type Send<I, O> = (input: I, editing: Editing) => Promise<(O & Edited) | null>
 
 /**
- * Sends a form with the revision that the page had when the form appeared. When that would overwrite a colleague's work, the user
+ * Sends a form with the revision that the page had when the form appeared. When the save is held up, the user
  * chooses, and it is sent again. `isForm` false: a button, which only remembers what it wrote.
  */
 export function useEditing(): <I, O extends Outcome<unknown>>(
@@ -49,21 +49,18 @@ export function useEditing(): <I, O extends Outcome<unknown>>(
   return async (send, typed, isForm) => {
     opened.current ??= revisionOfPage()
     let input = typed
-    let revision = isForm ? opened.current : null
-    let overwrites = false
+    let seen: Omit<Editing, "own"> = { revision: isForm ? opened.current : null }
     for (;;) {
-      const outcome = await send(input, { revision, own, overwrites })
+      const outcome = await send(input, { ...seen, own })
       if (outcome?.wrote) own = [...own, outcome.wrote].slice(-OWN_SAVES)
-      const overwrite = outcome?.overwrite
-      if (!overwrite || !ask) return outcome
-      const merged = withTheirs(input, overwrite.clashes)
-      const choice = await ask({ overwrite, mayTakeTheirs: merged !== null })
+      const question = outcome?.question
+      if (!question || !ask) return outcome
+      const merged = "overwrite" in question ? withTheirs(input, question.overwrite.clashes) : null
+      const choice = await ask({ question, mayTakeTheirs: merged !== null })
       if (choice === "back") return outcome
       if (choice === "theirs" && merged !== null) input = merged
-      else {
-        revision = overwrite.revision
-        overwrites = true
-      }
+      else if ("overwrite" in question) seen = { ...seen, revision: question.overwrite.revision, overwrites: true }
+      else seen = { ...seen, agreed: question.consequences.digest }
     }
   }
 }
