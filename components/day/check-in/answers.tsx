@@ -31,9 +31,11 @@ function useHeadline({ answer: { kind, line, entries }, desk }: Props): string {
 export const answerSubject = ({ way, line }: DoorAnswer): string =>
   (way === "list" ? line?.person.group : line?.person.name) ?? ""
 
+const ADMISSIBLE: readonly DoorAnswer["kind"][] = ["onLeave", "elsewhere", "notInvited", "outOfOffice", "suspended"]
+
 function Admit({ answer: { kind, line, way }, desk }: Props) {
   const t = useTranslations("checkIn")
-  if (!line || (kind !== "onLeave" && kind !== "elsewhere" && kind !== "notInvited")) return null
+  if (!line || !ADMISSIBLE.includes(kind)) return null
   return (
     <ThumbButton onClick={() => desk.write([line.person.id], way)}>
       {t(kind === "onLeave" ? "cameAnyway" : "admitAnyway")}

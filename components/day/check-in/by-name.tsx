@@ -50,7 +50,9 @@ export function ByName({ desk }: { desk: DoorDesk }) {
                   {[line.person.group, line.person.unit, rollSeatText(line.person, common)].filter(Boolean).join(" · ")}
                 </span>
               </span>
-              {line.person.expected || line.moves.arrived ? standingText(line, common) : t("answer.notInvited")}
+              {line.person.expected || line.moves.arrived
+                ? standingText(line, common)
+                : t(`answer.${line.person.barred ?? "notInvited"}`)}
             </button>
           </li>
         ))}

@@ -19,6 +19,8 @@ export const ANSWER_TONES = {
   onLeave: "amber",
   elsewhere: "seal",
   notInvited: "seal",
+  outOfOffice: "seal",
+  suspended: "seal",
   closed: "seal",
   revoked: "seal",
   unknown: "seal",

@@ -8,13 +8,20 @@ import type { attendanceTables } from "./tables"
 type Source = Rows<typeof attendanceTables>
 const reads = { MandateChange: "all", Register: ["meetingId", "endedAt"] } as const satisfies Reads<Source>
 
-function facts({ MandateChange, Register }: RowsRead<Source, typeof reads>, { plan }: PlanPart): { day: DayFacts } {
+function facts(
+  { MandateChange, Register }: RowsRead<Source, typeof reads>,
+  { plan }: PlanPart,
+  inDirectory: DayFacts["mandates"] = [],
+): { day: DayFacts } {
   const deputies = new Set(plan.participants.filter(({ category }) => category === "DEPUTY").map(({ id }) => id))
   return {
     day: {
-      mandates: sortedBy(MandateChange, ({ at }) => [millisecondsOf(at)])
-        .filter(({ participationId }) => deputies.has(participationId))
-        .map((row) => dated(row, "at")),
+      mandates: [
+        ...sortedBy(MandateChange, ({ at }) => [millisecondsOf(at)])
+          .filter(({ participationId }) => deputies.has(participationId))
+          .map((row) => dated(row, "at")),
+        ...inDirectory,
+      ],
       open: Register.filter(({ endedAt }) => endedAt === null).map(({ meetingId }) => meetingId),
     },
   }

@@ -8,8 +8,8 @@ type Named = { readonly personId: string; readonly name: string }
 /** The memberships that a death has ended, each with the last day that it had before. It is stored: only add to it. */
 const endedMemberships = z.array(z.object({ id: z.string(), untilDay: z.string().nullable() }))
 
-/** Has the findings of the person's events made anew. */
-const raiseDrafts = (tx: Tx, personId: string): Promise<number> => tx.$executeRaw`
+/** Has the findings and the rolls of the person's events made anew. */
+export const raiseDrafts = (tx: Tx, personId: string): Promise<number> => tx.$executeRaw`
   UPDATE "Event" SET "draftRevision" = "draftRevision" + 1 WHERE id IN (
     SELECT id FROM "Event" WHERE "archivedAt" IS NULL
       AND id IN (SELECT "eventId" FROM "Participation" WHERE "personId" = ${personId}) ORDER BY id FOR UPDATE)`

@@ -19,6 +19,7 @@ import type {
   updateMemberInput,
 } from "../schema/inputs"
 import { lockBody } from "./bodies"
+import { raiseDrafts } from "./deaths"
 import { insertPerson } from "./new-person"
 import { deleteUnusedPersons } from "./unused"
 
@@ -131,6 +132,7 @@ export async function changeMember(
   const after = { ...member, ...change }
   const checked = await checkTime(tx, body.id, [member.personId], after, member.id)
   if (!checked.ok) return checked
+  if (after.untilDay !== member.untilDay) await raiseDrafts(tx, member.personId)
   await tx.bodyMember.update({ where: { id: member.id }, data: change })
   const action =
     member.untilDay === null && after.untilDay !== null ? "directory.member_end" : "directory.member_update"

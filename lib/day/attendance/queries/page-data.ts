@@ -6,13 +6,14 @@ import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
+import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { mayKeepRegister } from "../policy"
 import { deviceExpiry, pairableSince } from "../rules/devices"
 import { heldMeetings } from "../rules/roll"
 import { isSilent } from "./board"
-import { mandatesOf } from "./roll"
+import { mandatesOf } from "./mandates"
 
 /** The published meetings of an event with their states. Null when the actor may not see the event. */
 export async function registersFor(actor: Actor, eventId: string) {
@@ -73,10 +74,12 @@ export async function devicesFor(actor: Actor, eventId: string, now: Date) {
 export async function attendanceRulesFor(actor: Actor, eventId: string) {
   const access = await eventFor(actor, eventId)
   if (!access || !mayRunEvent(actor, access.membership)) return null
-  const [people, mandates, approvers] = await Promise.all([
+  const [people, changes, approvers] = await Promise.all([
     namedPeople(eventId),
     mandatesOf(eventId),
     leaveApprovers(eventId),
   ])
+  const { endsOn, zone } = access.event
+  const mandates = changes.filter(({ inDirectory, at }) => !inDirectory || dayOf(at, zone) <= endsOn)
   return { ...access, deputies: people.filter(({ category }) => category === "DEPUTY"), mandates, approvers }
 }

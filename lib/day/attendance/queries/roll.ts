@@ -16,19 +16,16 @@ import { placesInRoll } from "../rules/feed"
 import { buildRoll } from "../rules/roll"
 import type { MeetingInEvent } from "../schema/inputs"
 import type { DoorIndex, Roll } from "../schema/register"
-
-/** The dated changes of an event's deputies, oldest first. Callers check permissions. */
-export const mandatesOf = (eventId: string, tx: Tx = db()) =>
-  tx.mandateChange.findMany({ where: { participation: { eventId, category: "DEPUTY" } }, orderBy: { at: "asc" } })
+import { mandatesOf } from "./mandates"
 
 /**
  * The roll of a meeting from the newest published version, or from the one it was closed with. Null when that does not hold
  * the meeting. Callers check permissions.
  */
 export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date, tx: Tx = db()): Promise<Roll | null> {
-  const [event, register, state, latest, presence, mandates, count] = await Promise.all([
+  const [event, register, state, latest, presence, changes, count] = await Promise.all([
     tx.event.findUnique({ where: { id: eventId }, select: { settings: true, kind: true } }),
-    tx.register.findFirst({ where: { meetingId, eventId }, select: { versionNumber: true } }),
+    tx.register.findFirst({ where: { meetingId, eventId }, select: { versionNumber: true, memberIds: true } }),
     stateOfMeeting(meetingId, tx),
     latestPublished(tx, eventId),
     presenceOf(eventId, tx),
@@ -41,6 +38,9 @@ export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date
   const settings = eventSettings.parse(event.settings)
   const assembly = assemblyOf({ kind: event.kind, settings })
   const endedAt = closedAt(state)
+  // Whoever counted when the meeting was closed stays, also when the directory is given an earlier day afterwards.
+  const settled = new Set(endedAt === null ? [] : register?.memberIds)
+  const mandates = changes.filter(({ inDirectory, participationId }) => !inDirectory || !settled.has(participationId))
   const counts = count ? { counted: true, lastCount: { ...count, at: count.at.getTime() } } : { counted: false }
   return (
     plan && buildRoll(meetingId, { plan, version, assembly, settings, presence, mandates, now, endedAt, ...counts })

@@ -31,12 +31,18 @@ export function firstSeatShown({ people, hall }: Pick<Roll, "people" | "hall">):
   return row[Math.floor(row.length / 2)]
 }
 
-export type DoorDoubt = "closed" | "revoked" | "elsewhere" | "notInvited" | "onLeave"
+export type DoorDoubt =
+  | "closed"
+  | "revoked"
+  | "elsewhere"
+  | "notInvited"
+  | "onLeave"
+  | NonNullable<RollPerson["barred"]>
 
 /** Why staff must decide before somebody is checked in; null when there is no reason. */
 export function doubtAbout({ person, moves }: RollLine): DoorDoubt | null {
   if (moves.arrived) return null
-  if (!person.expected) return person.elsewhere ? "elsewhere" : "notInvited"
+  if (!person.expected) return person.barred ?? (person.elsewhere ? "elsewhere" : "notInvited")
   return person.away ? "onLeave" : null
 }
 

@@ -132,6 +132,7 @@ export function buildRoll(
       member: expected && members.has(id),
       seat: seat && { ...seatValues(seatName(seat)), x: tenths(seat.x), y: tenths(seat.y) },
       away: standing && isAway(standing) ? standing : undefined,
+      barred: out.has(id) ? "outOfOffice" : suspended.has(id) ? "suspended" : undefined,
       elsewhere: expected || !mayCome(id) ? undefined : elsewhere.get(id),
     })
   }

@@ -55,6 +55,8 @@ export type RollPerson = {
   readonly member: boolean
   readonly seat?: SeatName & { readonly x: number; readonly y: number }
   readonly away?: "onLeave" | "substituted"
+  /** Why a listed deputy may not take part. */
+  readonly barred?: "outOfOffice" | "suspended"
   /** The name of the person they stand in for. */
   readonly standsFor?: string
   /** For those who are not expected: their own meeting at that time, or their next one. */

@@ -6,8 +6,8 @@ import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { mandatesOf } from "../queries/roll"
-import { deputiesInOffice, outOfOffice, suspendedAt } from "../rules/mandates"
+import { mandatesOf } from "../queries/mandates"
+import { barredAt, deputiesInOffice, outOfOffice } from "../rules/mandates"
 import { quorumOf } from "../rules/quorum"
 
 const say = wordsOf("attendance")
@@ -31,7 +31,7 @@ const quorum: Responder = {
     const deputies = before.participants.filter(({ category }) => category === "DEPUTY")
     const { deputiesInOffice: set, attendance } = event.settings
     const needed = quorumOf(deputiesInOffice(set, deputies.length, out), attendance)
-    const barred = new Set([...out, ...suspendedAt(mandates, now)])
+    const barred = barredAt(mandates, now)
     const voters = new Set(deputies.map(({ id }) => id).filter((id) => !barred.has(id)))
     const expected = ({ id, ...own }: MeetingPlan, { participants, presence, meetings: all }: EventState): number => {
       const meeting = all.find((other) => other.id === id) ?? { id, ...own }

@@ -56,8 +56,8 @@ function numberProblem(post: ElectionPost): Sentence | undefined {
 }
 
 /** In a meeting of the congress its members are the deputies in office. */
-const isDeputy = ({ quorum }: Voters, { category, member }: RollPerson): boolean =>
-  category === "DEPUTY" && (member || quorum?.body !== "congress")
+const isDeputy = ({ quorum }: Voters, { category, member, barred }: RollPerson): boolean =>
+  category === "DEPUTY" && !barred && (member || quorum?.body !== "congress")
 
 function postProblems(post: ElectionPost, roll: Voters): Sentence[] {
   const { id, candidates, outsiders = [] } = post
@@ -80,6 +80,12 @@ function postProblems(post: ElectionPost, roll: Voters): Sentence[] {
 
 const candidatesIn = (posts: readonly ElectionPost[]): Set<string> =>
   new Set(posts.flatMap(({ candidates, shortlisted = [] }) => [...candidates, ...shortlisted]))
+
+/** The candidates for posts of the congress itself whose mandate has ended or is suspended. */
+export const barredCandidates = (posts: readonly ElectionPost[], { people }: Voters): string[] =>
+  [...candidatesIn(posts.filter(isForDeputies))].filter((name) =>
+    people.some((person) => person.name === name && person.barred),
+  )
 
 /** Members who could be tellers: they come, and are no candidates. */
 const possibleTellers = (roll: Voters, candidates: ReadonlySet<string>): RollPerson[] =>

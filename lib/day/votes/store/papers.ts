@@ -3,6 +3,7 @@ import { rollSubtitle } from "@/lib/day/attendance/rules/papers"
 import { neededFor } from "@/lib/day/attendance/rules/quorum"
 import { chairSentence } from "@/lib/day/attendance/rules/tally"
 import type { UserActor } from "@/lib/kernel/actor"
+import { listed } from "@/lib/kernel/listed"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
@@ -11,6 +12,7 @@ import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/pr
 import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/report"
 import { type Voting, votingFor } from "../queries"
 import { electionCount } from "../rules/double-entry"
+import { barredCandidates } from "../rules/eligibility"
 import { ballotBlocks, listBlocks, paperLook, routeBlocks, sheetBlocks } from "../rules/papers"
 import {
   announcementBlocks,
@@ -81,7 +83,10 @@ function electionPaper(voting: Voting, id: string, paper: ElectionPaper, words: 
   }
 }
 
-/** A paper of a vote or an election. A result is printed only when it adds up. Refusals: no_such_event, nothing_to_print. */
+/**
+ * A paper of a vote or an election. A result is printed only when it adds up. Refusals: no_such_event, nothing_to_print, and until
+ * ballots are issued candidates_out_of_office.
+ */
 export async function printVoting(
   actor: UserActor,
   input: Input,
@@ -94,7 +99,9 @@ export async function printVoting(
   const content =
     input.paper === "vote" ? votePaper(voting, input.id, words) : electionPaper(voting, input.id, input.paper, words)
   if (!content) return refuse({ code: "nothing_to_print" })
-  const setup = voting.elections.find(({ id }) => id === input.id)?.setup
+  const { setup, state } = voting.elections.find(({ id }) => id === input.id) ?? {}
+  const barred = setup && (state === "draft" || state === "approved") ? barredCandidates(setup.posts, roll) : []
+  if (barred.length > 0) return refuse({ code: "candidates_out_of_office", names: listed(barred, when.locale) })
   const named = new Set(
     setup && [...setup.tellers, ...setup.counters, ...setup.posts.flatMap(({ candidates }) => candidates)],
   )

@@ -1,20 +1,18 @@
 import { officeDay } from "@/lib/core/directory/queries/today"
-import { outOfOffice, suspendedAt } from "@/lib/day/attendance/rules/mandates"
+import { mandatesAmong } from "@/lib/day/attendance/queries/mandates"
+import { barredAt } from "@/lib/day/attendance/rules/mandates"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
 import { countedAt, countMotion } from "../rules/signers"
 import type { Intake, ListedDeputy } from "../schema/intake"
 import type { Item, MotionCount } from "../schema/item"
 
-type Row = Omit<ListedDeputy, "inOffice"> & { inOffice: boolean; placeId: string | null }
+type Row = Omit<ListedDeputy, "inOffice"> & { hasJoined: boolean; placeId: string | null; bodyId: string | null }
 
-/** The deputies on a session's list. Whoever has left the congress in the directory is out of office here too. */
-const ofSession = (tx: Tx, eventId: string, day: string, only: readonly string[] | null) => tx.$queryRaw<Row[]>`
+/** The deputies on a session's list. */
+const ofSession = (tx: Tx, eventId: string, only: readonly string[] | null) => tx.$queryRaw<Row[]>`
   SELECT person.id AS "personId", person.name, person.unit, person.post,
-    coalesce(delegation.name, '') AS delegation, place.id AS "placeId",
-    NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id AND day <= ${day}) AND coalesce((
-      SELECT bool_or("untilDay" IS NULL OR "untilDay" >= ${day}) FROM "BodyMember"
-      WHERE "personId" = person.id AND "bodyId" = e."bodyId"), true) AS "inOffice"
+    coalesce(delegation.name, '') AS delegation, place.id AS "placeId", e."bodyId", true AS "hasJoined"
   FROM "Participation" place JOIN "Event" e ON e.id = place."eventId" JOIN "Person" person ON person.id = place."personId"
   LEFT JOIN "Group" delegation ON delegation.id = place."groupId"
   WHERE e.id = ${eventId} AND place.category = 'DEPUTY' AND place."standsForId" IS NULL
@@ -25,8 +23,7 @@ const ofSession = (tx: Tx, eventId: string, day: string, only: readonly string[]
 const ofBody = (tx: Tx, bodyId: string, day: string, only: readonly string[] | null) => tx.$queryRaw<Row[]>`
   SELECT person.id AS "personId", person.name, person.unit, person.post,
     (array_agg(delegation ORDER BY "fromDay" DESC))[1] AS delegation,
-    bool_or("fromDay" <= ${day} AND ("untilDay" IS NULL OR "untilDay" >= ${day}))
-      AND NOT EXISTS (SELECT FROM "Death" WHERE "personId" = person.id AND day <= ${day}) AS "inOffice",
+    bool_or("fromDay" <= ${day}) AS "hasJoined", ${bodyId}::text AS "bodyId",
     (SELECT place.id FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"
       WHERE place."personId" = person.id AND e."bodyId" = ${bodyId} ORDER BY e."startsOn" DESC LIMIT 1) AS "placeId"
   FROM "BodyMember" member JOIN "Person" person ON person.id = member."personId"
@@ -42,14 +39,13 @@ export async function deputiesOf(
   only: readonly string[] | null = null,
 ): Promise<ListedDeputy[] | null> {
   const day = await officeDay(at, tx)
-  const rows = eventId ? await ofSession(tx, eventId, day, only) : bodyId && (await ofBody(tx, bodyId, day, only))
+  const rows = eventId ? await ofSession(tx, eventId, only) : bodyId && (await ofBody(tx, bodyId, day, only))
   if (!rows) return null
-  const placeIds = rows.map(({ placeId }) => placeId).filter((id) => id !== null)
-  const changes = await tx.mandateChange.findMany({ where: { participationId: { in: placeIds } } })
-  const barred = new Set([...outOfOffice(changes, at), ...suspendedAt(changes, at)])
-  return rows.map(({ placeId, ...deputy }) => ({
+  const holders = rows.map(({ placeId, personId }) => ({ id: placeId ?? personId, personId }))
+  const barred = barredAt(await mandatesAmong(tx, rows[0]?.bodyId ?? null, holders), at)
+  return rows.map(({ placeId, hasJoined, bodyId: _, ...deputy }) => ({
     ...deputy,
-    inOffice: deputy.inOffice && !(placeId && barred.has(placeId)),
+    inOffice: hasJoined && !barred.has(placeId ?? deputy.personId),
   }))
 }
 

@@ -39,6 +39,7 @@ export type PrintRefusal =
   | { readonly code: "nothing_changed" }
   | { readonly code: "nobody_left" }
   | { readonly code: "no_such_format" }
+  | { readonly code: "candidates_out_of_office"; readonly names: string }
   | { readonly code: "not_allowed" }
   | { readonly code: "no_files" }
   | { readonly code: "no_such_person" }

@@ -2,6 +2,7 @@ import { installation as cars } from "@/lib/cars/cars/queries/installation"
 import type { Installation } from "@/lib/core/contracts/facts"
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import { installation as notices } from "@/lib/core/notices/queries/refusals-sent"
+import { installation as attendance } from "@/lib/day/attendance/queries/mandates"
 import { installation as duty } from "@/lib/day/duty/queries"
 import { installation as incidents } from "@/lib/day/incidents/queries/office-plans"
 import { installation as buses } from "@/lib/logistics/buses/queries/holds"
@@ -17,6 +18,7 @@ export const INSTALLATION: ByNoun<Installation> = {
   conflicts,
   notices,
   documents,
+  attendance,
   duty,
   incidents,
   cars,

@@ -5,6 +5,7 @@ import { disposition } from "@/lib/kernel/download-name"
 import { refuseUnreadable } from "@/lib/kernel/frozen"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
+import { messageWith } from "@/lib/kernel/sentence"
 import { currentActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -18,8 +19,8 @@ type Print = (actor: UserActor, when: { now: Date; locale: Locale }) => Promise<
 const STATUS: Partial<Record<string, number>> = { not_signed_in: 401, bad_ask: 400, not_allowed: 403, no_files: 403 }
 
 /** Why there is no file, in one sentence. */
-export const refusalAnswer = (code: MessageKey<"documents.refusal">, locale: Locale): Response =>
-  new Response(wordsFor(locale, "documents")(`refusal.${code}`), {
+export const refusalAnswer = (code: MessageKey<"documents.refusal">, locale: Locale, names = ""): Response =>
+  new Response(messageWith(wordsFor(locale, "documents"), `refusal.${code}`, { names }), {
     status: STATUS[code] ?? 404,
     headers: { "Content-Type": "text/plain; charset=utf-8" },
   })
@@ -33,8 +34,9 @@ export async function answerWith(request: Request, print: Print | null): Promise
   if (!actor) return refusalAnswer("not_signed_in", locale)
   if (!print) return refusalAnswer("bad_ask", locale)
   const printed = await print(actor, { now: clock.now(), locale }).catch(refuseUnreadable)
-  if (!printed.ok) return refusalAnswer(printed.refusal.code, locale)
-  return fileAnswer(printed.value)
+  if (printed.ok) return fileAnswer(printed.value)
+  const { refusal } = printed
+  return refusalAnswer(refusal.code, locale, "names" in refusal ? refusal.names : "")
 }
 
 /** A file as an answer. Archives and uploads are only saved, never shown. */

@@ -31,7 +31,7 @@ function Mandates({ found: { event, deputies, mandates }, now }: { found: Found;
     deputiesInOffice(event.settings.deputiesInOffice, deputies.length, outOfOffice(mandates, at))
   const rows = mandates.map(({ id, participationId, at, cause, basis }) => {
     const name = deputies.find((deputy) => deputy.id === participationId)?.name
-    const remove = (
+    const remove = id && (
       <FormDialog
         key="remove"
         size="sm"
@@ -44,8 +44,15 @@ function Mandates({ found: { event, deputies, mandates }, now }: { found: Found;
       />
     )
     return {
-      key: id,
-      cells: [momentLabel(at, zone, locale), name, messageOfData(t, `cause.${cause}`), basis, inOffice(at), remove],
+      key: id ?? `${participationId} ${at.getTime()}`,
+      cells: [
+        momentLabel(at, zone, locale),
+        name,
+        messageOfData(t, `cause.${cause}`),
+        id ? basis : t("mandate.inDirectory"),
+        inOffice(at),
+        remove,
+      ],
     }
   })
   const add = (
