@@ -1,3 +1,5 @@
+import type { EventPart } from "@/lib/core/findings/rules/details"
+import type { PlanPart } from "@/lib/core/meetings/checks"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db, type Tx } from "@/lib/platform/db"
@@ -41,14 +43,22 @@ export async function mandatesAmong(tx: Tx, bodyId: string | null, holders: read
   return [...recorded, ...derived].sort((a, b) => a.at.getTime() - b.at.getTime())
 }
 
-/** The same for the deputies on an event's list. A small meeting of the staff or of a mere list takes no mandate. */
-export async function mandatesOf(eventId: string, tx: Tx = db()): Promise<KeptMandate[]> {
-  const places = await tx.$queryRaw<(Holder & { bodyId: string | null })[]>`
-    SELECT place.id, place."personId", body.id AS "bodyId" FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"
-    LEFT JOIN "Body" body ON body.id = e."bodyId" AND NOT (e.kind = 'meeting' AND body.kind IN ('staff', 'list'))
-    WHERE e.id = ${eventId} AND place.category = 'DEPUTY' ORDER BY place.id`
-  return mandatesAmong(tx, places[0]?.bodyId ?? null, places)
+/** The body whose mandates count at an event. A small meeting of the staff or of a mere list takes none. */
+async function bodyIdOf(tx: Tx, eventId: string): Promise<string | null> {
+  const [body] = await tx.$queryRaw<{ id: string }[]>`
+    SELECT body.id FROM "Event" e JOIN "Body" body ON body.id = e."bodyId"
+    WHERE e.id = ${eventId} AND NOT (e.kind = 'meeting' AND body.kind IN ('staff', 'list'))`
+  return body?.id ?? null
 }
 
-export const installation = async (tx: Tx, { event }: { event: { id: string } }): Promise<DatedMandate[]> =>
-  (await mandatesOf(event.id, tx)).filter(({ inDirectory }) => inDirectory)
+/** `mandatesAmong` the deputies on an event's list. */
+export async function mandatesOf(eventId: string, tx: Tx = db()): Promise<KeptMandate[]> {
+  const deputies = await tx.$queryRaw<Holder[]>`
+    SELECT id, "personId" FROM "Participation" WHERE "eventId" = ${eventId} AND category = 'DEPUTY' ORDER BY id`
+  return mandatesAmong(tx, await bodyIdOf(tx, eventId), deputies)
+}
+
+export async function installation(tx: Tx, { event, plan }: EventPart & PlanPart): Promise<DatedMandate[]> {
+  const deputies = plan.participants.filter(({ category }) => category === "DEPUTY")
+  return deputies.length === 0 ? [] : fromDirectory(tx, await bodyIdOf(tx, event.id), deputies)
+}

@@ -1,6 +1,7 @@
-import { expect, it } from "vitest"
+import { expect, it, onTestFinished, vi } from "vitest"
 import { writeDeath } from "@/lib/core/directory/store/deaths"
 import { endMember } from "@/lib/core/directory/store/members"
+import { eventFor } from "@/lib/core/events/queries/access"
 import { currentRoll } from "@/lib/day/attendance/queries/roll"
 import { doubtAbout } from "@/lib/day/attendance/rules/door"
 import { rollLines } from "@/lib/day/attendance/rules/tally"
@@ -10,8 +11,10 @@ import { votePaperInput } from "@/lib/day/votes/schema/paper"
 import { saveElection } from "@/lib/day/votes/store/election"
 import { printVoting } from "@/lib/day/votes/store/papers"
 import { accept } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
+import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { DEPUTIES, MORNING, onTheDay, openingDay } from "./day"
@@ -64,6 +67,24 @@ it("counts nobody whose mandate has ended in the directory, and names them at th
     data: { bodyId: day.bodyId, personId: day.personIdOf("赵四"), fromDay: "2027-01-13" },
   })
   expect(await day.door(onTheDay("08:20"))).toEqual({ due: 3, 张三: "outOfOffice", 李龚: "suspended" })
+})
+
+it("warns before the day when the mandates that are left make no quorum", async () => {
+  const day = await congressDay()
+  const stopped = vi.spyOn(clock, "now").mockReturnValue(MORNING)
+  onTestFinished(() => stopped.mockRestore())
+  const atRisk = async () => {
+    const { event } = (await eventFor(day.organiser, day.eventId)) ?? expect.unreachable()
+    const { findings } = await findingStream(event)
+    return findings.some(({ code }) => code === "quorum_at_risk")
+  }
+  const suspension = { eventId: day.eventId, day: "2027-01-02", time: "09:00", basis: "决定" }
+  accepted(
+    await addMandateChange(day.organiser, { ...suspension, participationId: day.idOf("李龚"), cause: "suspended" }),
+  )
+  expect(await atRisk()).toBe(false)
+  for (const name of ["赵四", "张三"]) await day.end(name, "2027-01-11")
+  expect(await atRisk()).toBe(true)
 })
 
 it("prints no former deputy as a candidate for a post of the congress, but does for another", async () => {

@@ -20,7 +20,7 @@ const STATUS: Partial<Record<string, number>> = { not_signed_in: 401, bad_ask: 4
 
 /** Why there is no file, in one sentence. */
 export const refusalAnswer = (code: MessageKey<"documents.refusal">, locale: Locale, names = ""): Response =>
-  new Response(messageWith(wordsFor(locale, "documents"), `refusal.${code}`, { names }), {
+  new Response(messageWith<"documents">(wordsFor(locale, "documents"), `refusal.${code}`, { names }), {
     status: STATUS[code] ?? 404,
     headers: { "Content-Type": "text/plain; charset=utf-8" },
   })
