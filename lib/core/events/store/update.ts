@@ -5,7 +5,7 @@ import { pick } from "@/lib/kernel/pick"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { type DaysRefusal, decideDays } from "../rules/days"
 import { mealWords } from "../rules/meal-words"
-import type { EventDetails, EventHead, EventRules, EventSettings } from "../schema"
+import { type EventDetails, type EventHead, type EventRules, type EventSettings, isVisit } from "../schema"
 import { type DraftRefusal, openDraft } from "./draft"
 import { recountLeadTimes } from "./lead-times"
 
@@ -13,7 +13,8 @@ export type UpdateEventRefusal = DraftRefusal | DaysRefusal | { readonly code: "
 
 /**
  * Changes title, days and zone. The zone cannot change once meetings have times, because they would silently show
- * different clock times. Meetings outside the new days keep their time; the checks report them.
+ * different clock times. Meetings outside the new days keep their time; the checks report them. A visit is changed on its
+ * own page, where its cars and rooms follow.
  */
 export async function updateEvent(
   actor: Actor,
@@ -25,6 +26,7 @@ export async function updateEvent(
   return inTransaction(async (tx) => {
     const draft = await openDraft(tx, actor, eventId, "run")
     if (!draft.ok) return draft
+    if (isVisit(draft.value.event)) return refuse({ code: "not_allowed" })
     const { title, shortTitle, startsOn, endsOn, zone } = draft.value.event
     const timed = zone === details.zone ? 0 : await tx.meeting.count({ where: { eventId, startsAt: { not: null } } })
     if (timed > 0) return refuse({ code: "zone_held_by_meetings" })

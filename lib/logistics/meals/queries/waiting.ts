@@ -23,6 +23,7 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
     WHERE s."eventId" = ANY(${own}) AND m."cancelledAt" IS NULL AND CASE WHEN s."kitchenOrder" IS NULL
       THEN timed."startsAt" BETWEEN ${now} AND ${fromMinutes(toMinutes(now) + SHOWN_AHEAD)}
       ELSE (s.amended AND timed."startsAt" > ${now}) OR (timed."endsAt" <= ${now} AND s.served IS NULL) END
+      AND NOT EXISTS (SELECT FROM "Visit" WHERE "eventId" = s."eventId" AND "cancelledAt" IS NOT NULL)
     ORDER BY timed."startsAt", s.id`
   const t = wordsFor(locale, "meals")
   return rows.map(({ id, eventId, name, startsAt, job }): WaitingItem => {

@@ -25,12 +25,12 @@ const visitFields = z.object({
 })
 export type VisitFields = z.output<typeof visitFields>
 export const createVisitInput = visitFields.extend({ kind: z.enum(VISIT_KINDS) })
-/** `shift`: the programme moves with the first day. */
+/** `shift`: the programme and the cars move with the first day. */
 export const updateVisitInput = visitFields.extend({
   eventId: idInput,
   revision: z.int32(),
   handlerName: words(40).min(1),
-  shift: z.boolean().default(false),
+  shift: z.boolean().default(true),
 })
 export const cancelVisitInput = visitInput.extend({ cancelled: z.boolean() })
 export const shareVisitInput = visitInput.extend({ userId: idInput })

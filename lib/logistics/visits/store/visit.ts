@@ -6,11 +6,8 @@ import { admit } from "@/lib/core/events/store/admit"
 import { deleteEvent } from "@/lib/core/events/store/remove"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
-import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { daysLater } from "@/lib/kernel/zoned"
-import { dayNumber } from "@/lib/logistics/lodging/rules/nights"
 import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { HELPER_ROLES, mayCreateVisits } from "../policy"
@@ -23,9 +20,9 @@ import type {
   VisitFields,
   visitInput,
 } from "../schema/inputs"
+import { followDays } from "./days"
 import { releaseAll } from "./logistics"
 import { inVisit } from "./open"
-import { moveStop } from "./programme"
 
 /** The same form that arrives again within this time was sent twice (milliseconds). */
 const SENT_TWICE = 60_000
@@ -62,7 +59,7 @@ export const createVisit = (actor: UserActor, input: z.output<typeof createVisit
     return accept({ eventId })
   })
 
-/** Corrects who comes, why and when. Rooms and cars keep their days, and a check names those that no longer fit. */
+/** Corrects who comes, why and when. Refusals: changed_meanwhile, and those of `createVisit` and `followDays`. */
 export const updateVisit = (actor: UserActor, input: z.output<typeof updateVisitInput>, now: Date) =>
   inVisit(actor, input.eventId, now, async (open) => {
     const { tx, event, visit, audit } = open
@@ -77,10 +74,8 @@ export const updateVisit = (actor: UserActor, input: z.output<typeof updateVisit
       where: { eventId },
       data: { unit, purpose, contact, handlerName, revision: { increment: 1 } },
     })
-    const days = input.shift ? dayNumber(input.startsOn) - dayNumber(event.startsOn) : 0
-    const later = (at: number): number => toMinutes(daysLater(fromMinutes(at), days, event.zone))
-    for (const stop of days === 0 ? [] : visit.stops)
-      await moveStop(open, stop, { from: later(stop.from), to: later(stop.to) })
+    const followed = await followDays(open, columns.value, input.shift)
+    if (!followed.ok) return followed
     const { title, shortTitle, startsOn, endsOn } = event
     await audit("visit.update", {
       before: { title, shortTitle, startsOn, endsOn, unit: visit.unit, visitPurpose: visit.purpose },

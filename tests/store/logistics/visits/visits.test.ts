@@ -236,9 +236,7 @@ test("hosts, beds and cars follow the visit when it changes, is copied, is calle
     "changed_meanwhile",
   ])
   expect((await holds(eventId))[0].from).toEqual(new Date("2027-03-16T09:00+08:00"))
-  expect((await read(eventId)).findings.find(({ code }) => code === "visit_outside_days")?.sentence.values.count).toBe(
-    3,
-  )
+  expect((await read(eventId)).findings.map(({ code }) => code)).not.toContain("visit_outside_days")
 
   expect(codeOf(await deleteVisit(clerk, { eventId }, BEFORE))).toBe("visit_not_cancelled")
   must("cancelling", await cancelVisit(clerk, { eventId, cancelled: true }, BEFORE))

@@ -64,9 +64,11 @@ export default async function SettingsPage({ params, searchParams }: Props) {
                 />
               </Panel>
             )}
-            <Panel title={t("settings.details")} padded>
-              <DetailsForm event={event} />
-            </Panel>
+            {isVisit(event) ? null : (
+              <Panel title={t("settings.details")} padded>
+                <DetailsForm event={event} />
+              </Panel>
+            )}
           </>
         )}
         {topic === "customs" && (

@@ -38,7 +38,9 @@ function BasicsDialogs({ pageData: { event, visit, choices } }: { pageData: Visi
       >
         <VisitFields kind={visit.kind} given={given} />
         <TextField name="handlerName" label={t("handler")} maxLength={40} defaultValue={visit.handlerName} required />
-        {visit.stops.length > 0 ? <CheckField name="shift" label={t("shift")} defaultChecked /> : null}
+        {visit.stops.length + visit.rides.length > 0 ? (
+          <CheckField name="shift" label={t("shift")} defaultChecked />
+        ) : null}
       </FormDialog>
       {others.length > 0 ? (
         <FormDialog
