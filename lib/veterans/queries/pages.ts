@@ -11,6 +11,7 @@ import { isOnRoll, livingSpouse } from "../rules/roll"
 import { STOP_RESULTS } from "../schema/phone"
 import { placements, type Round } from "../schema/round"
 import { ROLL_ID } from "../schema/veteran"
+import { householdAppointments } from "./household"
 import { healthReaderChoices, readsHealth, rollFor, veteranOf, veteransOf } from "./roll"
 import { readRound, roundContext, roundOf } from "./round"
 import { wishesOf } from "./wishes"
@@ -69,6 +70,7 @@ export async function veteranPage(actor: Actor, personId: string, now: Date) {
   return {
     veteran,
     livingSpouse: livingSpouse(veteran, await veteransOf(db(), { name: veteran.spouse })),
+    household: veteran.diedOn ? [] : await householdAppointments(db(), veteran, now),
     masksPhones: maskPhones,
     zone,
     today: dayOf(now, zone),

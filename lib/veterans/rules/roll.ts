@@ -10,6 +10,13 @@ export const isOnRoll = ({ memberId, diedOn, untilDay }: Veteran, day: string): 
 export const areSpouses = (a: Veteran, b: Veteran): boolean =>
   a.spouse === b.name && (b.spouse === a.name || homeKey(a.address) === homeKey(b.address))
 
+/** The others on the roll who are married to somebody or live at their address. */
+export const householdOf = (veteran: Veteran, all: readonly Veteran[], day: string): Veteran[] =>
+  all.filter((other) => {
+    const sharesHome = veteran.address !== "" && homeKey(other.address) === homeKey(veteran.address)
+    return other.personId !== veteran.personId && isOnRoll(other, day) && (sharesHome || areSpouses(veteran, other))
+  })
+
 /** The spouse whom a team may greet: never one who has died. */
 export const livingSpouse = (veteran: Veteran, all: readonly Veteran[]): string =>
   veteran.standing === "spouse" || all.some((other) => other.diedOn !== null && areSpouses(veteran, other))

@@ -77,11 +77,17 @@ export const veteranInput = veteranDetails.extend({
 })
 export const knownVeteransInput = z.object({ personIds: z.array(idInput).max(500).default([]) })
 export const onRollInput = oneVeteranInput.extend({ onRoll: z.boolean() })
-/** `spouseName`: the spouse who stays on the roll; "" = nobody. */
+const appointmentIds = z.array(idInput).max(500).default([])
+/**
+ * `spouseName`: the spouse who stays on the roll; "" = nobody. `asked`: the household's appointments that the form showed, and
+ * `goAhead` those of them that were ticked.
+ */
 export const deathInput = oneVeteranInput.extend({
   day: calendarDay,
   spouseName: text(TEXT_LIMITS.spouse),
   spousePhone: FIELDS.phone.input.default(""),
+  asked: appointmentIds,
+  goAhead: appointmentIds,
 })
 /** `seen`: the mark that the look gave. */
 export const healthInput = oneVeteranInput.extend({ text: text(LONGEST_HEALTH), seen: z.string().max(64) })

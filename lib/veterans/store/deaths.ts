@@ -8,6 +8,7 @@ import { pick } from "@/lib/kernel/pick"
 import { veteransOf } from "../queries/roll"
 import { areSpouses } from "../rules/roll"
 import { type deathInput, type oneVeteranInput, type Veteran, veteranDetails } from "../schema/veteran"
+import { settleHousehold } from "./household"
 import { type OpenRoll, onVeteran } from "./open"
 import { tellTeams } from "./tell"
 import { dropVeteran, enrol, hasRecords, moveOnRoll, writeVeteran } from "./veterans"
@@ -52,12 +53,19 @@ async function keepSpouse(
   return accept(null)
 }
 
-/** Enters a death, or corrects its day. The person leaves every open round, and their cars are released. Refuses death_in_future. */
+/**
+ * Enters a death, or corrects its day. The person leaves every open round, their cars are released, and the appointments of their
+ * household go ahead or are put off. Refuses death_in_future.
+ */
 export const recordDeath = (actor: Actor, input: DeathInput, now: Date) =>
   onVeteran<null>(actor, input.personId, now, async (open, veteran) => {
     if (input.day > open.today) return refuse({ code: "death_in_future", input: "day" })
     if (veteran.diedOn !== input.day) await writeDeath(open.tx, actor, veteran, input.day)
-    if (veteran.diedOn === null) await tellTeams(open, veteran, "died")
+    if (veteran.diedOn === null) {
+      await tellTeams(open, veteran, "died")
+      const settled = await settleHousehold(open, veteran, input)
+      if (!settled.ok) return settled
+    }
     // A visit that a closed round has left as a task must not remind anybody to call.
     const dropped = await dropWishes(open, {
       personId: input.personId,

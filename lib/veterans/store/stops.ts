@@ -32,7 +32,7 @@ async function writePlacements(tx: Tx, roundId: string, changed: readonly Placem
 }
 
 /** Writes a change of the plan, and keeps what it replaces for `undoPlan`. */
-async function replan(
+export async function replan(
   tx: Tx,
   { facts: { round, stops } }: RoundPageData,
   changed: readonly Placement[],

@@ -5,24 +5,27 @@ import { dayWords } from "../rules/day-words"
 import type { Veteran } from "../schema/veteran"
 import type { OpenRoll } from "./open"
 
-/** Tells each responsible person who was still to call on a veteran that they have died, or that this was a mistake. */
-export async function tellTeams(
+type News = { leaderId: string; title: string; day: string; line: (locale: Locale) => string }
+
+/** Tells a team's responsible person one line about a stop of a day. */
+export async function tellLeader(
   { tx, actor, today, now }: OpenRoll,
-  { personId, name }: Veteran,
-  what: "died" | "alive",
+  { leaderId, title, day, line }: News,
 ): Promise<void> {
-  const stops = await tx.roundStop.findMany({
-    where: { personId, result: "", day: { gte: today } },
+  const topic = wordsFor(DEFAULT_LOCALE, "veterans")("title")
+  const words = (locale: Locale) => ({ title, body: "", lines: [line(locale)] })
+  const urgentBy = day === today ? actor.name : undefined
+  await tellPersons(tx, { noun: "veterans", topic, personIds: [leaderId], words, urgentBy }, now)
+}
+
+/** Tells each responsible person who was still to call on a veteran that they have died, or that this was a mistake. */
+export async function tellTeams(open: OpenRoll, { personId, name }: Veteran, what: "died" | "alive"): Promise<void> {
+  const stops = await open.tx.roundStop.findMany({
+    where: { personId, result: "", day: { gte: open.today } },
     select: { day: true, team: { select: { leaderId: true } }, round: { select: { title: true } } },
   })
-  const topic = wordsFor(DEFAULT_LOCALE, "veterans")("title")
   for (const { day, team, round } of stops) {
-    if (!team?.leaderId) continue
-    const words = (locale: Locale) => {
-      const line = wordsFor(locale, "veterans")(`mail.${what}`, { name, day: dayWords(day, locale) })
-      return { title: round.title, body: "", lines: [line] }
-    }
-    const urgentBy = day === today ? actor.name : undefined
-    await tellPersons(tx, { noun: "veterans", topic, personIds: [team.leaderId], words, urgentBy }, now)
+    const line = (locale: Locale) => wordsFor(locale, "veterans")(`mail.${what}`, { name, day: dayWords(day, locale) })
+    if (team?.leaderId) await tellLeader(open, { leaderId: team.leaderId, title: round.title, day, line })
   }
 }

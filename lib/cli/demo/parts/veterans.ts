@@ -121,7 +121,7 @@ export async function veterans(office: DemoOffice): Promise<void> {
   must("import", await importRoll(clerk, { ...rollFile(), digest }, long))
   must("places", await enterPlaces(office))
   const roll = await veteransOf(db())
-  const death = { day: dayAfter(today, -70), spouseName: "苗凤英", spousePhone: "" }
+  const death = { day: dayAfter(today, -70), spouseName: "苗凤英", spousePhone: "", asked: [], goAhead: [] }
   must("death", await recordDeath(clerk, { ...death, personId: must("veteran", roll.at(-1)).personId }, long))
 
   const leaders = (await listedIn(office.session.eventId, "STAFF")).slice(4, 6)

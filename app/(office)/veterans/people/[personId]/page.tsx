@@ -3,7 +3,7 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { FactList } from "@/components/ui/fact-list"
-import { TextField } from "@/components/ui/field"
+import { CheckField, TextField } from "@/components/ui/field"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
@@ -14,6 +14,7 @@ import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { veteranPage } from "@/lib/veterans/queries/pages"
+import { whenWords } from "@/lib/veterans/rules/day-words"
 import { isOnRoll } from "@/lib/veterans/rules/roll"
 import { goneWords, stateWords } from "@/lib/veterans/rules/words"
 import { TEXT_FIELDS, TEXT_LIMITS } from "@/lib/veterans/schema/veteran"
@@ -30,8 +31,9 @@ export async function generateMetadata() {
 
 type Shown = NonNullable<Awaited<ReturnType<typeof veteranPage>>>
 
-async function DeathDialog({ shown: { veteran, today, livingSpouse } }: { shown: Shown }) {
+async function DeathDialog({ shown: { veteran, today, livingSpouse, household } }: { shown: Shown }) {
   const t = await getTranslations("veterans")
+  const locale = await getLocale()
   const { personId, name, diedOn } = veteran
   return (
     <FormDialog
@@ -41,7 +43,7 @@ async function DeathDialog({ shown: { veteran, today, livingSpouse } }: { shown:
       submit={t("save")}
       done={t("saved")}
       action={recordDeathAction}
-      fixed={{ personId }}
+      fixed={{ personId, asked: household.map(({ id }) => id) }}
     >
       <DayField name="day" label={t("fields.died")} defaultValue={diedOn ?? today} required />
       {veteran.standing === "veteran" ? (
@@ -55,6 +57,21 @@ async function DeathDialog({ shown: { veteran, today, livingSpouse } }: { shown:
           />
           <TextField name="spousePhone" type="tel" label={t("death.spousePhone")} maxLength={40} />
         </>
+      ) : null}
+      {household.length > 0 ? (
+        <fieldset className="m-0 grid border-0 p-0">
+          <legend className="p-0 font-semibold text-sm">{t("death.household")}</legend>
+          <p className="m-0 mb-1 text-ink-2 text-sm">{t("death.householdHint")}</p>
+          {household.map(({ id, name: who, title, day, minute, goesAhead }) => (
+            <CheckField
+              key={id}
+              name="goAhead[]"
+              value={id}
+              defaultChecked={goesAhead}
+              label={t("death.goesAhead", { name: who, title, when: whenWords(day, minute, locale) })}
+            />
+          ))}
+        </fieldset>
       ) : null}
     </FormDialog>
   )
