@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { decideDays } from "@/lib/core/events/rules/days"
 import { eventSettings } from "@/lib/core/events/schema"
 import { admit } from "@/lib/core/events/store/admit"
@@ -63,7 +64,8 @@ export const createVisit = (actor: UserActor, input: z.output<typeof createVisit
 export const updateVisit = (actor: UserActor, input: z.output<typeof updateVisitInput>, now: Date) =>
   inVisit(actor, input.eventId, now, async (open) => {
     const { tx, event, visit, audit } = open
-    if (visit.revision !== input.revision) return refuse({ code: "changed_meanwhile" })
+    if (await isOutdated(tx, { kind: "visit", id: event.id }, visit.revision, input.revision))
+      return refuse({ code: "changed_meanwhile" })
     const { eventId, unit, purpose, contact, handlerName } = input
     const usual = wordsFor(DEFAULT_LOCALE, "visits")(`titleOf.${visit.kind}`, { unit: visit.unit })
     // A title that was made of the unit's name follows it.
