@@ -10,14 +10,18 @@ import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import type { PresenceFacts } from "@/lib/core/presence/facts"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { overlaps } from "@/lib/kernel/interval"
+import { fromMinutes, overlaps } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
+import { lodgedOf } from "@/lib/logistics/lodging/rules/nights"
+import type { Beds } from "@/lib/logistics/lodging/schema"
 import type { BusPart } from "./facts"
 import { staysAway, unsent } from "./rules/pick-ups"
+import { stopsAt } from "./rules/propose"
 import { isAtNight } from "./rules/read-arrival"
 import { ridesOf, stillToCome } from "./rules/shuttles"
 import type { LoadedRun, Shuttle } from "./schema"
 
-type Part = BusPart & PlanPart & EventPart & NowPart & PresenceFacts
+type Part = BusPart & PlanPart & EventPart & NowPart & PresenceFacts & { readonly lodging: Beds }
 
 const place = { mendedAt: "buses" } as const
 const atArrivals = { mendedAt: "arrivals" } as const
@@ -38,7 +42,25 @@ const faultyRuns = (
     ),
   )
 
-export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", "now", "presence"], {
+/** Until the first guest has a room, every hotel is empty. */
+function runsFromEmptyHotels(part: Part): DetailHit[] {
+  const lodged = [...lodgedOf(part.lodging).values()]
+  const hotels = lodged.length > 0 ? part.lodging.hotels : []
+  return coming(part).flatMap(({ meeting, runs }) => {
+    const day = dayOf(fromMinutes(meeting.from), part.event.zone)
+    const there = lodged.filter(({ arrivesOn, leavesOn }) => arrivesOn <= day && day <= leavesOn)
+    const inUse = [...new Set(there.map(({ hotel }) => hotel))]
+    const idle = runs.filter((run) => run.before !== null && !inUse.some(({ name }) => stopsAt(run, name)))
+    return hotels.flatMap(({ name: hotel }) =>
+      hitForAll(
+        idle.filter((run) => stopsAt(run, hotel)).map(({ bus }) => bus.name),
+        { meeting, values: { hotel } },
+      ),
+    )
+  })
+}
+
+export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", "now", "presence", "lodging"], {
   without_bus: {
     ...place,
     severity: "blocksGate",
@@ -86,6 +108,7 @@ export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", 
     severity: "blocksGate",
     find: (part) => faultyRuns(part, ({ id }) => part.buses.unheld.includes(id)),
   },
+  bus_from_empty_hotel: { ...place, severity: "warning", find: runsFromEmptyHotels },
   arrival_at_night: {
     ...atArrivals,
     severity: "warning",

@@ -45,6 +45,10 @@ export type Need = Nights & {
   readonly source: "entered" | "receipt" | "assumed" | "group" | "substitute"
 }
 
+/** missing: a meeting on a day outside the stay. eve: an early meeting on the day of arrival. spare: nights beyond the event. */
+export const MISFIT_KINDS = ["missing", "eve", "spare"] as const
+export type MisfitKind = (typeof MISFIT_KINDS)[number]
+
 /** What the office has entered for one person. Without days they need no bed. */
 export type EnteredNeed = {
   readonly participationId: string

@@ -1,13 +1,22 @@
-import { type DetailHit, detailChecks, hitForAll, type NowPart } from "@/lib/core/findings/rules/details"
+import {
+  type DetailHit,
+  detailChecks,
+  type EventPart,
+  hitForAll,
+  type NowPart,
+} from "@/lib/core/findings/rules/details"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
-import { overlaps } from "@/lib/kernel/interval"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { fromMinutes, overlaps } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { StageFacts } from "@/lib/seating/checks"
 import type { MealPart } from "./facts"
+import { missingSittings, sittingsOutside } from "./rules/days"
 import { orderState, ordersDue, servingsOf } from "./rules/orders"
 import type { CountedSitting } from "./schema"
 
-type Part = MealPart & PlanPart & NowPart & { readonly stages: readonly StageFacts[] }
+type Part = MealPart & PlanPart & EventPart & NowPart & { readonly stages: readonly StageFacts[] }
 
 const place = { mendedAt: "meals" } as const
 const coming = ({ meals, now }: Part): CountedSitting[] =>
@@ -23,7 +32,7 @@ const due =
       .filter((sitting) => orderState(sitting) === state)
       .map(hitAt)
 
-export const mealChecks = detailChecks<Part>("meals", ["meals", "plan", "now", "stages"], {
+export const mealChecks = detailChecks<Part>("meals", ["meals", "plan", "event", "now", "stages"], {
   meal_not_ordered: { ...place, severity: "blocksGate", find: due("open") },
   meal_order_changed: { ...place, severity: "warning", find: due("changed") },
   meal_without_tables: {
@@ -51,5 +60,20 @@ export const mealChecks = detailChecks<Part>("meals", ["meals", "plan", "now", "
             }).map((hit) => ({ ...hit, subject: other.id }))
           }),
       ),
+  },
+  day_without_meals: {
+    ...place,
+    severity: "warning",
+    find({ meals, plan, event, now }) {
+      const missing = missingSittings(meals.sittings, plan.meetings, event, now)
+      return [...groupedBy(missing, ({ from }) => dayOf(fromMinutes(from), event.zone)).values()].map((own) => ({
+        values: { day: { day: own[0]?.from ?? 0 }, meals: { list: [...new Set(own.map(({ name }) => name))] } },
+      }))
+    },
+  },
+  meal_beyond_event: {
+    ...place,
+    severity: "warning",
+    find: ({ meals, event, now }) => sittingsOutside(meals.sittings, event, now).map(hitAt),
   },
 })

@@ -21,6 +21,7 @@ export const busAndMealInputs: Record<string, Trial> = {
   takeReceiptsAction: { input: { eventId }, mayRefuse: ["no_receipt_readable"] },
   sendPickUpsAction: { input: { eventId, destination: "云溪宾馆" }, mayRefuse: ["nothing_to_send"] },
   delayArrivalAction: { input: { ...arrival, lateMinutes: 20 }, mayRefuse },
+  fitMealsAction: { input: { eventId, kind: "missing", seen: "other" }, mayRefuse: ["changed_meanwhile"] },
   planMealsAction: {
     input: {
       eventId,

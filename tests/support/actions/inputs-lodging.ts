@@ -19,6 +19,7 @@ export const lodgingInputs: Record<string, Trial> = {
   saveBedNeedAction: { input: { eventId, participationId, how: "bed", ...nights } },
   saveGroupNeedAction: { input: { eventId, groups: [groupId], ...nights } },
   endGroupNeedAction: { input: { eventId, group: groupId } },
+  fitNightsAction: { input: { eventId, kind: "missing", seen: "other" }, mayRefuse: ["changed_meanwhile"] },
   saveSingleRuleAction: { input: { eventId, titles: ["团长"] } },
   adoptAllocationAction: { input: { eventId, scope: "rest", seen: "other" }, mayRefuse: ["changed_meanwhile"] },
   moveGuestsAction: {

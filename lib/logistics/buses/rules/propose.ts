@@ -18,9 +18,12 @@ export const partyOf = ({ participants }: BusContext, id: string): string => {
 
 export const freeSeats = ({ bus, riders }: LoadedRun): number => Math.max(0, bus.seats - riders.length)
 
-/** The runs that stop at this hotel, which their stop says by naming it. Where none does, all of them. */
+/** A run stops at the hotel that its stop names. */
+export const stopsAt = ({ stop, bus }: LoadedRun, hotel: string): boolean => (stop || bus.stop).includes(hotel)
+
+/** The runs that stop at this hotel. Where none does, all of them. */
 export function runsFrom(hotel: string | undefined, runs: readonly LoadedRun[]): readonly LoadedRun[] {
-  const stopping = hotel ? runs.filter(({ stop, bus }) => (stop || bus.stop).includes(hotel)) : []
+  const stopping = hotel ? runs.filter((run) => stopsAt(run, hotel)) : []
   return stopping.length > 0 ? stopping : runs
 }
 

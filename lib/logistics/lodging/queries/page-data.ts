@@ -1,9 +1,12 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { Actor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
 import { db, type Tx } from "@/lib/platform/db"
 import type { PeoplePart } from "../facts"
 import { mayLodge, mayReadLodging, maySeeBedNeeds } from "../policy"
+import { type Misfits, misfitsOf } from "../rules/misfits"
 import { type Proposal, proposeAllocation } from "../rules/propose"
 import { type Situation, situationOf, tonightOf } from "../rules/situation"
 import type { Lodging } from "../schema"
@@ -31,6 +34,15 @@ export async function lodgingFor(actor: Actor, eventId: string, now: Date): Prom
     : { ...whole, needs: whole.needs.map((need) => ({ ...need, stepFree: false })) }
   const situation = situationOf(lodging, lodging.participants, tonightOf(now, event.zone))
   return { event, lodging, situation, mayEdit: mayLodge(actor, membership) }
+}
+
+/** Whose nights do not fit the event's days and meetings. Callers check permissions. */
+export async function misfitsIn(
+  { event, lodging, situation }: LodgingState & { readonly event: EventHead },
+  now: Date,
+  tx: Tx = db(),
+): Promise<Misfits> {
+  return misfitsOf(situation, event, { ...lodging, meetings: await meetingPlansOf(event.id, tx) }, toMinutes(now))
 }
 
 /** What automatic allocation would do. Callers check permissions. */

@@ -12,7 +12,7 @@ import { dayNumber } from "./nights"
 type Days = Pick<EventHead, "startsOn" | "endsOn" | "zone">
 type Wanted = Nights & Pick<Need, "source">
 
-const earlier = (a: string, b: string): string => (a < b ? a : b)
+export const earlier = (a: string, b: string): string => (a < b ? a : b)
 export const later = (a: string, b: string): string => (a > b ? a : b)
 
 /** A title has to be the whole of a duty or of one of several posts, so that 团长 is not found in 副团长. */

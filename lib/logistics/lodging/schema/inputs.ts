@@ -3,7 +3,7 @@ import { idInput } from "@/lib/core/events/schema"
 import { SEXES } from "@/lib/core/people/schema/fields"
 import { importChoices } from "@/lib/kernel/sheets/import"
 import { reportFormat } from "@/lib/session/documents/schema/report"
-import { LABEL_LIMIT, MOST_BEDS, MOST_GUESTS, MOST_NIGHTS, MOST_ROOMS, NAME_LIMIT } from "../schema"
+import { LABEL_LIMIT, MISFIT_KINDS, MOST_BEDS, MOST_GUESTS, MOST_NIGHTS, MOST_ROOMS, NAME_LIMIT } from "../schema"
 
 const inEvent = z.object({ eventId: idInput })
 const words = (most: number) => z.string().trim().max(most)
@@ -105,3 +105,5 @@ export const lodgingPaperInput = z.object({
   person: z.string().default(""),
   format: reportFormat,
 })
+
+export const fitNightsInput = inEvent.extend({ kind: z.enum(MISFIT_KINDS), seen: z.string().max(64) })

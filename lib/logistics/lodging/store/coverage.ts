@@ -1,17 +1,22 @@
+import type { EventState } from "@/lib/core/contracts/change"
 import type { CoverageColumn, CoverageInput, Covered } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { refuse } from "@/lib/kernel/outcome"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
-import type { LodgingPart, PeoplePart } from "../facts"
+import type { LodgingPart } from "../facts"
+import { misfitsIn } from "../queries/page-data"
 import { choiceWords } from "../rules/choice-words"
+import { fittingOf, misfitsOf } from "../rules/misfits"
 import { type Choice, choicesFor } from "../rules/propose"
 import { lacking, leftBehind, releasesOf, type Situation, situationOf, tonightOf } from "../rules/situation"
-import { openLodging } from "./open"
+import { writeFitted } from "./fit-nights"
+import { type OpenLodging, openLodging } from "./open"
 import { writeStays } from "./write"
 
 const say = wordsOf("lodging")
+const MORE_NIGHTS = "nights"
 
 function choicesOf(situation: Situation, id: string): Choice[] {
   const { wanted, lack } = situation.lodgers.get(id) ?? {}
@@ -19,30 +24,39 @@ function choicesOf(situation: Situation, id: string): Choice[] {
   return Array.isArray(found) ? found : []
 }
 
-function read(
-  { event, locale, now, day }: CoverageInput,
-  { lodging, participants }: LodgingPart & PeoplePart,
-): Covered {
+function read({ event, locale, now, day }: CoverageInput, facts: LodgingPart & EventState): Covered {
+  const { lodging, participants } = facts
   const t = wordsFor(locale, "lodging")
   const situation = situationOf(lodging, participants, tonightOf(now, event.zone))
   const { lodgers } = situation
   const holes = new Set(lacking(situation).map(({ person }) => person.id))
   const behind = leftBehind(situation)
   const shown = day && dayOf(fromMinutes(day.from), event.zone)
+  const { missing } = misfitsOf(situation, event, facts, toMinutes(now))
+  const short = new Map(missing.map((misfit) => [misfit.lodger.person.id, misfit]))
+  const isShort = (id: string): boolean =>
+    short.get(id)?.meetings.some((meeting) => !shown || meeting.day === shown) ?? false
   const numbers = new Map(lodging.rooms.map(({ id, number }) => [id, number]))
   return {
     coverOf(id) {
+      if (isShort(id)) return "hole"
       const { wanted, stay } = lodgers.get(id) ?? {}
       if (!wanted || (shown && (shown < wanted.arrivesOn || shown > wanted.leavesOn))) return "none"
       return holes.has(id) ? "hole" : stay ? "has" : "none"
     },
     textOf(id) {
+      if (isShort(id) && !holes.has(id)) return t("cover.short")
       const stay = lodgers.get(id)?.stay
       return holes.has(id) ? t(stay ? "cover.unsuited" : "cover.noBed") : (numbers.get(stay?.roomId ?? "") ?? "")
     },
     fillings(id) {
       const guest = lodgers.get(id)?.wanted
       if (!guest) return []
+      const misfit = short.get(id)
+      if (misfit && !holes.has(id)) {
+        const { nights } = fittingOf([misfit])
+        return [{ key: MORE_NIGHTS, words: say((own) => own("cover.moreNights", { nights, ...misfit.nights })) }]
+      }
       const choices = choicesOf(situation, id)
       if (choices.length === 0 && !guest.sex && !guest.single) {
         const words = say((own) => own("shortage", { code: "no_sex", night: "" }))
@@ -65,6 +79,16 @@ function read(
   }
 }
 
+/** The person is told that they have these nights, so they are added only where their room serves. Refuses nights_need_room. */
+async function addNights(before: OpenLodging, id: string): Promise<Outcome<unknown>> {
+  const own = (await misfitsIn(before, before.now, before.tx)).missing.filter(({ lodger }) => lodger.person.id === id)
+  const written = own.length > 0 ? await writeFitted(before, own) : refuse({ code: "changed_meanwhile" })
+  if (!written.ok) return written
+  const open = await openLodging(before)
+  if (!open.situation.lodgers.get(id)?.lack) return written
+  return refuse({ code: "nights_need_room" })
+}
+
 const beds: CoverageColumn = {
   key: "bed",
   order: 60,
@@ -74,6 +98,7 @@ const beds: CoverageColumn = {
   read,
   async fill(writing, id, key) {
     const open = await openLodging(writing)
+    if (key === MORE_NIGHTS) return addNights(open, id)
     const choice = choicesOf(open.situation, id).find((offered) => offered.key === key)
     return choice ? writeStays(open, choice.changes) : refuse({ code: "changed_meanwhile" })
   },

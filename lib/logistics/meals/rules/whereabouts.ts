@@ -1,10 +1,11 @@
 import { fromMinutes, type Interval, overlaps, uncovered } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
+import { dayOf } from "@/lib/kernel/zoned"
 import { ridesOf, runTime } from "@/lib/logistics/buses/rules/shuttles"
 import type { BusFacts, Shuttle } from "@/lib/logistics/buses/schema"
 import { sleepsOn } from "@/lib/logistics/lodging/rules/nights"
 import type { Lodging } from "@/lib/logistics/lodging/schema"
+import { mealAt } from "./days"
 
 /** Whoever has less of a sitting than this gets a packed meal (minutes). */
 const TIME_TO_EAT = 15
@@ -12,10 +13,10 @@ const TIME_TO_EAT = 15
 const FROM_STATION = 45
 
 /** Those who have or need a bed: for breakfast in the night before, for supper in the night after, for lunch in either. */
-export function lodgedAt({ from }: Interval, { needs, stays }: Lodging, zone: string): Set<string> {
-  const day = dayOf(fromMinutes(from), zone)
-  const hour = minuteOfDay(fromMinutes(from), zone) / 60
-  const nights = [...(hour < 16 ? [dayAfter(day, -1)] : []), ...(hour >= 10 ? [day] : [])]
+export function lodgedAt(sitting: Interval, { needs, stays }: Lodging, zone: string): Set<string> {
+  const day = dayOf(fromMinutes(sitting.from), zone)
+  const meal = mealAt(sitting, zone)
+  const nights = [...(meal !== "supper" ? [dayAfter(day, -1)] : []), ...(meal !== "breakfast" ? [day] : [])]
   const staying = [...needs, ...stays].filter((stay) => nights.some((night) => sleepsOn(stay, night)))
   return new Set(staying.map(({ participationId }) => participationId))
 }

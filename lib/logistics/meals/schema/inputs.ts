@@ -81,3 +81,9 @@ export const mealPaperInput = z.object({
   sittingId: z.string().max(64).default(""),
   format: reportFormat,
 })
+
+export const fitMealsInput = z.object({
+  eventId: idInput,
+  kind: z.enum(["missing", "spare"]),
+  seen: z.string().max(64),
+})

@@ -1,16 +1,17 @@
-import type { CoverageColumn, CoverageInput, Covered } from "@/lib/core/contracts/coverage"
+import type { Cover, CoverageColumn, CoverageInput, Covered } from "@/lib/core/contracts/coverage"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { fromMinutes, overlaps, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { timeOf } from "@/lib/kernel/zoned"
-import type { PeoplePart } from "@/lib/logistics/lodging/facts"
 import { wordsFor } from "@/lib/platform/messages"
 import type { MealPart } from "../facts"
 import { mealsOf } from "../queries/meals"
+import { countSittings, type MealContext } from "../rules/count"
+import { missingSittings } from "../rules/days"
 import { differing, sameServing, servingsOf } from "../rules/orders"
 import { sittingTitle } from "../rules/words"
-import type { CountedSitting } from "../schema"
+import type { CountedSitting, DinerFacts } from "../schema"
 import { amendOrders } from "./orders"
 import { writeChoices } from "./people"
 
@@ -23,7 +24,11 @@ const missedBy = (id: string, sittings: readonly CountedSitting[]): CountedSitti
     return ordered && serving && !sameServing(serving, servingsOf(ordered).get(id))
   })
 
-function read({ locale, now, day, event }: CoverageInput, { meals, presence }: MealPart & PeoplePart): Covered {
+function read(
+  { locale, now, day, event }: CoverageInput,
+  facts: MealPart & Omit<MealContext, keyof DinerFacts>,
+): Covered {
+  const { meals, presence } = facts
   const t = wordsFor(locale, "meals")
   const isToCome = ({ from }: CountedSitting): boolean => from > toMinutes(now)
   const shown = meals.sittings.filter((sitting) => !day || overlaps(sitting, day))
@@ -32,13 +37,28 @@ function read({ locale, now, day, event }: CoverageInput, { meals, presence }: M
   const needless = coming.flatMap(({ diners, ordered }) =>
     ordered ? differing(ordered, diners).filter((id) => presence.has(id) && !servingsOf(diners).has(id)) : [],
   )
+  const missing = missingSittings(meals.sittings, facts.meetings, event, toMinutes(now)).filter(
+    (sitting) => !day || overlaps(sitting, day),
+  )
+  const context = { ...facts, diets: meals.diets, along: meals.along }
+  const dinersOf = (some: typeof missing): Set<string> =>
+    new Set(countSittings(some, context).flatMap(({ diners }) => [...servingsOf(diners).keys()]))
+  const unfed = dinersOf(missing.filter(({ isBare }) => isBare))
+  const unplanned = dinersOf(missing)
   return {
-    coverOf: (id) => (missedBy(id, coming).length > 0 ? "hole" : eatenBy(id).length > 0 ? "has" : "none"),
-    textOf: (id) => (missedBy(id, coming).length > 0 ? t("cover.hole") : t("cover.has", { count: eatenBy(id).length })),
+    coverOf(id): Cover {
+      if (unfed.has(id) || missedBy(id, coming).length > 0) return "hole"
+      return unplanned.has(id) ? "waiting" : eatenBy(id).length > 0 ? "has" : "none"
+    },
+    textOf(id) {
+      if (missedBy(id, coming).length > 0) return t("cover.hole")
+      return unplanned.has(id) ? t("cover.unplanned") : t("cover.has", { count: eatenBy(id).length })
+    },
     fillings(id) {
       const missed = missedBy(id, meals.sittings.filter(isToCome))
       const [first] = missed
-      if (!first) return []
+      if (!first)
+        return [{ key: "plan", words: say((words) => words("cover.plan")), href: `/events/${event.id}/meals` }]
       const values = (language: Locale) => ({
         count: missed.length,
         first:
@@ -63,7 +83,7 @@ function read({ locale, now, day, event }: CoverageInput, { meals, presence }: M
   }
 }
 
-/** Counts follow presence by themselves. A hole is a meal that the kitchen was told of without this person. */
+/** Counts follow presence by themselves. A hole is a meal that the kitchen was told of without this person, or a day without meals. */
 export const coverage: readonly CoverageColumn[] = [
   {
     key: "meals",

@@ -15,9 +15,16 @@ import { instantOf } from "@/lib/kernel/zoned"
 import { mayPlanLogistics } from "@/lib/logistics/buses/policy"
 import { isAroundEvent } from "@/lib/logistics/buses/rules/read-arrival"
 import { type EventMeals, mealsOf } from "../queries/meals"
+import { mealFittings } from "../rules/days"
 import { storedWaves, wavesOf } from "../rules/waves"
-import type { CountedSitting } from "../schema"
-import { MOST_SITTINGS, type oneSittingInput, type planMealsInput, type saveSittingInput } from "../schema/inputs"
+import type { CountedSitting, Sitting } from "../schema"
+import {
+  type fitMealsInput,
+  MOST_SITTINGS,
+  type oneSittingInput,
+  type planMealsInput,
+  type saveSittingInput,
+} from "../schema/inputs"
 import { sittingSubject, writeSitting } from "./write"
 
 /** Ten thousand yuan for one meal is a slip of the finger. */
@@ -171,15 +178,40 @@ export const planMeals = (actor: UserActor, input: z.output<typeof planMealsInpu
     return accept({ count: ids.length })
   })
 
+async function deleteSitting({ tx, actor, event }: Writing, sitting: Sitting): Promise<void> {
+  await tx.sitting.delete({ where: { id: sitting.id } })
+  await writeAudit(tx, actor, {
+    eventId: event.id,
+    action: "meal.delete",
+    subject: sittingSubject(sitting, event.zone),
+  })
+}
+
+/** Adds the meals that the event's days lack, or removes those beyond them. Refusals: changed_meanwhile, too_many_records. */
+export const fitMeals = (actor: UserActor, { eventId, kind, seen }: z.output<typeof fitMealsInput>, now: Date) =>
+  inMeals<null>(actor, eventId, now, async (writing, { sittings, context }) => {
+    const offer = mealFittings(sittings, context, toMinutes(now))[kind]
+    if (offer.sittings.length === 0 || offer.seen !== seen) return refuse({ code: "changed_meanwhile" })
+    if (kind === "spare") {
+      for (const sitting of offer.sittings) await deleteSitting(writing, sitting)
+      return accept(null)
+    }
+    if (sittings.length + offer.sittings.length > MOST_SITTINGS)
+      return refuse({ code: "too_many_records", most: MOST_SITTINGS })
+    const ids: string[] = []
+    for (const sitting of offer.sittings) {
+      const served = pick(sitting, ["name", "place", "from", "to", "style", "waveSize", "waves", "priceFen"])
+      const diners = pick(sitting, ["audience", "categories", "extra", "extraPacked"])
+      ids.push(await writeSitting(writing, null, { ...served, ...diners }))
+    }
+    await keepWaves(writing, ids)
+    return accept(null)
+  })
+
 /** Refuses sitting_served: the settlement of costs rests on that number. */
 export const removeSitting = (actor: UserActor, input: z.output<typeof oneSittingInput>, now: Date) =>
-  inSitting<null>(actor, input, now, async ({ tx, event }, sitting) => {
+  inSitting<null>(actor, input, now, async (writing, sitting) => {
     if (sitting.served !== null) return refuse({ code: "sitting_served" })
-    await tx.sitting.delete({ where: { id: sitting.id } })
-    await writeAudit(tx, actor, {
-      eventId: event.id,
-      action: "meal.delete",
-      subject: sittingSubject(sitting, event.zone),
-    })
+    await deleteSitting(writing, sitting)
     return accept(null)
   })

@@ -14,18 +14,24 @@ export function cleanBusesAndMeals() {
     seats: context.participants.map(({ id }) => ({ participationId: id, meetingId: null, busId: "b0" })),
     arrivals: [arrival("g0-1", NINE - 900, { pickUpKey: "sent" })],
     unheld: [],
+    lodging: {
+      hotels: [{ id: "h", name: "云溪宾馆" }],
+      rooms: [{ id: "r", hotelId: "h" }],
+      stays: [{ participationId: "g0-0", roomId: "r", arrivesOn: "2027-01-12", leavesOn: "2027-01-13" }],
+    },
     sittings: [sitting("lunch")],
   }
 }
 type Clean = ReturnType<typeof cleanBusesAndMeals>
 
-export function busAndMealFacts({ context, sittings, arrivals, unheld, ...plan }: Clean) {
+export function busAndMealFacts({ context, sittings, arrivals, unheld, lodging, ...plan }: Clean) {
   return {
     event: EVENT,
     now: NINE - 1000,
     plan: context,
     presence: context.presence,
     stages: [],
+    lodging,
     buses: { ...plan, arrivals, unheld, receipts: () => [], shuttles: shuttlesOf(plan, context) },
     meals: { sittings: countSittings(sittings, mealContext(context, {}, plan)) },
   }
@@ -41,6 +47,14 @@ export const BUS_AND_MEAL_FAULTS: Record<string, (clean: Clean, n: number) => un
     runs.push(run("b0", "next", { after: null }))
   },
   bus_not_held: ({ unheld, runs }) => unheld.push(runs[0].id),
+  bus_from_empty_hotel: ({ lodging }, n) =>
+    Object.assign(
+      lodging.stays[0],
+      n % 2 ? { arrivesOn: "2027-01-14", leavesOn: "2027-01-15" } : { arrivesOn: "2027-01-11", leavesOn: "2027-01-12" },
+    ),
+  day_without_meals: ({ context }, n) =>
+    context.meetings.push(meeting("closing", "闭幕会", "PLENARY", NINE + 1440 + n)),
+  meal_beyond_event: ({ sittings }, n) => sittings.push(sitting("after", { from: NOON + 2880 + n, to: NOON + 2950 })),
   arrival_at_night: ({ arrivals }, n) => Object.assign(arrivals[0], { at: NINE - 540 + n * 29 }),
   arrival_not_fetched: ({ arrivals }) => Object.assign(arrivals[0], { pickUpKey: "" }),
   meal_not_ordered: ({ sittings }, n) => sittings.push(sitting("supper", { from: NINE - 820 - n, to: NINE - 760 })),

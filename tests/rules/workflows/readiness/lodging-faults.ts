@@ -1,7 +1,8 @@
 import type { Lodging } from "@/lib/logistics/lodging/schema"
-import { cleanEvent } from "./clean-event"
+import { cleanEvent, meeting } from "./clean-event"
 
 const nights = { arrivesOn: "2027-02-11", leavesOn: "2027-02-13" }
+const inFebruary = (time: string): number => Date.parse(`2027-02-${time}+08:00`) / 60_000
 
 /** The clean event with twelve men in six rooms, and a bill that agrees. */
 export function cleanLodging() {
@@ -26,7 +27,9 @@ export function cleanLodging() {
     bill: [],
     taken: [],
   }
-  return { ...event, event: { ...event.event, startsOn: "2027-02-12", endsOn: "2027-02-13" }, participants, lodging }
+  const meetings = [meeting("closing", "闭幕会", "PLENARY", inFebruary("13T09:00"))]
+  const days = { startsOn: "2027-02-12", endsOn: "2027-02-14" }
+  return { ...event, event: { ...event.event, ...days }, participants, meetings, presence: new Map(), lodging }
 }
 
 export const LODGING_FAULTS: Record<string, (event: ReturnType<typeof cleanLodging>, n: number) => unknown> = {
@@ -41,6 +44,14 @@ export const LODGING_FAULTS: Record<string, (event: ReturnType<typeof cleanLodgi
   bed_held_twice: ({ lodging }, n) => lodging.taken.push({ roomId: `r${1 + (n % 6)}`, ...nights }),
   bed_left_behind: ({ lodging }, n) => lodging.needs.splice(n % 12, 1),
   stay_outside_event: ({ event }, n) => Object.assign(event, { startsOn: `2027-03-1${n % 5}`, endsOn: "2027-03-15" }),
+  meeting_outside_stay: ({ meetings }, n) =>
+    Object.assign(meetings[0], { from: inFebruary("14T09:00") + n, to: inFebruary("14T11:00") }),
+  early_meeting_on_arrival: ({ event, meetings }, n) => {
+    event.startsOn = "2027-02-11"
+    return Object.assign(meetings[0], { from: inFebruary("11T08:30") + n, to: inFebruary("11T11:00") })
+  },
+  nights_beyond_event: ({ event }, n) =>
+    Object.assign(event, n % 2 ? { startsOn: "2027-02-13" } : { endsOn: "2027-02-12" }),
   hotel_bill_differs: ({ lodging }, n) =>
     lodging.bill.push({ hotelId: "h", night: nights.arrivesOn, rooms: 6 + (n % 2), fen: 120_001 - (n % 2) }),
 }

@@ -5,6 +5,7 @@ import { encodedPreview } from "@/lib/logistics/lodging/queries/import"
 import {
   adoptAllocationInput,
   endGroupNeedInput,
+  fitNightsInput,
   groupNeedInput,
   hotelInput,
   lodgingFileInput,
@@ -18,6 +19,7 @@ import {
   singleRuleInput,
 } from "@/lib/logistics/lodging/schema/inputs"
 import { saveBill } from "@/lib/logistics/lodging/store/bill"
+import { fitNights } from "@/lib/logistics/lodging/store/fit-nights"
 import { copyHotel, removeHotel, removeRoom, saveHotel, saveRooms } from "@/lib/logistics/lodging/store/hotels"
 import { importLodgingFile } from "@/lib/logistics/lodging/store/import"
 import { endGroupNeed, saveGroupNeed, saveNeed, saveSingleRule } from "@/lib/logistics/lodging/store/needs"
@@ -38,6 +40,7 @@ export const removeHotelRoomAction = timedAction("lodging.remove_room", removeRo
 export const saveBedNeedAction = timedAction("lodging.need", saveNeedInput, saveNeed, refresh)
 export const saveGroupNeedAction = timedAction("lodging.group_need", groupNeedInput, saveGroupNeed, refresh)
 export const endGroupNeedAction = timedAction("lodging.end_group_need", endGroupNeedInput, endGroupNeed, refresh)
+export const fitNightsAction = timedAction("lodging.fit_nights", fitNightsInput, fitNights, refresh)
 export const saveSingleRuleAction = timedAction("lodging.single_rule", singleRuleInput, saveSingleRule, refresh)
 export const adoptAllocationAction = timedAction("lodging.allocate", adoptAllocationInput, adopt, refresh)
 export const moveGuestsAction = timedAction("lodging.place", moveGuestsInput, moveGuests, refresh)

@@ -6,6 +6,7 @@ import { shareNight } from "@/lib/logistics/lodging/rules/nights"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { PageFindings } from "../page-findings"
+import { FitNights } from "./_components/fit-nights"
 import { FloorPlan } from "./_components/floor-plan"
 import { deskOf, LodgingFrame, type LodgingPageProps } from "./_components/frame"
 import type { PlanGuest } from "./_components/use-plan"
@@ -52,6 +53,7 @@ export default async function LodgingPage(props: LodgingPageProps) {
         ) : null
       }
     >
+      {mayEdit ? <FitNights pageData={pageData} /> : null}
       {missing ? (
         <Panel>
           <EmptyState

@@ -2,6 +2,7 @@
 import { refresh } from "next/cache"
 import {
   dietInput,
+  fitMealsInput,
   mealChoiceInput,
   oneSittingInput,
   orderMealInput,
@@ -11,10 +12,11 @@ import {
 } from "@/lib/logistics/meals/schema/inputs"
 import { enterServed, orderMeal } from "@/lib/logistics/meals/store/orders"
 import { chooseMeals, enterDiet } from "@/lib/logistics/meals/store/people"
-import { planMeals, removeSitting, saveSitting } from "@/lib/logistics/meals/store/sittings"
+import { fitMeals, planMeals, removeSitting, saveSitting } from "@/lib/logistics/meals/store/sittings"
 import { timedAction } from "@/lib/platform/action"
 
 export const planMealsAction = timedAction("meal.plan", planMealsInput, planMeals, refresh)
+export const fitMealsAction = timedAction("meal.fit", fitMealsInput, fitMeals, refresh)
 export const saveSittingAction = timedAction("meal.save", saveSittingInput, saveSitting, refresh)
 export const removeSittingAction = timedAction("meal.delete", oneSittingInput, removeSitting, refresh)
 export const orderMealAction = timedAction("meal.order_meal", orderMealInput, orderMeal, refresh)

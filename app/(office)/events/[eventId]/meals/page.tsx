@@ -6,6 +6,7 @@ import { mealsFor } from "@/lib/logistics/meals/queries/meals"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { PageFindings } from "../page-findings"
+import { FitMeals } from "./fit-meals"
 import { OpenedSitting } from "./opened-sitting"
 import { Diets } from "./people"
 import { PlanMealsForm } from "./sitting-forms"
@@ -50,6 +51,7 @@ export default async function MealsPage({ params, searchParams }: Props) {
         }
       />
       <div className="flex flex-col gap-4">
+        {pageData.mayPlan ? <FitMeals pageData={pageData} /> : null}
         {opened ? (
           <div id="sitting">
             <OpenedSitting key={opened.id} pageData={pageData} sitting={opened} />
