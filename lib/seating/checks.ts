@@ -25,6 +25,12 @@ export type SeatedMeeting = {
 }
 type Code = SeatingFinding["code"] | "rostrum_changed"
 
+/** How many people of a meeting that has a plan have no seat, whatever severity was chosen for that. */
+export const unseatedAt = (seating: readonly SeatedMeeting[], meetingId: string): number =>
+  seating
+    .flatMap((meeting) => (meeting.meetingId === meetingId ? meeting.findings : []))
+    .reduce((sum, { code, participationIds }) => sum + (code === "without_seat" ? participationIds.length : 0), 0)
+
 const check = (severity: SeverityChoice): Check => ({ severity, mendedAt: "seating" })
 
 const CHECKS: Readonly<Record<Code, Check>> = {

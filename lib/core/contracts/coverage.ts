@@ -12,6 +12,8 @@ export type CoverageInput = {
   readonly now: Date
   /** One day of the event, from midnight to midnight. Null: all of it. */
   readonly day: Interval | null
+  /** The ids of the meetings that are new, or have another time or room, since the newest published version. */
+  readonly unannounced: ReadonlySet<string>
 }
 
 /**

@@ -12,6 +12,8 @@ export type MeetingInput = EventAccess & {
   readonly actor: UserActor
   readonly meeting: MeetingPlan
   readonly phase: MeetingPhase
+  /** It is new, or has another time or room, since the newest published version. */
+  readonly isUnannounced: boolean
   readonly locale: Locale
 }
 

@@ -2,17 +2,19 @@ import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lin
 import { mayEditArea } from "@/lib/core/events/policy"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { wordsFor } from "@/lib/platform/messages"
+import { unseatedAt } from "../checks"
 import type { SeatingFacts } from "../facts"
 
 export function meetingLines(
   { actor, event, membership, meeting, locale }: MeetingInput,
-  { stages, releases }: SeatingFacts,
+  { seating, stages, releases }: SeatingFacts,
 ): MeetingLine[] {
   if (!kindRules(meeting.kind).seated) return []
   const t = wordsFor(locale, "seating.onPage")
   const stage = stages.find(({ meetingId }) => meetingId === meeting.id)
   const release = releases.find(({ meetingId }) => meetingId === meeting.id)
   const seated = release ? t("approved", { number: release.number }) : t("seated")
+  const count = unseatedAt(seating, meeting.id)
   const action = { label: t(stage?.seated ? "change" : "arrange"), href: `/events/${event.id}/seating/${meeting.id}` }
   return [
     {
@@ -20,8 +22,8 @@ export function meetingLines(
       order: 50,
       area: "seats",
       label: t("seats"),
-      text: stage?.seated ? seated : t(stage ? "unseated" : "noHall"),
-      state: stage?.seated ? "done" : stage ? "open" : "none",
+      text: stage?.seated ? (count > 0 ? t("incomplete", { count }) : seated) : t(stage ? "unseated" : "noHall"),
+      state: stage?.seated ? (count > 0 ? "attention" : "done") : stage ? "open" : "none",
       action: mayEditArea(actor, membership, "seating") ? action : null,
     },
   ]

@@ -3,7 +3,11 @@ import type { CoverageColumn, CoverageInput, Covered, Filling } from "@/lib/core
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { PlanPart } from "@/lib/core/meetings/checks"
+import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { meetingsOnDay } from "@/lib/core/meetings/rules/on-day"
+import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import type { PresenceFacts } from "@/lib/core/presence/facts"
+import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -59,16 +63,28 @@ async function fillings({ event, now }: CoverageInput, id: string): Promise<Fill
   return [{ key: "recommended", words, because: say((t) => t("seat.because", { moved })) }]
 }
 
-async function read(input: CoverageInput, { plan, seating: plans, stages }: PlanPart & SeatingFacts): Promise<Covered> {
+async function read(
+  input: CoverageInput,
+  { plan, presence, seating: plans, stages }: PlanPart & PresenceFacts & SeatingFacts,
+): Promise<Covered> {
   const meetings = meetingsOnDay(plan.meetings, input.day)
   const begun = new Set(stages.flatMap(({ meetingId, seated }) => (seated ? meetingId : [])))
   const toCome = new Set(meetings.flatMap(({ id, to }) => (to > toMinutes(input.now) ? id : [])))
-  const without = groupedBy(
-    plans.flatMap(({ meetingId, findings }) =>
-      findings.flatMap(({ code, participationIds }) =>
-        code === "without_seat" && toCome.has(meetingId) ? participationIds.map((id) => ({ id, meetingId })) : [],
-      ),
+  const inPlans = plans.flatMap(({ meetingId, findings }) =>
+    findings.flatMap(({ code, participationIds }) =>
+      code === "without_seat" && begun.has(meetingId) ? participationIds.map((id) => ({ id, meetingId })) : [],
     ),
+  )
+  // A plenary in a hall needs seats before anybody has begun its plan.
+  const wanted = new Set(plans.map(({ meetingId }) => meetingId))
+  const unbegun = meetings
+    .filter((meeting) => wanted.has(meeting.id) || isPlenary(meeting))
+    .filter(({ id }) => stages.some(({ meetingId, seated }) => meetingId === id && !seated))
+    .flatMap((meeting) =>
+      comingTo(meeting, plan.participants, presence, SEATED_ROLES).map((id) => ({ id, meetingId: meeting.id })),
+    )
+  const without = groupedBy(
+    [...inPlans, ...unbegun].filter(({ meetingId }) => toCome.has(meetingId)),
     ({ id }) => id,
   )
   const counted = await db().$queryRaw<{ id: string; seats: number }[]>`

@@ -25,7 +25,13 @@ export const printChecks = defineChecks({
 })
 
 /** `withCards`: meetings whose cards were printed. The others: whether the printed schedule is outdated, and how many slips. */
-export type PaperFacts = { readonly withCards: readonly string[]; readonly schedule: boolean; readonly slips: number }
+export type PaperFacts = {
+  readonly withCards: readonly string[]
+  /** Those on the rostrum of one of these meetings, as it is now, for whom no card was printed. */
+  readonly withoutCard: readonly { readonly meetingId: string; readonly id: string }[]
+  readonly schedule: boolean
+  readonly slips: number
+}
 
 export const paperChecks = detailChecks<StagePart & { readonly papers: PaperFacts }>(
   "documents",

@@ -40,7 +40,7 @@ const planInRow = oncePer(({ snapshot }: Version): PlanSnapshot => planFormat.op
 /** `plans`: those of `comparedVersions` by their numbers. A server keeps them in memory, because each may weigh megabytes. */
 function facts(
   rows: PrintRows,
-  { releases, documentWords }: SeatingFacts & WordsPart,
+  { releases, stages, documentWords }: SeatingFacts & WordsPart,
   plans?: ReadonlyMap<number, PlanSnapshot | null>,
 ): { prints: readonly StalePrints[]; papers: PaperFacts } {
   const records = newestFirst(rows).map((row) => ({
@@ -53,9 +53,23 @@ function facts(
   const printed = { schedule: schedule ? planOf(schedule) : null, slips: slips ? planOf(slips) : null }
   const whole = published && staleSince(printed, published.plan, documentWords)
   const cards = records.flatMap(({ kind, meetingId }) => (kind === "name-cards" && meetingId) || [])
+  const withoutCard = stages.flatMap(({ meetingId, rostrum }) => {
+    const own = records.filter((record) => record.meetingId === meetingId)
+    // Nobody knows which cards an old print without contents had.
+    if (!cards.includes(meetingId) || own.some(({ kind, contents }) => kind === "name-cards" && !contents)) return []
+    const ids = new Set(
+      own.flatMap(({ contents }) => (contents?.kind === "cards" ? contents.cards.map(({ id }) => id) : [])),
+    )
+    return rostrum.filter(({ id }) => !ids.has(id)).map(({ id }) => ({ meetingId, id }))
+  })
   return {
     prints: staleAmong(records, published, releases, documentWords).map(countedStale),
-    papers: { withCards: [...new Set(cards)], schedule: whole?.schedule ?? false, slips: whole?.slips.size ?? 0 },
+    papers: {
+      withCards: [...new Set(cards)],
+      withoutCard,
+      schedule: whole?.schedule ?? false,
+      slips: whole?.slips.size ?? 0,
+    },
   }
 }
 

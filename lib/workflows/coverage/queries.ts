@@ -11,6 +11,8 @@ import type { Interval } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { textIn } from "@/lib/kernel/worded"
 import { costOfOneMore } from "@/lib/logistics/costs/rules/sums"
+import { db } from "@/lib/platform/db"
+import { unannouncedIn } from "@/lib/session/itineraries/queries/unannounced"
 import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
 import { COVERAGE } from "@/lib/workflows/nouns/answers/coverage"
 import { snapshotForPage } from "@/lib/workflows/readiness/queries/stream"
@@ -33,8 +35,12 @@ export async function readColumns(
   when: When,
 ): Promise<ReadColumn[]> {
   const columns = (await answersInUse(COVERAGE)).flat().sort((a, b) => a.order - b.order)
+  const unannounced = (await unannouncedIn(db(), event, snapshot.meetings)) ?? new Set<string>()
   return Promise.all(
-    columns.map(async (column) => ({ column, covered: await column.read({ event, day, ...when }, snapshot) })),
+    columns.map(async (column) => ({
+      column,
+      covered: await column.read({ event, day, unannounced, ...when }, snapshot),
+    })),
   )
 }
 

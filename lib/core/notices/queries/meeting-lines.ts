@@ -3,19 +3,22 @@ import { isSmallMeeting } from "@/lib/core/events/schema"
 import type { PlanPart } from "@/lib/core/meetings/checks"
 import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
+import type { PresenceFacts } from "@/lib/core/presence/facts"
 import { isOpen } from "@/lib/core/presence/rules/answer"
+import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { listed } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import type { NoticeFacts } from "../checks"
 import { maySendNotices } from "../policy"
-import { receiptLines } from "./receipts"
+import { reachedIn, receiptLines } from "./receipts"
 
 const NAMED = 3
 
-/** How far the notice has got among the people of this meeting. It is done when all have answered. */
+/** How far the notice has got among the people of this meeting. It is done when all have answered, and know its time and room as they are now. */
 export async function meetingLines(
-  { actor, event, membership, meeting, locale }: MeetingInput,
-  { plan }: PlanPart,
+  { actor, event, membership, meeting, isUnannounced, locale }: MeetingInput,
+  { plan, presence, notices }: PlanPart & PresenceFacts & { readonly notices: NoticeFacts },
 ): Promise<MeetingLine[]> {
   const t = wordsFor(locale, "notices.onPage")
   const invited = resolveScope(meeting.scopes, plan.participants, SEATED_ROLES)
@@ -27,10 +30,17 @@ export async function meetingLines(
   // The notice of a small meeting is sent from its own page.
   const send = isSmallMeeting(event) ? null : action(t("send"), "publish")
   if (sent.length === 0) return [{ ...line, text: t("unsent"), state: "open", action: send }]
-  if (silent.length === 0)
-    return [
-      { ...line, text: t("answered", { count: sent.length }), state: "done", action: action(t("receipts"), "notices") },
-    ]
+  if (isUnannounced) return [{ ...line, text: t("moved"), state: "attention", action: send }]
+  if (silent.length === 0) {
+    const coming = comingTo(meeting, plan.participants, presence, SEATED_ROLES)
+    const told = await reachedIn(db(), event.id)
+    const count = coming.filter((id) => !told.has(id)).length
+    if (count > 0) return [{ ...line, text: t("partly", { count }), state: "attention", action: send }]
+    const unseen = coming.filter((id) => notices.unseen.includes(id)).length
+    const receipts = action(t("receipts"), "notices")
+    if (unseen > 0) return [{ ...line, text: t("unseen", { count: unseen }), state: "attention", action: receipts }]
+    return [{ ...line, text: t("answered", { count: sent.length }), state: "done", action: receipts }]
+  }
   const text = t("silent", {
     answered: sent.length - silent.length,
     names: listed(

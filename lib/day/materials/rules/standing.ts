@@ -70,3 +70,13 @@ export function materialStateOf(material: Material, state: EventState): Standing
     leftOver: listed.filter((id) => holdings.has(id) && !coming.has(id) && !handed.has(id)),
   }
 }
+
+/** How many of those who come lack one of these papers that the others have, or hold an earlier version. */
+export function countLacking(materials: readonly Material[], state: EventState): number {
+  const standings = materials.map((material) => materialStateOf(material, state))
+  const ids = standings.flatMap(({ due, lacking, outdated }) => [
+    ...lacking,
+    ...outdated.filter((id) => due.includes(id)),
+  ])
+  return new Set(ids).size
+}

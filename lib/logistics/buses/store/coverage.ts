@@ -29,6 +29,11 @@ function read(
   const shown = buses.shuttles.filter(({ meeting }) => !day || overlaps(meeting, day))
   const holes = new Set(shown.filter((shuttle) => coming.includes(shuttle)).flatMap(({ withoutBus }) => withoutBus))
   const riding = new Set(shown.flatMap(({ runs }) => runs.flatMap(({ riders }) => riders)))
+  const crowded = new Set(
+    shown
+      .filter((shuttle) => coming.includes(shuttle))
+      .flatMap(({ runs }) => runs.flatMap(({ bus, riders }) => (riders.length > bus.seats ? riders : []))),
+  )
   const seated = absentRiders(buses, coming, presence)
   const fetched = buses.arrivals
     .filter(
@@ -41,9 +46,10 @@ function read(
     ...(fetched.length > 0 ? [t("cover.pickUpsLeft", { count: fetched.length })] : []),
   ]
   return {
-    coverOf: (id) => (holes.has(id) ? "hole" : riding.has(id) ? "has" : "none"),
+    coverOf: (id) => (holes.has(id) ? "hole" : crowded.has(id) ? "waiting" : riding.has(id) ? "has" : "none"),
     textOf(id) {
       if (holes.has(id)) return t("withoutBus")
+      if (crowded.has(id)) return t("cover.overfull")
       const names = shown.flatMap(({ runs }) =>
         runs.filter(({ riders }) => riders.includes(id)).map(({ bus }) => bus.name),
       )

@@ -31,6 +31,7 @@ async function read({ event, locale, day, now }: CoverageInput, { plan, stages, 
       toCome.has(meetingId) && !papers.withCards.includes(meetingId) ? rostrum.map(({ id }) => id) : [],
     ),
   )
+  for (const { meetingId, id } of papers.withoutCard) if (toCome.has(meetingId)) unprinted.add(id)
   const missing = groupedBy(
     stale.flatMap(({ meetingId, title, cards }) =>
       toCome.has(meetingId) ? cards.print.map(({ card }) => ({ id: card.id, meetingId, title })) : [],

@@ -27,6 +27,8 @@ export function meetingLines(
       { ...line, text, says: ["printed_before_change"], state: "attention", action: { label: t("reprint"), href } },
     ]
   }
+  const count = papers.withoutCard.filter(({ meetingId }) => meetingId === meeting.id).length
+  if (count > 0) return [{ ...line, text: t("incomplete", { count }), state: "open" }]
   if (papers.withCards.includes(meeting.id)) return [{ ...line, text: t("printed"), state: "done" }]
   const seated = stages.some((stage) => stage.meetingId === meeting.id && stage.seated)
   return [{ ...line, text: t("unprinted"), state: seated ? "open" : "none" }]

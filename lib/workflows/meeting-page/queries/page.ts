@@ -46,12 +46,12 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   const access = row && (await eventFor(actor, row.eventId))
   if (!access) return null
   const { event } = access
-  const [{ snapshot, rows }, state] = await Promise.all([readinessIn(event), stateOfMeeting(meetingId)])
+  const [{ snapshot, rows, unannounced }, state] = await Promise.all([readinessIn(event), stateOfMeeting(meetingId)])
   const meeting = snapshot.plan.meetings.find(({ id }) => id === meetingId)
   if (!meeting) return null
   const { from, to } = meeting
   const { phase } = from === null || to === null ? state : phaseAt(state, { from, to }, now.getTime())
-  const input = { ...access, actor, meeting, phase, locale }
+  const input = { ...access, actor, meeting, phase, locale, isUnannounced: unannounced.has(meetingId) }
   const answering = meeting.cancelled ? [] : await answersInUse(MEETING_LINES)
   const answers = await Promise.all(answering.map((linesOf) => linesOf(input, snapshot)))
   const mayPlan = mayReadFindings(actor) && !meeting.cancelled

@@ -6,6 +6,7 @@ import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { reachedIn } from "@/lib/core/notices/queries/receipts"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
+import { unannouncedIn } from "@/lib/session/itineraries/queries/unannounced"
 import { areaLeadsOf } from "@/lib/session/tasks/queries/tasks"
 import { readinessRows } from "../rules/board"
 import { gatesOf } from "../rules/gates"
@@ -14,17 +15,18 @@ import { findingStream } from "./stream"
 /** The board and the gates of an event. Callers check permissions. */
 export async function readinessIn(event: EventHead, tx?: Tx) {
   const client = tx ?? db()
-  const [{ snapshot, findings }, leads, closings, reached, versions] = await Promise.all([
+  const [{ snapshot, findings }, leads, closings, reached] = await Promise.all([
     findingStream(event, tx),
     areaLeadsOf(event.id, client),
     client.gateClosing.findMany({ where: { meeting: { eventId: event.id } } }),
     reachedIn(client, event.id),
-    client.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } }),
   ])
-  const rows = readinessRows(snapshot, findings, leads, reached)
+  const changed = await unannouncedIn(client, event, snapshot.meetings)
+  const unannounced = changed ?? new Set<string>()
+  const rows = readinessRows(snapshot, findings, leads, reached, unannounced)
   const { now, work, office } = snapshot
-  const context = { zone: event.zone, now, work, works: worksFor(event, office.ownDays), published: versions > 0 }
-  return { snapshot, findings, rows, gates: gatesOf(rows, closings, context) }
+  const context = { zone: event.zone, now, work, works: worksFor(event, office.ownDays), published: changed !== null }
+  return { snapshot, findings, rows, unannounced, gates: gatesOf(rows, closings, context) }
 }
 
 /** The same for a user, with names, and the waivers that cover nothing any more. Null when they may not read findings. */

@@ -4,8 +4,10 @@ import { resolveNumbers } from "@/lib/core/meetings/rules/resolve"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import { countLacking } from "@/lib/day/materials/rules/standing"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { blocksGate } from "@/lib/kernel/severity"
+import { unseatedAt } from "@/lib/seating/checks"
 import type { AreaLeadRow, TaskRecord } from "@/lib/session/tasks/schema"
 import type { EventSnapshot } from "./registry"
 
@@ -75,24 +77,50 @@ function cellOf<F extends Judged>(
   return { area, light, count: causes.length, counted, findings, taskIds: tasks.map(({ id }) => id), ownerId, backupId }
 }
 
-/** Whether checks have had something to look at in an area, so that their silence means something. */
-function wasChecked(area: WorkArea, meetingId: string, { stages, papers, texts, sheets }: EventSnapshot): boolean {
-  if (area === "seats") return stages.some((stage) => stage.meetingId === meetingId && stage.seated)
-  if (area === "cards") return papers.withCards.includes(meetingId)
+/** Whether the facts bear out an area for all these meetings. Null: they say nothing, and a finished task may. */
+function isBorneOut(area: WorkArea, meetings: ReadinessRow["meetings"], snapshot: EventSnapshot): boolean | null {
+  const { plan, stages, papers, texts, sheets } = snapshot
+  const ids = meetings.map(({ id }) => id)
+  if (area === "people") return plan.participants.length > 0 && meetings.every(({ scopes }) => scopes.length > 0)
+  if (area === "venue") return meetings.every(({ roomId }) => roomId !== null)
+  if (area === "seats") {
+    const own = stages.filter(({ meetingId }) => ids.includes(meetingId))
+    return own.length > 0
+      ? own.every(({ meetingId, seated }) => seated && unseatedAt(snapshot.seating, meetingId) === 0)
+      : null
+  }
+  if (area === "materials") {
+    const own = snapshot.materials.filter(({ meetingId }) => ids.includes(meetingId ?? ""))
+    return countLacking(own, { ...plan, presence: snapshot.presence }) > 0 ? false : null
+  }
+  const ofAll = (having: readonly (string | null)[]): true | null =>
+    (ids.length > 0 && ids.every((id) => having.includes(id))) || null
+  if (area === "cards")
+    return papers.withoutCard.some(({ meetingId }) => ids.includes(meetingId)) ? false : ofAll(papers.withCards)
   if (area === "script")
-    return [...sheets, ...texts.filter(({ kind }) => kind === "script")].some(
-      (script) => script.meetingId === meetingId,
-    )
-  return area === "people" || area === "venue"
+    return ofAll([...sheets, ...texts.filter(({ kind }) => kind === "script")].map(({ meetingId }) => meetingId))
+  return null
 }
 
-/** Those of these meetings, or without meetings those who were sent anything, whom no notice has reached. None before the first notice. */
-function unreachedOf(meetings: ReadinessRow["meetings"], { plan }: EventSnapshot, reached: Reached): string[] {
+/**
+ * Those of these meetings, or without meetings those who were sent anything, whom no notice has reached. None before the first notice.
+ * Nobody has been reached for a meeting that is `unannounced`.
+ */
+function unreachedOf(
+  meetings: ReadinessRow["meetings"],
+  { plan }: EventSnapshot,
+  reached: Reached,
+  unannounced: ReadonlySet<string>,
+): string[] {
   if (reached.size === 0) return []
+  if (meetings.length === 0) return [...reached.keys()].filter((id) => !reached.get(id))
   const roster = indexRoster(plan.participants)
-  const expected = meetings.flatMap(({ scopes }) => [...resolveNumbers(scopes, roster)])
-  const ids = meetings.length > 0 ? new Set(expected.map((number) => roster.people[number]?.id ?? "")) : reached.keys()
-  return [...ids].filter((id) => !reached.get(id))
+  const unreached = meetings.flatMap((meeting) =>
+    Array.from(resolveNumbers(meeting.scopes, roster), (number) => roster.people[number]?.id ?? "").filter(
+      (id) => unannounced.has(meeting.id) || !reached.get(id),
+    ),
+  )
+  return [...new Set(unreached)]
 }
 
 /** Meetings × areas. Every finding stands in at least one cell. `findings`: gravest first. */
@@ -101,6 +129,7 @@ export function readinessRows<F extends Judged>(
   findings: readonly F[],
   leads: readonly AreaLeadRow[],
   reached: Reached,
+  unannounced: ReadonlySet<string> = new Set(),
 ): ReadinessRow<F>[] {
   const { meetings } = snapshot.plan
   const together = groupedBy(scheduledOf(meetings), ({ id, kind, from }) =>
@@ -128,8 +157,10 @@ export function readinessRows<F extends Judged>(
         findingsAt.get(key)?.map(({ finding }) => finding) ?? [],
         tasks,
         leads.find((lead) => lead.area === area),
-        area === "notice" ? reached.size > 0 : tasks.length > 0 || wasChecked(area, row.id, snapshot),
-        area === "notice" ? unreachedOf(row.meetings, snapshot, reached) : [],
+        area === "notice"
+          ? reached.size > 0
+          : (isBorneOut(area, row.meetings, snapshot) ?? tasks.some(({ status }) => status === "DONE")),
+        area === "notice" ? unreachedOf(row.meetings, snapshot, reached, unannounced) : [],
       )
     }),
   }))

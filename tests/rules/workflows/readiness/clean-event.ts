@@ -119,11 +119,13 @@ export function cleanEvent() {
         soundTask(id + area, { meetingId: id, area }),
       ),
     ),
-    papers: { withCards: plenaries.map(({ id }) => id), schedule: false, slips: 0 },
+    papers: { withCards: plenaries.map(({ id }) => id), withoutCard: [], schedule: false, slips: 0 },
     day: { mandates: [], open: [] },
   }
   return {
     ...facts,
+    seating: [],
+    materials: [],
     now: NINE - 120,
     event: {
       id: "event",
