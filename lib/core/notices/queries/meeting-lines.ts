@@ -33,8 +33,8 @@ export async function meetingLines(
   if (isUnannounced) return [{ ...line, text: t("moved"), state: "attention", action: send }]
   if (silent.length === 0) {
     const coming = comingTo(meeting, plan.participants, presence, SEATED_ROLES)
-    const told = await reachedIn(db(), event.id)
-    const count = coming.filter((id) => !told.has(id)).length
+    const notified = await reachedIn(db(), event.id)
+    const count = coming.filter((id) => !notified.has(id)).length
     if (count > 0) return [{ ...line, text: t("partly", { count }), state: "attention", action: send }]
     const unseen = coming.filter((id) => notices.unseen.includes(id)).length
     const receipts = action(t("receipts"), "notices")

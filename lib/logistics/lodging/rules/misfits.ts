@@ -84,14 +84,14 @@ export function misfitsOf({ lodgers, tonight }: Situation, event: Days, state: E
   )
   const lastMorning = later(endsLate ? dayAfter(endsOn, 1) : endsOn, tonight)
   const spare = guests.flatMap((lodger): Misfit[] => {
-    const held = nightsOf(lodger)
+    const current = nightsOf(lodger)
     // Whoever arrives in the small hours of the eve needs the night before it.
     const first = lodger.need?.source === "group" ? eve : dayAfter(eve, -1)
     const nights = {
-      arrivesOn: held.arrivesOn < tonight ? held.arrivesOn : later(held.arrivesOn, first),
-      leavesOn: earlier(held.leavesOn, lastMorning),
+      arrivesOn: current.arrivesOn < tonight ? current.arrivesOn : later(current.arrivesOn, first),
+      leavesOn: earlier(current.leavesOn, lastMorning),
     }
-    return nightCount(nights) > 0 && nightCount(nights) < nightCount(held) ? [{ lodger, meetings: [], nights }] : []
+    return nightCount(nights) > 0 && nightCount(nights) < nightCount(current) ? [{ lodger, meetings: [], nights }] : []
   })
   return { missing: widened(missing), eve: widened(early), spare }
 }

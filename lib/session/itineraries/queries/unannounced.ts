@@ -26,8 +26,8 @@ export async function unannouncedIn(
   const isAt = (instant: string | null, minutes: number): boolean =>
     instant !== null && toMinutes(new Date(instant)) === minutes
   const changed = scheduledOf(meetings).filter(({ id, from, to, roomId }) => {
-    const told = published.get(id)
-    return !told || told.cancelled || told.roomId !== roomId || !isAt(told.startsAt, from) || !isAt(told.endsAt, to)
+    const announced = published.get(id)
+    return !announced || announced.cancelled || announced.roomId !== roomId || !isAt(announced.startsAt, from) || !isAt(announced.endsAt, to)
   })
   return new Set(changed.map(({ id }) => id))
 }
