@@ -7,6 +7,7 @@ import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { migrate } from "@/lib/platform/migrate"
+import { behindLines } from "@/lib/workflows/event-file/queries/parts"
 import { type EventFile, nextTime } from "@/lib/workflows/event-file/schema/file"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
 import { importEvent } from "@/lib/workflows/event-file/store/import"
@@ -54,6 +55,8 @@ async function write({ words: [, name], output, "no-personal-data": blind }: Ask
   } catch (error) {
     throw new InputError("option", { problem: (error as Error).message })
   }
+  // Programs read the standard output, which stays one line.
+  for (const line of await behindLines(only.id, !blind, locale)) console.error(line)
   return wordsFor(locale, "commands")("print.done", { file: output, size: Math.ceil(made.bytes.length / 1024) })
 }
 

@@ -4,6 +4,7 @@ import { refresh } from "next/cache"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { copyEvent } from "@/lib/workflows/event-file/store/import"
 import {
   adoptInput,
   followLineInput,
@@ -20,7 +21,12 @@ import { adoptProposal, savePlan, saveRhythm } from "@/lib/workflows/year/store/
 export const saveYearLineAction = timedAction("year.save_line", lineInput, saveLine, refresh)
 export const deleteYearLineAction = timedAction("year.delete_line", oneLineInput, deleteLine, refresh)
 export const tickYearLineAction = timedAction("year.tick_line", tickInput, tickLine, refresh)
-export const makeYearLineAction = timedAction("year.make_line", oneLineInput, makeLine, refresh)
+export const makeYearLineAction = timedAction(
+  "year.make_line",
+  oneLineInput,
+  (actor, input, now) => makeLine(actor, input, now, copyEvent),
+  refresh,
+)
 export const followYearLineAction = timedAction("year.follow_line", followLineInput, followLine, refresh)
 export const saveYearPlanAction = formAction("year.save", planInput, savePlan, refresh)
 export const saveRhythmAction = formAction("year.rhythm", rhythmInput, saveRhythm, refresh)

@@ -135,12 +135,6 @@ export const eventDetails = z.object({
 export type EventDetails = z.output<typeof eventDetails>
 
 export const oneEventInput = z.object({ eventId: idInput })
-export const copyEventInput = oneEventInput.extend({
-  title: eventDetails.shape.title,
-  startsOn: calendarDay,
-  endsOn: calendarDay,
-})
-export type CopyEvent = z.output<typeof copyEventInput>
 export const updateEventInput = oneEventInput.extend({ details: eventDetails })
 /** 规则轻重: the severity of each finding in this event (missing = as set by the office), 换届, meals. */
 const eventRules = eventSettings.pick({ severities: true, termChanges: true, meals: true })

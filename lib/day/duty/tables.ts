@@ -10,13 +10,14 @@ import {
   perhaps,
   prose,
   texts,
+  thisTimeOnly,
   unmoved,
 } from "@/lib/kernel/tables/columns"
 import { planTable, recordTable } from "@/lib/kernel/tables/table"
 import { DAY_KINDS, DUTY_ROLES } from "./schema"
 
 export const dutyTables = {
-  DutyShift: recordTable(
+  DutyShift: planTable(
     {
       ...inEvent,
       role: choice(DUTY_ROLES),
@@ -24,13 +25,13 @@ export const dutyTables = {
       endsAt: instant,
       holderId: perhaps("Participation"),
       plannedAs: choice(DAY_KINDS),
-      swapWithId: perhaps("DutyShift"),
-      swapped: flag,
-      takenAt: moment,
-      note: prose(),
-      incidentIds: code(texts),
+      swapWithId: thisTimeOnly(perhaps("DutyShift")),
+      swapped: thisTimeOnly(flag),
+      takenAt: thisTimeOnly(moment),
+      note: thisTimeOnly(prose()),
+      incidentIds: thisTimeOnly(code(texts)),
     },
-    { internal: "revision" },
+    { internal: "revision", onlyWithPersonalData: true },
   ),
   DutyMember: planTable(
     { participationId: of("Participation"), role: choice(DUTY_ROLES), since: unmoved(moment) },

@@ -62,3 +62,32 @@ export function rowsSearched(tables: Tables, name: string): string {
   const { belongsTo, searchedWhere } = tableIn(tables, name)
   return searchedWhere ?? (belongsTo ? "true" : ofEvent(tables, name, "= ANY($1)", false))
 }
+
+/** The rows of a local table that belong with the event `$1`: they refer to its rows, to such local rows, or its rows refer to them. */
+function localRows(tables: Tables, name: string): string[] {
+  const ofIt = (table: string): string => ofEvent(tables, table, "= $1", false)
+  const isOfEvent = ({ kind, belongsTo }: Table): boolean => kind !== "local" && !belongsTo
+  const referring = (local: string, trail: readonly string[]): string[] =>
+    columnsOf(tableIn(tables, local)).flatMap(({ name: column, refers, schema }) => {
+      if (!refers || trail.includes(refers)) return []
+      const parent = tableIn(tables, refers)
+      const [key = "id"] = parent.key ?? []
+      if (isOfEvent(parent)) return [among(column, refers, key, ofIt(refers))]
+      const further =
+        parent.kind === "local" && !schema.safeParse(null).success ? referring(refers, [...trail, refers]) : []
+      return further.length > 0 ? [among(column, refers, key, further.join(" OR "))] : []
+    })
+  const referred = Object.entries(tables).flatMap(([user, table]) =>
+    columnsOf(table)
+      .filter(({ refers, leftOut }) => leftOut && refers === name && isOfEvent(table))
+      .map((column) => among("id", user, column.name, ofIt(user))),
+  )
+  return [...referring(name, [name]), ...referred]
+}
+
+/** The rows that belong with the event `$1` and are not in its file. Null for a table that has none. */
+export function rowsOutsideFile(tables: Tables, name: string): string | null {
+  const { kind, inFile } = tableIn(tables, name)
+  if (kind === "local") return localRows(tables, name).join(" OR ") || null
+  return inFile ? `${ofEvent(tables, name, "= $1", false)} AND NOT (${inFile})` : null
+}

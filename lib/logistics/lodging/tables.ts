@@ -34,7 +34,7 @@ export const lodgingTables = {
     { id, hotelId: of("Hotel"), floor: label(), number: label(named), beds: bedNumber, stepFree: flag, priceFen: fen },
     { unique: [["hotelId", "number"]] },
   ),
-  BedNeed: recordTable(
+  BedNeed: planTable(
     {
       participationId: of("Participation"),
       arrivesOn: dayOrNone,
@@ -42,7 +42,7 @@ export const lodgingTables = {
       single: code(z.boolean().nullable().default(null)),
       stepFree: personal(flag.schema),
     },
-    { key: ["participationId"] },
+    { key: ["participationId"], onlyWithPersonalData: true },
   ),
   GroupBedNeed: planTable(
     {

@@ -36,6 +36,7 @@ export const accountInputs: Record<string, Trial> = {
     guard: "token",
   },
   createEventAction: { input: { ...details, zone: "Asia/Shanghai" }, allowedFor: MAKERS },
+  previewCopyAction: { input: { eventId } },
   copyEventAction: { input: { eventId, ...details } },
   updateEventAction: { input: { eventId, details: { ...details, zone: "Asia/Shanghai" } } },
   updateSettingsAction: { input: { eventId, settings: eventSettings.parse({ evenRule: "E2" }) } },

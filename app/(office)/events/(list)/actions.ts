@@ -2,13 +2,14 @@
 
 import { refresh } from "next/cache"
 import { usualSettings } from "@/lib/core/events/rules/next-session"
-import { copyEventInput, eventDetails } from "@/lib/core/events/schema"
-import { copyEvent, createEvent } from "@/lib/core/events/store/create"
+import { eventDetails, oneEventInput } from "@/lib/core/events/schema"
+import { createEvent } from "@/lib/core/events/store/create"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
-import { importEventInput } from "@/lib/workflows/event-file/schema/file"
-import { uploadEvent } from "@/lib/workflows/event-file/store/import"
+import { previewCopy } from "@/lib/workflows/event-file/queries/parts"
+import { copyEventInput, importEventInput } from "@/lib/workflows/event-file/schema/file"
+import { copyEvent, uploadEvent } from "@/lib/workflows/event-file/store/import"
 
 export const createEventAction = formAction(
   "event.create",
@@ -16,13 +17,18 @@ export const createEventAction = formAction(
   (actor, input) => createEvent(actor, input, usualSettings(input.title)),
   refresh,
 )
-export const copyEventAction = formAction("event.copy", copyEventInput, copyEvent, refresh)
+
+const copyAside = runAside("lib/workflows/event-file/store/import", { copyEvent }, { writes: true })
+
+export const previewCopyAction = timedAction("event.copy_preview", oneEventInput, previewCopy)
+export const copyEventAction = timedAction("event.copy", copyEventInput, copyAside, refresh)
 
 const uploadAside = runAside("lib/workflows/event-file/store/import", { uploadEvent }, { writes: true })
 
 export const importEventAction = timedAction(
   "event.import",
   importEventInput,
-  (actor, { file, ...next }, now) => importUpload(file, ({ bytes }) => uploadAside(actor, bytes, next, now)),
+  (actor, { file, title }, now) =>
+    importUpload(file, ({ bytes }) => uploadAside(actor, bytes, { title, startsOn: "" }, now)),
   refresh,
 )

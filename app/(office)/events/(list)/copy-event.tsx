@@ -2,71 +2,82 @@
 
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { type FormEvent, useId, useState } from "react"
+import { useState } from "react"
+import { ActionForm } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
-import { Callout } from "@/components/ui/panel"
-import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
+import { useList } from "@/components/ui/use-list"
 import { DayField } from "@/components/ui/when-field"
-import { copyEventAction } from "./actions"
+import type { CopyPreview } from "@/lib/workflows/event-file/queries/parts"
+import { partNames } from "@/lib/workflows/event-file/rules/part-names"
+import { copyEventAction, previewCopyAction } from "./actions"
 
-/** Creates an event with the settings and groups of another one, without its people and meetings. */
-export function CopyEvent({ event }: { event: { id: string; title: string } }) {
-  const t = useTranslations("events")
-  const words = useRefusalWords()
-  const router = useRouter()
-  const form = useId()
-  const [open, setOpen] = useState(false)
-  const { run, busy, refusal, clear } = useAction(copyEventAction, {
-    done: t("copy.done"),
-    quiet: true,
-    onDone: ({ eventId }) => router.push(`/events/${eventId}/settings`),
-  })
-
-  function submit(submitted: FormEvent<HTMLFormElement>) {
-    submitted.preventDefault()
-    const given = new FormData(submitted.currentTarget)
-    const text = (name: string) => String(given.get(name))
-    void run({ eventId: event.id, title: text("title"), startsOn: text("startsOn"), endsOn: text("endsOn") })
-  }
-
-  function close() {
-    clear()
-    setOpen(false)
-  }
-
+function WhatComesAlong({ preview }: { preview: CopyPreview }) {
+  const t = useTranslations("eventFile")
+  const list = useList()
   return (
     <>
-      <Button size="sm" aria-label={t("copy.label", { title: event.title })} onClick={() => setOpen(true)}>
+      <dl className="m-0 grid grid-cols-[auto_1fr] gap-x-3 gap-y-2">
+        <dt className="font-bold">{t("along")}</dt>
+        <dd className="m-0">{list([t("settings"), ...partNames(preview.along, t)])}</dd>
+        <dt className="font-bold">{t("behind")}</dt>
+        <dd className="m-0">{list(partNames(preview.behind, t)) || "—"}</dd>
+      </dl>
+      {(["restored", "relocated"] as const)
+        .filter((key) => preview[key].length > 0)
+        .map((key) => (
+          <p key={key} className="m-0">
+            {t(key, { titles: list([...preview[key]]) })}
+          </p>
+        ))}
+    </>
+  )
+}
+
+/** Makes the next session from the plan of an event, after saying what comes along. */
+export function CopyEvent({ event }: { event: { id: string; title: string } }) {
+  const t = useTranslations("events")
+  const router = useRouter()
+  const [preview, setPreview] = useState<CopyPreview | null>(null)
+  const { run, busy } = useAction(previewCopyAction, { onDone: setPreview, previews: true })
+  return (
+    <>
+      <Button
+        size="sm"
+        busy={busy}
+        aria-label={t("copy.label", { title: event.title })}
+        onClick={() => run({ eventId: event.id })}
+      >
         {t("copy.do")}
       </Button>
-      <Dialog
-        open={open}
-        onClose={close}
-        title={t("copy.title")}
-        lead={t("copy.lead", { title: event.title })}
-        footer={
-          <>
-            <Button onClick={close}>{t("cancel")}</Button>
-            <Button tone="primary" type="submit" form={form} busy={busy}>
-              {t("copy.make")}
-            </Button>
-          </>
-        }
-      >
-        <form id={form} onSubmit={submit} className="grid gap-4 sm:grid-cols-2">
-          {refusal ? (
-            <div className="sm:col-span-2">
-              <Callout tone="seal" title={words(refusal)} />
-            </div>
-          ) : null}
-          <TextField className="sm:col-span-2" name="title" label={t("field.title")} required maxLength={120} />
-          <DayField name="startsOn" endField="endsOn" label={t("field.startsOn")} required />
-          <DayField name="endsOn" label={t("field.endsOn")} required />
-        </form>
-      </Dialog>
+      {preview ? (
+        <Dialog
+          open
+          onClose={() => setPreview(null)}
+          title={t("copy.title")}
+          lead={t("copy.lead", { title: event.title })}
+        >
+          <ActionForm
+            action={copyEventAction}
+            fixed={{ eventId: event.id }}
+            submit={t("copy.make")}
+            done={t("copy.done")}
+            onDone={({ eventId }) => router.push(`/events/${eventId}/readiness`)}
+          >
+            <TextField name="title" label={t("field.title")} required maxLength={120} />
+            <DayField
+              name="startsOn"
+              label={t("field.startsOn")}
+              hint={t("copy.startsOnHint")}
+              defaultValue={preview.startsOn}
+              required
+            />
+            <WhatComesAlong preview={preview} />
+          </ActionForm>
+        </Dialog>
+      ) : null}
     </>
   )
 }

@@ -7,12 +7,11 @@ import { LinkButton } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
 import { useList } from "@/components/ui/use-list"
-import { DayField } from "@/components/ui/when-field"
 import { pick } from "@/lib/kernel/pick"
 import type { ImportedEvent } from "@/lib/workflows/event-file/store/import"
 import { importEventAction } from "./actions"
 
-/** Makes an event of an event file: as it was, or as the plan for another time. */
+/** Makes an event of an event file, as it was. */
 export function ImportEvent() {
   const t = useTranslations("events.file")
   const list = useList()
@@ -28,7 +27,6 @@ export function ImportEvent() {
         onDone={setMade}
       >
         <TextField name="file" type="file" accept=".zip,.json" label={t("title")} hint={t("largeHint")} required />
-        <DayField name="startsOn" label={t("startsOn")} hint={t("startsOnHint")} />
         <TextField name="title" label={t("newTitle")} maxLength={120} />
       </FormDialog>
       {made ? (
@@ -44,7 +42,6 @@ export function ImportEvent() {
         >
           <p className="m-0">{t("imported", pick(made, ["people", "meetings", "tasks", "startsOn"]))}</p>
           {made.renamed.length > 0 ? <p>{t("renamed", { names: list(made.renamed) })}</p> : null}
-          {made.reseated.length > 0 ? <p>{t("reseated", { titles: list(made.reseated) })}</p> : null}
         </Dialog>
       ) : null}
     </>

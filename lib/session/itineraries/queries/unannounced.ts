@@ -27,7 +27,13 @@ export async function unannouncedIn(
     instant !== null && toMinutes(new Date(instant)) === minutes
   const changed = scheduledOf(meetings).filter(({ id, from, to, roomId }) => {
     const announced = published.get(id)
-    return !announced || announced.cancelled || announced.roomId !== roomId || !isAt(announced.startsAt, from) || !isAt(announced.endsAt, to)
+    return (
+      !announced ||
+      announced.cancelled ||
+      announced.roomId !== roomId ||
+      !isAt(announced.startsAt, from) ||
+      !isAt(announced.endsAt, to)
+    )
   })
   return new Set(changed.map(({ id }) => id))
 }

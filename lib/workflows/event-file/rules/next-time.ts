@@ -34,10 +34,16 @@ function changeOf(column: NamedColumn, days: number, zone: string): ((value: unk
   return moved
 }
 
-/** The plan for another time: moved by whole weeks, so that every meeting keeps its weekday, to the start nearest to `startsOn`. */
-export function forNextTime(declared: Tables, given: FileTables, { startsOn, title }: NextTime, now: Date): FileTables {
+/** The plan for another time: moved to `startsOn` exactly, or else by whole weeks, so that every meeting keeps its weekday. */
+export function forNextTime(
+  declared: Tables,
+  given: FileTables,
+  { startsOn, title, exactly }: NextTime,
+  now: Date,
+): FileTables {
   const { zone = "UTC", startsOn: before = startsOn } = given.Event[0] ?? {}
-  const days = 7 * Math.round((Date.parse(startsOn) - Date.parse(before)) / (7 * 86_400_000))
+  const apart = (Date.parse(startsOn) - Date.parse(before)) / 86_400_000
+  const days = exactly ? apart : 7 * Math.round(apart / 7)
   const working = idsWithWork(declared, given)
   const leaves = (table: Table, row: AnyRow): boolean => Boolean(table.staysBehind?.(row)) && !working.has(row.id)
   const plan = planRows(declared, given, leaves)

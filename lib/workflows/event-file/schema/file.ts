@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { calendarDay } from "@/lib/core/events/schema"
+import { calendarDay, eventDetails, oneEventInput } from "@/lib/core/events/schema"
 import { officeSettings } from "@/lib/core/office/schema"
 import { fileTables } from "./tables"
 
@@ -25,6 +25,8 @@ export const nextTime = z.object({
   startsOn: z.union([z.literal(""), calendarDay]).default(""),
   title: z.string().trim().max(120).default(""),
 })
-export type NextTime = z.output<typeof nextTime>
-export const importEventInput = nextTime.extend({ file: z.file() })
+/** `exactly`: it begins on that very day, and not on the nearest that keeps the weekdays. */
+export type NextTime = z.output<typeof nextTime> & { readonly exactly?: true }
+export const importEventInput = nextTime.pick({ title: true }).extend({ file: z.file() })
+export const copyEventInput = oneEventInput.extend({ title: eventDetails.shape.title, startsOn: calendarDay })
 export const exportEventInput = z.object({ eventId: z.string(), personal: z.enum(["yes", "no"]).default("yes") })

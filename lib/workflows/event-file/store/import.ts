@@ -1,4 +1,6 @@
+import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { bodyOfEvent } from "@/lib/core/directory/queries/bodies"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { isCopyShared } from "@/lib/core/events/store/create"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
@@ -18,12 +20,13 @@ import { newId } from "@/lib/platform/new-id"
 import { AFTER_COPY } from "@/lib/workflows/nouns/answers/after-copy"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
+import { eventToCopy, plannedRows, rowsToCopy } from "../queries/parts"
 import { readEventFile } from "../queries/unpack"
 import { forNextTime } from "../rules/next-time"
 import { rowsIn } from "../rules/read"
 import { withNewIds } from "../rules/rewrite"
 import { signedFromFile } from "../rules/signed"
-import type { EventFile, NextTime } from "../schema/file"
+import type { copyEventInput, EventFile, NextTime } from "../schema/file"
 import { FILE_TABLES, type FileTables } from "../schema/tables"
 
 /**
@@ -128,18 +131,13 @@ export type ImportedEvent = {
  * Makes a new event of a file, in one transaction. Nobody is sent anything. Rooms that are taken show as conflicts. Refusals:
  * not_allowed, event_file_wrong.
  */
-export const importEvent = (actor: Actor, file: EventFile, { startsOn, title }: NextTime, now: Date) =>
+export const importEvent = (actor: Actor, file: Pick<EventFile, "tables">, next: NextTime, now: Date) =>
   ledgerTransaction<ImportedEvent, Refusal>(async (tx) => {
     if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
-    const {
-      known,
-      renamed,
-      tables: matched,
-    } = await matchExisting(
-      tx,
-      actor,
-      startsOn ? forNextTime(TABLES, file.tables, { startsOn, title }, now) : file.tables,
-    )
+    const { startsOn, title } = next
+    const planned = startsOn ? await plannedRows(tx, actor, file.tables) : null
+    const taken = planned ? forNextTime(TABLES, planned.tables, next, now) : file.tables
+    const { known, renamed, tables: matched } = await matchExisting(tx, actor, taken)
     const tables = withNewIds(matched, known, newId)
     const given = tables.Event[0] as FileTables["Event"][number]
     const event = {
@@ -165,6 +163,9 @@ export const importEvent = (actor: Actor, file: EventFile, { startsOn, title }: 
     if (tables.MeetingState.length === 0) await deriveStates(tx, event.id)
     if (event.kind !== "visit" && (await isCopyShared(tx, file.tables.Event[0]?.id ?? "")))
       await tx.event.update({ where: { id: event.id }, data: { shared: true } })
+    const source = planned?.source
+    const body = source && (await bodyOfEvent(source.id, tx))
+    if (body) await tx.event.update({ where: { id: event.id }, data: { bodyId: body.id } })
     if (actor.kind === "user") await tx.eventMember.create({ data: { eventId: event.id, userId: actor.id } })
     const opened = await openMeetings(tx, actor, event.id)
     if (!opened.ok) return opened
@@ -188,12 +189,22 @@ export const importEvent = (actor: Actor, file: EventFile, { startsOn, title }: 
     }
     await writeAudit(tx, actor, {
       eventId: event.id,
-      action: "event.import",
+      action: source ? "event.copy" : "event.import",
       subject: { kind: "event", id: event.id, title: event.title },
-      after,
+      after: { ...after, ...(source && { copiedFrom: source.title }) },
     })
     return accept({ ...after, eventId: event.id, renamed, reseated: reseated.value })
   })
+
+/** Makes the next session from the plan of an event. Refusals: no_such_event, and those of `importEvent`. */
+export async function copyEvent(
+  actor: Actor,
+  { eventId, ...next }: z.output<typeof copyEventInput>,
+  now: Date,
+): Promise<Outcome<ImportedEvent>> {
+  const source = await eventToCopy(actor, eventId)
+  return source.ok ? importEvent(actor, { tables: await rowsToCopy(eventId) }, { ...next, exactly: true }, now) : source
+}
 
 /** Reads and imports what a browser has sent. */
 export async function uploadEvent(

@@ -2,7 +2,7 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { setEventBody } from "@/lib/core/directory/store/event-people"
 import { visibleEvents } from "@/lib/core/events/queries/list"
-import { copyEvent, createEvent } from "@/lib/core/events/store/create"
+import { createEvent } from "@/lib/core/events/store/create"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { itemPath } from "@/lib/follow-up/follow-up/schema/item"
 import { openItemAs } from "@/lib/follow-up/follow-up/store/items"
@@ -28,6 +28,13 @@ import { lineSubject, onLine } from "./open"
 export type Become = { readonly href: string; readonly isMade: boolean }
 type Tie = Become & { readonly madeEventId?: string; readonly madeRoundId?: string }
 
+/** Makes the next session from the plan of an event. That reaches through all nouns, so the caller supplies it. */
+type CopyEvent = (
+  actor: UserActor,
+  input: { eventId: string; title: string; startsOn: string },
+  now: Date,
+) => Promise<Outcome<{ eventId: string }>>
+
 /** The longest title of a round. */
 const ROUND_TITLE = 60
 
@@ -43,8 +50,14 @@ async function makeMeeting(actor: UserActor, line: StandingLine, now: Date): Pro
   )
 }
 
-/** A session takes the settings, delegations and checkers of its body's last one. Refuses line_needs_day. */
-async function makeSession(tx: Tx, actor: UserActor, line: StandingLine): Promise<Outcome<Tie>> {
+/** A session is a copy of its body's last one. Refuses line_needs_day. */
+async function makeSession(
+  tx: Tx,
+  actor: UserActor,
+  line: StandingLine,
+  now: Date,
+  copyEvent: CopyEvent,
+): Promise<Outcome<Tie>> {
   const { title, bodyId, span } = line
   if (span !== "day") return refuse({ code: "line_needs_day" })
   const { from: startsOn, until: endsOn } = periodOfLine(line)
@@ -53,7 +66,7 @@ async function makeSession(tx: Tx, actor: UserActor, line: StandingLine): Promis
     orderBy: { startsOn: "desc" },
   })
   const made = last
-    ? await copyEvent(actor, { eventId: last.id, title, startsOn, endsOn })
+    ? await copyEvent(actor, { eventId: last.id, title, startsOn }, now)
     : await createEvent(actor, { title, shortTitle: "", startsOn, endsOn, zone: (await officeSettingsOf(tx)).zone })
   if (!made.ok) return made
   const { eventId } = made.value
@@ -91,7 +104,12 @@ const madeAlready = ({ made }: StandingLine): Outcome<Become> =>
  * Makes a line the meeting, session or round that it plans. Each is made by its own store in its own transaction, while the plans
  * are locked. Should tying it to the line fail, the line still finds it by its body or title. Refusals: line_settled, and those of the stores.
  */
-export const makeLine = (actor: UserActor, { lineId }: z.output<typeof oneLineInput>, now: Date) =>
+export const makeLine = (
+  actor: UserActor,
+  { lineId }: z.output<typeof oneLineInput>,
+  now: Date,
+  copyEvent: CopyEvent,
+) =>
   onLine<Become>(actor, lineId, now, async (tx, line) => {
     if (!isUnmade(line)) return madeAlready(line)
     if (line.kind === "work" || line.kind === "topic") return refuse({ code: "changed_meanwhile" })
@@ -99,7 +117,7 @@ export const makeLine = (actor: UserActor, { lineId }: z.output<typeof oneLineIn
       line.kind === "meeting"
         ? await makeMeeting(actor, line, now)
         : line.kind === "session"
-          ? await makeSession(tx, actor, line)
+          ? await makeSession(tx, actor, line, now, copyEvent)
           : await makeRound(tx, actor, line, now)
     if (!made.ok || !made.value.isMade) return made
     const { href, isMade, ...tie } = made.value

@@ -268,7 +268,7 @@ test("the file of an event gives the same findings on an empty installation", as
   await pressButton(page, "导入活动")
   await page.getByRole("dialog").locator("[name=file]").setInputFiles(file)
   await lookAt(page, "event-import")
-  await sendDialog(page, { startsOn: "2028-01-11", title: "下一次会议" })
+  await sendDialog(page, { title: "下一次会议" })
   await page.getByRole("dialog", { name: "下一次会议" }).waitFor()
   await lookAt(page, "event-imported")
 }, 300_000)

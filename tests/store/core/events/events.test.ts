@@ -3,7 +3,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { eventsOf } from "@/lib/core/events/queries/list"
 import { eventAdministration } from "@/lib/core/events/queries/settings"
 import { eventSettings } from "@/lib/core/events/schema"
-import { copyEvent, createEvent } from "@/lib/core/events/store/create"
+import { createEvent } from "@/lib/core/events/store/create"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { putMember, removeMember } from "@/lib/core/events/store/members"
 import { deleteEvent, setArchived } from "@/lib/core/events/store/remove"
@@ -48,25 +48,6 @@ describe("making events", () => {
     })
     expect(await createEvent(actor(VISITORS.idle_clerk.id, "CLERK"), details)).toMatchObject({
       refusal: { code: "not_allowed" },
-    })
-  })
-
-  it("copies customs and groups, but neither people nor meetings", async () => {
-    await updateSettings(organiser, eventId, eventSettings.parse({ evenRule: "E2", contactName: "周海燕" }))
-    const made = idOf(await copyEvent(organiser, { eventId, title: "第三次会议", ...days }))
-    const found = await eventAdministration(organiser, made)
-    expect(found?.event.settings).toMatchObject({ evenRule: "E2", contactName: "周海燕" })
-    expect(found?.contents).toEqual({
-      people: 0,
-      groups: 1,
-      meetings: 0,
-      seatingPlans: 0,
-      notices: 0,
-      tasks: 0,
-      versions: 0,
-    })
-    expect(await copyEvent(stranger, { eventId, title: "偷来的", ...days })).toMatchObject({
-      refusal: { code: "no_such_event" },
     })
   })
 })

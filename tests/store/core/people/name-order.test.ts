@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import { eventSettings } from "@/lib/core/events/schema"
-import { copyEvent } from "@/lib/core/events/store/create"
 import { updateSettings } from "@/lib/core/events/store/update"
 import { nameOrderFor } from "@/lib/core/people/queries/name-order"
 import { rosterFor } from "@/lib/core/people/queries/roster"
@@ -8,6 +7,7 @@ import { createParticipant } from "@/lib/core/people/store/edit"
 import { setSortAs, setStrokes } from "@/lib/core/people/store/name-order"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { copyEvent } from "@/lib/workflows/event-file/store/import"
 import { freshDatabase } from "@/tests/support/database"
 import { makeEvent, makeUser, person } from "./office"
 
@@ -99,11 +99,15 @@ describe("the order of names of an event", () => {
     })
   })
 
-  it("is copied to the next event with its characters, without its people", async () => {
-    const copied = await copyEvent(organiser, { eventId, title: "下次", startsOn: "2028-01-12", endsOn: "2028-01-15" })
+  it("is copied to the next event with its characters", async () => {
+    const copied = await copyEvent(
+      organiser,
+      { eventId, title: "下次", startsOn: "2028-01-12" },
+      new Date("2027-06-01"),
+    )
     if (!copied.ok) throw new Error(copied.refusal.code)
     const settings = (await nameOrderFor(organiser, copied.value.eventId))?.event.settings
-    expect(settings).toMatchObject({ strokeOverrides: { 𰻝: { strokes: "111" } }, sortAs: {} })
+    expect(settings).toMatchObject({ strokeOverrides: { 𰻝: { strokes: "111" } } })
   })
 
   it("keeps a published order, whoever has no number last, and says so", async () => {

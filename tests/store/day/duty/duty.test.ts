@@ -96,13 +96,14 @@ test("a shift that nobody takes rings and stays; taking it needs the note and th
   expect(codeOf(await writeShiftNote(byLink(first.holderId), note, evening))).toBe("shift_not_held")
 })
 
-test("next year's event goes on from this year's counts", async () => {
+test("next year's event has this year's shifts, and goes on from this year's counts", async () => {
   const { event, eventId, organiser } = await sessionOnDuty()
+  const before = await dutyFactsOf(event)
   const file = await exportEvent(organiser, eventId, { personalData: true, packed: false }, EVE)
   const clone = accepted(
     await uploadEvent(organiser, file?.bytes ?? new Uint8Array(), { startsOn: "2028-01-12", title: "" }, EVE),
   )
   const facts = await dutyFactsOf({ ...event, id: clone.eventId })
-  expect(facts.shifts).toEqual([])
-  expect([...dutyLedger(facts, "staff").values()]).toEqual([...dutyLedger(await dutyFactsOf(event), "staff").values()])
+  expect(facts.shifts).toHaveLength(before.shifts.length)
+  expect([...dutyLedger({ ...facts, shifts: [] }, "staff").values()]).toEqual([...dutyLedger(before, "staff").values()])
 })

@@ -1,13 +1,16 @@
 import { expect, test } from "vitest"
-import { copyEvent } from "@/lib/core/events/store/create"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { behindLines, previewCopy } from "@/lib/workflows/event-file/queries/parts"
 import { nextTime } from "@/lib/workflows/event-file/schema/file"
+import { NAMED_TABLES } from "@/lib/workflows/event-file/schema/named-tables"
 import { exportEvent } from "@/lib/workflows/event-file/store/export"
-import { uploadEvent } from "@/lib/workflows/event-file/store/import"
+import { copyEvent, uploadEvent } from "@/lib/workflows/event-file/store/import"
+import words from "@/messages/zh-CN/workflows/eventFile.json"
 import { freshDatabase } from "@/tests/support/database"
 import { lateDesk } from "../late-change/desk"
-import { accepted, NOW } from "../publishing/flow"
+import { accepted, codeOf, NOW } from "../publishing/flow"
+import { at } from "../publishing/session"
 
 freshDatabase()
 const title = "云溪县第十九届人民代表大会第三次会议"
@@ -57,6 +60,93 @@ test("next year's copy starts clean after late changes, with its checker, short 
   expect(next).toMatchObject({ title, people: 5, reseated: ["第一次全体会议"] })
   expect(await startOf(next.eventId)).toMatchObject({ ...kept, tasks: before.tasks, seated: before.seated })
 
-  const empty = accepted(await copyEvent(organiser, { eventId, title, startsOn: "2029-01-10", endsOn: "2029-01-11" }))
-  expect(await startOf(empty.eventId)).toMatchObject(kept)
+  const pressed = accepted(await copyEvent(organiser, { eventId, title, startsOn: "2029-01-10" }, NOW))
+  expect(await startOf(pressed.eventId)).toMatchObject({ ...kept, tasks: before.tasks, seated: before.seated })
+  const { along, behind } = accepted(await previewCopy(organiser, { eventId }, NOW))
+  expect([along, behind].map((parts) => parts.find(({ table }) => table === "Participation")?.count)).toEqual([5, 1])
 }, 60_000)
+
+test("one press copies people, meetings, duty, needs and the body as it has said, at the times before a late change", async () => {
+  const { session, idOf, asked, confirm } = await lateDesk()
+  const { eventId, organiser, clerk, outsider, debate } = session
+  const { id: bodyId } = await db().body.create({ data: { name: "县人民代表大会", kind: "congress" } })
+  await db().event.update({ where: { id: eventId }, data: { bodyId } })
+  const hours = { startsAt: at("2027-01-13", "18:00"), endsAt: at("2027-01-14", "08:00") }
+  const held = { holderId: idOf("周海燕"), takenAt: hours.startsAt, note: "一切正常" }
+  await db().dutyShift.create({ data: { eventId, role: "staff", plannedAs: "workday", ...hours, ...held } })
+  await db().bedNeed.create({
+    data: { participationId: idOf("王伟"), arrivesOn: "2027-01-12", leavesOn: "2027-01-14" },
+  })
+  for (const from of ["15:00", "16:00"])
+    accepted(await confirm(asked({ what: "time", meetingId: debate, day: "2027-01-13", from }), { publish: false }))
+
+  const preview = accepted(await previewCopy(organiser, { eventId }, NOW))
+  expect(preview).toMatchObject({ startsOn: "2028-01-12", restored: ["代表团审议"], relocated: [] })
+  const countsOf = (parts: typeof preview.along) => Object.fromEntries(parts.map(({ table, count }) => [table, count]))
+  expect(countsOf(preview.along)).toMatchObject({ Body: 1, Participation: 5, Meeting: 2, DutyShift: 1, BedNeed: 1 })
+  expect(countsOf(preview.behind)).toMatchObject({ LateChange: 2, Notice: 1, PlanVersion: 1 })
+
+  const input = { eventId, title, startsOn: "2028-01-11" }
+  const refused = [
+    await copyEvent(clerk, input, NOW),
+    await copyEvent(outsider, input, NOW),
+    await previewCopy(outsider, input, NOW),
+  ]
+  expect(refused.map(codeOf)).toEqual(["not_allowed", "no_such_event", "no_such_event"])
+  const made = accepted(await copyEvent(organiser, input, NOW))
+  expect(accepted(await previewCopy(organiser, made, NOW)).along).toEqual(preview.along)
+  const where = { eventId: made.eventId }
+  expect(await db().event.findUnique({ where: { id: made.eventId } })).toMatchObject({ bodyId, endsOn: "2028-01-12" })
+  expect(await db().meeting.findFirst({ where: { ...where, title: "代表团审议" } })).toMatchObject({
+    startsAt: at("2028-01-11", "14:30"),
+    endsAt: at("2028-01-11", "17:00"),
+  })
+  expect(await db().dutyShift.findMany({ where })).toMatchObject([
+    { startsAt: at("2028-01-11", "18:00"), takenAt: null, note: "" },
+  ])
+  expect(await db().bedNeed.findMany({ where: { participation: where } })).toMatchObject([{ arrivesOn: "2028-01-10" }])
+
+  await db().meeting.update({ where: { id: debate }, data: { startsAt: at("2027-01-13", "16:15") } })
+  expect(accepted(await previewCopy(organiser, { eventId }, NOW)).restored).toEqual([])
+}, 60_000)
+
+test("an export names what stays behind, with its counts and nothing of another event", async () => {
+  const [{ session }, { session: other }] = [await lateDesk(), await lateDesk()]
+  const { eventId, opening, organiser } = session
+  const { id: bodyId } = await db().body.create({ data: { name: "镇人民代表大会", kind: "congress" } })
+  await db().event.update({ where: { id: eventId }, data: { bodyId } })
+  const { id: intakeId } = await db().suggestionIntake.create({
+    data: { eventId, bodyId, title: "二次会议", year: 2027, kind: "session" },
+  })
+  const suggestion = { intakeId, kind: "suggestion", state: "draft", title: "关于河道清淤的建议" }
+  await db().suggestion.createMany({ data: [suggestion, suggestion, suggestion] })
+  const { id: placeId } = await db().place.create({ data: { name: "机关" } })
+  const ride = {
+    fromId: placeId,
+    toId: placeId,
+    shape: "ONE_WAY",
+    at: NOW,
+    createdAt: NOW,
+    originKind: "form",
+    state: "WAITING",
+  }
+  const request = { ...ride, askedById: organiser.id, askedByName: organiser.name }
+  await db().carRequest.createMany({
+    data: [
+      { ...request, meetingId: opening, payerEventId: eventId },
+      { ...request, payerEventId: eventId },
+      { ...request, meetingId: other.opening },
+    ],
+  })
+  expect(await behindLines(eventId, true, "zh-CN")).toEqual([
+    expect.stringMatching(/所属机构 1、.*用车申请 2、议案建议 3。/),
+  ])
+  expect(await behindLines(other.eventId, false, "zh-CN")).toEqual([
+    expect.not.stringMatching(/所属机构|议案建议/),
+    expect.stringContaining("通知 1"),
+  ])
+}, 60_000)
+
+test("every table of an event has a name in these lists, or is declared a detail", () => {
+  expect(NAMED_TABLES.map(([name]) => name).sort()).toEqual(Object.keys(words.tables).sort())
+})

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { db } from "@/lib/platform/db"
+import { copyEvent } from "@/lib/workflows/event-file/store/import"
 import { callOffMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { standingOfYear } from "@/lib/workflows/year/queries/lines"
 import { yearPageData } from "@/lib/workflows/year/queries/page-data"
@@ -48,7 +49,8 @@ test("next year's plan is proposed, and its lines become a session, meetings and
   expect(twice.sort()).toEqual([0, 17])
   const lineOf = async (origin: string, moment = now) =>
     (await standingOfYear(actor, year, moment)).find((line) => line.origin === origin)
-  const make = async (origin: string) => accepted(await makeLine(actor, { lineId: (await lineOf(origin)).id }, now))
+  const make = async (origin: string) =>
+    accepted(await makeLine(actor, { lineId: (await lineOf(origin)).id }, now, copyEvent))
 
   await make("law session")
   expect((await lineOf("law session")).made).toMatchObject({
