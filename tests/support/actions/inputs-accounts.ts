@@ -37,7 +37,7 @@ export const accountInputs: Record<string, Trial> = {
   },
   createEventAction: { input: { ...details, zone: "Asia/Shanghai" }, allowedFor: MAKERS },
   previewCopyAction: { input: { eventId } },
-  copyEventAction: { input: { eventId, ...details } },
+  copyEventAction: { input: { eventId, title: details.title, startsOn: details.startsOn } },
   updateEventAction: { input: { eventId, details: { ...details, zone: "Asia/Shanghai" } } },
   updateSettingsAction: { input: { eventId, settings: eventSettings.parse({ evenRule: "E2" }) } },
   updateRulesAction: {

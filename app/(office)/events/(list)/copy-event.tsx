@@ -7,6 +7,7 @@ import { ActionForm } from "@/components/ui/action-form"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { TextField } from "@/components/ui/field"
+import { useToast } from "@/components/ui/toasts"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
 import { DayField } from "@/components/ui/when-field"
@@ -39,6 +40,8 @@ function WhatComesAlong({ preview }: { preview: CopyPreview }) {
 /** Makes the next session from the plan of an event, after saying what comes along. */
 export function CopyEvent({ event }: { event: { id: string; title: string } }) {
   const t = useTranslations("events")
+  const list = useList()
+  const tell = useToast()
   const router = useRouter()
   const [preview, setPreview] = useState<CopyPreview | null>(null)
   const { run, busy } = useAction(previewCopyAction, { onDone: setPreview, previews: true })
@@ -64,7 +67,10 @@ export function CopyEvent({ event }: { event: { id: string; title: string } }) {
             fixed={{ eventId: event.id }}
             submit={t("copy.make")}
             done={t("copy.done")}
-            onDone={({ eventId }) => router.push(`/events/${eventId}/readiness`)}
+            onDone={({ eventId, reseated }) => {
+              if (reseated.length > 0) tell(t("file.reseated", { titles: list(reseated) }))
+              router.push(`/events/${eventId}/readiness`)
+            }}
           >
             <TextField name="title" label={t("field.title")} required maxLength={120} />
             <DayField
