@@ -36,7 +36,8 @@ export const accountInputs: Record<string, Trial> = {
     guard: "token",
   },
   createEventAction: { input: { ...details, zone: "Asia/Shanghai" }, allowedFor: MAKERS },
-  copyEventAction: { input: { eventId, ...details } },
+  previewCopyAction: { input: { eventId } },
+  copyEventAction: { input: { eventId, title: details.title, startsOn: details.startsOn } },
   updateEventAction: { input: { eventId, details: { ...details, zone: "Asia/Shanghai" } } },
   updateSettingsAction: { input: { eventId, settings: eventSettings.parse({ evenRule: "E2" }) } },
   updateRulesAction: {
