@@ -21,6 +21,8 @@ export type Role = {
    * substitute is proposed for it, as for a helper.
    */
   readonly empty?: "allowed" | "usual"
+  /** Only a substitute is proposed for it, as for a report. Otherwise its line stays open until somebody is chosen. */
+  readonly personal?: boolean
   /** JSON that the way back needs beyond the two people. */
   readonly memo?: unknown
 }
@@ -75,11 +77,12 @@ export function staffAmong(people: readonly Participant[], { groupId }: Particip
 }
 
 /** Who takes a role over: whom the user chose, or else who is proposed. */
-export function successorOf({ absence, chosen }: Change, { key, successors, empty }: Role): Participant | null {
+export function successorOf({ absence, chosen }: Change, { key, successors, empty, personal }: Role): Participant | null {
   const wanted = chosen(key)
   if (wanted === "") return null
   const among = (id: string | undefined) => successors.find((other) => other.id === id)
-  return among(wanted) ?? among(absence?.substitute?.id) ?? (empty === "usual" ? null : (successors[0] ?? null))
+  const proposed = personal || empty === "usual" ? undefined : successors[0]
+  return among(wanted) ?? among(absence?.substitute?.id) ?? proposed ?? null
 }
 
 /** The line and the notices of a role that changes hands. */

@@ -36,6 +36,7 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, people:
         : t(`onChange.${role}`, { title: meeting.title }),
     ),
     successors: [...new Set([...near, ...free])],
+    personal: role === "SPEAK",
     memo: { inScope: named.includes(person.id), texts: textsOfRole(meeting, role) },
   }
 }
