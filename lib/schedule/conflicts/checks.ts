@@ -7,6 +7,7 @@ import { findConflicts } from "./rules/conflicts"
 import { curesOf } from "./rules/cures"
 import { unplannedMeals } from "./rules/meals/unplanned"
 import { meetingsIn } from "./rules/meetings-in"
+import { outOfCourse } from "./rules/order/course"
 import { type Prepared, prepare } from "./rules/prepare"
 import { CONFLICT_CHECKS, ruleOf } from "./rules/severity"
 import { findingSentence } from "./rules/words"
@@ -57,6 +58,16 @@ export const conflictChecks = defineChecks({
       atMost: finding.severity,
       cures: () => curesOf(finding, prepared),
     }))
+  },
+})
+
+export const courseChecks = detailChecks<PlanPart & EventPart>("occupancy", ["plan", "event"], {
+  out_of_course: {
+    severity: "warning",
+    area: "script",
+    mendedAt: "meetings",
+    find: ({ plan }) =>
+      outOfCourse(plan.meetings).map(({ meeting, other, how }) => ({ meeting, values: { how, other: other.title } })),
   },
 })
 

@@ -78,6 +78,8 @@ const ofPlan: Record<string, Fault> = {
     event.work.push(soundTask("busy", { leadDays: null, dueAt: iso((meeting.from ?? 0) + 1 + (n % 58)) }))
   },
   ordinal_out_of_turn: ({ plan }, n) => Object.assign(pick(plan.meetings.slice(1, 6), n), { title: "第八次全体会议" }),
+  out_of_course: ({ plan }, n) =>
+    Object.assign(pick(plan.meetings, n % 2 ? 1 : 4), item(n % 2 ? "宣布开幕" : "宣布闭幕", 5)),
   meal_not_planned({ plan }, n) {
     const starts = n % 2 ? [0, 270 + (n % 200)] : [420, 600 + (n % 60)]
     plan.meetings.push(...starts.map((after) => meetingAt(`late${after}`, "座谈", "OTHER", NINE + 2880 + after)))

@@ -35,14 +35,32 @@ const readingsOf = ({ title, agenda }: MeetingPlan) =>
 
 export const isDebate = ({ kind }: MeetingPlan): boolean => kindRules(kind).order === "debates"
 
+/** The plenary that first hears each report, by its subject. */
+function hearings(scheduled: readonly MeetingPlan[]): Map<string, MeetingPlan> {
+  const heardAt = new Map<string, MeetingPlan>()
+  for (const plenary of scheduled.filter(isPlenary).sort((a, b) => (b.from ?? 0) - (a.from ?? 0)))
+    for (const { subjects } of readingsOf(plenary)) for (const subject of subjects) heardAt.set(subject, plenary)
+  return heardAt
+}
+
+/** Each of these plenaries that votes on reports, with those that first hear them. The report on credentials is not one of them. */
+export function reportsVotedOn(plenaries: readonly MeetingPlan[]): { vote: MeetingPlan; plenary: MeetingPlan }[] {
+  const heardAt = [...hearings(plenaries)]
+  return plenaries.flatMap((vote) => {
+    const items = vote.agenda
+      .map(({ title }) => plain(title))
+      .filter((text) => /(表决|通过)(?!.*资格).*报告/.test(text))
+    const named = heardAt.filter(([subject]) => items.some((text) => text.includes(subject)))
+    return [...new Set(named.map(([, plenary]) => plenary))].map((plenary) => ({ vote, plenary }))
+  })
+}
+
 /**
  * Each of the `scheduled` debates with the plenaries that first hear the reports it names, in its own words or in those of its
  * heading among `all`.
  */
 export function reportsDebated(scheduled: readonly MeetingPlan[], all: readonly MeetingPlan[]) {
-  const heardAt = new Map<string, MeetingPlan>()
-  for (const plenary of scheduled.filter(isPlenary).sort((a, b) => (b.from ?? 0) - (a.from ?? 0)))
-    for (const { subjects } of readingsOf(plenary)) for (const subject of subjects) heardAt.set(subject, plenary)
+  const heardAt = hearings(scheduled)
   if (heardAt.size === 0) return []
   const headings = new Map(
     all.filter((meeting) => isDebate(meeting) && meeting.from === null).map((meeting) => [meeting.id, meeting]),

@@ -5,7 +5,7 @@ import { kindRules } from "@/lib/core/meetings/schema/kinds"
 const ABOUT_ELECTIONS = /选举(?:办法|工作|结果|事项|程序|须知|委员会|法)|选举产生的/g
 const NOMINATION = /(?:提名|酝酿|推荐|协商)[^，。；]*候选人|候选人[^，。；]*(?:提名|酝酿|推荐|协商)/
 
-const wordsOf = (meeting: MeetingPlan): string[] => [meeting.title, ...meeting.agenda.map((item) => item.title)]
+export const wordsOf = (meeting: MeetingPlan): string[] => [meeting.title, ...meeting.agenda.map((item) => item.title)]
 
 /** 提名、酝酿候选人: detected in the title or an agenda item. */
 export const isNomination = (meeting: MeetingPlan): boolean => wordsOf(meeting).some((words) => NOMINATION.test(words))
