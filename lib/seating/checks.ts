@@ -70,6 +70,13 @@ const ofMeeting = ({ meetingId, title, from }: SeatedMeeting, code: Code, data: 
   sentence: { key: `findings.${code}`, values },
 })
 
+/** A waiver of the order of a row holds as long as the same people are out of order on the same seats. */
+function membersOf(finding: SeatingFinding): Found["members"] {
+  const { code, participationIds: ids, seatIds } = finding
+  if (code === "rostrum_order") return { of: "", each: ids.map((id, at) => `${id} ${seatIds[at]}`) }
+  return "names" in finding ? { of: "", each: ids } : undefined
+}
+
 /** The seat checks of all meetings with a plan, and stages that changed after approval. */
 export const seatingChecks = defineChecks({
   noun: "seating",
@@ -82,7 +89,7 @@ export const seatingChecks = defineChecks({
       const found: Found<Code>[] = findings.map((finding) => ({
         ...ofMeeting(meeting, finding.code, finding),
         ...gravityOf(finding),
-        members: "names" in finding ? { of: "", each: finding.participationIds } : undefined,
+        members: membersOf(finding),
       }))
       if (!alarm) return found
       const { number, people, names } = alarm

@@ -36,8 +36,13 @@ export type Absence = {
 /** Somebody is called otherwise. Both have the same id. */
 export type Renaming = { readonly from: Named; readonly to: Named }
 
-/** How many name cards of a meeting have to be moved, made or taken away. `startsAt`: ISO instant. */
-export type CardsToMove = { readonly meetingId: string; readonly startsAt: string | null; readonly cards: number }
+/** How many name cards of a meeting have to be moved, made or taken away, and how many of them `onStage`. `startsAt`: ISO instant. */
+export type CardsToMove = {
+  readonly meetingId: string
+  readonly startsAt: string | null
+  readonly cards: number
+  readonly onStage: number
+}
 
 /** 临时变动 as the nouns see it. Nothing of it has been written yet. */
 export type Change = {

@@ -53,4 +53,4 @@ export async function lateChangeFor(
 
 /** Leaves out the complete resulting plan of each proposal, because its cards describe it. */
 const shown = (proposals: Proposals["proposals"]): ChangeProposal[] =>
-  proposals.map(({ seats: _, holds: __, reserves: ___, ...proposal }) => proposal)
+  proposals.map(({ seats: _, holds: __, reserves: ___, findings: ____, ...proposal }) => proposal)

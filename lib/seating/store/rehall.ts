@@ -56,3 +56,18 @@ export async function takeToHall(
   })
   return accept({ kept: moved.seats.length, unseated: moved.lost.length })
 }
+
+/** Empties the plan of a meeting that has gone to a room without a hall, locked and shared seats included. */
+export async function leaveHall(tx: Tx, actor: Actor, input: PlanInput): Promise<Outcome<null, SeatingRefusal>> {
+  const opened = await openPlan(tx, actor, input)
+  if (!opened.ok) return opened
+  const { plan } = opened.value
+  await tx.seatingPlan.updateMany({ where: { hallFromId: plan.id }, data: { hallFromId: null } })
+  const data = { hallFromId: null, ...planData({ ...plan, away: [] }, plan.settings, { holds: [], reserves: [] }) }
+  await tx.seatingPlan.update({ where: { id: plan.id }, data })
+  await tx.seatAssignment.deleteMany({ where: { planId: plan.id } })
+  await forgetSteps(tx, input.eventId, plan.id)
+  const unlocked = plan.seats.map((seat) => ({ ...seat, locked: false }))
+  await auditMoves(tx, actor, opened.value, "seating.clear", movesBetween(unlocked, []))
+  return accept(null)
+}

@@ -11,6 +11,7 @@ export type Judgement = {
   errors: number
   warnings: number
   codes: string[]
+  findings: readonly SeatingFinding[]
   /** The people and seats they concern. */
   people: ReadonlySet<string>
   seats: ReadonlySet<string>
@@ -63,6 +64,7 @@ export function judgeOf(plan: SortedOut, concerned: ReadonlySet<string>, asked: 
       errors,
       warnings: worse.length - errors,
       codes: [...new Set(worse.map((finding) => finding.code))],
+      findings: worse,
       people: new Set(worse.flatMap((finding) => finding.participationIds)),
       seats: new Set(worse.flatMap((finding) => finding.seatIds)),
     }

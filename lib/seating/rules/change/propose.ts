@@ -1,7 +1,7 @@
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import { inWalkingOrder } from "@/lib/core/venues/rules/walking-order"
 import type { HallGeometry } from "@/lib/core/venues/schema"
-import type { SeatHold, SeatReserve, SeatTaken } from "../../schema"
+import type { SeatHold, SeatingFinding, SeatReserve, SeatTaken } from "../../schema"
 import {
   type AreaChange,
   type AreaMethod,
@@ -30,6 +30,8 @@ export type WorkedProposal = ChangeProposal & {
   seats: readonly SeatTaken[]
   holds: readonly SeatHold[]
   reserves: readonly SeatReserve[]
+  /** Those that are new or worse. */
+  findings: readonly SeatingFinding[]
 }
 
 /** A proposal, and the revision of the plan it was worked out for. */
@@ -158,7 +160,7 @@ function proposal(
   areas: AreaChange[],
   lines: readonly Line[],
   concerned: ReadonlySet<string>,
-  { errors, warnings, codes }: Judgement,
+  { errors, warnings, codes, findings }: Judgement,
 ): WorkedProposal {
   const { geometry } = plan.input
   const cards: CardMove[] = []
@@ -182,6 +184,7 @@ function proposal(
     errors,
     warnings,
     findingCodes: codes,
+    findings,
     unseated: [...new Set(open)].filter((id) => !at.has(id) && !plan.out.has(id)),
     seats,
     holds: kept.holds,

@@ -107,7 +107,10 @@ export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
   }
   const holds = plan.holds.filter((hold) => at.has(hold.forParticipationId) && !broken.has(hold.seatId))
   const reserves = (plan.reserves ?? []).filter((kept) => !broken.has(kept.seatId))
-  return { before: plan, input, was, at, waiting, stageRows, reranked, ranks, broken, out, holds, reserves, problems }
+  // Their leave may have been entered already. What their empty seats break is still the doing of this change.
+  const left = [...out].filter((id) => was.has(id) && !attending.has(id))
+  const before = left.length === 0 ? plan : { ...plan, attendIds: [...plan.attendIds, ...left] }
+  return { before, input, was, at, waiting, stageRows, reranked, ranks, broken, out, holds, reserves, problems }
 }
 
 function changedInput(

@@ -17,3 +17,12 @@ export async function printedRecords(eventId: string, meetingId?: string, tx: Tx
     contents: contents === null ? null : printedFormat.open(contents),
   }))
 }
+
+/** Whose name cards have been printed, by the id of the meeting. Callers check permissions. */
+export async function printedCards(eventId: string, tx: Tx): Promise<Map<string, { stage: boolean; hall: boolean }>> {
+  const rows = await tx.$queryRaw<{ meetingId: string; stage: boolean; hall: boolean }[]>`
+    SELECT "meetingId", bool_or(contents->>'part' IS DISTINCT FROM 'hall') AS stage,
+      bool_or(contents->>'part' IS DISTINCT FROM 'stage') AS hall
+    FROM "PrintRecord" WHERE "eventId" = ${eventId} AND kind = 'name-cards' AND "meetingId" IS NOT NULL GROUP BY "meetingId"`
+  return new Map(rows.map(({ meetingId, ...parts }) => [meetingId, parts]))
+}

@@ -2,7 +2,6 @@ import { z } from "zod"
 import type { AnswerLine, CardsToMove, Change, Named, Responder, Said, Writing } from "@/lib/core/contracts/change"
 import { successorOf } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -10,6 +9,7 @@ import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
+import { printedCards } from "@/lib/session/documents/queries/prints"
 import { taskRecords } from "../queries/tasks"
 import { blankTask } from "../rules/task"
 import { taskRolesOf } from "./task-roles"
@@ -27,18 +27,30 @@ type CardTask = {
   readonly owner: Named | null
   readonly dueAt: Date | null
 }
-type Cause = { readonly subject: Named; readonly cards: readonly CardsToMove[]; readonly now: Date }
+type Cause = Pick<Change, "event" | "subject" | "cards" | "now">
+
+/** Only a card that has been printed can be moved. The others get their seats when they are printed. */
+async function printedAmong({ event, cards }: Cause, tx: Tx): Promise<CardsToMove[]> {
+  const printed = await printedCards(event.id, tx)
+  return cards.flatMap((line) => {
+    const { stage, hall } = printed.get(line.meetingId) ?? {}
+    const count = (stage ? line.onStage : 0) + (hall ? line.cards - line.onStage : 0)
+    return count > 0 ? { ...line, cards: count } : []
+  })
+}
 
 /**
  * One task for each person who has the cards of these meetings, due an hour before the first of them. Nobody has them: one task
  * without an owner. `heirs`: who takes over a task with the same change, by the id of the task.
  */
 async function cardTasksFor(
-  { subject: { name }, cards, now }: Cause,
+  cause: Cause,
   way: "move" | "restore",
   heirs: ReadonlyMap<string, Named | null>,
   tx: Tx,
 ): Promise<CardTask[]> {
+  const { subject, now } = cause
+  const cards = await printedAmong(cause, tx)
   const keyTasks = await tx.task.findMany({
     where: { kind: "NAME_CARDS", meetingId: { in: cards.map(({ meetingId }) => meetingId) } },
     select: { id: true, meetingId: true, owner: { select: { id: true, person: { select: { name: true } } } } },
@@ -50,7 +62,7 @@ async function cardTasksFor(
   return [...groupedBy(cards, ({ meetingId }) => ownerAt(meetingId)?.id).values()].map((own) => {
     const [{ meetingId } = { meetingId: "" }] = own
     const first = Math.min(...own.flatMap(({ startsAt }) => (startsAt ? Date.parse(startsAt) : [])))
-    const values = { name, meetings: own.length, cards: own.reduce((sum, line) => sum + line.cards, 0) }
+    const values = { name: subject.name, meetings: own.length, cards: own.reduce((sum, line) => sum + line.cards, 0) }
     const due = first - READY_BEFORE > now.getTime() ? first - READY_BEFORE : Math.max(now.getTime(), first)
     const dueAt = first === Infinity ? null : new Date(due)
     return { meetingId, title: say((t) => t(`onChange.cards.${way}`, values)), owner: ownerAt(meetingId), dueAt }
@@ -115,16 +127,12 @@ async function raise(
   return accept(ids)
 }
 
-/** A small meeting has no cards to move before they are printed. A session may have cards from elsewhere. */
-const hasCards = async (event: EventHead, tx: Tx): Promise<boolean> =>
-  !isSmallMeeting(event) || (await tx.printRecord.count({ where: { eventId: event.id, kind: "name-cards" } })) > 0
-
 /** The tasks for moving the name cards, and for putting them back. Keeps their ids. Whoever moves the cards at once needs none. */
 export const cardTasks: Responder = {
   title: () => say((t) => t("title")),
   page: "tasks",
   async answer(change, tx) {
-    if (change.cards.length === 0 || !(await hasCards(change.event, tx))) return { lines: [] }
+    if (change.cards.length === 0) return { lines: [] }
     const all = await cardTasksFor(change, "move", await heirsOf(change, tx), tx)
     const wanted = all.filter(({ meetingId }) => change.chosen(`cards ${meetingId}`) !== "")
     return {
@@ -140,7 +148,7 @@ export const cardTasks: Responder = {
     const dropped = await writeTasks({ tx, event, tasks, now }, actor, "task.delete", { drop })
     if (!dropped.ok) return dropped
     const untouched = !published && tasks.length > 0 && tasks.every(({ status }) => status === "OPEN")
-    const back = untouched || !(await hasCards(event, tx)) ? [] : await cardTasksFor(undoing, "restore", new Map(), tx)
+    const back = untouched ? [] : await cardTasksFor(undoing, "restore", new Map(), tx)
     const raised = await raise(undoing, back)
     return raised.ok ? accept({ ...saidOf(back, event.zone), kept: raised.value }) : raised
   },

@@ -1,6 +1,10 @@
+import type { AnswerLine } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { plainHall } from "@/lib/core/venues/queries/halls"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { usualHall } from "@/lib/core/venues/rules/usual-hall"
+import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Tx } from "@/lib/platform/db"
 import { situationsIn } from "@/lib/seating/queries/situation"
 import { planInOtherHall } from "@/lib/seating/rules/other-hall"
@@ -10,22 +14,42 @@ import type { Before } from "../rules/suppose"
 import { touchedOf } from "../rules/touched"
 import type { HallLine } from "../schema/lines"
 
+const say = wordsOf("lateChange")
+
+/** The hall that a room without one is offered, and the line that says so. Null: declined, or the room has no layout. */
+function offeredHall({ id, title }: MeetingPlan, room: RoomDto, wanted: (key: string) => boolean) {
+  const key = `seats ${id}`
+  const [usual] = room.layouts
+  const named = { title, room: room.name }
+  const line: AnswerLine = usual
+    ? { key, tone: "warning", ticked: wanted(key), words: say((t) => t("place.draw", { ...named, ...usual })) }
+    : { key, tone: "warning", words: say((t) => t("place.undrawn", named)) }
+  const description = usual && line.ticked ? usualHall(room.name, "", usual) : null
+  return { line, hall: description && { description, roomName: room.name } }
+}
+
 /**
  * The seats of meetings that go to another hall. Where every seat in use exists there too, people keep theirs; otherwise
- * everybody is seated again by the same settings.
+ * everybody is seated again by the same settings. `undrawn`: a line for each that goes to a room without a hall.
  */
 export async function hallLines(
   { event, participants, presence }: Before,
   moved: readonly MeetingPlan[],
+  { rooms, wanted }: { rooms: readonly RoomDto[]; wanted: (key: string) => boolean },
   tx: Tx,
-): Promise<HallLine[]> {
+): Promise<{ halls: HallLine[]; undrawn: AnswerLine[] }> {
   const situations = await situationsIn({ eventId: event.id, meetings: moved, participants, presence }, null, tx)
   const lines: HallLine[] = []
+  const undrawn: AnswerLine[] = []
   for (const situation of situations) {
     const { meeting, hall, plan, roomHallId } = situation
     if (!hall || !plan || plan.hallId === roomHallId) continue
     const about = { ...touchedOf(meeting), planId: plan.id }
-    const target = roomHallId === null ? null : await plainHall(roomHallId, tx)
+    const room = rooms.find(({ id }) => id === meeting.roomId)
+    if (!room || (roomHallId === null && plan.seats.length === 0)) continue
+    const offered = roomHallId === null ? offeredHall(meeting, room, wanted) : null
+    if (offered) undrawn.push(offered.line)
+    const target = roomHallId === null ? offered?.hall : await plainHall(roomHallId, tx)
     if (!target) {
       lines.push({ ...about, hall: "", anew: false, seated: 0, unseated: plan.seats.length })
       continue
@@ -41,5 +65,5 @@ export async function hallLines(
     const seated = situation.attendIds.length - result.unseated.length
     lines.push({ ...about, hall: target.roomName, anew: true, seated, unseated: result.unseated.length })
   }
-  return lines
+  return { halls: lines, undrawn }
 }

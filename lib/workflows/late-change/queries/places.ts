@@ -2,19 +2,15 @@ import type { AnswerLine, Named } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
+import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import type { RoomDto } from "@/lib/core/venues/schema"
 import { type Interval, toMinutes } from "@/lib/kernel/interval"
 import type { Sentence } from "@/lib/kernel/sentence"
 import { instantOf } from "@/lib/kernel/zoned"
 import { runAside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
 import { rearrangedWithoutRoom } from "@/lib/schedule/arrangement/queries/without-room"
-import { conflictPlanOf } from "@/lib/schedule/conflicts/queries/plan"
-import { findConflicts } from "@/lib/schedule/conflicts/rules/conflicts"
-import { planWith } from "@/lib/schedule/conflicts/rules/move-effect"
-import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
-import { findingSentence } from "@/lib/schedule/conflicts/rules/words"
-import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
 import { withFollowers } from "../rules/followers"
 import type { Before } from "../rules/suppose"
 import { touchedOf } from "../rules/touched"
@@ -30,6 +26,8 @@ type Found = {
   readonly meetings: readonly MeetingPlan[]
   /** The meetings that are offered to move along. */
   readonly offers: readonly AnswerLine[]
+  /** The meetings that go to a room without a hall. */
+  readonly undrawn: readonly AnswerLine[]
 }
 type Moved = {
   readonly meetings: readonly MeetingPlan[]
@@ -43,20 +41,17 @@ const say = wordsOf("lateChange")
 /** The desk's own part among the answers: the offer to move what follows a meeting. */
 export const FOLLOWERS = { noun: "late-change", title: () => say((t) => t("follow.title")) }
 
-/** Conflicts a page lists. */
-const LISTED = 5
-
 /**
- * Where meetings go when one gets another time or a room is lost, with their seats, and conflicts
- * that would be new. Null when there is no such meeting, room or day.
+ * Where meetings go when one gets another time or a room is lost, with their seats.
+ * Null when there is no such meeting, room or day.
  */
 export async function newPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Found | null> {
-  const { event, meetings: plans } = before
-  const plan = await conflictPlanOf(event, tx)
-  const subject = subjectOf(input.happened, plan)
+  const { meetings: plans } = before
+  const rooms = await plainRooms(tx)
+  const subject = subjectOf(input.happened, plans, rooms)
   const moved = subject && (await movedBy(before, input, now))
   if (!subject || !moved) return null
-  const roomOf = new Map(plan.rooms.map((room) => [room.id, roomTitle(room)]))
+  const roomOf = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
   const placeOf = ({ from, to, roomId }: MeetingPlan) => ({ from, to, roomId, room: roomOf.get(roomId ?? "") ?? "" })
   const places = moved.meetings.flatMap((meeting): PlaceLine[] => {
     const old = plans.find(({ id }) => id === meeting.id)
@@ -64,23 +59,22 @@ export async function newPlaces(before: Before, input: ChangeInput, now: Date, t
     const why = moved.why.get(meeting.id) ?? []
     return [{ ...touchedOf(meeting), revision: old.revision, was: placeOf(old), is: placeOf(meeting), why }]
   })
-  const prepared = prepare(planWith(plan, moved.meetings))
-  const known = new Set(findConflicts(plan).map(({ id }) => id))
-  const arising = findConflicts(prepared.plan, prepared).filter(({ id }) => !known.has(id))
+  const wanted = (key: string): boolean => input.answers[`${FOLLOWERS.noun}:${key}`] !== ""
+  const { halls, undrawn } = await hallLines(before, moved.meetings, { rooms, wanted }, tx)
   return {
-    lines: {
-      places,
-      nowhere: moved.nowhere,
-      halls: await hallLines(before, moved.meetings, tx),
-      conflicts: arising.slice(0, LISTED).map((finding) => findingSentence(finding, prepared)),
-    },
+    lines: { places, nowhere: moved.nowhere, halls },
+    undrawn,
     offers: moved.offers ?? [],
     subject,
     meetings: moved.meetings,
   }
 }
 
-function subjectOf(happened: WhatHappened, { meetings, rooms }: ConflictPlan): Found["subject"] | null {
+function subjectOf(
+  happened: WhatHappened,
+  meetings: readonly MeetingPlan[],
+  rooms: readonly RoomDto[],
+): Found["subject"] | null {
   if (happened.what === "time") {
     const meeting = meetings.find(({ id }) => id === happened.meetingId)
     return meeting ? { id: meeting.id, name: meeting.title } : null

@@ -3,6 +3,7 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import type { Tx } from "@/lib/platform/db"
+import type { SeatedMeeting } from "@/lib/seating/checks"
 import { changeInput } from "@/lib/seating/queries/change"
 import { situationsIn } from "@/lib/seating/queries/situation"
 import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
@@ -11,10 +12,13 @@ import { outOf } from "@/lib/seating/rules/change/sort-out"
 import { sharedChange } from "@/lib/seating/rules/shared-hall"
 import type { SeatingSituation } from "@/lib/seating/rules/situation"
 import { CHANGE_METHODS, type ChangeMethod, type SeatChange } from "@/lib/seating/schema/change"
+import { printedCards } from "@/lib/session/documents/queries/prints"
+import { fewestMoves, findingsOf } from "../rules/fewest"
 import { cardLines, nameIn, rowStrip } from "../rules/seat-lines"
 import { touchedOf } from "../rules/touched"
 import type { ChangeInput } from "../schema"
 import type { SeatsLine } from "../schema/lines"
+import type { SeatProblems } from "./problems"
 
 /** The meetings concerned, with people and presence as they would be. */
 type Ground = {
@@ -24,14 +28,20 @@ type Ground = {
 }
 type Seats = ChangeInput["seats"]
 
-/** How the seats of each meeting change. `chosen`: the solution by meeting id; `compared`: where all are worked out. */
+/** All but 重排, which never moves the fewest. */
+const GENTLE = CHANGE_METHODS.filter((method) => method !== "reseat")
+
+/**
+ * How the seats of each meeting change. `chosen`: the solution by meeting id; without one it is the recommended one, or once cards are
+ * printed, the one that moves the fewest. `compared`: where all are worked out.
+ */
 export async function seatsLines(
   event: EventHead,
   { meetings, participants, presence }: Ground,
   change: SeatChange,
   { chosen: wanted, compared }: { chosen: Seats; compared: string | null },
   tx: Tx,
-): Promise<{ seats: SeatsLine[]; solved: Map<string, SolvedPlan> }> {
+): Promise<{ seats: SeatsLine[]; solved: Map<string, SolvedPlan>; problems: SeatProblems }> {
   const situations = await situationsIn({ eventId: event.id, meetings, participants, presence }, null, tx)
   const nameOf = nameIn(participants)
   const changed = new Set(
@@ -40,9 +50,11 @@ export async function seatsLines(
   const concerned = outOf(change)
   const broken = new Set(change.broken)
   const solved = new Map<string, SolvedPlan>()
+  const printed = await printedCards(event.id, tx)
+  const problems: Record<keyof SeatProblems, SeatedMeeting[]> = { worse: [], excused: [] }
   const seats = situations.flatMap((situation): SeatsLine | [] => {
-    const { meeting, hall, plan } = situation
-    if (!hall || !plan) return []
+    const { meeting, hall, plan, roomHallId } = situation
+    if (!hall || !plan || (plan.seats.length === 0 && plan.hallId !== roomHallId)) return []
     const { hallFrom } = plan
     const theirs = hallFrom?.seats.some((seat) => concerned.has(seat.participationId) || broken.has(seat.seatId))
     if (hallFrom && changed.has(hallFrom.planId) && theirs) {
@@ -50,14 +62,23 @@ export async function seatsLines(
       return { ...touchedOf(meeting), planId: plan.id, follows, method: "none" as const, ...NO_CARDS }
     }
     const known = { ...situation, hall, plan }
-    const method = wanted[meeting.id] ?? "recommended"
-    const [chosen] = method === "none" ? [] : solutions(event, known, change, [method])
-    if (chosen) solved.set(plan.id, { revision: plan.revision, proposal: chosen })
+    const asked = { input: changeInput(known, event.settings), change }
+    const own = wanted[meeting.id] ?? (printed.has(meeting.id) ? null : "recommended")
+    const tried = own === "none" ? [] : solutions(known, asked, own ? [own] : GENTLE)
+    const chosen = own ? tried[0] : fewestMoves(asked, tried)
+    const method = own ?? chosen?.method ?? "recommended"
+    if (chosen) {
+      solved.set(plan.id, { revision: plan.revision, proposal: chosen })
+      const { worse, excused } = findingsOf(asked, chosen)
+      const about = { meetingId: meeting.id, title: meeting.title, from: meeting.from, alarm: null }
+      problems.worse.push({ ...about, findings: worse })
+      problems.excused.push({ ...about, findings: excused })
+    }
     const cards = chosen?.cards ?? []
     // A seat that nobody has is still closed.
     if (cards.length === 0 && method !== "none" && broken.size === 0) return []
     const drawn = { seats: plan.seats, geometry: hall.geometry }
-    const others = meeting.id === compared ? solutions(event, known, change, CHANGE_METHODS) : []
+    const others = meeting.id === compared ? solutions(known, asked, CHANGE_METHODS) : []
     return {
       ...touchedOf(meeting),
       planId: plan.id,
@@ -65,14 +86,13 @@ export async function seatsLines(
       method,
       cards: cardLines(cards, drawn, nameOf),
       strip: rowStrip(cards, drawn, nameOf),
-      findings: chosen ? chosen.errors + chosen.warnings : 0,
       others: others.map((proposal) => ({ method: proposal.method, cards: proposal.cards.length })),
     }
   })
-  return { seats, solved }
+  return { seats, solved, problems }
 }
 
-const NO_CARDS = { cards: [], strip: null, findings: 0, others: [] }
+const NO_CARDS = { cards: [], strip: null, others: [] }
 
 type Seated = SeatingSituation & {
   hall: NonNullable<SeatingSituation["hall"]>
@@ -84,13 +104,11 @@ type Seated = SeatingSituation & {
  * follows from the other.
  */
 function solutions(
-  event: EventHead,
-  situation: Seated,
-  change: SeatChange,
+  { plan, hall }: Seated,
+  { input, change }: Parameters<typeof findingsOf>[0],
   methods: readonly ChangeMethod[],
 ): WorkedProposal[] {
-  const { plan, hall } = situation
-  const { proposals } = proposeChange(changeInput(situation, event.settings), change, methods)
+  const { proposals } = proposeChange(input, change, methods)
   return proposals.filter((proposal) => sharedChange(plan, hall.geometry, proposal.cards, outOf(change)) === null)
 }
 

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto"
-import type { Change, EventState, Named } from "@/lib/core/contracts/change"
+import type { AnswerLine, Change, EventState, Named } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
+import type { Finding } from "@/lib/core/findings/schema"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
@@ -8,6 +9,7 @@ import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { db, type Tx } from "@/lib/platform/db"
 import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
 import type { SeatChange } from "@/lib/seating/schema/change"
+import { PROBLEMS } from "../rules/problems"
 import { type Before, NEWCOMER, NO_SEATS, suppose, type ToPerson } from "../rules/suppose"
 import { absenceOf, cardsToMove, meetingsOf, newChairs, stillToCome, touchedOf, withMeetings } from "../rules/touched"
 import type { ChangeInput, WhatHappened } from "../schema"
@@ -15,6 +17,7 @@ import type { AnswerPart, ChangeLines, PlacesLines } from "../schema/lines"
 import { askNouns, type GivenAnswer } from "./answers"
 import { brokenSeat } from "./broken-seat"
 import { FOLLOWERS, lostTime, newPlaces } from "./places"
+import { problemsOf } from "./problems"
 import { reprintLines, seatsLines } from "./seats-lines"
 
 export type WorkedOut = {
@@ -31,6 +34,8 @@ export type WorkedOut = {
   readonly beforeSeats: readonly GivenAnswer[]
   readonly afterSeats: readonly GivenAnswer[]
   readonly recastIds: string[]
+  /** The findings of the seats that the change waives. */
+  readonly excused: readonly Finding[]
   readonly read: KnownPlan
   readonly before: EventState
   readonly after: EventState
@@ -43,7 +48,10 @@ type Happening = Pick<Change, "meetings"> &
     readonly seats: SeatChange | null
     readonly places?: PlacesLines
     readonly offers?: AnswerPart
+    readonly undrawn?: readonly AnswerLine[]
   }
+
+const UNSOLVED = { solved: undefined, problems: { worse: [], excused: [] } }
 
 /** The people and meetings of an event as they are stored. `known`: the plan, if it has been read already. */
 export async function stateOf(
@@ -72,7 +80,7 @@ export async function workOut(
   const { read, state: before } = await stateOf(event, tx, known)
   const found = await happeningOf({ ...before, event }, input, now, tx)
   if (!found) return null
-  const { seats: seatChange, places, offers, ...happening } = found
+  const { seats: seatChange, places, offers, undrawn = [], ...happening } = found
   const { what } = input.happened
   const usual = { after: before, moved: [], absence: null, renaming: null, lostRoom: null, cards: [] }
   const asked = { what, event, now, before, ...usual, ...happening }
@@ -82,16 +90,18 @@ export async function workOut(
   const touched = new Set([...found.meetings, ...recast].map(({ id }) => id))
   const context = { ...after, meetings: after.meetings.filter(({ id }) => touched.has(id)) }
   const change = { ...(seatChange ?? NO_SEATS), chairs: newChairs(recast, before) }
-  const { seats, solved } = seatChange
+  const { seats, solved, problems } = seatChange
     ? await seatsLines(event, context, change, { chosen: input.seats, compared }, tx)
-    : { seats: what === "details" ? await reprintLines(event, context, found.subject.id, tx) : [], solved: undefined }
+    : { seats: what === "details" ? await reprintLines(event, context, found.subject.id, tx) : [], ...UNSOLVED }
   const seated = { ...asked, after, meetings: context.meetings, cards: cardsToMove(seats) }
   const afterSeats = await askNouns(seated, { beforeSeats: false, chosen: input.answers }, tx)
+  const { part, excused } = await problemsOf(seated, { read, seats: problems, first: undrawn }, tx)
+  const own = [...(part.lines.length > 0 ? [part] : []), ...(offers ? [offers] : [])]
   const lines: ChangeLines = {
-    ...(places ?? { places: [], halls: [], conflicts: [], nowhere: [] }),
+    ...(places ?? { places: [], halls: [], nowhere: [] }),
     meetings: context.meetings.map(touchedOf),
     seats,
-    answers: [...(offers ? [offers] : []), ...beforeSeats, ...afterSeats].map(({ by, title, lines }) => ({
+    answers: [...own, ...beforeSeats, ...afterSeats].map(({ by, title, lines }) => ({
       by,
       title,
       lines,
@@ -107,6 +117,7 @@ export async function workOut(
     beforeSeats,
     afterSeats,
     recastIds,
+    excused,
     read,
     before,
     after,
@@ -160,7 +171,7 @@ async function ofSeat(
 async function ofPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Happening | null> {
   const found = await newPlaces(before, input, now, tx)
   if (!found) return null
-  const { subject, meetings, lines, offers } = found
+  const { subject, meetings, lines, offers, undrawn } = found
   const slot = input.happened.what === "hall" ? lostTime(before, input.happened, now) : null
   return {
     subject: { ...subject, group: "" },
@@ -170,6 +181,7 @@ async function ofPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): 
     lostRoom: slot && { roomId: subject.id, slot },
     seats: null,
     places: lines,
+    undrawn,
     offers: { by: `${FOLLOWERS.noun}.followers`, title: FOLLOWERS.title(), lines: offers },
   }
 }
@@ -183,7 +195,7 @@ function digest({ seats, answers, meetings, places }: ChangeLines): string {
   ])
   const choices = answers.flatMap(({ by, lines }) =>
     lines
-      .filter(({ choice, ticked }) => choice || ticked !== undefined)
+      .filter(({ choice, ticked }) => by === PROBLEMS || choice || ticked !== undefined)
       .map(({ key, choice, ticked }) => [by, key, choice?.value, ticked]),
   )
   const moves = places.map(({ meetingId, revision, is: { from, to, roomId } }) => [

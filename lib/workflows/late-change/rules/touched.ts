@@ -86,4 +86,9 @@ export const withMeetings = (meetings: readonly MeetingPlan[], changed: readonly
 export const cardsToMove = (seats: readonly (MeetingTouched & Pick<SeatsLine, "cards">)[]): CardsToMove[] =>
   seats
     .filter(({ cards }) => cards.length > 0)
-    .map(({ meetingId, startsAt, cards }) => ({ meetingId, startsAt, cards: cards.length }))
+    .map(({ meetingId, startsAt, cards }) => ({
+      meetingId,
+      startsAt,
+      cards: cards.length,
+      onStage: cards.filter(({ from, to }) => (from ?? to)?.seatId.startsWith("stage/")).length,
+    }))

@@ -31,8 +31,6 @@ export type SeatsLine = MeetingTouched & {
   /** In walking order. */
   readonly cards: readonly CardLine[]
   readonly strip: RowStrip | null
-  /** New findings this solution would bring. */
-  readonly findings: number
   /** The other solutions, with their number of cards. */
   readonly others: readonly { readonly method: ChangeMethod; readonly cards: number }[]
 }
@@ -57,18 +55,17 @@ export type PlaceLine = MeetingTouched & {
 /** A seating plan that goes to another hall with its meeting. `anew`: everybody is seated again, not only carried over. */
 export type HallLine = MeetingTouched & {
   readonly planId: string
-  /** "": the new room has no drawn hall, so nobody has a seat. */
+  /** "": the new room has no drawn hall and gets none, so nobody has a seat. */
   readonly hall: string
   readonly anew: boolean
   readonly seated: number
   readonly unseated: number
 }
 
-/** What moving meetings brings: where they go, their seats, and conflicts that are new. */
+/** What moving meetings brings: where they go, and their seats. */
 export type PlacesLines = {
   readonly places: readonly PlaceLine[]
   readonly halls: readonly HallLine[]
-  readonly conflicts: readonly Sentence[]
   /** Meetings for which no place was found. */
   readonly nowhere: readonly MeetingTouched[]
 }

@@ -2,7 +2,9 @@ import { z } from "zod"
 import type { AnswerLine, Applying, Writing } from "@/lib/core/contracts/change"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { type GivenAnswer, RESPONDERS } from "../queries/answers"
+import { PROBLEMS } from "../rules/problems"
 import { cardsToMove } from "../rules/touched"
+import type { AnswerPart } from "../schema/lines"
 import type { Answered, ChangeRecord } from "../schema/record"
 
 /** What a record keeps of an answer: the lines that were acted on, without their choices. */
@@ -12,6 +14,19 @@ const stored = (lines: readonly AnswerLine[], kept: unknown) => ({
     .map(({ key, words, tone }) => ({ key, words, ...(tone && { tone }) })),
   kept: z.json().parse(JSON.parse(JSON.stringify(kept ?? null))),
 })
+
+/** The problems that were shown, for the record. None is left open there, for nobody has to settle it on the change's page. */
+export const storedProblems = (shown: readonly AnswerPart[]): Answered["answers"] =>
+  shown
+    .filter(({ by }) => by === PROBLEMS)
+    .map(({ by, title, lines }) => ({
+      by,
+      title,
+      ...stored(
+        lines.map((line) => ({ ...line, tone: "warning" })),
+        null,
+      ),
+    }))
 
 /** Lets each noun do what it has answered. */
 export async function applyAnswers(applying: Applying, given: readonly GivenAnswer[]): Promise<Outcome<Answered>> {

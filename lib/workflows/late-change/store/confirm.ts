@@ -2,14 +2,16 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { actorId, type UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { wordsFor } from "@/lib/platform/messages"
 import { keptPlansFormat } from "@/lib/seating/schema/kept-plan"
 import { publish } from "@/lib/workflows/publishing/store/publish"
+import { writeWaiver } from "@/lib/workflows/readiness/store/waive"
 import { workOut } from "../queries/work-out"
 import { recordOf } from "../rules/record"
 import { isToPerson, NEWCOMER } from "../rules/suppose"
 import type { ConfirmChange } from "../schema"
 import { recordFormat } from "../schema/record"
-import { applyAnswers } from "./answers"
+import { applyAnswers, storedProblems } from "./answers"
 import { changeTransaction, proposeChanges } from "./propose"
 import { NOTHING, writePeople } from "./write-people"
 import { writePlaces } from "./write-places"
@@ -46,9 +48,11 @@ export async function confirmChange(
     if (!first.ok) return first
     const seats = await writeSeats(tx, actor, event.id, worked, newcomerId)
     if (!seats.ok) return seats
+    const reason = wordsFor(DEFAULT_LOCALE, "lateChange")("problems.waiver")
+    for (const finding of worked.excused) await writeWaiver(tx, actor, event, finding, { reason, until: "" })
     const rest = await applyAnswers(applying, worked.afterSeats)
     if (!rest.ok) return rest
-    const answers = [...first.value.answers, ...rest.value.answers]
+    const answers = [...storedProblems(worked.lines.answers), ...first.value.answers, ...rest.value.answers]
     const remarks = [...first.value.told, ...rest.value.told]
     const { planMarks, before: plansBefore } = places.value
     const record = recordOf(happened, worked, { ...people.value, planMarks, answers, told: remarks })

@@ -6,7 +6,6 @@ import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { type Actor, actorId } from "@/lib/kernel/actor"
-import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -18,13 +17,14 @@ import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { draftFindings, type JudgedFinding, scheduleFindings } from "@/lib/workflows/readiness/queries/stream"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { passProposal } from "@/lib/workflows/small-meetings/store/announce"
+import { arisen } from "../rules/problems"
 import { touchedBy } from "../rules/record"
 import { recordFormat } from "../schema/record"
 
-/** The draft as it was before a late change. `blockers`: the problems that stood in the way, by kind and meetings. */
+/** The draft as it was before a late change. `blockers`: the problems that stood in the way. */
 export type OpenedForChange = EventAccess & {
   readonly read: KnownPlan
-  readonly blockers: ReadonlyMap<string, readonly JudgedFinding[]>
+  readonly blockers: readonly JudgedFinding[]
 }
 
 /**
@@ -43,16 +43,11 @@ export async function changeTransaction<T>(
       // It is taken back as a whole (undo.ts).
       keepNoSteps(tx)
       const read = await readPlan(opened.value.event, tx)
-      return work(tx, { ...opened.value, read, blockers: blockersByPlace(await before(read.event, tx, read)) })
+      return work(tx, { ...opened.value, read, blockers: readinessOf(await before(read.event, tx, read)).blockers })
     })
   const first = await attempt(scheduleFindings)
   return !first.ok && first.refusal.code === "change_not_ready" ? attempt(draftFindings) : first
 }
-
-const placeOf = ({ code, meetingIds }: JudgedFinding): string => `${code} ${[...meetingIds].sort().join(" ")}`
-
-const blockersByPlace = (findings: readonly JudgedFinding[]): Map<string, JudgedFinding[]> =>
-  groupedBy(readinessOf(findings).blockers, placeOf)
 
 /** As many causes as a refusal names. */
 const NAMED = 3
@@ -99,8 +94,8 @@ export async function proposeChanges(
   const touched = touchedBy(changes.map(({ record }) => recordFormat.open(record)))
   const read = await readPlan(event, tx)
   const findings = await draftFindings(event, tx, read)
-  const own = blockersByPlace(findings.filter(({ meetingIds }) => meetingIds.some((id) => touched.meetingIds.has(id))))
-  const made = [...own].flatMap(([place, found]) => found.slice(before.blockers.get(place)?.length ?? 0))
+  const own = findings.filter(({ meetingIds }) => meetingIds.some((id) => touched.meetingIds.has(id)))
+  const made = arisen(before.blockers, readinessOf(own).blockers)
   if (made.length > 0) {
     const causes = made.slice(0, NAMED).map(findingWords(locale, event.zone).finding)
     return refuse({ code: "change_not_ready", causes, more: Math.max(0, made.length - NAMED) })

@@ -1,6 +1,7 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import type { MeetingRefusal } from "@/lib/core/meetings/schema"
 import { moveMeetings } from "@/lib/core/meetings/store/move"
+import { drawUsualHall } from "@/lib/core/venues/store/usual-hall"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -11,7 +12,7 @@ import type { KeptPlan } from "@/lib/seating/schema/kept-plan"
 import type { SeatingRefusal } from "@/lib/seating/schema/refusals"
 import { arrangeSeats } from "@/lib/seating/store/arrange"
 import { keepPlan } from "@/lib/seating/store/kept-plan"
-import { takeToHall } from "@/lib/seating/store/rehall"
+import { leaveHall, takeToHall } from "@/lib/seating/store/rehall"
 import type { WorkedOut } from "../queries/work-out"
 import type { HallLine } from "../schema/lines"
 
@@ -26,7 +27,7 @@ export async function writePlaces(
   tx: Tx,
   actor: UserActor,
   event: EventHead,
-  { lines }: WorkedOut,
+  { lines, read }: WorkedOut,
 ): Promise<Outcome<Written, PlacesRefusal>> {
   const eventId = event.id
   if (lines.places.length > 0) {
@@ -43,6 +44,9 @@ export async function writePlaces(
   const before: KeptPlan[] = []
   for (const line of lines.halls) {
     const kept = await keepPlan(tx, line.planId)
+    const roomId = lines.places.find(({ meetingId }) => meetingId === line.meetingId)?.is.roomId
+    const room = (await read.rooms()).find(({ id }) => id === roomId)
+    if (room && line.hall !== "") await drawUsualHall(tx, actor, room)
     const taken = await takeAlong(tx, actor, eventId, line)
     if (!taken.ok) return taken
     const { revision } = await tx.seatingPlan.findUniqueOrThrow({
@@ -62,8 +66,7 @@ async function takeAlong(
   eventId: string,
   { planId, hall, anew }: HallLine,
 ): Promise<Outcome<unknown, SeatingRefusal>> {
-  // Without a drawn hall the plan stays as it was: a finding says so until somebody decides.
-  if (hall === "") return accept(null)
+  if (hall === "") return leaveHall(tx, actor, { eventId, planId })
   const taken = await takeToHall(tx, actor, { eventId, planId })
   if (!taken.ok || !anew) return taken
   const { settings } = await tx.seatingPlan.findUniqueOrThrow({ where: { id: planId }, select: { settings: true } })

@@ -1,12 +1,14 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import type { EventHead } from "@/lib/core/events/schema"
 import { type DraftRefusal, lockDraft } from "@/lib/core/events/store/draft"
 import { coverOf, inForce } from "@/lib/core/findings/rules/cover"
+import type { Finding } from "@/lib/core/findings/schema"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction } from "@/lib/platform/db"
+import { inTransaction, type Tx } from "@/lib/platform/db"
 import { waiverEnd } from "@/lib/schedule/conflicts/rules/waiver"
-import type { unwaiveInput, waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
+import type { unwaiveInput, WaiverWords, waiveInput } from "@/lib/schedule/conflicts/schema/waiver"
 import { findingStream } from "../queries/stream"
 
 export type WaiverRefusal = DraftRefusal | { readonly code: "no_such_finding" } | { readonly code: "waiver_end_passed" }
@@ -28,19 +30,32 @@ export const waiveFinding = (
     const { findings } = await findingStream(event, tx)
     const finding = findings.find(({ key }) => key === findingKey)
     if (!finding) return refuse({ code: "no_such_finding" })
-    const until = waiverEnd(day, event)
-    if (!inForce({ until }, now)) return refuse({ code: "waiver_end_passed" })
-    const who = { userId: actorId(actor), userName: actor.name, reason, until, members: [...coverOf(finding).members] }
-    const where = { eventId_findingKey: { eventId, findingKey } }
-    await tx.waiver.upsert({ where, create: { eventId, findingKey, ...who }, update: who })
-    await writeAudit(tx, actor, {
-      eventId,
-      action: "finding.waive",
-      subject: { kind: "finding", id: findingKey, title: event.title },
-      after: { reason, until: day },
-    })
+    if (!inForce({ until: waiverEnd(day, event) }, now)) return refuse({ code: "waiver_end_passed" })
+    await writeWaiver(tx, actor, event, finding, { reason, until: day })
     return accept(null)
   })
+
+/** Waives a finding as part of a larger change. The caller has locked the event, which the actor runs. */
+export async function writeWaiver(
+  tx: Tx,
+  actor: Actor,
+  event: EventHead,
+  finding: Finding,
+  { reason, until: day }: WaiverWords,
+): Promise<void> {
+  const eventId = event.id
+  const { findingKey, members } = coverOf(finding)
+  const until = waiverEnd(day, event)
+  const who = { userId: actorId(actor), userName: actor.name, reason, until, members: [...members] }
+  const where = { eventId_findingKey: { eventId, findingKey } }
+  await tx.waiver.upsert({ where, create: { eventId, findingKey, ...who }, update: who })
+  await writeAudit(tx, actor, {
+    eventId,
+    action: "finding.waive",
+    subject: { kind: "finding", id: findingKey, title: event.title },
+    after: { reason, until: day },
+  })
+}
 
 /** Revokes a waiver. */
 export const unwaiveFinding = (

@@ -93,6 +93,12 @@ test("one of the rostrum is away for the whole session: six clicks, and every pl
   )
   const number = (newest?.number ?? 0) + 1
 
+  await rows(
+    `insert into "PrintRecord" (id, "eventId", kind, "meetingId", "versionNumber", "userId", "userName")
+     select gen_random_uuid(), "eventId", 'name-cards', "meetingId", $2, '', '' from "SeatingPlan" where "eventId" = $1`,
+    [eventId, number - 1],
+  )
+
   const { page, expectFewClicks } = await deskFor("请假")
   await nameWho(page, gone.name)
   await seeSeats(page)

@@ -10,11 +10,13 @@ import { smallSession } from "../publishing/session"
 let count = 0
 export const later = (minutes: number): Date => new Date(NOW.getTime() + minutes * 60_000)
 
-/** A published session with a late-change desk for its organiser. */
+/** A published session whose name cards are printed, with a late-change desk for its organiser. */
 export async function lateDesk() {
   const session = await smallSession(`late${count++}`)
   await published(session)
   const { eventId, organiser, people } = session
+  const printed = { eventId, meetingId: session.opening, kind: "name-cards", versionNumber: 1 }
+  await db().printRecord.create({ data: { ...printed, userId: organiser.id, userName: organiser.name } })
   const idOf = (name: string): string => people[name] ?? ""
   const asked = (happened: object, more: object = {}): ChangeInput => changeInput.parse({ eventId, happened, ...more })
   const desk = async (input: ChangeInput, actor = organiser) => {

@@ -125,7 +125,17 @@ describe("a meeting at another time", () => {
   })
   it("says what it would collide with", async () => {
     const input = late.asked({ what: "time", meetingId: late.session.opening, day: "2027-01-13", from: "14:00" })
-    expect((await late.desk(input)).lines.conflicts.length).toBeGreaterThan(0)
+    expect(saidBy((await late.desk(input)).lines, "late-change.problems")).toContainEqual(
+      expect.stringMatching(/^须先解决：.*代表团审议.*请改选时间/),
+    )
+  })
+  it("names another room when the chosen one is too small", async () => {
+    const roomId = await otherHall(2)
+    await db().room.update({ where: { id: roomId }, data: { layouts: [{ layout: "剧院式", capacity: 1 }] } })
+    const input = late.asked({ what: "time", meetingId: late.session.debate, day: "2027-01-13", from: "14:30", roomId })
+    expect(saidBy((await late.desk(input)).lines, "late-change.problems")).toEqual([
+      expect.stringMatching(/^须先解决：.*多功能厅.*可改为/),
+    ])
   })
 })
 
@@ -201,8 +211,8 @@ describe("a lost room", () => {
     expect(lines.places[0]?.is.roomId).toBe(lines.places[0]?.was.roomId)
   })
 
-  it("says who has no seat where the new room has no drawn hall", async () => {
-    const { lines } = await late.desk(await lost())
+  it("says who has no seat where the new room has no drawn hall and gets none", async () => {
+    const { lines } = await late.desk(await lost({ answers: { [`late-change:seats ${late.session.opening}`]: "" } }))
     expect(lines.halls).toMatchObject([{ hall: "", unseated: 4 }])
   })
 })

@@ -91,15 +91,13 @@ async function placesToChoose(event: EventHead, { meetings, rooms, halls }: Chan
 
 /** The sentences about moving meetings in the user's language. */
 async function saidOf({ zone }: EventHead, preview: ChangePreview | null): Promise<PlaceWords> {
-  if (!preview || preview.lines.places.length === 0) return { conflicts: [], why: {} }
-  const { conflicts, places } = preview.lines
+  if (!preview || preview.lines.places.length === 0) return { why: {} }
+  const { places } = preview.lines
   const locale = await currentLocale()
-  const ofConflicts = await getTranslations("conflicts")
   const ofArrangement = await getTranslations("arrangement")
   const list = (parts: string[]) => listed(parts, locale)
   const word = { locale, zone }
   return {
-    conflicts: conflicts.map((sentence) => sentenceText(ofConflicts, sentence, word)),
     why: Object.fromEntries(
       places.map(({ meetingId, why }) => [
         meetingId,

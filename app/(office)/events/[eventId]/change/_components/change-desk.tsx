@@ -8,6 +8,7 @@ import { useRefusalWords } from "@/components/ui/refusal-words"
 import { RefusedFields } from "@/components/ui/refused-fields"
 import { Segmented } from "@/components/ui/segmented"
 import { useAction } from "@/components/ui/use-action"
+import { PROBLEMS } from "@/lib/workflows/late-change/rules/problems"
 import { type ChangeInput, isOfPlace, WHATS } from "@/lib/workflows/late-change/schema"
 import type { ChangeLines, PlaceLine } from "@/lib/workflows/late-change/schema/lines"
 import { AnswerAreas } from "./answer-areas"
@@ -47,6 +48,11 @@ export function ChangeDesk(props: ChangeDeskProps) {
   }
   const choose = (next: Partial<Choices>, more: Record<string, string> = {}): void =>
     go({ ...address, choices: JSON.stringify({ ...choices, ...next }), ...more })
+  const answer = (key: string, value: string): void => choose({ answers: { ...choices.answers, [key]: value } })
+  const seatBy = (meetingId: string, method?: Choices["seats"][string]): void => {
+    const { [meetingId]: _, ...others } = choices.seats
+    choose({ seats: method ? { ...others, [meetingId]: method } : others })
+  }
   const send = (publish: boolean, ahead = ""): void => {
     if (!preview) return
     // The address holds what the schema reads: days, numbers and parts of the event as plain text.
@@ -80,16 +86,14 @@ export function ChangeDesk(props: ChangeDeskProps) {
       ) : (
         <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_18rem]">
           <div className="overflow-hidden rounded-lg border border-line bg-white">
+            <AnswerAreas answers={preview.lines.answers.filter(({ by }) => by === PROBLEMS)} onChoose={answer} />
             <PlacesArea {...props} lines={preview.lines} onPrefer={(prefer) => choose({ prefer })} />
-            <AnswerAreas
-              answers={preview.lines.answers}
-              onChoose={(key, value) => choose({ answers: { ...choices.answers, [key]: value } })}
-            />
+            <AnswerAreas answers={preview.lines.answers.filter(({ by }) => by !== PROBLEMS)} onChoose={answer} />
             {preview.lines.seats.length > 0 ? (
               <SeatsArea
                 lines={preview.lines.seats}
                 zone={zone}
-                onMethod={(meetingId, method) => choose({ seats: { ...choices.seats, [meetingId]: method } })}
+                onMethod={seatBy}
                 onCompare={(compared) => choose({}, { compared })}
               />
             ) : null}

@@ -42,16 +42,6 @@ export function PlacesArea({ eventId, zone, what, choices, said, lines, onPrefer
         </div>
       ) : null}
       <PlaceLines {...{ places, halls, zone }} why={said.why} />
-      {said.conflicts.length > 0 ? (
-        <ul
-          className="m-0 mt-2 list-none rounded-md bg-amber-soft px-3 py-2 text-amber"
-          aria-label={t("place.conflicts")}
-        >
-          {said.conflicts.map((sentence) => (
-            <li key={sentence}>▲ {sentence}</li>
-          ))}
-        </ul>
-      ) : null}
     </Area>
   )
 }

@@ -1,5 +1,6 @@
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { PROBLEMS } from "@/lib/workflows/late-change/rules/problems"
 import type { ChangeRecord } from "@/lib/workflows/late-change/schema/record"
 import { AnswerAreas } from "./answer-areas"
 import { Area } from "./area"
@@ -20,6 +21,7 @@ export function RecordAreas({
   const { seats, answers, places, halls } = record
   return (
     <div className="overflow-hidden rounded-lg border border-line bg-white">
+      <AnswerAreas answers={answers.filter(({ by }) => by === PROBLEMS)} />
       {places.length > 0 ? (
         <Area title={t("areas.places")} count={places.length}>
           <PlaceLines {...{ places, halls, zone }} />
@@ -35,7 +37,7 @@ export function RecordAreas({
           ))}
         </Area>
       ) : null}
-      <AnswerAreas answers={answers} />
+      <AnswerAreas answers={answers.filter(({ by }) => by !== PROBLEMS)} />
     </div>
   )
 }

@@ -13,7 +13,8 @@ import { StripView } from "./row-strip"
 type Props = {
   lines: readonly SeatsLine[]
   zone: string
-  onMethod: (meetingId: string, method: ChangeInput["seats"][string]) => void
+  /** Undefined: as the desk proposes. */
+  onMethod: (meetingId: string, method?: ChangeInput["seats"][string]) => void
   onCompare: (meetingId: string) => void
 }
 
@@ -38,7 +39,7 @@ function SeatsRow({ line, zone, onMethod, onCompare }: { line: SeatsLine } & Omi
   const change = useTranslations("seatChange")
   const seatNames = useTranslations("changes")
   const locale = useLocale() as Locale
-  const { meetingId, title, startsAt, method, cards, strip, follows, findings, others } = line
+  const { meetingId, title, startsAt, method, cards, strip, follows, others } = line
   const day = startsAt === null ? "" : dayLabel(new Date(startsAt), zone, locale)
   if (follows !== null)
     return (
@@ -65,7 +66,7 @@ function SeatsRow({ line, zone, onMethod, onCompare }: { line: SeatsLine } & Omi
             className="h-4 w-4 accent-seal"
             checked={method !== "none"}
             aria-label={t("use", { title })}
-            onChange={(event) => onMethod(meetingId, event.target.checked ? "recommended" : "none")}
+            onChange={(event) => onMethod(meetingId, event.target.checked ? undefined : "none")}
           />
           <b className="font-medium">{title}</b> <span className="text-[14px] text-ink-2">{day}</span>
         </label>
@@ -76,7 +77,6 @@ function SeatsRow({ line, zone, onMethod, onCompare }: { line: SeatsLine } & Omi
               ? t("closedOnly")
               : t("cards", { moved, made, removed: cards.length - moved - made })}
         </span>
-        {findings > 0 ? <span className="text-[14px] text-amber">▲ {t("findings", { count: findings })}</span> : null}
         {method === "none" || others.length > 0 ? null : (
           <button
             type="button"

@@ -18,7 +18,6 @@ export type PlaceChoices = Readonly<Record<"days" | "rooms" | "halls", readonly 
 
 /** What the page says of moving meetings, in the user's language. */
 export type PlaceWords = {
-  readonly conflicts: readonly string[]
   /** Why a meeting moves, by its id. */
   readonly why: Readonly<Record<string, string>>
 }

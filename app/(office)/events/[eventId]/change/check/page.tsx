@@ -9,6 +9,7 @@ import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
+import { PROBLEMS } from "@/lib/workflows/late-change/rules/problems"
 import { wayBack } from "@/lib/workflows/late-change/rules/record"
 import { returnAction } from "../../publish/actions"
 import { CheckButtons } from "../_components/check-buttons"
@@ -44,6 +45,9 @@ export default async function CheckChangePage({ params }: Props) {
     )
   const { event, changes, versionId, number, told, besides, ahead } = found
   const seated = new Set(changes.flatMap(({ record }) => record.seats.map(({ meetingId }) => meetingId))).size
+  const problems = changes
+    .flatMap(({ record, undone }) => (undone ? [] : record.answers))
+    .flatMap(({ by, lines }) => (by === PROBLEMS ? lines : [])).length
   return (
     <div className="mx-auto max-w-2xl">
       <PageHead
@@ -88,9 +92,11 @@ export default async function CheckChangePage({ params }: Props) {
             told === 0 ? t("check.toldNone") : t(ahead === null ? "check.told" : "check.after.told", { count: told })
           }
         />
-        <Callout tone="pine" title={t("check.looked")}>
+        <Callout tone={problems > 0 ? "amber" : "pine"} title={t("check.looked")}>
           {seated === 0 ? null : <p className="m-0">✓ {t("check.lookedSeats", { count: seated })}</p>}
-          <p className="m-0">✓ {t("check.lookedBlockers")}</p>
+          <p className="m-0">
+            {problems > 0 ? `▲ ${t("check.problems", { count: problems })}` : `✓ ${t("check.lookedBlockers")}`}
+          </p>
         </Callout>
       </div>
       <CheckButtons

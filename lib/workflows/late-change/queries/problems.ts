@@ -1,0 +1,91 @@
+import type { AnswerLine, Change } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { coverAmong } from "@/lib/core/findings/rules/cover"
+import { findAll } from "@/lib/core/findings/rules/find"
+import type { Finding } from "@/lib/core/findings/schema"
+import { meetingChecks } from "@/lib/core/meetings/checks"
+import type { KnownPlan } from "@/lib/core/meetings/queries/known-plan"
+import { severitiesOf } from "@/lib/core/office/queries/settings"
+import { mayBeRepresented } from "@/lib/core/presence/rules/answer"
+import { blocksPublishing, byGravity } from "@/lib/kernel/severity"
+import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { conflictChecks, courseChecks } from "@/lib/schedule/conflicts/checks"
+import { conflictPlan } from "@/lib/schedule/conflicts/queries/plan"
+import { waiversInForce } from "@/lib/schedule/conflicts/queries/waivers"
+import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
+import { type SeatedMeeting, seatingChecks } from "@/lib/seating/checks"
+import { findingWords } from "@/lib/workflows/readiness/queries/words"
+import { arisen, PROBLEMS, placeOfFinding } from "../rules/problems"
+import type { AnswerPart } from "../schema/lines"
+
+const say = wordsOf("lateChange")
+
+/** As many findings as are named. */
+const NAMED = 8
+
+type Asked = Omit<Change, "chosen">
+/** `worse`: what the seats would newly break. `excused`: the rows of rostrums that keep their order but not their symmetry. */
+export type SeatProblems = { readonly worse: readonly SeatedMeeting[]; readonly excused: readonly SeatedMeeting[] }
+
+/** What the ordinary checks of the schedule find after the change and not before. */
+async function ofSchedule({ event, before, after, moved, what }: Asked, read: KnownPlan, tx: Tx): Promise<Finding[]> {
+  if (moved.length === 0 && what !== "joins") return []
+  const plan = await conflictPlan(read, tx)
+  const chosen = await severitiesOf(event, tx)
+  const waiverOf = coverAmong([...(await waiversInForce(event.id, tx)).values()])
+  const open = ({ meetings, participants }: Asked["after"]): Finding[] =>
+    findAll<{ plan: ConflictPlan; event: Asked["event"] }>(
+      [conflictChecks, courseChecks, meetingChecks],
+      { event, plan: { ...plan, meetings, participants } },
+      chosen,
+    ).filter((finding) => !waiverOf(finding))
+  return arisen(open(before), open(after))
+}
+
+function lineOf(finding: Finding, at: number, zone: string, excused: boolean): AnswerLine {
+  const blocks = blocksPublishing(finding) && !excused
+  const [cure] = (blocks && finding.cures?.()) || []
+  const words = say((t, locale) => {
+    const wording = findingWords(locale, zone)
+    const text = wording.finding(finding)
+    if (excused) return t("problems.excused", { text })
+    if (!blocks) return text
+    const way = cure ? t("problems.cure", { cure: wording.cure(finding, cure.sentence) }) : t("problems.chooseAgain")
+    return t("problems.blocks", { text: text.replace(/[。.]$/, ""), way })
+  })
+  return { key: `${placeOfFinding(finding)} ${at}`, words, tone: blocks ? "open" : "warning" }
+}
+
+function ofSubstitute({ absence, event }: Asked): AnswerLine[] {
+  if (!absence?.substitute || mayBeRepresented(absence.person.category, event)) return []
+  const words = say((t, locale) =>
+    t("problems.refused", { text: wordsFor(locale, "refusals")("deputies_attend_in_person") }),
+  )
+  return [{ key: "inPerson", words, tone: "open" }]
+}
+
+/**
+ * The problems that a change brings, the gravest first. An open line would have it refused. The preview, the record and the checker's
+ * page show these same lines. `first`: lines that stand before all others. Also the seats' findings that are to be waived.
+ */
+export async function problemsOf(
+  change: Asked,
+  { read, seats, first }: { read: KnownPlan; seats: SeatProblems; first: readonly AnswerLine[] },
+  tx: Tx,
+): Promise<{ part: AnswerPart; excused: Finding[] }> {
+  const { zone } = change.event
+  const chosen = await severitiesOf(change.event, tx)
+  const ofSeats = (seating: readonly SeatedMeeting[]): Finding[] => findAll([seatingChecks], { seating }, chosen)
+  const excused = ofSeats(seats.excused)
+  const found = [...(await ofSchedule(change, read, tx)), ...ofSeats(seats.worse)].sort(byGravity)
+  const count = found.length - NAMED
+  const lines: AnswerLine[] = [
+    ...first,
+    ...ofSubstitute(change),
+    ...found.slice(0, NAMED).map((finding, at) => lineOf(finding, at, zone, false)),
+    ...(count > 0 ? [{ key: "more", words: say((t) => t("problems.more", { count })), tone: "warning" as const }] : []),
+    ...excused.map((finding, at) => lineOf(finding, NAMED + at, zone, true)),
+  ]
+  return { part: { by: PROBLEMS, title: say((t) => t("problems.title")), lines }, excused }
+}

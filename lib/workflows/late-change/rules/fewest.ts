@@ -1,0 +1,53 @@
+import { blocksPublishing } from "@/lib/kernel/severity"
+import type { WorkedProposal } from "@/lib/seating/rules/change/propose"
+import type { ChangeInput } from "@/lib/seating/rules/change/sort-out"
+import { checkSeating } from "@/lib/seating/rules/check"
+import type { SeatingFinding } from "@/lib/seating/schema"
+import type { SeatChange } from "@/lib/seating/schema/change"
+
+type Plan = { readonly input: ChangeInput; readonly change: SeatChange }
+
+/** Somebody leaves, and nobody's precedence changes. */
+const onlyLeaves = ({ input, change }: Plan): boolean =>
+  change.absent.length > 0 && change.chairs?.[input.meetingId ?? ""] === undefined
+
+/** The rows of the rostrum on which a card is touched, by their labels. */
+function stageRows({ geometry }: ChangeInput, { cards }: WorkedProposal): Set<string> {
+  const touched = new Set(cards.flatMap(({ from, to }) => [from, to]))
+  return new Set(
+    geometry.seats.flatMap(({ id, area, rowLabel }) => (area === "stage" && touched.has(id) ? rowLabel : [])),
+  )
+}
+
+const isOrderOf = (rows: ReadonlySet<string>, finding: SeatingFinding): boolean =>
+  finding.code === "rostrum_order" && finding.onStage === "yes" && rows.has(finding.row)
+
+/**
+ * The findings of a solution. After 补位 or 留空 for an absence, each side of a rostrum row is still in order, but left and right no
+ * longer alternate. That is `excused`: the change waives it.
+ */
+export function findingsOf(plan: Plan, proposal: WorkedProposal): Record<"worse" | "excused", SeatingFinding[]> {
+  const keepsOrder = onlyLeaves(plan) && (proposal.method === "closeUp" || proposal.method === "leaveGap")
+  const rows = keepsOrder ? stageRows(plan.input, proposal) : new Set<string>()
+  const after = rows.size > 0 ? checkSeating({ ...plan.input, ...proposal, constraints: [] }) : []
+  return {
+    worse: proposal.findings.filter((finding) => !isOrderOf(rows, finding)),
+    excused: after.filter((finding) => isOrderOf(rows, finding)),
+  }
+}
+
+/**
+ * Of these solutions, the recommended one first, that which moves the fewest cards and can be published; of equal ones, that with the
+ * fewest findings. A new order of precedence is always seated as recommended.
+ */
+export function fewestMoves(plan: Plan, proposals: readonly WorkedProposal[]): WorkedProposal | undefined {
+  const [usual] = proposals
+  if (!usual || plan.change.ranks.length > 0) return usual
+  if (!onlyLeaves(plan) && stageRows(plan.input, usual).size > 0) return usual
+  const works = (proposal: WorkedProposal): boolean =>
+    proposal.unseated.length <= usual.unseated.length && !findingsOf(plan, proposal).worse.some(blocksPublishing)
+  const [best] = proposals
+    .filter(works)
+    .sort((a, b) => a.counts.moved - b.counts.moved || a.findings.length - b.findings.length)
+  return best ?? usual
+}
