@@ -46,7 +46,7 @@ export type CardsToMove = {
 
 /** 临时变动 as the nouns see it. Nothing of it has been written yet. */
 export type Change = {
-  readonly what: "leave" | "substitute" | "joins" | "details" | "rank" | "seat" | "time" | "hall"
+  readonly what: "leave" | "substitute" | "joins" | "details" | "rank" | "delegation" | "seat" | "time" | "hall"
   readonly event: EventHead
   readonly now: Date
   /** The person, seat, meeting or room that it is about. */

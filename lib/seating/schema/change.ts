@@ -33,6 +33,11 @@ export const lateChange = z.object({
     .default([]),
   /** Seats that cannot be used. */
   broken: z.array(seatId).max(2000).default([]),
+  /** People who are in another delegation by now, each with the one whose block they leave. */
+  regrouped: z
+    .array(z.object({ participationId: idInput, from: idInput.nullable() }))
+    .max(200)
+    .optional(),
   /** Who chairs instead, by the id of the meeting. They move to the chair's place on the stage. */
   chairs: z.record(idInput, idInput).optional(),
 })

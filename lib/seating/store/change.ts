@@ -6,7 +6,7 @@ import { changeInput } from "../queries/change"
 import { attendingOf } from "../rules/attending"
 import type { SolvedPlan, WorkedProposal } from "../rules/change/propose"
 import { proposeChange } from "../rules/change/propose"
-import { outOf } from "../rules/change/sort-out"
+import { outOf, regroupedOf } from "../rules/change/sort-out"
 import { decideMoves } from "../rules/moves"
 import { awayAfter, sharedChange } from "../rules/shared-hall"
 import type { SeatMove } from "../schema"
@@ -112,7 +112,7 @@ async function writeChange(
   return accept({ moved, made, removed, revision: plan.revision + 1 })
 }
 
-/** A lock ends when its person does not come or takes the chair, or when its seat is broken. */
+/** A lock ends when its person does not come, changes delegation or takes the chair, or when its seat is broken. */
 const released = (
   seat: { participationId: string; seatId: string },
   { change }: ApplyChangeInput,
@@ -120,6 +120,7 @@ const released = (
 ): boolean =>
   change.broken.includes(seat.seatId) ||
   outOf(change).has(seat.participationId) ||
+  regroupedOf(change).includes(seat.participationId) ||
   change.chairs?.[meetingId] === seat.participationId
 
 /** The number of cards that are in only one of the lists or have another target. */

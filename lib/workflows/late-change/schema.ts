@@ -15,7 +15,7 @@ const contact = { phone: line(40), email: line(200).pipe(z.union([z.literal(""),
 const absence = { who: idInput, scope: leavePart, reason: line(500), approvedBy: line(50) }
 
 /** What can happen, in the order of the page. */
-export const WHATS = ["leave", "substitute", "joins", "details", "rank", "seat", "time", "hall"] as const
+export const WHATS = ["leave", "substitute", "joins", "details", "rank", "delegation", "seat", "time", "hall"] as const
 
 /** 临时变动: one thing that happened, as the office tells it. */
 const whatHappened = z.discriminatedUnion("what", [
@@ -40,6 +40,8 @@ const whatHappened = z.discriminatedUnion("what", [
   }),
   /** A new place in the order of the rostrum. */
   z.object({ what: z.literal("rank"), who: idInput, rank }),
+  /** Another delegation or work group. */
+  z.object({ what: z.literal("delegation"), who: idInput, groupId: idInput }),
   /** Another name or post; "" = as it is. */
   z.object({ what: z.literal("details"), who: idInput, name: line(50), post: line(100) }),
   /** A seat that cannot be used, as people call it: "7排5座". */

@@ -1,3 +1,4 @@
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Seat } from "@/lib/core/venues/schema"
@@ -82,7 +83,7 @@ function groundOf(plan: SortedOut, asked: Asked): LineContext {
   const vacated = new Map<string, string[]>()
   const lose = (owner: string, seatId: string): void => {
     if (taken.has(seatId) || broken.has(seatId)) return
-    put(vacated, keyOf(person.get(owner), slots.seatOf.get(seatId)), seatId)
+    put(vacated, keyOf(listedAs(plan.before.participants, owner), slots.seatOf.get(seatId)), seatId)
   }
   for (const [id, seatId] of was) lose(id, seatId)
   const heldSeats = new Set([...plan.holds, ...plan.reserves].map((kept) => kept.seatId))

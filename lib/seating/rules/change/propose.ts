@@ -79,9 +79,13 @@ export function proposeChange(
   return { proposals, problems: plan.problems, ranks: plan.ranks }
 }
 
-/** True when substitutes take over seats and nothing else happens, so that nobody has to move. */
-const onlyHandsOverSeats = ({ substitutes, absent, ranks, broken }: SeatChange, { waiting }: SortedOut): boolean =>
-  substitutes.length > 0 && absent.length + ranks.length + broken.length + waiting.length === 0
+/** True when substitutes take over seats, or somebody of another delegation keeps theirs, and nothing else happens. Nobody has to move. */
+const onlyHandsOverSeats = (
+  { substitutes, regrouped, absent, ranks, broken }: SeatChange,
+  { waiting, out }: SortedOut,
+): boolean =>
+  (substitutes.length > 0 || (regrouped !== undefined && out.size === 0)) &&
+  absent.length + ranks.length + broken.length + waiting.length === 0
 
 function byLines(
   plan: SortedOut,

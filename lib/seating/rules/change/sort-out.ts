@@ -1,3 +1,5 @@
+import type { Participant } from "@/lib/core/people/schema"
+import { pick } from "@/lib/kernel/pick"
 import type { SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "../../schema"
 import type { ChangeProblem, SeatChange } from "../../schema/change"
 import { attendingOf } from "../attending"
@@ -40,6 +42,29 @@ export type SortedOut = {
 /** People who do not come any more. */
 export const outOf = ({ absent, substitutes }: SeatChange): ReadonlySet<string> =>
   new Set([...absent, ...substitutes.map((substitute) => substitute.out)])
+
+export const regroupedOf = ({ regrouped = [] }: SeatChange): string[] =>
+  regrouped.map(({ participationId }) => participationId)
+
+/** Whether somebody's seat is theirs as a member of a delegation: not on the stage, at a table, or for a need of their own. */
+function sitsInBlock({ geometry, holds }: ChangeInput, person: Participant | undefined, seatId: string): boolean {
+  if (person?.category !== "DEPUTY" || person.wheelchair || person.nearExit || geometry.tables.length > 0) return false
+  const isEscorted = holds.some(({ forParticipationId }) => forParticipationId === person.id)
+  return !isEscorted && geometry.seats.some(({ id, area }) => id === seatId && area !== "stage")
+}
+
+/** The plan as it was. Leave or another delegation may have been entered already, but what they break is the doing of this change. */
+function planBefore(plan: ChangeInput, { regrouped = [] }: SeatChange, left: readonly string[]): ChangeInput {
+  if (left.length + regrouped.length === 0) return plan
+  const formerly = (person: Participant): Participant => {
+    const { from } = regrouped.find(({ participationId }) => participationId === person.id) ?? {}
+    if (from === undefined) return person
+    const fellow = plan.participants.find(({ groupId }) => groupId === from) ?? person
+    return { ...person, ...pick(fellow, ["groupName", "groupShortName", "groupPosition"]), groupId: from }
+  }
+  const participants = regrouped.length === 0 ? plan.participants : plan.participants.map(formerly)
+  return { ...plan, participants, attendIds: [...plan.attendIds, ...left] }
+}
 
 /** Checks a change. Impossible parts are reported as problems and ignored; the rest is applied. */
 export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
@@ -85,6 +110,14 @@ export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
     if (at.has(id)) problems.push({ code: "has_a_seat", name: nameOf(id) })
     else waiting.push(id)
   }
+  for (const id of regroupedOf(change).filter(known)) {
+    const seatId = at.get(id)
+    if (!attending.has(id)) leave(id)
+    else if (seatId === undefined || sitsInBlock(plan, person.get(id), seatId)) {
+      at.delete(id)
+      waiting.push(id)
+    }
+  }
   const seatIds = new Set(plan.geometry.seats.map((seat) => seat.id))
   for (const id of change.broken) if (!seatIds.has(id)) problems.push({ code: "unknown_seat", id })
   const broken = new Set(change.broken.filter((id) => seatIds.has(id)))
@@ -95,7 +128,14 @@ export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
   const ranks = changedRanks(plan.participants, asked)
   const chair = change.chairs?.[plan.meetingId ?? ""]
   const chairs = chair !== undefined && attending.has(chair) ? [chair] : []
-  const input = changedInput(plan, out, ranks, broken, chairs)
+  const input = changedInput(
+    plan,
+    out,
+    ranks,
+    broken,
+    chairs,
+    regroupedOf(change).filter((id) => waiting.includes(id)),
+  )
   const reranked = new Set([...asked.map((request) => request.participationId), ...chairs])
   const stageRows = newStageRows(input, at, [...waiting, ...reranked])
   const stage = new Set(plan.geometry.seats.filter(({ area }) => area === "stage").map(({ id }) => id))
@@ -107,9 +147,8 @@ export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
   }
   const holds = plan.holds.filter((hold) => at.has(hold.forParticipationId) && !broken.has(hold.seatId))
   const reserves = (plan.reserves ?? []).filter((kept) => !broken.has(kept.seatId))
-  // Their leave may have been entered already. What their empty seats break is still the doing of this change.
   const left = [...out].filter((id) => was.has(id) && !attending.has(id))
-  const before = left.length === 0 ? plan : { ...plan, attendIds: [...plan.attendIds, ...left] }
+  const before = planBefore(plan, change, left)
   return { before, input, was, at, waiting, stageRows, reranked, ranks, broken, out, holds, reserves, problems }
 }
 
@@ -119,6 +158,7 @@ function changedInput(
   ranks: ReadonlyMap<string, number>,
   broken: ReadonlySet<string>,
   chairs: readonly string[],
+  regrouped: readonly string[],
 ): ChangeInput {
   const { geometry, participants } = plan
   const seats = geometry.seats.map((seat) => (broken.has(seat.id) ? { ...seat, blocked: true } : seat))
@@ -134,7 +174,8 @@ function changedInput(
           ),
     geometry: broken.size === 0 ? geometry : { ...geometry, seats },
     locked: plan.locked.filter(
-      ({ participationId: id, seatId }) => !out.has(id) && !chairs.includes(id) && !broken.has(seatId),
+      ({ participationId: id, seatId }) =>
+        !out.has(id) && !chairs.includes(id) && !regrouped.includes(id) && !broken.has(seatId),
     ),
   }
 }

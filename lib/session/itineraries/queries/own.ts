@@ -8,6 +8,7 @@ import { diffItineraries } from "../rules/diff"
 import { withPresence } from "../rules/with-presence"
 import type { Change, ItineraryEntry } from "../schema"
 import { changesFormat, entriesFormat } from "../schema/itinerary"
+import { storedPlan } from "./stored-plan"
 
 export type OwnPart = {
   event: { id: string; title: string; shortTitle: string; zone: string; settings: EventSettings; kind?: string }
@@ -34,10 +35,20 @@ type Raw = {
   category: string
   groupName: string
   versionId: string | null
+  snapshotStamp: string | null
+  /** The draft has changed since that version. */
+  isBehind: boolean | null
   number: number | null
   publishedAt: Date | null
   entries: unknown
   changes: unknown
+}
+
+/** The delegation that the published version gives somebody. While the draft is the same, that version need not be opened. */
+async function publishedGroup(id: string, { versionId, snapshotStamp, isBehind, groupName }: Raw): Promise<string> {
+  if (!versionId || !snapshotStamp || !isBehind) return groupName
+  const { people } = await storedPlan(db(), { id: versionId, snapshotStamp })
+  return people.find((person) => person.id === id)?.groupName ?? groupName
 }
 
 /**
@@ -48,26 +59,27 @@ export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<stri
   const { participationId } = delegate
   const [row] = await db().$queryRaw<Raw[]>`
     ${PREPARED} SELECT e.id AS "eventId", e.title, e."shortTitle", e.zone, e.settings, e.kind, e."bodyId", p.name, pa.category::text,
-      coalesce(g.name, '') AS "groupName", v.id AS "versionId", v.number, v."publishedAt", i.entries, i.changes
+      coalesce(g.name, '') AS "groupName", v.id AS "versionId", v.number, v."publishedAt", i.entries, i.changes,
+      v."snapshotStamp", v."draftRevision" <> e."draftRevision" AS "isBehind"
     FROM "Participation" pa
     JOIN "Person" p ON p.id = pa."personId"
     JOIN "Event" e ON e.id = pa."eventId"
     LEFT JOIN "Group" g ON g.id = pa."groupId"
     LEFT JOIN LATERAL (
-      SELECT id, number, "publishedAt" FROM "PlanVersion"
+      SELECT id, number, "publishedAt", "snapshotStamp", "draftRevision" FROM "PlanVersion"
       WHERE "eventId" = e.id AND number IS NOT NULL ORDER BY number DESC LIMIT 1
     ) v ON true
     LEFT JOIN "Itinerary" i ON i."versionId" = v.id AND i."participationId" = pa.id
     WHERE pa.id = ${participationId} AND e.id = ${delegate.eventId}`
   if (!row) return null
   const presence = (await presenceOfPeople([participationId]))(participationId)
-  const { eventId: id, title, shortTitle, zone, name, category, groupName, versionId, number, publishedAt } = row
+  const { eventId: id, title, shortTitle, zone, name, category, versionId, number, publishedAt } = row
   return {
     event: { id, title, shortTitle, zone, settings: eventSettings.parse(row.settings), kind: row.kind },
     name,
     category,
     represented: mayBeRepresented(category, row),
-    groupName,
+    groupName: await publishedGroup(participationId, row),
     version: versionId && number && publishedAt ? { id: versionId, number, publishedAt } : null,
     entries:
       row.entries === null ? [] : withPresence(entriesFormat.open(row.entries), participationId, presence, cameTo),

@@ -1,5 +1,7 @@
+import { z } from "zod"
 import type { OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { accept } from "@/lib/kernel/outcome"
 
 const say = wordsOf("itineraries")
 
@@ -12,4 +14,32 @@ const calendars: Responder = {
   },
 }
 
-export const onChange = { calendars } satisfies OnChange
+const toldOfGroup = (id: string, group: string) => [
+  { id, about: "delegation", words: say((t) => t("onChange.delegation.told", { group: group || "none" })) },
+]
+
+/** A person's page names their delegation. This tells them of another, and keeps the name of the old one. */
+const delegation: Responder = {
+  title: () => say((t) => t("onChange.delegation.title")),
+  async answer({ subject: { id, name }, before, after }) {
+    const [was, is] = [before, after].map(({ participants }) => participants.find((person) => person.id === id))
+    if (!was || !is || was.groupId === is.groupId) return { lines: [] }
+    const values = {
+      name,
+      from: was.groupName || "none",
+      to: is.groupName,
+      duty: was.duty === is.duty ? "none" : was.duty,
+    }
+    return {
+      lines: [{ key: "delegation", words: say((t) => t("onChange.delegation.line", values)) }],
+      told: toldOfGroup(id, is.groupName),
+      apply: async () => accept(was.groupName),
+    }
+  },
+  async undo({ subject: { id, name } }, kept) {
+    const words = say((t) => t("onChange.delegation.back", { name }))
+    return accept({ lines: [{ key: "delegation", words }], told: toldOfGroup(id, z.string().parse(kept)) })
+  },
+}
+
+export const onChange = { calendars, delegation } satisfies OnChange

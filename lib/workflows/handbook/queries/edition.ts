@@ -1,9 +1,11 @@
 import type { HandbookPart } from "@/lib/core/contracts/handbook"
 import { mayEditArea, mayTakeFiles } from "@/lib/core/events/policy"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { answersInUse } from "@/lib/core/office/queries/areas"
 import type { Category } from "@/lib/core/people/schema"
 import type { UserActor } from "@/lib/kernel/actor"
+import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { planToPrint } from "@/lib/session/documents/queries/plan"
@@ -48,8 +50,21 @@ export async function editionFor(actor: UserActor, eventId: string, readers: Cat
     findingStream(event),
   ])
   const { notes, off } = chosen ?? { notes: t("usualNotes"), off: [] }
+  // Buses, beds and meals are not published, but the names and delegations on their lists are.
+  const participants = snapshot.participants.map((person) => ({
+    ...person,
+    ...pick(listedAs(plan.people, person.id) ?? person, [
+      "name",
+      "groupId",
+      "groupName",
+      "groupShortName",
+      "groupPosition",
+    ]),
+  }))
   const ofNouns = await Promise.all(
-    (await answersInUse(HANDBOOK_PARTS)).map((partsOf) => partsOf({ event, locale, readers }, snapshot)),
+    (await answersInUse(HANDBOOK_PARTS)).map((partsOf) =>
+      partsOf({ event, locale, readers }, { ...snapshot, participants }),
+    ),
   )
   const parts = withRows([...planParts(paper, t, readers, notes), ...ofNouns.flat()])
   const isOn = ({ key }: HandbookPart): boolean => !off.some((other) => other === key)

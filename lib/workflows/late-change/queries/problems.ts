@@ -30,7 +30,7 @@ export type SeatProblems = { readonly worse: readonly SeatedMeeting[]; readonly 
 
 /** What the ordinary checks of the schedule find after the change and not before. */
 async function ofSchedule({ event, before, after, moved, what }: Asked, read: KnownPlan, tx: Tx): Promise<Finding[]> {
-  if (moved.length === 0 && what !== "joins") return []
+  if (moved.length === 0 && what !== "joins" && what !== "delegation") return []
   const plan = await conflictPlan(read, tx)
   const chosen = await severitiesOf(event, tx)
   const waiverOf = coverAmong([...(await waiversInForce(event.id, tx)).values()])

@@ -8,7 +8,7 @@ import { changeInput } from "@/lib/seating/queries/change"
 import { situationsIn } from "@/lib/seating/queries/situation"
 import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
 import { proposeChange, type WorkedProposal } from "@/lib/seating/rules/change/propose"
-import { outOf } from "@/lib/seating/rules/change/sort-out"
+import { outOf, regroupedOf } from "@/lib/seating/rules/change/sort-out"
 import { sharedChange } from "@/lib/seating/rules/shared-hall"
 import type { SeatingSituation } from "@/lib/seating/rules/situation"
 import { CHANGE_METHODS, type ChangeMethod, type SeatChange } from "@/lib/seating/schema/change"
@@ -47,7 +47,7 @@ export async function seatsLines(
   const changed = new Set(
     situations.flatMap(({ meeting, plan }) => (plan && wanted[meeting.id] !== "none" ? plan.id : [])),
   )
-  const concerned = outOf(change)
+  const concerned = new Set([...outOf(change), ...regroupedOf(change)])
   const broken = new Set(change.broken)
   const solved = new Map<string, SolvedPlan>()
   const printed = await printedCards(event.id, tx)

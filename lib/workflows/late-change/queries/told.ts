@@ -54,6 +54,7 @@ async function toldIds(happened: WhatHappened, worked: WorkedOut): Promise<Set<s
     presenceId: null,
     ranks: [],
     details: null,
+    group: null,
     planMarks: {},
     answers: [],
     told: [],

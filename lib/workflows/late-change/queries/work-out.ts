@@ -4,6 +4,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import type { Finding } from "@/lib/core/findings/schema"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
+import { groupsOf } from "@/lib/core/people/queries/participants"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { db, type Tx } from "@/lib/platform/db"
@@ -124,29 +125,31 @@ export async function workOut(
   }
 }
 
-function happeningOf(
-  before: Before,
-  input: ChangeInput,
-  now: Date,
-  tx: Tx,
-): Promise<Happening | null> | Happening | null {
+function happeningOf(before: Before, input: ChangeInput, now: Date, tx: Tx): Promise<Happening | null> {
   const { happened } = input
   if (happened.what === "time" || happened.what === "hall") return ofPlaces(before, input, now, tx)
-  return happened.what === "seat" ? ofSeat(before, happened, now, tx) : ofPerson(before, happened, now)
+  return happened.what === "seat" ? ofSeat(before, happened, now, tx) : ofPerson(before, happened, now, tx)
 }
 
-function ofPerson(before: Before, happened: ToPerson, now: Date): Happening | null {
-  const supposed = suppose(happened, before, now)
+async function ofPerson(before: Before, happened: ToPerson, now: Date, tx: Tx): Promise<Happening | null> {
+  const regroups = happened.what === "delegation"
+  const supposed = suppose(happened, before, regroups ? await groupsOf(before.event.id, tx) : [], now)
   if (!supposed) return null
   const { subject, seats, participants, presence } = supposed
   const { id, name } = subject
   const after = { participants, presence, meetings: before.meetings }
   const scope = "scope" in happened ? scopeOfPart(happened.scope, before.event) : null
   const oldName = before.participants.find((person) => person.id === id)?.name ?? name
+  const rosters = regroups ? (seats.regrouped ? [before.participants, participants] : []) : [participants]
+  const own = new Set(rosters.flatMap((people) => meetingsOf(id, before.meetings, indexRoster(people), scope, now)))
   return {
-    subject: { id, name, group: subject.groupName },
+    subject: {
+      id,
+      name,
+      group: before.participants.find((person) => person.id === id)?.groupName ?? subject.groupName,
+    },
     after,
-    meetings: meetingsOf(id, before.meetings, indexRoster(participants), scope, now),
+    meetings: before.meetings.filter((meeting) => own.has(meeting)),
     absence: scope && absenceOf(subject, scope, happened.what === "substitute" ? NEWCOMER : null, after),
     renaming: oldName === name ? null : { from: { id, name: oldName }, to: { id, name } },
     seats: happened.what === "details" ? null : seats,

@@ -1,6 +1,7 @@
 import type { EventState } from "@/lib/core/contracts/change"
 import type { EventHead } from "@/lib/core/events/schema"
-import type { Participant } from "@/lib/core/people/schema"
+import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
+import type { GroupRow, Participant } from "@/lib/core/people/schema"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
@@ -31,9 +32,9 @@ type Supposed = {
 export const NO_SEATS: SeatChange = { absent: [], added: [], substitutes: [], ranks: [], broken: [] }
 
 /**
- * People and presence as they would be after the change. Null when the person or the day does not exist.
+ * People and presence as they would be after the change. Null when the person, the group or the day does not exist.
  */
-export function suppose(happened: ToPerson, before: Before, now: Date): Supposed | null {
+export function suppose(happened: ToPerson, before: Before, groups: readonly GroupRow[], now: Date): Supposed | null {
   const { participants, presence } = before
   if (happened.what === "joins") {
     const { name, post, category, groupId, rank } = happened
@@ -55,6 +56,10 @@ export function suppose(happened: ToPerson, before: Before, now: Date): Supposed
   if (happened.what === "rank") {
     const seats = { ...NO_SEATS, ranks: [{ participationId: subject.id, rank: happened.rank }] }
     return { participants, presence, seats, subject }
+  }
+  if (happened.what === "delegation") {
+    const group = groups.find(({ id }) => id === happened.groupId)
+    return group ? inGroup(subject, group, before) : null
   }
   if (happened.what === "details") {
     const { name, post } = happened
@@ -88,6 +93,25 @@ export function suppose(happened: ToPerson, before: Before, now: Date): Supposed
     participants: withPerson(participants, standIn),
     presence: after,
     seats: { ...NO_SEATS, substitutes },
+    subject,
+  }
+}
+
+/** Whoever led their delegation does not lead the new one. */
+function inGroup(person: Participant, group: GroupRow, { participants, presence }: Before): Supposed {
+  if (person.groupId === group.id) return { participants, presence, seats: NO_SEATS, subject: person }
+  const subject = {
+    ...person,
+    groupId: group.id,
+    groupName: group.name,
+    groupShortName: group.shortName,
+    groupPosition: group.position,
+    duty: isHead(person) || isDeputyHead(person) ? "" : person.duty,
+  }
+  return {
+    participants: participants.map((other) => (other === person ? subject : other)),
+    presence,
+    seats: { ...NO_SEATS, regrouped: [{ participationId: person.id, from: person.groupId }] },
     subject,
   }
 }

@@ -87,6 +87,9 @@ export type Answered = z.output<typeof answered>
 
 const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum: true, closureId: true }).extend({
   format: z.literal(3),
+  what: z.enum([...recordV2.shape.what.options, "delegation"]),
+  /** The group ("" = none) and the duty in it before they changed. */
+  group: z.object({ groupId: z.string(), duty: z.string() }).nullable().default(null),
   ...answered.shape,
   /** The meetings with another chair or speaker. */
   recastIds: z.array(z.string()),

@@ -59,8 +59,9 @@ export async function undoChange(
 /** People and seats as before. Somebody who joined leaves the list, with their seats. */
 async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeRecord, now: Date): Promise<Outcome<null>> {
   const { subject, newcomer, presenceId, seats } = record
-  if (record.details) {
-    const patched = await patchParticipant(tx, actor, { eventId, id: subject.id, patch: record.details })
+  const patch = record.details ?? record.group
+  if (patch) {
+    const patched = await patchParticipant(tx, actor, { eventId, id: subject.id, patch })
     if (!patched.ok) return patched
   }
   const gone = newcomer?.id

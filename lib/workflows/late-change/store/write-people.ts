@@ -16,10 +16,10 @@ import { NEWCOMER, type ToPerson } from "../rules/suppose"
 import type { ChangeRecord } from "../schema/record"
 
 type PeopleRefusal = RecordRefusal | EditRefusal | ValueRefusal | { readonly code: "nothing_known" }
-type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details"> & { newcomerId: string | null }
-export const NOTHING: Written = { presenceId: null, newcomerId: null, ranks: [], details: null }
+type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details" | "group"> & { newcomerId: string | null }
+export const NOTHING: Written = { presenceId: null, newcomerId: null, ranks: [], details: null, group: null }
 
-/** Writes who does not come, who comes instead, who joins, the new ranks, or another name or post. */
+/** Writes who does not come, who comes instead, who joins, the new ranks, or another delegation, name or post. */
 export async function writePeople(
   tx: Tx,
   actor: Actor,
@@ -47,6 +47,13 @@ export async function writePeople(
       rank === null || rank === was.get(id) ? [] : [[id === NEWCOMER ? added.value.id : id, rank]],
     )
     return rank(new Map(ranks), added.value.id)
+  }
+  if (happened.what === "delegation") {
+    const { who: id, groupId } = happened
+    const [was, is] = [participants, after.participants].map((people) => people.find((person) => person.id === id))
+    if (!was || !is) return refuse({ code: "nothing_known" })
+    const changed = await patchParticipant(tx, actor, { eventId, id, patch: { groupId, duty: is.duty } })
+    return changed.ok ? accept({ ...NOTHING, group: { groupId: was.groupId ?? "", duty: was.duty } }) : changed
   }
   if (happened.what === "details") {
     const { who: id, name, post } = happened

@@ -1,5 +1,7 @@
 // Reads an event as its people would, for the walk. It imports nothing of the late change, and nothing that a noun answers with.
 
+import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { storedHall } from "@/lib/core/venues/rules/stored"
 import { db } from "@/lib/platform/db"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
@@ -30,7 +32,8 @@ const ROLES = `
 export async function readEvent() {
   const pages = await ask(`SELECT "participationId" AS id, entries FROM "Itinerary"
     WHERE "versionId" = (SELECT id FROM "PlanVersion" WHERE status = 'PUBLISHED' ORDER BY number DESC LIMIT 1)`)
-  const people = await ask(`SELECT place.id, "personId", name, post, rank, category::text FROM "Participation" place
+  const people =
+    await ask(`SELECT place.id, "personId", name, post, rank, category::text, "groupId", duty FROM "Participation" place
     JOIN "Person" person ON person.id = "personId" ORDER BY category, "listNumber", name`)
   const meetings =
     await ask(`SELECT meeting.id, kind, "startsAt", "endsAt", "roomId", room.name AS room FROM "Meeting" meeting
@@ -86,6 +89,20 @@ export function heldByAbsent({ roles, seats, pages }, absences): string[] {
         .filter((line) => missed(line.meetingId) && (line.seat || !line.away))
         .map((line) => `page ${line.meetingId}`),
     ]
+  })
+}
+
+/** The meetings at which somebody sits in the hall with nobody of their delegation beside, before or behind them. */
+export async function sitsApartAt(who: string, { people, seats }): Promise<string[]> {
+  const plans = await db().seatingPlan.findMany({ include: { hall: true } })
+  return plans.flatMap(({ meetingId, hall }) => {
+    const drawn = new Map(hallGeometry(storedHall(hall.description)).seats.map((seat) => [seat.id, seat]))
+    const seatOf = (id) => drawn.get(seats[`${meetingId} ${id}`])
+    const own = seatOf(who)
+    if (!own || own.area === "stage") return []
+    const fellows = Object.values(people).filter(({ id, groupId }) => id !== who && groupId === people[who].groupId)
+    const isNear = (seat) => seat && Math.hypot(seat.x - own.x, seat.y - own.y) < 1.6
+    return fellows.some(({ id }) => isNear(seatOf(id))) ? [] : meetingId
   })
 }
 

@@ -14,7 +14,7 @@ import { rounds } from "@/tests/support/rounds"
 import { makeUser, sampleAboutToBePublished } from "@/tests/support/sample-event"
 import { accepted } from "../publishing/flow"
 import { at } from "../publishing/session"
-import { heldByAbsent, messagesOf, paperText, readEvent, staleLines, touchedBetween } from "./walk-reader"
+import { heldByAbsent, messagesOf, paperText, readEvent, sitsApartAt, staleLines, touchedBetween } from "./walk-reader"
 
 freshDatabase()
 
@@ -47,6 +47,8 @@ beforeAll(async () => {
     data: { eventId, ownerId: busiest, title: "火警", trigger: "警报", steps: ["疏散"], reportMinutes: 5 },
   })
   await db().unitAgent.create({ data: { eventId, unit: "城关镇代表团", role: "liaison", participationId: busiest } })
+  const printed = { eventId, kind: "name-cards", meetingId: plenary.id, versionNumber: 1 }
+  await db().printRecord.create({ data: { ...printed, userId: organiser.id, userName: organiser.name } })
   const content = runContent.parse({ steps: [], crew: [{ post: "sound", personId: busiest }] })
   await db().runSheet.create({ data: { meetingId: plenary.id, content } })
 })
@@ -63,7 +65,14 @@ function happening(kind: string, { people, meetings, roles, seats }, absences, r
   const newcomer = { name, post: "副主任", email: "new@example.cn" }
   const later = new Date(+plenary.startsAt + pick([10, 15, 20]) * 60_000)
   const seat = pick(seated.map(({ id }) => seats[`${plenary.id} ${id}`]).filter((id) => id.startsWith("0/")))
+  const deputies = seated.filter(({ category, rank }) => category === "DEPUTY" && rank === null)
+  const deputy = pick(deputies)
   return {
+    delegation: {
+      what: "delegation",
+      who: deputy.id,
+      groupId: pick(deputies.filter(({ groupId }) => groupId !== deputy.groupId)).groupId,
+    },
     worker: leave(Object.values(roles).find(({ id }) => id.startsWith("shift")).holder, "event"),
     leave: leave(pick(onStage).id, pick(["event", `meeting:${plenary.id}`])),
     substitute: {
@@ -164,6 +173,10 @@ it.each(Array.from({ length: rounds(1, 8) }, (_, seed) => seed + 1))(
         absences: absences(),
       })
       expect(told.length, `${step}: as promised`).toBe(preview.lines.told.count)
+      if (kind === "delegation") {
+        expect(after.people[happened.who].groupId, step).toBe(happened.groupId)
+        expect(await sitsApartAt(happened.who, after), step).toEqual([])
+      }
       state = after
       done.add(kind)
       if (random(4) === 0) await undoLast()

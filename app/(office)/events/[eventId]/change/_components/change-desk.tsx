@@ -71,7 +71,10 @@ export function ChangeDesk(props: ChangeDeskProps) {
           <Segmented
             label={t("what")}
             value={what}
-            options={WHATS.map((value) => ({ value, label: t(`whats.${value}`) }))}
+            options={WHATS.filter((value) => value !== "delegation" || props.groups.length > 0).map((value) => ({
+              value,
+              label: t(`whats.${value}`),
+            }))}
             onChange={(next) => go({ what: next, ...(address.who ? { who: address.who } : {}) })}
           />
         </div>

@@ -54,6 +54,16 @@ export function HappenedFields({ eventId, what, address, preview, words, onWords
           <Options choices={meetingsIn(preview, scopes)} />
         </SelectField>
       ) : null}
+      {what === "delegation" ? (
+        <SelectField
+          label={t("newGroup")}
+          value={address.groupId ?? ""}
+          onChange={(event) => show({ groupId: event.target.value })}
+        >
+          <option value="">—</option>
+          <Options choices={groups} />
+        </SelectField>
+      ) : null}
       {what === "rank" ? (
         <TextField
           type="number"
