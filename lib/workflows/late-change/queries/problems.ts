@@ -57,8 +57,10 @@ function lineOf(finding: Finding, at: number, zone: string, excused: boolean): A
   return { key: `${placeOfFinding(finding)} ${at}`, words, tone: blocks ? "open" : "warning" }
 }
 
-function ofSubstitute({ absence, event }: Asked): AnswerLine[] {
-  if (!absence?.substitute || mayBeRepresented(absence.person.category, event)) return []
+async function ofSubstitute({ absence, event: { id } }: Asked, tx: Tx): Promise<AnswerLine[]> {
+  if (!absence?.substitute) return []
+  const event = await tx.event.findUniqueOrThrow({ where: { id }, select: { kind: true, bodyId: true } })
+  if (mayBeRepresented(absence.person.category, event)) return []
   const words = say((t, locale) =>
     t("problems.refused", { text: wordsFor(locale, "refusals")("deputies_attend_in_person") }),
   )
@@ -82,7 +84,7 @@ export async function problemsOf(
   const count = found.length - NAMED
   const lines: AnswerLine[] = [
     ...first,
-    ...ofSubstitute(change),
+    ...(await ofSubstitute(change, tx)),
     ...found.slice(0, NAMED).map((finding, at) => lineOf(finding, at, zone, false)),
     ...(count > 0 ? [{ key: "more", words: say((t) => t("problems.more", { count })), tone: "warning" as const }] : []),
     ...excused.map((finding, at) => lineOf(finding, NAMED + at, zone, true)),
