@@ -87,10 +87,20 @@ export function useWhen(kind: WhenKind, { value, defaultValue, min, max, onChang
     else setUnread(Boolean(text.current?.value.trim()))
   }
 
-  const latest = useRef({ given, hold, take, settle })
-  latest.current = { given, hold, take, settle }
-  // What was typed before the page's scripts had arrived.
-  useEffect(() => latest.current.settle(), [])
+  /** Takes what was typed before the page's scripts had arrived. */
+  const catchUp = (): void => {
+    const span = { from: given, to: end()?.value ?? "" }
+    settle()
+    before.current = span
+    const from = sent.current?.value ?? given
+    const detail = from !== given && endAfterMove(kind, span, from)
+    // The end catches up after its start, and stays if it was typed too.
+    if (detail) setTimeout(() => end()?.value === span.to && end()?.dispatchEvent(new CustomEvent(FOLLOW, { detail })))
+  }
+
+  const latest = useRef({ given, hold, take, catchUp })
+  latest.current = { given, hold, take, catchUp }
+  useEffect(() => latest.current.catchUp(), [])
   const lastGiven = useRef(given)
   useEffect(() => {
     const isNews = given !== lastGiven.current && given !== sent.current?.value

@@ -102,12 +102,14 @@ export function OccurrenceRow({
               ))}
             </SelectField>
             <TimeField
+              endField={`until ${when}`}
               label={t("fields.from")}
               hideLabel
               value={custom.from}
               onChange={(value) => value && setCustom({ from: value })}
             />
             <TimeField
+              name={`until ${when}`}
               label={t("fields.to")}
               hideLabel
               value={custom.to === "24:00" ? "00:00" : custom.to}

@@ -23,7 +23,13 @@ export function TimeFields({
   const lastDay = severalDays || overnight
   return (
     <div className="grid grid-cols-2 gap-3 sm:grid-cols-4">
-      <DayField label={t("fields.day")} required value={value.day} onChange={(day) => onChange({ day })} />
+      <DayField
+        endField={value.endDay === "" ? undefined : "endDay"}
+        label={t("fields.day")}
+        required
+        value={value.day}
+        onChange={(day) => onChange({ day })}
+      />
       <TimeField
         endField="to"
         label={t("fields.from")}
@@ -33,6 +39,7 @@ export function TimeFields({
       />
       {lastDay ? (
         <DayField
+          name="endDay"
           label={t("fields.endDay")}
           min={value.day}
           value={value.endDay || value.day}

@@ -39,8 +39,13 @@ export function QueryFields({
         value={query.day}
         onChange={(day) => onChange({ ...query, day })}
       />
-      <TimeField label={t("from")} value={query.from} onChange={(from) => onChange({ ...query, from })} />
-      <TimeField label={t("to")} value={query.to} onChange={(to) => onChange({ ...query, to })} />
+      <TimeField
+        endField="wantedUntil"
+        label={t("from")}
+        value={query.from}
+        onChange={(from) => onChange({ ...query, from })}
+      />
+      <TimeField name="wantedUntil" label={t("to")} value={query.to} onChange={(to) => onChange({ ...query, to })} />
       <TextField type="number" min={0} label={t("people")} value={query.people} onChange={put("people")} />
       <SelectField label={t("layout")} value={query.layout} onChange={put("layout")}>
         <option value="">{t("anyLayout")}</option>

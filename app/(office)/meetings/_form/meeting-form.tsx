@@ -61,6 +61,7 @@ function WhatAndWhen({ form, errors, dayOff, change }: WhenProps) {
       />
       <DayField
         {...field("day")}
+        endField="endDay"
         className="col-span-full sm:col-span-1"
         required
         autoFocus={form.title !== "" && form.day === ""}
@@ -69,7 +70,7 @@ function WhatAndWhen({ form, errors, dayOff, change }: WhenProps) {
       <TimeField {...field("from")} endField="to" required />
       <TimeField {...field("to")} name="to" required />
       {endsEarlier || form.endDay !== "" ? (
-        <DayField {...field("endDay")} className="col-span-full" hint={t("endDayHint")} />
+        <DayField {...field("endDay")} name="endDay" className="col-span-full" hint={t("endDayHint")} />
       ) : null}
     </div>
   )

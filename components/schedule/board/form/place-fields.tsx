@@ -27,6 +27,7 @@ export function PlaceFields({
     <>
       <DayField
         className="sm:col-span-2"
+        endField="endDay"
         label={t("form.day")}
         hint={t("form.dayHint")}
         value={fields.day}
@@ -43,6 +44,7 @@ export function PlaceFields({
       <TimeField name="to" label={t("form.to")} value={fields.to} onChange={putWhen("to")} error={bad("to")} />
       <DayField
         className="sm:col-span-2"
+        name="endDay"
         label={t("form.endDay")}
         hint={t("form.endDayHint")}
         value={fields.endDay}

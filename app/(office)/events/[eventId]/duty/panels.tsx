@@ -125,6 +125,7 @@ export function ShiftForm({ pageData: { event, leaders }, shift }: Props & { shi
           <DayAndTimeField
             key={end}
             name={end}
+            endField={end === "from" ? "to" : undefined}
             label={t(end)}
             required
             defaultValue={shift && fieldOfInstant(fromMinutes(shift[end]), event.zone)}

@@ -69,7 +69,13 @@ export function PlanMealsForm({ pageData: { event, sittings, context } }: Props)
         <FieldGroup key={key} legend={t(`usual.${key}`)} least={120}>
           <input type="hidden" name={`meals.${at}.name`} value={t(`usual.${key}`)} />
           <CheckField name={`meals.${at}.wanted`} label={t("wanted")} defaultChecked />
-          <TimeField name={`meals.${at}.from`} label={t("from")} required defaultValue={from} />
+          <TimeField
+            name={`meals.${at}.from`}
+            endField={`meals.${at}.to`}
+            label={t("from")}
+            required
+            defaultValue={from}
+          />
           <TimeField name={`meals.${at}.to`} label={t("to")} required defaultValue={to} />
           <TextField name={`meals.${at}.price`} label={t("price")} inputMode="decimal" maxLength={20} />
           <SelectField

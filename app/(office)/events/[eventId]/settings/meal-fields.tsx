@@ -58,6 +58,8 @@ export function MealFields({
           {(["from", "to"] as const).map((side) => (
             <TimeField
               key={side}
+              name={`meal-${meal.key}-${side}`}
+              endField={side === "from" ? `meal-${meal.key}-to` : undefined}
               className="w-36"
               label={t(`meal.${side}`)}
               value={meal[side]}
