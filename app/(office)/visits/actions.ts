@@ -32,7 +32,7 @@ import {
 } from "@/lib/logistics/visits/store/approval"
 import { removeLetter, saveLetter } from "@/lib/logistics/visits/store/letter"
 import { cancelVisitRide, removeVisitRoom, saveVisitRide, saveVisitRoom } from "@/lib/logistics/visits/store/logistics"
-import { addVisitPeople, editGuest, removeVisitPerson } from "@/lib/logistics/visits/store/people"
+import { addVisitPeople, editGuest, removeVisitPerson, replaceGuest } from "@/lib/logistics/visits/store/people"
 import { removeStop, saveStop } from "@/lib/logistics/visits/store/programme"
 import { removeStandard, saveStandard } from "@/lib/logistics/visits/store/standards"
 import { cancelVisit, createVisit, deleteVisit, shareVisit, updateVisit } from "@/lib/logistics/visits/store/visit"
@@ -47,6 +47,7 @@ export const saveVisitLetterAction = timedAction("visit.letter", letterInput, sa
 export const removeVisitLetterAction = timedAction("visit.removeLetter", visitInput, removeLetter, refresh)
 export const addVisitPeopleAction = timedAction("visit.addPeople", addPeopleInput, addVisitPeople, refresh)
 export const editVisitGuestAction = timedAction("visit.editGuest", editGuestInput, editGuest, refresh)
+export const replaceVisitGuestAction = timedAction("visit.replaceGuest", editGuestInput, replaceGuest, refresh)
 export const removeVisitPersonAction = timedAction("visit.removePerson", visitPersonInput, removeVisitPerson, refresh)
 export const saveVisitStopAction = timedAction("visit.stop", stopInput, saveStop, refresh)
 export const removeVisitStopAction = timedAction("visit.removeStop", removeStopInput, removeStop, refresh)

@@ -40,6 +40,7 @@ export const visitInputs: Record<string, Trial> = {
   removeVisitLetterAction: ofVisit(),
   addVisitPeopleAction: ofVisit({ side: "guest", names: "顾明远" }),
   editVisitGuestAction: ofVisit({ participationId, name: "顾明远", sex: "", unit: "", post: "" }),
+  replaceVisitGuestAction: ofVisit({ participationId, name: "叶文清", sex: "", unit: "", post: "" }),
   removeVisitPersonAction: ofVisit({ participationId }),
   saveVisitStopAction: ofVisit({ title: "座谈", day, from: "09:00", to: "10:00" }),
   removeVisitStopAction: ofVisit({ stopId: someId }),

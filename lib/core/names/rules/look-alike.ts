@@ -22,6 +22,12 @@ export const looksAlike = (a: string, b: string): boolean => {
   return likenessesOf(a).some((likeness) => others.includes(likeness))
 }
 
+/** Whether one name may be a slip for the other: they differ only in spaces, or in characters that look or sound alike. */
+export function isSlipFor(a: string, b: string): boolean {
+  const [first = [], second = []] = [a, b].map((name) => [...name.replace(/\s/g, "")])
+  return first.length === second.length && first.every((sign, at) => looksAlike(sign, second[at] ?? ""))
+}
+
 /** A name with one of its characters left open. */
 export const blanked = (name: string, at: number): string => `${name.slice(0, at)}*${name.slice(at + 1)}`
 

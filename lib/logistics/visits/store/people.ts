@@ -1,10 +1,14 @@
 import type { z } from "zod"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
+import { isSlipFor } from "@/lib/core/names/rules/look-alike"
 import type { PersonValues } from "@/lib/core/people/schema"
+import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { addParticipant, patchParticipant } from "@/lib/core/people/store/edit"
 import { removeParticipants } from "@/lib/core/people/store/remove"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
+import { lodgeGuest } from "@/lib/logistics/lodging/store/guest"
 import { pastedPeople } from "../rules/pasted-people"
 import { MOST_VISIT_PEOPLE, SIDES, type Side } from "../schema"
 import type { addPeopleInput, editGuestInput, visitPersonInput } from "../schema/inputs"
@@ -12,8 +16,8 @@ import { refitRides } from "./logistics"
 import { inVisit, type OpenVisit } from "./open"
 import { setAttendees } from "./programme"
 
-/** Enters somebody as a new person. A guest is never taken for a person of the directory who has the same name and phone. */
-async function enter(open: OpenVisit, side: Side, person: PersonValues): Promise<Outcome<string>> {
+/** Enters somebody as a new person, last on the list or `at` that number. A guest is never taken for a person of the directory who has the same name and phone. */
+async function enter(open: OpenVisit, side: Side, person: PersonValues, at?: number): Promise<Outcome<string>> {
   const { tx, actor, event, visit } = open
   const { groupName, phone, ...values } = person
   const eventId = event.id
@@ -23,7 +27,7 @@ async function enter(open: OpenVisit, side: Side, person: PersonValues): Promise
   })
   if (twin > 0) return refuse({ code: "visit_person_listed", name: values.name, input: "names" })
   const last = await tx.participation.aggregate({ where: { eventId }, _max: { listNumber: true } })
-  const listNumber = (last._max.listNumber ?? 0) + 1
+  const listNumber = at ?? (last._max.listNumber ?? 0) + 1
   const place = { eventId, category: SIDES[side], groupId: "", listNumber }
   const added = await addParticipant(tx, actor, { ...values, ...place, unit, phone: "" })
   if (!added.ok) return added
@@ -64,10 +68,50 @@ export const addVisitPeople = (actor: UserActor, input: z.output<typeof addPeopl
     return side === "guest" ? refitRides(open, visit.visitors.length + ids.length) : accept(null)
   })
 
+/** A guest of a reception, and their bed. */
+const guestOf = ({ visit }: OpenVisit, id: string) => ({
+  guest: visit.kind === "reception" ? visit.visitors.find((person) => person.id === id) : undefined,
+  stay: visit.stays.find(({ participationId }) => participationId === id),
+})
+
+/** Corrects a guest's details. Refusals: visit_other_guest for a name that is no slip for theirs, visit_guest_lodged. */
 export const editGuest = (actor: UserActor, input: z.output<typeof editGuestInput>, now: Date) =>
-  inVisit(actor, input.eventId, now, ({ tx }) => {
-    const { eventId, participationId: id, name, unit, post, sex } = input
-    return patchParticipant(tx, actor, { eventId, id, patch: { name, unit, post, sex: sex || null } })
+  inVisit(actor, input.eventId, now, async (open) => {
+    const { eventId, participationId: id, name, unit, post } = input
+    const sex = input.sex || null
+    const { guest, stay } = guestOf(open, id)
+    if (!guest) return refuse({ code: "no_such_person" })
+    if (!isSlipFor(name, guest.name)) return refuse({ code: "visit_other_guest", name: guest.name, input: "name" })
+    if (stay?.sharesAs && stay.sharesAs !== sex) return refuse({ code: "visit_guest_lodged", input: "sex" })
+    return patchParticipant(open.tx, actor, { eventId, id, patch: { name, unit, post, sex } })
+  })
+
+/**
+ * 更换: a new person takes a guest's place on the list and in the cars, and the guest's details are deleted. The bed passes only to
+ * somebody of the same sex.
+ */
+export const replaceGuest = (actor: UserActor, input: z.output<typeof editGuestInput>, now: Date) =>
+  inVisit(actor, input.eventId, now, async (open) => {
+    const { eventId, participationId: id, name, unit, post } = input
+    const sex = input.sex || null
+    const { guest, stay } = guestOf(open, id)
+    if (!guest) return refuse({ code: "no_such_person" })
+    const { listNumber } = await open.tx.participation.findUniqueOrThrow({
+      where: { id },
+      select: { listNumber: true },
+    })
+    const removed = await removeParticipants(open.tx, actor, { eventId, ids: [id] })
+    if (!removed.ok) return removed
+    const entered = await enter(open, "guest", { ...BLANK_PERSON, groupName: "", name, unit, post, sex }, listNumber)
+    if (!entered.ok || !stay || sex !== guest.sex) return entered
+    return lodgeGuest(open, {
+      ...pick(stay, ["arrivesOn", "leavesOn"]),
+      ...pick(stay.room, ["beds", "priceFen"]),
+      participationId: entered.value,
+      hotel: stay.hotel.name,
+      room: stay.room.number,
+      single: stay.sharesAs === null,
+    })
   })
 
 /** Takes somebody off the visit, with their part in the programme, their seat in a car and their bed. A guest's details are deleted. */

@@ -9,7 +9,12 @@ import { Panel } from "@/components/ui/panel"
 import { SEXES } from "@/lib/core/people/schema/fields"
 import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import type { Side, VisitPerson } from "@/lib/logistics/visits/schema"
-import { addVisitPeopleAction, editVisitGuestAction, removeVisitPersonAction } from "../../actions"
+import {
+  addVisitPeopleAction,
+  editVisitGuestAction,
+  removeVisitPersonAction,
+  replaceVisitGuestAction,
+} from "../../actions"
 
 type Props = { pageData: VisitPageData; side: Side }
 
@@ -40,6 +45,23 @@ function AddDialog({ pageData: { event, visit }, side }: Props) {
   )
 }
 
+function GuestFields({ guest }: { guest: Pick<VisitPerson, "name" | "sex" | "unit" | "post"> }) {
+  const t = useTranslations("visits")
+  return (
+    <>
+      <FieldGroup least={200}>
+        <TextField name="name" label={t("people.name")} maxLength={50} defaultValue={guest.name} required />
+        <SelectField name="sex" label={t("people.sex")} defaultValue={guest.sex ?? ""}>
+          <option value="">—</option>
+          {optionsFor(SEXES, (sex) => t(`people.sexes.${sex}`))}
+        </SelectField>
+      </FieldGroup>
+      <TextField name="unit" label={t("people.unit")} maxLength={200} defaultValue={guest.unit} />
+      <TextField name="post" label={t("people.post")} maxLength={200} defaultValue={guest.post} />
+    </>
+  )
+}
+
 function PersonDialogs({ eventId, side, person }: { eventId: string; side: Side; person: VisitPerson }) {
   const t = useTranslations("visits")
   const fixed = { eventId, participationId: person.id }
@@ -47,17 +69,21 @@ function PersonDialogs({ eventId, side, person }: { eventId: string; side: Side;
   return (
     <span className="inline-flex gap-1">
       {side === "guest" ? (
-        <FormDialog {...opener} label={t("change")} action={editVisitGuestAction} fixed={fixed} submit={t("save")}>
-          <FieldGroup least={200}>
-            <TextField name="name" label={t("people.name")} maxLength={50} defaultValue={person.name} required />
-            <SelectField name="sex" label={t("people.sex")} defaultValue={person.sex ?? ""}>
-              <option value="">—</option>
-              {optionsFor(SEXES, (sex) => t(`people.sexes.${sex}`))}
-            </SelectField>
-          </FieldGroup>
-          <TextField name="unit" label={t("people.unit")} maxLength={200} defaultValue={person.unit} />
-          <TextField name="post" label={t("people.post")} maxLength={200} defaultValue={person.post} />
-        </FormDialog>
+        <>
+          <FormDialog {...opener} label={t("change")} action={editVisitGuestAction} fixed={fixed} submit={t("save")}>
+            <GuestFields guest={person} />
+          </FormDialog>
+          <FormDialog
+            {...opener}
+            label={t("people.replace")}
+            lead={t("people.replaceLead")}
+            action={replaceVisitGuestAction}
+            fixed={fixed}
+            submit={t("people.replace")}
+          >
+            <GuestFields guest={{ name: "", sex: null, unit: person.unit, post: "" }} />
+          </FormDialog>
+        </>
       ) : null}
       <FormDialog
         {...opener}
