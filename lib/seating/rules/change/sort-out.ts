@@ -4,7 +4,7 @@ import type { SeatHallInput, SeatHold, SeatReserve, SeatTaken } from "../../sche
 import type { ChangeProblem, SeatChange } from "../../schema/change"
 import { attendingOf } from "../attending"
 import { changedRanks } from "./ranks"
-import { newStageRows } from "./stage-rows"
+import { newStageRows, precedenceOf } from "./stage-rows"
 
 /** A plan before the change. `locked` includes people who follow another plan's hall. */
 export type ChangeInput = SeatHallInput & {
@@ -64,6 +64,21 @@ function planBefore(plan: ChangeInput, { regrouped = [] }: SeatChange, left: rea
   }
   const participants = regrouped.length === 0 ? plan.participants : plan.participants.map(formerly)
   return { ...plan, participants, attendIds: [...plan.attendIds, ...left] }
+}
+
+/**
+ * Those on the stage whose place changes without a new rank of their own: a guest whom another's rank takes into or out of the first
+ * row, and somebody without a rank whom another delegation puts elsewhere on the list.
+ */
+function displaced(before: ChangeInput, after: ChangeInput, change: SeatChange): string[] {
+  const regrouped = regroupedOf(change)
+  if (change.ranks.length + regrouped.length === 0) return []
+  const was = precedenceOf(before)
+  const is = precedenceOf(after)
+  return is.order.filter((id, place) => {
+    const old = was.place.get(id) ?? place
+    return old < was.inFront !== place < is.inFront || (old !== place && regrouped.includes(id))
+  })
 }
 
 /** Checks a change. Impossible parts are reported as problems and ignored; the rest is applied. */
@@ -136,7 +151,13 @@ export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
     chairs,
     regroupedOf(change).filter((id) => waiting.includes(id)),
   )
-  const reranked = new Set([...asked.map((request) => request.participationId), ...chairs])
+  const left = [...out].filter((id) => was.has(id) && !attending.has(id))
+  const before = planBefore(plan, change, left)
+  const reranked = new Set([
+    ...asked.map((request) => request.participationId),
+    ...chairs,
+    ...displaced(before, input, change),
+  ])
   const stageRows = newStageRows(input, at, [...waiting, ...reranked])
   const stage = new Set(plan.geometry.seats.filter(({ area }) => area === "stage").map(({ id }) => id))
   for (const [id, row] of stageRows) {
@@ -147,8 +168,6 @@ export function sortOut(plan: ChangeInput, change: SeatChange): SortedOut {
   }
   const holds = plan.holds.filter((hold) => at.has(hold.forParticipationId) && !broken.has(hold.seatId))
   const reserves = (plan.reserves ?? []).filter((kept) => !broken.has(kept.seatId))
-  const left = [...out].filter((id) => was.has(id) && !attending.has(id))
-  const before = planBefore(plan, change, left)
   return { before, input, was, at, waiting, stageRows, reranked, ranks, broken, out, holds, reserves, problems }
 }
 

@@ -1,5 +1,7 @@
 import { beforeEach, expect, it } from "vitest"
-import { db } from "@/lib/platform/db"
+import { db, inTransaction } from "@/lib/platform/db"
+import { seatingSettings } from "@/lib/seating/schema"
+import { arrangeSeats } from "@/lib/seating/store/arrange"
 import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
 import { editionFor } from "@/lib/workflows/handbook/queries/edition"
 import { correctionsSince } from "@/lib/workflows/handbook/rules/erratum"
@@ -70,6 +72,17 @@ it("shows another delegation on the page and in the erratum only once it is publ
 it("leaves a seat on the rostrum and a wheelchair's place as they are", async () => {
   await db().participation.update({ where: { id: late.idOf("王伟") }, data: { wheelchair: true } })
   for (const name of ["李龚", "王伟"]) expect((await late.desk(await moveTo(name, "南坪镇"))).lines.seats).toEqual([])
+})
+
+it("seats a rostrum again whose order is that of the list", async () => {
+  const { organiser, planId } = late.session
+  await db().participation.updateMany({ where: { eventId, category: "DEPUTY" }, data: { presidiumDuty: "主席团成员" } })
+  const settings = seatingSettings.parse({ rostrum: "presidium" })
+  accepted(await inTransaction((tx) => arrangeSeats(tx, organiser, { eventId, planId, settings })))
+  await published(late.session)
+  const before = await late.seats()
+  await publish(accepted(await late.confirm(await moveTo("李龚", "南坪镇"))).versionId)
+  expect((await late.seats()).王伟).toBe(before.李龚)
 })
 
 it("knows no delegation of another event, and no change to one's own", async () => {
