@@ -1,7 +1,7 @@
 import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import { inWalkingOrder } from "@/lib/core/venues/rules/walking-order"
 import type { HallGeometry } from "@/lib/core/venues/schema"
-import type { SeatHold, SeatReserve, SeatTaken } from "../../schema"
+import type { SeatHold, SeatingFinding, SeatReserve, SeatTaken } from "../../schema"
 import {
   type AreaChange,
   type AreaMethod,
@@ -30,6 +30,8 @@ export type WorkedProposal = ChangeProposal & {
   seats: readonly SeatTaken[]
   holds: readonly SeatHold[]
   reserves: readonly SeatReserve[]
+  /** Those that are new or worse. */
+  findings: readonly SeatingFinding[]
 }
 
 /** A proposal, and the revision of the plan it was worked out for. */
@@ -77,9 +79,13 @@ export function proposeChange(
   return { proposals, problems: plan.problems, ranks: plan.ranks }
 }
 
-/** True when substitutes take over seats and nothing else happens, so that nobody has to move. */
-const onlyHandsOverSeats = ({ substitutes, absent, ranks, broken }: SeatChange, { waiting }: SortedOut): boolean =>
-  substitutes.length > 0 && absent.length + ranks.length + broken.length + waiting.length === 0
+/** True when substitutes take over seats, or somebody of another delegation keeps theirs, and nothing else happens. Nobody has to move. */
+const onlyHandsOverSeats = (
+  { substitutes, regrouped, absent, ranks, broken }: SeatChange,
+  { waiting, out }: SortedOut,
+): boolean =>
+  (substitutes.length > 0 || (regrouped !== undefined && out.size === 0)) &&
+  absent.length + ranks.length + broken.length + waiting.length === 0
 
 function byLines(
   plan: SortedOut,
@@ -158,7 +164,7 @@ function proposal(
   areas: AreaChange[],
   lines: readonly Line[],
   concerned: ReadonlySet<string>,
-  { errors, warnings, codes }: Judgement,
+  { errors, warnings, codes, findings }: Judgement,
 ): WorkedProposal {
   const { geometry } = plan.input
   const cards: CardMove[] = []
@@ -182,6 +188,7 @@ function proposal(
     errors,
     warnings,
     findingCodes: codes,
+    findings,
     unseated: [...new Set(open)].filter((id) => !at.has(id) && !plan.out.has(id)),
     seats,
     holds: kept.holds,
