@@ -37,7 +37,7 @@ export type Clash = {
 }
 
 /** Why a save was held up. Sent again with this `revision`, it overwrites. */
-export type Overwrite = { readonly title: string; readonly revision: number; readonly clashes: readonly Clash[] }
+type Overwrite = { readonly title: string; readonly revision: number; readonly clashes: readonly Clash[] }
 
 /** What else a change does. Sent again with this `digest` as `agreed`, it is done. */
 export type Consequences = {
