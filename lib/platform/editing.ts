@@ -39,7 +39,8 @@ export async function asEdit<O extends object>(
   } catch (error) {
     if (!(error instanceof HeldUp)) throw error
     const { question } = error
-    return { ...refuse({ code: "overwrite" in question ? "changed_meanwhile" : "not_agreed" }), question }
+    const code = "overwrite" in question ? "changed_meanwhile" : "not_agreed"
+    return { ...refuse({ code }), question }
   }
 }
 

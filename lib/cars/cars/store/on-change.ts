@@ -267,3 +267,4 @@ const driving = passingRoles({
 })
 
 export const onChange = { rides, driving } satisfies OnChange
+export const atOnce = rides

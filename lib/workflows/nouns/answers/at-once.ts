@@ -1,8 +1,11 @@
-import { onChange as cars } from "@/lib/cars/cars/store/on-change"
+import { atOnce as cars } from "@/lib/cars/cars/store/on-change"
 import type { Responder } from "@/lib/core/contracts/change"
+import type { ByNoun } from "@/lib/core/contracts/noun"
 
 /**
- * Those answers to a late change (on-change.ts) that also follow a meeting which is cancelled or moved away from the desk. They hold
- * something of the office that is no part of the event's draft. Undo steps store the keys.
+ * The answer to a late change (on-change.ts) with which a noun also follows a meeting that is cancelled or moved away from the desk.
+ * These nouns hold something of the office that is no part of the event's draft. Undo steps store their names.
  */
-export const AT_ONCE: Readonly<Record<string, Responder>> = { "cars.rides": cars.rides }
+export const AT_ONCE: ByNoun<Responder> = {
+  cars,
+}

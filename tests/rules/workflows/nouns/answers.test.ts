@@ -9,6 +9,8 @@ const EXPORTS = {
   "after-copy": "afterCopy",
   "after-restore": "afterRestore",
   archive: "archivePart",
+  "at-once": "atOnce",
+  "before-copy": "beforeCopy",
   calendar: "calendar",
   coverage: "coverage",
   erasure: "erasure",
