@@ -1,8 +1,8 @@
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import type { Clash, Editing, Plain } from "@/lib/kernel/editing"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { inEveryLanguage, type Worded } from "@/lib/kernel/worded"
-import type { Tx } from "@/lib/platform/db"
+import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
+import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { editUnderWay, HeldUp } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { withNames } from "../queries/names"
@@ -48,11 +48,30 @@ async function worded({ entry, field }: FieldClash<Author>, tx: Tx): Promise<Cla
   }
 }
 
-async function holdUp(title: string, found: readonly FieldClash<Author>[], tx: Tx): Promise<never> {
+/** `title`: that of its record. */
+type Found = FieldClash<Author> & { readonly title: string }
+
+/** One change may be logged for several subjects, as a person's is for each of their lists. It is shown once. */
+async function holdUp(found: readonly Found[], tx: Tx): Promise<never> {
+  const sameChange = groupedBy(found, ({ title, field }) => JSON.stringify([title, field]))
+  const title = found[0]?.title ?? ""
   const clashes: Clash[] = []
-  for (const clash of found) clashes.push(await worded(clash, tx))
+  for (const [clash] of sameChange.values()) {
+    if (!clash) continue
+    const { label, ...rest } = await worded(clash, tx)
+    const named = inEveryLanguage((locale) => `${clash.title} · ${textIn(label, locale)}`)
+    clashes.push({ ...rest, label: clash.title === title ? label : named })
+  }
   const revision = Math.max(...found.map(({ entry }) => Number(entry.id)))
   throw new HeldUp({ overwrite: { title, revision, clashes } })
+}
+
+const foundIn = new WeakMap<Tx, Found[]>()
+
+/** The user is asked once, when all of the save is known. */
+function holdUpAtEnd(found: readonly Found[], tx: Tx): void {
+  if (!foundIn.has(tx)) beforeCommit(tx, () => holdUp(foundIn.get(tx) ?? [], tx))
+  foundIn.set(tx, [...(foundIn.get(tx) ?? []), ...found])
 }
 
 const isOwn = ({ own }: Editing, id: number): boolean => own.some(([first, last]) => first <= id && id <= last)
@@ -80,7 +99,11 @@ export async function refuseOverwriting(tx: Tx, actor: Actor, records: readonly 
   for (const change of changes) {
     const { kind, id, title } = change.subject
     const found = clashesOf(change, entries.get(`${kind} ${id}`) ?? [])
-    if (found.length > 0) await holdUp(title, found, tx)
+    if (found.length > 0)
+      holdUpAtEnd(
+        found.map((clash) => ({ ...clash, title })),
+        tx,
+      )
   }
 }
 
@@ -102,5 +125,11 @@ export async function isOutdated(
     orderBy: { id: "asc" },
   })
   const found = changesBy(later.map((entry) => ({ ...entry, own: isOwn(edit, Number(entry.id)) })))
-  return found.length > 0 ? holdUp(later.at(-1)?.subjectTitle ?? "", found, tx) : !edit.overwrites
+  const title = later.at(-1)?.subjectTitle ?? ""
+  return found.length > 0
+    ? holdUp(
+        found.map((clash) => ({ ...clash, title })),
+        tx,
+      )
+    : !edit.overwrites
 }

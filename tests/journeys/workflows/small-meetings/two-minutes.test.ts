@@ -95,9 +95,18 @@ test("a meeting of 20 from pasted names is sent and printed in at most 8 clicks"
   await page.getByLabel("结束时间").fill("11:30")
   await pressButton(page, "保存并通知")
   await seeText(page, /^变更通知/)
+  await rows(`insert into "Place" (id, name) values ('a', '机关大院'), ('b', '会议中心')`)
+  await rows(
+    `insert into "CarRequest" (id, "fromId", "toId", shape, at, "groupName", "groupCount", "meetingId", "originKind", state, "askedById", "askedByName", "createdAt")
+     select 'ride', 'a', 'b', 'ONE_WAY', "startsAt", '财经委', 3, id, 'meeting', 'APPROVED', '', '', now() from "Meeting" where title = '财经委预算审查座谈会'`,
+  )
   await pressButton(page, "取消会议")
   await pressButton(page, "确认取消会议")
+  await seeText(page, /财经委.*不再需要用车/)
+  await lookAt(page, "meeting-consequences")
+  await pressButton(page, "一并办理")
   await seeText(page, /现已取消/)
+  expect(await rows(`select state from "CarRequest" where id = 'ride'`)).toEqual([{ state: "CANCELLED" }])
 })
 
 test("the next meeting of the standing committee is sent in at most 5 clicks", async () => {

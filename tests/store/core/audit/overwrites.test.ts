@@ -71,3 +71,12 @@ test("a record with a revision of its own asks the same question, and again if i
   expect((await overwrite(again)).ok).toBe(true)
   expect(await db().yearPlan.findUnique({ where: { year: 2031 } })).toMatchObject({ intro: "乙稿", revision: 4 })
 })
+
+test("a person who is on several lists is asked about once, in one line", async () => {
+  const [seen, shown] = [await openForm(), await stored()]
+  await inDirectory(first, shown, { post: "甲职" })
+  const save = () => inDirectory(second, shown, { post: "乙职" })
+  const { revision, clashes } = (await asEdit(seen, save)).question.overwrite
+  expect(clashes).toHaveLength(1)
+  expect((await asEdit({ revision, own: [], overwrites: true }, save)).ok).toBe(true)
+})
