@@ -121,7 +121,7 @@ export async function writeDraft(
       action: `trip.${change.after ? (change.before ? "change" : "dispatch") : "cancel"}`,
       subject: { kind: "trip", id, title: stored?.ticket ?? plan.trips.find((trip) => trip.id === id)?.ticket ?? "" },
       before: audited(plan, change.before),
-      after: audited(plan, change.after),
+      after: change.after && { ...audited(plan, change.after), _derived: true },
     })
   }
   await writeAudits(tx, actor, records)

@@ -1,8 +1,9 @@
 import { isRecord, plain } from "./differences"
 
 /**
- * What an entry says. Two keys of `after` are for these rules:
+ * What an entry says. Three keys of `after` are for these rules:
  * - `_part` tells apart the records that share one subject, such as the hotels of an event.
+ * - `_derived` says that the save was worked out from what is stored now, and not typed, as a trip is from its requests.
  * - `_unlisted` says that the save replaces more than the entry lists.
  */
 type Sides = { readonly action: string; readonly before?: unknown; readonly after?: unknown }
@@ -27,10 +28,12 @@ function fieldsOf(side: unknown, path = ""): [string, unknown][] {
   )
 }
 
-const keyOf = ({ after }: Sides, key: "_part" | "_unlisted"): unknown => (isRecord(after) ? after[key] : undefined)
+const keyOf = ({ after }: Sides, key: "_part" | "_derived" | "_unlisted"): unknown =>
+  isRecord(after) ? after[key] : undefined
 
 /** Whether a save replaces anything. Making a record and deleting it do not. */
-export const replaces = (entry: Sides): boolean => Boolean(entry.after && (entry.before || keyOf(entry, "_unlisted")))
+export const replaces = (entry: Sides): boolean =>
+  Boolean(entry.after && !keyOf(entry, "_derived") && (entry.before || keyOf(entry, "_unlisted")))
 
 /** Of each field, the last change among these entries. */
 function lastChanges<Entry extends Sides>(

@@ -11,6 +11,7 @@ import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { busesOf } from "../queries/buses"
 import { changedRides } from "../rules/changes"
+import { stopsAt } from "../rules/propose"
 import { ridesOf, stillToCome } from "../rules/shuttles"
 import { departuresOf, rideText } from "../rules/words"
 import type { Ride } from "../schema"
@@ -101,8 +102,17 @@ const runs: Responder = {
       gained.map((ride) => ({ id, words: rideWords(ride), about: `ride ${ride.meeting.id} ${ride.leg}` })),
     )
     const busIds = [...new Set(touched.flatMap((shuttle) => shuttle.runs.map(({ busId }) => busId)))]
+    const needless = touched
+      .filter(({ venue, runs: own }) => venue !== "" && own.some((run) => stopsAt(run, venue)))
+      .map(
+        ({ meeting: { id, title: meeting }, venue }): AnswerLine => ({
+          key: `needless ${id}`,
+          tone: "warning",
+          words: say((t) => t("onChange.needless", { meeting, venue })),
+        }),
+      )
     return {
-      lines,
+      lines: [...lines, ...needless],
       told: notices,
       async apply(applying) {
         const holds = await holdBuses(applying, busIds)

@@ -14,6 +14,7 @@ import { lodgingWords, roomNamer } from "../rules/words"
 import type { EnteredNeed, Lodging, Sex } from "../schema"
 import { type Placement, wayBack } from "../schema/inputs"
 import { writeNeeds } from "./needs"
+import { nights } from "./on-change-nights"
 import { openLodging } from "./open"
 import { writeBack, writeSexes, writeStays } from "./write"
 
@@ -198,4 +199,4 @@ const beds: Responder = {
   },
 }
 
-export const onChange = { beds } satisfies OnChange
+export const onChange = { beds, nights } satisfies OnChange

@@ -8,6 +8,7 @@ import { mealsOf } from "../queries/meals"
 import { differing, portionOf, servingsOf } from "../rules/orders"
 import { sittingHours, sittingTitle } from "../rules/words"
 import type { CountedSitting } from "../schema"
+import { days } from "./on-change-days"
 import { amendOrder, amendOrders } from "./orders"
 
 const say = wordsOf("meals")
@@ -103,4 +104,4 @@ const counts: Responder = {
   },
 }
 
-export const onChange = { counts } satisfies OnChange
+export const onChange = { counts, days } satisfies OnChange

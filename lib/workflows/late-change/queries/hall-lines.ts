@@ -3,6 +3,7 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { plainHall } from "@/lib/core/venues/queries/halls"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
+import { isRoundHall } from "@/lib/core/venues/rules/round-hall"
 import { usualHall } from "@/lib/core/venues/rules/usual-hall"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Tx } from "@/lib/platform/db"
@@ -30,10 +31,11 @@ function offeredHall({ id, title }: MeetingPlan, room: RoomDto, wanted: (key: st
 
 /**
  * The seats of meetings that go to another hall. Where every seat in use exists there too, people keep theirs; otherwise
- * everybody is seated again by the same settings. `undrawn`: a line for each that goes to a room without a hall.
+ * everybody is seated again by the same settings. `undrawn`: a line for each that goes to a room without a hall, or from
+ * rows to round tables.
  */
 export async function hallLines(
-  { event, participants, presence }: Before,
+  { event, participants, presence, meetings }: Before,
   moved: readonly MeetingPlan[],
   { rooms, wanted }: { rooms: readonly RoomDto[]; wanted: (key: string) => boolean },
   tx: Tx,
@@ -43,7 +45,8 @@ export async function hallLines(
   const undrawn: AnswerLine[] = []
   for (const situation of situations) {
     const { meeting, hall, plan, roomHallId } = situation
-    if (!hall || !plan || plan.hallId === roomHallId) continue
+    const keepsRoom = meetings.some(({ id, roomId }) => id === meeting.id && roomId === meeting.roomId)
+    if (!hall || !plan || keepsRoom || plan.hallId === roomHallId) continue
     const about = { ...touchedOf(meeting), planId: plan.id }
     const room = rooms.find(({ id }) => id === meeting.roomId)
     if (!room || (roomHallId === null && plan.seats.length === 0)) continue
@@ -55,6 +58,10 @@ export async function hallLines(
       continue
     }
     const geometry = hallGeometry(target.description)
+    if (isRoundHall(geometry) && !isRoundHall(hall.geometry)) {
+      const words = say((t) => t("place.roundTables", { title: meeting.title, room: room.name }))
+      undrawn.push({ key: `tables ${meeting.id}`, tone: "warning", words })
+    }
     const { seats, holds, lost } = planInOtherHall(plan.seats, plan.holds, hall.geometry, geometry)
     if (lost.length === 0) {
       lines.push({ ...about, hall: target.roomName, anew: false, seated: seats.length, unseated: 0 })

@@ -12,6 +12,7 @@ import { majorityOf, quorumOf } from "@/lib/day/attendance/rules/quorum"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { blocksPublishing } from "@/lib/kernel/severity"
+import { instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { draftSince } from "@/lib/session/itineraries/queries/draft-since"
 import { tasksFor } from "@/lib/session/tasks/queries/tasks"
@@ -65,10 +66,12 @@ export async function overviewFor(
   const byCategory = Object.fromEntries(counts.map((row) => [row.category, row._count])) as Partial<
     Record<Category, number>
   >
+  // A mandate that ends before the event begins is over for its quorum.
+  const opens = instantOf(event.startsOn, "00:00", event.zone) ?? now
   const deputies = deputiesInOffice(
     event.settings.deputiesInOffice,
     byCategory.DEPUTY ?? 0,
-    outOfOffice(await mandatesOf(eventId), now),
+    outOfOffice(await mandatesOf(eventId), opens > now ? opens : now),
   )
   const published = versions
     .filter((version) => version.status === "PUBLISHED")

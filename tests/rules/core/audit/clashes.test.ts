@@ -30,6 +30,7 @@ test.each([
     [entry({ phone: "1" }, { phone: "2", _part: "a" })],
     [],
   ],
+  ["what follows from stored records", entry({ phone: "2" }, { phone: "3", _derived: true }), [phone], []],
   ["a new record", entry(null, { phone: "3" }), [phone], []],
   ["a deletion", entry({ phone: "2" }, null), [phone], []],
   [

@@ -9,8 +9,10 @@ import { mealFittings } from "@/lib/logistics/meals/rules/days"
 import { fitMeals } from "@/lib/logistics/meals/store/sittings"
 import { db } from "@/lib/platform/db"
 import { fillHoles } from "@/lib/workflows/coverage/store"
+import { RESPONDERS } from "@/lib/workflows/late-change/queries/answers"
 import { readinessFor } from "@/lib/workflows/readiness/queries/readiness"
 import { addBus, addMeal, coverOf, lodge, move, type Session, session } from "@/tests/store/workflows/coverage/ground"
+import { lateDesk, saidBy } from "@/tests/store/workflows/late-change/desk"
 import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 
@@ -154,4 +156,29 @@ test("a session that is shortened gives up the nights and meals beyond it", asyn
     false,
     [],
   ])
+})
+
+test("a late change beyond the stay says which nights and meals are lacking, until they are added", async () => {
+  const late = await lateDesk()
+  const s = late.session
+  await lodge(s)
+  await addMeal(s, "2027-01-13", "午餐", "12:00")
+  await setDays(s, "2027-01-13", "2027-01-15")
+  const to = (day: string) => late.asked({ what: "time", meetingId: s.debate, day, from: "14:30" })
+  expect(saidBy((await late.desk(to("2027-01-13"))).lines, "lodging.nights")).toEqual([])
+  const { lines } = await late.desk(to("2027-01-15"))
+  expect(saidBy(lines, "lodging.nights")).toEqual([expect.stringMatching(/^\d 人.*缺 \d 晚/)])
+  expect(saidBy(lines, "meals.days")).toEqual([expect.stringMatching(/1月15日.*午餐/)])
+  const { changeId } = accepted(await late.confirm(to("2027-01-15")))
+  const { answers } = (await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })).record
+  const done = () =>
+    Promise.all(
+      ["lodging.nights", "meals.days"].map(async (by) => {
+        const { kept } = answers.find((part) => part.by === by)
+        return (await RESPONDERS.get(by).progress(kept, db()))[0].done
+      }),
+    )
+  expect(await done()).toEqual([false, false])
+  expect([await pressNights(s, "missing"), await pressMeals(s, "missing")]).toEqual(["accepted", "accepted"])
+  expect(await done()).toEqual([true, true])
 })
