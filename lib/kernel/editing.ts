@@ -32,6 +32,8 @@ export type Clash = {
   readonly at: string
   /** Null for what the audit log does not keep, such as a home address. */
   readonly values: { readonly was: Worded | null; readonly theirs: Worded; readonly mine: Worded | null } | null
+  /** The user has left the field as the form showed it. */
+  readonly isUntouched: boolean
   /** The field and its two values as they are stored. Null also for a list. */
   readonly stored: { readonly name: string; readonly theirs: Plain; readonly mine: Plain } | null
 }

@@ -10,6 +10,7 @@ import { SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { TickGroups } from "@/components/ui/tick-groups"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import type { Editing } from "@/lib/kernel/editing"
 import { instantOf } from "@/lib/kernel/zoned"
 import { leadTimeOf } from "@/lib/session/tasks/rules/lead"
 import { blankTask } from "@/lib/session/tasks/rules/task"
@@ -65,7 +66,7 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
     .filter(({ id }) => id !== given.id)
     .map(({ id, title, meetingTitle }) => ({ id, name: title, group: meetingTitle || t("wholeEvent") }))
   const afterIds = given.afterIds.filter((id) => others.some((other) => other.id === id))
-  const save = ({ counting, day = "", time, amount = 0, ...typed }: Typed) => {
+  const save = ({ counting, day = "", time, amount = 0, ...typed }: Typed, editing?: Editing) => {
     const lead =
       counting === "date"
         ? { leadDays: null, leadMinutes: null }
@@ -76,7 +77,9 @@ export function TaskForm({ scene, task, onClose }: { scene: TaskScene; task: Tas
       priority: Number(typed.priority),
       dueAt: instantOf(day, time || USUAL_DUE_TIME, zone)?.toISOString() ?? null,
     }
-    return task ? actions.update({ ...input, taskId: task.id, revision: task.revision }) : actions.create(input)
+    return task
+      ? actions.update({ ...input, taskId: task.id, revision: task.revision }, editing)
+      : actions.create(input)
   }
   const remove = task && (
     <FormDialog

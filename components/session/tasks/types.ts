@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import type { TurnAction } from "@/components/core/undo/use-history"
 import type { LeadContext } from "@/lib/core/events/rules/lead-time"
+import type { Editing } from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { taskPageData } from "@/lib/session/tasks/queries/tasks"
 import type {
@@ -14,7 +15,7 @@ import type {
   updateTaskInput,
 } from "@/lib/session/tasks/schema"
 
-type ServerAction<S extends z.ZodType, T = unknown> = (input: z.input<S>) => Promise<Outcome<T>>
+type ServerAction<S extends z.ZodType, T = unknown> = (input: z.input<S>, editing?: Editing) => Promise<Outcome<T>>
 
 /** What those who work on a task can do. */
 export type WorkActions = {

@@ -32,23 +32,24 @@ export function EditingQuestion(): ReactNode {
     return () => removeEventListener("keydown", onKey, true)
   }, [open])
   if (!open) return null
-  const { question, mayTakeTheirs, answer } = open
+  const { question, mayTakeTheirs, spared, answer } = open
   if ("consequences" in question) return <ConsequencesDialog {...question} answer={answer} />
   const { overwrite } = question
+  const isApart = spared.length === overwrite.clashes.length
   return (
     <Dialog
       open
       above
       onClose={() => answer("back")}
       title={t("title", { title: overwrite.title })}
-      lead={t(mayTakeTheirs ? "leadBoth" : "lead")}
+      lead={t(isApart ? "leadApart" : mayTakeTheirs ? "leadBoth" : "lead")}
       footer={
         <>
           <Button onClick={() => answer("back")}>{t("back")}</Button>
-          <Button onClick={() => answer("goOn")}>{t("overwrite")}</Button>
+          {isApart ? null : <Button onClick={() => answer("goOn")}>{t("overwrite")}</Button>}
           {mayTakeTheirs ? (
             <Button tone="primary" onClick={() => answer("theirs")}>
-              {t("takeTheirs")}
+              {t(isApart ? "keepBoth" : "takeTheirs")}
             </Button>
           ) : null}
         </>
@@ -57,14 +58,14 @@ export function EditingQuestion(): ReactNode {
       <ul className="m-0 flex list-none flex-col gap-4 p-0">
         {overwrite.clashes.map((clash, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list does not change while it is shown
-          <ClashLines key={index} clash={clash} />
+          <ClashLines key={index} clash={clash} isSpared={spared.includes(clash)} />
         ))}
       </ul>
     </Dialog>
   )
 }
 
-function ClashLines({ clash }: { clash: Clash }): ReactNode {
+function ClashLines({ clash, isSpared }: { clash: Clash; isSpared: boolean }): ReactNode {
   const t = useTranslations("audit.overwrite")
   const locale = useLocale()
   return (
@@ -82,7 +83,9 @@ function ClashLines({ clash }: { clash: Clash }): ReactNode {
             return value ? (
               <div key={side} className="flex gap-3">
                 <dt className="w-20 shrink-0 text-ink-2">{t(side)}</dt>
-                <dd className="m-0 min-w-0 whitespace-pre-wrap break-words">{textIn(value, locale) || t("empty")}</dd>
+                <dd className="m-0 min-w-0 whitespace-pre-wrap break-words">
+                  {side === "mine" && isSpared ? t("spared") : textIn(value, locale) || t("empty")}
+                </dd>
               </div>
             ) : null
           })}

@@ -1,14 +1,23 @@
 "use client"
 
 import { useEffect, useRef } from "react"
-import { type Edited, type Editing, OWN_SAVES, type Question, REVISION_META, withTheirs } from "@/lib/kernel/editing"
+import {
+  type Clash,
+  type Edited,
+  type Editing,
+  OWN_SAVES,
+  type Question,
+  REVISION_META,
+  withTheirs,
+} from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
 
 /** The head of a page can arrive a moment after its forms (milliseconds). */
 const HEAD_ARRIVES = 1000
 
 export type Choice = "goOn" | "theirs" | "back"
-export type Asking = { readonly question: Question; readonly mayTakeTheirs: boolean }
+/** `spared`: fields that the user has not touched, and that keep the colleague's value whatever is chosen. */
+export type Asking = { readonly spared: readonly Clash[]; readonly question: Question; readonly mayTakeTheirs: boolean }
 type Ask = (asking: Asking) => Promise<Choice>
 
 let ask: Ask | null = null
@@ -56,11 +65,15 @@ export function useEditing(): <I, O extends Outcome<unknown>>(
       const question = outcome?.question
       if (!question || !ask) return outcome
       const merged = "overwrite" in question ? withTheirs(input, question.overwrite.clashes) : null
-      const choice = await ask({ question, mayTakeTheirs: merged !== null })
+      const clashes = "overwrite" in question ? question.overwrite.clashes : []
+      const spared = clashes.filter((clash) => clash.isUntouched && withTheirs(input, [clash]) !== null)
+      const choice = await ask({ question, mayTakeTheirs: merged !== null, spared })
       if (choice === "back") return outcome
       if (choice === "theirs" && merged !== null) input = merged
-      else if ("overwrite" in question) seen = { ...seen, revision: question.overwrite.revision, overwrites: true }
-      else seen = { ...seen, agreed: question.consequences.digest }
+      else if ("overwrite" in question) {
+        input = withTheirs(input, spared) ?? input
+        seen = { ...seen, revision: question.overwrite.revision, overwrites: true }
+      } else seen = { ...seen, agreed: question.consequences.digest }
     }
   }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { useBrowser } from "@/tests/support/browser"
-import { rows } from "../steps/database"
+import { rows, sample } from "../steps/database"
 import { lookAt, pressButton } from "../steps/look"
 import { signedIn } from "../steps/sign-in"
 
@@ -37,17 +37,18 @@ test("the second of two clerks sees what the first changed, keeps what was typed
   await question.waitFor({ state: "detached" })
   expect(await field(two, "post").inputValue()).toBe("二级调研员")
   await field(two, "post").press("Enter")
-  await question.getByRole("button", { name: "采用对方的内容" }).click()
+  await question.getByRole("button", { name: "保留双方的修改" }).click()
   await field(two, "post").waitFor({ state: "detached" })
   expect(await stored()).toEqual({ phone: "13900007777", post: "二级调研员" })
 
   await two.getByText("13900007777").first().waitFor()
   await type(two, "post", "一级调研员")
   await save("post", "副主任")
+  await save("phone", "13900008888")
   await field(two, "post").press("Enter")
   await question.getByRole("button", { name: "以我的内容为准" }).press("Enter")
   await field(two, "post").waitFor({ state: "detached" })
-  expect(await stored()).toEqual({ phone: "13900007777", post: "一级调研员" })
+  expect(await stored()).toEqual({ phone: "13900008888", post: "一级调研员" })
 })
 
 test("a page that was reached by a link knows of what was changed before it", async () => {
@@ -67,4 +68,20 @@ test("a page that was reached by a link knows of what was changed before it", as
     await field.waitFor({ state: "detached" })
   }
   expect(await rows(`select post from "Person" where id = $1`, [id])).toEqual([{ post: "处长" }])
+})
+
+test("a form that reshapes its input asks too", async () => {
+  const path = `/events/${await sample.eventId()}/tasks`
+  const pages = [await signedIn("admin", path), await signedIn("zuzhi", path)]
+  for (const page of pages) {
+    await pressButton(page, /^修改/)
+    await page.locator("[role=dialog] [name=title]").fill(`核对名单 ${pages.indexOf(page)}`)
+  }
+  const [one, two] = pages.map((page) => page.locator("[role=dialog] [name=title]"))
+  await one.press("Enter")
+  await one.waitFor({ state: "detached" })
+  await two.press("Enter")
+  await pressButton(pages[1], "以我的内容为准")
+  await two.waitFor({ state: "detached" })
+  expect(await rows(`select title from "Task" where title like '核对名单 _'`)).toEqual([{ title: "核对名单 1" }])
 })

@@ -17,6 +17,7 @@ import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidat
 import type { ItemChoices } from "@/lib/follow-up/follow-up/queries/item-page"
 import { ITEM_LIMITS, type typedItemInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import { type CheckPoint, type Item, itemPath, type SourceKind } from "@/lib/follow-up/follow-up/schema/item"
+import type { Editing } from "@/lib/kernel/editing"
 import { changeItemAction, openItemAction } from "../actions"
 import { DueField, PersonOrName, UnitField } from "./fields"
 
@@ -143,15 +144,10 @@ export function ItemForm(props: Props) {
   const others =
     changed && !changed.mayPassOn ? [] : choices.supervisors.filter((user) => user.id !== item?.supervisorId)
 
-  function send({
-    ownerIds,
-    askerIds,
-    helperIds = [],
-    helperUnits = [],
-    helpersDue,
-    checkPoints = [],
-    ...typed
-  }: Typed) {
+  function send(
+    { ownerIds, askerIds, helperIds = [], helperUnits = [], helpersDue, checkPoints = [], ...typed }: Typed,
+    editing?: Editing,
+  ) {
     const dueOf = (key: string) => {
       const known = item?.helpers.find(({ personId, name }) => (personId ?? name) === key)
       return known && helpersDue === commonDue(item) ? known.due : helpersDue || null
@@ -166,7 +162,7 @@ export function ItemForm(props: Props) {
       ],
     }
     return item
-      ? changeItemAction({ ...input, itemId: item.id, revision: item.revision })
+      ? changeItemAction({ ...input, itemId: item.id, revision: item.revision }, editing)
       : openItemAction({ ...input, id, ownerId: ownerIds?.[0], visitId: visit?.id })
   }
 

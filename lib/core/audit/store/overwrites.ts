@@ -33,7 +33,7 @@ async function worded({ entry, field }: FieldClash<Author>, tx: Tx): Promise<Cla
     by: inEveryLanguage((locale) => auditWords(locale).actor(entry.actorName)),
     at: entry.at.toISOString(),
   }
-  if (!field) return { ...author, values: null, stored: null }
+  if (!field) return { ...author, values: null, isUntouched: false, stored: null }
   const theirs = field.theirs ?? ""
   const typed = field.mine ?? ""
   return {
@@ -43,6 +43,7 @@ async function worded({ entry, field }: FieldClash<Author>, tx: Tx): Promise<Cla
       theirs: await valueWords(field.path, theirs, tx),
       mine: field.mine === undefined ? null : await valueWords(field.path, typed, tx),
     },
+    isUntouched: field.was !== undefined && field.mine !== undefined && plain(field.was) === plain(field.mine),
     stored:
       isPlain(theirs) && isPlain(typed) ? { name: field.path.split(".").at(-1) ?? "", theirs, mine: typed } : null,
   }

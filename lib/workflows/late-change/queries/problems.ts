@@ -1,5 +1,6 @@
 import type { AnswerLine, Change } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { coverAmong } from "@/lib/core/findings/rules/cover"
 import { findAll } from "@/lib/core/findings/rules/find"
 import type { Finding } from "@/lib/core/findings/schema"
@@ -67,6 +68,17 @@ async function ofSubstitute({ absence, event: { id } }: Asked, tx: Tx): Promise<
   return [{ key: "inPerson", words, tone: "open" }]
 }
 
+async function ofClosed({ event: { id, title } }: Asked, tx: Tx): Promise<AnswerLine[]> {
+  if (!(await closedOf(id, tx)).isAdjourned) return []
+  return [
+    {
+      key: "closed",
+      words: say((_, locale) => wordsFor(locale, "refusals")("meeting_closed", { title })),
+      tone: "open",
+    },
+  ]
+}
+
 /**
  * The problems that a change brings, the gravest first. An open line would have it refused. The preview, the record and the checker's
  * page show these same lines. `first`: lines that stand before all others. Also the seats' findings that are to be waived.
@@ -83,6 +95,7 @@ export async function problemsOf(
   const found = [...(await ofSchedule(change, read, tx)), ...ofSeats(seats.worse)].sort(byGravity)
   const count = found.length - NAMED
   const lines: AnswerLine[] = [
+    ...(await ofClosed(change, tx)),
     ...first,
     ...(await ofSubstitute(change, tx)),
     ...found.slice(0, NAMED).map((finding, at) => lineOf(finding, at, zone, false)),

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { actorId, type UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -34,6 +35,7 @@ export async function confirmChange(
   return changeTransaction<Confirmed>(actor, input.eventId, async (tx, opened) => {
     const { event } = opened
     if (input.ahead !== "" && !event.settings.checkAfterwards) return refuse({ code: "check_comes_first" })
+    if ((await closedOf(event.id, tx)).isAdjourned) return refuse({ code: "meeting_closed", title: event.title })
     const worked = await workOut(event, input, now, null, tx, opened.read)
     if (!worked) return refuse({ code: "nothing_known" })
     if (worked.shown !== input.shown) return refuse({ code: "change_looks_different" })

@@ -38,7 +38,7 @@ import { takeOffers } from "@/lib/workflows/small-meetings/store/take-offers"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { fromCalendar, fromSchedule } from "@/tests/store/core/holds/files"
 import { ask, deputy, event, minutesAt, room } from "@/tests/store/core/meetings/stage"
-import { lateDesk } from "@/tests/store/workflows/late-change/desk"
+import { lateDesk, saidBy } from "@/tests/store/workflows/late-change/desk"
 import { accepted, checked, codeOf, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { addPerson, at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { call, outcomeOf, tokenOf } from "@/tests/support/api/client"
@@ -228,4 +228,13 @@ test("an archived event publishes nothing and tells nobody", async () => {
     },
     "event_archived",
   )
+})
+
+test("once all of an event has closed, the desk says so first and takes no leave", async () => {
+  const { session, idOf, asked, desk, confirm } = await lateDesk()
+  const { eventId, organiser, opening, debate } = session
+  for (const id of [opening, debate]) await close(organiser, eventId, id, at("2027-01-13", "18:00"))
+  const leave = asked({ what: "leave", who: idOf("李龚"), scope: "event", reason: "住院", approvedBy: "主任" })
+  expect(saidBy((await desk(leave)).lines, "late-change.problems")[0]).toContain("已散会")
+  expect(codeOf(await confirm(leave))).toBe("meeting_closed")
 })
