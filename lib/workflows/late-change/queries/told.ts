@@ -55,6 +55,7 @@ async function toldIds(happened: WhatHappened, worked: WorkedOut): Promise<Set<s
     ranks: [],
     details: null,
     group: null,
+    hadBlockers: [],
     planMarks: {},
     answers: [],
     told: [],

@@ -4,11 +4,13 @@ import { groupedBy } from "@/lib/kernel/grouped"
 /** The desk's own part among the answers: what is wrong after a change and was not before. */
 export const PROBLEMS = "late-change.problems"
 
-export const placeOfFinding = ({ code, meetingIds }: Pick<Finding, "code" | "meetingIds">): string =>
+export type FindingPlace = { readonly code: string; readonly meetingIds: readonly string[] }
+
+export const placeOfFinding = ({ code, meetingIds }: FindingPlace): string =>
   `${code} ${[...meetingIds].sort().join(" ")}`
 
 /** The findings that a change adds. They are counted by kind and meetings, because their keys change with a meeting's time. */
-export function arisen<F extends Finding>(before: readonly F[], after: readonly F[]): F[] {
+export function arisen<F extends Finding>(before: readonly FindingPlace[], after: readonly F[]): F[] {
   const known = groupedBy(before, placeOfFinding)
   return [...groupedBy(after, placeOfFinding)].flatMap(([place, found]) => found.slice(known.get(place)?.length ?? 0))
 }

@@ -7,7 +7,10 @@ import type { ChangeLines } from "../schema/lines"
 import type { ChangeRecord } from "../schema/record"
 import { NEWCOMER } from "./suppose"
 
-type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details" | "group" | "planMarks" | "answers" | "told"> & {
+type Written = Pick<
+  ChangeRecord,
+  "presenceId" | "ranks" | "details" | "group" | "hadBlockers" | "planMarks" | "answers" | "told"
+> & {
   newcomerId: string | null
 }
 

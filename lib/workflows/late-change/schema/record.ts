@@ -90,6 +90,8 @@ const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum:
   what: z.enum([...recordV2.shape.what.options, "delegation"]),
   /** The group ("" = none) and the duty in it before they changed. */
   group: z.object({ groupId: z.string(), duty: z.string() }).nullable().default(null),
+  /** The blocking findings that seats had before they went to another hall. An undo may bring them back. */
+  hadBlockers: z.array(z.object({ code: z.string(), meetingIds: z.array(z.string()) })).default([]),
   ...answered.shape,
   /** The meetings with another chair or speaker. */
   recastIds: z.array(z.string()),

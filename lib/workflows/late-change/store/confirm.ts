@@ -13,7 +13,7 @@ import { isToPerson, NEWCOMER } from "../rules/suppose"
 import type { ConfirmChange } from "../schema"
 import { recordFormat } from "../schema/record"
 import { applyAnswers, storedProblems } from "./answers"
-import { changeTransaction, proposeChanges } from "./propose"
+import { blockersOfSeats, changeTransaction, proposeChanges } from "./propose"
 import { NOTHING, writePeople } from "./write-people"
 import { writePlaces } from "./write-places"
 import { writeSeats } from "./write-seats"
@@ -40,6 +40,7 @@ export async function confirmChange(
     if (!worked) return refuse({ code: "nothing_known" })
     if (worked.shown !== input.shown) return refuse({ code: "change_looks_different" })
     const { happened } = input
+    const hadBlockers = await blockersOfSeats(tx, opened, worked.lines.halls)
     const people = isToPerson(happened) ? await writePeople(tx, actor, opened, happened, worked, now) : accept(NOTHING)
     if (!people.ok) return people
     const places = await writePlaces(tx, actor, event, worked)
@@ -57,7 +58,7 @@ export async function confirmChange(
     const answers = [...storedProblems(worked.lines.answers), ...first.value.answers, ...rest.value.answers]
     const remarks = [...first.value.told, ...rest.value.told]
     const { planMarks, before: plansBefore } = places.value
-    const record = recordOf(happened, worked, { ...people.value, planMarks, answers, told: remarks })
+    const record = recordOf(happened, worked, { ...people.value, hadBlockers, planMarks, answers, told: remarks })
     const change = await tx.lateChange.create({
       data: {
         eventId: event.id,

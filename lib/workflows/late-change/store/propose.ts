@@ -14,17 +14,17 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { withLateChanges } from "@/lib/workflows/publishing/rules/limited"
 import { readinessOf } from "@/lib/workflows/publishing/rules/readiness"
 import { writeProposal } from "@/lib/workflows/publishing/store/propose"
-import { draftFindings, type JudgedFinding, scheduleFindings } from "@/lib/workflows/readiness/queries/stream"
+import { draftFindings, scheduleFindings } from "@/lib/workflows/readiness/queries/stream"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { passProposal } from "@/lib/workflows/small-meetings/store/announce"
-import { arisen } from "../rules/problems"
+import { arisen, type FindingPlace } from "../rules/problems"
 import { touchedBy } from "../rules/record"
-import { recordFormat } from "../schema/record"
+import { type ChangeRecord, recordFormat } from "../schema/record"
 
 /** The draft as it was before a late change. `blockers`: the problems that stood in the way. */
 export type OpenedForChange = EventAccess & {
   readonly read: KnownPlan
-  readonly blockers: readonly JudgedFinding[]
+  readonly blockers: readonly FindingPlace[]
 }
 
 /**
@@ -47,6 +47,18 @@ export async function changeTransaction<T>(
     })
   const first = await attempt(scheduleFindings)
   return !first.ok && first.refusal.code === "change_not_ready" ? attempt(draftFindings) : first
+}
+
+/** What blocks publishing at these meetings, before their seats go to another hall. */
+export async function blockersOfSeats(
+  tx: Tx,
+  { event, read }: OpenedForChange,
+  halls: readonly { meetingId: string }[],
+): Promise<ChangeRecord["hadBlockers"]> {
+  if (halls.length === 0) return []
+  return readinessOf(await draftFindings(event, tx, read))
+    .blockers.filter(({ meetingIds }) => halls.some(({ meetingId }) => meetingIds.includes(meetingId)))
+    .map(({ code, meetingIds }) => ({ code, meetingIds: [...meetingIds] }))
 }
 
 /** As many causes as a refusal names. */

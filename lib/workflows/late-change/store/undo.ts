@@ -51,7 +51,8 @@ export async function undoChange(
       action: "change.undo",
       subject: { kind: "change", id: changeId, title: change.subjectName },
     })
-    const proposed = await proposeChanges(tx, actor, opened, { changeId, goesOut: published, note: "", locale }, now)
+    const before = { ...opened, blockers: [...opened.blockers, ...record.hadBlockers] }
+    const proposed = await proposeChanges(tx, actor, before, { changeId, goesOut: published, note: "", locale }, now)
     return proposed.ok ? accept({ eventId, versionId: proposed.value }) : proposed
   })
 }

@@ -168,6 +168,11 @@ test("a late change seats a newcomer, frees an absent person's seat, replaces a 
     expect.stringContaining("1号车、2号车 去程 08:20，返程 11:10"),
   ])
   await undo(accepted(await confirm(moved)).changeId)
+  await db().venue.updateMany({
+    where: { rooms: { some: { meetings: { some: { id: opening } } } } },
+    data: { name: "云溪宾馆" },
+  })
+  expect(saidBy((await preview(moved)).lines, "buses.runs")[1]).toContain("与班车的上车地点相同")
 })
 
 test("a vehicle of the fleet is held for its runs, refused while it is taken, and follows its meeting", async () => {

@@ -150,3 +150,14 @@ test("an export names what stays behind, with its counts and nothing of another 
 test("every table of an event has a name in these lists, or is declared a detail", () => {
   expect(NAMED_TABLES.map(([name]) => name).sort()).toEqual(Object.keys(words.tables).sort())
 })
+
+test("a day that only a late change had filled is not copied", async () => {
+  const { session, asked, confirm } = await lateDesk()
+  const { eventId, organiser, debate } = session
+  await db().event.update({ where: { id: eventId }, data: { startsOn: "2027-01-13", endsOn: "2027-01-14" } })
+  accepted(
+    await confirm(asked({ what: "time", meetingId: debate, day: "2027-01-14", from: "09:00" }), { publish: false }),
+  )
+  const copy = accepted(await copyEvent(organiser, { eventId, title, startsOn: "2030-01-16" }, NOW))
+  expect(await db().event.findUnique({ where: { id: copy.eventId } })).toMatchObject({ endsOn: "2030-01-16" })
+})

@@ -142,3 +142,26 @@ it.each([
   accepted(await undoChange(organiser, { eventId, changeId }, later(9)))
   expect(await late.seats()).toEqual(before)
 })
+
+const smallRoom = async () => (await db().meeting.findUniqueOrThrow({ where: { id: session.debate } })).roomId
+
+it("takes a move back although the old seats had a fault before it", async () => {
+  const { eventId, opening, organiser } = session
+  await db().participation.update({ where: { id: late.idOf("王伟") }, data: { category: "PRESS" } })
+  const before = await late.seats()
+  const move = moveTo(opening, "2027-01-13", "08:30", { roomId: await smallRoom() })
+  const answers = { [`late-change:seats ${opening}`]: "" }
+  const { changeId, versionId } = accepted(await late.confirm({ ...move, answers }))
+  accepted(await confirmUrgent(session.checker, versionId ?? "", later(6)))
+  expect(codeOf(await undoChange(organiser, { eventId, changeId }, later(9)))).toBe("accepted")
+  expect(await late.seats()).toEqual(before)
+})
+
+it("warns of round tables, and draws no hall for a meeting that keeps its room", async () => {
+  const roomId = await smallRoom()
+  await db().room.update({ where: { id: roomId }, data: { layouts: [{ layout: "圆桌", capacity: 40 }] } })
+  const { lines } = await late.desk(moveTo(session.opening, "2027-01-13", "08:30", { roomId }))
+  expect(problemsOf(lines)).toContainEqual(expect.stringContaining("座位图为圆桌"))
+  await db().meeting.update({ where: { id: session.opening }, data: { roomId } })
+  expect((await late.desk(moveTo(session.opening, "2027-01-13", "09:00"))).lines.halls).toEqual([])
+})
