@@ -38,3 +38,9 @@ test("text typed before the page's scripts have arrived stays when the form chan
   await page.waitForFunction(() => JSON.stringify(sessionStorage).includes("17:30"))
   expect(await title.inputValue()).toBe("防汛工作专题会议")
 })
+
+test("a start that is typed before the page's scripts have arrived keeps the length too", async () => {
+  const page = await signedIn("zuzhi")
+  await beforeScripts(page, "/meetings/new", () => page.getByLabel("开始时间").first().fill("15:00"))
+  await expect.poll(() => page.getByLabel("结束时间").first().inputValue(), { timeout: 15_000 }).toBe("17:00")
+})

@@ -69,19 +69,6 @@ test("a day and a time are typed as people write them, and a changed start keeps
   expect(await day.evaluate((field: HTMLInputElement) => field.validationMessage)).toBe("")
 })
 
-test("a start that is typed before the page's scripts have arrived keeps the length too", async () => {
-  const page = await signedIn("zuzhi", "/")
-  let release = (): void => {}
-  const released = new Promise<void>((resolve) => {
-    release = resolve
-  })
-  await page.route("**/_next/static/**/*.js", (route) => released.then(() => route.continue()))
-  await page.goto("/meetings/new", { waitUntil: "commit" })
-  await page.getByLabel("开始时间").first().fill("15:00")
-  release()
-  await expect.poll(() => page.getByLabel("结束时间").first().inputValue(), { timeout: 15_000 }).toBe("17:00")
-})
-
 test("areas are switched off in the settings: their menus and searches go, their pages say so, and all comes back", async () => {
   const page = await signedIn("admin", "/rooms/settings?topic=areas")
   const entries = () => page.getByRole("navigation").first().getByRole("link").allTextContents()
