@@ -88,6 +88,7 @@ export const SCREENS: Readonly<Record<string, ManualPage>> = {
   [`${EVENT}/lessons`]: "archive",
   [`${EVENT}/archive`]: "archive",
   [`${EVENT}/history`]: "undo",
+  "/history": "undo",
   [`${EVENT}/settings`]: "settings",
 }
 

@@ -1,6 +1,7 @@
 "use client"
 
 import { useTranslations } from "next-intl"
+import { useToCall } from "@/components/core/notices/telling"
 import { Button } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
 import type { TurnAction } from "./use-history"
@@ -22,10 +23,12 @@ export function TurnButton({
 }) {
   const t = useTranslations("undo")
   const action = useAction(turn, { done: t(redo ? "redone" : "undone", { what }), quiet: true })
+  const sayToCall = useToCall()
   const tellRefusal = useTurnRefusal()
   const press = async (anyway: boolean): Promise<void> => {
     const outcome = await action.run({ eventId, stepId, redo, anyway })
-    if (outcome && !outcome.ok) tellRefusal(outcome.refusal, () => void press(true))
+    if (outcome?.ok) sayToCall({ toCall: outcome.value.toCall ?? [] })
+    else if (outcome && outcome.refusal.code !== "not_agreed") tellRefusal(outcome.refusal, () => void press(true))
   }
   return (
     <Button

@@ -1,11 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { MouseEvent } from "react"
+import type { MouseEvent, ReactNode } from "react"
 import { Button } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { isSecondClick } from "@/components/ui/pointer/double-click"
-import type { PageHistory } from "./use-history"
+import { type HistoryOptions, type PageHistory, useHistory } from "./use-history"
+import { useUndoKeys } from "./use-undo-keys"
 
 /** The second click of a double click means what the first one has done already. */
 export const once = (act: () => void) => (event: MouseEvent) => {
@@ -28,4 +29,11 @@ export function UndoButtons({ history, disabled = false }: { history: PageHistor
       </Link>
     </span>
   )
+}
+
+/** The buttons and their keys, for a page that is read again after each of its changes. */
+export function PageUndo(options: HistoryOptions): ReactNode {
+  const history = useHistory(options)
+  useUndoKeys(history, true)
+  return <UndoButtons history={history} />
 }

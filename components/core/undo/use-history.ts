@@ -3,17 +3,24 @@
 import { useRouter } from "next/navigation"
 import { useReducer, useRef } from "react"
 import type { z } from "zod"
+import { useToCall } from "@/components/core/notices/telling"
+import { useEditing } from "@/components/ui/editing/use-editing"
 import { useToast } from "@/components/ui/toasts"
 import { isFromUpgrade, useFailure } from "@/components/ui/upgrade/use-failure"
+import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { MadeStep, StepHead, Undoable } from "@/lib/core/undo-steps/schema"
+import type { Edited, Editing } from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Turned, undoOrRedoInput } from "@/lib/workflows/undo/schema"
 import { useStepWords } from "./use-step-words"
 import { useTurnRefusal } from "./use-turn-refusal"
 
-export type TurnAction = (input: z.input<typeof undoOrRedoInput>) => Promise<Outcome<Turned>>
+export type TurnAction = (
+  input: z.input<typeof undoOrRedoInput>,
+  editing?: Editing,
+) => Promise<Outcome<Turned> & Edited>
 
-type HistoryOptions = {
+export type HistoryOptions = {
   eventId: string
   /** As the page has read it. Null: the user may not edit here. */
   read: Undoable | null
@@ -24,7 +31,7 @@ type HistoryOptions = {
 
 const NOTHING: Undoable = { revision: 0, zone: "UTC", undo: [], redo: [] }
 /** Refusals after which the step can never be taken back: the next one is offered instead. */
-const FOR_GOOD = new Set(["step_overtaken", "no_such_step", "step_turned_already"])
+const FOR_GOOD = new Set(["step_overtaken", "no_such_step", "step_turned_already", "step_final", "changed_since"])
 
 /**
  * Undo and redo of one's own changes on a page. They are kept by the server, so they outlast the page. Every press names the step
@@ -36,6 +43,8 @@ export function useHistory(options: HistoryOptions) {
   const fail = useFailure()
   const tellRefusal = useTurnRefusal()
   const tell = useToast()
+  const sayToCall = useToCall()
+  const edit = useEditing()
   const steps = useStepWords(read?.zone ?? NOTHING.zone)
   const [, show] = useReducer((count: number) => count + 1, 0)
   /** What the server has answered since the page was read. */
@@ -58,15 +67,22 @@ export function useHistory(options: HistoryOptions) {
     const { inTurn = async (work) => void (await work()), turn: ask } = latest.current
     await inTurn(async () => {
       let failure: unknown
-      const outcome = await ask({ eventId, stepId: step.id, redo, anyway }).catch((error: unknown) => {
+      const outcome = await edit<Parameters<TurnAction>[0], Outcome<Turned>>(
+        ask,
+        { eventId, stepId: step.id, redo, anyway },
+        false,
+      ).catch((error: unknown) => {
         failure = error
         return null
       })
       if (outcome?.ok) {
         answered.current = outcome.value.now ?? NOTHING
         tell(steps.t(redo ? "redone" : "undone", { what: steps.what(step) }))
+        sayToCall({ toCall: outcome.value.toCall ?? [] })
         return outcome.value
       }
+      // The user was shown whom it would tell, and has gone back.
+      if (outcome?.refusal.code === "not_agreed") return null
       if (outcome) tellRefusal(outcome.refusal, () => void alone(() => turn(step, redo, true)))
       else fail(failure)
       if (outcome && FOR_GOOD.has(outcome.refusal.code)) passed.current.add(step.id)
@@ -95,8 +111,8 @@ export function useHistory(options: HistoryOptions) {
 
   const { undo, redo } = now()
   return {
-    /** The page with all changes of the event. */
-    address: `/events/${eventId}/history`,
+    /** The page with all changes of the event, or of the office. */
+    address: eventId === OFFICE_ID ? "/history" : `/events/${eventId}/history`,
     canUndo: undo.length > 0 || saving.current !== null,
     canRedo: redo.length > 0 && saving.current === null,
     busy: turning.current,

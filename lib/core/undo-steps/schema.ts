@@ -1,8 +1,15 @@
 import { z } from "zod"
+import type { Worded } from "@/lib/kernel/worded"
 
 /** Where a change was made. Undo takes back the newest change of the page one is looking at. */
-export const STEP_AREAS = ["meetings", "seating", "people", "tasks"] as const
-export type StepArea = (typeof STEP_AREAS)[number]
+export type StepArea = PlanArea | RowArea
+
+/** The parts of an event's plan. Their stores say what a step has changed, and take it back themselves. */
+export const PLAN_AREAS = ["meetings", "seating", "people", "tasks"] as const
+export type PlanArea = (typeof PLAN_AREAS)[number]
+
+/** The nouns whose steps are the rows that a transaction has changed (store/keep-step.ts). */
+export type RowArea = "directory" | "cars" | "veterans" | "lodging" | "buses" | "meals" | "follow-up"
 
 /** What was done. Texts are messages `history.steps.<code>`. */
 const STEP_CODES = [
@@ -31,6 +38,7 @@ const STEP_CODES = [
   "tasks_added",
   "tasks_changed",
   "tasks_deleted",
+  "rows",
   "other",
 ] as const
 
@@ -39,7 +47,9 @@ const minute = z.number().nullable().default(null)
 /** A change in words, stored as data. Values that its sentence does not need are empty. */
 export const stepWords = z.object({
   code: z.enum(STEP_CODES).catch("other"),
-  /** The meeting. */
+  /** With the code "rows": the action of the audit log that names the step. */
+  action: z.string().default(""),
+  /** The meeting, or the subject of that action. */
   title: z.string().default(""),
   /** The new time, in minutes since the epoch. */
   from: minute,
@@ -63,11 +73,13 @@ export type StepHead = StepWords & {
   id: string
   /** When it was made, in minutes since the epoch. */
   at: number
+  /** The words for `action`. */
+  act?: Worded
 }
 
 /** What a user can take back and make again in one area, what is next first. */
 export type Undoable = {
-  /** The draft's revision when this was read. */
+  /** Grows with every change in the area. In a part of the plan it is the draft's revision. */
   revision: number
   zone: string
   undo: readonly StepHead[]

@@ -9,4 +9,8 @@ export const undoStepTables = {
       notSearched: "Steps that name the person are deleted, so that none brings them back.",
     },
   ),
+  RowChange: localTable(
+    { was: prose(), becomes: prose() },
+    { internal: "id transactionId tableName", notSearched: "Its rows never outlast their transaction." },
+  ),
 }

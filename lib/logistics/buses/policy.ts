@@ -5,6 +5,10 @@ import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 export const mayPlanLogistics = (actor: Actor, membership: Membership): boolean =>
   mayEditArea(actor, membership, "logistics")
 
+/** Whoever plans logistics may take back each step of it. */
+export const reachOfLogistics = (actor: Actor, membership: Membership): "all" | "none" =>
+  mayPlanLogistics(actor, membership) ? "all" : "none"
+
 /** Everybody in an event but door staff. */
 export const mayReadLogistics = (actor: Actor): boolean =>
   !isLinkHolder(actor) && !(actor.kind === "user" && actor.role === "DOOR")

@@ -17,6 +17,8 @@ export type Turned = {
   area: StepArea
   /** What can be taken back and made again now, in the same place. */
   now: Undoable | null
+  /** The names of those who have to be told of it by telephone. */
+  toCall?: readonly string[]
   /** The new revisions of changed meetings. */
   revisions: Readonly<Record<string, number>>
   /** What was done to the seats of a plan, and its revision after it. */

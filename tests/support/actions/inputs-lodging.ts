@@ -26,7 +26,6 @@ export const lodgingInputs: Record<string, Trial> = {
     input: { eventId, moves: [{ participationId, was: null, roomId: null }] },
     mayRefuse: ["changed_meanwhile"],
   },
-  restoreStaysAction: { input: { eventId, back: [{ participationId, was: null, to: null }] } },
   previewLodgingFileAction: { input: upload },
   importLodgingFileAction: { input: { ...upload, digest: "0".repeat(64) }, mayRefuse: ["import_changed_meanwhile"] },
 }

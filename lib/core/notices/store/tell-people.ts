@@ -48,6 +48,17 @@ type Telling = {
   readonly letterId?: string
 }
 
+/** Names by participation id: of those who get a message, and of those whom no channel reaches. */
+export type Addressees = Readonly<Record<"sent" | "toCall", Map<string, string>>>
+const listeners = new WeakMap<Tx, Addressees>()
+
+/** Collects everybody who is told in this transaction from now on. */
+export function collectAddressees(tx: Tx): Addressees {
+  const addressees = { sent: new Map(), toCall: new Map() }
+  listeners.set(tx, addressees)
+  return addressees
+}
+
 /** When a round to so many people begins. An urgent one does not wait. */
 export const roundStart = (people: number, now: Date, urgent = false): Date =>
   new Date(now.getTime() + (people >= MASS && !urgent ? UNDO_SECONDS * 1000 : 0))
@@ -143,9 +154,12 @@ export async function tellPeople(
       now,
     )
   }
+  const toCall = people.filter(({ route }) => !hasOpenChannel(open, route))
+  for (const person of people)
+    listeners.get(tx)?.[toCall.includes(person) ? "toCall" : "sent"].set(person.id, person.name)
   return {
     reached: reached.length,
     mails: await inChunks(reached, messageTo, (some) => enqueue(tx, some, now)),
-    toCall: people.filter(({ route }) => !hasOpenChannel(open, route)).map(({ name }) => name),
+    toCall: toCall.map(({ name }) => name),
   }
 }

@@ -1,3 +1,5 @@
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { textIn } from "@/lib/kernel/worded"
 import { dayOf, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
@@ -32,7 +34,8 @@ export async function laterStep(step: Step, zone: Zone, tx: Tx): Promise<Overtak
   })
   const [head] = row ? await headsOf([row], tx) : []
   if (!row || !head) return null
-  const subject = head.title === "" ? head.who : [head.title]
+  const subject =
+    head.title === "" ? [...head.who, ...(head.act ? [textIn(head.act, DEFAULT_LOCALE)] : [])] : [head.title]
   return { code: "step_overtaken", name: row.byName, time: timeWords(row.at, zone), what: head.code, subject }
 }
 

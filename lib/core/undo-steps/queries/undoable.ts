@@ -1,8 +1,12 @@
+import { auditWords } from "@/lib/core/audit/queries/words"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
+import { inEveryLanguage } from "@/lib/kernel/worded"
 import { db, type Tx } from "@/lib/platform/db"
-import { type StepArea, type StepHead, stepWords, type Undoable } from "../schema"
+import { PLAN_AREAS, type StepArea, type StepHead, stepWords, type Undoable } from "../schema"
 
 /** So many steps are offered one after another; older ones are in the list of changes. */
 const OFFERED = 20
@@ -10,12 +14,25 @@ const OFFERED = 20
 /** What identifies the history in front of one's eyes. `planId`: in the area "seating". */
 export type Place = { eventId: string; area: StepArea; planId?: string }
 
+async function headOf(
+  actor: Actor,
+  { eventId, area }: Place,
+  tx: Tx,
+): Promise<Pick<Undoable, "revision" | "zone"> | null> {
+  const isPlan = PLAN_AREAS.some((name) => name === area)
+  const event = eventId === OFFICE_ID && !isPlan ? null : (await eventFor(actor, eventId, tx))?.event
+  if (event === undefined) return null
+  if (event && isPlan) return { revision: event.draftRevision, zone: event.zone }
+  const { _max: newest } = await tx.auditEntry.aggregate({ _max: { id: true } })
+  return { revision: Number(newest.id), zone: (event ?? (await officeSettingsOf(tx))).zone }
+}
+
 /** The actor's own changes that can be taken back or made again in one place. Null when they may not see the event. */
 export async function undoableFor(actor: Actor, place: Place, tx: Tx = db()): Promise<Undoable | null> {
   const { eventId, area, planId = "" } = place
   // Read first: what changes in between is read again with a newer revision.
-  const access = await eventFor(actor, eventId, tx)
-  if (!access) return null
+  const head = await headOf(actor, place, tx)
+  if (!head) return null
   const byId = actorId(actor)
   const rows = await tx.step.findMany({
     where: { eventId, area, planId, byId, OR: [{ undoneAt: null }, { undoneById: byId }] },
@@ -29,8 +46,7 @@ export async function undoableFor(actor: Actor, place: Place, tx: Tx = db()): Pr
   const newest = rows[0]?.at ?? new Date(0)
   const undone = rows.filter(({ undoneAt }) => undoneAt !== null && undoneAt > newest)
   return {
-    revision: access.event.draftRevision,
-    zone: access.event.zone,
+    ...head,
     undo: named(rows.filter(({ undoneAt }) => undoneAt === null)).slice(0, OFFERED),
     redo: named(undone.sort((a, b) => Number(b.undoneAt) - Number(a.undoneAt))),
   }
@@ -56,5 +72,6 @@ export async function headsOf(
     id: String(id),
     at: toMinutes(at),
     who: words.who.flatMap((personId) => names.get(personId) ?? []),
+    ...(words.action && { act: inEveryLanguage((locale) => auditWords(locale).action(words.action)) }),
   }))
 }

@@ -3,6 +3,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageWith } from "@/lib/kernel/sentence"
+import { textIn } from "@/lib/kernel/worded"
 import { dayLabel, dayOf, shortDay, spanLabel, timeOf, type Zone } from "@/lib/kernel/zoned"
 import type { StepHead } from "../schema"
 
@@ -19,12 +20,14 @@ const NAMED = 3
 /** What was done: "将“第一次全体会议”移至1月12日 周二 09:00–10:30 大礼堂". */
 export function stepText(step: StepHead, { t, fields, locale, zone }: StepWording): string {
   const { code, title, room, seat, who, count } = step
+  if (step.act) return t(title === "" ? "steps.rows" : "rowsOf", { act: textIn(step.act, locale), title, count })
   const span = step.from !== null && step.to !== null ? ([fromMinutes(step.from), fromMinutes(step.to)] as const) : null
   const time = span ? `${dayLabel(span[0], zone, locale)} ${spanLabel(span[0], span[1], zone, locale)}` : ""
   const named = who.length > 0 ? listed(who, locale) : title || t("someone")
   return messageWith(t, `steps.${code}`, {
     title,
     count,
+    act: "",
     place: [time, room].filter(Boolean).join(" "),
     who: count > (who.length || NAMED) ? t("many", { who: named, count }) : named,
     fields: listed(

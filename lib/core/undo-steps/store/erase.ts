@@ -3,7 +3,8 @@ import type { Tx } from "@/lib/platform/db"
 /**
  * Deletes the steps of all events that hold a person, also of events whose list the person has left: those could bring them back.
  */
-export const forgetPerson = (tx: Tx, personId: string): Promise<number> => tx.$executeRaw`
+export async function forgetPerson(tx: Tx, personId: string): Promise<void> {
+  await tx.$executeRaw`
   WITH places AS (
     SELECT DISTINCT "eventId", place #>> '{}' AS id
     FROM "Step", jsonb_path_query(data, 'strict $.** ? (@.personId == $person && exists(@.id)).id',
@@ -11,3 +12,5 @@ export const forgetPerson = (tx: Tx, personId: string): Promise<number> => tx.$e
     WHERE area = 'people' AND position(${personId} IN data::text) > 0)
   DELETE FROM "Step" step USING places
   WHERE step."eventId" = places."eventId" AND position(places.id IN concat(words::text, data::text)) > 0`
+  await tx.$executeRaw`DELETE FROM "Step" WHERE words ->> 'code' = 'rows' AND position(${personId} IN data::text) > 0`
+}

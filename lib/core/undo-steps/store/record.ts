@@ -5,7 +5,7 @@ import type { Tx } from "@/lib/platform/db"
 import { type MadeStep, type StepArea, type StepWords, stepWords } from "../schema"
 import { takeRemoved } from "./remove-rows"
 
-/** Of one event. Older ones can no longer be taken back. */
+/** Of one area of an event, or of the office. Older ones can no longer be taken back. */
 const KEPT = 500
 /** Old steps are removed with every so many new ones. */
 const SWEPT = 50
@@ -32,13 +32,19 @@ const withoutSteps = new WeakSet<Tx>()
  * back as a whole, or take a step back themselves.
  */
 export const keepNoSteps = (tx: Tx): void => void withoutSteps.add(tx)
+export const keepsSteps = (tx: Tx): boolean => !withoutSteps.has(tx)
 
 /**
  * Records how a change is taken back, in its transaction. Call this after the change. Only what users do is recorded. The step
  * holds what `removeRows` has removed before it. Returns the step for the answer to the user; null when there is none.
  */
 export async function recordUndoStep(tx: Tx, actor: Actor, step: NewStep): Promise<MadeStep> {
-  if (actor.kind !== "user" || withoutSteps.has(tx)) return null
+  if (actor.kind !== "user" || !keepsSteps(tx)) return null
+  return writeStep(tx, actor, { ...step, data: { ...step.data, removed: takeRemoved(tx) } })
+}
+
+/** The row of a step. Stores call `recordUndoStep` or `keepStep`. */
+export async function writeStep(tx: Tx, actor: Actor, step: NewStep): Promise<MadeStep> {
   const named = (step.who ?? []).slice(0, NAMED)
   const words = stepWords.parse({ ...step.words, who: named.map(({ id }) => id) })
   const at = clock.now()
@@ -46,17 +52,17 @@ export async function recordUndoStep(tx: Tx, actor: Actor, step: NewStep): Promi
   const [row] = await tx.$queryRaw<{ id: bigint; revision: number }[]>`
     INSERT INTO "Step" ("eventId", area, "planId", at, "byId", "byName", words, touched, data)
     VALUES (${eventId}, ${area}, ${planId}, ${at}, ${actorId(actor)}, ${actor.name},
-      ${JSON.stringify(words)}::jsonb, ${[...step.touched]}::text[], ${JSON.stringify({ ...step.data, removed: takeRemoved(tx) })}::jsonb)
+      ${JSON.stringify(words)}::jsonb, ${[...step.touched]}::text[], ${JSON.stringify(step.data)}::jsonb)
     RETURNING id, (SELECT "draftRevision" FROM "Event" WHERE id = ${eventId}) AS revision`
   if (!row) return null
-  if (row.id % BigInt(SWEPT) === 0n) await sweep(tx, eventId)
+  if (row.id % BigInt(SWEPT) === 0n) await sweep(tx, eventId, area)
   const head = { ...words, id: String(row.id), at: toMinutes(at), who: named.map(({ name }) => name) }
   return { revision: row.revision, step: head }
 }
 
-const sweep = (tx: Tx, eventId: string): Promise<number> => tx.$executeRaw`
-  DELETE FROM "Step" WHERE "eventId" = ${eventId} AND id <= (
-    SELECT id FROM "Step" WHERE "eventId" = ${eventId} ORDER BY id DESC OFFSET ${KEPT} LIMIT 1)`
+const sweep = (tx: Tx, eventId: string, area: StepArea): Promise<number> => tx.$executeRaw`
+  DELETE FROM "Step" WHERE "eventId" = ${eventId} AND area = ${area} AND id <= (
+    SELECT id FROM "Step" WHERE "eventId" = ${eventId} AND area = ${area} ORDER BY id DESC OFFSET ${KEPT} LIMIT 1)`
 
 /** Forgets the steps of a seating plan: it was deleted, or its seats are those of another hall. */
 export const forgetSteps = (tx: Tx, eventId: string, planId: string) =>

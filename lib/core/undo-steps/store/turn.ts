@@ -1,8 +1,10 @@
+import type { EventHead, Membership } from "@/lib/core/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Zone } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import type { RemovedRows } from "../schema/removed"
+import type { RowChange, StepRules } from "../schema/rows"
 
 /** A stored step. `removed`: what has to come back when it is turned. */
 export type StoredStep = {
@@ -24,3 +26,21 @@ export type Turn = (tx: Tx, actor: UserActor, step: StoredStep, redo: boolean, z
 
 /** Holds rows that have come back to the rules that no constraint knows, and deletes those that break one. */
 export type AfterRestore = (tx: Tx, restored: RemovedRows) => Promise<void>
+
+/** The transaction in which a step of rows is turned. An event is locked; for the office, `event` is its container. */
+export type Turning = { readonly tx: Tx; readonly actor: UserActor; readonly event: EventHead; readonly now: Date }
+
+/** How the steps that a noun keeps with `keepStep` are taken back and made again. */
+export type RowSteps = {
+  readonly rules: StepRules
+  /** Whether they belong to an event or to the office. */
+  readonly of: "event" | "office"
+  /** Who may see and turn steps: those of everybody, only their own, or none. In the office `membership` is null. */
+  readonly reach: (actor: UserActor, membership: Membership, tx: Tx) => Reach | Promise<Reach>
+  /**
+   * Takes the noun's lock, calls `reverse` once, holds the result to the rules that no constraint knows, and tells those whom it concerns.
+   * `reverse` returns what it has changed. A refusal rolls all back.
+   */
+  readonly turn: (turning: Turning, reverse: () => Promise<Outcome<RowChange[]>>) => Promise<Outcome<unknown>>
+}
+export type Reach = "all" | "own" | "none"

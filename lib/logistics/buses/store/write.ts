@@ -2,6 +2,8 @@ import { writeAudit } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
+import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { UserActor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -14,6 +16,7 @@ import { busesOf, type EventBuses, publishedBuses } from "../queries/buses"
 import { changedRides } from "../rules/changes"
 import { rideText } from "../rules/words"
 import type { BusSeat } from "../schema"
+import { busTables } from "../tables"
 
 /** The names of those whom no message has reached. */
 export type ToCall = { toCall: string[] }
@@ -40,32 +43,41 @@ async function tellRiders({ tx, event, now }: Writing, before: EventBuses, after
   }
 }
 
-/** Runs `work` on the buses of an event in one transaction. Refuses as `lockForDay`. */
+/** The holds of vehicles and the requests for pick-ups are worked out again from these tables. */
+export const BUS_STEPS: StepRules = { area: "buses", namedBy: ["bus", "arrival"], only: Object.keys(busTables) }
+
+/** Runs `work` on the buses of an event in one transaction, as one step of its history. Refuses as `lockForDay`. */
 export const inBuses = <T>(
   actor: UserActor,
   eventId: string,
   now: Date,
   work: (writing: Writing, stored: EventBuses) => Promise<Outcome<T>>,
 ) =>
-  inEventAs(actor, eventId, mayPlanLogistics, async (tx, event) =>
-    work({ tx, actor, event, now }, await busesOf(event, tx)),
-  )
+  inEventAs(actor, eventId, mayPlanLogistics, async (tx, event) => {
+    await keepStep(tx, actor, BUS_STEPS, eventId)
+    return work({ tx, actor, event, now }, await busesOf(event, tx))
+  })
 
-/** The same for work that can change somebody's rides. Once a version is published, they are told. */
+/** Runs `work`. Once a version is published, those whose rides it has changed are told. */
+export async function withRidersTold(
+  writing: Writing,
+  work: () => Promise<Outcome<unknown>>,
+): Promise<Outcome<ToCall>> {
+  const { tx, event } = writing
+  const isPublished = (await tx.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })) > 0
+  const before = isPublished ? await publishedBuses(event, tx) : null
+  const done = await work()
+  if (!done.ok) return done
+  return accept(before ? await tellRiders(writing, before, await publishedBuses(event, tx)) : { toCall: [] })
+}
+
+/** `inBuses` for work that can change somebody's rides. */
 export const changingRides = (
   actor: UserActor,
   eventId: string,
   now: Date,
   work: (writing: Writing, stored: EventBuses) => Promise<Outcome<unknown>>,
-) =>
-  inBuses<ToCall>(actor, eventId, now, async (writing, stored) => {
-    const { tx, event } = writing
-    const isPublished = (await tx.planVersion.count({ where: { eventId, status: "PUBLISHED" } })) > 0
-    const before = isPublished ? await publishedBuses(event, tx) : null
-    const done = await work(writing, stored)
-    if (!done.ok) return done
-    return accept(before ? await tellRiders(writing, before, await publishedBuses(event, tx)) : { toCall: [] })
-  })
+) => inBuses<ToCall>(actor, eventId, now, (writing, stored) => withRidersTold(writing, () => work(writing, stored)))
 
 /** Takes the seats in the places of `drop` away and writes those of `put`, with one audit row. It tells nobody. */
 export async function writeSeats(

@@ -78,7 +78,6 @@ export type Placement = z.output<typeof placement>
 /** What takes a change of stays back. Records of late changes store it: only add to it, with defaults. */
 export const wayBack = z.array(seenIn.extend({ to: placement.nullable() })).max(MOST_GUESTS)
 export type WayBack = z.output<typeof wayBack>
-export const restoreStaysInput = inEvent.extend({ back: wayBack })
 
 /** A night without an amount is not on the bill. */
 export const saveBillInput = hotelInput.extend({

@@ -1,6 +1,8 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
 import { lockDraft } from "@/lib/core/events/store/draft"
+import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
+import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -17,7 +19,9 @@ export async function openLodging({ tx, actor, event, now }: LodgingWriting): Pr
   return { tx, actor, event, now, ...(await lodgingState(event, now, tx)) }
 }
 
-/** One change of an event's lodging. Refusals: no_such_event, not_allowed, event_archived, and those of `work`. */
+export const LODGING_STEPS: StepRules = { area: "lodging", namedBy: ["lodging"] }
+
+/** One change of an event's lodging, and one step of its history. Refusals: no_such_event, not_allowed, event_archived, and those of `work`. */
 export const inLodging = <T>(
   actor: Actor,
   eventId: string,
@@ -26,7 +30,9 @@ export const inLodging = <T>(
 ): Promise<Outcome<T>> =>
   inTransaction<Outcome<T>>(async (tx) => {
     const locked = await lockDraft(tx, actor, eventId, "logistics")
-    return locked.ok ? work(await openLodging({ tx, actor, event: locked.value.event, now })) : locked
+    if (!locked.ok) return locked
+    await keepStep(tx, actor, LODGING_STEPS, eventId)
+    return work(await openLodging({ tx, actor, event: locked.value.event, now }))
   })
 
 /** The audit row of a change that is about no single person. */

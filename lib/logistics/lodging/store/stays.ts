@@ -5,10 +5,10 @@ import { hindranceOf } from "../rules/fit"
 import { proposeAllocation } from "../rules/propose"
 import { placementOf } from "../rules/situation"
 import { roomNamer } from "../rules/words"
-import type { adoptAllocationInput, moveGuestsInput, Placement, restoreStaysInput } from "../schema/inputs"
+import type { adoptAllocationInput, moveGuestsInput, Placement } from "../schema/inputs"
 import { inLodging } from "./open"
 import { type StaysChanged, withGuestsTold } from "./tell"
-import { writeBack, writeStays } from "./write"
+import { writeStays } from "./write"
 
 /** Makes the proposal that was seen the allocation. Refuses changed_meanwhile. */
 export const adoptAllocation = (
@@ -47,11 +47,3 @@ export const moveGuests = (
     }
     return withGuestsTold(open, await writeStays(open, changes))
   })
-
-/** The way back from `moveGuests` and `adoptAllocation`. */
-export const restoreStays = (
-  actor: Actor,
-  input: z.output<typeof restoreStaysInput>,
-  now: Date,
-): Promise<Outcome<StaysChanged>> =>
-  inLodging(actor, input.eventId, now, async (open) => withGuestsTold(open, await writeBack(open, input.back)))

@@ -7,21 +7,16 @@ import { roomNamer } from "../rules/words"
 import type { WayBack } from "../schema/inputs"
 import type { OpenLodging } from "./open"
 
-/** What takes a change of stays back, and the names of those whom no message has reached. */
-export type StaysChanged = { readonly back: WayBack; readonly toCall: readonly string[] }
+/** The names of those whom no message has reached. */
+export type StaysChanged = { readonly toCall: readonly string[] }
 
-/** Once a version is published, tells those whom a change of stays has given another room, or none. */
-export async function withGuestsTold(
+/** Once a version is published, tells these people their new room, or that they have none. */
+export async function tellGuests(
   { tx, event, lodging, now }: OpenLodging,
-  written: Outcome<WayBack>,
-): Promise<Outcome<StaysChanged>> {
-  if (!written.ok) return written
-  const back = written.value
-  // The way back leads from the new room to the old stay.
-  const moves = back.filter(({ was, to }) => was !== (to?.roomId ?? null))
-  if (moves.length === 0 || (await tx.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })) === 0)
-    return accept({ back, toCall: [] })
-  const rooms = new Map(moves.map(({ participationId, was }) => [participationId, was]))
+  rooms: ReadonlyMap<string, string | null>,
+): Promise<StaysChanged> {
+  if (rooms.size === 0 || (await tx.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })) === 0)
+    return { toCall: [] }
   const nameOf = roomNamer(lodging)
   const words = (locale: Locale, id: string) => {
     const t = wordsFor(locale, "lodging")
@@ -30,5 +25,13 @@ export async function withGuestsTold(
     return { title: t("mail.title"), body: "", lines: [line] }
   }
   const { toCall } = await tellPeople(tx, event, { key: `lodging:${newId()}`, to: [...rooms.keys()], words }, now)
-  return accept({ back, toCall })
+  return { toCall }
+}
+
+/** Tells those whom `writeStays` has given another room, or none. */
+export async function withGuestsTold(open: OpenLodging, written: Outcome<WayBack>): Promise<Outcome<StaysChanged>> {
+  if (!written.ok) return written
+  // The way back leads from the new room to the old stay.
+  const moves = written.value.filter(({ was, to }) => was !== (to?.roomId ?? null))
+  return accept(await tellGuests(open, new Map(moves.map(({ participationId, was }) => [participationId, was]))))
 }

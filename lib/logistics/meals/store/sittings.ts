@@ -6,6 +6,8 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
+import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
+import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { UserActor } from "@/lib/kernel/actor"
 import { type Interval, interval, overlaps, toMinutes } from "@/lib/kernel/interval"
 import { fenOf } from "@/lib/kernel/money"
@@ -31,16 +33,19 @@ import { sittingSubject, writeSitting } from "./write"
 /** Ten thousand yuan for one meal is a slip of the finger. */
 const MOST_PRICE = 1_000_000
 
-/** Runs `work` on the meals of an event in one transaction. Refuses as `lockForDay`. */
+export const MEAL_STEPS: StepRules = { area: "meals", namedBy: ["meal"] }
+
+/** Runs `work` on the meals of an event in one transaction, as one step of its history. Refuses as `lockForDay`. */
 export const inMeals = <T>(
   actor: UserActor,
   eventId: string,
   now: Date,
   work: (writing: Writing, meals: EventMeals) => Promise<Outcome<T>>,
 ) =>
-  inEventAs(actor, eventId, mayPlanLogistics, async (tx, event) =>
-    work({ tx, actor, event, now }, await mealsOf(event, tx)),
-  )
+  inEventAs(actor, eventId, mayPlanLogistics, async (tx, event) => {
+    await keepStep(tx, actor, MEAL_STEPS, eventId)
+    return work({ tx, actor, event, now }, await mealsOf(event, tx))
+  })
 
 /** The same for one sitting. Refuses no_such_sitting. */
 export const inSitting = <T>(

@@ -1,14 +1,17 @@
 import { pageOf } from "@/lib/core/directory/rules/paging"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
-import type { EventHead } from "@/lib/core/events/schema"
-import { headsOf } from "@/lib/core/undo-steps/queries/undoable"
+import { type Membership, OFFICE_ID } from "@/lib/core/events/schema"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { headsOf, undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { needsOf } from "@/lib/core/undo-steps/rules/needs"
-import { STEP_AREAS, type StepArea, type StepHead } from "@/lib/core/undo-steps/schema"
-import type { Actor } from "@/lib/kernel/actor"
+import { PLAN_AREAS, type RowArea, type StepArea, type StepHead, type Undoable } from "@/lib/core/undo-steps/schema"
+import type { Reach, RowSteps } from "@/lib/core/undo-steps/store/turn"
+import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { lastApplied } from "@/lib/schedule/arrangement/queries/last-applied"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
 
 type Made = { at: Date; byName: string; undoneByName: string | null }
 /** `can`: what may be done with it. "later": a later change must be taken back first. */
@@ -18,47 +21,81 @@ export type HistoryEntry = Made &
     | { kind: "change"; changeId: string; subject: string; what: string; can: "undo" | null }
     | { kind: "arrangement"; meetings: number; can: "undo" | null }
   )
-export type HistoryPage = { event: EventHead; entries: HistoryEntry[]; total: number; page: number; pages: number }
+export type HistoryPage = {
+  eventId: string
+  zone: string
+  entries: HistoryEntry[]
+  total: number
+  page: number
+  pages: number
+}
 
-/**
- * What has been changed in an event and can be taken back, newest first: single changes of meetings, seats and people, late
- * changes, and the last automatic arrangement. Null when the actor may edit none of it.
- */
-export async function historyFor(actor: Actor, eventId: string, page: number): Promise<HistoryPage | null> {
-  const access = await eventFor(actor, eventId)
-  if (!access) return null
-  const { event, membership } = access
-  const areas = STEP_AREAS.filter((area) => mayEditArea(actor, membership, area))
-  if (areas.length === 0) return null
-  const [steps, changes, arranged] = await Promise.all([
-    db().step.findMany({
-      where: { eventId },
-      orderBy: { id: "desc" },
-      select: {
-        id: true,
-        area: true,
-        at: true,
-        byName: true,
-        words: true,
-        touched: true,
-        undoneAt: true,
-        undoneByName: true,
-      },
-    }),
-    changesOf(actor, eventId),
-    areas.includes("meetings") ? lastApplied(eventId, db()) : null,
-  ])
+type Reaches = ReadonlyMap<StepArea, Reach>
+
+/** The areas of rows in which the actor may turn steps. */
+async function reachesOf(actor: UserActor, membership: Membership, of: RowSteps["of"]): Promise<Reaches> {
+  const areas = Object.values(ROW_STEPS).filter((area) => area.of === of)
+  const reaches = await Promise.all(
+    areas.map(async ({ rules, reach }) => [rules.area, await reach(actor, membership, db())] as const),
+  )
+  return new Map(reaches.filter(([, reach]) => reach !== "none"))
+}
+
+/** One page of the steps that the actor reaches, among the `others`. */
+async function pageWith(
+  actor: UserActor,
+  eventId: string,
+  reaches: Reaches,
+  others: readonly HistoryEntry[],
+  page: number,
+): Promise<Omit<HistoryPage, "zone">> {
+  const steps = await db().step.findMany({
+    where: { eventId },
+    orderBy: { id: "desc" },
+    omit: { data: true, eventId: true, planId: true, undoneById: true },
+  })
   /** What later changes that still stand have touched. */
   const touched = new Set<string>()
-  const open = steps.flatMap(({ undoneAt, ...row }) => {
+  const open = steps.flatMap(({ undoneAt, byId, ...row }) => {
     const later = needsOf(row.touched).some((key) => touched.has(key))
     if (undoneAt === null) for (const key of row.touched) touched.add(key)
-    const area = areas.find((candidate) => candidate === row.area)
+    const area = row.area as StepArea
+    const reach = reaches.get(area)
     const turn = undoneAt === null ? ("undo" as const) : ("redo" as const)
-    return area
+    return reach === "all" || (reach === "own" && byId === actor.id)
       ? [{ ...row, kind: "step" as const, area, can: later ? (undoneAt ? null : ("later" as const)) : turn }]
       : []
   })
+  const all = [...open, ...others].sort((a, b) => b.at.getTime() - a.at.getTime())
+  const { skip, take, ...paging } = pageOf(all.length, Math.max(1, Math.trunc(page)))
+  const shown = all.slice(skip, skip + take)
+  const heads = new Map((await headsOf(shown.filter((step) => "words" in step))).map((head) => [head.id, head]))
+  const entries = shown.flatMap((entry): HistoryEntry[] => {
+    if (!("words" in entry)) return [entry]
+    const { id, words: _, touched: _t, ...made } = entry
+    const step = heads.get(String(id))
+    return step ? [{ ...made, step }] : []
+  })
+  return { eventId, entries, ...paging }
+}
+
+/**
+ * What has been changed in an event and can be taken back, newest first: single steps, late changes, and the last automatic
+ * arrangement. Null when the actor may edit none of it.
+ */
+export async function historyFor(actor: UserActor, eventId: string, page: number): Promise<HistoryPage | null> {
+  const access = await eventFor(actor, eventId)
+  if (!access) return null
+  const { event, membership } = access
+  const reaches: Reaches = new Map([
+    ...PLAN_AREAS.filter((area) => mayEditArea(actor, membership, area)).map((area) => [area, "all"] as const),
+    ...(await reachesOf(actor, membership, "event")),
+  ])
+  if (reaches.size === 0) return null
+  const [changes, arranged] = await Promise.all([
+    changesOf(actor, eventId),
+    reaches.has("meetings") ? lastApplied(eventId, db()) : null,
+  ])
   const others: HistoryEntry[] = (changes?.changes ?? []).map(({ id, record, undoneAt, ...made }) => ({
     kind: "change",
     changeId: id,
@@ -76,15 +113,19 @@ export async function historyFor(actor: Actor, eventId: string, page: number): P
       can: "undo",
       meetings: arranged.places.length,
     })
-  const all = [...open, ...others].sort((a, b) => b.at.getTime() - a.at.getTime())
-  const { skip, take, ...paging } = pageOf(all.length, Math.max(1, Math.trunc(page)))
-  const shown = all.slice(skip, skip + take)
-  const heads = new Map((await headsOf(shown.filter((step) => "words" in step))).map((head) => [head.id, head]))
-  const entries = shown.flatMap((entry): HistoryEntry[] => {
-    if (!("words" in entry)) return [entry]
-    const { id, words: _, touched: _t, ...made } = entry
-    const step = heads.get(String(id))
-    return step ? [{ ...made, step }] : []
-  })
-  return { event, entries, ...paging }
+  return { zone: event.zone, ...(await pageWith(actor, eventId, reaches, others, page)) }
+}
+
+/** The same for the records of the office. */
+export async function officeHistoryFor(actor: UserActor, page: number): Promise<HistoryPage | null> {
+  const reaches = await reachesOf(actor, null, "office")
+  if (reaches.size === 0) return null
+  return { zone: (await officeSettingsOf()).zone, ...(await pageWith(actor, OFFICE_ID, reaches, [], page)) }
+}
+
+/** What a page of an area of rows offers the actor. Null: they may turn nothing there. */
+export async function rowStepsFor(actor: UserActor, area: RowArea, eventId: string): Promise<Undoable | null> {
+  const access = eventId === OFFICE_ID ? { membership: null } : await eventFor(actor, eventId)
+  const reach = access && (await ROW_STEPS[area]?.reach(actor, access.membership, db()))
+  return reach && reach !== "none" ? undoableFor(actor, { eventId, area }) : null
 }

@@ -1,21 +1,26 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
 import { lockDraft } from "@/lib/core/events/store/draft"
+import { lockForDay } from "@/lib/core/events/store/lock"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { laterStep } from "@/lib/core/undo-steps/queries/later"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
-import { STEP_AREAS } from "@/lib/core/undo-steps/schema"
+import { PLAN_AREAS, type PlanArea, type StepArea } from "@/lib/core/undo-steps/schema"
 import { type RemovedRows, removedBy } from "@/lib/core/undo-steps/schema/removed"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { takeRemoved } from "@/lib/core/undo-steps/store/remove-rows"
 import { missingRows } from "@/lib/core/undo-steps/store/restore-rows"
-import type { UserActor } from "@/lib/kernel/actor"
+import type { RowSteps, StoredStep, Turning } from "@/lib/core/undo-steps/store/turn"
+import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { AFTER_RESTORE } from "@/lib/workflows/nouns/answers/after-restore"
+import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
 import { TURNS } from "@/lib/workflows/nouns/answers/turn"
 import { turnAtOnce } from "@/lib/workflows/publishing/store/at-once"
 import type { Turned, UndoOrRedoInput } from "../schema"
+import { turnRows } from "./turn-rows"
 
 /** Lets every noun look at what has come back. Returns the tables in which something has not. */
 async function missingAfter(tx: Tx, removed: RemovedRows): Promise<string[]> {
@@ -36,30 +41,67 @@ const keepRemoved = (tx: Tx, id: bigint): Promise<number> => tx.$executeRaw`
 export const undoOrRedo = (actor: UserActor, input: UndoOrRedoInput): Promise<Outcome<Turned>> =>
   ledgerTransaction((tx) => turnIn(tx, actor, input))
 
+type Opened = { readonly event: EventHead; readonly area: StepArea; readonly rowSteps?: RowSteps }
+
+/** Checks the right to turn a step, and locks its event, or in the office the step. */
+async function openStep(tx: Tx, actor: UserActor, eventId: string, id: bigint): Promise<Outcome<Opened>> {
+  const known = await tx.step.findFirst({ where: { id, eventId }, select: { area: true, byId: true } })
+  const rowSteps = known ? ROW_STEPS[known.area] : undefined
+  const access = await eventFor(rowSteps?.of === "office" ? THE_PROGRAM : actor, eventId, tx)
+  if (!access) return refuse({ code: "no_such_event" })
+  const { event } = access
+  if (!rowSteps) {
+    const area = PLAN_AREAS.find((name) => name === known?.area)
+    if (!area) return refuse({ code: "no_such_step" })
+    const locked = await lockDraft(tx, actor, eventId, area)
+    return locked.ok ? accept({ event, area }) : locked
+  }
+  const reach = await rowSteps.reach(actor, access.membership, tx)
+  if (reach === "none" || (reach === "own" && known?.byId !== actor.id)) return refuse({ code: "no_such_step" })
+  const opened = accept({ event, area: rowSteps.rules.area, rowSteps })
+  if (rowSteps.of === "office") {
+    await tx.$queryRaw`SELECT 1 FROM "Step" WHERE id = ${id} FOR UPDATE`
+    return opened
+  }
+  const locked = await lockForDay(tx, actor, eventId, () => true)
+  return locked.ok ? opened : locked
+}
+
+async function turnPlan(
+  turning: Turning,
+  area: PlanArea,
+  step: Omit<StoredStep, "removed">,
+  { redo, anyway }: UndoOrRedoInput,
+): Promise<Outcome<object>> {
+  const { tx, actor, event } = turning
+  keepNoSteps(tx)
+  const removed = removedBy(step.data)
+  const turned = await turnAtOnce(turning, step, redo, () =>
+    TURNS[area](tx, actor, { ...step, removed }, redo, event.zone),
+  )
+  if (!turned.ok) return turned
+  const tables = await missingAfter(tx, removed)
+  if (tables.length > 0 && !anyway) return refuse({ code: "rows_cannot_return", tables })
+  await keepRemoved(tx, step.id)
+  return turned
+}
+
 async function turnIn(tx: Tx, actor: UserActor, input: UndoOrRedoInput): Promise<Outcome<Turned>> {
   const id = BigInt(input.stepId)
-  const access = await eventFor(actor, input.eventId, tx)
-  if (!access) return refuse({ code: "no_such_event" })
-  const known = await tx.step.findFirst({ where: { id, eventId: input.eventId }, select: { area: true } })
-  const area = STEP_AREAS.find((name) => name === known?.area)
-  if (!area) return refuse({ code: "no_such_step" })
-  const locked = await lockDraft(tx, actor, input.eventId, area)
-  if (!locked.ok) return locked
+  const opened = await openStep(tx, actor, input.eventId, id)
+  if (!opened.ok) return opened
+  const { event, area, rowSteps } = opened.value
   // Read under the lock: somebody may have been faster.
   const step = await tx.step.findUnique({ where: { id } })
   if (!step) return refuse({ code: "no_such_step" })
   if ((step.undoneAt !== null) !== input.redo) return refuse({ code: "step_turned_already" })
-  const later = await laterStep(step, access.event.zone, tx)
+  const later = await laterStep(step, event.zone, tx)
   if (later) return refuse(later)
-  keepNoSteps(tx)
-  const removed = removedBy(step.data)
-  const turned = await turnAtOnce({ tx, actor, event: access.event, now: clock.now() }, step, input.redo, () =>
-    TURNS[area](tx, actor, { ...step, removed }, input.redo, access.event.zone),
-  )
+  const turning = { tx, actor, event, now: clock.now() }
+  const turned = await (rowSteps
+    ? turnRows(turning, rowSteps, step, input.redo)
+    : turnPlan(turning, area as PlanArea, step, input))
   if (!turned.ok) return turned
-  const tables = await missingAfter(tx, removed)
-  if (tables.length > 0 && !input.anyway) return refuse({ code: "rows_cannot_return", tables })
-  await keepRemoved(tx, id)
   const undone = { undoneAt: clock.now(), undoneById: actor.id, undoneByName: actor.name }
   await tx.step.update({
     where: { id },

@@ -26,6 +26,7 @@ const EXPORTS = {
   "on-change": "onChange",
   "person-lines": "lines",
   "personal-copy": "personalCopy",
+  "row-steps": "rowSteps",
   search: "search",
   today: "todayPart",
   turn: "turn",

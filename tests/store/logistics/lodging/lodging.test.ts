@@ -15,7 +15,7 @@ import { copyHotel, removeHotel, saveHotel, saveRooms } from "@/lib/logistics/lo
 import { importLodgingFile } from "@/lib/logistics/lodging/store/import"
 import { saveGroupNeed, saveNeed } from "@/lib/logistics/lodging/store/needs"
 import { printLodging } from "@/lib/logistics/lodging/store/paper"
-import { adoptAllocation, moveGuests, restoreStays } from "@/lib/logistics/lodging/store/stays"
+import { adoptAllocation, moveGuests } from "@/lib/logistics/lodging/store/stays"
 import { db } from "@/lib/platform/db"
 import { coverageFor } from "@/lib/workflows/coverage/queries"
 import { fillHoles, releaseLeftBehind } from "@/lib/workflows/coverage/store"
@@ -28,6 +28,7 @@ import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/des
 import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { textOf } from "@/tests/support/pdf-text"
+import { undoNewest } from "@/tests/support/row-steps"
 
 freshDatabase()
 const when = { now: NOW, locale: "zh-CN" } as const
@@ -105,14 +106,14 @@ test("a proposal is adopted once, changed by hand and taken back, and the databa
       NOW,
     )
   expect(await move("赵四", first.张三)).toMatchObject({ refusal: { code: "bed_refused", why: "other_sex" } })
-  const { back, toCall } = accepted(await move("王伟", first.张三))
+  const { toCall } = accepted(await move("王伟", first.张三))
   const mails = (await db().outboxMessage.findMany({ where: { kind: "lodging" } })).map(({ payload }) => payload)
   expect([toCall, mails.find(({ name }) => name === "李龚").text]).toEqual([
     ["王伟"],
     expect.stringContaining(`云溪宾馆 ${first.李龚}`),
   ])
   expect(codeOf(await move("王伟", first.张三))).toBe("changed_meanwhile")
-  accepted(await restoreStays(organiser, { eventId, back }, NOW))
+  accepted(await undoNewest(organiser))
   expect(await rooms()).toEqual(first)
 
   const force = (data: object) => db().stay.update({ where: { participationId: people.赵四 }, data })

@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
@@ -41,18 +42,21 @@ export default async function BusesPage({ params, searchParams }: Props) {
             : t("lead")
         }
         actions={
-          hasBuses && (
-            <>
-              <FileLink href={paper}>{t("printLists")}</FileLink>
-              <FileLink href={`${paper}?paper=signs`}>{t("printSigns")}</FileLink>
-              <FileLink href={`${paper}?format=xlsx`}>Excel</FileLink>
-              {pageData.mayPlan && pageData.coming.length > 0 ? (
-                <LinkButton tone="primary" href={`/events/${eventId}/buses/propose`}>
-                  {t("propose.title")}
-                </LinkButton>
-              ) : null}
-            </>
-          )
+          <>
+            <StepButtons area="buses" eventId={eventId} />
+            {hasBuses && (
+              <>
+                <FileLink href={paper}>{t("printLists")}</FileLink>
+                <FileLink href={`${paper}?paper=signs`}>{t("printSigns")}</FileLink>
+                <FileLink href={`${paper}?format=xlsx`}>Excel</FileLink>
+                {pageData.mayPlan && pageData.coming.length > 0 ? (
+                  <LinkButton tone="primary" href={`/events/${eventId}/buses/propose`}>
+                    {t("propose.title")}
+                  </LinkButton>
+                ) : null}
+              </>
+            )}
+          </>
         }
       />
       <BusTabs pageData={pageData} shown="buses" />

@@ -11,7 +11,6 @@ import {
   lodgingFileInput,
   moveGuestsInput,
   removeRoomInput,
-  restoreStaysInput,
   saveBillInput,
   saveHotelInput,
   saveNeedInput,
@@ -23,7 +22,7 @@ import { fitNights } from "@/lib/logistics/lodging/store/fit-nights"
 import { copyHotel, removeHotel, removeRoom, saveHotel, saveRooms } from "@/lib/logistics/lodging/store/hotels"
 import { importLodgingFile } from "@/lib/logistics/lodging/store/import"
 import { endGroupNeed, saveGroupNeed, saveNeed, saveSingleRule } from "@/lib/logistics/lodging/store/needs"
-import { adoptAllocation, moveGuests, restoreStays } from "@/lib/logistics/lodging/store/stays"
+import { adoptAllocation, moveGuests } from "@/lib/logistics/lodging/store/stays"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
@@ -44,7 +43,6 @@ export const fitNightsAction = timedAction("lodging.fit_nights", fitNightsInput,
 export const saveSingleRuleAction = timedAction("lodging.single_rule", singleRuleInput, saveSingleRule, refresh)
 export const adoptAllocationAction = timedAction("lodging.allocate", adoptAllocationInput, adopt, refresh)
 export const moveGuestsAction = timedAction("lodging.place", moveGuestsInput, moveGuests, refresh)
-export const restoreStaysAction = timedAction("lodging.restore", restoreStaysInput, restoreStays, refresh)
 export const saveHotelBillAction = timedAction("lodging.bill", saveBillInput, saveBill, refresh)
 
 export const previewLodgingFileAction = timedAction("lodging.import_preview", lodgingFileInput, (actor, input, now) =>

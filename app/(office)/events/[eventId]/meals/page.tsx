@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { mealsFor } from "@/lib/logistics/meals/queries/meals"
@@ -37,6 +38,7 @@ export default async function MealsPage({ params, searchParams }: Props) {
         lead={sittings.length > 0 ? t("summary", { sittings: sittings.length, meals }) : t("lead")}
         actions={
           <>
+            <StepButtons area="meals" eventId={eventId} />
             {sittings.length > 0 ? (
               <>
                 <FileLink href={paper}>{t("printAll")}</FileLink>

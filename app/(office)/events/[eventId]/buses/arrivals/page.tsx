@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { maySeeTrips } from "@/lib/cars/cars/policy"
@@ -30,12 +31,15 @@ export default async function ArrivalsPage({ params }: { params: Promise<{ event
         title={t("title")}
         lead={pageData.hasCars ? t("arrivals.lead") : undefined}
         actions={
-          pageData.arrivals.some(({ fetched }) => fetched) && (
-            <>
-              <FileLink href={paper}>{t("arrivals.print")}</FileLink>
-              <FileLink href={`${paper}&format=xlsx`}>Excel</FileLink>
-            </>
-          )
+          <>
+            <StepButtons area="buses" eventId={eventId} />
+            {pageData.arrivals.some(({ fetched }) => fetched) && (
+              <>
+                <FileLink href={paper}>{t("arrivals.print")}</FileLink>
+                <FileLink href={`${paper}&format=xlsx`}>Excel</FileLink>
+              </>
+            )}
+          </>
         }
       />
       <BusTabs pageData={pageData} shown="arrivals" />

@@ -2,12 +2,10 @@
 
 import { useTranslations } from "next-intl"
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from "react"
-import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { SelectField, TextField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { Panel } from "@/components/ui/panel"
-import { isSecondClick } from "@/components/ui/pointer/double-click"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { explainer } from "@/lib/logistics/lodging/rules/explain"
 import { shortagesOf } from "@/lib/logistics/lodging/rules/fit"
@@ -170,7 +168,7 @@ export function FloorPlan({ shownRoom, ...props }: PlanProps & { shownRoom: stri
   )
 }
 
-/** Stays at the foot of the window: the chosen guest, what became of the last move, and the way back. */
+/** Stays at the foot of the window: the chosen guest, and what became of the last move. */
 function Bar({ plan, children }: { plan: Plan; children: ReactNode }) {
   const t = useTranslations("lodging")
   return (
@@ -180,23 +178,10 @@ function Bar({ plan, children }: { plan: Plan; children: ReactNode }) {
     >
       {children}
       {plan.mayEdit ? (
-        <div className="flex items-center gap-3">
-          <p
-            role="status"
-            className={classNames("m-0 min-w-0 flex-1 text-[14px]", plan.status.refused ? "text-seal" : "text-ink-2")}
-          >
-            {plan.status.refused ? "● " : ""}
-            {plan.status.text || t("plan.hint")}
-          </p>
-          <Button
-            size="sm"
-            disabled={!plan.mayUndo}
-            busy={plan.busy}
-            onClick={(event) => isSecondClick(event) || plan.undo()}
-          >
-            {t("plan.undo")}
-          </Button>
-        </div>
+        <p role="status" className={classNames("m-0 text-[14px]", plan.status.refused ? "text-seal" : "text-ink-2")}>
+          {plan.status.refused ? "● " : ""}
+          {plan.status.text || t("plan.hint")}
+        </p>
       ) : null}
     </section>
   )

@@ -1,6 +1,7 @@
 import { notFound } from "next/navigation"
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
 import { type LodgingPageData, lodgingFor } from "@/lib/logistics/lodging/queries/page-data"
@@ -33,7 +34,12 @@ export function LodgingFrame({ pageData: { event, lodging, situation }, tab, act
             {open > 0 ? <span className="text-seal"> · {t("open", { count: open })}</span> : null}
           </>
         }
-        actions={actions}
+        actions={
+          <>
+            <StepButtons area="lodging" eventId={event.id} />
+            {actions}
+          </>
+        }
       />
       <Tabs
         label={t("title")}

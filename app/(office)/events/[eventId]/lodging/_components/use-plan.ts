@@ -10,8 +10,7 @@ import { hindranceOf } from "@/lib/logistics/lodging/rules/fit"
 import { lodgingWords, roomNamer } from "@/lib/logistics/lodging/rules/words"
 import type { Hotel, HotelRoom, Sex } from "@/lib/logistics/lodging/schema"
 import type { Guest, GuestRoom, Hindrance } from "@/lib/logistics/lodging/schema/allocation"
-import { moveGuestsAction, restoreStaysAction } from "../actions"
-import { useWaysBack } from "./ways-back"
+import { moveGuestsAction } from "../actions"
 
 export type PlanRoom = HotelRoom & GuestRoom
 /** `asks`: what a room has to give them. `current`: what they have. */
@@ -44,13 +43,11 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
   // In the line of status, because a message that floats would cover the rooms.
   const withCalls = (text: string, { toCall }: { toCall: readonly string[] }): string =>
     toCall.length > 0 ? `${text} ${shell("toCall", { names: list(toCall) })}` : text
-  const [stack, setStack] = useWaysBack()
   const [status, setStatus] = useState({ text: "", refused: false })
   const inRoom = useMemo(() => groupedBy(guests, ({ current }) => current?.roomId), [guests])
   const nameOf = useMemo(() => roomNamer({ hotels, rooms }), [hotels, rooms])
   const moving = useAction(moveGuestsAction, { quiet: true })
-  const restoring = useAction(restoreStaysAction, { quiet: true })
-  const busy = moving.busy || restoring.busy
+  const { busy } = moving
 
   const whyNot = (guest: PlanGuest, room: PlanRoom, leaving?: PlanGuest): Hindrance | null =>
     hindranceOf(
@@ -88,9 +85,7 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
         ? { text: withCalls(text, outcome.value), refused: false }
         : { text: refusalWords(outcome.refusal), refused: true },
     )
-    if (!outcome.ok) return false
-    if (outcome.value.back.length > 0) setStack((earlier) => [...earlier, outcome.value.back])
-    return true
+    return outcome.ok
   }
 
   return {
@@ -127,17 +122,6 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
         [[guest, guest.current?.roomId ?? null, pinned]],
         t(pinned ? "plan.pinnedNow" : "plan.unpinnedNow", { name: guest.name }),
       ),
-    mayUndo: stack.length > 0,
-    async undo(): Promise<void> {
-      const back = stack.at(-1)
-      const outcome = back && !busy && (await restoring.run({ eventId, back }))
-      if (!outcome) return
-      setStack((earlier) => earlier.slice(0, -1))
-      setStatus({
-        text: outcome.ok ? withCalls(t("plan.undone"), outcome.value) : refusalWords(outcome.refusal),
-        refused: !outcome.ok,
-      })
-    },
   }
 }
 export type Plan = ReturnType<typeof usePlan>

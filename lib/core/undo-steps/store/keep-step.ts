@@ -1,0 +1,95 @@
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { openOffice } from "@/lib/core/events/store/office"
+import type { Actor } from "@/lib/kernel/actor"
+import { accept } from "@/lib/kernel/outcome"
+import { catalogueOf } from "@/lib/platform/catalogue"
+import { clock } from "@/lib/platform/clock"
+import { beforeCommit, type Tx } from "@/lib/platform/db"
+import { changedColumns, netChanges, rowOf, touchedBy } from "../rules/rows"
+import { KEPT_ROWS_MB } from "../schema/removed"
+import { type NotedStep, OFFICE_STEP_DAYS, type RowChange, rowsFormat, type StepRules } from "../schema/rows"
+import { keepNoSteps, keepsSteps, writeStep } from "./record"
+
+/** Their rows hold rooms or have been published, so only their own stores may change them. */
+const NEVER_REVERSED = [
+  "Meeting",
+  "MeetingScope",
+  "MeetingState",
+  "Booking",
+  "PlanVersion",
+  "LateChange",
+  "RegisterEntry",
+]
+/** A later step is named as standing in the way only for so many rows. The values are compared for all. */
+const MOST_TOUCHED = 2000
+
+type Entry = { id: number; action: string; subjectKind: string; subjectId: string; subjectTitle: string }
+type Noted = Pick<NotedStep, "rows"> & { readonly touched: string[]; readonly entries: Entry[] }
+
+/** From now on the database notes each row that this transaction changes, and its changes leave no steps of their own. */
+export async function noteRows(tx: Tx): Promise<void> {
+  keepNoSteps(tx)
+  await tx.$executeRaw`SELECT set_config('huiwu.noting', 'on', true)`
+}
+
+/** What only follows from the step: a place on the office's list for a message, or a hold that a trigger keeps. */
+function isBeside(change: RowChange): boolean {
+  const row = rowOf(change)
+  if (change.table === "Participation") return change.was === null && row.eventId === OFFICE_ID
+  return change.table === "Occupancy" && (row.cause === "STAY" || row.cause === "VISIT")
+}
+
+/** Ends `noteRows`, and returns what has changed since. */
+export async function takeRows(tx: Tx, rules: StepRules): Promise<Noted> {
+  await tx.$executeRaw`SELECT set_config('huiwu.noting', 'off', true)`
+  const noted = await tx.$queryRaw<(RowChange & { fits: boolean })[]>`
+    WITH noted AS (DELETE FROM "RowChange" WHERE "transactionId" = txid_current() RETURNING *),
+      size AS (SELECT sum(octet_length(concat(was, becomes))) <= ${KEPT_ROWS_MB * 2 ** 20}::bigint AS fits FROM noted)
+    SELECT "tableName" AS "table", was, becomes - CASE WHEN "tableName" = 'AuditEntry' THEN '{before,after}' ELSE '{}' END::text[] AS becomes, fits
+    FROM noted, size WHERE fits OR "tableName" = 'AuditEntry' ORDER BY id`
+  const entries = noted.filter(({ table }) => table === "AuditEntry").map(({ becomes }) => becomes as Entry)
+  const own = noted.filter(({ table }) => table !== "AuditEntry" && (rules.only?.includes(table) ?? true))
+  if (noted[0]?.fits === false) return { rows: null, touched: [], entries }
+  const { tables } = await catalogueOf(tx)
+  const keyOf = (table: string): readonly string[] => tables.get(table)?.key ?? []
+  const rows = netChanges(own, keyOf).filter((change) => !isBeside(change))
+  const isFinal = rows.some(
+    (change) => NEVER_REVERSED.includes(change.table) && changedColumns(change, rules).length > 0,
+  )
+  return { rows: isFinal ? null : rows, touched: touchedBy(rows, keyOf, rules).slice(0, MOST_TOUCHED), entries }
+}
+
+async function prepareOffice(tx: Tx): Promise<void> {
+  if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
+  const oldest = new Date(clock.now().getTime() - OFFICE_STEP_DAYS * 86_400_000)
+  await tx.step.deleteMany({
+    where: { eventId: OFFICE_ID, at: { lt: oldest }, data: { path: ["entries"], array_contains: [] } },
+  })
+}
+
+/**
+ * Makes all that a user changes from here to the end of this `inTransaction` one step of the history: of the event, or without one of the
+ * office. The step takes its words from the audit log. A transaction that changes nothing leaves none.
+ */
+export async function keepStep(tx: Tx, actor: Actor, rules: StepRules, eventId: string = OFFICE_ID): Promise<void> {
+  if (actor.kind !== "user" || !keepsSteps(tx)) return
+  await noteRows(tx)
+  beforeCommit(tx, async () => {
+    const { rows, touched, entries } = await takeRows(tx, rules)
+    const own = entries.filter(({ action }) => rules.namedBy.includes(action.split(".")[0] ?? ""))
+    const action = (own.at(-1) ?? entries.at(-1))?.action
+    const named = entries.filter((entry) => entry.action === action)
+    const [first] = named
+    if (!first || (rows !== null && touched.length === 0)) return accept(null)
+    if (eventId === OFFICE_ID) await prepareOffice(tx)
+    const subject = { kind: first.subjectKind, id: first.subjectId, title: first.subjectTitle }
+    await writeStep(tx, actor, {
+      eventId,
+      area: rules.area,
+      words: { code: "rows", action, title: subject.id === eventId ? "" : subject.title, count: named.length },
+      touched,
+      data: rowsFormat.freeze({ rows, subject, entries: entries.map(({ id }) => id) }),
+    })
+    return accept(null)
+  })
+}

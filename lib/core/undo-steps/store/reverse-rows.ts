@@ -1,0 +1,107 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { type Catalogue, catalogueOf, quotedNames } from "@/lib/platform/catalogue"
+import type { Tx } from "@/lib/platform/db"
+import { COUNTERS, changedColumns, rowOf } from "../rules/rows"
+import type { RowChange, StepRules } from "../schema/rows"
+import { attempt, hasTarget, keptRows, type Part, partOf, sameRow } from "./kept-rows"
+
+/** In this order, because a row that goes makes room for one that comes. */
+const WAYS = ["delete", "update", "insert"] as const
+type Way = (typeof WAYS)[number]
+
+/** Rows that one statement takes back. `left`: as the step left them. `wanted`: as they are written. */
+type Batch = { readonly way: Way; readonly written: readonly string[]; readonly left: Part; readonly wanted: Part }
+
+const wayBack = ({ was, becomes }: RowChange): Way => (was ? (becomes ? "update" : "insert") : "delete")
+
+function batchesOf(catalogue: Catalogue, changes: readonly RowChange[], rules: StepRules): Batch[] {
+  const alike = groupedBy(changes, (change) => [change.table, wayBack(change), ...changedColumns(change, rules)].join())
+  return [...alike.values()].flatMap((same) => {
+    const first = same[0] as RowChange
+    const left = partOf(catalogue, first.table, same.map(rowOf))
+    if (!left) return []
+    const written = changedColumns(first, rules).filter((column) => left.columns.includes(column))
+    const rows = same.map((change) => change.was ?? rowOf(change))
+    return { way: wayBack(first), written, left, wanted: { ...left, rows } }
+  })
+}
+
+/** Locks the rows, and tells whether they are as the step left them. */
+async function isUntouched(tx: Tx, { way, written, left }: Batch): Promise<boolean> {
+  if (way === "insert" || written.length === 0) return true
+  const found = await tx.$queryRawUnsafe<unknown[]>(
+    `SELECT 1 FROM ${keptRows(left)} JOIN "${left.table.name}" stored ON ${sameRow(left)}
+    WHERE ROW(${quotedNames(written, "stored")}) IS NOT DISTINCT FROM ROW(${quotedNames(written, "kept")}) FOR UPDATE OF stored`,
+    JSON.stringify(left.rows),
+  )
+  return found.length === left.rows.length
+}
+
+/** A row is deleted only when nothing refers to it, and inserted only when all that it refers to is there. */
+function statementOf({ foreignKeys }: Catalogue, { way, written, wanted }: Batch): string {
+  const { name } = wanted.table
+  if (way === "delete") {
+    const unused = foreignKeys
+      .filter(({ target }) => target === name)
+      .map(
+        ({ table, columns, targetColumns }) => `NOT EXISTS (SELECT FROM "${table}" other
+          WHERE (${quotedNames(columns, "other")}) = (${quotedNames(targetColumns, "stored")}))`,
+      )
+    return `DELETE FROM "${name}" stored USING ${keptRows(wanted)} WHERE ${[sameRow(wanted), ...unused].join(" AND ")}`
+  }
+  if (way === "update") {
+    const raised = wanted.columns.filter((column) => COUNTERS.includes(column))
+    const values = [
+      ...written.map((column) => `"${column}" = kept."${column}"`),
+      ...raised.map((column) => `"${column}" = stored."${column}" + 1`),
+    ]
+    return values.length === 0
+      ? ""
+      : `UPDATE "${name}" stored SET ${values.join()} FROM ${keptRows(wanted)} WHERE ${sameRow(wanted)}`
+  }
+  const owned = wanted.keys.map((key) => `(num_nulls(${quotedNames(key.columns, "kept")}) > 0 OR ${hasTarget(key)})`)
+  return `INSERT INTO "${name}" (${quotedNames(wanted.columns)}) OVERRIDING SYSTEM VALUE
+    SELECT ${quotedNames(wanted.columns, "kept")} FROM ${keptRows(wanted)} WHERE ${["true", ...owned].join(" AND ")} ON CONFLICT DO NOTHING`
+}
+
+const singly = (batch: Batch): Batch[] =>
+  batch.wanted.rows.map((row) => ({ ...batch, wanted: { ...batch.wanted, rows: [row] } }))
+
+/** Writes what can be written, again and again, because one row may wait for another. Returns the batches that are not done. */
+async function writeAll(tx: Tx, catalogue: Catalogue, batches: readonly Batch[]): Promise<Batch[]> {
+  const waiting = new Map(batches.map((batch) => [batch, batch.wanted.rows.length]))
+  for (let progress = true; progress; ) {
+    progress = false
+    for (const way of WAYS)
+      for (const [batch, count] of waiting) {
+        if (batch.way !== way) continue
+        const statement = statementOf(catalogue, batch)
+        const written = statement === "" ? 0 : await attempt(tx, statement, batch.wanted)
+        progress ||= written > 0
+        // The owner whose counter alone was raised may be gone.
+        if (written >= count || batch.written.length === 0) waiting.delete(batch)
+        else waiting.set(batch, count - written)
+      }
+  }
+  return [...waiting.keys()]
+}
+
+/**
+ * Takes changes of rows back. changed: a row is no longer as they left it. blocked: a row that would go is in use, or the database refuses
+ * one that would come back. After either the caller rolls back.
+ */
+export async function reverseRows(
+  tx: Tx,
+  changes: readonly RowChange[],
+  rules: StepRules,
+): Promise<"done" | "changed" | "blocked"> {
+  const catalogue = await catalogueOf(tx)
+  const batches = batchesOf(catalogue, changes, rules)
+  for (const batch of batches) if (!(await isUntouched(tx, batch))) return "changed"
+  const stuck = await writeAll(tx, catalogue, batches)
+  if (stuck.length === 0) return "done"
+  // Rows that take each other's unique values go through only one by one.
+  const others = stuck.filter(({ way }) => way !== "update")
+  const updates = stuck.filter(({ way }) => way === "update").flatMap(singly)
+  return others.length === 0 && (await writeAll(tx, catalogue, updates)).length === 0 ? "done" : "blocked"
+}

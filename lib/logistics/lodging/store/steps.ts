@@ -1,0 +1,41 @@
+import { valuesIn } from "@/lib/core/undo-steps/rules/rows"
+import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import { reachOfLogistics } from "@/lib/logistics/buses/policy"
+import { later } from "../rules/needs"
+import { shareNight } from "../rules/nights"
+import { roomNamer } from "../rules/words"
+import { LODGING_STEPS, openLodging } from "./open"
+import { tellGuests } from "./tell"
+
+/** The database keeps sexes and beds apart within an event. A room that another event has taken meanwhile is refused here. */
+export const rowSteps: RowSteps = {
+  rules: LODGING_STEPS,
+  of: "event",
+  reach: reachOfLogistics,
+  async turn(turning, reverse) {
+    const before = await openLodging(turning)
+    const reversed = await reverse()
+    if (!reversed.ok) return reversed
+    const after = await openLodging(turning)
+    const rooms = new Map<string, string | null>()
+    for (const id of valuesIn(reversed.value, "Stay", "participationId")) {
+      const lodger = after.situation.lodgers.get(id)
+      const roomId = lodger?.stay?.roomId ?? null
+      if (roomId === (before.situation.lodgers.get(id)?.stay?.roomId ?? null)) continue
+      rooms.set(id, roomId)
+      if (!lodger?.stay) continue
+      const { stay, person } = lodger
+      const taken = after.lodging.taken.find((nights) => nights.roomId === roomId && shareNight(nights, stay))
+      if (!taken) continue
+      const named = { name: person.name, room: roomNamer(after.lodging)(stay.roomId) }
+      return refuse({
+        code: "bed_refused",
+        ...named,
+        why: "other_event",
+        night: later(taken.arrivesOn, stay.arrivesOn),
+      })
+    }
+    return accept(await tellGuests(after, rooms))
+  },
+}

@@ -1,0 +1,11 @@
+import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
+import { reachOfLogistics } from "@/lib/logistics/buses/policy"
+import { MEAL_STEPS } from "./sittings"
+
+/** Counts are worked out on reading, and the page shows where they differ from what the kitchen was told. */
+export const rowSteps: RowSteps = {
+  rules: MEAL_STEPS,
+  of: "event",
+  reach: reachOfLogistics,
+  turn: (_, reverse) => reverse(),
+}
