@@ -38,6 +38,16 @@ export async function catalogueOf(tx: Tx): Promise<Catalogue> {
   return { tables: new Map(tables.map((table) => [table.name, table])), foreignKeys }
 }
 
+/** The primary keys of these tables. */
+export async function keysOf(tx: Tx, names: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
+  const found = await tx.$queryRawUnsafe<{ name: string; key: string[] }[]>(
+    `SELECT name, ${namesOf("conrelid", "conkey")} AS key
+    FROM unnest($1::text[]) name JOIN pg_constraint ON conrelid = quote_ident(name)::regclass AND contype = 'p'`,
+    [...new Set(names)],
+  )
+  return new Map(found.map(({ name, key }) => [name, key]))
+}
+
 /** `"a", "b"`, or with an alias `kept."a", kept."b"`. Only for names from the catalogue. */
 export const quotedNames = (names: readonly string[], alias = ""): string =>
   names.map((name) => `${alias && `${alias}.`}"${name}"`).join(", ")

@@ -1,6 +1,7 @@
 import { notFound } from "next/navigation"
 import { useLocale, useTranslations } from "next-intl"
 import { getTranslations } from "next-intl/server"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
@@ -80,7 +81,18 @@ function LedgerHead({ actor, ledger: { figures, today } }: { actor: UserActor; l
       ) : null}
     </>
   )
-  return <PageHead title={t("title")} lead={lead} actions={actions} />
+  return (
+    <PageHead
+      title={t("title")}
+      lead={lead}
+      actions={
+        <>
+          <StepButtons area="follow-up" />
+          {actions}
+        </>
+      }
+    />
+  )
 }
 
 export default async function FollowUpPage({ searchParams }: { searchParams: SearchParams }) {

@@ -1,5 +1,6 @@
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
@@ -22,7 +23,16 @@ export function DirectoryHead({ part, actions }: { part: (typeof PARTS)[number][
   const t = useTranslations("directory")
   return (
     <>
-      <PageHead title={t("title")} lead={t(`leads.${part}`)} actions={actions} />
+      <PageHead
+        title={t("title")}
+        lead={t(`leads.${part}`)}
+        actions={
+          <>
+            <StepButtons area="directory" />
+            {actions}
+          </>
+        }
+      />
       <Tabs
         label={t("title")}
         tabs={PARTS.map((tab) => ({ href: tab.href, label: t(`parts.${tab.part}`), here: tab.part === part }))}

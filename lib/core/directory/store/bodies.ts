@@ -5,7 +5,7 @@ import { KEEPER_ROLES } from "@/lib/core/people/schema"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import { mayRunDirectory } from "../policy"
 import { bodiesOf, bodyFor, bodyHeadOf } from "../queries/bodies"
 import type { BodyHead, BodySettings } from "../schema/body"
@@ -16,6 +16,7 @@ import type {
   oneBodyInput,
   updateBodyInput,
 } from "../schema/inputs"
+import { inDirectory } from "./open"
 import { deleteUnusedPersons } from "./unused"
 
 type BodyDetails = z.output<typeof createBodyInput>
@@ -77,7 +78,7 @@ export async function insertBody(tx: Tx, actor: Actor, input: BodyDetails): Prom
 
 /** Makes a body that the actor and the chosen accounts keep. Refusals: not_allowed, body_name_taken. */
 export const createBody = (actor: Actor, input: BodyDetails) =>
-  inTransaction<Outcome<{ bodyId: string }>>(async (tx) => {
+  inDirectory<Outcome<{ bodyId: string }>>(actor, async (tx) => {
     if (!mayRunDirectory(actor)) return refuse({ code: "not_allowed" })
     const made = await insertBody(tx, actor, input)
     return made.ok ? accept({ bodyId: made.value.id }) : made
@@ -85,7 +86,7 @@ export const createBody = (actor: Actor, input: BodyDetails) =>
 
 /** Refusals: as `lockBody`, body_name_taken, roll_is_restricted. */
 export const updateBody = (actor: Actor, input: z.output<typeof updateBodyInput>) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const body = await lockBody(tx, actor, input.bodyId, "run")
     if (!body.ok) return body
     if (await isNameTaken(tx, actor, input, input.bodyId))
@@ -127,7 +128,7 @@ export async function writeBodySettings(
 
 /** Sets what the body's next meetings start with. Refusals: as `lockBody`, no_such_room, no_such_account. */
 export const saveBodySettings = (actor: Actor, { bodyId, settings }: z.output<typeof bodySettingsInput>) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body
     const { roomId, checkerId } = settings
@@ -139,7 +140,7 @@ export const saveBodySettings = (actor: Actor, { bodyId, settings }: z.output<ty
   })
 
 export const archiveBody = (actor: Actor, { bodyId, archived }: z.output<typeof archiveBodyInput>, now: Date) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body
     if (body.value.archived === archived) return accept(null)
@@ -151,7 +152,7 @@ export const archiveBody = (actor: Actor, { bodyId, archived }: z.output<typeof 
 
 /** Deletes a body that has held no meeting, and those of its members whom nothing else needs. Refusals: body_has_meetings, roll_has_rounds. */
 export const deleteBody = (actor: Actor, { bodyId }: z.output<typeof oneBodyInput>) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "run")
     if (!body.ok) return body
     if ((await tx.event.count({ where: { bodyId } })) > 0) return refuse({ code: "body_has_meetings" })

@@ -2,15 +2,15 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction } from "@/lib/platform/db"
 import { personFor, readOnlyPersons } from "../queries/person"
 import { unitFor } from "../queries/units"
 import type { otherPhoneInput, personPairInput, unitPairInput } from "../schema/inputs"
+import { inDirectory } from "./open"
 import { keepUnit, lockUnits } from "./unit-names"
 
 /** Remembers that two records are two people. They can still be merged from their pages. Refusals: no_such_person, merge_same_person. */
 export const tellPersonsApart = (actor: Actor, { firstId, secondId }: z.output<typeof personPairInput>) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const first = await personFor(actor, firstId, tx)
     const second = await personFor(actor, secondId, tx)
     if (!first || !second) return refuse({ code: "no_such_person" })
@@ -23,7 +23,7 @@ export const tellPersonsApart = (actor: Actor, { firstId, secondId }: z.output<t
 
 /** The same for two units. Refusals: no_such_unit, merge_same_unit. */
 export const tellUnitsApart = (actor: Actor, input: z.output<typeof unitPairInput>) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     await lockUnits(tx)
     if (!(await unitFor(actor, input.first, tx)) || !(await unitFor(actor, input.second, tx)))
       return refuse({ code: "no_such_unit" })
@@ -38,7 +38,7 @@ export const tellUnitsApart = (actor: Actor, input: z.output<typeof unitPairInpu
 
 /** Takes a further number off a record. Refusals: no_such_person, details_elsewhere. */
 export const removeOtherPhone = (actor: Actor, { personId, phone }: z.output<typeof otherPhoneInput>) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const person = await personFor(actor, personId, tx)
     if (!person) return refuse({ code: "no_such_person" })
     if ((await readOnlyPersons(tx, actor, [personId])).size > 0)

@@ -6,7 +6,7 @@ import { writePersons } from "@/lib/core/people/store/write-import"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import { holdsOn, memberRows } from "../queries/bodies"
 import { type MembersFile, plannedMembers } from "../queries/import-members"
 import { officeDay } from "../queries/today"
@@ -16,6 +16,7 @@ import type { BodyHead } from "../schema/body"
 import { bodySubject, lockBody } from "./bodies"
 import { changeMember, insertMembers } from "./members"
 import { writeOfficePhones } from "./office-phones"
+import { inDirectory } from "./open"
 import { writeDetails } from "./people"
 
 export type MembersImported = { created: number; updated: number; unchanged: number; errors: number }
@@ -64,7 +65,7 @@ async function renumber(tx: Tx, body: BodyHead, plan: ImportPlan, now: Date): Pr
  * import_changed_meanwhile, nothing_to_import, member_already.
  */
 export const importMembers = (actor: Actor, input: MembersFile & { digest: string }, now: Date) =>
-  inTransaction<Outcome<MembersImported>>(async (tx) => {
+  inDirectory<Outcome<MembersImported>>(actor, async (tx) => {
     const body = await lockBody(tx, actor, input.bodyId, "keep")
     if (!body.ok) return body
     const planned = await plannedMembers(tx, actor, body.value, input, now)

@@ -2,10 +2,10 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { writePersons } from "@/lib/core/people/store/write-import"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction } from "@/lib/platform/db"
 import { type PeopleFile, plannedPeople } from "../queries/import-people"
 import type { MembersImported } from "./import-members"
 import { writeOfficePhones } from "./office-phones"
+import { inDirectory } from "./open"
 import { keepInDirectory } from "./people"
 
 /**
@@ -13,7 +13,7 @@ import { keepInDirectory } from "./people"
  * import_changed_meanwhile, nothing_to_import.
  */
 export const importPeople = (actor: Actor, input: PeopleFile & { digest: string }) =>
-  inTransaction<Outcome<MembersImported>>(async (tx) => {
+  inDirectory<Outcome<MembersImported>>(actor, async (tx) => {
     // Two imports of one file would each find its people new.
     await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('phone list'))`
     const planned = await plannedPeople(tx, actor, input)

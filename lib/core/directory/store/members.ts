@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { memberRows } from "../queries/bodies"
 import { personFor } from "../queries/person"
@@ -21,6 +21,7 @@ import type {
 import { lockBody } from "./bodies"
 import { raiseDrafts } from "./deaths"
 import { insertPerson } from "./new-person"
+import { inDirectory } from "./open"
 import { deleteUnusedPersons } from "./unused"
 
 type Time = Pick<BodyMemberRow, "fromDay" | "untilDay">
@@ -96,7 +97,7 @@ export async function insertMembers(
 
 /** Adds picked people to a body. Refusals: as `lockBody`, no_person_picked, no_such_person, member_already. */
 export const addMembers = (actor: Actor, { bodyId, personIds, fromDay, ...place }: z.output<typeof addMembersInput>) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const body = await lockBody(tx, actor, bodyId, "keep")
     if (!body.ok) return body
     if (personIds.length === 0) return refuse({ code: "no_person_picked" })
@@ -114,7 +115,7 @@ const onMember = (
   id: string,
   work: (tx: Tx, body: BodyHead, member: BodyMemberRow) => Promise<Outcome<null>>,
 ) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const row = await tx.bodyMember.findUnique({ where: { id }, select: { bodyId: true } })
     const body = row && (await lockBody(tx, actor, row.bodyId, "keep"))
     const [member] = await memberRows(tx, { id })

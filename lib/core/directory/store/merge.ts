@@ -6,12 +6,13 @@ import { type Person, Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import { checkMerge } from "../queries/merge-clashes"
 import { answersFor, personFor } from "../queries/person"
 import { identifier, type PersonReference, personReferences } from "../queries/references"
 import type { mergeInput, splitInput } from "../schema/inputs"
 import { type MergeRecord, mergeRecord } from "../schema/merge"
+import { DIRECTORY_STEPS, inDirectory } from "./open"
 import { writeDetails } from "./people"
 
 /** Locks the events of these persons in one order, raises the revisions of their drafts, and locks the persons. */
@@ -78,22 +79,29 @@ export async function joinRecords(
   return accept({ mergeId: id })
 }
 
+/** A merge also passes accounts and links on, which no step brings back. Splitting does. */
+const MERGING = { ...DIRECTORY_STEPS, final: true } as const
+
 /**
  * Makes one record of two: everything that refers to the other passes to the kept person, who also takes the details they lack,
  * and keeps the other's phone as a further number.
  * Refusals: no_such_person, no_person_picked, merge_same_person, merge_not_whole, merge_twice_in_meeting, merge_twice_in_body.
  */
 export const mergePersons = (actor: Actor, { keptId, goneIds: [goneId] }: z.output<typeof mergeInput>, now: Date) =>
-  inTransaction<Outcome<{ mergeId: string }>>(async (tx) => {
-    if (goneId === undefined) return refuse({ code: "no_person_picked" })
-    await lockPersons(tx, [keptId, goneId])
-    const kept = await personFor(actor, keptId, tx)
-    const gone = await personFor(actor, goneId, tx)
-    if (!kept || !gone) return refuse({ code: "no_such_person" })
-    if (keptId === goneId) return refuse({ code: "merge_same_person" })
-    if (!(await answersFor(actor, [keptId, goneId], tx))) return refuse({ code: "merge_not_whole" })
-    return joinRecords(tx, actor, kept, gone, now)
-  })
+  inDirectory<Outcome<{ mergeId: string }>>(
+    actor,
+    async (tx) => {
+      if (goneId === undefined) return refuse({ code: "no_person_picked" })
+      await lockPersons(tx, [keptId, goneId])
+      const kept = await personFor(actor, keptId, tx)
+      const gone = await personFor(actor, goneId, tx)
+      if (!kept || !gone) return refuse({ code: "no_such_person" })
+      if (keptId === goneId) return refuse({ code: "merge_same_person" })
+      if (!(await answersFor(actor, [keptId, goneId], tx))) return refuse({ code: "merge_not_whole" })
+      return joinRecords(tx, actor, kept, gone, now)
+    },
+    MERGING,
+  )
 
 /** Inserts a stored row again. Columns that were added since take their defaults. */
 async function insertRow(tx: Tx, name: string, row: Readonly<Record<string, unknown>>): Promise<void> {
@@ -130,25 +138,29 @@ async function passBack(
  * Refusals: no_such_merge, merge_not_whole.
  */
 export const splitPersons = (actor: Actor, { mergeId }: z.output<typeof splitInput>) =>
-  inTransaction<Outcome<{ personId: string }>>(async (tx) => {
-    const merge = await tx.personMerge.findUnique({ where: { id: mergeId } })
-    if (merge) await lockPersons(tx, [merge.keptId])
-    const kept = merge && (await personFor(actor, merge.keptId, tx))
-    if (!merge || !kept) return refuse({ code: "no_such_merge" })
-    if (!(await answersFor(actor, [kept.id], tx))) return refuse({ code: "merge_not_whole" })
-    if ((await tx.personMerge.deleteMany({ where: { id: mergeId } })).count === 0)
-      return refuse({ code: "no_such_merge" })
-    const { person, filled, keptFor, phoneKept, references } = mergeRecord.parse(merge.record)
-    if (phoneKept) await tx.otherPhone.deleteMany({ where: { personId: kept.id, phone: person.phone } })
-    if (keptFor !== undefined) await tx.person.update({ where: { id: kept.id }, data: { keptFor } })
-    await insertRow(tx, "Person", person)
-    for (const reference of await personReferences(tx)) {
-      const stored = references.find(({ table, column }) => table === reference.table && column === reference.column)
-      if (stored) await passBack(tx, reference, stored, kept.id, merge.goneId)
-    }
-    const borrowed = PERSON_FIELDS.filter((field) => filled.includes(field) && kept[field] === person[field])
-    await writeDetails(tx, actor, kept.id, personData(kept), pick(BLANK_PERSON, borrowed))
-    const subject = { kind: "person", id: kept.id, title: kept.name }
-    await writeAudit(tx, actor, { action: "directory.split", subject, after: pick(person, ["name", "unit", "post"]) })
-    return accept({ personId: merge.goneId })
-  })
+  inDirectory<Outcome<{ personId: string }>>(
+    actor,
+    async (tx) => {
+      const merge = await tx.personMerge.findUnique({ where: { id: mergeId } })
+      if (merge) await lockPersons(tx, [merge.keptId])
+      const kept = merge && (await personFor(actor, merge.keptId, tx))
+      if (!merge || !kept) return refuse({ code: "no_such_merge" })
+      if (!(await answersFor(actor, [kept.id], tx))) return refuse({ code: "merge_not_whole" })
+      if ((await tx.personMerge.deleteMany({ where: { id: mergeId } })).count === 0)
+        return refuse({ code: "no_such_merge" })
+      const { person, filled, keptFor, phoneKept, references } = mergeRecord.parse(merge.record)
+      if (phoneKept) await tx.otherPhone.deleteMany({ where: { personId: kept.id, phone: person.phone } })
+      if (keptFor !== undefined) await tx.person.update({ where: { id: kept.id }, data: { keptFor } })
+      await insertRow(tx, "Person", person)
+      for (const reference of await personReferences(tx)) {
+        const stored = references.find(({ table, column }) => table === reference.table && column === reference.column)
+        if (stored) await passBack(tx, reference, stored, kept.id, merge.goneId)
+      }
+      const borrowed = PERSON_FIELDS.filter((field) => filled.includes(field) && kept[field] === person[field])
+      await writeDetails(tx, actor, kept.id, personData(kept), pick(BLANK_PERSON, borrowed))
+      const subject = { kind: "person", id: kept.id, title: kept.name }
+      await writeAudit(tx, actor, { action: "directory.split", subject, after: pick(person, ["name", "unit", "post"]) })
+      return accept({ personId: merge.goneId })
+    },
+    MERGING,
+  )

@@ -10,7 +10,7 @@ import { type ChangedDetails, tellOtherEvents } from "@/lib/core/people/store/sh
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayOpenDirectory } from "../policy"
 import { bodiesOf, memberRows } from "../queries/bodies"
@@ -20,6 +20,7 @@ import type { addPersonInput, PersonDetails, updatePersonInput } from "../schema
 import { insertBody, lockBody } from "./bodies"
 import { dropMember, insertMembers } from "./members"
 import { insertPerson } from "./new-person"
+import { inDirectory } from "./open"
 import { deleteUnusedPersons } from "./unused"
 
 /** The list that a program's new people join when it names no body. The released API promises that, and programs end these memberships. */
@@ -57,7 +58,7 @@ export const usualPlace = ({ kind }: BodyHead) =>
 
 /** Enters a person, as a member of a body or into the directory alone. Refusals: as `lockBody` and `insertPerson`. */
 export const addPerson = (actor: Actor, input: z.output<typeof addPersonInput>) =>
-  inTransaction<Outcome<{ personId: string }>>(async (tx) => {
+  inDirectory<Outcome<{ personId: string }>>(actor, async (tx) => {
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
     const chosen = input.bodyId ? await lockBody(tx, actor, input.bodyId, "keep") : null
     const body = chosen ?? (input.unattended ? await otherContacts(tx, actor) : null)
@@ -112,7 +113,7 @@ export const writeDetails = (
 
 /** Refusals: no_such_person, details_elsewhere, name_empty, phone_wrong, and person_known when another has this name and phone. */
 export const updatePerson = (actor: Actor, input: z.output<typeof updatePersonInput>) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const person = await personFor(actor, input.personId, tx)
     if (!person) return refuse({ code: "no_such_person" })
     if ((await readOnlyPersons(tx, actor, [person.id])).size > 0)
@@ -132,7 +133,7 @@ export const updatePerson = (actor: Actor, input: z.output<typeof updatePersonIn
 
 /** Deletes a person with their memberships. Refusals: no_such_person, and person_has_records when anything else needs them. */
 export const deletePerson = (actor: Actor, personId: string) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     const person = await personFor(actor, personId, tx)
     if (!person) return refuse({ code: "no_such_person" })
     if (

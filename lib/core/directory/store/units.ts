@@ -6,13 +6,14 @@ import type { Unit } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { db, inTransaction, type Tx } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory, mayRunDirectory } from "../policy"
 import { personFor, readOnlyPersons } from "../queries/person"
 import { isUnitInUse, UNIT_NAME_REFERENCES, unitReferences } from "../queries/references"
 import { unitFor } from "../queries/units"
 import type { mergeUnitsInput, oneUnitInput, unitInput } from "../schema/inputs"
 import { passOver } from "./merge"
+import { inDirectory } from "./open"
 import { endStandingLinks } from "./standing-links"
 import { checkUnitName, claimUnitName, keepUnit, lockUnits } from "./unit-names"
 
@@ -64,7 +65,7 @@ export const saveUnit = (
   actor: Actor,
   { before, name, shortName, otherNames, liaisonIds: [liaisonId] }: z.output<typeof unitInput>,
 ) =>
-  inTransaction<Outcome<{ name: string }>>(async (tx) => {
+  inDirectory<Outcome<{ name: string }>>(actor, async (tx) => {
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
     await lockUnits(tx)
     const old = await unitFor(actor, before, tx)
@@ -101,7 +102,7 @@ export const saveUnit = (
  * merge_same_unit, unit_shared, and as `endStandingLinks`.
  */
 export const mergeUnits = (actor: Actor, input: z.output<typeof mergeUnitsInput>, now: Date) =>
-  inTransaction<Outcome<{ name: string }>>(async (tx) => {
+  inDirectory<Outcome<{ name: string }>>(actor, async (tx) => {
     await lockUnits(tx)
     if (!(await unitFor(actor, input.kept, tx)) || !(await unitFor(actor, input.gone, tx)))
       return refuse({ code: "no_such_unit" })
@@ -136,7 +137,7 @@ export async function keepUnits(names: readonly string[]): Promise<void> {
 
 /** Deletes a unit that has no people, with its standing link. Refusals: no_such_unit, unit_has_people, unit_in_use. */
 export const deleteUnit = (actor: Actor, { name }: z.output<typeof oneUnitInput>) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inDirectory<Outcome<null>>(actor, async (tx) => {
     await lockUnits(tx)
     if (!(await unitFor(actor, name, tx))) return refuse({ code: "no_such_unit" })
     if ((await tx.person.count({ where: { unit: name } })) > 0) return refuse({ code: "unit_has_people" })

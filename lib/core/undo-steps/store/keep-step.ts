@@ -2,7 +2,7 @@ import { OFFICE_ID } from "@/lib/core/events/schema"
 import { openOffice } from "@/lib/core/events/store/office"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
-import { catalogueOf } from "@/lib/platform/catalogue"
+import { keysOf } from "@/lib/platform/catalogue"
 import { clock } from "@/lib/platform/clock"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { changedColumns, netChanges, rowOf, touchedBy } from "../rules/rows"
@@ -50,13 +50,20 @@ export async function takeRows(tx: Tx, rules: StepRules): Promise<Noted> {
   const entries = noted.filter(({ table }) => table === "AuditEntry").map(({ becomes }) => becomes as Entry)
   const own = noted.filter(({ table }) => table !== "AuditEntry" && (rules.only?.includes(table) ?? true))
   if (noted[0]?.fits === false) return { rows: null, touched: [], entries }
-  const { tables } = await catalogueOf(tx)
-  const keyOf = (table: string): readonly string[] => tables.get(table)?.key ?? []
+  const keys = await keysOf(
+    tx,
+    own.map(({ table }) => table),
+  )
+  const keyOf = (table: string): readonly string[] => keys.get(table) ?? []
   const rows = netChanges(own, keyOf).filter((change) => !isBeside(change))
   const isFinal = rows.some(
     (change) => NEVER_REVERSED.includes(change.table) && changedColumns(change, rules).length > 0,
   )
-  return { rows: isFinal ? null : rows, touched: touchedBy(rows, keyOf, rules).slice(0, MOST_TOUCHED), entries }
+  return {
+    rows: isFinal || rules.final ? null : rows,
+    touched: touchedBy(rows, keyOf, rules).slice(0, MOST_TOUCHED),
+    entries,
+  }
 }
 
 async function prepareOffice(tx: Tx): Promise<void> {

@@ -39,8 +39,12 @@ export type RowSteps = {
   readonly reach: (actor: UserActor, membership: Membership, tx: Tx) => Reach | Promise<Reach>
   /**
    * Takes the noun's lock, calls `reverse` once, holds the result to the rules that no constraint knows, and tells those whom it concerns.
-   * `reverse` returns what it has changed. A refusal rolls all back.
+   * `reverse` returns what it has changed, and `made` are the changes that it takes back. A refusal rolls all back.
    */
-  readonly turn: (turning: Turning, reverse: () => Promise<Outcome<RowChange[]>>) => Promise<Outcome<unknown>>
+  readonly turn: (
+    turning: Turning,
+    reverse: () => Promise<Outcome<RowChange[]>>,
+    made: readonly RowChange[],
+  ) => Promise<Outcome<unknown>>
 }
 export type Reach = "all" | "own" | "none"

@@ -1,11 +1,14 @@
 import { type AuditRecord, writeAudit } from "@/lib/core/audit/store"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { OwnDays } from "@/lib/core/office/schema"
+import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
+import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import type { Outcome } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
-import type { Tx } from "@/lib/platform/db"
+import { inTransaction, type Tx } from "@/lib/platform/db"
 import { stepKind } from "../queries/items"
 import { itemStateOf } from "../rules/standing"
 import type { Item, Party, Standing } from "../schema/item"
@@ -34,6 +37,19 @@ export const latest = (...days: readonly string[]): string => [...days].sort().a
 
 /** The audit log knows the holder of a link by name. */
 export const actorOf = (party: Party): Actor => (party.kind === "link" ? { kind: "system", name: party.name } : party)
+
+export const ITEM_STEPS: StepRules = {
+  area: "follow-up",
+  namedBy: ["follow_up"],
+  spared: { FollowUpItem: ["told"], FollowUpStep: ["announced"] },
+}
+
+/** One change of the ledger: one transaction, and for a user one step of the office's history. */
+export const inLedger = <O extends Outcome<unknown>>(party: Party, work: (tx: Tx) => Promise<O>): Promise<O> =>
+  inTransaction(async (tx) => {
+    await keepStep(tx, actorOf(party), ITEM_STEPS)
+    return work(tx)
+  })
 
 export const auditItem = (
   { tx, party }: Books,

@@ -8,15 +8,13 @@ import { itemFor, wholeItem } from "../queries/items"
 import { isDeletable, isDueCorrectable, isRemovable, mayChangeItem, mayCorrectStep } from "../rules/corrections"
 import { readDue } from "../rules/deadline"
 import { checkWords, follows, moveRefusal } from "../rules/moves"
-import { hearersOf } from "../rules/reminders"
-import { stepText } from "../rules/words"
 import type { changeItemInput, correctStepInput, oneItemInput, oneStepInput } from "../schema/inputs"
 import { MOVE_KINDS, type Party, type ShownStep, type Who, type WholeItem } from "../schema/item"
-import { appendStep, auditItem, type Books, latest, openBooks, settleItem } from "./books"
+import { appendStep, auditItem, type Books, inLedger, latest, openBooks, settleItem } from "./books"
 import { acceptEvidence, keepEvidence } from "./evidence"
 import { checkStrikeOut, seesPersons } from "./items"
 import { checkSupervisor, writeCheckPoints, writeHelpers } from "./parts"
-import { audiencesOf, noticeAbout, remindOfItems, tellAboutItems } from "./tell"
+import { audiencesOf, deletionNotices, remindOfItems, removalNotices, tellAboutItems } from "./tell"
 
 type Change = z.output<typeof changeItemInput>
 
@@ -60,7 +58,7 @@ async function recordPassOn(books: Books, before: WholeItem, after: WholeItem): 
 
 /** Changes the words, the people and the check points of an item. Refusals: no_such_item, not_allowed, changed_meanwhile, item_due_fixed. */
 export const changeItem = (actor: Actor, input: Change, now: Date) =>
-  inTransaction<Outcome<{ id: string }>>(async (tx) => {
+  inLedger<Outcome<{ id: string }>>(actor, async (tx) => {
     const books = await openBooks(tx, actor, now)
     const found = await itemFor(actor, input.itemId, tx)
     if (!found) return refuse({ code: "no_such_item" })
@@ -109,7 +107,7 @@ export const changeItem = (actor: Actor, input: Change, now: Date) =>
 
 /** Deletes an item that was opened by mistake. Refusals: no_such_item, not_allowed, item_has_work, item_in_circular, and as `checkStrikeOut`. */
 export const deleteItem = (actor: Actor, { itemId }: z.output<typeof oneItemInput>, now: Date) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inLedger<Outcome<null>>(actor, async (tx) => {
     const books = await openBooks(tx, actor, now)
     const found = await itemFor(actor, itemId, tx)
     if (!found) return refuse({ code: "no_such_item" })
@@ -119,13 +117,7 @@ export const deleteItem = (actor: Actor, { itemId }: z.output<typeof oneItemInpu
     if (item.steps.some(({ knownOn }) => knownOn < books.openFrom)) return refuse({ code: "item_in_circular" })
     const struck = await checkStrikeOut(tx, actor, who, item)
     if (!struck.ok) return struck
-    const { doers, helpers } = (await audiencesOf(books, [item]))(item)
-    const hearers = item.endedOn === null ? [...doers, ...helpers] : []
-    const ended = { ...item, endedOn: books.today }
-    await tellAboutItems(
-      books,
-      hearers.map((to) => noticeAbout(ended, to, ({ t }) => [t("mail.deleted")])),
-    )
+    await tellAboutItems(books, deletionNotices(item, (await audiencesOf(books, [item]))(item), books.today))
     await tx.followUpItem.delete({ where: { id: itemId } })
     await auditItem(books, "follow_up.delete", item, {
       before: { unit: item.unit, owner: item.owner, dueAt: item.due },
@@ -156,7 +148,7 @@ export async function correctStep(
 ): Promise<Outcome<null>> {
   const uploads = await acceptEvidence(input.files, () => inTransaction((tx) => openStep(tx, party, input.stepId, now)))
   if (!uploads.ok) return uploads
-  return inTransaction<Outcome<null>>(async (tx) => {
+  return inLedger<Outcome<null>>(party, async (tx) => {
     const opened = await openStep(tx, party, input.stepId, now)
     if (!opened.ok) return opened
     const { books, item, step } = opened.value
@@ -182,7 +174,7 @@ export async function correctStep(
 
 /** Takes a step out that was entered by mistake, and tells those who heard of it. Refusals: as `openStep`, item_step_stays, item_in_circular. */
 export const removeStep = (party: Party, { stepId }: z.output<typeof oneStepInput>, now: Date) =>
-  inTransaction<Outcome<null>>(async (tx) => {
+  inLedger<Outcome<null>>(party, async (tx) => {
     const opened = await openStep(tx, party, stepId, now)
     if (!opened.ok) return opened
     const { books, item, step } = opened.value
@@ -196,14 +188,7 @@ export const removeStep = (party: Party, { stepId }: z.output<typeof oneStepInpu
     if (step.kind === "assist" && opinions.length === 1)
       await tx.followUpHelper.updateMany({ where: { ...helper, itemId: item.id }, data: { answeredOn: null } })
     const after = { ...item, ...(await settleItem(books, item.id)) }
-    const hearers = hearersOf(step, item, (await audiencesOf(books, [item]))(item))
-    const before = item.steps.slice(0, item.steps.indexOf(step))
-    await tellAboutItems(
-      books,
-      hearers.map((to) =>
-        noticeAbout(after, to, (words) => [words.t("mail.takenBack", { step: stepText(step, before, words) })]),
-      ),
-    )
+    await tellAboutItems(books, removalNotices(item, step, after, (await audiencesOf(books, [item]))(item)))
     await auditItem(books, "follow_up.step_remove", item, {
       before: { note: step.text, dueAt: item.due },
       after: { dueAt: after.due },

@@ -4,14 +4,13 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { type LedgerFile, plannedLedger } from "../queries/import"
 import type { PlannedItem } from "../rules/import/plan"
 import { itemStateOf } from "../rules/standing"
 import type { Step, StepKind } from "../schema/item"
-import { type Books, latest, openBooks } from "./books"
+import { type Books, inLedger, latest, openBooks } from "./books"
 import { unitNamed } from "./parts"
 
 type NewStep = Step & Prisma.FollowUpStepCreateManyInput
@@ -103,7 +102,7 @@ export type LedgerImported = Readonly<Record<"created" | "unchanged" | "errors",
 
 /** Imports what the preview showed. Refusals: as `plannedLedger`, import_changed_meanwhile, nothing_to_import. */
 export const importLedger = (actor: UserActor, input: LedgerFile & { digest: string }, now: Date) =>
-  inTransaction<Outcome<LedgerImported>>(async (tx) => {
+  inLedger<Outcome<LedgerImported>>(actor, async (tx) => {
     const books = await openBooks(tx, actor, now)
     const planned = await plannedLedger(tx, actor, input, now)
     if (!planned.ok) return planned

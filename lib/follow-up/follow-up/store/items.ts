@@ -6,7 +6,7 @@ import { isVisit } from "@/lib/core/events/schema"
 import { checkOwnApproval } from "@/lib/core/office/queries/own-approval"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import type { Upload } from "@/lib/platform/upload"
 import { mayKeepFollowUp } from "../policy"
 import { itemFor } from "../queries/items"
@@ -14,7 +14,7 @@ import { hasPartIn, isDoer } from "../rules/doers"
 import { helpersThatAre, isMadeElsewhere, mayMove, moveRefusal } from "../rules/moves"
 import type { ItemDraft, itemInput, MoveInput, typedItemInput } from "../schema/inputs"
 import { type Item, type Party, SUPERVISOR_MOVES, type Who, type WholeItem } from "../schema/item"
-import { actorOf, type Books, openBooks } from "./books"
+import { actorOf, type Books, inLedger, openBooks } from "./books"
 import { acceptEvidence } from "./evidence"
 import { openItemIn } from "./open-item"
 import { stepIn } from "./step"
@@ -113,7 +113,7 @@ async function sourceOf(
 }
 
 export const openItem = (actor: Actor, input: z.output<typeof itemInput> & Partial<TypedItem>, now: Date) =>
-  inTransaction<Outcome<Item>>(async (tx) => {
+  inLedger<Outcome<Item>>(actor, async (tx) => {
     if (!mayKeepFollowUp(actor)) return refuse({ code: "not_allowed" })
     const source = await sourceOf(tx, actor, input)
     return source.ok ? openItemAs(tx, actor, { ...input, ...source.value }, now) : source
@@ -123,5 +123,5 @@ export async function moveItem(party: Party, input: MoveInput, now: Date): Promi
   const uploads = await acceptEvidence(input.files, async () =>
     (await itemFor(party, input.itemId)) ? accept(null) : refuse({ code: "no_such_item" }),
   )
-  return uploads.ok ? inTransaction((tx) => stepAs(tx, party, input, uploads.value, now)) : uploads
+  return uploads.ok ? inLedger(party, (tx) => stepAs(tx, party, input, uploads.value, now)) : uploads
 }

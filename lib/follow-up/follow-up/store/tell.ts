@@ -12,7 +12,7 @@ import { wholeItemsWhere } from "../queries/items"
 import { lampOf } from "../rules/lamp"
 import { type Audience, hearersOf, remindersOf } from "../rules/reminders"
 import { dayText, lampText, lastReport, numberText, stepText, type Wording } from "../rules/words"
-import type { WholeItem } from "../schema/item"
+import type { ShownStep, WholeItem } from "../schema/item"
 import type { Books } from "./books"
 
 /** One line of a message to a person. */
@@ -46,6 +46,20 @@ export const noticeAbout = (item: WholeItem, to: string, news: (words: Wording) 
       .filter(Boolean)
       .join(" · "),
 })
+
+/** Whoever still works on an item hears that it is deleted. */
+export const deletionNotices = (item: WholeItem, { doers, helpers }: Audience, today: string): Notice[] =>
+  (item.endedOn === null ? [...doers, ...helpers] : []).map((to) =>
+    noticeAbout({ ...item, endedOn: today }, to, ({ t }) => [t("mail.deleted")]),
+  )
+
+/** Whoever heard of a step hears that it is taken out, and how the item stands `after` that. */
+export function removalNotices(item: WholeItem, step: ShownStep, after: WholeItem, audience: Audience): Notice[] {
+  const before = item.steps.slice(0, item.steps.indexOf(step))
+  return hearersOf(step, item, audience).map((to) =>
+    noticeAbout(after, to, (words) => [words.t("mail.takenBack", { step: stepText(step, before, words) })]),
+  )
+}
 
 /** Returns who is told about each of these items. */
 export async function audiencesOf({ tx }: Books, items: readonly WholeItem[]): Promise<(item: WholeItem) => Audience> {

@@ -73,13 +73,17 @@ export async function turnRows(
   if (!rows) return refuse({ code: "step_final" })
   const addressees = collectAddressees(tx)
   await noteRows(tx)
-  const turned = await turn(turning, async (): Promise<Outcome<RowChange[]>> => {
-    const result = await reverseRows(tx, rows, rules)
-    if (result === "blocked") return refuse({ code: "step_blocked" })
-    if (result === "changed")
-      return refuse(await laterEntry({ code: "changed_since", ...subject }, step, event.zone, tx))
-    return accept(rows.map(({ table, was, becomes }) => ({ table, was: becomes, becomes: was })))
-  })
+  const turned = await turn(
+    turning,
+    async (): Promise<Outcome<RowChange[]>> => {
+      const result = await reverseRows(tx, rows, rules)
+      if (result === "blocked") return refuse({ code: "step_blocked" })
+      if (result === "changed")
+        return refuse(await laterEntry({ code: "changed_since", ...subject }, step, event.zone, tx))
+      return accept(rows.map(({ table, was, becomes }) => ({ table, was: becomes, becomes: was })))
+    },
+    rows,
+  )
   if (!turned.ok) return turned
   const data = rowsFormat.freeze({ ...noted, rows: (await takeRows(tx, rules)).rows })
   await tx.$executeRaw`UPDATE "Step" SET data = ${JSON.stringify(data)}::jsonb WHERE id = ${step.id}`

@@ -74,7 +74,7 @@ test("two delegations are lodged from the hotel's list, moved by hand, printed a
   await page.mouse.up()
   await seeText(page, "已安排至云溪宾馆 402")
   for (const number of ["403", man?.number]) {
-    await pressButton(page, "撤销调整")
+    await pressButton(page, "撤销")
     await room(number).locator(chip).waitFor()
   }
   expect(new Set(await stays())).toEqual(new Set(before))

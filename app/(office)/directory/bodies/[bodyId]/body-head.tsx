@@ -1,5 +1,6 @@
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
@@ -36,7 +37,16 @@ export function BodyPageHead({ actor, body, part, actions }: Props) {
   )
   return (
     <>
-      <PageHead title={body.name} lead={lead} actions={actions} />
+      <PageHead
+        title={body.name}
+        lead={lead}
+        actions={
+          <>
+            <StepButtons area="directory" />
+            {actions}
+          </>
+        }
+      />
       <Tabs label={body.name} tabs={tabs} />
     </>
   )

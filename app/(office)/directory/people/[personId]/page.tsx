@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { ReportPanel } from "@/components/session/documents/report-panel"
 import { FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
@@ -81,6 +82,7 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
           .join(" ")}
         actions={
           <>
+            <StepButtons area="directory" />
             <LinkButton href="/directory">{t("back")}</LinkButton>
             {recordLabel ? <LinkButton href={recordPath(personId, Number(year))}>{recordLabel}</LinkButton> : null}
             {edit}

@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
@@ -33,6 +34,7 @@ export default async function UnitPage({ searchParams }: { searchParams: SearchP
           .join(" · ")}
         actions={
           <>
+            <StepButtons area="directory" />
             <LinkButton href="/directory/units">{t("back")}</LinkButton>
             <UnitDialog unit={unit} />
             {mayRunDirectory(actor) ? <MergeUnitDialog gone={unit.name} /> : null}

@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { officeItemPage } from "@/lib/follow-up/follow-up/queries/item-page"
@@ -17,7 +18,15 @@ export default async function FollowUpItemPage({ params }: { params: Promise<{ i
   const t = await getTranslations("followUp")
   return (
     <>
-      <PageHead title={page.item.title} actions={<LinkButton href="/follow-up?view=open">{t("back")}</LinkButton>} />
+      <PageHead
+        title={page.item.title}
+        actions={
+          <>
+            <StepButtons area="follow-up" />
+            <LinkButton href="/follow-up?view=open">{t("back")}</LinkButton>
+          </>
+        }
+      />
       <div className="max-w-3xl">
         <ItemPanel page={page} title={t("fields.title")} />
       </div>

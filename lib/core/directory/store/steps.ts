@@ -1,0 +1,72 @@
+import { maySeeEvent } from "@/lib/core/events/policy"
+import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { valuesIn } from "@/lib/core/undo-steps/rules/rows"
+import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
+import type { RowSteps, Turning } from "@/lib/core/undo-steps/store/turn"
+import { accept, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { mayOpenDirectory } from "../policy"
+import { bodiesOf } from "../queries/bodies"
+import { DIRECTORY_STEPS } from "./open"
+import { lockUnits } from "./unit-names"
+
+/** The bodies and persons of these rows that exist and are hidden from the actor. */
+async function hiddenIn({ tx, actor }: Turning, rows: readonly RowChange[]): Promise<string[]> {
+  const seen = new Set((await bodiesOf(actor, tx, true)).map(({ id }) => id))
+  const bodyIds = [...valuesIn(rows, "Body", "id"), ...valuesIn(rows, "BodyMember", "bodyId")].filter(
+    (id) => !seen.has(id),
+  )
+  const bodies = await tx.body.findMany({ where: { id: { in: bodyIds } }, select: { id: true } })
+  const named = { id: { in: valuesIn(rows, "Person", "id") } }
+  const persons = await tx.person.findMany({ where: named, select: { id: true } })
+  const visible = await tx.person.findMany({
+    where: { ...named, AND: await joinablePersons(tx, actor) },
+    select: { id: true },
+  })
+  for (const { id } of visible) seen.add(id)
+  return [...bodies, ...persons].map(({ id }) => id).filter((id) => !seen.has(id))
+}
+
+/** Whether somebody is now a member twice on one day, or after their death, or belongs to a unit that has lost its name. */
+async function isUnsound(tx: Tx, rows: readonly RowChange[]): Promise<boolean> {
+  const lostNames = rows.flatMap(({ table, was, becomes }) =>
+    table === "Unit" && was && becomes && was.name !== becomes.name ? [String(was.name)] : [],
+  )
+  const [found] = await tx.$queryRaw<{ unsound: boolean }[]>`
+    SELECT EXISTS (
+      SELECT FROM "BodyMember" member WHERE id = ANY(${valuesIn(rows, "BodyMember", "id")}) AND (
+        "untilDay" IS NULL AND EXISTS (SELECT FROM "Death" WHERE "personId" = member."personId")
+        OR EXISTS (SELECT FROM "BodyMember" other
+          WHERE other.id <> member.id AND other."bodyId" = member."bodyId" AND other."personId" = member."personId"
+            AND other."fromDay" <= coalesce(member."untilDay", '9') AND member."fromDay" <= coalesce(other."untilDay", '9')))
+    ) OR EXISTS (SELECT FROM "Person" WHERE unit = ANY(${lostNames})) AS unsound`
+  return found?.unsound === true
+}
+
+/** Steps name people and bodies that not everybody sees, so only administrators reach those of others. */
+export const rowSteps: RowSteps = {
+  rules: DIRECTORY_STEPS,
+  of: "office",
+  reach: (actor) => (mayOpenDirectory(actor) ? (maySeeEvent(actor, null) ? "all" : "own") : "none"),
+  async turn(turning, reverse, made) {
+    const { tx } = turning
+    const bodyIds = [...valuesIn(made, "Body", "id"), ...valuesIn(made, "BodyMember", "bodyId")]
+    await lockUnits(tx)
+    await tx.$queryRaw`SELECT 1 FROM "Body" WHERE id = ANY(${bodyIds}) ORDER BY id FOR NO KEY UPDATE`
+    if ((await hiddenIn(turning, made)).length > 0) return refuse({ code: "no_such_step" })
+    const reversed = await reverse()
+    if (!reversed.ok) return reversed
+    if (await isUnsound(tx, reversed.value)) return refuse({ code: "step_blocked" })
+    const edited = { id: { in: valuesIn(made, "Body", "id") } }
+    if ((await tx.veteranRoll.count({ where: { body: { ...edited, shared: true } } })) > 0)
+      return refuse({ code: "roll_is_restricted" })
+    // Events may have been added since the step.
+    await tx.event.updateMany({ where: { shared: true, body: { ...edited, shared: false } }, data: { shared: false } })
+    const personId = { in: [...valuesIn(made, "Person", "id"), ...valuesIn(made, "BodyMember", "personId")] }
+    await tx.event.updateMany({
+      where: { archivedAt: null, participations: { some: { personId } } },
+      data: { draftRevision: { increment: 1 } },
+    })
+    return accept(null)
+  },
+}
