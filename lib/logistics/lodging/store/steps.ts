@@ -1,7 +1,7 @@
 import { valuesIn } from "@/lib/core/undo-steps/rules/rows"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
 import { accept, refuse } from "@/lib/kernel/outcome"
-import { reachOfLogistics } from "@/lib/logistics/buses/policy"
+import { mayLodge } from "../policy"
 import { later } from "../rules/needs"
 import { shareNight } from "../rules/nights"
 import { roomNamer } from "../rules/words"
@@ -12,7 +12,7 @@ import { tellGuests } from "./tell"
 export const rowSteps: RowSteps = {
   rules: LODGING_STEPS,
   of: "event",
-  reach: reachOfLogistics,
+  reach: (actor, membership) => (mayLodge(actor, membership) ? "all" : "none"),
   async turn(turning, reverse) {
     const before = await openLodging(turning)
     const reversed = await reverse()
