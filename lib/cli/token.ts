@@ -83,7 +83,7 @@ async function create(loginName: string, input: CreateToken, json: boolean): Pro
   }
   console.error(
     made?.refusal.code === "too_many_tokens"
-      ? `一个账号最多有 ${MOST_TOKENS} 个令牌，请先撤销不用的令牌。\nAn account has at most ${MOST_TOKENS} tokens. Revoke one first.`
+      ? `一个账号最多有 ${MOST_TOKENS} 个令牌，请先作废不用的令牌。\nAn account has at most ${MOST_TOKENS} tokens. Revoke one first.`
       : `账号“${loginName}”不存在或已停用。\nThere is no account “${loginName}”, or it is disabled.`,
   )
   return 1

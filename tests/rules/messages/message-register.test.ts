@@ -44,6 +44,7 @@ const OFFICE_WORDS: readonly (readonly [use: string, not: RegExp])[] = [
   ["处理方式、原因", /怎么|怎样|什么|为何|多少/],
   ["人员、操作人", /谁|哪[里儿个些位]/],
   ["该、本、此", /[这那][个里些样次场项张份间是]/],
+  ["撤销", /撤消|还原|回退|(恢复|退回|撤回)到?上一步/],
   ["（书面语）", /看看|一下|好了|东西|时候|[啦吧呢吗嘛]/],
 ]
 
@@ -149,6 +150,36 @@ describe("English, in plain words", () => {
   ])("says %s", (_, not) => {
     expect(english.length).toBeGreaterThan(2000)
     expect(faults(english, not)).toEqual([])
+  })
+})
+
+describe("one word for taking back", () => {
+  const UNDO = /\bund(o|oes|oing|one|id)\b/i
+  /** Removal from office is a term of the law. */
+  const CHINESE_UNDO = /撤销(?!职务)/
+  /** These buttons of single pages say "take back" in English. */
+  const OWN_BUTTONS = [
+    "cars.board.undone",
+    "refusals.car_change_overtaken",
+    "lodging.plan.undone",
+    "refusals.no_plan_to_undo",
+    "veterans.plan.undo",
+    "veterans.plan.undone",
+  ]
+  const keysWith = (locale: Locale, word: RegExp): string[] =>
+    saidIn(locale)
+      .filter(({ key, text }) => word.test(text) && !OWN_BUTTONS.includes(key))
+      .map(({ key }) => key)
+  const chinese = keysWith("zh-CN", CHINESE_UNDO)
+  const english = keysWith("en", UNDO)
+
+  it("says 撤销 only where English says undo", () => {
+    expect(chinese.length).toBeGreaterThan(50)
+    expect(chinese.filter((key) => !english.includes(key))).toEqual([])
+  })
+
+  it("says undo only where Chinese says 撤销", () => {
+    expect(english.filter((key) => !chinese.includes(key))).toEqual([])
   })
 })
 

@@ -17,7 +17,7 @@ export const SOURCE_KINDS = [
 ] as const
 export type SourceKind = (typeof SOURCE_KINDS)[number]
 
-/** 待接收, 办理中, 待销号, 已销号, 已撤销. */
+/** 待接收, 办理中, 待销号, 已销号, 已终止. */
 export const ITEM_STATES = ["assigned", "accepted", "done", "closed", "withdrawn"] as const
 export type ItemState = (typeof ITEM_STATES)[number]
 /** The states in which the unit is at work. */

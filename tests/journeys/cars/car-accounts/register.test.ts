@@ -77,7 +77,7 @@ test("a driver reports without a network, a reading is corrected, and the month'
   await phone.context().setOffline(false)
   await seeText(phone, "480 公里 · 已上传")
   await seeText(phone, "派车单 2026-0002 已作废，不能登记")
-  await seeText(phone, "的任务已撤销")
+  await seeText(phone, "的任务已取消")
   await lookAt(phone, "driver-refused")
 
   await page.goto("/cars/register")

@@ -125,7 +125,7 @@ test("a conflict is lived with until a day, by name and with a reason; a change 
 
   // On a phone the same is told, and can be taken back or decided there.
   const phone = await signedIn("zuzhi", `/events/${await sample.eventId()}/schedule?day=${DAY}`, { viewport: PHONE })
-  await findingOf(phone, title, small).getByRole("button", { name: "撤销" }).waitFor()
+  await findingOf(phone, title, small).getByRole("button", { name: "撤回" }).waitFor()
   await fitsWidth(phone)
   await axe(phone)
   await phone.goto(`/events/${await sample.eventId()}/settings?topic=rules`)

@@ -69,7 +69,7 @@ test("with a token from the page, a generated client books a room, holds a small
   await seeText(page, /\d\d:\d\d 使用/)
   expect(await page.content()).not.toContain(token)
   await lookInBoth(page, "tokens")
-  await pressButton(page, "撤销… · 办公系统")
+  await pressButton(page, "作废… · 办公系统")
   await sendDialog(page)
   await expect(api.listRooms()).rejects.toMatchObject({ status: 401 })
 })

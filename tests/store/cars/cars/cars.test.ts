@@ -136,7 +136,7 @@ test("a busy day is dispatched, argued with, changed by a breakdown at 7:40, and
   expect(after.trips.filter(({ vehicleId }) => vehicleId === broken)).toEqual([])
   const [lost] = unservedOn(after, day)
   expect(codeOf(placeRide(after, lost, { vehicleId: broken }))).toBe("car_out_of_service")
-  expect(await mails()).toContain("的派车已撤销")
+  expect(await mails()).toContain("的派车已取消")
   const today = await waiting({
     actor: dispatcher,
     now: at(day, "07:40"),
