@@ -88,6 +88,9 @@ class RefusedInTransaction extends Error {
   }
 }
 
+/** What a caller has a store ask in its transaction, before it writes. */
+export type Precondition = (tx: Tx) => Promise<Outcome<null>>
+
 const lastChecks = new WeakMap<Tx, (() => Promise<Outcome<null>>)[]>()
 
 /** Has `inTransaction` ask `check` when the work is done. Its refusal rolls all back, and is returned in place of the work's outcome. */

@@ -37,7 +37,7 @@ import { deleteUnit, mergeUnits, saveUnit } from "@/lib/core/directory/store/uni
 import { bodyRulesInput } from "@/lib/day/absence-rules/schema/inputs"
 import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
 import { importChoices } from "@/lib/kernel/sheets/import"
-import { timedAction } from "@/lib/platform/action"
+import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
@@ -50,7 +50,7 @@ export const archiveBodyAction = timedAction("directory.body_archive", archiveBo
 export const deleteBodyAction = timedAction("directory.body_delete", oneBodyInput, deleteBody)
 
 export const addMembersAction = timedAction("directory.member_add", addMembersInput, addMembers, refresh)
-export const updateMemberAction = timedAction("directory.member_update", updateMemberInput, updateMember, refresh)
+export const updateMemberAction = formAction("directory.member_update", updateMemberInput, updateMember, refresh)
 export const endMemberAction = timedAction("directory.member_end", endMemberInput, endMember, refresh)
 export const replaceMemberAction = timedAction("directory.member_replace", replaceMemberInput, replaceMember, refresh)
 export const deleteMembershipAction = timedAction("directory.member_remove", oneMemberInput, removeMember, refresh)
@@ -71,7 +71,7 @@ export const importMembersAction = timedAction(
 )
 
 export const addPersonAction = timedAction("directory.person_add", addPersonInput, addPerson, refresh)
-export const updatePersonAction = timedAction("directory.person_update", updatePersonInput, updatePerson, refresh)
+export const updatePersonAction = formAction("directory.person_update", updatePersonInput, updatePerson, refresh)
 export const mergeAction = timedAction("directory.merge", mergeInput, mergePersons, refresh)
 export const splitAction = timedAction("directory.split", splitInput, splitPersons, refresh)
 export const tellPersonsApartAction = timedAction("directory.tell_apart", personPairInput, tellPersonsApart, refresh)
@@ -83,7 +83,7 @@ export const removeOtherPhoneAction = timedAction(
   refresh,
 )
 
-export const saveUnitAction = timedAction("directory.unit_save", unitInput, saveUnit)
+export const saveUnitAction = formAction("directory.unit_save", unitInput, saveUnit)
 export const mergeUnitsAction = timedAction("directory.unit_merge", mergeUnitsInput, mergeUnits)
 export const deleteUnitAction = timedAction("directory.unit_delete", oneUnitInput, deleteUnit)
 

@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import { inTransaction, type Precondition, type Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { memberRows } from "../queries/bodies"
 import { personFor } from "../queries/person"
@@ -140,10 +140,16 @@ export async function changeMember(
   return accept(null)
 }
 
-export const updateMember = (actor: Actor, { memberId, untilDay, ...change }: z.output<typeof updateMemberInput>) =>
-  onMember(actor, memberId, (tx, body, member) =>
-    changeMember(tx, actor, body, member, { ...change, untilDay: untilDay || null }),
-  )
+export const updateMember = (
+  actor: Actor,
+  { memberId, untilDay, ...change }: z.output<typeof updateMemberInput>,
+  isCurrent?: Precondition,
+) =>
+  onMember(actor, memberId, async (tx, body, member) => {
+    const current = await isCurrent?.(tx)
+    if (current && !current.ok) return current
+    return changeMember(tx, actor, body, member, { ...change, untilDay: untilDay || null })
+  })
 
 /** Ends a membership with its last day. The person and their records stay. */
 export const endMember = (actor: Actor, { memberId, untilDay }: z.output<typeof endMemberInput>) =>

@@ -10,7 +10,7 @@ import { type ChangedDetails, tellOtherEvents } from "@/lib/core/people/store/sh
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import { inTransaction, type Precondition, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayOpenDirectory } from "../policy"
 import { bodiesOf, memberRows } from "../queries/bodies"
@@ -111,8 +111,10 @@ export const writeDetails = (
 ): Promise<void> => writeDetailsOfAll(tx, actor, [{ personId, before, change }])
 
 /** Refusals: no_such_person, details_elsewhere, name_empty, phone_wrong, and person_known when another has this name and phone. */
-export const updatePerson = (actor: Actor, input: z.output<typeof updatePersonInput>) =>
+export const updatePerson = (actor: Actor, input: z.output<typeof updatePersonInput>, isCurrent?: Precondition) =>
   inTransaction<Outcome<null>>(async (tx) => {
+    const current = await isCurrent?.(tx)
+    if (current && !current.ok) return current
     const person = await personFor(actor, input.personId, tx)
     if (!person) return refuse({ code: "no_such_person" })
     if ((await readOnlyPersons(tx, actor, [person.id])).size > 0)

@@ -6,7 +6,7 @@ import type { Unit } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { db, inTransaction, type Tx } from "@/lib/platform/db"
+import { db, inTransaction, type Precondition, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory, mayRunDirectory } from "../policy"
 import { personFor, readOnlyPersons } from "../queries/person"
 import { isUnitInUse, UNIT_NAME_REFERENCES, unitReferences } from "../queries/references"
@@ -63,10 +63,13 @@ async function writeOtherNames(tx: Tx, unit: Unit, names: readonly string[]): Pr
 export const saveUnit = (
   actor: Actor,
   { before, name, shortName, otherNames, liaisonIds: [liaisonId] }: z.output<typeof unitInput>,
+  isCurrent?: Precondition,
 ) =>
   inTransaction<Outcome<{ name: string }>>(async (tx) => {
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
     await lockUnits(tx)
+    const current = await isCurrent?.(tx)
+    if (current && !current.ok) return current
     const old = await unitFor(actor, before, tx)
     if (before !== "" && !old) return refuse({ code: "no_such_unit" })
     const liaison = liaisonId === undefined ? null : await personFor(actor, liaisonId, tx)

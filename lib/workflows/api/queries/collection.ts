@@ -4,7 +4,7 @@ import { visibleEvents } from "@/lib/core/events/queries/list"
 import type { Caller, TokenArea } from "@/lib/integration/tokens/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { cursorText, readCursor } from "../rules/cursor"
 import type { Listing } from "../schema/common"
 import { externalIdsOf, rowIdsOf } from "./external-ids"
@@ -67,8 +67,8 @@ async function withExternalIds<Row extends Identified>(
 }
 
 /** The revision of each of these rows. One that has not changed since changes are noted has none here, and counts as 0. */
-async function revisionsOf({ table }: Collection, ids: string[]): Promise<Map<string, number>> {
-  const last = await db().apiChange.groupBy({
+export async function revisionsOf({ table }: Collection, ids: string[], tx: Tx = db()): Promise<Map<string, number>> {
+  const last = await tx.apiChange.groupBy({
     by: ["rowId"],
     where: { kind: table, rowId: { in: ids } },
     _max: { at: true },

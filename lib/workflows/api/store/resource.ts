@@ -1,11 +1,12 @@
 import { z } from "zod"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { db } from "@/lib/platform/db"
+import { db, type Precondition } from "@/lib/platform/db"
 import { type Collection, readList, readOne } from "../queries/collection"
 import { rowIdsOf } from "../queries/external-ids"
 import { listing, listOf } from "../schema/common"
 import { setExternalIds } from "./external-ids"
 import { andThen, type Call, type Operation, operation } from "./operation"
+import { checkRevision } from "./revision"
 
 type About = { readonly summary: string; readonly description?: string }
 type Input = { readonly externalId?: string | null | undefined; readonly [field: string]: unknown }
@@ -20,9 +21,6 @@ async function checkExternalId(
   const other = externalId ? (await rowIdsOf(actor, of.table, [externalId])).get(externalId) : undefined
   return other && other !== id ? refuse({ code: "external_id_taken", externalId, id: other }) : accept(null)
 }
-
-const isStale = ({ revision }: Input, row: object): boolean =>
-  revision !== undefined && revision !== Reflect.get(row, "revision")
 
 /** The usual operations of a collection. Each write answers with the row as it is afterwards. */
 export function resource<Row extends { id: string }>(of: Collection<Row>) {
@@ -83,11 +81,11 @@ export function resource<Row extends { id: string }>(of: Collection<Row>) {
             andThen(write(call, call.body), (id) => named(call, id, call.body)),
           ),
       }),
-    /** `write` is not called for a change of the external id alone. */
+    /** `write` is not called for a change of the external id alone. If rows are `revisedByChanges`, its store asks `isCurrent`. */
     update: <Body extends Input>(
       about: About,
       body: z.ZodType<Body>,
-      write: (call: Call, body: Body, row: Row) => Promise<Outcome<unknown>>,
+      write: (call: Call, body: Body, row: Row, isCurrent: Precondition) => Promise<Outcome<unknown>>,
     ): Operation =>
       operation({
         ...about,
@@ -98,13 +96,16 @@ export function resource<Row extends { id: string }>(of: Collection<Row>) {
         run: async (call) => {
           const row = await readOne(of, call, call.id)
           if (!row.ok) return row
-          if (of.revisedByChanges && isStale(call.body, row.value)) return refuse({ code: "changed_meanwhile" })
+          const seen = of.revisedByChanges ? call.body.revision : undefined
+          const isCurrent: Precondition = (tx) => checkRevision(tx, of, call.id, seen)
           const free = await checkExternalId(of, call, call.body, call.id)
           if (!free.ok) return free
           const changes = Object.keys(call.body).some(
             (field) => field !== "externalId" && !(of.revisedByChanges && field === "revision"),
           )
-          return andThen(changes ? write(call, call.body, row.value) : free, () => named(call, call.id, call.body))
+          return andThen(changes ? write(call, call.body, row.value, isCurrent) : isCurrent(db()), () =>
+            named(call, call.id, call.body),
+          )
         },
       }),
     /** "cancel" keeps the row as a record and answers with it. "delete" answers 204. */

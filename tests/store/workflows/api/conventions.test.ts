@@ -159,17 +159,31 @@ test("a person, a unit and a membership are not changed from an older revision, 
   const unit = await made("/units", { name: "修订局" })
   const [body] = (await call(token, "GET /bodies")).body.data
   const [membership] = (await call(token, `GET /memberships?bodyId=${body.id}`)).body.data
-  for (const [path, row, field] of [
-    ["people", person, "post"],
-    ["units", unit, "shortName"],
-    ["memberships", membership, "role"],
+  for (const [path, row, field, table] of [
+    ["people", person, "post", "Person"],
+    ["units", unit, "shortName", "Unit"],
+    ["memberships", membership, "role", "BodyMember"],
   ]) {
     const change = (to: object) => call(token, `PATCH /${path}/${row.id}`, to)
     const first = (await change({ [field]: "甲", revision: row.revision })).body
     expect(first[field]).toBe("甲")
     expect(outcomeOf(await change({ [field]: "乙", revision: row.revision }))).toBe("409 changed_meanwhile")
     expect((await change({ [field]: "丙", revision: first.revision })).body[field]).toBe("丙")
-    expect((await change({ [field]: "丁" })).body[field]).toBe("丁")
+    const last = (await change({ [field]: "丁" })).body
+    expect(last[field]).toBe("丁")
+
+    // A colleague's change is committed while the request waits for the row.
+    const colleague = new Client({ connectionString: process.env.DATABASE_URL })
+    await colleague.connect()
+    await colleague.query("BEGIN")
+    await colleague.query(`UPDATE "${table}" SET "${field}" = '戊' WHERE id = $1`, [row.id])
+    const overtaken = change({ [field]: "己", revision: last.revision })
+    const waiting = () =>
+      db().$queryRaw`SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`
+    await expect.poll(waiting, { timeout: 10_000 }).toHaveLength(1)
+    await colleague.query("COMMIT")
+    await colleague.end()
+    expect.soft(outcomeOf(await overtaken), path).toBe("409 changed_meanwhile")
   }
 })
 

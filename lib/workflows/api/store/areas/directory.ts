@@ -62,10 +62,10 @@ export const directoryOperations: readonly Operation[] = [
   person.update(
     { summary: "Change a person" },
     shapes.personChange,
-    async ({ actor, id }, { externalId: _, revision: __, ...change }) => {
+    async ({ actor, id }, { externalId: _, revision: __, ...change }, _row, isCurrent) => {
       const before = await personFor(actor, id)
       return before
-        ? updatePerson(actor, { ...personData(before), ...change, personId: id })
+        ? updatePerson(actor, { ...personData(before), ...change, personId: id }, isCurrent)
         : refuse({ code: "no_such_person" })
     },
   ),
@@ -102,9 +102,9 @@ export const directoryOperations: readonly Operation[] = [
       description: "A new name goes to all its people. That of another unit is refused (409).",
     },
     shapes.unitChange,
-    ({ actor }, change, before) => {
+    ({ actor }, change, before, isCurrent) => {
       const { name, shortName, liaisonId } = { ...before, ...change }
-      return saveUnit(actor, { before: before.name, name, shortName, liaisonIds: listOf(liaisonId) })
+      return saveUnit(actor, { before: before.name, name, shortName, liaisonIds: listOf(liaisonId) }, isCurrent)
     },
   ),
   unit.remove("delete", { summary: "Delete a unit that has no people" }, ({ actor }, { name }) =>
@@ -129,17 +129,21 @@ export const directoryOperations: readonly Operation[] = [
   membership.update(
     { summary: "Change a membership, or end it with `untilDay`" },
     shapes.membershipChange,
-    ({ actor, id }, change, before) => {
+    ({ actor, id }, change, before, isCurrent) => {
       const { fromDay, untilDay, role, rank, category, delegation } = { ...before, ...change }
-      return updateMember(actor, {
-        memberId: id,
-        fromDay: fromDay ?? "",
-        untilDay: untilDay ?? "",
-        role,
-        rank,
-        category,
-        delegation,
-      })
+      return updateMember(
+        actor,
+        {
+          memberId: id,
+          fromDay: fromDay ?? "",
+          untilDay: untilDay ?? "",
+          role,
+          rank,
+          category,
+          delegation,
+        },
+        isCurrent,
+      )
     },
   ),
 ]
