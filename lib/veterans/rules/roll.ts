@@ -10,6 +10,17 @@ export const isOnRoll = ({ memberId, diedOn, untilDay }: Veteran, day: string): 
 export const areSpouses = (a: Veteran, b: Veteran): boolean =>
   a.spouse === b.name && (b.spouse === a.name || homeKey(a.address) === homeKey(b.address))
 
+/**
+ * Whether somebody of the spouse's name is the spouse who survives `late`. On the roll at another address they are, unless they name
+ * another spouse or have another phone than the one that was given.
+ */
+export function isSurvivor(late: Veteran, other: Veteran, phone: string, day: string): boolean {
+  const [given, known] = [phone, other.phone].map((number) => number.replace(/\D/g, ""))
+  const isNamesake =
+    other.personId === late.personId || other.spouse !== "" || Boolean(given && known && given !== known)
+  return areSpouses(late, other) || (isOnRoll(other, day) && !isNamesake)
+}
+
 /** The others on the roll who are married to somebody or live at their address. */
 export const householdOf = (veteran: Veteran, all: readonly Veteran[], day: string): Veteran[] =>
   all.filter((other) => {

@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { veteransOf } from "../queries/roll"
-import { areSpouses } from "../rules/roll"
+import { isSurvivor } from "../rules/roll"
 import { type deathInput, type oneVeteranInput, type Veteran, veteranDetails } from "../schema/veteran"
 import { settleHousehold } from "./household"
 import { type OpenRoll, onVeteran } from "./open"
@@ -25,7 +25,7 @@ async function keepSpouse(
   const { tx, actor } = open
   const name = normaliseName(spouseName)
   const namesakes = await veteransOf(tx, { name })
-  if (namesakes.some((other) => areSpouses({ ...late, spouse: name }, other))) return accept(null)
+  if (namesakes.some((other) => isSurvivor({ ...late, spouse: name }, other, phone, open.today))) return accept(null)
   const person = await insertPerson(tx, actor, {
     name,
     phone,

@@ -124,3 +124,15 @@ test("an appointment that is to go ahead keeps its car, and its driver and its t
   expect([await requestsOf(him), await requestsOf(her)]).toMatchObject([[], [{ served: true }]])
   for (const name of [driver, "周海燕"]) expect(await toldTo(name)).toMatch(/吴长庚已去世，周桂芳1月13日[^"]*照常/)
 })
+
+test.each([
+  ["at another address is not entered again", "韩淑贞", "冯立本", {}, 1],
+  ["who is married to somebody else is a namesake", "魏月娥", "沈国梁", { spouse: "另一人" }, 2],
+  ["who has another phone is a namesake", "蒋凤仙", "陶振邦", { phone: "13900007302" }, 2],
+])("at a death, somebody of the widow's name on the roll %s", async (_, name, husband, details, count) => {
+  const personId = await enter(husband, `${husband}巷1号`)
+  accepted(await saveVeteran(keeper, veteranInput.parse({ name, address: `${name}养老院`, ...details }), NOW))
+  const death = deathInput.parse({ personId, day: "2027-01-09", spouseName: name, spousePhone: "13900007301" })
+  accepted(await recordDeath(keeper, death, NOW))
+  expect(await veteransOf(db(), { name })).toHaveLength(count)
+})
