@@ -1,6 +1,7 @@
 "use client"
 
 import { type FormEvent, type ReactNode, useState } from "react"
+import type { Editing } from "@/lib/kernel/editing"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { Button, type ButtonSize, type ButtonTone } from "./button"
 import { Dialog } from "./dialog"
@@ -11,7 +12,7 @@ import { RefusedFields } from "./refused-fields"
 import { useAction } from "./use-action"
 
 type Props<I, T> = {
-  action: (input: I) => Promise<Outcome<T>>
+  action: (input: I, editing?: Editing) => Promise<Outcome<T>>
   /** The part of the input that nobody types. The rest comes from the fields (form-values.ts); the action checks it. */
   fixed: Partial<I>
   submit: string

@@ -20,8 +20,8 @@ export function EnterApproval({ eventId, request, decide }: Props) {
       size="sm"
       submit={t("enterApproval")}
       done={t("approved")}
-      action={() => decide({ presenceId: request.id, decision: "APPROVED", decidedBy })}
-      fixed={{}}
+      action={decide}
+      fixed={{ presenceId: request.id, decision: "APPROVED", decidedBy }}
     >
       <ApproverField
         eventId={eventId}

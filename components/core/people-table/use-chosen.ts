@@ -22,6 +22,7 @@ export function useChosen({ rows, pages }: RosterPage<RosterRow>, everybody: str
   const [whole, setWhole] = useState("")
   const choose = (people: readonly ChosenPerson[]) => setChosen(new Map(people.map((person) => [person.id, person])))
   const asking = useAction(fetchAll, {
+    previews: true,
     onDone: (people) => {
       choose(people)
       setWhole(everybody)

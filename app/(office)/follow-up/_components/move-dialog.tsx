@@ -11,6 +11,7 @@ import type { Candidate } from "@/lib/core/names/rules/candidates"
 import type { OwnDays } from "@/lib/core/office/schema"
 import { ITEM_LIMITS, type moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import type { Item, MoveKind } from "@/lib/follow-up/follow-up/schema/item"
+import type { Editing } from "@/lib/kernel/editing"
 import { moveItemAction } from "../actions"
 import { DueField, EvidenceFields, PersonOrName, UnitField } from "./fields"
 
@@ -103,8 +104,8 @@ export function MoveDialog(props: Props) {
   } as const
   const fixed = { itemId: item.id, kind, stepId, seen }
   if (kind === "accept" && item.owner !== "") return <ActionButton {...common} action={moveItemAction} input={fixed} />
-  const action = ({ ownerIds, ...fields }: z.input<typeof moveInput> & { ownerIds?: string[] }) =>
-    moveItemAction({ ...fields, ownerId: ownerIds?.[0] })
+  const action = ({ ownerIds, ...fields }: z.input<typeof moveInput> & { ownerIds?: string[] }, editing?: Editing) =>
+    moveItemAction({ ...fields, ownerId: ownerIds?.[0] }, editing)
   return (
     <FormDialog
       {...common}

@@ -18,7 +18,7 @@ export function EditPerson({ eventId, person, groups, inUse }: Props) {
       inUse={inUse}
       save={(id, input, editing) =>
         id === null
-          ? createParticipantAction({ eventId, ...input })
+          ? createParticipantAction({ eventId, ...input }, editing)
           : updateParticipantAction({ eventId, id, patch: input }, editing)
       }
       remove={deleteParticipantsAction}
