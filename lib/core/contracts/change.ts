@@ -1,5 +1,6 @@
 import type { EventHead } from "@/lib/core/events/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Candidate } from "@/lib/core/names/rules/candidates"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import type { PresenceScope } from "@/lib/core/presence/rules/scope"
@@ -82,6 +83,8 @@ export type AnswerLine = {
     readonly label: Worded
     readonly value: string
     readonly options: readonly { readonly value: string; readonly label: Worded }[]
+    /** People to search, where they are too many for a list. The `options` then only say what it means to choose nobody. */
+    readonly people?: readonly Candidate[]
   }
 }
 

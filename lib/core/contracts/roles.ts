@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { withSearchKeys } from "@/lib/core/people/queries/search-keys"
 import type { Participant } from "@/lib/core/people/schema"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -59,8 +60,8 @@ const keptPassings = z.array(
   }),
 )
 
-/** As many successors as a list offers. */
-const OFFERED = 40
+/** As many successors as a list offers. More are searched. */
+const LISTED = 12
 const say = wordsOf("lateChange")
 const named = ({ id, name }: Named): Named => ({ id, name })
 
@@ -104,13 +105,22 @@ function saidOf(key: string, name: Worded, from: Named | null, to: Named | null)
 }
 
 function choiceOf({ name, successors, empty }: Role, to: Participant | null): AnswerLine["choice"] {
-  const offered = new Set([...(to ? [to] : []), ...successors.slice(0, OFFERED)])
-  const options = [...offered].map(({ id, name: own, unit, post, groupShortName }) => ({
-    value: id,
-    label: inEveryLanguage(() => [own, unit || groupShortName, post].filter(Boolean).join(" ")),
-  }))
+  const people = [...new Set([...(to ? [to] : []), ...successors])].map(
+    ({ id, name: own, unit, post, groupShortName }) => ({
+      id,
+      name: own,
+      unit: unit || groupShortName,
+      post,
+    }),
+  )
   const nobody = { value: "", label: say((t) => t(empty ? "role.nobody" : "role.later")) }
-  return { label: name, value: to?.id ?? "", options: [...options, nobody] }
+  const choice = { label: name, value: to?.id ?? "" }
+  if (people.length > LISTED) return { ...choice, options: [nobody], people: withSearchKeys(people) }
+  const options = people.map(({ id, name: own, unit, post }) => ({
+    value: id,
+    label: inEveryLanguage(() => [own, unit, post].filter(Boolean).join(" ")),
+  }))
+  return { ...choice, options: [...options, nobody] }
 }
 
 function proposalOf(change: Change, from: Named, role: Role) {

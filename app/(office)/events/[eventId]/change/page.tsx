@@ -7,7 +7,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { CATEGORIES } from "@/lib/core/people/schema"
 import { listed } from "@/lib/kernel/listed"
 import { sentenceText } from "@/lib/kernel/sentence"
-import { dayLabel, dayOf, instantOf } from "@/lib/kernel/zoned"
+import { dayLabel, dayOf, instantOf, timeOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -79,6 +79,7 @@ async function placesToChoose(event: EventHead, { meetings, rooms, halls }: Chan
       value: id,
       label: `${title} ${dayWords(new Date(startsAt))}`,
       day: dayOf(new Date(startsAt), event.zone),
+      from: timeOf(new Date(startsAt), event.zone),
     })),
     days: eventDays(event).map(({ iso }) => ({
       value: iso,

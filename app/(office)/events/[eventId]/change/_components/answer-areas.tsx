@@ -1,4 +1,5 @@
 import { useLocale } from "next-intl"
+import { Picker } from "@/components/core/directory/picker"
 import { SelectField } from "@/components/ui/field"
 import type { AnswerLine } from "@/lib/core/contracts/change"
 import { textIn } from "@/lib/kernel/worded"
@@ -53,7 +54,18 @@ function Line({
       ) : (
         <p className="m-0 min-w-0 grow basis-60">{text}</p>
       )}
-      {onChoose && choice ? (
+      {onChoose && choice?.people ? (
+        <Picker
+          hideLabel
+          searches
+          className="w-full sm:w-72"
+          label={textIn(choice.label, locale)}
+          from={choice.people}
+          value={[choice.value]}
+          empty={choice.options.map(({ label }) => textIn(label, locale)).join()}
+          onChange={([chosen]) => onChoose(chosen?.id ?? "")}
+        />
+      ) : onChoose && choice ? (
         <SelectField
           hideLabel
           className="w-full sm:w-52"

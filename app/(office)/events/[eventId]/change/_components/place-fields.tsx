@@ -22,12 +22,13 @@ type Props = {
 export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
   const t = useTranslations("lateChange")
   const [first = { value: "" }] = what === "seat" ? places.halls : what === "time" ? places.meetings : places.rooms
-  const dayOf = (meetingId: string): string => places.meetings.find(({ value }) => value === meetingId)?.day ?? ""
+  const startOf = (meetingId: string): { day: string; from: string } => {
+    const { day = "", from = "" } = places.meetings.find(({ value }) => value === meetingId) ?? {}
+    return { day, from }
+  }
   const [own, setOwn] = useState<Record<string, string>>({
     ...(what === "seat" ? { hallId: first.value, seat: "" } : {}),
-    ...(what === "time"
-      ? { meetingId: first.value, day: dayOf(address.meetingId ?? first.value), from: "", roomId: "" }
-      : {}),
+    ...(what === "time" ? { meetingId: first.value, ...startOf(address.meetingId ?? first.value), roomId: "" } : {}),
     ...(what === "hall" ? { roomId: first.value, scope: "event" } : {}),
     ...address,
   })
@@ -36,7 +37,7 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
       label={label}
       value={own[field] ?? ""}
       onChange={({ target: { value } }) =>
-        setOwn({ ...own, [field]: value, ...(field === "meetingId" && { day: dayOf(value) }) })
+        setOwn({ ...own, [field]: value, ...(field === "meetingId" && startOf(value)) })
       }
     >
       {none === undefined ? null : <option value="">{none}</option>}

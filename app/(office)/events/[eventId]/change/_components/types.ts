@@ -13,7 +13,7 @@ export type Choice = { readonly value: string; readonly label: string }
 
 /** What there is to choose from when a seat, a meeting's time or a room changes. */
 export type PlaceChoices = Readonly<Record<"days" | "rooms" | "halls", readonly Choice[]>> & {
-  readonly meetings: readonly (Choice & { readonly day: string })[]
+  readonly meetings: readonly (Choice & { readonly day: string; readonly from: string })[]
 }
 
 /** What the page says of moving meetings, in the user's language. */
