@@ -177,7 +177,7 @@ function Blocks({ row, sheet, scene, marksOf }: Parameters<typeof BoardRow>[0]) 
           beside={besideOf(width, x(nextIn(blocks, laned)?.from ?? to) - x(meeting.from))}
           laneHeight={lane}
           time={`${scene.timeAt(meeting.from)}–${scene.timeAt(meeting.to)}`}
-          editable={scene.editable}
+          editable={scene.editable && !meeting.closed}
           wordsOf={scene.words.finding}
         />
       </Fragment>

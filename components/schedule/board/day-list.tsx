@@ -53,7 +53,7 @@ export function DayList({ scene }: { scene: Scene }) {
                     label={t("menu.label")}
                     ariaLabel={t("menu.of", { title: meeting.title })}
                     entries={[
-                      ...(scene.editable
+                      ...(scene.editable && !meeting.closed
                         ? [
                             {
                               label: t("menu.move"),

@@ -32,6 +32,10 @@ export function DeskDialogs({
   const byId = useMemo(() => new Map(plan.meetings.map((meeting) => [meeting.id, meeting])), [plan.meetings])
   const hasChildren = ({ id }: MeetingPlan) => plan.meetings.some((other) => other.parentId === id)
   const close = () => open(null)
+  const meeting = byId.get((opened?.what === "move" ? opened.placement.meetingId : opened?.meetingId) ?? "")
+  // Whatever was asked for, a closed meeting is only shown.
+  if (meeting?.closed)
+    return <MeetingPanel scene={scene} meeting={meeting} actions={actions} approval={approval} onClose={close} />
   if (opened?.what === "form")
     return (
       <MeetingForm
@@ -64,7 +68,6 @@ export function DeskDialogs({
       />
     )
   }
-  const meeting = byId.get((opened?.what === "move" ? opened.placement.meetingId : opened?.meetingId) ?? "")
   if (!opened || !meeting) return null
   if (opened.what === "shelve")
     return <ShelveDialog scene={scene} meeting={meeting} preview={preview} save={save} onClose={close} />

@@ -2,6 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
+import { ClosedNote } from "@/components/core/meeting-state/closed-note"
 import { Button, LinkButton } from "@/components/ui/button"
 import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useAction } from "@/components/ui/use-action"
@@ -31,8 +32,9 @@ export function MeetingPanel({ approval, ...part }: Part & { approval: Approval 
       lead={[meeting.code, scene.kindLabels[meeting.kind] ?? meeting.kind, meeting.cancelled ? t("cancelled") : ""]
         .filter(Boolean)
         .join(" · ")}
-      footer={scene.editable ? <PanelButtons {...part} /> : undefined}
+      footer={scene.editable ? meeting.closed ? <CopyButton {...part} /> : <PanelButtons {...part} /> : undefined}
     >
+      {meeting.closed ? <ClosedNote meetingId={meeting.id} /> : null}
       {findings.length > 0 ? (
         <ul className="mt-0 mb-3 list-none rounded-md border border-seal bg-seal-soft px-3 py-2 text-[14px]">
           {findings.map((finding) => (
@@ -43,7 +45,7 @@ export function MeetingPanel({ approval, ...part }: Part & { approval: Approval 
         </ul>
       ) : null}
       <Facts scene={scene} meeting={meeting} />
-      {needsApproval(meeting, scene) ? (
+      {!meeting.closed && needsApproval(meeting, scene) ? (
         <RoomApproval key={meeting.id} meeting={meeting} scene={scene} approval={approval} />
       ) : null}
       <Agenda scene={scene} meeting={meeting} actions={actions} />
@@ -85,7 +87,7 @@ function Agenda({ scene, meeting, actions }: Omit<Part, "onClose">) {
     <section className="mt-4 border-line-2 border-t pt-3">
       <div className="mb-2 flex items-center gap-3">
         <h3 className="m-0 font-semibold text-[15px]">{t("meeting.agenda")}</h3>
-        {scene.editable ? (
+        {scene.editable && !meeting.closed ? (
           <Button size="sm" tone="quiet" onClick={() => setEditing(!editing)}>
             {t("agenda.edit")}
           </Button>
@@ -96,7 +98,7 @@ function Agenda({ scene, meeting, actions }: Omit<Part, "onClose">) {
           </LinkButton>
         ) : null}
       </div>
-      {editing ? (
+      {editing && !meeting.closed ? (
         <AgendaEditor
           key={meeting.revision}
           meeting={meeting}
@@ -123,13 +125,23 @@ function Agenda({ scene, meeting, actions }: Omit<Part, "onClose">) {
   )
 }
 
+function CopyButton({ meeting, actions, onClose }: Omit<Part, "scene">) {
+  const t = useTranslations("schedule.meeting")
+  const copy = useAction(actions.copy, { done: t("copied"), onDone: onClose })
+  const title = t("copyTitle", { title: meeting.title }).slice(0, 200)
+  const input = { eventId: meeting.eventId, meetingId: meeting.id, title, day: "", keepRoom: false }
+  return (
+    <Button busy={copy.busy} onClick={() => copy.run(input)}>
+      {t("copy")}
+    </Button>
+  )
+}
+
 function PanelButtons({ scene, meeting, actions, onClose }: Part) {
   const t = useTranslations("schedule.meeting")
   const input = { eventId: meeting.eventId, meetingId: meeting.id }
-  const copy = useAction(actions.copy, { done: t("copied"), onDone: onClose })
   const cancel = useAction(actions.cancel, { done: t("cancelled"), onDone: onClose })
   const restore = useAction(actions.restore, { done: t("restored"), onDone: onClose })
-  const title = t("copyTitle", { title: meeting.title }).slice(0, 200)
   return (
     <>
       <DeleteButton meeting={meeting} remove={actions.remove} onDone={onClose} />
@@ -142,9 +154,7 @@ function PanelButtons({ scene, meeting, actions, onClose }: Part) {
           {t("cancel")}
         </Button>
       )}
-      <Button busy={copy.busy} onClick={() => copy.run({ ...input, title, day: "", keepRoom: false })}>
-        {t("copy")}
-      </Button>
+      <CopyButton meeting={meeting} actions={actions} onClose={onClose} />
       <Button onClick={() => scene.open({ what: "find", meetingId: meeting.id })}>{t("find")}</Button>
       <Button onClick={() => scene.open({ what: "move", placement: defaultPlacement(meeting, scene.today.from) })}>
         {t("move")}

@@ -54,7 +54,7 @@ export function useDeskActs(scene: Omit<Scene, "place">, steps: Steps, say: (wor
   const acts: HandActs = {
     pick: (id) => {
       const meeting = editable ? find(id) : undefined
-      return meeting && !meeting.cancelled ? meeting : null
+      return meeting && !meeting.cancelled && !meeting.closed ? meeting : null
     },
     putDown,
     ready: judgement.ready,

@@ -37,6 +37,7 @@ export function WeekColumn({
       {blocks.map(({ meeting, lane, lanes, bundle }) => {
         const findings = bundle ? bundle.meetings.flatMap(({ id }) => findingsOf(id)) : findingsOf(meeting.id)
         const blocked = findings.some(blocksPublishing)
+        const movable = scene.editable && !bundle && !meeting.closed
         const plenary = isPlenary(meeting)
         const time = `${scene.timeAt(meeting.from)}–${scene.timeAt(meeting.to)}`
         const title = bundle ? titleOf(bundle.parentId) || meeting.title : meeting.title
@@ -49,7 +50,7 @@ export function WeekColumn({
             <button
               type="button"
               data-week-meeting={bundle ? undefined : meeting.id}
-              aria-describedby={scene.editable && !bundle ? "week-help" : undefined}
+              aria-describedby={movable ? "week-help" : undefined}
               onClick={() =>
                 bundle ? scene.show(day.iso, "day") : scene.open({ what: "panel", meetingId: meeting.id })
               }
@@ -62,7 +63,7 @@ export function WeekColumn({
                   : plenary
                     ? "border-ink bg-white text-ink"
                     : "border-line bg-blue-soft text-ink",
-                scene.editable && !bundle && "cursor-grab",
+                movable && "cursor-grab",
               )}
               style={{
                 left: `calc(${(100 * lane) / lanes}% + 2px)`,
@@ -88,7 +89,7 @@ export function WeekColumn({
               {findings.length > 0 ? (
                 <span className="sr-only">{findings.map(scene.words.finding).join(t("semicolon"))}</span>
               ) : null}
-              {scene.editable && !bundle ? (
+              {movable ? (
                 <span
                   aria-hidden="true"
                   data-grip="end"

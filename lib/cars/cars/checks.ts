@@ -21,7 +21,7 @@ const byMeeting = ({ plan, cars, event, now }: Part, isFaulty: (car: MeetingCar)
     const subject = dayIn(event, first.at)
     return hitForAll(
       faulty.map(({ who }) => who),
-      { meeting },
+      { meeting, outlastsClose: true },
     ).map((hit) => ({ ...hit, subject }))
   })
 

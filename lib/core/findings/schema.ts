@@ -81,6 +81,8 @@ export type Found<Code extends string = string> = {
   readonly mendedAt?: MendPage
   /** What that page opens: the id of a letter, or a name to look for in the list. */
   readonly subject?: string
+  /** It still asks for something when its meetings have closed. All other findings end then. */
+  readonly outlastsClose?: boolean
   /** Computed only when the finding is shown with its cures. */
   readonly cures?: () => readonly Cure[]
 }
@@ -107,7 +109,7 @@ export type CheckSet<Snapshot extends object, Code extends string = string> = {
 /**
  * A finding as shown everywhere: on the overview, before publishing, on the page where it is fixed, and by the command.
  */
-export type Finding = Omit<Found, "severity" | "atMost" | "mendedAt"> & {
+export type Finding = Omit<Found, "severity" | "atMost" | "mendedAt" | "outlastsClose"> & {
   readonly noun: string
   readonly area: WorkArea
   readonly source: string

@@ -20,3 +20,6 @@ export type MeetingStates = (meetingId: string) => MeetingState
 
 /** A meeting with the times (in minutes) at which people expect it. */
 export type TimedMeeting = Interval & { readonly id: string; readonly title: string }
+
+/** A closed meeting, and when it closed. */
+export type Close = { readonly meetingId: string; readonly since: Date }

@@ -1,4 +1,5 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
+import type { ClosedFacts } from "@/lib/core/meeting-state/facts"
 import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
 import type { Presence } from "./rules/at-meeting"
@@ -39,13 +40,22 @@ export type PresenceFacts = {
   readonly presence: Presence
 }
 
-function facts(rows: Read): PresenceFacts {
+function facts(rows: Read, { closes }: ClosedFacts): PresenceFacts {
   const answers = rows.Presence.filter(({ endedAt }) => endedAt === null)
-  const aboutComing = answers.filter(({ noticeId }) => noticeId === null)
-  const asking = new Set(aboutComing.filter(({ answer }) => answer !== "ATTEND").map((row) => row.participationId))
+  const aboutComing = rows.Presence.filter(({ noticeId }) => noticeId === null)
+  const absences = aboutComing.filter(
+    ({ answer, endedAt }) => answer !== "ATTEND" && (endedAt === null || closes.length > 0),
+  )
+  const asking = new Set(absences.map((row) => row.participationId))
   const asked = aboutComing.filter(({ participationId }) => asking.has(participationId))
   const earliestFirst = sortedBy(asked, ({ saidAt, id }) => [millisecondsOf(saidAt), id])
-  return { answers, presence: presenceOfRows(earliestFirst.map((row) => dated(row, "from", "to", "saidAt"))) }
+  return {
+    answers,
+    presence: presenceOfRows(
+      earliestFirst.map((row) => dated(row, "from", "to", "saidAt", "endedAt")),
+      closes,
+    ),
+  }
 }
 
 export const presenceFacts = { reads, of: facts }

@@ -90,7 +90,7 @@ export const materialChecks = detailChecks<MaterialPart>(
             ({ number, holderId, holderName }) =>
               `${copyNumberText(number)} ${listedAs(part.plan.participants, holderId)?.name ?? holderName}`,
           )
-          return hitForAll(names, { ...about(material, part), severity })
+          return hitForAll(names, { ...about(material, part), severity, outlastsClose: true })
         }),
     },
   },

@@ -38,7 +38,7 @@ const faultyRuns = (
   coming(part).flatMap((shuttle) =>
     hitForAll(
       shuttle.runs.filter((run) => isFaulty(run, shuttle)).map(({ bus }) => bus.name),
-      { meeting: shuttle.meeting, values },
+      { meeting: shuttle.meeting, values, outlastsClose: true },
     ),
   )
 

@@ -32,7 +32,11 @@ export async function constraintsFor(
   const [situation] = access ? await seatingSituations(eventId, meetingId) : []
   if (!access || !situation) return null
   const { meeting, plan, hall, participants, attendIds } = situation
-  const page = { event: access.event, meeting, mayEdit: mayEditArea(actor, access.membership, "seating") }
+  const page = {
+    event: access.event,
+    meeting,
+    mayEdit: mayEditArea(actor, access.membership, "seating") && !meeting.closed,
+  }
   if (!plan || !hall) return { ...page, plan: null }
   const input = engineInput(situation, hall.geometry, access.event.settings, plan.settings)
   const attending = attendingOf(attendIds)

@@ -48,7 +48,7 @@ export async function seatingPlanFor(actor: Actor, eventId: string, meetingId: s
   const cursor = await planCursor(eventId, meetingId)
   const [situation] = await seatingSituations(eventId, meetingId)
   if (!situation) return null
-  const mayEdit = mayEditArea(actor, access.membership, "seating")
+  const mayEdit = mayEditArea(actor, access.membership, "seating") && !situation.meeting.closed
   const away = new Set(awayIdsOf(situation))
   const seated = situation.plan?.seats.map((seat) => seat.participationId) ?? []
   return {

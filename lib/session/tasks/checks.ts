@@ -1,4 +1,5 @@
 import {
+  type ClosedPart,
   type DetailChecks,
   type DetailHit,
   detailChecks,
@@ -23,7 +24,7 @@ import { oncePer } from "@/lib/kernel/recent"
 import { midnightOf } from "@/lib/kernel/zoned"
 import { isOverdue, keyTaskGaps, type TaskForRules } from "./rules/key-tasks"
 import { dueOf } from "./rules/order"
-import { isCalledOff, isUnaccepted, KEY_TASK_AREAS } from "./rules/task"
+import { hasLapsed, isCalledOff, isUnaccepted, KEY_TASK_AREAS } from "./rules/task"
 import type { TaskRecord } from "./schema"
 
 type TaskPart = { plan: { meetings: readonly MeetingPlan[] }; tasks: readonly TaskForRules[] }
@@ -53,18 +54,20 @@ export const taskChecks = defineChecks({
   },
 })
 
-type Part = PlanPart & SaidPart & EventPart & NowPart & { readonly work: readonly TaskRecord[] }
+type Part = PlanPart & SaidPart & EventPart & NowPart & ClosedPart & { readonly work: readonly TaskRecord[] }
 /** An unfinished task of a meeting that takes place, or of the event. `due` is in minutes since the epoch. */
 type Open = { readonly task: TaskRecord; readonly meeting: MeetingPlan | undefined; readonly due: number | null }
 
-const openIn = oncePer(({ plan, work }: Part): Open[] => {
+const openIn = oncePer(({ plan, work, closedIds = [] }: Part): Open[] => {
   const meetings = new Map(plan.meetings.map((meeting) => [meeting.id, meeting]))
   const all = work.map((task) => ({
     task,
     meeting: meetings.get(task.meetingId ?? ""),
     due: dueOf(task),
   }))
-  return all.filter(({ task, meeting }) => task.status !== "DONE" && !isCalledOff(task, meeting))
+  return all.filter(
+    ({ task, meeting }) => task.status !== "DONE" && !isCalledOff(task, meeting) && !hasLapsed(task, closedIds),
+  )
 })
 
 function ownerNameIn({ plan }: Part, id: string | null): string {
@@ -109,6 +112,7 @@ const tasksThat =
         own.map(({ task }) => task.title),
         {
           ...offer?.(own, part),
+          outlastsClose: true,
           meeting,
           area,
           ownerId: ownerId ?? undefined,

@@ -1,6 +1,4 @@
-import { NextIntlClientProvider } from "next-intl"
 import { createElement, type ReactElement } from "react"
-import { renderToStaticMarkup } from "react-dom/server"
 import { expect, it, vi } from "vitest"
 import { JoinsFields } from "@/app/(office)/events/[eventId]/change/_components/happened-fields"
 import { AssemblyProvider } from "@/components/core/events/assembly"
@@ -11,16 +9,13 @@ import { FoldedNames } from "@/components/ui/folded-names"
 import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { receiptView } from "@/lib/core/notices/schema/receipt-view"
 import { WHOLE_LIST } from "@/lib/core/people/schema/roster-view"
-import { messagesOf } from "@/lib/platform/messages"
 import { seatingSettings } from "@/lib/seating/schema"
+import { htmlIn } from "@/tests/support/html"
 
 vi.mock("next/navigation", async (original) => ({ ...(await original()), useParams: () => ({ eventId: "e" }) }))
 
-function htmlOf(element: ReactElement, assembly: Assembly): string {
-  const children = createElement(AssemblyProvider, { assembly }, element)
-  const around = { locale: "zh-CN", messages: messagesOf("zh-CN"), timeZone: "Asia/Shanghai", children } as const
-  return renderToStaticMarkup(createElement(NextIntlClientProvider, around))
-}
+const htmlOf = (element: ReactElement, assembly: Assembly): string =>
+  htmlIn(createElement(AssemblyProvider, { assembly }, element))
 
 const groups = ["甲", "乙"].map((name) => ({ id: name, name }))
 const counts = { openOnly: 0, unreachedOnly: 0, askedOnly: 0, awayOnly: 0, attendsOnly: 0, all: 0 }

@@ -4,6 +4,7 @@ import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { FoldedNames } from "@/components/ui/folded-names"
 import { Callout, Panel } from "@/components/ui/panel"
+import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { mayReadPresence } from "@/lib/core/presence/policy"
 import { listed } from "@/lib/kernel/listed"
 import { dayAndTime } from "@/lib/kernel/zoned"
@@ -73,7 +74,8 @@ export async function NoticePanel({ meetingId }: { meetingId: string }) {
   const { state, texts, checkerName, room } = pageData
   if (meeting.cancelledAt && state === "unsent") return null
   const count = texts.reduce((sum, { names }) => sum + names.length, 0)
-  const isOver = meeting.endsAt !== null && meeting.endsAt <= clock.now()
+  const { phase } = await stateOfMeeting(meetingId)
+  const isOver = phase === "closed" || (meeting.endsAt !== null && meeting.endsAt <= clock.now())
   const maySend = mayRun && !isOver && !room && (state === "changed" || (state === "unsent" && count > 0))
   const label = checkerName ? t("sendToChecker", { name: checkerName }) : count > 0 ? t("send", { count }) : t("apply")
   return (

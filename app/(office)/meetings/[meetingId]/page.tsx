@@ -5,6 +5,7 @@ import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
+import { Callout } from "@/components/ui/panel"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { dayLabel, spanLabel } from "@/lib/kernel/zoned"
@@ -29,14 +30,15 @@ export async function generateMetadata({ params }: Params): Promise<Metadata> {
 export default async function MeetingPage({ params }: Params) {
   const { meetingId } = await params
   const [actor, locale] = await Promise.all([requireActor(), currentLocale()])
-  const [head, page, t, own] = await Promise.all([
+  const [head, page, t, own, states] = await Promise.all([
     meetingHead(actor, meetingId),
     meetingPageFor(actor, meetingId, locale, clock.now()),
     getTranslations("smallMeetings"),
     getTranslations("meetingPage"),
+    getTranslations("meetingState.closedNote"),
   ])
   if (!head || !page) notFound()
-  const { event, membership } = page
+  const { event, membership, isClosed } = page
   const small = isSmallMeeting(event)
   const isOut = await hasGoneOut(event.id)
   const { title, startsAt, endsAt, zone, place, chairText, cancelled } = head
@@ -60,8 +62,8 @@ export default async function MeetingPage({ params }: Params) {
         }
         actions={
           <>
-            {isOut ? <MeetingStateControl eventId={event.id} meetingId={meetingId} /> : null}
-            {isOut && !cancelled && mayRunEvent(actor, membership) ? (
+            {isOut || isClosed ? <MeetingStateControl eventId={event.id} meetingId={meetingId} /> : null}
+            {isOut && !cancelled && !isClosed && mayRunEvent(actor, membership) ? (
               <LinkButton href={`/events/${event.id}/change`}>{own("lateChange")}</LinkButton>
             ) : null}
             <SmallMeetingButtons meetingId={meetingId} />
@@ -70,6 +72,9 @@ export default async function MeetingPage({ params }: Params) {
       />
       <div className="grid grid-cols-1 items-start gap-4 xl:grid-cols-[minmax(0,1fr)_400px]">
         <div className="grid min-w-0 gap-4">
+          {isClosed && mayRunEvent(actor, membership) ? (
+            <Callout title={states("title")}>{states("text")}</Callout>
+          ) : null}
           {isOut ? null : <NoticePanel meetingId={meetingId} />}
           <LinesPanel page={page} />
           {isOut ? <NoticePanel meetingId={meetingId} /> : null}

@@ -45,7 +45,7 @@ export function useWeekHand(box: RefObject<HTMLElement | null>, scene: Scene, ho
 function meetingUnder(target: EventTarget | null, { plan, editable }: Scene) {
   const block = target instanceof Element ? target.closest<HTMLElement>("[data-week-meeting]") : null
   const meeting = plan.meetings.find(({ id }) => id === block?.dataset.weekMeeting)
-  return block && meeting && editable && !meeting.cancelled ? { block, meeting } : null
+  return block && meeting && editable && !meeting.cancelled && !meeting.closed ? { block, meeting } : null
 }
 
 function putDown({ hand, place }: Scene): void {

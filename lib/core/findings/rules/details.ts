@@ -7,12 +7,14 @@ import type { Check, CheckSet, Found } from "../schema"
 /** What every check of details may ask for. `now` is in minutes since the epoch. */
 export type EventPart = { readonly event: EventHead }
 export type NowPart = { readonly now: number }
+/** The meetings that are closed. */
+export type ClosedPart = { readonly closedIds?: readonly string[] }
 export type OfficePart = { readonly office: OfficeSettings }
 
 /** One case of a check. Its key is made of its meeting's time, its values and `also`: when any of them changes, a waiver ends (but see `hitForAll`). */
 export type DetailHit = Pick<
   Found,
-  "area" | "ownerId" | "evidence" | "mend" | "severity" | "members" | "mendedAt" | "subject"
+  "area" | "ownerId" | "evidence" | "mend" | "severity" | "members" | "mendedAt" | "subject" | "outlastsClose"
 > & {
   readonly meeting?: { readonly id: string; readonly title: string; readonly from: number | null }
   readonly values?: Sentence["values"]

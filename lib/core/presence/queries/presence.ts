@@ -1,7 +1,13 @@
 import { db, type Tx } from "@/lib/platform/db"
-import { type Presence, presenceIndex } from "../rules/at-meeting"
-import { WHOLE_EVENT } from "../rules/scope"
+import type { Presence } from "../rules/at-meeting"
 import { presenceOfRows } from "../rules/stored"
+
+/** What follows from these answers, beside the closed meetings of their events. Those are read only if somebody is away. */
+async function besideClosed(tx: Tx, rows: Parameters<typeof presenceOfRows>[0]): Promise<Presence> {
+  const ids = rows.filter(({ answer }) => answer !== "ATTEND").map(({ participationId }) => participationId)
+  const where = { phase: "closed", event: { participations: { some: { id: { in: ids } } } } }
+  return presenceOfRows(rows, ids.length > 0 ? await tx.meetingState.findMany({ where }) : [])
+}
 
 /**
  * What holds of the coming of everybody in an event who asked for leave or a substitute, for any part of it. Callers
@@ -13,26 +19,19 @@ export async function presenceOf(eventId: string, tx: Tx = db()): Promise<Presen
     where: { participation: asked, endedAt: null, noticeId: null },
     orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
-  return presenceOfRows(rows)
+  return besideClosed(tx, rows)
 }
 
-/**
- * `presenceOf` for registers and minutes: a leave from the whole event that has ended still holds for the meetings that closed
- * while it stood.
- */
+const ON_RECORD = { OR: [{ endedAt: null }, { decision: "APPROVED" as const }] }
+
+/** `presenceOf` for registers and minutes: a leave that has ended still holds for the meetings that closed while it stood. */
 export async function presenceOnRecord(eventId: string, tx: Tx = db()): Promise<Presence> {
-  const presence = await presenceOf(eventId, tx)
-  const ended = await tx.presence.findMany({
-    where: { participation: { eventId }, ...WHOLE_EVENT, noticeId: null, decision: "APPROVED", endedAt: { not: null } },
+  const asked = { eventId, presence: { some: { noticeId: null, answer: { not: "ATTEND" as const }, ...ON_RECORD } } }
+  const rows = await tx.presence.findMany({
+    where: { participation: asked, noticeId: null, ...ON_RECORD },
+    orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
-  if (ended.length === 0) return presence
-  const closed = await tx.meetingState.findMany({ where: { eventId, phase: "closed" } })
-  const rows = ended.flatMap((row) =>
-    closed
-      .filter(({ since }) => row.saidAt <= since && Number(since) < Number(row.endedAt))
-      .map(({ meetingId }) => ({ ...row, meetingId })),
-  )
-  return presenceIndex([...presenceOfRows(rows).values(), ...presence.values()].flat())
+  return besideClosed(tx, rows)
 }
 
 /**
@@ -46,18 +45,21 @@ export async function presenceOfPeople(
     where: { participationId: { in: [...participationIds] }, noticeId: null },
     orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
-  const presence = presenceOfRows(rows.filter((row) => row.endedAt === null))
+  const presence = await besideClosed(
+    db(),
+    rows.filter((row) => row.endedAt === null),
+  )
   const turns = new Map<string, number>()
   for (const { participationId, decidedAt, endedAt } of rows)
     if (decidedAt) turns.set(participationId, (turns.get(participationId) ?? 0) + (endedAt ? 2 : 1))
   return (participationId) => ({ presence, turns: turns.get(participationId) ?? 0 })
 }
 
-/** Like `presenceOf`, but also of those who only said that they come. */
+/** Like `presenceOnRecord`, but also of those who only said that they come. */
 export async function answersIn(eventId: string, tx: Tx = db()): Promise<Presence> {
   const rows = await tx.presence.findMany({
-    where: { participation: { eventId }, endedAt: null, noticeId: null },
+    where: { participation: { eventId }, noticeId: null, ...ON_RECORD },
     orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
-  return presenceOfRows(rows)
+  return besideClosed(tx, rows)
 }

@@ -17,6 +17,10 @@ export type Said = {
   readonly substitutePost: string
   /** The substitute on the event's list; null before the approval. */
   readonly substituteId: string | null
+  /** The meetings that had closed when it was said, for which it does not count. */
+  readonly notAt?: readonly string[]
+  /** It has ended, and counts only for these meetings, which closed while it stood. */
+  readonly onlyAt?: readonly string[]
 }
 
 /** Everything that was said, by participation id. People about whom nothing was said come. */
@@ -35,9 +39,9 @@ export function presenceIndex(receipts: readonly Said[]): Presence {
 /** 0 = the whole event, 1 = a span of time, 2 = one meeting. */
 const narrowness = ({ scope }: Said): number => (partOf(scope) === null ? 0 : scope.meetingId === null ? 1 : 2)
 
-/** What is said of the whole event after a meeting has closed (milliseconds; null: it has not) does not say who came to that meeting. */
-export const isAfterClose = ({ scope, saidAt }: Said, closedAt: number | null): boolean =>
-  closedAt !== null && partOf(scope) === null && saidAt.getTime() > closedAt
+/** Whether what was said is about this meeting. */
+export const countsAt = ({ scope, notAt, onlyAt }: Said, meeting: Held): boolean =>
+  scopeCovers(scope, meeting) && !notAt?.includes(meeting.meetingId) && (onlyAt?.includes(meeting.meetingId) ?? true)
 
 export type Away = Said & { readonly standing: Exclude<Standing, "unanswered" | "attends" | "refused"> }
 
@@ -47,7 +51,7 @@ export type Away = Said & { readonly standing: Exclude<Standing, "unanswered" | 
  * approved absence goes before a requested one, then the newest counts.
  */
 export function awayFrom(presence: Presence, participationId: string, meeting: Held): Away | null {
-  const receipts = presence.get(participationId)?.filter((receipt) => scopeCovers(receipt.scope, meeting)) ?? []
+  const receipts = presence.get(participationId)?.filter((receipt) => countsAt(receipt, meeting)) ?? []
   const attends = receipts.filter((receipt) => receipt.answer === "ATTEND")
   const absences = receipts.flatMap((receipt): Away[] => {
     const standing = receiptStateOf(receipt)

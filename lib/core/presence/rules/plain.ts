@@ -3,7 +3,7 @@ import { type Presence, presenceIndex, type Said } from "./at-meeting"
 import { scopeOf } from "./scope"
 
 /** What was said of coming without the reason, as the plan takes it to the browser. Times in milliseconds since 1970. */
-export type PlainSaid = Pick<Said, "participationId" | "answer" | "decision" | "substituteId"> & {
+export type PlainSaid = Pick<Said, "participationId" | "answer" | "decision" | "substituteId" | "notAt" | "onlyAt"> & {
   readonly meetingId: string | null
   readonly from: number | null
   readonly to: number | null
@@ -11,16 +11,20 @@ export type PlainSaid = Pick<Said, "participationId" | "answer" | "decision" | "
 }
 
 export const plainPresence = (presence: Presence): PlainSaid[] =>
-  [...presence.values()].flat().map(({ participationId, answer, decision, substituteId, scope, saidAt }) => ({
-    participationId,
-    answer,
-    decision,
-    substituteId,
-    meetingId: scope.meetingId,
-    from: scope.from?.getTime() ?? null,
-    to: scope.to?.getTime() ?? null,
-    saidAt: saidAt.getTime(),
-  }))
+  [...presence.values()]
+    .flat()
+    .map(({ participationId, answer, decision, substituteId, scope, saidAt, notAt, onlyAt }) => ({
+      participationId,
+      answer,
+      decision,
+      substituteId,
+      meetingId: scope.meetingId,
+      from: scope.from?.getTime() ?? null,
+      to: scope.to?.getTime() ?? null,
+      saidAt: saidAt.getTime(),
+      ...(notAt && { notAt }),
+      ...(onlyAt && { onlyAt }),
+    }))
 
 export const presenceOfPlain = (receipts: readonly PlainSaid[]): Presence =>
   presenceIndex(

@@ -1,9 +1,12 @@
+import type { Close } from "@/lib/core/meeting-state/schema"
 import { approvalWords, type LeaveApproval } from "./approval"
 import { type Presence, presenceIndex, type Said } from "./at-meeting"
 import { scopeOf } from "./scope"
 
 /** An answer as the database and an event file hold it. */
-type PresenceRow = Omit<Said, "scope" | "approval"> & Parameters<typeof scopeOf>[0] & LeaveApproval
+type PresenceRow = Omit<Said, "scope" | "approval"> &
+  Parameters<typeof scopeOf>[0] &
+  LeaveApproval & { readonly endedAt: Date | null }
 
 const saidOf = (row: PresenceRow): Said => {
   const { participationId, answer, decision, saidAt, reason, substituteName, substitutePost, substituteId } = row
@@ -12,5 +15,23 @@ const saidOf = (row: PresenceRow): Said => {
   return { ...about, substituteName, substitutePost, substituteId, approval }
 }
 
-/** What follows from the stored answers that still stand, given earliest first. */
-export const presenceOfRows = (rows: readonly PresenceRow[]): Presence => presenceIndex(rows.map(saidOf))
+/**
+ * The meetings on which an answer that is given or ended at this instant has no effect: those that have closed. One that names a
+ * single meeting, or a span that is over, is meant as a correction and has its effect.
+ */
+function closedTo({ meetingId, to }: PresenceRow, at: Date, closes: readonly Close[]): string[] {
+  const corrects = meetingId !== null || (to !== null && to <= at)
+  return corrects ? [] : closes.filter(({ since }) => since < at).map((close) => close.meetingId)
+}
+
+/** What follows from stored answers, given earliest first. One that has ended counts only if it was an approved absence at a close. */
+export function presenceOfRows(rows: readonly PresenceRow[], closes: readonly Close[]): Presence {
+  const receipts = rows.flatMap((row): Said[] => {
+    const notAt = closedTo(row, row.saidAt, closes)
+    const receipt = { ...saidOf(row), ...(notAt.length > 0 && { notAt }) }
+    if (row.endedAt === null) return [receipt]
+    const onlyAt = row.decision === "APPROVED" ? closedTo(row, row.endedAt, closes) : []
+    return onlyAt.length > notAt.length ? [{ ...receipt, onlyAt }] : []
+  })
+  return presenceIndex(receipts)
+}

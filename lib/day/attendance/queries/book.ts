@@ -2,8 +2,7 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import { mayReadPresence, withheldReasons } from "@/lib/core/presence/policy"
 import { answersIn } from "@/lib/core/presence/queries/presence"
 import { receiptStateOf } from "@/lib/core/presence/rules/answer"
-import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
-import { scopeCovers } from "@/lib/core/presence/rules/scope"
+import { awayFrom, countsAt } from "@/lib/core/presence/rules/at-meeting"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { db, type Tx } from "@/lib/platform/db"
@@ -35,8 +34,7 @@ async function receiptsAt(eventId: string, { meetingId, startsAt }: Roll): Promi
   const presence = await answersIn(eventId)
   return (id) => {
     const receipt =
-      awayFrom(presence, id, occasion) ??
-      presence.get(id)?.findLast((candidate) => scopeCovers(candidate.scope, occasion))
+      awayFrom(presence, id, occasion) ?? presence.get(id)?.findLast((candidate) => countsAt(candidate, occasion))
     return receipt
       ? { standing: receiptStateOf(receipt), reason: receipt.reason, approval: receipt.approval }
       : NO_RECEIPT

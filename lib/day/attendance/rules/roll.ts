@@ -4,7 +4,7 @@ import { displayNames } from "@/lib/core/people/rules/display-names"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import { CATEGORIES } from "@/lib/core/people/schema/fields"
 import { isAway } from "@/lib/core/presence/rules/answer"
-import { absentOf, isAfterClose, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { seatName, seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { HallGeometry, Seat } from "@/lib/core/venues/schema"
@@ -139,7 +139,7 @@ export function buildRoll(
   for (const absence of absent.values()) {
     const { participationId, substituteId: id, substituteName: name } = absence
     const principal = people.get(participationId)
-    if (id === null || !principal || isAfterClose(absence, state.endedAt)) continue
+    if (id === null || !principal) continue
     // A substitute who was approved after the version was published takes the seat of the person they stand for.
     const known = people.get(id) ?? { ...principal, id, name, duty: "", away: undefined, member: false }
     people.set(id, { ...known, expected: true, elsewhere: undefined, standsFor: principal.name })

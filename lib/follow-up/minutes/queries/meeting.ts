@@ -1,13 +1,10 @@
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
-import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
-import { closedAt } from "@/lib/core/meeting-state/rules"
 import { readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
-import { isAfterClose, presenceIndex } from "@/lib/core/presence/rules/at-meeting"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { readLog } from "@/lib/day/attendance/queries/log"
 import { readRoll } from "@/lib/day/attendance/queries/roll"
@@ -73,9 +70,7 @@ async function checkedIn(tx: Tx, { id: meetingId, eventId }: MeetingPlan, now: D
 /** Who was called, with leave and substitutes. */
 async function expectedAt(tx: Tx, { meeting, ground, called, names }: InPlan): Promise<Attender[]> {
   const { participants } = ground.plan
-  const endedAt = meeting.closed ? closedAt(await stateOfMeeting(meeting.id, tx)) : null
-  const receipts = [...(await presenceOnRecord(meeting.eventId, tx)).values()].flat()
-  const presence = presenceIndex(receipts.filter((receipt) => !isAfterClose(receipt, endedAt)))
+  const presence = await presenceOnRecord(meeting.eventId, tx)
   const coming = new Set(comingTo(meeting, participants, presence, ROLES))
   return participants
     .filter(({ id }) => called.has(id) || coming.has(id))

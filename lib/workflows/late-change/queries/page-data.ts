@@ -1,5 +1,6 @@
 import { authorsOf, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import type { GroupRow } from "@/lib/core/people/schema"
@@ -83,8 +84,9 @@ export async function changePageData(
 const ofRoom = { select: { id: true, name: true, venue: { select: { name: true } } } } as const
 
 async function changePlaces(eventId: string, now: Date): Promise<ChangePlaces> {
+  const { closedIds } = await closedOf(eventId)
   const rows = await db().meeting.findMany({
-    where: { eventId, cancelledAt: null, startsAt: { not: null }, endsAt: { gt: now } },
+    where: { eventId, id: { notIn: [...closedIds] }, cancelledAt: null, startsAt: { not: null }, endsAt: { gt: now } },
     select: { id: true, title: true, startsAt: true, room: ofRoom },
     orderBy: [{ startsAt: "asc" }, { position: "asc" }, { id: "asc" }],
   })

@@ -17,6 +17,9 @@ import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { EVENT_ROW, type ReadinessRow } from "@/lib/workflows/readiness/rules/board"
 import { type AreaWork, overtaken, pageLines } from "../rules"
 
+/** The lines of these areas lead to editing what a closed meeting keeps. */
+const FIXED_AREAS: readonly string[] = ["people", "seats"]
+
 /** The work of one meeting by area. What concerns a small meeting's event as a whole concerns that meeting. */
 function workOf(
   rows: readonly ReadinessRow[],
@@ -51,6 +54,7 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   if (!meeting) return null
   const { from, to } = meeting
   const { phase } = from === null || to === null ? state : phaseAt(state, { from, to }, now.getTime())
+  const isClosed = state.phase === "closed"
   const input = { ...access, actor, meeting, phase, locale, isUnannounced: unannounced.has(meetingId) }
   const answering = meeting.cancelled ? [] : await answersInUse(MEETING_LINES)
   const answers = await Promise.all(answering.map((linesOf) => linesOf(input, snapshot)))
@@ -72,6 +76,7 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
     areaLine,
   )
     .map((line) => (phase === "closed" && line.stage === "before" ? overtaken(line) : line))
+    .map((line) => (isClosed && FIXED_AREAS.includes(line.area ?? "") ? { ...line, action: null } : line))
     .map(({ ownerId, findings: [gravest, ...others], ...line }) => ({
       ...line,
       owner: listedAs(snapshot.plan.participants, ownerId ?? "")?.name ?? "",
@@ -84,6 +89,6 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
         others: others.length,
       },
     }))
-  return { ...access, meeting, phase, lines }
+  return { ...access, meeting, phase, isClosed, lines }
 }
 export type MeetingPage = NonNullable<Awaited<ReturnType<typeof meetingPageFor>>>

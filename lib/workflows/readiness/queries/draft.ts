@@ -12,10 +12,11 @@ import { taskRecords } from "@/lib/session/tasks/queries/tasks"
 // permissions.
 
 /** What the checks of the schedule and of the key tasks read. */
-export const scheduleSnapshot = async (event: EventHead, tx: Tx, read?: KnownPlan) => ({
-  plan: await conflictPlan(read ?? (await readPlan(event, tx)), tx),
-  tasks: await taskRecords(event.id, tx),
-})
+export async function scheduleSnapshot(event: EventHead, tx: Tx, read?: KnownPlan) {
+  const plan = await conflictPlan(read ?? (await readPlan(event, tx)), tx)
+  const closedIds = plan.meetings.filter(({ closed }) => closed).map(({ id }) => id)
+  return { plan, closedIds, tasks: await taskRecords(event.id, tx) }
+}
 
 /** The same with the seats. */
 export async function draftSnapshot(event: EventHead, tx: Tx, read?: KnownPlan) {

@@ -1,7 +1,9 @@
 import type { Metadata } from "next"
 import { notFound, redirect } from "next/navigation"
 import { getTranslations } from "next-intl/server"
+import { ClosedNote } from "@/components/core/meeting-state/closed-note"
 import { PageHead } from "@/components/ui/page-head"
+import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { requireActor } from "@/lib/platform/auth"
 import { formChoices } from "@/lib/workflows/small-meetings/queries/choices"
 import { hasGoneOut, smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
@@ -19,20 +21,25 @@ export default async function CorrectMeetingPage({ params }: { params: Promise<{
   if (!small?.mayRun) notFound()
   const { title, revision, cancelledAt, eventId } = small.meeting
   if (cancelledAt) redirect(`/meetings/${meetingId}`)
-  const [form, choices, isOut, t] = await Promise.all([
+  const [form, choices, isOut, { phase }, t] = await Promise.all([
     formOfMeeting(actor, small),
     formChoices(actor),
     hasGoneOut(eventId),
+    stateOfMeeting(meetingId),
     getTranslations("smallMeetings"),
   ])
   return (
     <>
       <PageHead title={t("page.correct")} lead={title} />
-      <MeetingForm
-        start={{ form, after: "", bookingId: "" }}
-        choices={choices}
-        corrects={{ meetingId, revision, isOut }}
-      />
+      {phase === "closed" ? (
+        <ClosedNote meetingId={meetingId} />
+      ) : (
+        <MeetingForm
+          start={{ form, after: "", bookingId: "" }}
+          choices={choices}
+          corrects={{ meetingId, revision, isOut }}
+        />
+      )}
     </>
   )
 }

@@ -42,7 +42,7 @@ export function BookActions({ book: { roll, lines }, target, now }: { book: Book
   )
   return (
     <>
-      {now.getTime() < roll.startsAt && lines.some(({ moves }) => moves.arrived) ? (
+      {roll.endedAt === null && now.getTime() < roll.startsAt && lines.some(({ moves }) => moves.arrived) ? (
         <FormDialog
           label={t("book.clear")}
           lead={t("book.clearLead")}

@@ -1,9 +1,11 @@
 import type { Metadata } from "next"
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
+import { ClosedNote } from "@/components/core/meeting-state/closed-note"
 import { SeatingTabs } from "@/components/seating/seat-editor/seating-tabs"
 import { RostrumNotice } from "@/components/seating/seat-release/rostrum-notice"
 import { LinkButton } from "@/components/ui/button"
+import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { meetingTitle } from "@/lib/core/meetings/queries/title"
 import { requireActor } from "@/lib/platform/auth"
 import { rostrumAlarmFor } from "@/lib/seating/queries/release"
@@ -22,11 +24,14 @@ export default async function MeetingSeatingLayout({ params, children }: Props) 
   const actor = await requireActor()
   const alarm = await rostrumAlarmFor(actor, eventId, meetingId)
   const hasTables = await meetingHasTables(actor, eventId, meetingId)
+  const isSeen = (await meetingTitle(actor, eventId, meetingId)) !== null
+  const isClosed = isSeen && (await stateOfMeeting(meetingId)).phase === "closed"
   const t = await getTranslations("releases")
   return (
     <>
       <SeatingTabs eventId={eventId} meetingId={meetingId} hasTables={hasTables} />
-      {alarm ? (
+      {isClosed ? <ClosedNote meetingId={meetingId} /> : null}
+      {alarm && !isClosed ? (
         <div className="no-print mb-4">
           <RostrumNotice
             alarm={alarm}
