@@ -1,9 +1,12 @@
 import { mayEditArea, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { SEATED_ROLES } from "@/lib/core/meetings/rules/needs-seat"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { severitiesOf } from "@/lib/core/office/queries/settings"
 import { groupsOf } from "@/lib/core/people/queries/participants"
+import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
+import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { plainHall } from "@/lib/core/venues/queries/halls"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import type { Actor } from "@/lib/kernel/actor"
@@ -50,11 +53,14 @@ export async function seatingPlanFor(actor: Actor, eventId: string, meetingId: s
   if (!situation) return null
   const mayEdit = mayEditArea(actor, access.membership, "seating") && !situation.meeting.closed
   const away = new Set(awayIdsOf(situation))
+  const attending = situation.meeting.closed
+    ? comingTo(situation.meeting, situation.participants, await presenceOnRecord(eventId), SEATED_ROLES)
+    : situation.attendIds
   const seated = situation.plan?.seats.map((seat) => seat.participationId) ?? []
   return {
     event: access.event,
     meeting: situation.meeting,
-    attending: situation.attendIds.length,
+    attending: attending.length,
     onLeave: mayEdit ? seated.filter((id) => away.has(id)) : [],
     mayEdit,
     mayRun: mayRunEvent(actor, access.membership),

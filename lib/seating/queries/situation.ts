@@ -2,7 +2,7 @@ import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { Participant } from "@/lib/core/people/schema"
-import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { db, type Tx } from "@/lib/platform/db"
@@ -50,7 +50,7 @@ export async function situationsIn(
   const [rows, halls, presence] = await Promise.all([
     tx.seatingPlan.findMany({ where: { eventId, meetingId: { in: chosen.map(({ id }) => id) } }, include: withHall }),
     tx.hall.findMany({ where: { roomId: { in: chosen.flatMap((meeting) => meeting.roomId ?? []) } } }),
-    known ?? presenceOnRecord(eventId, tx),
+    known ?? presenceOf(eventId, tx),
   ])
   const taken = await storedSeats(
     tx,
