@@ -7,7 +7,7 @@ export const isOnRoll = ({ memberId, diedOn, untilDay }: Veteran, day: string): 
   memberId !== null && diedOn === null && (untilDay === null || untilDay >= day)
 
 /** Whether two people on the roll are each other's spouses, as far as their records say. */
-export const areSpouses = (a: Veteran, b: Veteran): boolean =>
+const areSpouses = (a: Veteran, b: Veteran): boolean =>
   a.spouse === b.name && (b.spouse === a.name || homeKey(a.address) === homeKey(b.address))
 
 /**
