@@ -1,3 +1,4 @@
+import { AWAY, DAYS, GONE, OF_FLEET, OF_PERSON } from "@/lib/core/contracts/change-kinds"
 import type { Noun } from "@/lib/core/contracts/noun"
 import { seatingChecks, stageChecks } from "./checks"
 import { seatingFacts } from "./facts"
@@ -14,4 +15,31 @@ export const seating = {
     releases: { path: ({ meetingId }) => `seating/${meetingId}/releases`, area: "seats" },
     rostrum: { path: ({ meetingId }) => `readiness?row=${meetingId}&area=seats` },
   },
+  changes: [
+    {
+      kinds: [...AWAY, "added", "regrouped", "reranked", "seatLost"],
+      tables: "SeatAssignment",
+      followedBy: "lib/workflows/late-change/store/write-seats.ts",
+    },
+    {
+      kinds: [...AWAY, "added", "regrouped", "reranked", "seatLost"],
+      namedBy: ["without_seat", "not_attending", "delegation_split", "rostrum_order", "unusable_seat"],
+    },
+    { kinds: ["removed", "renamed"], namedBy: ["rostrum_changed", "stroke_order"] },
+    { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },
+    {
+      kinds: ["relocated", "roomLost"],
+      tables: "SeatingPlan",
+      followedBy: "lib/workflows/late-change/store/write-places.ts",
+    },
+    { kinds: ["relocated"], namedBy: ["other_hall"] },
+    { kinds: ["replaced", "added", "moved"], tables: "RostrumConfirmation", namedBy: ["rostrum_unconfirmed"] },
+    { kinds: ["moved", "lengthened"], namedBy: ["cards_to_change"] },
+    { kinds: OF_PERSON, tables: "SeatHistory", notConcerned: "It records where somebody sat at earlier sessions." },
+    {
+      kinds: ["cancelled", "agendaChanged", ...DAYS, ...OF_FLEET],
+      notConcerned:
+        "A seating plan goes by the people and the hall of its meeting, and a cancelled meeting keeps it for being restored.",
+    },
+  ],
 } satisfies Noun

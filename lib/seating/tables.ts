@@ -41,7 +41,6 @@ export const seatingTables = {
     },
     {
       unique: [["meetingId"]],
-      ignoresChange: "The desk of late changes works out the seats itself, between the answers of the nouns.",
       internal: "createdAt",
       nextTime: ({ settings }) => ({ settings: { ...planState.parse(settings), away: [] } }),
       anonymous: ({ settings }) => ({ settings: seatingSettings.parse(settings) }),
@@ -61,7 +60,6 @@ export const seatingTables = {
         ["planId", "participationId"],
         ["planId", "seatId"],
       ],
-      ignoresChange: "The desk of late changes works out the seats itself, between the answers of the nouns.",
     },
   ),
   SeatingRelease: recordTable(
@@ -99,14 +97,12 @@ export const seatingTables = {
       belongsTo: "office",
       unique: [["personId", "term", "session"]],
       comesWith: ["personId"],
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   RostrumConfirmation: recordTable(
     { meetingId: of("Meeting"), participationId: of("Participation"), at: instant, byName: account() },
     {
       key: ["meetingId", "participationId"],
-      ignoresChange: "It records who was asked, and a check names those on the rostrum who were not.",
     },
   ),
 }

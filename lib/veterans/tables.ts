@@ -4,7 +4,6 @@ import { localTable } from "@/lib/kernel/tables/table"
 import { STANDINGS } from "./schema/veteran"
 
 const office = { belongsTo: "office" } as const
-const ofPerson = { ...office, ignoresChange: "It belongs to no event, and a late change is about one event." }
 
 export const veteranTables = {
   VeteranRoll: localTable({ id, bodyId: of("Body") }, { ...office, unique: [["bodyId"]] }),
@@ -22,9 +21,9 @@ export const veteranTables = {
       papers: personal(),
       remark: personal(),
     },
-    { ...ofPerson, key: ["personId"], internal: "ownWay survivorMemberId revision" },
+    { ...office, key: ["personId"], internal: "ownWay survivorMemberId revision" },
   ),
-  HealthRemark: localTable({ id, personId: of("Person"), text: personal() }, ofPerson),
+  HealthRemark: localTable({ id, personId: of("Person"), text: personal() }, office),
   HealthReader: localTable({ userId: of("User"), rollId: of("VeteranRoll") }, { ...office, key: ["userId"] }),
   Round: localTable(
     {
@@ -43,7 +42,7 @@ export const veteranTables = {
   ),
   RoundTeam: localTable(
     { id, roundId: of("Round"), name: label(), leaderId: perhaps("Person"), others: prose() },
-    { ...ofPerson, unique: [["roundId", "name"]], internal: "printed" },
+    { ...office, unique: [["roundId", "name"]], internal: "printed" },
   ),
   RoundStop: localTable(
     {
@@ -56,11 +55,11 @@ export const veteranTables = {
       note: prose(),
       resultBy: personal(),
     },
-    { ...ofPerson, unique: [["roundId", "personId"]], internal: "position minute result asked counted" },
+    { ...office, unique: [["roundId", "personId"]], internal: "position minute result asked counted" },
   ),
   VeteranWish: localTable(
     { id, personId: of("Person"), taskId: of("Task"), roundId: perhaps("Round") },
-    { ...ofPerson, unique: [["taskId"]], internal: "leftOver" },
+    { ...office, unique: [["taskId"]], internal: "leftOver" },
   ),
   RoundEntry: localTable({ nonce: code(), roundId: of("Round") }, { ...office, key: ["nonce"] }),
 }

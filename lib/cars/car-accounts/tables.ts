@@ -35,7 +35,6 @@ export const carAccountsTables = {
       belongsTo,
       unique: [["reversesId"]],
       internal: "kind day fen payerKind requestId reversesId at",
-      ignoresChange: "It records what was spent, which no later change of a plan takes back.",
     },
   ),
   CarExpense: localTable(

@@ -9,7 +9,6 @@ export const accountTables = {
       unique: [["loginName"]],
       internal: `id role passwordHash mustChangePassword passwordSetAt earlierPasswords secondFactor secondFactorStep
         recoveryCodes disabledAt createdAt language`,
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   Session: localTable(
@@ -46,7 +45,6 @@ export const accountTables = {
       unique: [["tokenHash"]],
       internal: "tokenHash createdAt revokedAt seenVersion language",
       inFile: `"lastOpenedAt" IS NOT NULL`,
-      ignoresChange: "It stays valid whether or not the person comes.",
     },
   ),
 }

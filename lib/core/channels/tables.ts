@@ -17,7 +17,6 @@ export const channelTables = {
     {
       key: ["participationId"],
       onlyWithPersonalData: true,
-      ignoresChange: "It stays valid whether or not the person comes.",
     },
   ),
 }

@@ -134,7 +134,7 @@ export type Responder = {
   readonly page?: string
   /** The seats depend on it, so it is asked and applied before them. */
   readonly beforeSeats?: boolean
-  /** Writes nothing. No lines: the change touches nothing here. */
+  /** Is asked for the kinds that the noun's `changes` name it for. Writes nothing. No lines: the change touches nothing here. */
   readonly answer: (change: Change, tx: Tx) => Promise<Answer>
   /** Runs while the rest of the change still stands. Its own `kept` is for `progress`. */
   readonly undo?: (undoing: Undoing, kept: unknown) => Promise<Outcome<Said & { readonly kept?: unknown }>>

@@ -1,5 +1,6 @@
 import type { CheckSet, MendPages } from "@/lib/core/findings/schema"
 import type { Tables } from "@/lib/kernel/tables/table"
+import type { Cell } from "./change-kinds"
 import type { Facts } from "./facts"
 
 /** Work that every server process repeats. A failure is logged as `<name>_failed`, and the next round tries again. */
@@ -22,6 +23,9 @@ export type Noun = {
 
   /** Its tables. The event file, erasure, anonymising and next year's copy are derived from them (lib/kernel/tables/). */
   readonly tables?: Tables
+
+  /** Its row of docs/changes.md: how it answers every kind of change. A noun has one when its tables refer to what can change. */
+  readonly changes?: readonly Cell[]
 
   /** What no page would have let anybody enter, in the rows of an event file: "Task.#.afterIds" → the first such row, or -1. */
   readonly faultsInFile?: (rows: never) => Readonly<Record<string, number>>

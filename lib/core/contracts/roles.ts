@@ -1,11 +1,14 @@
 import { z } from "zod"
 import type { Participant } from "@/lib/core/people/schema"
-import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
+import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
+import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
+import { type Held, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { inEveryLanguage, textIn, type Worded } from "@/lib/kernel/worded"
 import type { Tx } from "@/lib/platform/db"
-import type { Absence, Answer, AnswerLine, Change, Named, Renaming, Responder, Told, Writing } from "./change"
+import type { Absence, Answer, AnswerLine, Change, Named, Occasion, Renaming, Responder, Told, Writing } from "./change"
+import { kindsOf } from "./change-kinds"
 import { wordsOf } from "./words"
 
 /** Something that the absent person holds and somebody else can take over. */
@@ -37,12 +40,13 @@ export type Passing = {
 }
 
 type Roles = Pick<Responder, "title" | "page" | "beforeSeats"> & {
-  /** The roles that the person holds during their absence. */
+  /**
+   * The roles that the person holds during their absence. A noun that also names the responder for "regrouped" is asked without a
+   * `change.absence`, and gives those that the person held for their old delegation.
+   */
   readonly held: (absence: Absence, change: Change, tx: Tx) => Promise<readonly Role[]>
   /** Writes one passing with its audit row, and tells nobody. False: `from` does not hold the role, so it stays as it is. */
   readonly pass: (writing: Writing, passing: Passing) => Promise<Outcome<boolean>>
-  /** The noun stores the holder's name, so a new name is passed on like a role: from the person to the person. */
-  readonly byName?: boolean
   /** The meetings as they will be, for roles that are part of them. */
   readonly recast?: (change: Change, passings: readonly Passing[]) => Answer["recast"]
 }
@@ -63,6 +67,9 @@ const keptPassings = z.array(
 const OFFERED = 40
 const say = wordsOf("lateChange")
 const named = ({ id, name }: Named): Named => ({ id, name })
+
+export const timeOfOccasion = (occasion: Occasion): Held =>
+  occasion === null || occasion instanceof Date ? { meetingId: "", startsAt: occasion } : heldOf(occasion)
 
 /** These people, with those of the given ids first, in that order. */
 export function preferring(people: readonly Participant[], ids: readonly (string | null | undefined)[]): Participant[] {
@@ -119,7 +126,9 @@ function proposalOf(change: Change, from: Named, role: Role) {
   const choice = choiceOf(role, to)
   if (!to && !empty) {
     const words = say((t, locale) => t("role.open", { role: textIn(name, locale), from: from.name }))
-    return { line: { key, words, tone: "open" as const, choice }, told: [], passings: [] }
+    // Only of an absence can the page of the change find out later that the line was settled.
+    const tone: AnswerLine["tone"] = change.absence ? "open" : "warning"
+    return { line: { key, words, tone, choice }, told: [], passings: [] }
   }
   const { line, told } = saidOf(key, name, from, to)
   const tone = !to && empty === "allowed" ? ("warning" as const) : undefined
@@ -138,7 +147,25 @@ async function rename({ pass }: Roles, writing: Writing, keys: readonly string[]
   return accept(keys)
 }
 
-/** Neither lines nor what is kept hold the old name, so that erasing the person leaves none behind. */
+/** Somebody who changes delegation is absent from the old one for good, and only its members can follow them. */
+function leavingGroup(change: Change): Absence | null {
+  const { subject, before, after } = change
+  const person = before.participants.find(({ id }) => id === subject.id)
+  if (!person?.groupId || !kindsOf(change).has("regrouped")) return null
+  const fellows = after.participants.filter(({ groupId, standsForId }) => groupId === person.groupId && !standsForId)
+  return {
+    person,
+    scope: WHOLE_EVENT,
+    substitute: null,
+    covers: () => true,
+    others: (occasion) => fellows.filter(({ id }) => !awayFrom(after.presence, id, timeOfOccasion(occasion))),
+  }
+}
+
+/**
+ * A noun that stores the holder's name names its responder for "renamed", and the new name is passed on like a role: from the person to
+ * the person. Neither lines nor what is kept hold the old name, so that erasing the person leaves none behind.
+ */
 async function renamingAnswer(roles: Roles, change: Change, tx: Tx): Promise<Answer> {
   const { renaming, before } = change
   const holder = before.participants.find(({ id }) => id === renaming?.from.id)
@@ -166,9 +193,9 @@ async function renamingAnswer(roles: Roles, change: Change, tx: Tx): Promise<Ans
 export const passingRoles = (roles: Roles): Responder => ({
   ...pick(roles, ["title", "page", "beforeSeats"]),
   async answer(change, tx) {
-    const { held, pass, recast, byName } = roles
-    const { absence } = change
-    if (!absence) return byName ? renamingAnswer(roles, change, tx) : { lines: [] }
+    const { held, pass, recast } = roles
+    const absence = change.absence ?? leavingGroup(change)
+    if (!absence) return renamingAnswer(roles, change, tx)
     const proposals = (await held(absence, change, tx)).map((role) => proposalOf(change, named(absence.person), role))
     const passings = proposals.flatMap((proposal) => proposal.passings)
     return {

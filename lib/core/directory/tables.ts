@@ -26,7 +26,6 @@ export const directoryTables = {
     {
       belongsTo: "office",
       internal: "rank listNumber category",
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   BodyKeeper: localTable(
@@ -39,7 +38,6 @@ export const directoryTables = {
     {
       key: ["eventBodyId", "personId"],
       internal: "rank category",
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   Unit: localTable(
@@ -48,7 +46,6 @@ export const directoryTables = {
       belongsTo: "office",
       unique: [["name"]],
       internal: "enteredById",
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   OtherUnitName: localTable({ name: label(), unitId: of("Unit") }, { belongsTo: "office", key: ["name"] }),
@@ -58,7 +55,6 @@ export const directoryTables = {
       belongsTo: "office",
       key: ["personId", "phone"],
       notSearched: "it is about one person, and is deleted with them",
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   DistinctPersons: localTable(
@@ -66,7 +62,6 @@ export const directoryTables = {
     {
       belongsTo: "office",
       key: ["firstId", "secondId"],
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   DistinctUnits: localTable(
@@ -79,7 +74,6 @@ export const directoryTables = {
       belongsTo: "office",
       internal: "goneId at",
       notSearched: "it is about one person, and is deleted with them",
-      ignoresChange: "It records what has happened, which no later change alters.",
     },
   ),
   Death: localTable(
@@ -88,7 +82,6 @@ export const directoryTables = {
       belongsTo: "office",
       key: ["personId"],
       internal: "ended",
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   StandingLink: localTable(
@@ -97,7 +90,6 @@ export const directoryTables = {
       belongsTo: "office",
       unique: [["tokenHash"]],
       internal: "tokenHash createdById keptReach createdAt revokedAt",
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
 }

@@ -11,6 +11,6 @@ export const meetingStateTables = {
       since: instant,
       reason: prose(),
     },
-    { key: ["meetingId"], ignoresChange: "It records what has happened, which no later change alters." },
+    { key: ["meetingId"] },
   ),
 }

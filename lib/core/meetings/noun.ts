@@ -1,3 +1,4 @@
+import { AWAY, GONE, OF_FLEET, PLACED } from "@/lib/core/contracts/change-kinds"
 import type { Noun } from "@/lib/core/contracts/noun"
 import { withChoice } from "@/lib/core/findings/rules/with-choice"
 import { meetingChecks } from "./checks"
@@ -14,4 +15,22 @@ export const meetings = {
     meetings: { path: ({ meetingId }) => withChoice("schedule", "meeting", meetingId) },
     settings: { path: ({ code }) => (code === "without_contact" ? "settings?topic=customs" : "settings") },
   },
+  changes: [
+    { kinds: [...AWAY, "renamed"], tables: "MeetingScope", answeredBy: ["roles"] },
+    { kinds: ["added", "regrouped"], followedBy: "lib/core/meetings/rules/resolve.ts" },
+    { kinds: ["removed"], namedBy: ["without_chair", "scope_without_people"] },
+    { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },
+    { kinds: [...PLACED, "roomLost"], tables: "Meeting", followedBy: "lib/core/meetings/store/holds.ts" },
+    { kinds: ["cancelled"], tables: "MeetingScope", followedBy: "lib/core/meetings/store/cancel.ts" },
+    {
+      kinds: ["lengthened", "agendaChanged"],
+      tables: "AgendaItem",
+      namedBy: ["agenda_too_long", "item_without_speaker"],
+    },
+    { kinds: ["eventDays"], namedBy: ["outside_the_event"] },
+    {
+      kinds: ["reranked", "visitDays", "seatLost", ...OF_FLEET],
+      notConcerned: "A meeting names no rank, seat or car, and a visit has no meetings.",
+    },
+  ],
 } satisfies Noun

@@ -1,3 +1,4 @@
+import { DAYS, DETAILS, OF_FLEET, PLACED } from "@/lib/core/contracts/change-kinds"
 import type { Noun } from "@/lib/core/contracts/noun"
 import { noticeChecks } from "./checks"
 import { noticeFacts } from "./facts"
@@ -9,4 +10,14 @@ export const notices = {
   checks: [noticeChecks],
   facts: noticeFacts,
   checkOrder: 50,
+  changes: [
+    { kinds: ["replaced", "added"], namedBy: ["never_notified"] },
+    { kinds: [...PLACED, "cancelled", "roomLost"], tables: "Notice", namedBy: ["change_unseen", "receipt_outdated"] },
+    { kinds: ["moved"], namedBy: ["notice_late"] },
+    { kinds: ["died"], followedBy: "lib/core/notices/store/drain.ts" },
+    {
+      kinds: ["absent", "removed", ...DETAILS, "mandateLost", "agendaChanged", ...DAYS, "seatLost", ...OF_FLEET],
+      notConcerned: "What was sent stays as it was, and a change is told in a notice of its own.",
+    },
+  ],
 } satisfies Noun

@@ -16,7 +16,7 @@ export const noticeTables = {
       ...author,
       createdAt: instant,
     },
-    { internal: "chasedAt", ignoresChange: "What was sent stays as it was. A change is told in a notice of its own." },
+    { internal: "chasedAt" },
   ),
   OutboxMessage: localTable(
     { payload: prose(), urgentBy: account() },

@@ -63,7 +63,6 @@ export const peopleTables = {
       unique: [["eventId", "personId"]],
       internal: "createdAt",
       staysBehind: ({ standsForId }) => standsForId !== null,
-      ignoresChange: "A late change of people is made by writing these rows.",
     },
   ),
 }

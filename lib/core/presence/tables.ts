@@ -46,6 +46,6 @@ export const presenceTables = {
       decisionNote: prose(),
       endedAt: moment,
     },
-    { internal: "decidedById", ignoresChange: "A late change of people is made by writing these rows." },
+    { internal: "decidedById" },
   ),
 }

@@ -7,7 +7,6 @@ export const rankTables = {
     {
       belongsTo: "office",
       internal: "position title",
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
 }

@@ -14,7 +14,6 @@ export const absenceRuleTables = {
     {
       unique: [["personId", "date", "meeting", "eventId"]],
       internal: "id date category standing approved askedOn assumed",
-      ignoresChange: "It records what has happened, which no later change alters.",
     },
   ),
   AbsenceDecision: localTable(
@@ -23,7 +22,6 @@ export const absenceRuleTables = {
       belongsTo: "office",
       internal: "id proposalKey outcome decidedOn at",
       searchedWhere: `"personId" IN (SELECT "personId" FROM "Participation" WHERE "eventId" = ANY($1))`,
-      ignoresChange: "It records what has happened, which no later change alters.",
     },
   ),
 }

@@ -5,13 +5,13 @@ import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import type { ListFacts } from "@/lib/core/people/checks"
 import type { Participant } from "@/lib/core/people/schema"
 import type { SaidPart } from "@/lib/core/presence/checks"
-import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { absentOf, awayFrom } from "@/lib/core/presence/rules/at-meeting"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { presenceOfPlain } from "@/lib/core/presence/rules/plain"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { oncePer } from "@/lib/kernel/recent"
 import { badgeMark } from "./rules/badges"
-import { type DatedMandate, deputiesInOffice, outOfOffice, suspendedAt } from "./rules/mandates"
+import { barredAt, type DatedMandate, deputiesInOffice, outOfOffice, suspendedAt } from "./rules/mandates"
 import { quorumOf } from "./rules/quorum"
 
 /** `open`: meetings at which people were checked in, and which are not closed. */
@@ -63,6 +63,23 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
           )
           return count < needed ? { meeting, values: { count, needed } } : []
         })
+    },
+  },
+  out_of_office_on_list: {
+    severity: "warning",
+    area: "checkIn",
+    mendedAt: "list",
+    find({ plan, now, day: { mandates } }) {
+      const last = mandates.length > 0 ? scheduledOf(plan.meetings).at(-1) : undefined
+      if (!last || last.from <= now) return []
+      const barred = barredAt(mandates, fromMinutes(last.from))
+      // dead_on_list names these.
+      for (const { participationId, cause, inDirectory } of mandates)
+        if (inDirectory && cause === "died") barred.delete(participationId)
+      const presence = presenceOfPlain(plan.said ?? [])
+      return plan.participants
+        .filter(({ id }) => barred.has(id) && !awayFrom(presence, id, heldOf(last)))
+        .map(({ id, name }) => ({ subject: name, values: { name }, also: id }))
     },
   },
   register_left_open: {

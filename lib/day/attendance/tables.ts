@@ -36,7 +36,7 @@ export const attendanceTables = {
       kind: code(),
       memberIds: code(texts),
     },
-    { key: ["meetingId"], ignoresChange: "It records what has happened, which no later change alters." },
+    { key: ["meetingId"] },
   ),
   RegisterEntry: recordTable(
     {
@@ -59,7 +59,6 @@ export const attendanceTables = {
       partOf: "Register",
       key: ["meetingId", "nonce"],
       unique: [["meetingId", "number"]],
-      ignoresChange: "It records what has happened, which no later change alters.",
     },
   ),
   HeadCount: recordTable(
@@ -74,29 +73,22 @@ export const attendanceTables = {
       at: instant,
       byName: account(),
     },
-    { unique: [["eventId", "number"]], ignoresChange: "It records what has happened, which no later change alters." },
+    { unique: [["eventId", "number"]] },
   ),
-  MandateChange: recordTable(
-    {
-      id,
-      participationId: of("Participation"),
-      cause: choice(MANDATE_CAUSES),
-      at: instant,
-      basis: prose(),
-    },
-    { ignoresChange: "It records what has happened, which no later change alters." },
-  ),
+  MandateChange: recordTable({
+    id,
+    participationId: of("Participation"),
+    cause: choice(MANDATE_CAUSES),
+    at: instant,
+    basis: prose(),
+  }),
   PrintedBadge: recordTable(
     { participationId: of("Participation"), mark: code(named) },
     {
       key: ["participationId"],
-      ignoresChange: "A check compares what was printed with the plan, and names what is out of date.",
     },
   ),
-  CheckInCard: localTable(
-    { participationId: of("Participation") },
-    { key: ["participationId"], internal: "digest", ignoresChange: "It stays valid whether or not the person comes." },
-  ),
+  CheckInCard: localTable({ participationId: of("Participation") }, { key: ["participationId"], internal: "digest" }),
   DoorDevice: localTable(
     { ...inEvent, name: prose(), door: label(), sessionId: perhaps("Session") },
     {

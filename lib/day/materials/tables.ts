@@ -108,7 +108,6 @@ export const materialTables = {
     {
       key: ["materialId", "participationId", "version", "page"],
       internal: "version page",
-      ignoresChange: "a note is its writer's own, whether they come or not",
     },
   ),
 }

@@ -4,7 +4,6 @@ import { localTable } from "@/lib/kernel/tables/table"
 
 const ofPerson = {
   belongsTo: "office",
-  ignoresChange: "It records what a deputy has done, which no later change alters.",
 } as const
 const personId = of("Person")
 

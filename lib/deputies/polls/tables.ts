@@ -30,7 +30,7 @@ export const pollTables = {
       annulledFor: prose(),
       createdAt: instant,
     },
-    { unique: [["followsId"]], ignoresChange: "It names no person, and its voters are those in the room at the time." },
+    { unique: [["followsId"]] },
   ),
   PollSheet: recordTable(
     {

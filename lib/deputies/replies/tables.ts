@@ -52,7 +52,6 @@ export const replyTables = {
     {
       ...office,
       key: ["suggestionId"],
-      ignoresChange: "It belongs to no event, and a late change is about one event.",
     },
   ),
 }

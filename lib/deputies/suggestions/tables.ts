@@ -50,7 +50,6 @@ export const suggestionTables = {
       ...office,
       unique: [["suggestionId", "position"]],
       internal: "position signedVersion answeredAt onPaper",
-      ignoresChange: "A signature is the deputy's own, and passes to no successor.",
     },
   ),
   SuggestionPlan: localTable({ id, suggestionId, unitId: of("Unit"), part: choice(UNIT_PARTS) }, office),

@@ -2,7 +2,6 @@ import { account, cascading, code, id, of, perhaps, personal, prose } from "@/li
 import { localTable } from "@/lib/kernel/tables/table"
 
 const office = { belongsTo: "office" } as const
-const ofPerson = { ...office, ignoresChange: "It belongs to no event, and a late change is about one event." }
 
 export const followUpTables = {
   FollowUpItem: localTable(
@@ -20,7 +19,7 @@ export const followUpTables = {
       ownerName: personal(),
     },
     {
-      ...ofPerson,
+      ...office,
       unique: [["year", "number"]],
       internal: `year number sourceKind sourceId sourcePath answerPath linkPath handedOn knownOn state assignedOn acceptedOn firstDue due
         extensions askedDue progressOn returned doneOn endedOn lookAgainOn ending closedById told createdAt changedAt revision`,
@@ -41,7 +40,7 @@ export const followUpTables = {
       ownerName: personal(),
     },
     {
-      ...ofPerson,
+      ...office,
       unique: [["itemId", "position"]],
       internal: "position kind day knownOn at byUserId due counting firstDue announced imported selfApproved",
     },
@@ -49,7 +48,7 @@ export const followUpTables = {
   FollowUpFile: localTable({ id, stepId: of("FollowUpStep"), name: prose() }, { ...office, internal: "bytes sender" }),
   FollowUpHelper: localTable(
     { id, itemId: of("FollowUpItem"), unitId: perhaps("Unit"), personId: cascading(perhaps("Person")) },
-    { ...ofPerson, internal: "due answeredOn fromOn untilOn" },
+    { ...office, internal: "due answeredOn fromOn untilOn" },
   ),
   FollowUpCheckPoint: localTable(
     { id, itemId: of("FollowUpItem"), text: prose() },

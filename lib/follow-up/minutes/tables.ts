@@ -25,8 +25,6 @@ import { bulletinState } from "./schema/bulletin"
 import { minutesHead } from "./schema/minutes"
 import { blockId, blockList } from "./schema/text"
 
-const ignoresChange = "It records what has happened."
-
 export const minutesTables = {
   Minutes: recordTable(
     {
@@ -39,7 +37,7 @@ export const minutesTables = {
       letterId: perhaps("Letter"),
       correctsId: perhaps("Letter"),
     },
-    { unique: [["meetingId"], ["letterId"], ["correctsId"]], internal: "revision outline", ignoresChange },
+    { unique: [["meetingId"], ["letterId"], ["correctsId"]], internal: "revision outline" },
   ),
   MinutesPart: recordTable(
     {
@@ -71,7 +69,7 @@ export const minutesTables = {
       dueWords: code(),
       itemId: leftOut(perhaps("FollowUpItem")),
     },
-    { unique: [["partId", "blockId"], ["itemId"]], ignoresChange },
+    { unique: [["partId", "blockId"], ["itemId"]] },
   ),
   BulletinRecorder: recordTable({ groupId: of("Group"), participationId: of("Participation") }, { key: ["groupId"] }),
   Bulletin: recordTable(
@@ -106,7 +104,6 @@ export const minutesTables = {
         ["partId", "participationId"],
         ["bulletinId", "participationId"],
       ],
-      ignoresChange,
     },
   ),
 }

@@ -2,8 +2,6 @@ import { account, cascading, code, contact, id, label, of, perhaps, personal, pr
 import { localTable } from "@/lib/kernel/tables/table"
 
 const office = { belongsTo: "office" } as const
-const ofPerson = { ...office, ignoresChange: "It belongs to no event, and a late change is about one event." }
-const ofMeeting = { ...office, ignoresChange: "It reads the time from its meeting, and so follows it." }
 const liaison = { liaisonName: personal(), liaisonPhone: contact() }
 
 export const neighbourTables = {
@@ -13,7 +11,7 @@ export const neighbourTables = {
   ),
   NeighbourShare: localTable(
     { neighbourId: of("Neighbour"), personId: of("Person") },
-    { ...ofPerson, key: ["neighbourId", "personId"] },
+    { ...office, key: ["neighbourId", "personId"] },
   ),
   NeighbourFeed: localTable(
     { id, neighbourId: of("Neighbour"), url: code(), origin: prose() },
@@ -25,9 +23,9 @@ export const neighbourTables = {
   ),
   NeighbourName: localTable(
     { id, feedId: of("NeighbourFeed"), name: personal(), personId: cascading(perhaps("Person")) },
-    { ...ofPerson, unique: [["feedId", "key"]], internal: "key chosen times" },
+    { ...office, unique: [["feedId", "key"]], internal: "key chosen times" },
   ),
-  JointMeeting: localTable({ meetingId: of("Meeting"), ...liaison }, { ...ofMeeting, key: ["meetingId"] }),
+  JointMeeting: localTable({ meetingId: of("Meeting"), ...liaison }, { ...office, key: ["meetingId"] }),
   JointUnit: localTable(
     { jointId: of("JointMeeting"), neighbourId: of("Neighbour"), ...liaison },
     { ...office, key: ["jointId", "neighbourId"] },
@@ -44,7 +42,7 @@ export const neighbourTables = {
       answeredBy: personal(),
     },
     {
-      ...ofMeeting,
+      ...office,
       unique: [["tokenHash"]],
       internal: "tokenHash startsAt endsAt askedById answer answeredFrom answeredTo proposedFrom proposedTo",
     },

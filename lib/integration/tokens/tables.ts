@@ -21,7 +21,6 @@ export const tokenTables = {
       key: ["userId", "kind", "externalId"],
       internal: "kind rowId",
       notSearched: "that of a person is deleted with them",
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   ApiChange: localTable({}, { belongsTo: "office", internal: "id kind rowId scopeId at" }),

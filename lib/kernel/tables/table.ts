@@ -39,8 +39,6 @@ type Options<Row> = {
   readonly notSearched?: string
   /** The office must keep its rows for good and no event's archive holds them, so erasure by rule leaves the names in its texts. */
   readonly keptForGood?: true
-  /** Why its noun need not answer a late change, although it refers to a person or a meeting. */
-  readonly ignoresChange?: string
   /** Whether the row is left out of next year's copy. Rows that need it stay behind with it; a role in another row keeps it. */
   staysBehind?(row: Row): boolean
   /** What else differs in next year's copy, after its times have moved. */

@@ -51,7 +51,6 @@ export const costTables = {
     {
       key: ["participationId"],
       onlyWithPersonalData: true,
-      ignoresChange: "The days are counted anew from presence and the register whenever they are read.",
     },
   ),
   CostStatement: recordTable(
@@ -84,6 +83,6 @@ export const costTables = {
       at: instant,
       byName: account(),
     },
-    { unique: [["statementId", "number"]], ignoresChange: "It records what was signed, which no later change alters." },
+    { unique: [["statementId", "number"]] },
   ),
 }

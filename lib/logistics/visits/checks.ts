@@ -130,6 +130,14 @@ export const visitChecks = detailChecks<VisitCheckInput>("visits", ["visit", "ev
       visit && visit.state !== "cancelled" && visit.owedFen > 0 ? [{ values: { amount: visit.owedFen / 100 } }] : [],
   },
   visit_host_busy: { ...warning, find: whileOpen(busyHosts) },
+  visit_person_gone: {
+    ...warning,
+    find: whileOpen(({ visitors, hosts, gone }, { event, now }) =>
+      (dayOf(fromMinutes(now), event.zone) > event.endsOn ? [] : [...visitors, ...hosts])
+        .filter(({ personId }) => gone.includes(personId))
+        .map(({ id, name }) => ({ subject: name, values: { name }, also: id })),
+    ),
+  },
   visit_outside_days: { ...warning, find: whileOpen(outsideDays) },
   visit_not_approved: {
     ...warning,

@@ -29,7 +29,7 @@ const reads = {
 export type VisitRows = RowsRead<Source, typeof reads>
 export type VisitContext = { readonly participants: readonly Participant[]; readonly lodging: Beds }
 
-const ALONE: VisitSurroundings = { standard: SHIPPED_STANDARD, busy: [], trips: [], rides: [] }
+const ALONE: VisitSurroundings = { standard: SHIPPED_STANDARD, busy: [], gone: [], trips: [], rides: [] }
 
 const personOf = (person: Participant): VisitPerson => pick(person, ["id", "personId", "name", "sex", "unit", "post"])
 

@@ -80,6 +80,8 @@ type VisitApproval = {
 export type VisitSurroundings = {
   readonly standard: ReceptionStandard
   readonly busy: readonly (Interval & { readonly personId: string; readonly title: string })[]
+  /** The ids of the persons on its list who have died, or have no mandate on its last day. */
+  readonly gone: readonly string[]
   readonly trips: readonly { readonly purpose: string; readonly fen: number }[]
   readonly rides: readonly { readonly at: number; readonly route: string }[]
 }

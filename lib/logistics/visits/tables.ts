@@ -85,8 +85,6 @@ export const visitTables = {
     { id, stopId: of("VisitStop"), participationId: of("Participation") },
     {
       unique: [["stopId", "participationId"]],
-      ignoresChange:
-        "A visit is never published, so it has no late changes: it is corrected on its page, which tells the hosts.",
     },
   ),
   ReceptionStandard: localTable(

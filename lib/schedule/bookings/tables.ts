@@ -27,7 +27,6 @@ export const bookingTables = {
       belongsTo: "office",
       key: ["bookingId", "personId"],
       internal: "required",
-      ignoresChange: "It holds beyond one event, and a late change is about one event.",
     },
   ),
   BookingSeries: localTable(

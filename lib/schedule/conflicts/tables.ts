@@ -17,7 +17,6 @@ export const conflictTables = {
     {
       key: ["meetingId"],
       internal: "decidedById",
-      ignoresChange: "It holds for one room and time, so moving the meeting makes it invalid.",
     },
   ),
 }

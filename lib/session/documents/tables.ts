@@ -4,18 +4,15 @@ import { DOCUMENT_KINDS } from "./schema"
 import { printedFormat } from "./schema/printed"
 
 export const documentTables = {
-  PrintRecord: recordTable(
-    {
-      ...inEvent,
-      kind: choice(DOCUMENT_KINDS),
-      meetingId: { ...once("Meeting"), schema: id.schema.nullable() },
-      versionNumber: count,
-      releaseNumber: count,
-      contents: prose(frozen(printedFormat).nullable()),
-      userId: code(),
-      userName: account(),
-      createdAt: instant,
-    },
-    { ignoresChange: "A check compares what was printed with the plan, and names what is out of date." },
-  ),
+  PrintRecord: recordTable({
+    ...inEvent,
+    kind: choice(DOCUMENT_KINDS),
+    meetingId: { ...once("Meeting"), schema: id.schema.nullable() },
+    versionNumber: count,
+    releaseNumber: count,
+    contents: prose(frozen(printedFormat).nullable()),
+    userId: code(),
+    userName: account(),
+    createdAt: instant,
+  }),
 }

@@ -8,7 +8,6 @@ export const invitationTables = {
       unique: [["participationId", "meetingId"]],
       internal: "sequence cancelled timing wording",
       notSearched: "The person's own rows are deleted, and the other rows hold other people's addresses.",
-      ignoresChange: "It follows the published plan, and a change reaches it by being published.",
     },
   ),
 }

@@ -56,7 +56,6 @@ export const itineraryTables = {
     {
       key: ["versionId", "participationId"],
       inFile: `"versionId" = (SELECT id FROM "PlanVersion" WHERE "eventId" = $1 AND status = 'PUBLISHED' ORDER BY number DESC LIMIT 1)`,
-      ignoresChange: "It follows the published plan, and a change reaches it by being published.",
     },
   ),
   /** A person's copy of a notice. It is declared here because it holds the changes of their itinerary. */
@@ -71,7 +70,6 @@ export const itineraryTables = {
     },
     {
       unique: [["noticeId", "participationId"]],
-      ignoresChange: "What was sent stays as it was. A change is told in a notice of its own.",
     },
   ),
 }

@@ -8,7 +8,6 @@ export const proofreadingTables = {
     {
       internal: "revision",
       onlyWithPersonalData: true,
-      ignoresChange: "Its checks compare each text with the plan as it stands.",
     },
   ),
 }

@@ -16,8 +16,6 @@ export const readinessTables = {
     {
       key: ["meetingId", "gate"],
       internal: "redMembers",
-      ignoresChange:
-        "It holds for the start and the findings that were signed for, so a change opens the gate by itself.",
     },
   ),
 }

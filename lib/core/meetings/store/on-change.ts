@@ -57,7 +57,6 @@ const roles = passingRoles({
   title: () => say((t) => t("onChange.title")),
   page: "schedule",
   beforeSeats: true,
-  byName: true,
   held: async (absence, { before, after, now }) =>
     before.meetings
       .filter((meeting) => !meeting.closed)

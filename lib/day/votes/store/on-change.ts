@@ -1,11 +1,13 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Named, OnChange } from "@/lib/core/contracts/change"
+import { kindsOf } from "@/lib/core/contracts/change-kinds"
 import { passingRoles, staffAmong } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import type { Participant } from "@/lib/core/people/schema"
 import { accept } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { electionsIn } from "../queries"
@@ -19,13 +21,15 @@ const electionsToCome = async (eventId: string, tx: Tx) =>
 
 /**
  * A teller is followed by an ordinary member of the same delegation who is no candidate, a counter by staff. The meeting has to
- * approve a new teller, so the election is a draft again.
+ * approve a new teller, so the election is a draft again. Every delegation needs a teller, so its only one is also followed when they
+ * change delegation.
  */
 const tellers = passingRoles({
   title: () => say((t) => t("onChange.title")),
   page: "attendance",
-  byName: true,
-  async held({ person, covers, others }, { event, before }, tx) {
+  async held({ person, covers, others }, change, tx) {
+    const { event, before } = change
+    const isRegrouped = kindsOf(change).has("regrouped")
     const elections = await electionsToCome(event.id, tx)
     const names = displayNames(elections.length > 0 ? before.participants : [])
     const own = names.get(person.id) ?? person.name
@@ -38,19 +42,23 @@ const tellers = passingRoles({
         ...setup.counters,
         ...posts.flatMap(({ candidates, shortlisted = [] }) => [...candidates, ...shortlisted]),
       ])
-      return LISTS.filter((list) => setup[list].includes(own)).map((list) => {
-        const free = others(meeting).filter((other) => !busy.has(names.get(other.id) ?? other.name))
-        const there = resolveScope(meeting.scopes, before.participants)
-        const members = free.filter((other) => other.category === "DEPUTY" && there.has(other.id)).reverse()
-        const fellows = members.filter(({ groupId }) => groupId === person.groupId)
-        const post = list === "tellers" && setup.chiefTellers.includes(own) ? "chiefTellers" : list
-        return {
-          key: `${list} ${id}`,
-          name: say((t) => `${title} · ${t(post)}`),
-          successors: list === "tellers" ? [...new Set([...fellows, ...members])] : staffAmong(free, person),
-          memo: state,
-        }
-      })
+      const isTeller = (other: Participant): boolean => setup.tellers.includes(names.get(other.id) ?? other.name)
+      const lists = isRegrouped ? LISTS.filter((list) => list === "tellers" && !others(meeting).some(isTeller)) : LISTS
+      return lists
+        .filter((list) => setup[list].includes(own))
+        .map((list) => {
+          const free = others(meeting).filter((other) => !busy.has(names.get(other.id) ?? other.name))
+          const there = resolveScope(meeting.scopes, before.participants)
+          const members = free.filter((other) => other.category === "DEPUTY" && there.has(other.id)).reverse()
+          const fellows = members.filter(({ groupId }) => groupId === person.groupId)
+          const post = list === "tellers" && setup.chiefTellers.includes(own) ? "chiefTellers" : list
+          return {
+            key: `${list} ${id}`,
+            name: say((t) => `${title} · ${t(post)}`),
+            successors: list === "tellers" ? [...new Set([...fellows, ...members])] : staffAmong(free, person),
+            memo: state,
+          }
+        })
     })
   },
   async pass({ tx, actor, event }, { key, from, to, back, memo }) {

@@ -6,14 +6,21 @@ import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { itemText } from "../rules/words"
+import type { Handling } from "../schema/handling"
 import { REPLYING } from "./access"
+import { leftToCoSigners, leftWithoutLeader, OF_DEAD_SIGNER } from "./gone"
 
 const ofItem = { select: { suggestion: { select: { intake: { select: { year: true } } } } } } as const
 
 /** For each year, how many replies have waited for their rating longer than the office's period. */
 async function unratedByYear(today: string): Promise<Map<number, number>> {
   const rows = await db().suggestionReply.findMany({
-    where: { result: "", text: { not: "" }, answeredOn: { lt: today }, assignment: REPLYING },
+    where: {
+      result: "",
+      text: { not: "" },
+      answeredOn: { lt: today },
+      assignment: { ...REPLYING, suggestion: { NOT: OF_DEAD_SIGNER } },
+    },
     select: { answeredOn: true, assignment: ofItem },
   })
   const years = new Map<number, number>()
@@ -51,19 +58,24 @@ async function openPromises(today: string): Promise<{ uncarried: number; unrepor
   }
 }
 
-/** For the desk: requests of units, ratings that do not come, and promises to report or to carry. What is overdue is follow-up's to say. */
+/**
+ * For the desk: requests of units, ratings that do not come, promises to report or to carry, and items whose first signer or leader is
+ * gone. What is overdue is follow-up's to say.
+ */
 export const waiting: Waiting = async ({ actor, now, zone, locale }) => {
   if (!(await atDesk(actor))) return []
   const today = dayOf(now, zone)
   const year = today.slice(0, 4)
   const t = wordsFor(locale, "replies")
-  const [requests, unrated, promises] = await Promise.all([
+  const [requests, unrated, promises, withoutSigner, withoutLeader] = await Promise.all([
     db().handlingRequest.findMany({
       where: { decision: "waiting", assignment: { endedOn: "" } },
       include: { assignment: { select: { unitName: true, suggestion: { select: { number: true, title: true } } } } },
     }),
     unratedByYear(today),
     openPromises(today),
+    leftToCoSigners(db()),
+    leftWithoutLeader(db(), now, zone),
   ])
   const common = {
     kind: t("waiting.kind"),
@@ -72,6 +84,13 @@ export const waiting: Waiting = async ({ actor, now, zone, locale }) => {
     due: null,
     marks: "suggestionHandling",
   }
+  const ofGone = (code: string, key: "signerDead" | "leaderGone", { id, item }: Handling): WaitingItem => ({
+    ...common,
+    code,
+    id,
+    sentence: t(`waiting.${key}`, { item: itemText(item, t) }),
+    href: `/suggestions/handling/${id}`,
+  })
   const ofPromises = (["uncarried", "unreported"] as const).filter((what) => promises[what] > 0)
   return [
     ...requests.map(
@@ -94,6 +113,8 @@ export const waiting: Waiting = async ({ actor, now, zone, locale }) => {
         href: `/suggestions/handling?year=${ofYear}&view=toRate`,
       }),
     ),
+    ...withoutSigner.map((handling) => ofGone("reply_signer_dead", "signerDead", handling)),
+    ...withoutLeader.map((handling) => ofGone("key_leader_gone", "leaderGone", handling)),
     ...ofPromises.map(
       (what): WaitingItem => ({
         ...common,

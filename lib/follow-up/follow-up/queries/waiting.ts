@@ -8,15 +8,18 @@ import { mayReadFollowUp, mayRunFollowUp } from "../policy"
 import { isDueToLookAgain, type Line, linesOf } from "../rules/figures"
 import { lampText } from "../rules/words"
 import { itemPath } from "../schema/item"
+import { itemsOfTheGone } from "./gone"
 import { CAN_SUPERVISE, itemsWhere } from "./items"
 import { currentOn } from "./pages"
 
-type Wait = "close" | "extension" | "lookAgain" | "chase" | "accept" | "work" | "orphan"
+type Wait = "close" | "extension" | "lookAgain" | "chase" | "accept" | "work" | "orphan" | "personGone"
 
-function waitOfSupervisor(line: Line, today: string): Wait | null {
+function waitOfSupervisor(line: Line, today: string, ofTheGone: ReadonlySet<string>): Wait | null {
   if (line.state === "done") return "close"
   if (line.askedDue !== null) return "extension"
   if (isDueToLookAgain(line, today)) return "lookAgain"
+  // An owner who has died has to be replaced, and the lamp says so until they are.
+  if (ofTheGone.has(line.id) && !line.ownerGone) return "personGone"
   const { colour, why } = line.lamp ?? {}
   return colour === "red" || why === "unaccepted" || why === "ownerGone" ? "chase" : null
 }
@@ -36,8 +39,10 @@ export const waiting: Waiting = async ({ actor, now, zone, locale, personId }) =
   const items = await itemsWhere(db(), { AND: [currentOn(today), { OR: concerned }] })
   if (items.length === 0) return []
   const t = wordsFor(locale, "followUp")
+  const supervised = items.filter(({ supervisorId }) => supervisorId === actor.id)
+  const ofTheGone = await itemsOfTheGone(db(), supervised, now)
   const waitOf = (line: Line): Wait | null => {
-    if (line.supervisorId === actor.id) return waitOfSupervisor(line, today)
+    if (line.supervisorId === actor.id) return waitOfSupervisor(line, today, ofTheGone)
     if (personId !== null && line.ownerId === personId)
       return line.state === "assigned" ? "accept" : line.lamp && "work"
     return personId !== null && line.askerId === personId && line.askedDue !== null ? "extension" : "orphan"

@@ -7,18 +7,20 @@ import { accept } from "@/lib/kernel/outcome"
 
 const say = wordsOf("minutes")
 
-/** The recorder of a delegation who leaves the event. Somebody of the staff or of the delegation takes over. */
+/** The recorder of a delegation who leaves the event, or that delegation. Somebody of the staff or of the delegation takes over. */
 const recorders = passingRoles({
   title: () => say((t) => t("bulletins.title")),
   page: "bulletins",
-  async held({ person, scope, others }, _, tx) {
+  async held({ person, scope, others }, { absence }, tx) {
     if (partOf(scope) !== null) return []
     const rows = await tx.bulletinRecorder.findMany({ where: { participationId: person.id }, include: { group: true } })
-    return rows.map(({ groupId, group }) => ({
-      key: groupId,
-      name: say((t) => t("bulletins.recorderOf", { delegation: group.name })),
-      successors: others(null).filter((other) => other.category === "STAFF" || other.groupId === groupId),
-    }))
+    return rows
+      .filter(({ groupId }) => absence || groupId === person.groupId)
+      .map(({ groupId, group }) => ({
+        key: groupId,
+        name: say((t) => t("bulletins.recorderOf", { delegation: group.name })),
+        successors: others(null).filter((other) => other.category === "STAFF" || other.groupId === groupId),
+      }))
   },
   async pass({ tx, actor, event }, { key: groupId, from, to }) {
     if (!from || !to) return accept(false)

@@ -1,12 +1,14 @@
 import { z } from "zod"
 import type { AnswerLine, Change, Responder, Told } from "@/lib/core/contracts/change"
+import { kindsOf } from "@/lib/core/contracts/change-kinds"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept } from "@/lib/kernel/outcome"
-import { textIn } from "@/lib/kernel/worded"
+import { textIn, type Worded } from "@/lib/kernel/worded"
 import { busesOf } from "../queries/buses"
 import { type Offer, offersFor } from "../rules/offers"
+import { type Apart, apartFromParty } from "../rules/party"
 import { absentRiders, seatKey, shuttlesOf, stillToCome, withSeats } from "../rules/shuttles"
 import { offerText } from "../rules/words"
 import type { BusSeat, Shuttle } from "../schema"
@@ -19,7 +21,12 @@ const seats = z.array(
   z.object({ participationId: z.string(), meetingId: z.string().nullable(), busId: z.string().nullable() }),
 )
 /** As records of changes store it: only add to it, with defaults. */
-const keptSeats = z.object({ put: seats, replaced: seats })
+const keptSeats = z.object({
+  put: seats,
+  replaced: seats,
+  /** Who was told of a change from one bus to another. */
+  told: z.array(z.object({ id: z.string(), about: z.string() })).default([]),
+})
 
 const nameOf = ({ after }: Change, id: string): string => listedAs(after.participants, id)?.name ?? ""
 
@@ -32,6 +39,45 @@ const newlyWithoutBus = (before: readonly Shuttle[], after: readonly Shuttle[]):
     }),
   )
 
+const labelOf = ({ event: { zone } }: Change, offer: Offer): Worded =>
+  say((t, locale) => offerText(offer, { t, zone, locale }))
+
+/** `none`: what the choice of no offer means. */
+const choiceOf = (
+  change: Change,
+  name: string,
+  offers: readonly Offer[],
+  none: Worded,
+  offer?: Offer,
+): AnswerLine["choice"] => ({
+  label: say((t) => t("onChange.busOf", { name })),
+  value: offer?.key ?? "",
+  options: [
+    ...offers.map((other) => ({ value: other.key, label: labelOf(change, other) })),
+    { value: "", label: none },
+  ],
+})
+
+const ridesWords = (change: Change, name: string, offer: Offer): Worded =>
+  say((t, locale) => t("onChange.rides", { name, ride: textIn(labelOf(change, offer), locale) }))
+
+/** The offer that the user chose, or else the bus of the new delegation. Without one the person keeps their bus. */
+function partyLine(change: Change, { bus, offers, best }: Apart): { line: AnswerLine; offer?: Offer } {
+  const { id, name } = change.subject
+  const key = `party ${id}`
+  const wanted = change.chosen(key)
+  const offer = wanted === "" ? undefined : (offers.find((other) => other.key === wanted) ?? best)
+  const choice = choiceOf(
+    change,
+    name,
+    offers,
+    say((t) => t("onChange.keeps", { bus })),
+    offer,
+  )
+  if (offer) return { line: { key, choice, words: ridesWords(change, name, offer) }, offer }
+  return { line: { key, choice, tone: "warning", words: say((t) => t("onChange.apart", { name, bus })) } }
+}
+
 /** The offer that the user chose, or else the best bus. Where all are full the line stays open. */
 function offerLine(change: Change, id: string, offers: readonly Offer[]): { line: AnswerLine; offer?: Offer } {
   const key = `rider ${id}`
@@ -39,25 +85,27 @@ function offerLine(change: Change, id: string, offers: readonly Offer[]): { line
   const wanted = change.chosen(key)
   const best = offers.find((offer) => offer.key !== OWN_WAY)
   const offer = wanted === "" ? undefined : (offers.find((other) => other.key === wanted) ?? best)
-  const label = (offered: Offer) => say((t, locale) => offerText(offered, { t, zone: change.event.zone, locale }))
-  const choice = {
-    label: say((t) => t("onChange.busOf", { name })),
-    value: offer?.key ?? "",
-    options: [
-      ...offers.map((other) => ({ value: other.key, label: label(other) })),
-      { value: "", label: say((t) => t("onChange.later")) },
-    ],
-  }
+  const choice = choiceOf(
+    change,
+    name,
+    offers,
+    say((t) => t("onChange.later")),
+    offer,
+  )
   if (!offer)
     return {
       line: { key, choice, tone: "open", words: say((t) => t(best ? "onChange.open" : "onChange.full", { name })) },
     }
-  const words = say((t, locale) => t("onChange.rides", { name, ride: textIn(label(offer), locale) }))
-  return { line: { key, choice, words }, offer }
+  return { line: { key, choice, words: ridesWords(change, name, offer) }, offer }
 }
 
 /** The leaders of the buses that gain or lose somebody are told. */
-function leadersTold(change: Change, id: string, shuttles: readonly Shuttle[], sentence: "gains" | "loses"): Told[] {
+function leadersTold(
+  change: Change,
+  id: string,
+  shuttles: readonly Shuttle[],
+  sentence: "gains" | "loses" | "changes",
+): Told[] {
   const buses = new Set(
     shuttles.flatMap(({ runs }) => runs.filter(({ riders: ids }) => ids.includes(id)).map(({ bus }) => bus)),
   )
@@ -72,15 +120,14 @@ function leadersTold(change: Change, id: string, shuttles: readonly Shuttle[], s
   )
 }
 
-/** A newcomer or substitute gets a bus, and the seat of somebody who stays away is given up. */
+/** A newcomer or substitute gets a bus, somebody of another delegation gets its bus, and the seat of somebody who stays away is given up. */
 export const riders: Responder = {
   title: () => say((t) => t("title")),
   page: "buses",
   async answer(change, tx) {
     const { event, absence } = change
     const now = toMinutes(change.now)
-    const mayTouch = absence !== null || change.what === "joins" || change.moved.length > 0
-    if (!mayTouch || (await tx.busRun.count({ where: { bus: { eventId: event.id } } })) === 0) return { lines: [] }
+    if ((await tx.busRun.count({ where: { bus: { eventId: event.id } } })) === 0) return { lines: [] }
     const { buses, context } = await busesOf(event, tx, change.after)
     const before = stillToCome(shuttlesOf(buses, { ...context, ...change.before }), now)
     let after = stillToCome(buses.shuttles, now)
@@ -98,31 +145,45 @@ export const riders: Responder = {
       lines.push({ key: "absent", words: say((t) => t(staysAway ? "onChange.released" : "onChange.misses", values)) })
       notices.push(...leadersTold(change, absent, missed, "loses"))
     }
-    for (const id of newlyWithoutBus(before, after)) {
-      const { line, offer } = offerLine(change, id, offersFor(id, withSeats(buses, put), after, context))
-      lines.push(line)
-      if (!offer) continue
+    const take = (id: string, offer: Offer): Told[] => {
       put.push(...offer.seats)
-      after = stillToCome(shuttlesOf(withSeats(buses, put), context), now)
+      after = stillToCome(shuttlesOf(withSeats(buses, put, drop), context), now)
       const words = say((t, locale) => t("mail.gained", { ride: offerText(offer, { t, zone: event.zone, locale }) }))
-      notices.push({ id, words, about: "bus" }, ...leadersTold(change, id, after, "gains"))
+      return [{ id, words, about: "bus" }, ...leadersTold(change, id, after, "gains")]
+    }
+    const { id: subjectId } = change.subject
+    const apart = kindsOf(change).has("regrouped") ? apartFromParty(subjectId, buses, context, now) : null
+    const party = apart && partyLine(change, apart)
+    const ofParty: Told[] = []
+    if (party) lines.push(party.line)
+    if (apart && party?.offer) {
+      drop.push(...apart.seats)
+      const gaining = take(subjectId, party.offer)
+      const losing = leadersTold(change, subjectId, before, "changes")
+      ofParty.push(...losing.filter(({ id }) => gaining.every((other) => other.id !== id)), ...gaining)
+    }
+    for (const id of newlyWithoutBus(before, after)) {
+      const { line, offer } = offerLine(change, id, offersFor(id, withSeats(buses, put, drop), after, context))
+      lines.push(line)
+      if (offer) notices.push(...take(id, offer))
     }
     const overwritten = new Set(put.map(seatKey))
     return {
       lines,
-      told: notices,
+      told: [...ofParty, ...notices],
       async apply(applying) {
         const stored = put.map((seat) => ({ ...seat, participationId: applying.idOf(seat.participationId) }))
         await writeSeats(applying, stored, drop)
         return accept({
           put: stored,
-          replaced: [...drop, ...buses.seats.filter((seat) => overwritten.has(seatKey(seat)))],
+          replaced: [...new Set([...drop, ...buses.seats.filter((seat) => overwritten.has(seatKey(seat)))])],
+          told: ofParty.map(({ id, about }) => ({ id, about })),
         })
       },
     }
   },
   async undo(undoing, kept) {
-    const { put, replaced } = keptSeats.parse(kept)
+    const { put, replaced, told: heard } = keptSeats.parse(kept)
     if (put.length + replaced.length === 0) return accept({ lines: [] })
     const { buses, context } = await busesOf(undoing.event, undoing.tx)
     const current = new Map(buses.seats.map((seat) => [seatKey(seat), seat.busId]))
@@ -136,6 +197,7 @@ export const riders: Responder = {
         (seat.meetingId === null || context.meetings.some(({ id }) => id === seat.meetingId)),
     )
     await writeSeats(undoing, back, unchanged)
-    return accept({ lines: [{ key: "back", words: say((t) => t("onChange.seatsBack")) }] })
+    const words = say((t) => t("onChange.seatsBack"))
+    return accept({ lines: [{ key: "back", words }], told: heard.map((line) => ({ ...line, words })) })
   },
 }

@@ -77,7 +77,7 @@ const runs: Responder = {
   async answer(change, tx) {
     const { event, now, moved } = change
     const { zone } = event
-    if (moved.length === 0 || (await runsTo(change, tx)) === 0) return { lines: [] }
+    if ((await runsTo(change, tx)) === 0) return { lines: [] }
     const before = (await busesOf(event, tx, change.before)).buses.shuttles
     const after = (await busesOf(event, tx, change.after)).buses.shuttles
     const changes = [...changedRides(before, after, toMinutes(now))]

@@ -35,7 +35,7 @@ export const nights: Responder = {
   title: () => say((t) => t("title")),
   page: "lodging",
   async answer({ event, moved, after, now }, tx) {
-    if (moved.length === 0 || (await tx.hotel.count({ where: { eventId: event.id } })) === 0) return { lines: [] }
+    if ((await tx.hotel.count({ where: { eventId: event.id } })) === 0) return { lines: [] }
     const move = { eventId: event.id, meetingIds: moved.map(({ id }) => id), at: toMinutes(now) }
     const misfits = await outsideStay(event, move, after.meetings, tx)
     const words = say((t) => t("change.lacksNights", fittingOf(misfits)))

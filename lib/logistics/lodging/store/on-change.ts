@@ -132,8 +132,7 @@ const toldOf = (lodging: Lodging, id: string, to: Placement): Told => ({
 
 async function answer(change: Change, tx: Tx): Promise<Answer> {
   const { event, before, after, renaming } = change
-  if (["seat", "time", "hall"].includes(change.what) || (await tx.hotel.count({ where: { eventId: event.id } })) === 0)
-    return { lines: [] }
+  if ((await tx.hotel.count({ where: { eventId: event.id } })) === 0) return { lines: [] }
   const lodging = await lodgingOf(event, tx, before)
   const draft: Draft = {
     change,

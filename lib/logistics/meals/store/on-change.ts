@@ -9,6 +9,7 @@ import { differing, portionOf, servingsOf } from "../rules/orders"
 import { sittingHours, sittingTitle } from "../rules/words"
 import type { CountedSitting } from "../schema"
 import { days } from "./on-change-days"
+import { waves } from "./on-change-waves"
 import { amendOrder, amendOrders } from "./orders"
 
 const say = wordsOf("meals")
@@ -53,8 +54,7 @@ const counts: Responder = {
   page: "meals",
   async answer(change, tx) {
     const { event, now } = change
-    const mayTouch = change.absence !== null || change.what === "joins" || change.moved.length > 0
-    if (!mayTouch || (await tx.sitting.count({ where: { eventId: event.id } })) === 0) return { lines: [] }
+    if ((await tx.sitting.count({ where: { eventId: event.id } })) === 0) return { lines: [] }
     const before = await mealsOf(event, tx, change.before)
     const after = await mealsOf(event, tx, change.after)
     const touched = after.sittings.flatMap((is): Touched[] => {
@@ -104,4 +104,4 @@ const counts: Responder = {
   },
 }
 
-export const onChange = { counts, days } satisfies OnChange
+export const onChange = { counts, days, waves } satisfies OnChange

@@ -1,21 +1,50 @@
 import { carCostsOfEvent } from "@/lib/cars/car-accounts/queries/event-costs"
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
+import { deadBefore } from "@/lib/core/directory/queries/deaths"
 import type { EventPart } from "@/lib/core/findings/rules/details"
+import { goneAmong } from "@/lib/day/attendance/queries/gone"
 import { toMinutes } from "@/lib/kernel/interval"
+import { instantOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { outsideHolds } from "@/lib/schedule/conflicts/queries/outside"
 import type { VisitContext, VisitRows } from "../facts"
 import { standardOn } from "../rules/meals"
-import { type ReceptionStandard, RIDE_ORIGIN, type VisitSurroundings } from "../schema"
+import { type ReceptionStandard, RIDE_ORIGIN, SIDES, type VisitSurroundings } from "../schema"
+
+type Context = EventPart & Pick<VisitContext, "participants">
 
 /** The standards that the office has entered, the latest first. They are no secret. */
 export const standardsOf = (tx: Tx = db()): Promise<ReceptionStandard[]> =>
   tx.receptionStandard.findMany({ orderBy: { validFrom: "desc" } })
 
+/** A deputy inspects by their mandate. A host needs none, and counts only when they have gone since the visit was entered. */
+async function goneFrom(tx: Tx, { event, participants }: Context): Promise<string[]> {
+  const lastDay = instantOf(event.endsOn, "00:00", event.zone)
+  const gone =
+    lastDay &&
+    (await goneAmong(
+      tx,
+      participants.map(({ personId }) => personId),
+      lastDay,
+    ))
+  if (!gone?.size) return []
+  const { createdAt } = await tx.event.findUniqueOrThrow({ where: { id: event.id }, select: { createdAt: true } })
+  const dead = await deadBefore(
+    participants.map(({ id }) => id),
+    tx,
+  )
+  return participants
+    .filter(({ id, personId, category }) => {
+      const since = gone.get(personId)
+      return since && (category === SIDES.deputy || dead.has(id) || since > createdAt)
+    })
+    .map(({ personId }) => personId)
+}
+
 /** For the facts. Callers check permissions. */
 export async function installation(
   tx: Tx,
-  { event, participants }: EventPart & Pick<VisitContext, "participants">,
+  { event, participants }: Context,
   { Visit, VisitStop }: VisitRows,
 ): Promise<VisitSurroundings | null> {
   if (Visit.length === 0) return null
@@ -31,6 +60,7 @@ export async function installation(
     busy: holds
       .filter(({ causeId }) => !own.has(causeId))
       .map(({ subjectId: personId, from, to, title }) => ({ personId, from, to, title })),
+    gone: await goneFrom(tx, { event, participants }),
     trips: await carCostsOfEvent(event.id, tx),
     rides: requests.map(({ at, fromName, toName }) => ({ at, route: `${fromName} → ${toName}` })),
   }

@@ -8,9 +8,9 @@ const say = wordsOf("itineraries")
 /** Personal pages and calendars follow the published version by themselves. This says how. */
 const calendars: Responder = {
   title: () => say((t) => t("onChange.title")),
-  async answer({ what, absence, subject: { name }, meetings: { length: count }, moved }) {
-    const key = absence ? "away" : what === "joins" ? what : moved.length > 0 ? "moved" : null
-    return { lines: key && count > 0 ? [{ key, words: say((t) => t(`onChange.${key}`, { name, count })) }] : [] }
+  async answer({ what, absence, subject: { name }, meetings: { length: count } }) {
+    const key = absence ? "away" : what === "joins" ? what : "moved"
+    return { lines: count > 0 ? [{ key, words: say((t) => t(`onChange.${key}`, { name, count })) }] : [] }
   },
 }
 
@@ -23,7 +23,7 @@ const delegation: Responder = {
   title: () => say((t) => t("onChange.delegation.title")),
   async answer({ subject: { id, name }, before, after }) {
     const [was, is] = [before, after].map(({ participants }) => participants.find((person) => person.id === id))
-    if (!was || !is || was.groupId === is.groupId) return { lines: [] }
+    if (!was || !is) return { lines: [] }
     const values = {
       name,
       from: was.groupName || "none",

@@ -47,7 +47,7 @@ const notice: Responder = {
     const was = before.meetings
       .filter(({ id }) => moved.some((meeting) => meeting.id === id))
       .map((meeting) => place.parse(meeting))
-    const numbers = (was.length === 0 ? [] : await lettersOf(event, before.meetings, tx))
+    const numbers = (await lettersOf(event, before.meetings, tx))
       .filter(
         ({ sentAt, meetingId }) => sentAt !== null && (meetingId === null || was.some(({ id }) => id === meetingId)),
       )

@@ -17,7 +17,6 @@ const toOwners = (ids: readonly string[]): Told[] =>
 const deadlines: Responder = {
   title: () => say((t) => t("title")),
   async answer({ event, moved, before }, tx) {
-    if (moved.length === 0) return { lines: [] }
     const context = await leadContextOf(event, tx)
     const meetings = context.meetings.map((meeting) => moved.find(({ id }) => id === meeting.id) ?? meeting)
     const meetingOf = new Map(meetings.map((meeting) => [meeting.id, meeting]))

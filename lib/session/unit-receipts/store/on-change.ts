@@ -8,13 +8,17 @@ import { unitsOfPerson } from "../rules/replies"
 
 const say = wordsOf("unitReceipts")
 
-/** Who acts for a unit is replaced when they are away for the whole event: by a colleague, or by somebody of the unit. */
+/**
+ * Who acts for a unit is replaced when they are away for the whole event, or leave the delegation that it is: by a colleague, or by
+ * somebody of the unit.
+ */
 const agents = passingRoles({
   title: () => say((t) => t("onChange.title")),
   page: "notices/units",
-  async held({ person, substitute, covers, others }, { event }, tx) {
+  async held({ person, substitute, covers, others }, { event, absence }, tx) {
     const own = (await unitAgentsOf(event.id, tx)).filter(({ participationId }) => participationId === person.id)
-    return (covers(null) ? own : []).map(({ unit, role }) => {
+    const lost = own.filter(({ unit }) => (absence ? covers(null) : unit === person.groupName))
+    return lost.map(({ unit, role }) => {
       const people = others(null)
       const colleagues = role === "liaison" && person.category === "STAFF"
       const staff = colleagues ? people.filter(({ category }) => category === "STAFF") : []

@@ -1,15 +1,23 @@
 import type { Answer, Change, Responder } from "@/lib/core/contracts/change"
+import { type ChangeKind, kindsAnsweredBy, kindsOf } from "@/lib/core/contracts/change-kinds"
 import type { Tx } from "@/lib/platform/db"
 import { ON_CHANGE } from "@/lib/workflows/nouns/answers/on-change"
+import { NOUNS } from "@/lib/workflows/nouns/list"
 import type { ChangeInput } from "../schema"
 import type { AnswerPart } from "../schema/lines"
 
 export type GivenAnswer = AnswerPart & Answer
 
+/** `kinds`: those for which its noun's row names it. */
+type Declared = Responder & { readonly noun: string; readonly kinds: readonly ChangeKind[] }
+
 /** Every responder of every noun, in the order of the list, by "<noun>.<responder>". */
-export const RESPONDERS: ReadonlyMap<string, Responder & { readonly noun: string }> = new Map(
-  Object.entries(ON_CHANGE).flatMap(([noun, all]) =>
-    Object.entries(all).map(([name, responder]) => [`${noun}.${name}`, { ...responder, noun }] as const),
+export const RESPONDERS: ReadonlyMap<string, Declared> = new Map(
+  NOUNS.flatMap(({ name: noun, changes = [] }) =>
+    Object.entries(ON_CHANGE[noun] ?? {}).map(
+      ([name, responder]) =>
+        [`${noun}.${name}`, { ...responder, noun, kinds: kindsAnsweredBy(changes, name) }] as const,
+    ),
   ),
 )
 
@@ -20,7 +28,9 @@ export async function askNouns(
   tx: Tx,
 ): Promise<GivenAnswer[]> {
   const given: GivenAnswer[] = []
+  const kinds = kindsOf(change)
   for (const [by, responder] of RESPONDERS) {
+    if (!responder.kinds.some((kind) => kinds.has(kind))) continue
     if ((responder.beforeSeats ?? false) !== beforeSeats) continue
     const answer = await responder.answer({ ...change, chosen: (key) => chosen[`${responder.noun}:${key}`] }, tx)
     if (answer.lines.length > 0) given.push({ ...answer, by, title: responder.title() })

@@ -1,4 +1,5 @@
-import type { Absence, CardsToMove, EventState, Occasion } from "@/lib/core/contracts/change"
+import type { Absence, CardsToMove, EventState } from "@/lib/core/contracts/change"
+import { timeOfOccasion } from "@/lib/core/contracts/roles"
 import { namedFor } from "@/lib/core/meetings/rules/named-roles"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { RosterIndex } from "@/lib/core/meetings/rules/roster-index"
@@ -7,7 +8,7 @@ import { importanceOf } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
-import { type Held, type PresenceScope, scopeCovers } from "@/lib/core/presence/rules/scope"
+import { type PresenceScope, scopeCovers } from "@/lib/core/presence/rules/scope"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { MeetingTouched, SeatsLine } from "../schema/lines"
 import { NEWCOMER } from "./suppose"
@@ -45,8 +46,6 @@ export function absenceOf(
   substituteId: string | null,
   after: EventState,
 ): Absence {
-  const timeOf = (occasion: Occasion): Held =>
-    occasion === null || occasion instanceof Date ? { meetingId: "", startsAt: occasion } : heldOf(occasion)
   const substitute = after.participants.find(({ id }) => id === substituteId) ?? null
   const regulars = after.participants
     .filter(({ id, standsForId }) => id !== person.id && id !== substituteId && !standsForId)
@@ -55,11 +54,11 @@ export function absenceOf(
     person,
     scope,
     substitute,
-    covers: (occasion) => scopeCovers(scope, timeOf(occasion)),
+    covers: (occasion) => scopeCovers(scope, timeOfOccasion(occasion)),
     others(occasion) {
       const ids = [...after.presence.keys()]
       const away = new Set(
-        absentOf(ids, after.presence, timeOf(occasion)).map(({ participationId }) => participationId),
+        absentOf(ids, after.presence, timeOfOccasion(occasion)).map(({ participationId }) => participationId),
       )
       return [...(substitute ? [substitute] : []), ...regulars.filter(({ id }) => !away.has(id))]
     },

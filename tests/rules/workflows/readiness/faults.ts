@@ -90,6 +90,10 @@ const ofPlan: Record<string, Fault> = {
   quorum_at_risk(event, n) {
     for (let at = 0; at < 30; at++) onLeave(event, deputy(event, n + at).id, `p${n % 6}`)
   },
+  out_of_office_on_list: (event, n) =>
+    Object.assign(event.day, {
+      mandates: [{ participationId: deputy(event, n).id, cause: n % 2 ? "suspended" : "resigned", at: new Date(0) }],
+    }),
   not_seated_yet: inStage({ seated: false }),
   rostrum_unconfirmed: inStage({ rostrum: [{ id: "chair", name: "王建国", confirmedAt: NINE - 541 }] }),
   photo_too_small: (event, n) => inStage({ photoShort: 1 + n })(event, n),

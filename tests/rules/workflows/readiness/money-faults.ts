@@ -59,6 +59,7 @@ export function cleanMoney() {
     owedFen: 0,
     standard: SHIPPED_STANDARD,
     busy: [{ personId: "person-陪同0", from: NINE + 60, to: NINE + 120, title: "主任会议" }],
+    gone: [],
     trips: [],
     rides: [],
   }
@@ -104,6 +105,7 @@ export const MONEY_FAULTS: Record<string, Fault> = {
     n % 2
       ? visit.stops.push({ ...stop("会见", NINE - 30), attendees: people("陪同", 1) })
       : visit.busy.push({ personId: "person-陪同1", from: NINE + 59, to: NINE + 90, title: "常委会会议" }),
+  visit_person_gone: ({ visit }) => visit.gone.push("person-陪同1"),
   visit_outside_days: ({ visit }, n) =>
     n % 2 ? visit.rides.push({ at: NINE - 1440, route: "机关 → 东山镇" }) : visit.stops.push(stop("座谈", NINE + 1440)),
   visit_not_approved: ({ visit }) => Object.assign(visit, { state: "preparing", approval: null }),

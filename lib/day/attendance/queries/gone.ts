@@ -1,0 +1,41 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Tx } from "@/lib/platform/db"
+import { outOfOffice } from "../rules/mandates"
+import { mandatesAmong } from "./mandates"
+
+/** A person in one body, or a death. `id`: their place at the event that last recorded a change of that mandate, or else their own id. */
+type Seat = { personId: string; bodyId: string | null; id: string; hasChanged: boolean }
+
+const seatsOf = (tx: Tx, personIds: readonly string[]): Promise<Seat[]> => tx.$queryRaw`
+  SELECT DISTINCT ON ("personId", "bodyId") "personId", "bodyId", id, "hasChanged" FROM (
+    SELECT place."personId", e."bodyId", place.id, change.at, true AS "hasChanged"
+    FROM "MandateChange" change JOIN "Participation" place ON place.id = change."participationId" JOIN "Event" e ON e.id = place."eventId"
+    UNION ALL SELECT "personId", "bodyId", "personId", NULL, "untilDay" IS NOT NULL
+    FROM "BodyMember" member JOIN "Body" body ON body.id = member."bodyId" WHERE body.kind = 'congress' AND member.category = 'DEPUTY'
+    UNION ALL SELECT "personId", NULL, "personId", NULL, true FROM "Death"
+  ) seat WHERE "personId" = ANY(${[...personIds]}) ORDER BY "personId", "bodyId", at DESC NULLS LAST, "hasChanged" DESC`
+
+/**
+ * Those of these persons who by an instant have died, or have lost every mandate that they had, each with since when. It is for the
+ * records of the office, which belong to no one congress. Callers check permissions.
+ */
+export async function goneAmong(tx: Tx, personIds: readonly string[], at: Date): Promise<Map<string, Date>> {
+  const seats = personIds.length === 0 ? [] : await seatsOf(tx, personIds)
+  const changed = new Set(seats.filter(({ hasChanged }) => hasChanged).map(({ personId }) => personId))
+  const asked = seats.filter(({ personId }) => changed.has(personId))
+  const gone = new Map<string, Date>()
+  const staying = new Set<string>()
+  for (const [bodyId, holders] of groupedBy(asked, (seat) => seat.bodyId)) {
+    const changes = await mandatesAmong(tx, bodyId, holders)
+    const out = outOfOffice(changes, at)
+    for (const { id, personId } of holders) {
+      const last = changes.findLast((change) => change.participationId === id && change.at <= at)
+      // A death that is still to come says nothing of a mandate.
+      const isOnlyDeath = bodyId === null && id === personId
+      if (!last || !out.has(id)) {
+        if (!isOnlyDeath) staying.add(personId)
+      } else if (last.at > (gone.get(personId) ?? new Date(0))) gone.set(personId, last.at)
+    }
+  }
+  return new Map([...gone].filter(([personId]) => !staying.has(personId)))
+}

@@ -1,0 +1,43 @@
+import type { BusContext, BusPlan, BusSeat, LoadedRun, Shuttle } from "../schema"
+import { type Offer, offersFor } from "./offers"
+import { partyOf, runsFrom } from "./propose"
+import { shuttlesOf, stillToCome, withSeats } from "./shuttles"
+
+/** Somebody rides a bus that has nobody else of their party, which rides others. */
+export type Apart = {
+  /** The name of the first such bus. */
+  readonly bus: string
+  /** Their seats to come, which they give up for an offer. */
+  readonly seats: readonly BusSeat[]
+  readonly offers: readonly Offer[]
+  /** A bus of their party that has room and stops at their hotel. */
+  readonly best: Offer | undefined
+}
+
+/** How somebody can join their party's bus. Null when they ride with it, lead a bus or make their own way. `now` is in minutes. */
+export function apartFromParty(id: string, plan: BusPlan, context: BusContext, now: number): Apart | null {
+  if (plan.buses.some(({ leaderId }) => leaderId === id)) return null
+  const party = partyOf(context, id)
+  const hasParty = ({ riders }: LoadedRun): boolean =>
+    riders.some((rider) => rider !== id && partyOf(context, rider) === party)
+  const ownRun = ({ runs }: Shuttle): LoadedRun | undefined =>
+    runs.some(hasParty) ? runs.find((run) => run.riders.includes(id) && !hasParty(run)) : undefined
+  const coming = stillToCome(shuttlesOf(plan, context), now)
+  const run = coming.map(ownRun).find(Boolean)
+  if (!run) return null
+  const seats = plan.seats.filter(
+    ({ participationId, meetingId, busId }) =>
+      participationId === id &&
+      busId !== null &&
+      (meetingId === null || coming.some(({ meeting }) => meeting.id === meetingId)),
+  )
+  const without = withSeats(plan, [], seats)
+  const offers = offersFor(id, without, stillToCome(shuttlesOf(without, context), now), context).filter(
+    ({ key }) => key !== run.busId,
+  )
+  const best = offers.find(
+    ({ first }) =>
+      first && hasParty(first.run) && runsFrom(context.hotels.get(id), first.shuttle.runs).includes(first.run),
+  )
+  return { bus: run.bus.name, seats, offers, best }
+}
