@@ -1,4 +1,4 @@
-import { AWAY, GONE, OF_FLEET, OF_MEETING } from "@/lib/core/contracts/change-kinds"
+import { AWAY, DAYS, GONE, OF_FLEET, OF_MEETING } from "@/lib/core/contracts/change-kinds"
 import type { Noun } from "@/lib/core/contracts/noun"
 import { withChoice } from "@/lib/core/findings/rules/with-choice"
 import { letterChecks } from "./checks"
@@ -14,11 +14,12 @@ export const letters = {
   mendPages: { letters: { path: ({ subject }) => withChoice("notices/letters", "letter", subject) } },
   changes: [
     { kinds: ["moved", "relocated"], answeredBy: ["notice"] },
-    { kinds: [...OF_MEETING, "eventDays", "roomLost"], namedBy: ["letter_behind_plan"] },
+    { kinds: ["added", "removed", ...OF_MEETING, "roomLost"], namedBy: ["letter_behind_plan"] },
     { kinds: ["renamed"], namedBy: ["letter_differs"] },
     {
-      kinds: [...AWAY, "added", "removed", "regrouped", "reranked", ...GONE, "visitDays", "seatLost", ...OF_FLEET],
-      notConcerned: "An official paper is addressed to units, and says what is held when and where.",
+      kinds: [...AWAY, "regrouped", "reranked", ...GONE, ...DAYS, "seatLost", ...OF_FLEET],
+      notConcerned:
+        "An official paper says which meetings are held when and where, and calls people by their categories.",
     },
   ],
 } satisfies Noun
