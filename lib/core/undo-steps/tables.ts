@@ -11,6 +11,10 @@ export const undoStepTables = {
   ),
   RowChange: localTable(
     { was: prose(), becomes: prose() },
-    { internal: "id transactionId tableName", notSearched: "Its rows never outlast their transaction." },
+    {
+      belongsTo: "office",
+      internal: "id transactionId tableName",
+      notSearched: "Its rows never outlast their transaction.",
+    },
   ),
 }
