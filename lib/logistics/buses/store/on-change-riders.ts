@@ -26,6 +26,8 @@ const keptSeats = z.object({
   replaced: seats,
   /** Who was told of a change from one bus to another. */
   told: z.array(z.object({ id: z.string(), about: z.string() })).default([]),
+  /** Who was left without a bus. */
+  waiting: z.array(z.string()).default([]),
 })
 
 const nameOf = ({ after }: Change, id: string): string => listedAs(after.participants, id)?.name ?? ""
@@ -94,7 +96,7 @@ function offerLine(change: Change, id: string, offers: readonly Offer[]): { line
   )
   if (!offer)
     return {
-      line: { key, choice, tone: "open", words: say((t) => t(best ? "onChange.open" : "onChange.full", { name })) },
+      line: { key, choice, tone: "warning", words: say((t) => t(best ? "onChange.open" : "onChange.full", { name })) },
     }
   return { line: { key, choice, words: ridesWords(change, name, offer) }, offer }
 }
@@ -162,10 +164,12 @@ export const riders: Responder = {
       const losing = leadersTold(change, subjectId, before, "changes")
       ofParty.push(...losing.filter(({ id }) => gaining.every((other) => other.id !== id)), ...gaining)
     }
+    const waiting: string[] = []
     for (const id of newlyWithoutBus(before, after)) {
       const { line, offer } = offerLine(change, id, offersFor(id, withSeats(buses, put, drop), after, context))
       lines.push(line)
       if (offer) notices.push(...take(id, offer))
+      else waiting.push(id)
     }
     const overwritten = new Set(put.map(seatKey))
     return {
@@ -178,6 +182,7 @@ export const riders: Responder = {
           put: stored,
           replaced: [...new Set([...drop, ...buses.seats.filter((seat) => overwritten.has(seatKey(seat)))])],
           told: ofParty.map(({ id, about }) => ({ id, about })),
+          waiting: waiting.map(applying.idOf),
         })
       },
     }
@@ -199,5 +204,19 @@ export const riders: Responder = {
     await writeSeats(undoing, back, unchanged)
     const words = say((t) => t("onChange.seatsBack"))
     return accept({ lines: [{ key: "back", words }], told: heard.map((line) => ({ ...line, words })) })
+  },
+  async progress(kept, tx) {
+    const id = { in: keptSeats.safeParse(kept).data?.waiting ?? [] }
+    const people = await tx.participation.findMany({
+      where: { id },
+      select: { id: true, person: { select: { name: true } } },
+    })
+    const where = { participationId: id }
+    const seated = [...(await tx.busRider.findMany({ where })), ...(await tx.rideChoice.findMany({ where }))]
+    return people.map(({ id: own, person: { name } }) => ({
+      key: `bus ${own}`,
+      words: say((t) => t("onChange.toSeat", { name })),
+      done: seated.some(({ participationId }) => participationId === own),
+    }))
   },
 }

@@ -20,6 +20,8 @@ import { leaderView } from "@/lib/logistics/buses/store/leader"
 import { adoptRiders, seatRiders } from "@/lib/logistics/buses/store/riders"
 import { db, inTransaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
+import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
@@ -173,6 +175,21 @@ test("a late change seats a newcomer, frees an absent person's seat, replaces a 
     data: { name: "云溪宾馆" },
   })
   expect(saidBy((await preview(moved)).lines, "buses.runs")[1]).toContain("与班车的上车地点相同")
+})
+
+test("a newcomer for whom no bus has room stays open on the page of the change until they are seated", async () => {
+  const { eventId, organiser, asked, confirm, event } = await withBuses()
+  const joins = (name: string) => asked({ what: "joins", name, category: "DEPUTY" })
+  accepted(await confirm(joins("韩雪梅")))
+  const { changeId } = accepted(await confirm(joins("马淑平")))
+  const ticks = async () => {
+    const [change] = (await changesOf(organiser, eventId, changeId)).changes
+    return (await progressOf(event, change)).filter(({ page }) => page === "buses").map(({ done }) => done)
+  }
+  expect(await ticks()).toEqual([false])
+  const { id } = await db().participation.findFirstOrThrow({ where: { eventId, person: { name: "马淑平" } } })
+  accepted(await seatRiders(organiser, { eventId, participationIds: [id], meetingId: null, to: "ownWay" }, now))
+  expect(await ticks()).toEqual([true])
 })
 
 test("a vehicle of the fleet is held for its runs, refused while it is taken, and follows its meeting", async () => {
