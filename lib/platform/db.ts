@@ -90,9 +90,14 @@ class RefusedInTransaction extends Error {
 
 const lastChecks = new WeakMap<Tx, (() => Promise<Outcome<null>>)[]>()
 
-/** Has `inTransaction` ask `check` when the work is done. Its refusal rolls all back, and is returned in place of the work's outcome. */
+/**
+ * Has `inTransaction` ask `check` when the work is done. Its refusal rolls all back, and is returned in place of the work's outcome.
+ * A check may add another.
+ */
 export function beforeCommit(tx: Tx, check: () => Promise<Outcome<null>>): void {
-  lastChecks.set(tx, [...(lastChecks.get(tx) ?? []), check])
+  const checks = lastChecks.get(tx) ?? []
+  checks.push(check)
+  lastChecks.set(tx, checks)
 }
 
 /** How often work is begun when the database ends it in the middle. */

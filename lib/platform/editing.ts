@@ -1,8 +1,10 @@
 import { AsyncLocalStorage } from "node:async_hooks"
 import type { Consequences, Edited, Editing, Question } from "@/lib/kernel/editing"
 import { fingerprint } from "@/lib/kernel/fingerprint"
-import { refuse } from "@/lib/kernel/outcome"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { NotSaved } from "@/lib/kernel/saving"
+import { beforeCommit, type Tx } from "./db"
 
 type Edit = Editing & { wrote?: [number, number] }
 const edits = new AsyncLocalStorage<Edit>()
@@ -44,9 +46,33 @@ export async function asEdit<O extends object>(
   }
 }
 
-/** Holds a save up until its user has agreed to these consequences. Programs and commands are not asked. */
-export function askFirst(parts: Consequences["parts"]): void {
+const toAsk = new WeakMap<Tx, Consequences["parts"]>()
+
+/** Parts with the same heading stand together, and a line is said once. */
+const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
+  [...groupedBy(parts, ({ title }) => JSON.stringify(title)).values()].map((alike) => ({
+    title: alike[0]?.title ?? {},
+    lines: [...new Map(alike.flatMap(({ lines }) => lines).map((line) => [JSON.stringify(line), line])).values()],
+  }))
+
+/**
+ * Holds a save up until its user has agreed to these consequences. They are asked once, when all of the transaction is known.
+ * Programs, commands and phones are not asked.
+ */
+export function askFirst(tx: Tx, parts: Consequences["parts"]): void {
   const edit = edits.getStore()
-  const digest = fingerprint(JSON.stringify(parts))
-  if (edit && parts.length > 0 && edit.agreed !== digest) throw new HeldUp({ consequences: { digest, parts } })
+  if (!edit || parts.length === 0) return
+  const ask = async (): Promise<Outcome<null>> => {
+    const all = merged(toAsk.get(tx) ?? [])
+    const digest = fingerprint(JSON.stringify(all))
+    if (edit.agreed !== digest) throw new HeldUp({ consequences: { digest, parts: all } })
+    return accept(null)
+  }
+  // It goes to the end of the line, because what else runs before the commit may have consequences too.
+  if (!toAsk.has(tx))
+    beforeCommit(tx, async () => {
+      beforeCommit(tx, ask)
+      return accept(null)
+    })
+  toAsk.set(tx, [...(toAsk.get(tx) ?? []), ...parts])
 }

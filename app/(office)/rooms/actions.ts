@@ -38,6 +38,7 @@ import { extendBooking } from "@/lib/schedule/bookings/store/extend"
 import { createSeries } from "@/lib/schedule/bookings/store/series"
 import { updateBooking } from "@/lib/schedule/bookings/store/update"
 import { updateSeries } from "@/lib/schedule/bookings/store/update-series"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { finderWeek } from "./finder-week"
 
 /** The form leads on to the board, so it is not read again. */
@@ -106,11 +107,17 @@ export const createClosureAction = formAction(
   () => refresh(),
 )
 export const removeClosureAction = formAction("block.delete", removeHoldInput, removeClosure, () => refresh())
-export const createAppointmentAction = formAction("appointment.create", appointmentInput, createAppointment, () =>
-  refresh(),
+export const createAppointmentAction = formAction(
+  "appointment.create",
+  appointmentInput,
+  followingAbsences(createAppointment),
+  () => refresh(),
 )
-export const removeAppointmentAction = formAction("appointment.delete", removeHoldInput, removeAppointment, () =>
-  refresh(),
+export const removeAppointmentAction = formAction(
+  "appointment.delete",
+  removeHoldInput,
+  followingAbsences(removeAppointment),
+  () => refresh(),
 )
 
 export const askForRoomAction = formAction(

@@ -1,5 +1,5 @@
 import { useTranslations } from "next-intl"
-import { ActionButton } from "@/components/ui/action-form"
+import { TellingButton } from "@/components/core/notices/telling"
 import { Badge, type Tone } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
@@ -54,7 +54,7 @@ export function WaitingPanel({ items, showsAll, now, zone, locale }: Props) {
                 </span>
               </span>
               {press ? (
-                <ActionButton
+                <TellingButton
                   size="sm"
                   label={button}
                   about={sentence}

@@ -39,14 +39,20 @@ import { arrangeStop, markStop, pickPeople, shareOutRound, undoPlan } from "@/li
 import { deleteTeam, saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, deleteVeteran, saveVeteran, setOnRoll } from "@/lib/veterans/store/veterans"
 import { deleteWish, finishWish, saveWish } from "@/lib/veterans/store/wishes"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 
 export const setUpRollAction = timedAction("veterans.set_up", setUpRollInput, setUpRoll, refresh)
 export const saveVeteranAction = timedAction("veterans.save", veteranInput, saveVeteran, refresh)
 export const addKnownVeteransAction = timedAction("veterans.add_known", knownVeteransInput, addKnownVeterans, refresh)
 export const setOnRollAction = timedAction("veterans.on_roll", onRollInput, setOnRoll, refresh)
 export const deleteVeteranAction = timedAction("veterans.delete", oneVeteranInput, deleteVeteran)
-export const recordDeathAction = timedAction("veterans.death", deathInput, recordDeath, refresh)
-export const takeBackDeathAction = timedAction("veterans.death_undo", oneVeteranInput, takeBackDeath, refresh)
+export const recordDeathAction = timedAction("veterans.death", deathInput, followingAbsences(recordDeath), refresh)
+export const takeBackDeathAction = timedAction(
+  "veterans.death_undo",
+  oneVeteranInput,
+  followingAbsences(takeBackDeath),
+  refresh,
+)
 
 export const healthReadersAction = timedAction(
   "veterans.health_readers",

@@ -5,6 +5,7 @@ import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { copyEvent } from "@/lib/workflows/event-file/store/import"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import {
   adoptInput,
   followLineInput,
@@ -24,7 +25,7 @@ export const tickYearLineAction = timedAction("year.tick_line", tickInput, tickL
 export const makeYearLineAction = timedAction(
   "year.make_line",
   oneLineInput,
-  (actor, input, now) => makeLine(actor, input, now, copyEvent),
+  followingAbsences((actor, input, now) => makeLine(actor, input, now, copyEvent)),
   refresh,
 )
 export const followYearLineAction = timedAction("year.follow_line", followLineInput, followLine, refresh)

@@ -22,9 +22,11 @@ export type AppointmentAct = Act<{
   to: string
   tentative: boolean
   confidential: boolean
+  absent: boolean
+  approvedBy: string
 }>
 
-/** The form for an appointment of a person, tentative or certain. */
+/** The form for an appointment of a person, tentative or certain, or for their absence. */
 export function AppointmentForm({
   venues,
   person: given,
@@ -37,12 +39,17 @@ export function AppointmentForm({
   create: AppointmentAct
 }) {
   const t = useTranslations("bookings")
-  const empty = { title: "", note: "", venueId: "", day, from: "08:30", endDay: "", to: "11:30" }
+  const empty = { title: "", note: "", venueId: "", day, from: "08:30", endDay: "", to: "11:30", approvedBy: "" }
   const [person, setPerson] = useState<Candidate | null>(given)
   const [fields, setFields] = useState(empty)
   const [tentative, setTentative] = useState(false)
   const [confidential, setConfidential] = useState(false)
-  const { run, busy } = useAction(create, { done: t("appointments.done"), onDone: () => setFields(empty) })
+  const [absent, setAbsent] = useState(false)
+  const reset = (): void => {
+    setFields(empty)
+    setAbsent(false)
+  }
+  const { run, busy } = useAction(create, { done: t("appointments.done"), onDone: reset })
   const change = (some: Partial<typeof fields>) => setFields((before) => ({ ...before, ...some }))
   const ready =
     person !== null && fields.title.trim() !== "" && fields.day !== "" && fields.from !== "" && fields.to !== ""
@@ -53,7 +60,7 @@ export function AppointmentForm({
       onSubmit={(event) => {
         event.preventDefault()
         if (!ready || !person) return
-        void run({ ...fields, personId: person.id, venueId: fields.venueId || null, tentative, confidential })
+        void run({ ...fields, personId: person.id, venueId: fields.venueId || null, tentative, confidential, absent })
       }}
     >
       <div className="grid gap-3 sm:grid-cols-2">
@@ -93,10 +100,25 @@ export function AppointmentForm({
           onChange={(event) => change({ note: event.target.value })}
         />
       </div>
+      <CheckField
+        label={t("appointments.absent")}
+        checked={absent}
+        onChange={(event) => setAbsent(event.target.checked)}
+      />
+      {absent ? (
+        <TextField
+          label={t("appointments.approvedBy")}
+          hint={t("appointments.approvedByHint")}
+          value={fields.approvedBy}
+          maxLength={40}
+          onChange={(event) => change({ approvedBy: event.target.value })}
+        />
+      ) : null}
       <div className="flex flex-wrap gap-x-5">
         <CheckField
           label={t("fields.tentative")}
-          checked={tentative}
+          checked={tentative && !absent}
+          disabled={absent}
           onChange={(event) => setTentative(event.target.checked)}
         />
         <CheckField

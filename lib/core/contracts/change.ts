@@ -3,7 +3,7 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import type { PresenceScope } from "@/lib/core/presence/rules/scope"
-import type { UserActor } from "@/lib/kernel/actor"
+import type { Actor } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Worded } from "@/lib/kernel/worded"
@@ -94,7 +94,7 @@ export type Told = {
 }
 
 /** The transaction of a change, or of its undo. The event is locked, and the actor runs it. */
-export type Writing = { readonly tx: Tx; readonly actor: UserActor; readonly event: EventHead; readonly now: Date }
+export type Writing = { readonly tx: Tx; readonly actor: Actor; readonly event: EventHead; readonly now: Date }
 
 export type Applying = Writing & {
   /** The stored id of a person in `Change.after`. */
@@ -138,6 +138,8 @@ export type Responder = {
   readonly answer: (change: Change, tx: Tx) => Promise<Answer>
   /** Runs while the rest of the change still stands. Its own `kept` is for `progress`. */
   readonly undo?: (undoing: Undoing, kept: unknown) => Promise<Outcome<Said & { readonly kept?: unknown }>>
+  /** The names of those who were told at once and whom no message reaches, from what `apply` has kept. */
+  readonly toCall?: (kept: unknown) => readonly string[]
   readonly progress?: (kept: unknown, tx: Tx) => Promise<FollowUp[]>
 }
 

@@ -7,6 +7,9 @@ export const AS_PUBLISHED = "PUBLISHED"
 /** The `cause` of what a car's trip holds. The `role` of a rider's hold is the id of the meeting that the ride serves, if any. */
 export const TRIP = "TRIP"
 
+/** The `role` of an appointment during which its person is absent from the office, as on a sick day. */
+export const ABSENT = "ABSENT"
+
 /** The `cause` of a person's time that another office has. `title` names that office, and `createdAt` says when it was true. */
 export const NEIGHBOUR = "NEIGHBOUR"
 

@@ -123,6 +123,10 @@ export const appointmentInput = z.object({
   to: clockTime,
   tentative: z.boolean().default(false),
   confidential: z.boolean().default(false),
+  /** The person is absent from the office, and not only busy. That is never tentative. */
+  absent: z.boolean().default(false),
+  /** Who has approved the absence; "" = the user, where the rules for leave allow that. */
+  approvedBy: z.string().trim().max(40).default(""),
 })
 export type AppointmentFields = z.output<typeof appointmentInput>
 export const removeHoldInput = z.object({ holdId: idInput })

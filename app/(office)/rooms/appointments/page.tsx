@@ -60,6 +60,7 @@ export default async function AppointmentsPage({
             to: appointment.to,
             about: [appointment.venueName, appointment.note, appointment.createdByName],
             marks: [
+              appointment.absent ? t("appointments.leave.title") : "",
               appointment.tentative ? t("appointments.tentative") : "",
               appointment.confidential ? t("status.confidential") : "",
             ],

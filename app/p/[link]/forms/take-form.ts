@@ -1,6 +1,7 @@
 import { answerForm } from "@/app/_link/answer-form"
 import { gonePage } from "@/app/_link/document"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { FORMS, PAGE_OF_FORM } from "./forms"
 
 /**
@@ -16,7 +17,7 @@ export async function takeForm(
   const take = FORMS.get(form)
   const delegate = take && (await delegateByToken(link))
   if (!take || !delegate) return gonePage()
-  return answerForm(request, await take(delegate, await fields()), {
+  return answerForm(request, await followingAbsences(take)(delegate, await fields()), {
     next: (done) => `/p/${link}${page}said=${done}`,
     back: ({ code }) => `/p/${link}${page}refused=${code}`,
   })

@@ -13,6 +13,7 @@ import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
@@ -50,6 +51,7 @@ const keptRequests = z.array(
     riderIds: z.array(z.string()).readonly(),
     payer: z.object({ kind: z.enum(["person", "unit", "event"]), id: z.string() }).nullable(),
     vehicles: z.array(z.object({ leg: z.enum(LEGS), vehicleId: z.string() })),
+    toCall: z.array(z.string()).default([]),
   }),
 )
 
@@ -58,7 +60,7 @@ type Step = {
   readonly line: AnswerLine
   readonly told: readonly Told[]
   /** Null: the request stays as it is. */
-  readonly run: ((writing: Applying) => Promise<Outcome<unknown>>) | null
+  readonly run: ((writing: Applying) => Promise<Outcome<{ toCall: string[] }>>) | null
 }
 
 const listedRiders = ({ before, atOnce }: Change, { riderIds }: CarRequest) =>
@@ -97,13 +99,13 @@ async function following(change: Change, request: CarRequest, tx: Tx): Promise<S
   const words = say((t, locale) =>
     t(`change.${outcome}`, { who, when: dayAndTime(fromMinutes(after.at), change.event.zone, locale) }),
   )
-  const listed = listedRiders(change, request)
-  const untold = listed.map(({ personId }) => personId)
+  const riders = listedRiders(change, request)
+  const untold = riders.map(({ personId }) => personId)
   return [
     {
       request,
       line: { key, words, ...(loses ? { tone: "warning" as const } : {}) },
-      told: listed.map(({ id }) => ({ id, words, about: `car ${key}` })),
+      told: riders.map(({ id }) => ({ id, words, about: `car ${key}` })),
       run: ({ tx: writing, actor, now }) => followSlot(writing, actor, { request, slot, untold }, now),
     },
   ]
@@ -140,7 +142,7 @@ function withoutAbsent(change: Change, { person, substitute }: Absence, request:
   })
   const run: Step["run"] = async ({ tx, actor, now, idOf }) => {
     const other = substitute && (await tx.participation.findUnique({ where: { id: idOf(substitute.id) } }))
-    const untold = [person.personId, ...(other ? [other.personId] : [])]
+    const untold = change.atOnce ? [] : [person.personId, ...(other ? [other.personId] : [])]
     const left = await withoutRider(
       tx,
       actor,
@@ -148,20 +150,20 @@ function withoutAbsent(change: Change, { person, substitute }: Absence, request:
       { personId: person.personId, substituteId: other?.personId, untold },
       now,
     )
-    return left.ok || left.refusal.code !== "car_request_driven" ? left : accept(null)
+    return left.ok || left.refusal.code !== "car_request_driven" ? left : accept({ toCall: [] })
   }
   const lines = [person, ...(substitute ? [substitute] : [])].map(({ id }) => ({
     id,
     words,
     about: `car ${request.id}`,
   }))
-  return { request, line: { key: request.id, words }, told: lines, run }
+  return { request, line: { key: request.id, words }, told: change.atOnce ? [] : lines, run }
 }
 
 /** Gives a request its old times and riders back, and its old vehicles where they are free. False when it has no car again. */
 async function restore(
   { tx, actor, now }: Writing,
-  { vehicles, ...old }: z.output<typeof keptRequests>[number],
+  { vehicles, toCall: _, ...old }: z.output<typeof keptRequests>[number],
 ): Promise<boolean> {
   if (!(await changeRequest(tx, actor, old, now)).ok) return false
   const request = await requestById(tx, old.requestId)
@@ -197,20 +199,24 @@ const rides: Responder = {
         if (changing.length === 0) return accept([])
         await lockCars(applying.tx)
         const before = await servedRequests(applying.tx, { id: { in: changing.map(({ id }) => id) } })
-        for (const { run } of changing) {
+        const toCall = new Map<string, string[]>()
+        for (const { id, run } of changing) {
           const done = await run(applying)
           if (!done.ok) return done
+          toCall.set(id, done.value.toCall)
         }
         return accept(
           before.filter(isLive).map((request) => ({
             ...pick(request, ["at", "backAt", "toId", "originKey", "riderIds", "payer"]),
             requestId: request.id,
             vehicles: request.rides.map(({ leg, vehicleId }) => ({ leg, vehicleId })),
+            toCall: toCall.get(request.id) ?? [],
           })),
         )
       },
     }
   },
+  toCall: (kept) => keptRequests.parse(kept ?? []).flatMap(({ toCall }) => toCall),
   async undo(undoing, kept) {
     const lines: AnswerLine[] = []
     for (const old of keptRequests.parse(kept ?? [])) {
@@ -220,7 +226,9 @@ const rides: Responder = {
       const words = say((t) => t(isWhole ? "change.restored" : "change.restoredWithoutCar", { who: whoOf(request) }))
       lines.push({ key: old.requestId, words, ...(isWhole ? {} : { tone: "warning" as const }) })
     }
-    return accept({ lines })
+    const names = [...new Set(rides.toCall?.(kept))]
+    const calls = say((t, locale) => t("toCall", { names: listed(names, locale) }))
+    return accept({ lines: names.length > 0 ? [...lines, { key: "toCall", tone: "warning", words: calls }] : lines })
   },
 }
 

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { ABSENT } from "@/lib/core/holds/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { inOrderOfRank } from "@/lib/core/rank/rules/order"
@@ -72,9 +73,21 @@ const tidied = (wish: Wish): Wish => ({
   backAt: wish.shape === "ONE_WAY" ? null : wish.backAt,
 })
 
+/** A new rider whose absence from the office covers the start of the ride. */
+async function absentRider(
+  tx: Tx,
+  { riderIds, at }: Wish,
+  aboard: readonly string[],
+): Promise<{ name: string } | null> {
+  const subjectId = { in: riderIds.filter((id) => !aboard.includes(id)) }
+  const during = { from: { lte: fromMinutes(at) }, to: { gt: fromMinutes(at) } }
+  const hold = await tx.occupancy.findFirst({ where: { subjectKind: "PERSON", subjectId, role: ABSENT, ...during } })
+  return hold && tx.person.findUnique({ where: { id: hold.subjectId }, select: { name: true } })
+}
+
 /**
  * Checks a wish. Its value says whether it needs approval, and has the reason for a holiday: the purpose, unless one is given.
- * Nobody who has died gets on; `aboard` are those who ride already.
+ * Nobody who has died or is absent then gets on; `aboard` are those who ride already.
  */
 async function checked(
   tx: Tx,
@@ -94,6 +107,8 @@ async function checked(
     select: { name: true },
   })
   if (dead) return refuse({ code: "car_rider_dead", name: dead.name })
+  const absent = await absentRider(tx, wish, aboard)
+  if (absent) return refuse({ code: "car_rider_absent", name: absent.name })
   const office = await officeSettingsOf(tx)
   const onHoliday = [wish.at, wish.backAt ?? wish.at].some((minute) => isHoliday(dayIn(office, minute), office.ownDays))
   const holidayReason = onHoliday ? wish.holidayReason || wish.purpose : ""
@@ -114,7 +129,7 @@ const audited = (request: CarRequest) => ({
 })
 export const requestSubject = (request: CarRequest) => ({ kind: "car_request", id: request.id, title: whoOf(request) })
 
-/** Makes a request, which waits for the approver where the office's rule or a holiday wants it. Refuses as `wishRefusal`, and car_rider_dead. */
+/** Makes a request, which waits for the approver where the office's rule or a holiday wants it. Refuses as `wishRefusal`, car_rider_dead and car_rider_absent. */
 export async function makeRequest(
   tx: Tx,
   actor: Actor,

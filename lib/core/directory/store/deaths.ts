@@ -1,7 +1,11 @@
 import { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { absenceListener, type Places } from "@/lib/core/contracts/absences"
+import { OFFICE_ID } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
-import type { Tx } from "@/lib/platform/db"
+import { accept } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
+import { beforeCommit, type Tx } from "@/lib/platform/db"
 
 type Named = { readonly personId: string; readonly name: string }
 
@@ -25,6 +29,15 @@ async function restoreMemberships(tx: Tx, personId: string): Promise<void> {
   }
 }
 
+/** The person's place in each event that had not ended before this day. */
+async function placesFrom(tx: Tx, personId: string, day: string): Promise<Places[]> {
+  const rows = await tx.participation.findMany({
+    where: { personId, event: { archivedAt: null, endsOn: { gte: day }, id: { not: OFFICE_ID } } },
+    orderBy: { eventId: "asc" },
+  })
+  return rows.map(({ id, eventId }) => ({ eventId, ids: [id] }))
+}
+
 /** Enters a death, or corrects its day, and ends the person's memberships with it. Callers check the right. */
 export async function writeDeath(tx: Tx, actor: Actor, { personId, name }: Named, day: string): Promise<void> {
   await raiseDrafts(tx, personId)
@@ -34,6 +47,13 @@ export async function writeDeath(tx: Tx, actor: Actor, { personId, name }: Named
   })
   for (const { id, fromDay } of members)
     await tx.bodyMember.update({ where: { id }, data: { untilDay: fromDay > day ? fromDay : day } })
+  // Last, because the caller settles the rides of the household in its own way.
+  if ((await tx.death.count({ where: { personId } })) === 0)
+    beforeCommit(tx, async () => {
+      for (const places of await placesFrom(tx, personId, day))
+        await absenceListener()?.peopleGo({ tx, actor, now: clock.now() }, places)
+      return accept(null)
+    })
   const data = { day, ended: endedMemberships.parse(members) }
   await tx.death.upsert({ where: { personId }, create: { ...data, personId }, update: data })
   const subject = { kind: "person", id: personId, title: name }
@@ -45,6 +65,8 @@ export async function removeDeath(tx: Tx, actor: Actor, { personId, name }: Name
   await raiseDrafts(tx, personId)
   await restoreMemberships(tx, personId)
   await tx.death.deleteMany({ where: { personId } })
+  for (const places of await placesFrom(tx, personId, ""))
+    await absenceListener()?.peopleReturned({ tx, actor, now: clock.now() }, places)
   const subject = { kind: "person", id: personId, title: name }
   await writeAudit(tx, actor, { action: "directory.death_undo", subject })
 }

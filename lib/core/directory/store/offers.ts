@@ -1,13 +1,14 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { openDraft } from "@/lib/core/events/store/draft"
+import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import type { ParticipantPatch } from "@/lib/core/people/schema"
 import { patchPeople } from "@/lib/core/people/store/edit"
 import { removeParticipants } from "@/lib/core/people/store/remove"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { inTransaction, type Tx } from "@/lib/platform/db"
+import type { Tx } from "@/lib/platform/db"
 import { type EventOffer, openOffers } from "../queries/offers"
 import { placeInEvent } from "../rules/offers"
 import type { settleOffersInput } from "../schema/inputs"
@@ -63,7 +64,7 @@ async function takeOffers(
  * Refuses `offers_changed` when one that was shown is no longer open.
  */
 export const settleOffers = (actor: Actor, { eventId, shown, accepted }: z.output<typeof settleOffersInput>) =>
-  inTransaction<Outcome<{ taken: number }>>(async (tx) => {
+  ledgerTransaction(async (tx): Promise<Outcome<{ taken: number }>> => {
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
     const { event } = opened.value

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { absenceListener } from "@/lib/core/contracts/absences"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
@@ -51,34 +52,43 @@ type Request = NonNullable<Awaited<ReturnType<typeof requestRow>>>
 export const decidePresence = (
   actor: Actor,
   presenceId: string,
-  { decision, note, decidedBy = "" }: Decided,
+  decided: Decided,
   now: Date,
 ): Promise<Outcome<{ eventId: string }, DecideRefusal>> =>
-  inTransaction<Outcome<{ eventId: string }, DecideRefusal>>(async (tx) => {
-    const seen = await requestRow(tx, presenceId)
-    const access = seen && (await eventFor(actor, seen.participation.eventId, tx))
-    if (!seen || !access) return refuse({ code: "no_such_leave" })
-    if (!mayDecidePresence(actor, access.membership)) return refuse({ code: "not_allowed" })
-    const { event } = access
-    await lockPresence(tx, event.id, seen.participationId)
-    // It may have been taken back meanwhile.
-    const row = await requestRow(tx, presenceId)
-    if (!row) return refuse({ code: "no_such_leave" })
-    const isEntered = decidedBy !== "" && decidedBy !== actor.name
-    if (event.settings.leaveNeedsSecondPerson && row.saidById === actorId(actor) && !isEntered)
-      return refuse({ code: "entered_by_yourself" })
-    if (decision === "REFUSED" && note === "") return refuse({ code: "refusal_needs_reason" })
-    const { approver, awaitsHead } = (await leaveMarks(event, tx)).get(row.id) ?? {}
-    if (decision === "APPROVED" && awaitsHead) return refuse({ code: "leave_needs_head" })
-    // What the approver entered for somebody needs a second person all the same.
-    const isApprover = isEntered ? approver?.name === decidedBy : approver?.id === actorId(actor)
-    if (decision === "APPROVED" && approver && !isApprover && approver.id !== row.saidById)
-      return refuse({ code: "leave_needs_approver", name: approver.name })
-    const isSame = row.decision === decision && row.decisionNote === note
-    if (isSame && (!isEntered || row.decidedByName === decidedBy)) return accept({ eventId: event.id })
-    const own = decision === "APPROVED" ? await checkOwnLeave(tx, actor, row.participation, decidedBy) : accept({})
-    return own.ok ? writeDecision(tx, actor, event, row, { decision, note, decidedBy, ...own.value }, now) : own
-  })
+  inTransaction((tx) => decidePresenceIn(tx, actor, presenceId, decided, now))
+
+/** The same in the caller's transaction. If it refuses to decide on leave, it has written nothing. */
+export async function decidePresenceIn(
+  tx: Tx,
+  actor: Actor,
+  presenceId: string,
+  { decision, note, decidedBy = "" }: Decided,
+  now: Date,
+): Promise<Outcome<{ eventId: string }, DecideRefusal>> {
+  const seen = await requestRow(tx, presenceId)
+  const access = seen && (await eventFor(actor, seen.participation.eventId, tx))
+  if (!seen || !access) return refuse({ code: "no_such_leave" })
+  if (!mayDecidePresence(actor, access.membership)) return refuse({ code: "not_allowed" })
+  const { event } = access
+  await lockPresence(tx, event.id, seen.participationId)
+  // It may have been taken back meanwhile.
+  const row = await requestRow(tx, presenceId)
+  if (!row) return refuse({ code: "no_such_leave" })
+  const isEntered = decidedBy !== "" && decidedBy !== actor.name
+  if (event.settings.leaveNeedsSecondPerson && row.saidById === actorId(actor) && !isEntered)
+    return refuse({ code: "entered_by_yourself" })
+  if (decision === "REFUSED" && note === "") return refuse({ code: "refusal_needs_reason" })
+  const { approver, awaitsHead } = (await leaveMarks(event, tx)).get(row.id) ?? {}
+  if (decision === "APPROVED" && awaitsHead) return refuse({ code: "leave_needs_head" })
+  // What the approver entered for somebody needs a second person all the same.
+  const isApprover = isEntered ? approver?.name === decidedBy : approver?.id === actorId(actor)
+  if (decision === "APPROVED" && approver && !isApprover && approver.id !== row.saidById)
+    return refuse({ code: "leave_needs_approver", name: approver.name })
+  const isSame = row.decision === decision && row.decisionNote === note
+  if (isSame && (!isEntered || row.decidedByName === decidedBy)) return accept({ eventId: event.id })
+  const own = decision === "APPROVED" ? await checkOwnLeave(tx, actor, row.participation, decidedBy) : accept({})
+  return own.ok ? writeDecision(tx, actor, event, row, { decision, note, decidedBy, ...own.value }, now) : own
+}
 
 /** Writes a decision and tells the person. Callers have locked the person and checked who may. */
 export async function writeDecision(
@@ -89,6 +99,9 @@ export async function writeDecision(
   { decision, note, decidedBy, selfApproved = false }: Decided & { readonly selfApproved?: boolean },
   now: Date,
 ): Promise<Outcome<{ eventId: string }, ValueRefusal>> {
+  const wasAway = isAway(receiptStateOf(row))
+  const willBeAway = isAway(receiptStateOf({ ...row, decision }))
+  if (wasAway && !willBeAway) await absenceListener()?.leaveEnds({ tx, actor, now }, row.id)
   const substitute = await substituteAfter(tx, actor, row, decision)
   if (!substitute.ok) return substitute
   const decidedByName = decidedBy || actor.name
@@ -97,7 +110,8 @@ export async function writeDecision(
   const substituteId = substitute.value
   await tx.presence.update({ where: { id: row.id }, data: { decision, decisionNote: note, substituteId, ...by } })
   if (row.substituteId !== null && substituteId === null) await removeSubstitute(tx, row.substituteId)
-  if (isAway(receiptStateOf(row)) !== isAway(receiptStateOf({ ...row, decision }))) await raiseDraft(tx, event.id)
+  if (wasAway !== willBeAway) await raiseDraft(tx, event.id)
+  if (!wasAway && willBeAway) await absenceListener()?.leaveBegan({ tx, actor, now }, row.id)
   const { participationId, participation } = row
   const about = { participationId, note, requestId: row.id }
   await tellDecision(tx, event, { ...about, body: wordsOf(row, decision, event.zone) }, now)

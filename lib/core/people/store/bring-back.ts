@@ -1,8 +1,10 @@
 import { writeAudits } from "@/lib/core/audit/store"
+import { absenceListener } from "@/lib/core/contracts/absences"
 import { deletedFrom, type RemovedRows } from "@/lib/core/undo-steps/schema/removed"
 import { restoreRows } from "@/lib/core/undo-steps/store/restore-rows"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { participantInput } from "../schema"
 import type { PersonChange } from "../schema/step"
@@ -39,8 +41,9 @@ export async function bringBack(
     await tx.participation.create({ data: { id, eventId, personId, groupId, ...participationData(values) } })
   }
   await restoreRows(tx, removed)
+  const ids = people.map(({ id }) => id)
   // A substitute cannot come back without the person they stand for.
-  if ((await tx.participation.count({ where: { id: { in: people.map(({ id }) => id) } } })) < people.length)
+  if ((await tx.participation.count({ where: { id: { in: ids } } })) < people.length)
     return refuse({ code: "no_such_person" })
   const records = people.map(({ id, name, after }) => ({
     eventId,
@@ -49,5 +52,6 @@ export async function bringBack(
     after,
   }))
   await writeAudits(tx, actor, records)
+  await absenceListener()?.peopleReturned({ tx, actor, now: clock.now() }, { eventId, ids })
   return accept(null)
 }

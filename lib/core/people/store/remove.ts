@@ -1,9 +1,11 @@
 import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
+import { absenceListener } from "@/lib/core/contracts/absences"
 import { openDraft } from "@/lib/core/events/store/draft"
 import { unusedPersons } from "@/lib/core/events/store/unused-persons"
 import { removeRows } from "@/lib/core/undo-steps/store/remove-rows"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { groupedPeople } from "../queries/participants"
 import type { EditRefusal } from "./edit"
@@ -31,6 +33,7 @@ export async function removeParticipants(
   if (people.length === 0 || people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
   if ((await tx.register.count({ where: { eventId: input.eventId, memberIds: { hasSome: [...input.ids] } } })) > 0)
     return refuse({ code: "person_in_register" })
+  await absenceListener()?.peopleGo({ tx, actor, now: clock.now() }, input)
   await removeRows(tx, "Participation", input.ids)
   const personIds = people.map(({ personId }) => personId)
   const unused = (await unusedPersons(tx, personIds)).map(({ id }) => id)

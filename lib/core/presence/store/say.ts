@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { absenceListener } from "@/lib/core/contracts/absences"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { removeSubstitute } from "@/lib/core/people/store/substitute"
 import type { Presence } from "@/lib/generated/prisma/client"
@@ -59,7 +60,7 @@ export async function sayPresence(
     await tx.unitReply.updateMany({ where: { participationId, presenceId: before.id }, data: { presenceId: "" } })
     return accept({ eventId, presenceId: before.id, changed })
   }
-  if (before) await end(tx, eventId, before, now)
+  if (before) await end(tx, actor, eventId, before, now)
   const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
   const { id: presenceId } = await tx.presence.create({
     data: { participationId, ...about, ...receipt, ...by, seenVersion: input.seenVersion },
@@ -88,7 +89,7 @@ export async function endPresence(
   row: Row,
   now: Date,
 ): Promise<void> {
-  await end(tx, eventId, row, now)
+  await end(tx, actor, eventId, row, now)
   await writeAudit(tx, actor, {
     eventId,
     action: "presence.withdraw",
@@ -101,8 +102,26 @@ export async function endPresence(
  * The row is kept as history. After an approved absence the person has to be planned for again, so the draft gets a new
  * revision, and the substitute leaves the list.
  */
-async function end(tx: Tx, eventId: string, row: Row, now: Date): Promise<void> {
+async function end(tx: Tx, actor: Actor, eventId: string, row: Row, now: Date): Promise<void> {
+  const wasAway = isAway(receiptStateOf(row))
+  if (wasAway) await absenceListener()?.leaveEnds({ tx, actor, now }, row.id)
   await tx.presence.update({ where: { id: row.id }, data: { endedAt: now } })
-  if (isAway(receiptStateOf(row))) await raiseDraft(tx, eventId)
+  if (wasAway) await raiseDraft(tx, eventId)
   if (row.substituteId !== null) await removeSubstitute(tx, row.substituteId)
+}
+
+/** Runs `work`, for which those whom it enters are on leave from the whole event. Afterwards nothing is left of that leave. */
+export async function supposeAway(
+  tx: Tx,
+  actor: Actor,
+  now: Date,
+  work: (enter: (participationId: string) => Promise<void>) => Promise<void>,
+): Promise<void> {
+  const ids: string[] = []
+  const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
+  await work(async (participationId) => {
+    const data = { participationId, answer: "LEAVE", decision: "APPROVED", ...by } as const
+    ids.push((await tx.presence.create({ data, select: { id: true } })).id)
+  })
+  await tx.presence.deleteMany({ where: { id: { in: ids } } })
 }

@@ -54,8 +54,9 @@ export async function recordUndoStep(tx: Tx, actor: Actor, step: NewStep): Promi
   return { revision: row.revision, step: head }
 }
 
+/** What is kept of an absence stays as long as the absence does. */
 const sweep = (tx: Tx, eventId: string): Promise<number> => tx.$executeRaw`
-  DELETE FROM "Step" WHERE "eventId" = ${eventId} AND id <= (
+  DELETE FROM "Step" WHERE "eventId" = ${eventId} AND area <> 'absence' AND id <= (
     SELECT id FROM "Step" WHERE "eventId" = ${eventId} ORDER BY id DESC OFFSET ${KEPT} LIMIT 1)`
 
 /** Forgets the steps of a seating plan: it was deleted, or its seats are those of another hall. */

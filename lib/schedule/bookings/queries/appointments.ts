@@ -1,3 +1,4 @@
+import { ABSENT } from "@/lib/core/holds/schema"
 import { canEditVenues } from "@/lib/core/venues/queries/access"
 import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -15,6 +16,7 @@ export type AppointmentDto = {
   from: number
   to: number
   tentative: boolean
+  absent: boolean
   confidential: boolean
   createdByName: string
 }
@@ -63,6 +65,7 @@ export async function appointmentsFor(actor: Actor, from: number, to: number): P
         from: toMinutes(row.from),
         to: toMinutes(row.to),
         tentative: row.tentative,
+        absent: row.role === ABSENT,
         confidential: row.confidential,
         createdByName: row.createdByName,
       },

@@ -1,20 +1,24 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { ABSENT } from "@/lib/core/holds/schema"
 import { timeWords } from "@/lib/core/meetings/rules/summary"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
 import { inTransaction } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { mayKeepCalendarOf } from "../queries/person-right"
 import { spokenSlot } from "../rules/slot"
 import type { AppointmentFields, BookingRefusal } from "../schema"
+import { beginTimeAway, endTimeAway } from "./time-away"
 
 type AppointmentRefusal = BookingRefusal | { readonly code: "no_such_venue" }
 
 /**
  * Adds an appointment (另有安排) of a person, which counts in every event. It is never refused
- * because of a conflict; the checks report those. Refusals: no_such_person (also when the actor may not edit this
+ * because of a conflict; the checks report those. An absence is also leave from these events (time-away.ts).
+ * Refusals: no_such_person (also when the actor may not edit this
  * person), no_such_venue, and those of the slot.
  */
 export const createAppointment = (
@@ -31,7 +35,8 @@ export const createAppointment = (
       return refuse({ code: "no_such_venue" })
     const id = newId()
     const { from, to } = slot.value
-    const { title, note, venueId, tentative, confidential } = input
+    const { title, note, venueId, confidential, absent } = input
+    const tentative = input.tentative && !absent
     await tx.occupancy.createMany({
       data: [
         {
@@ -40,6 +45,7 @@ export const createAppointment = (
           cause: "APPOINTMENT",
           subjectKind: "PERSON",
           subjectId: input.personId,
+          role: absent ? ABSENT : "",
           exclusive: false,
           from: fromMinutes(from),
           to: fromMinutes(to),
@@ -56,8 +62,12 @@ export const createAppointment = (
     await writeAudit(tx, actor, {
       action: "appointment.create",
       subject: { kind: "appointment", id, title: person.name },
-      after: { title: confidential ? "" : title, time: timeWords(from, to, zone), tentative, confidential },
+      after: { title: confidential ? "" : title, time: timeWords(from, to, zone), tentative, confidential, absent },
     })
+    if (absent) {
+      const away = { id, personId: input.personId, from: fromMinutes(from), to: fromMinutes(to) }
+      await beginTimeAway({ tx, actor, now: clock.now() }, away, input)
+    }
     return accept({ id })
   })
 
@@ -78,5 +88,7 @@ export const removeAppointment = (actor: Actor, input: { holdId: string }): Prom
         time: timeWords(toMinutes(found.from), toMinutes(found.to), zone),
       },
     })
+    if (found.role === ABSENT)
+      await endTimeAway({ tx, actor, now: clock.now() }, { ...found, personId: found.subjectId })
     return accept(null)
   })

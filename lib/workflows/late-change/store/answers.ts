@@ -1,6 +1,7 @@
 import { z } from "zod"
 import type { AnswerLine, Applying, Writing } from "@/lib/core/contracts/change"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { callLines } from "@/lib/workflows/publishing/store/carry-out"
 import { type GivenAnswer, RESPONDERS } from "../queries/answers"
 import { PROBLEMS } from "../rules/problems"
 import { cardsToMove } from "../rules/touched"
@@ -34,7 +35,8 @@ export async function applyAnswers(applying: Applying, given: readonly GivenAnsw
   for (const { by, title, lines, told = [], apply } of given) {
     const applied = apply ? await apply(applying) : accept(null)
     if (!applied.ok) return applied
-    done.answers.push({ by, title, ...stored(lines, applied.value) })
+    const calls = callLines(RESPONDERS.get(by)?.toCall?.(applied.value) ?? [])
+    done.answers.push({ by, title, ...stored([...lines, ...calls], applied.value) })
     done.told.push(...told.map((line) => ({ ...line, id: applying.idOf(line.id) })))
   }
   return accept(done)

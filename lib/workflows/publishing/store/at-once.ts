@@ -1,91 +1,111 @@
 import { z } from "zod"
-import type { Answer, Change, Writing } from "@/lib/core/contracts/change"
+import type { Change, Writing } from "@/lib/core/contracts/change"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
+import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { openMeetings } from "@/lib/core/meetings/store/open"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
-import type { UserActor } from "@/lib/kernel/actor"
+import type { Actor, UserActor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
+import { carryOut, type NamedAnswer } from "./carry-out"
 
-// Most of what a meeting's change touches is in the draft, and follows when that is published. A car is not: it follows at once.
+// Most of what a meeting's change touches is in the draft. A car is not: it is freed at once, and follows a move when people hear of that.
 
 /** The transaction in which a meeting changes. */
 export type OfMeeting = {
   readonly tx: Tx
-  readonly actor: UserActor
+  readonly actor: Actor
   readonly eventId: string
   readonly meetingId: string
   readonly now: Date
 }
-type Given = { readonly writing: Writing; readonly answers: readonly (Answer & { readonly by: string })[] }
+type Given = { readonly writing: Writing; readonly answers: readonly NamedAnswer[] }
 
 /** `atOnce` of Step.data: the meeting that the step has called off, and what each answer keeps for its undo. */
 const keptWithStep = z.object({
   atOnce: z.object({ meetingId: z.string(), kept: z.record(z.string(), z.unknown()) }).optional(),
 })
 
-/** Asks what follows if the meeting becomes as `supposed`. Writes nothing. */
-async function ask(
-  { tx, actor, eventId, meetingId, now }: OfMeeting,
-  supposed: Partial<MeetingPlan>,
-): Promise<Outcome<Given>> {
-  const opened = await openMeetings(tx, actor, eventId)
-  if (!opened.ok) return opened
-  const { event, meetings, roster, find } = opened.value
-  const writing = { tx, actor, event, now }
-  const meeting = find(meetingId)
-  if (!meeting) return accept({ writing, answers: [] })
-  const changed = { ...meeting, ...supposed }
-  const before = { meetings, participants: (await roster()).participants, presence: await presenceOf(eventId, tx) }
+/** Asks what follows from these meetings, as they will be. Writes nothing. */
+async function answersTo(writing: Writing, read: KnownPlan, moved: readonly MeetingPlan[]): Promise<Given> {
+  const { tx, event, now } = writing
+  const [first] = moved
+  if (!first) return { writing, answers: [] }
+  const { meetings } = read
+  const before = {
+    meetings,
+    participants: (await read.roster()).participants,
+    presence: await presenceOf(event.id, tx),
+  }
   const change: Change = {
     what: "time",
     atOnce: true,
     event,
     now,
-    subject: { id: meetingId, name: meeting.title },
+    subject: { id: first.id, name: first.title },
     before,
-    after: { ...before, meetings: meetings.map((other) => (other === meeting ? changed : other)) },
-    meetings: [changed],
-    moved: [changed],
+    after: { ...before, meetings: meetings.map((meeting) => moved.find(({ id }) => id === meeting.id) ?? meeting) },
+    meetings: moved,
+    moved,
     absence: null,
     renaming: null,
     lostRoom: null,
     cards: [],
     chosen: () => undefined,
   }
-  const answers = []
-  for (const [by, responder] of Object.entries(AT_ONCE)) answers.push({ ...(await responder.answer(change, tx)), by })
-  return accept({ writing, answers: answers.filter(({ lines }) => lines.length > 0) })
+  const answers: NamedAnswer[] = []
+  for (const [by, responder] of Object.entries(AT_ONCE))
+    answers.push({ ...(await responder.answer(change, tx)), by, responder })
+  return { writing, answers: answers.filter(({ lines }) => lines.length > 0) }
+}
+
+/** The same for one meeting that becomes as `supposed`. */
+async function ask(
+  { tx, actor, eventId, meetingId, now }: OfMeeting,
+  supposed: Partial<MeetingPlan>,
+): Promise<Outcome<Given>> {
+  const opened = await openMeetings(tx, actor, eventId)
+  if (!opened.ok) return opened
+  const meeting = opened.value.find(meetingId)
+  const writing = { tx, actor, event: opened.value.event, now }
+  return accept(await answersTo(writing, opened.value, meeting ? [{ ...meeting, ...supposed }] : []))
 }
 
 /** Returns what each answer keeps. */
-async function apply({ writing, answers }: Given): Promise<Outcome<Record<string, unknown>>> {
-  const kept: Record<string, unknown> = {}
-  for (const answer of answers) {
-    const applied = (await answer.apply?.({ ...writing, idOf: (id) => id })) ?? accept(null)
-    if (!applied.ok) return applied
-    kept[answer.by] = applied.value
-  }
-  return accept(kept)
-}
-
-function applyAgreed(given: Given): ReturnType<typeof apply> {
-  askFirst(
-    given.answers.map(({ by, lines }) => ({
-      title: AT_ONCE[by]?.title() ?? {},
-      lines: lines.map(({ words }) => words),
-    })),
-  )
-  return apply(given)
+async function applyAgreed({ writing, answers }: Given): Promise<Record<string, unknown>> {
+  const { parts, kept } = await carryOut(writing, answers)
+  askFirst(writing.tx, parts)
+  return kept
 }
 
 /** Lets the office's records follow a meeting that has just been moved or cancelled, once the user has agreed. */
 export async function followAtOnce(changing: OfMeeting): Promise<Outcome<unknown>> {
   const given = await ask(changing, {})
-  return given.ok ? applyAgreed(given.value) : given
+  return given.ok ? accept(await applyAgreed(given.value)) : given
+}
+
+/**
+ * Lets them follow the meetings to come of a version that is being published, however these were moved. A meeting that the draft has
+ * elsewhere by now waits for the version that says so.
+ */
+export async function followVersion(writing: Writing, plan: PlanSnapshot): Promise<void> {
+  const read = await readPlan(writing.event, writing.tx)
+  const minuteOf = (instant: string | null): number | null => (instant === null ? null : toMinutes(new Date(instant)))
+  const published = new Set(
+    plan.meetings.map(({ id, startsAt, endsAt, roomId, cancelled }) =>
+      [id, minuteOf(startsAt), minuteOf(endsAt), roomId, cancelled].join(),
+    ),
+  )
+  const settled = read.meetings.filter(
+    ({ id, from, to, roomId, cancelled, closed }) =>
+      !closed && (to ?? Infinity) > toMinutes(writing.now) && published.has([id, from, to, roomId, cancelled].join()),
+  )
+  await applyAgreed(await answersTo(writing, read, settled))
 }
 
 const keep = (tx: Tx, stepId: bigint, meetingId: string, kept: object): Promise<number> => tx.$executeRaw`
@@ -107,9 +127,8 @@ export const freeing =
       const saved = await save(actor, input, now)
       if (!saved.ok || given.value.answers.length === 0) return saved
       const kept = await applyAgreed(given.value)
-      if (!kept.ok) return kept
       const stepId = await newestStep()
-      if (stepId > earlier) await keep(tx, stepId, meetingId, kept.value)
+      if (stepId > earlier) await keep(tx, stepId, meetingId, kept)
       return saved
     })
 
@@ -128,9 +147,8 @@ export async function turnAtOnce<T>(
   const turned = await turn()
   if (!turned.ok) return turned
   if (given) {
-    const kept = await apply(given.value)
-    if (kept.ok) await keep(writing.tx, step.id, meetingId, kept.value)
-    return kept.ok ? turned : kept
+    await keep(writing.tx, step.id, meetingId, (await carryOut(given.value.writing, given.value.answers)).kept)
+    return turned
   }
   const undoing = { ...writing, subject: { id: meetingId, name: "" }, renaming: null, cards: [], published: false }
   for (const [by, kept] of Object.entries(atOnce.kept)) {

@@ -26,6 +26,7 @@ import { decideStep } from "@/lib/session/itineraries/rules/flow"
 import type { PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
 import type { Change, ItineraryEntry, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { datesLine, firstMeetingLines, nextEntry } from "../rules/first-mail"
+import { followVersion } from "./at-once"
 import { checkLocked, type StepRefusal } from "./check"
 import { lockVersion } from "./lock"
 import { tellOfMeeting } from "./tell-of-meeting"
@@ -99,6 +100,7 @@ export async function publish(
   )
   const plan = await frozenPlan(tx, event.id, versionId)
   if (plan && last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))
+  if (plan) await followVersion({ tx, actor, event, now }, plan)
   if (plan) await recordWebhooks(tx, publishedNews(event.id, number, last?.snapshot ?? null, plan), now)
   const subject = { kind: "version", id: versionId, title: event.title }
   await writeAudit(tx, actor, {

@@ -26,7 +26,6 @@ export async function takeOffers(
   })
   const small = row && (await smallMeetingFor(actor, row.id))
   if (!small || input.accepted.length === 0) return settleOffers(actor, input)
-  // Settling commits by itself, so the correction's refusal would come too late.
   if ((await closedOf(input.eventId)).isAdjourned) return refuse({ code: "meeting_closed", title: small.meeting.title })
   const form = await formOfMeeting(actor, small)
   return ledgerTransaction(async (tx): Promise<Outcome<{ taken: number }>> => {

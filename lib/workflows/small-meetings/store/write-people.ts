@@ -1,3 +1,4 @@
+import { absenceListener } from "@/lib/core/contracts/absences"
 import { enlistPersons } from "@/lib/core/directory/store/enlist"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { type GroupedPerson, groupedPeople } from "@/lib/core/people/queries/participants"
@@ -6,6 +7,7 @@ import { addParticipant, patchPeople } from "@/lib/core/people/store/edit"
 import { removeParticipants } from "@/lib/core/people/store/remove"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import type { Invitee } from "../schema/people"
 
@@ -42,6 +44,8 @@ async function takeOff(
   for (const row of rows) {
     const works = (await tx.task.count({ where: { ownerId: row.id } })) > 0
     const wasTold = (await tx.noticeRecipient.count({ where: { participationId: row.id } })) > 0
+    if (wasTold && !works)
+      await absenceListener()?.peopleGo({ tx, actor, now: clock.now() }, { eventId, ids: [row.id] })
     const done =
       works || wasTold
         ? await patchPeople(tx, actor, eventId, [row], { category: works ? "STAFF" : "AUDITOR", rank: null })

@@ -39,6 +39,7 @@ import {
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
 import { settleReply, takeReplies } from "@/lib/session/unit-receipts/store/replies"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { tryPublishing } from "@/lib/workflows/publishing/store/publish"
 
 const again = () => refresh()
@@ -52,13 +53,13 @@ export const sendNoticeAction = formAction(
 export const enterAnswerAction = formAction(
   "receipt.enter",
   enterAnswerInput,
-  (actor, { recipientId, ...fields }) => enterAnswer(actor, recipientId, fields, clock.now()),
+  followingAbsences((actor, { recipientId, ...fields }) => enterAnswer(actor, recipientId, fields, clock.now())),
   again,
 )
 export const decideAction = formAction(
   "presence.decide",
   decideInput,
-  (actor, { presenceId, ...fields }) => decidePresence(actor, presenceId, fields, clock.now()),
+  followingAbsences((actor, { presenceId, ...fields }) => decidePresence(actor, presenceId, fields, clock.now())),
   again,
 )
 export const remindAction = formAction(
@@ -96,10 +97,10 @@ export const unitAgentAction = timedAction("unit.liaison", unitAgentInput, setUn
 export const previewRepliesAction = timedAction("receipt.import", repliesFileInput, async (actor, { eventId, file }) =>
   previewUpload(actor, eventId, file, await currentLocale()),
 )
-export const takeRepliesAction = timedAction("receipt.update", repliesInput, takeReplies, again)
-export const settleReplyAction = timedAction("receipt.check", settleReplyInput, settleReply, again)
-export const endorseLeaveAction = timedAction("leave.check", endorseInput, endorseLeave, again)
-export const recordCallAction = timedAction("receipt.call", callInput, recordCall, again)
+export const takeRepliesAction = timedAction("receipt.update", repliesInput, followingAbsences(takeReplies), again)
+export const settleReplyAction = timedAction("receipt.check", settleReplyInput, followingAbsences(settleReply), again)
+export const endorseLeaveAction = timedAction("leave.check", endorseInput, followingAbsences(endorseLeave), again)
+export const recordCallAction = timedAction("receipt.call", callInput, followingAbsences(recordCall), again)
 
 export const draftLetterAction = timedAction("letter.create", draftLetterInput, draftLetter, again)
 export const editLetterAction = timedAction("letter.update", editLetterInput, editLetter, again)

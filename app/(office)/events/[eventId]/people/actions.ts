@@ -16,6 +16,7 @@ import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { importUpload } from "@/lib/platform/upload"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 
 const inEvent = z.object({ eventId: idInput })
 const ids = z.array(idInput).min(1).max(20_000)
@@ -56,8 +57,11 @@ export const bulkUpdateAction = formAction(
   bulkUpdate,
   () => refresh(),
 )
-export const deleteParticipantsAction = formAction("people.delete", inEvent.extend({ ids }), deleteParticipants, () =>
-  refresh(),
+export const deleteParticipantsAction = formAction(
+  "people.delete",
+  inEvent.extend({ ids }),
+  followingAbsences(deleteParticipants),
+  () => refresh(),
 )
 export const copyParticipantsAction = formAction(
   "people.copy",

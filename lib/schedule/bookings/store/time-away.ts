@@ -1,0 +1,80 @@
+import { absenceListener, type Reporting, type TimeAway } from "@/lib/core/contracts/absences"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { isSmallMeeting, OFFICE_ID } from "@/lib/core/events/schema"
+import { decidePresenceIn } from "@/lib/core/leave/store/decide"
+import { answerFields } from "@/lib/core/presence/schema"
+import { endPresence, lockPresence, sayPresence } from "@/lib/core/presence/store/say"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { dayOf } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
+import { askFirst } from "@/lib/platform/editing"
+import { wordsFor } from "@/lib/platform/messages"
+import type { AppointmentFields } from "../schema"
+
+const say = wordsOf("bookings")
+
+/** The person's places in the events that take place meanwhile. A small meeting counts only if it begins in that time. */
+async function placesDuring(tx: Tx, { personId, from, to }: TimeAway): Promise<{ id: string; eventId: string }[]> {
+  const meetings = { where: { cancelledAt: null, startsAt: { gte: from, lt: to } }, select: { id: true } }
+  const places = await tx.participation.findMany({
+    where: { personId, event: { archivedAt: null, id: { not: OFFICE_ID } } },
+    include: { event: { include: { meetings } } },
+    orderBy: { eventId: "asc" },
+  })
+  const last = new Date(to.getTime() - 1)
+  return places.filter(({ event }) =>
+    isSmallMeeting(event)
+      ? event.meetings.length > 0
+      : event.startsOn <= dayOf(last, event.zone) && dayOf(from, event.zone) <= event.endsOn,
+  )
+}
+
+/**
+ * Enters an absence from the office as leave from each event of that time. The rules for leave hold: where they do not let the user
+ * approve it, it waits for whoever decides.
+ */
+export async function beginTimeAway(
+  reporting: Reporting,
+  away: TimeAway,
+  { title, confidential, approvedBy }: AppointmentFields,
+): Promise<void> {
+  const { tx, actor, now } = reporting
+  const reason = confidential ? wordsFor(DEFAULT_LOCALE, "bookings")("tabs.appointments") : title
+  const fields = answerFields.parse({ answer: "LEAVE", reason })
+  const about = { meetingId: null, from: away.from, to: away.to, noticeId: null }
+  const counts = { approved: 0, waiting: 0 }
+  for (const { id, eventId } of await placesDuring(tx, away)) {
+    const person = await lockPresence(tx, eventId, id)
+    const standing = await tx.presence.count({
+      where: { participationId: id, ...about, endedAt: null, decision: "APPROVED" },
+    })
+    if (!person || standing > 0) continue
+    const asked = await sayPresence(tx, actor, person, { about, fields, seenVersion: null }, now)
+    if (!asked.ok) continue
+    const approval = { decision: "APPROVED", note: "", decidedBy: approvedBy } as const
+    const decided = await decidePresenceIn(tx, actor, asked.value.presenceId, approval, now)
+    counts[decided.ok ? "approved" : "waiting"] += 1
+  }
+  const lines = (["approved", "waiting"] as const)
+    .filter((state) => counts[state] > 0)
+    .map((state) => say((t) => t(`appointments.leave.${state}`, { count: counts[state] })))
+  if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("appointments.leave.title")), lines }])
+  await absenceListener()?.timeAwayBegan(reporting, away)
+}
+
+/** Takes back the leave for exactly the time of an absence whose hold has been deleted. */
+export async function endTimeAway(reporting: Reporting, { id, personId, from, to }: TimeAway): Promise<void> {
+  const { tx, actor, now } = reporting
+  const where = { participation: { personId, event: { archivedAt: null } }, from, to, endedAt: null }
+  const places = await tx.presence.findMany({
+    where,
+    select: { participation: { select: { id: true, eventId: true } } },
+    orderBy: { participation: { eventId: "asc" } },
+  })
+  for (const { participation } of places) {
+    const person = await lockPresence(tx, participation.eventId, participation.id)
+    const row = await tx.presence.findFirst({ where: { ...where, participationId: participation.id, answer: "LEAVE" } })
+    if (person && row) await endPresence(tx, actor, person, row, now)
+  }
+  await absenceListener()?.timeAwayEnded(reporting, id)
+}

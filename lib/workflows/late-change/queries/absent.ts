@@ -1,0 +1,60 @@
+import type { Change, EventState, Writing } from "@/lib/core/contracts/change"
+import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
+import type { Participant } from "@/lib/core/people/schema"
+import type { PresenceScope } from "@/lib/core/presence/rules/scope"
+import type { Tx } from "@/lib/platform/db"
+import type { NamedAnswer } from "@/lib/workflows/publishing/store/carry-out"
+import { absenceOf, meetingsOf } from "../rules/touched"
+import { RESPONDERS } from "./answers"
+
+/** `alsoGoing`: the ids of those who go with the same change, and so succeed nobody. */
+export type Absent = {
+  readonly person: Participant
+  readonly scope: PresenceScope
+  readonly substituteId: string | null
+  readonly before: EventState
+  readonly after: EventState
+  readonly alsoGoing?: ReadonlySet<string>
+}
+
+/**
+ * What the nouns propose for an absence that is entered away from the desk. Answers that only describe the next version are left out.
+ * So is the choice of a chair or speaker, on which seats and that version depend: their lines stay open. `among`: the nouns to ask.
+ */
+export async function answersToAbsence(
+  { tx, event, now }: Writing,
+  { person, scope, substituteId, before, after, alsoGoing }: Absent,
+  among?: readonly string[],
+): Promise<NamedAnswer[]> {
+  const absence = absenceOf(person, scope, substituteId, after)
+  const change: Omit<Change, "chosen"> = {
+    what: substituteId ? "substitute" : "leave",
+    atOnce: true,
+    event,
+    now,
+    subject: { id: person.id, name: person.name },
+    before,
+    after,
+    meetings: meetingsOf(person.id, after.meetings, indexRoster(after.participants), scope, now),
+    moved: [],
+    absence: { ...absence, others: (when) => absence.others(when).filter(({ id }) => !alsoGoing?.has(id)) },
+    renaming: null,
+    lostRoom: null,
+    cards: [],
+  }
+  const answers: NamedAnswer[] = []
+  for (const [by, responder] of RESPONDERS) {
+    if (among && !among.includes(responder.noun)) continue
+    const answer = await responder.answer({ ...change, chosen: () => (responder.beforeSeats ? "" : undefined) }, tx)
+    if (answer.apply) answers.push({ ...answer, by, responder })
+  }
+  return answers
+}
+
+/** The ids of those on an event's list who have ever ridden in a car of the office or drive one. Thousands of others need not be asked about. */
+export async function withCars(tx: Tx, eventId: string): Promise<Set<string>> {
+  const rows = await tx.$queryRaw<{ id: string }[]>`
+    SELECT id FROM "Participation" WHERE "eventId" = ${eventId}
+      AND "personId" IN (SELECT "personId" FROM "CarRider" UNION SELECT "personId" FROM "Driver")`
+  return new Set(rows.map(({ id }) => id))
+}

@@ -1,0 +1,204 @@
+import {
+  type AbsenceListener,
+  listenToAbsences,
+  type Places,
+  type Reporting,
+  type TimeAway,
+} from "@/lib/core/contracts/absences"
+import type { EventState, Writing } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
+import { placesInOffice } from "@/lib/core/directory/store/office-list"
+import { eventFor } from "@/lib/core/events/queries/access"
+import { OFFICE_ID } from "@/lib/core/events/schema"
+import { lockForDay } from "@/lib/core/events/store/lock"
+import { listedAs } from "@/lib/core/meetings/rules/roster-index"
+import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
+import { type PresenceScope, scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
+import { supposeAway } from "@/lib/core/presence/store/say"
+import { THE_PROGRAM } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { Locale } from "@/lib/kernel/locale"
+import { accept } from "@/lib/kernel/outcome"
+import { isSame } from "@/lib/kernel/same"
+import { textIn } from "@/lib/kernel/worded"
+import { dayOf } from "@/lib/kernel/zoned"
+import { beforeCommit } from "@/lib/platform/db"
+import { askFirst } from "@/lib/platform/editing"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
+import { type CarriedOut, callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
+import { type Absent, answersToAbsence, withCars } from "../queries/absent"
+import { stateOf } from "../queries/work-out"
+import { giveBack, type KeptPlace, keepAnswers } from "./kept-answers"
+
+/** Each answer reads the whole event for each person. When more than so many go together, only the office's records are asked. */
+export const FOLLOWED_SINGLY = 20
+
+const say = wordsOf("lateChange")
+type Done = Pick<CarriedOut, "parts" | "told">
+
+/**
+ * Whoever may enter an absence need not be allowed to change beds or shifts, so the program does that in their name. Null for an
+ * event that is gone or archived.
+ */
+async function writingIn({ tx, actor, now }: Reporting, eventId: string): Promise<Writing | null> {
+  const program = { ...THE_PROGRAM, name: actor.name }
+  const access = await lockForDay(tx, program, eventId, () => true)
+  return access.ok ? { tx, actor: program, event: access.value.event, now } : null
+}
+
+/** No version carries what the answers tell, so it is sent now, unless the event is not announced yet. Returns whom to phone. */
+async function tell({ tx, event, now }: Writing, notices: Done["told"]): Promise<string[]> {
+  if (notices.length === 0) return []
+  const versions = await tx.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })
+  if (versions === 0 && event.id !== OFFICE_ID) return []
+  const byPerson = groupedBy(notices, ({ id }) => id)
+  const words = (locale: Locale, id: string) => ({
+    title: wordsFor(locale, "lateChange")("atOnce.mailTitle"),
+    body: "",
+    lines: (byPerson.get(id) ?? []).map((line) => textIn(line.words, locale)),
+  })
+  return (await tellPeople(tx, event, { key: `change:${newId()}`, to: [...byPerson.keys()], words }, now)).toCall
+}
+
+/** Tells people, and has the user agree. Of an event that is not theirs, a user reads only that something follows. */
+async function announce({ tx, actor }: Reporting, writing: Writing, { parts, told }: Done): Promise<void> {
+  const calls = callLines(await tell(writing, told)).map(({ words }) => words)
+  if (parts.length === 0) return
+  const { id } = writing.event
+  const maySee = id === OFFICE_ID || (await eventFor(actor, id, tx)) !== null
+  const ofCalls = calls.length > 0 ? [{ title: say((t) => t("atOnce.telling")), lines: calls }] : []
+  const unseen = { title: say((t) => t("atOnce.others")), lines: [say((t) => t("atOnce.unseen"))] }
+  askFirst(tx, maySee ? [...parts, ...ofCalls] : [unseen])
+}
+
+async function follow(writing: Writing, absent: Absent, place: KeptPlace, among?: readonly string[]): Promise<Done> {
+  const done = await carryOut(writing, await answersToAbsence(writing, absent, among))
+  await keepAnswers(writing, place, absent.person, done.kept)
+  return done
+}
+
+const withLeave = (state: EventState, participationId: string, scope: PresenceScope, now: Date): EventState => {
+  const blank = { reason: "", substituteName: "", substitutePost: "", substituteId: null }
+  const leave: Said = { ...blank, participationId, scope, answer: "LEAVE", decision: "APPROVED", saidAt: now }
+  const own = state.presence.get(participationId) ?? []
+  return { ...state, presence: new Map(state.presence).set(participationId, [...own, leave]) }
+}
+
+const leaveRow = ({ tx }: Reporting, id: string) =>
+  tx.presence.findFirst({ where: { id, noticeId: null }, include: { participation: { select: { eventId: true } } } })
+
+async function leaveBegan(reporting: Reporting, presenceId: string): Promise<void> {
+  const row = await leaveRow(reporting, presenceId)
+  const writing = row && (await writingIn(reporting, row.participation.eventId))
+  if (!row || !writing) return
+  const { state: after } = await stateOf(writing.event, writing.tx)
+  const person = listedAs(after.participants, row.participationId)
+  if (!person) return
+  const scope = scopeOf(row)
+  const others = (after.presence.get(person.id) ?? []).filter((answer) => !isSame(answer.scope, scope))
+  const presence: Presence = new Map(after.presence).set(person.id, others)
+  const participants = after.participants.filter(({ id, standsForId }) => id !== row.substituteId || !standsForId)
+  const absent = { person, scope, substituteId: row.substituteId, before: { ...after, presence, participants }, after }
+  await announce(reporting, writing, await follow(writing, absent, { area: "absence", key: presenceId }))
+}
+
+/** What has been given back may fall into another leave of the person. That of a late change stays as its author has settled it. */
+async function followOtherLeave(reporting: Reporting, participationId: string): Promise<void> {
+  const others = await reporting.tx.$queryRaw<{ id: string }[]>`
+    SELECT leave.id FROM "Presence" leave JOIN "Participation" place ON place.id = leave."participationId"
+    WHERE place.id = ${participationId} AND decision = 'APPROVED' AND "endedAt" IS NULL AND NOT EXISTS (
+      SELECT FROM "LateChange" WHERE "eventId" = place."eventId" AND record->>'presenceId' = leave.id)
+    ORDER BY leave.id`
+  for (const { id } of others) await leaveBegan(reporting, id)
+}
+
+/** True when anything was kept. */
+async function takeBack(reporting: Reporting, eventId: string, places: readonly KeptPlace[]): Promise<boolean> {
+  const writing = await writingIn(reporting, eventId)
+  const done = writing && (await giveBack(writing, places))
+  if (writing && done) await announce(reporting, writing, done)
+  return done !== null
+}
+
+async function leaveEnds(reporting: Reporting, presenceId: string): Promise<void> {
+  const row = await leaveRow(reporting, presenceId)
+  if (row && (await takeBack(reporting, row.participation.eventId, [{ area: "absence", key: presenceId }])))
+    beforeCommit(reporting.tx, async () => {
+      await followOtherLeave(reporting, row.participationId)
+      return accept(null)
+    })
+}
+
+/** To the nouns, whoever goes is absent from the whole event. They hear nothing, for their links go with them. */
+async function peopleGo(reporting: Reporting, { eventId, ids }: Places): Promise<void> {
+  const writing = await writingIn(reporting, eventId)
+  if (!writing) return
+  const { tx, event, now } = writing
+  const among = ids.length > FOLLOWED_SINGLY ? Object.keys(AT_ONCE) : undefined
+  const many = { title: say((t) => t("atOnce.others")), lines: [say((t) => t("atOnce.many", { count: ids.length }))] }
+  const all: Done = { parts: among ? [many] : [], told: [] }
+  let { state } = await stateOf(event, tx)
+  const going = new Set(ids)
+  const asked = among ? await withCars(tx, eventId) : going
+  const people = state.participants.filter(({ id }) => going.has(id) && asked.has(id))
+  await supposeAway(tx, reporting.actor, now, async (enter) => {
+    for (const person of people) {
+      const before = among ? { ...state, participants: [person] } : state
+      if (!among) {
+        await enter(person.id)
+        state = { ...state, presence: await presenceOf(eventId, tx) }
+      }
+      const after = among ? before : state
+      const absent = { person, scope: WHOLE_EVENT, substituteId: null, before, after, alsoGoing: going }
+      const done = await follow(writing, absent, { area: "removal", key: person.id }, among)
+      all.parts.push(...done.parts)
+      all.told.push(...done.told.filter(({ id }) => !going.has(id)))
+    }
+  })
+  await announce(reporting, writing, all)
+}
+
+/** Rides, shifts and tasks outside any event are asked about in the office's own container, whose days are those of the absence. */
+async function timeAwayBegan(reporting: Reporting, { id, personId, from, to }: TimeAway): Promise<void> {
+  const [placeId = ""] = (await placesInOffice(reporting.tx, [personId])).values()
+  const office = await writingIn(reporting, OFFICE_ID)
+  if (!office) return
+  const { zone } = office.event
+  const writing = { ...office, event: { ...office.event, startsOn: dayOf(from, zone), endsOn: dayOf(to, zone) } }
+  const { state: before } = await stateOf(office.event, office.tx)
+  const person = listedAs(before.participants, placeId)
+  if (!person) return
+  const scope = { meetingId: null, from, to }
+  const absent = { person, scope, substituteId: null, before, after: withLeave(before, person.id, scope, office.now) }
+  await announce(reporting, office, await follow(writing, absent, { area: "absence", key: id }))
+}
+
+const LISTENER: AbsenceListener = {
+  leaveBegan,
+  leaveEnds,
+  peopleGo,
+  timeAwayBegan,
+  async peopleReturned(reporting, { eventId, ids }) {
+    await takeBack(
+      reporting,
+      eventId,
+      ids.map((key) => ({ area: "removal", key })),
+    )
+  },
+  async timeAwayEnded(reporting, key) {
+    await takeBack(reporting, OFFICE_ID, [{ area: "absence", key }])
+  },
+}
+
+/**
+ * Wraps a way in: an action, a form of a phone, a call of the API or a job. Each absence that its store begins or ends is put to the
+ * answers of a late change, in the store's own transaction.
+ */
+export const followingAbsences =
+  <A extends unknown[], T>(save: (...input: A) => T) =>
+  (...input: A): T =>
+    listenToAbsences(LISTENER, () => save(...input))

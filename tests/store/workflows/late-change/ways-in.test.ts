@@ -1,0 +1,217 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { removeDeath, writeDeath } from "@/lib/core/directory/store/deaths"
+import { decidePresence } from "@/lib/core/leave/store/decide"
+import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
+import { deleteParticipants } from "@/lib/core/people/store/remove"
+import { leaveFields } from "@/lib/core/presence/schema"
+import { accept } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
+import { db, inTransaction } from "@/lib/platform/db"
+import { appointmentInput } from "@/lib/schedule/bookings/schema"
+import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { settleWaiting } from "@/lib/workflows/inbox/store"
+import { recordFormat } from "@/lib/workflows/late-change/schema/record"
+import { FOLLOWED_SINGLY, followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
+import { call, outcomeOf, tokenOf } from "@/tests/support/api/client"
+import { freshDatabase } from "@/tests/support/database"
+import { makeUser } from "@/tests/support/users"
+import { accepted, checked, codeOf, NOW } from "../publishing/flow"
+import { addPerson, at } from "../publishing/session"
+import { atForm, busySession, EVERYTHING, NOTHING_HELD } from "./busy-session"
+import { lateDesk, saidBy } from "./desk"
+
+freshDatabase({ forEachTest: true })
+beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
+afterEach(() => void vi.restoreAllMocks())
+
+const APPROVED = { decision: "APPROVED", note: "" } as const
+const decide = followingAbsences(decidePresence)
+const withdraw = followingAbsences(withdrawLeave)
+const remove = followingAbsences(deleteParticipants)
+
+/** A request for leave from the person's phone. */
+async function requested({ eventId, id }: { eventId: string; id: string }, scope = "event") {
+  const delegate = { kind: "delegate", eventId, participationId: id, name: "李龚" } as const
+  accepted(await askLeave(delegate, leaveFields.parse({ scope, reason: "因病" }), 1, NOW))
+  const row = await db().presence.findFirstOrThrow({ where: { participationId: id, decision: "PENDING" } })
+  return { delegate, presenceId: row.id }
+}
+
+async function turnNewest({ eventId, organiser }: Awaited<ReturnType<typeof busySession>>, redo = false) {
+  const step = await db().step.findFirstOrThrow({ where: { eventId, area: "people" }, orderBy: { id: "desc" } })
+  accepted(await followingAbsences(undoOrRedo)(organiser, { eventId, stepId: String(step.id), redo }))
+}
+
+test("approved leave shows and frees what the person holds, leaves the chair open, and a phone takes it back", async () => {
+  const busy = await busySession()
+  const { delegate, presenceId } = await requested(busy)
+  const { asked, agree } = await atForm(() => decide(busy.organiser, presenceId, APPROVED, NOW))
+  for (const line of [
+    /主持人：原为李龚，请指定接替人员/,
+    /审定主持词.*李龚改为孙强/,
+    /取消李龚.*用车/,
+    /301/,
+    /请电话通知/,
+  ])
+    expect(asked).toMatch(line)
+  expect(await busy.holds()).toEqual(EVERYTHING)
+  await agree()
+  expect(await busy.holds()).toEqual(NOTHING_HELD)
+  expect(await db().meetingScope.findMany({ where: { role: "CHAIR" } })).toMatchObject([{ participationId: busy.id }])
+  const mails = await db().outboxMessage.findMany({ where: { dedupeKey: { endsWith: busy.backupId } } })
+  expect(JSON.stringify(mails.map(({ payload }) => payload))).toMatch(/请您担任.*审定主持词/)
+  accepted(await withdraw(delegate, presenceId, NOW))
+  expect(await busy.holds()).toEqual(EVERYTHING)
+  expect(await db().step.count({ where: { area: "absence" } })).toBe(0)
+})
+
+test("leave that touches nothing else is approved at once, and so is the removal of such a person", async () => {
+  const { eventId, organiser, people } = (await lateDesk()).session
+  const { presenceId } = await requested({ eventId, id: people.王伟 })
+  expect((await atForm(() => decide(organiser, presenceId, APPROVED, NOW))).asked).toBe("")
+  expect((await atForm(() => remove(organiser, { eventId, ids: [people.赵四] }))).asked).toBe("")
+})
+
+test("the API frees without asking, and gives back when the decision is changed", async () => {
+  const busy = await busySession()
+  const { presenceId } = await requested(busy)
+  const token = await tokenOf(busy.organiser, { writes: true }, NOW)
+  const send = (body: object) => call(token, `POST /receipts/${presenceId}/decisions`, body)
+  expect(outcomeOf(await send(APPROVED))).toBe("200")
+  expect(await busy.holds()).toEqual(NOTHING_HELD)
+  expect(outcomeOf(await send({ decision: "REFUSED", note: "须出席" }))).toBe("200")
+  expect(await busy.holds()).toEqual(EVERYTHING)
+})
+
+test("of two leaves, the one that stays keeps free what falls into it", async () => {
+  const busy = await busySession()
+  const whole = await requested(busy)
+  accepted(await decide(busy.organiser, whole.presenceId, APPROVED, NOW))
+  const morning = await requested(busy, "morning:2027-01-13")
+  accepted(await decide(busy.organiser, morning.presenceId, APPROVED, NOW))
+  accepted(await withdraw(whole.delegate, whole.presenceId, NOW))
+  expect(await busy.holds()).toMatchObject({ car: "CANCELLED", task: false, bed: true })
+  accepted(await withdraw(whole.delegate, morning.presenceId, NOW))
+  expect(await busy.holds()).toEqual(EVERYTHING)
+})
+
+test("an absence among the appointments is leave and takes the cars, while an appointment is neither", async () => {
+  const busy = await busySession()
+  const { organiser, personId, id } = busy
+  const span = { personId, title: "住院", day: "2027-01-12", from: "00:00", endDay: "2027-01-15", to: "18:00" }
+  const enter = (more: object) =>
+    followingAbsences(createAppointment)(organiser, appointmentInput.parse({ ...span, ...more }))
+  const errand = { meetingId: "", day: "2027-01-15", time: "15:00", shape: "ONE_WAY", backTime: "" }
+  const { requestId } = accepted(await busy.askCar(errand))
+  const errandState = async () => (await db().carRequest.findUniqueOrThrow({ where: { id: requestId } })).state
+  const leave = () => db().presence.findMany({ where: { participationId: id, endedAt: null } })
+
+  expect((await atForm(() => enter({}))).asked).toBe("")
+  expect([await busy.holds(), await leave()]).toEqual([EVERYTHING, []])
+
+  const sick = await atForm(() => enter({ absent: true, approvedBy: "主任", confidential: true }))
+  expect(sick.asked).toContain("在 1 项活动或会议中登记为已批准的请假")
+  const { id: holdId } = await sick.agree()
+  expect([await busy.holds(), await errandState()]).toEqual([NOTHING_HELD, "CANCELLED"])
+  expect(await leave()).toMatchObject([{ decision: "APPROVED", decidedByName: "主任", reason: "个人安排" }])
+  expect(codeOf(await busy.askCar({ ...errand, time: "16:00" }))).toBe("car_rider_absent")
+  expect(codeOf(await busy.askCar({ ...errand, time: "19:00" }))).toBe("accepted")
+  accepted(await followingAbsences(removeAppointment)(organiser, { holdId }))
+  expect([await busy.holds(), await errandState(), await leave()]).toEqual([EVERYTHING, "APPROVED", []])
+
+  const unapproved = await atForm(() => enter({ absent: true }))
+  expect(unapproved.asked).toContain("待批准的请假")
+  await unapproved.agree()
+  expect(await leave()).toMatchObject([{ decision: "PENDING", reason: "住院" }])
+  expect(await busy.holds()).toEqual({ ...EVERYTHING, car: "CANCELLED" })
+})
+
+test("a clerk who only keeps the list is shown what goes with a person, and undo and redo follow", async () => {
+  const busy = await busySession()
+  const { eventId, clerk, id } = busy
+  await db().eventMember.updateMany({ where: { userId: clerk.id }, data: { areas: ["people"] } })
+  const { asked, agree } = await atForm(() => remove(clerk, { eventId, ids: [id] }))
+  for (const line of [/主持人/, /审定主持词/, /取消李龚.*用车/, /301/, /餐/]) expect(asked).toMatch(line)
+  expect(await busy.holds()).toEqual(EVERYTHING)
+  await agree()
+  for (const redo of [false, true, false]) {
+    if (!redo) expect(await busy.holds()).toEqual(NOTHING_HELD)
+    await turnNewest(busy, redo)
+    if (!redo) expect(await busy.holds()).toEqual(EVERYTHING)
+  }
+  expect(await db().presence.count()).toBe(0)
+})
+
+test("nobody succeeds somebody with whom they are removed", async () => {
+  const busy = await busySession()
+  const { eventId, organiser, id, backupId } = busy
+  const { asked } = await atForm(() => remove(organiser, { eventId, ids: [id, backupId] }))
+  expect(asked).toMatch(/审定主持词.*李龚改为周海燕/)
+})
+
+test("when many are removed, their cars are freed and come back", async () => {
+  const busy = await busySession()
+  const { eventId, organiser } = busy
+  const ids = [busy.id]
+  while (ids.length <= FOLLOWED_SINGLY) ids.push(await addPerson(eventId, `来宾${ids.length}`, null, false))
+  const { asked, agree } = await atForm(() => remove(organiser, { eventId, ids }))
+  expect(asked).toMatch(/21 人的分工.*取消李龚/s)
+  await agree()
+  expect((await busy.holds()).car).toBe("CANCELLED")
+  await turnNewest(busy)
+  expect(await busy.holds()).toEqual(EVERYTHING)
+})
+
+test("a death frees what the person holds without showing another's event, and taking it back returns all", async () => {
+  const busy = await busySession()
+  const keeper = await makeUser("laogan", "CLERK")
+  const late = { personId: busy.personId, name: "李龚" }
+  const die = followingAbsences(() =>
+    inTransaction(async (tx) => accept(await writeDeath(tx, keeper, late, "2027-01-04"))),
+  )
+  const { asked, agree } = await atForm(die)
+  expect(asked).toBe("该人员在其他活动中的安排将一并调整")
+  await agree()
+  expect(await busy.holds()).toEqual(NOTHING_HELD)
+  await followingAbsences(() => inTransaction(async (tx) => accept(await removeDeath(tx, keeper, late))))()
+  expect(await busy.holds()).toEqual(EVERYTHING)
+})
+
+/** The draft's opening an hour later, whichever way has moved it. */
+const moveOpening = (id: string, from = "09:30", to = "11:30") =>
+  db().meeting.update({ where: { id }, data: { startsAt: at("2027-01-13", from), endsAt: at("2027-01-13", to) } })
+
+test("a car follows its meeting when the move is published, which says so first and names whom to phone", async () => {
+  const busy = await busySession()
+  const before = await busy.request()
+  await moveOpening(busy.opening)
+  const versionId = await checked(busy.session)
+  const { asked, agree } = await atForm(() => publishVersion(busy.organiser, versionId, NOW))
+  expect(asked).toMatch(/李龚的用车随会议改为.*车辆不变\n.*请电话通知/)
+  expect((await busy.request()).at).toBe(before.at)
+  await agree()
+  expect(await busy.request()).toMatchObject({ at: before.at + 60, backAt: before.backAt + 60, served: true })
+})
+
+test("a car does not follow a move that the published version lacks, and Today's button names whom to phone", async () => {
+  const busy = await busySession()
+  const before = await busy.request()
+  await db().meeting.update({ where: { id: busy.debate }, data: { note: "请带文件" } })
+  const versionId = await checked(busy.session)
+  await moveOpening(busy.opening)
+  accepted(await publishVersion(busy.organiser, versionId, NOW))
+  expect((await busy.request()).at).toBe(before.at)
+  const item = (await waitingFor(busy.organiser, NOW)).find(({ code }) => code === "car_behind_meeting")
+  expect(accepted(await settleWaiting(busy.organiser, item, NOW)).toCall).toHaveLength(1)
+})
+
+test("the record of a late change names whom to phone about a car", async () => {
+  const busy = await busySession()
+  const moved = busy.asked({ what: "time", meetingId: busy.opening, day: "2027-01-13", from: "09:00" })
+  const { changeId } = accepted(await busy.confirm(moved, { publish: false }))
+  const { record } = await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })
+  expect(saidBy(recordFormat.open(record), "cars.rides").at(-1)).toContain("请电话通知")
+})
