@@ -3,7 +3,6 @@ import { areasOff } from "@/lib/core/office/queries/areas"
 import { isNounOff, NOUNS_OF_AREA } from "@/lib/core/office/schema/areas"
 import { clock } from "@/lib/platform/clock"
 import { repeat } from "@/lib/platform/repeat"
-import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { JOBS } from "@/lib/workflows/nouns/answers/jobs"
 import { jobs as retention } from "@/lib/workflows/privacy/store/jobs"
 
@@ -24,5 +23,5 @@ export const allJobs = (): Job[] => [
 /** Starts it in this process. */
 export function startJobs(): void {
   for (const { name, everySeconds, run } of allJobs())
-    repeat(name, everySeconds * 1000, async () => void (await followingAbsences(run)(clock.now())))
+    repeat(name, everySeconds * 1000, async () => void (await run(clock.now())))
 }

@@ -275,4 +275,3 @@ const driving = passingRoles({
 })
 
 export const onChange = { rides, driving } satisfies OnChange
-export const atOnce = rides

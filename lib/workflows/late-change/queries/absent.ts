@@ -3,6 +3,7 @@ import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import type { Participant } from "@/lib/core/people/schema"
 import type { PresenceScope } from "@/lib/core/presence/rules/scope"
 import type { Tx } from "@/lib/platform/db"
+import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
 import type { NamedAnswer } from "@/lib/workflows/publishing/store/carry-out"
 import { absenceOf, meetingsOf } from "../rules/touched"
 import { RESPONDERS } from "./answers"
@@ -51,10 +52,9 @@ export async function answersToAbsence(
   return answers
 }
 
-/** The ids of those on an event's list who have ever ridden in a car of the office or drive one. Thousands of others need not be asked about. */
-export async function withCars(tx: Tx, eventId: string): Promise<Set<string>> {
-  const rows = await tx.$queryRaw<{ id: string }[]>`
-    SELECT id FROM "Participation" WHERE "eventId" = ${eventId}
-      AND "personId" IN (SELECT "personId" FROM "CarRider" UNION SELECT "personId" FROM "Driver")`
-  return new Set(rows.map(({ id }) => id))
+/** The ids of those on an event's list for whom the office's records may hold anything. */
+export async function servedByOffice(tx: Tx, eventId: string): Promise<Set<string>> {
+  const ids: string[] = []
+  for (const { servedPeople } of Object.values(AT_ONCE)) ids.push(...(await servedPeople(eventId, tx)))
+  return new Set(ids)
 }

@@ -122,7 +122,7 @@ const withPerson = (participants: readonly Participant[], person: Participant): 
   person,
 ]
 
-function newcomer(
+export function newcomer(
   id: string,
   own: Pick<Participant, "name" | "post" | "category">,
   fellow: Participant | undefined,

@@ -7,16 +7,17 @@ import {
 } from "@/lib/core/contracts/absences"
 import type { EventState, Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { placesInOffice } from "@/lib/core/directory/store/office-list"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
+import { openOffice } from "@/lib/core/events/store/office"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
 import { type PresenceScope, scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { supposeAway } from "@/lib/core/presence/store/say"
+import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
@@ -30,8 +31,9 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
 import { type CarriedOut, callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
-import { type Absent, answersToAbsence, withCars } from "../queries/absent"
+import { type Absent, answersToAbsence, servedByOffice } from "../queries/absent"
 import { stateOf } from "../queries/work-out"
+import { NEWCOMER, newcomer } from "../rules/suppose"
 import { giveBack, type KeptPlace, keepAnswers } from "./kept-answers"
 
 /** Each answer reads the whole event for each person. When more than so many go together, only the office's records are asked. */
@@ -91,6 +93,12 @@ const withLeave = (state: EventState, participationId: string, scope: PresenceSc
 const leaveRow = ({ tx }: Reporting, id: string) =>
   tx.presence.findFirst({ where: { id, noticeId: null }, include: { participation: { select: { eventId: true } } } })
 
+/** Not by the id of its row, because the desk may enter the same leave again in a new one. */
+const placeOfLeave = ({ participationId, meetingId, from, to }: PresenceRow): KeptPlace => ({
+  area: "absence",
+  key: JSON.stringify([participationId, meetingId, from, to]),
+})
+
 async function leaveBegan(reporting: Reporting, presenceId: string): Promise<void> {
   const row = await leaveRow(reporting, presenceId)
   const writing = row && (await writingIn(reporting, row.participation.eventId))
@@ -103,7 +111,7 @@ async function leaveBegan(reporting: Reporting, presenceId: string): Promise<voi
   const presence: Presence = new Map(after.presence).set(person.id, others)
   const participants = after.participants.filter(({ id, standsForId }) => id !== row.substituteId || !standsForId)
   const absent = { person, scope, substituteId: row.substituteId, before: { ...after, presence, participants }, after }
-  await announce(reporting, writing, await follow(writing, absent, { area: "absence", key: presenceId }))
+  await announce(reporting, writing, await follow(writing, absent, placeOfLeave(row)))
 }
 
 /** What has been given back may fall into another leave of the person. That of a late change stays as its author has settled it. */
@@ -126,7 +134,7 @@ async function takeBack(reporting: Reporting, eventId: string, places: readonly 
 
 async function leaveEnds(reporting: Reporting, presenceId: string): Promise<void> {
   const row = await leaveRow(reporting, presenceId)
-  if (row && (await takeBack(reporting, row.participation.eventId, [{ area: "absence", key: presenceId }])))
+  if (row && (await takeBack(reporting, row.participation.eventId, [placeOfLeave(row)])))
     beforeCommit(reporting.tx, async () => {
       await followOtherLeave(reporting, row.participationId)
       return accept(null)
@@ -143,7 +151,7 @@ async function peopleGo(reporting: Reporting, { eventId, ids }: Places): Promise
   const all: Done = { parts: among ? [many] : [], told: [] }
   let { state } = await stateOf(event, tx)
   const going = new Set(ids)
-  const asked = among ? await withCars(tx, eventId) : going
+  const asked = among ? await servedByOffice(tx, eventId) : going
   const people = state.participants.filter(({ id }) => going.has(id) && asked.has(id))
   await supposeAway(tx, reporting.actor, now, async (enter) => {
     for (const person of people) {
@@ -164,14 +172,16 @@ async function peopleGo(reporting: Reporting, { eventId, ids }: Places): Promise
 
 /** Rides, shifts and tasks outside any event are asked about in the office's own container, whose days are those of the absence. */
 async function timeAwayBegan(reporting: Reporting, { id, personId, from, to }: TimeAway): Promise<void> {
-  const [placeId = ""] = (await placesInOffice(reporting.tx, [personId])).values()
+  const { tx } = reporting
+  if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
   const office = await writingIn(reporting, OFFICE_ID)
   if (!office) return
   const { zone } = office.event
   const writing = { ...office, event: { ...office.event, startsOn: dayOf(from, zone), endsOn: dayOf(to, zone) } }
-  const { state: before } = await stateOf(office.event, office.tx)
-  const person = listedAs(before.participants, placeId)
-  if (!person) return
+  const { state: before } = await stateOf(office.event, tx)
+  const { name, post } = await tx.person.findUniqueOrThrow({ where: { id: personId } })
+  const unlisted = { ...newcomer(NEWCOMER, { name, post, category: "INVITED" }, undefined), personId }
+  const person = before.participants.find((listed) => listed.personId === personId) ?? unlisted
   const scope = { meetingId: null, from, to }
   const absent = { person, scope, substituteId: null, before, after: withLeave(before, person.id, scope, office.now) }
   await announce(reporting, office, await follow(writing, absent, { area: "absence", key: id }))

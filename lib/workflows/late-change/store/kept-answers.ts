@@ -7,7 +7,7 @@ import { RESPONDERS } from "../queries/answers"
 // What the answers to an absence keep for their undo lies in the table of steps, in areas that no history lists. So it is erased with
 // the people whom it names, and goes when its event is archived.
 
-/** `key`: the id of the leave, of the hold, or of the place on the list. */
+/** `key` names the leave, the hold, or the place on the list. */
 export type KeptPlace = { readonly area: "absence" | "removal"; readonly key: string }
 
 /** It is stored: only add to it, with defaults. A list, because the database does not keep the order of an object's keys. */

@@ -94,6 +94,10 @@ export async function followAtOnce(changing: OfMeeting): Promise<Outcome<unknown
  * elsewhere by now waits for the version that says so.
  */
 export async function followVersion(writing: Writing, plan: PlanSnapshot): Promise<void> {
+  let isServed = false
+  for (const { servesMeetings } of Object.values(AT_ONCE))
+    isServed ||= await servesMeetings(writing.event.id, writing.tx)
+  if (!isServed) return
   const read = await readPlan(writing.event, writing.tx)
   const minuteOf = (instant: string | null): number | null => (instant === null ? null : toMinutes(new Date(instant)))
   const published = new Set(

@@ -1,13 +1,14 @@
+import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { type Module, modulesOf, readSources } from "@/tests/support/architecture/scan"
 
 /** Callers of a store that writes an absence, which need not ask the nouns, each with its reason. */
 const NOT_FOLLOWED: Readonly<Record<string, string>> = {
   "lib/workflows/late-change/store/confirm.ts confirmChange": "the desk asks the nouns itself, with the user's choices",
-  "lib/workflows/late-change/store/undo.ts undoChange": "the desk takes its own answers back",
   "lib/core/leave/queries/waiting.ts waiting": "it only makes the button, which settleWaitingAction presses",
   "lib/logistics/visits/store/people.ts": "a visit refits its own cars and rooms",
   "lib/workflows/api/store/areas/": "every operation is run by answerCall",
+  "lib/workflows/jobs/store.ts startJobs": "instrumentation.ts starts it",
   "lib/cli/demo/": "the demo leaves things for its visitor to settle",
 }
 
@@ -58,7 +59,8 @@ export const dropAction = formAction("people.delete", input, deleteParticipants)
   expect(unfollowedWays(new Map(sources).set("app/new/actions.ts", action))).toEqual(["app/new/actions.ts dropAction"])
 })
 
-test("the operations of the API and the buttons of Today are run with the nouns listening", () => {
+test("the operations of the API, the buttons of Today and the jobs are run with the nouns listening", () => {
+  expect(readFileSync("instrumentation.ts", "utf8")).toContain("followingAbsences(startJobs)")
   expect(sources.get("app/(office)/today/actions.ts")).toContain("followingAbsences(settleWaiting)")
   expect(sources.get("lib/workflows/api/store/serve.ts")).toContain("followingAbsences(ready.run)")
 })

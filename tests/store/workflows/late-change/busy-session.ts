@@ -26,7 +26,7 @@ import { lateDesk } from "./desk"
 export const EVERYTHING = { car: "APPROVED with a car", lunch: true, bed: true, bus: true, task: true }
 export const NOTHING_HELD = { car: "CANCELLED", lunch: false, bed: false, bus: false, task: false }
 
-/** A published session in which 李龚 chairs, and has a car to the opening, an ordered lunch, a bed, a seat in the bus and a task. */
+/** A published session in which 李龚 chairs, and has a car to the opening, an ordered lunch, a bed, a seat in the bus and a task that he leads. */
 export async function busySession() {
   const late = await lateDesk()
   const { eventId, organiser, checker, opening, people } = late.session
@@ -34,6 +34,8 @@ export async function busySession() {
   const { personId } = await db().participation.findUniqueOrThrow({ where: { id } })
   const backupId = await addPerson(eventId, "孙强", null, true, "STAFF")
   await db().participation.updateMany({ where: { eventId }, data: { wheelchair: false } })
+  await db().participation.update({ where: { id: backupId }, data: { rank: 1 } })
+  await db().participation.update({ where: { id: people.周海燕 }, data: { rank: 2 } })
   await db().person.update({ where: { id: personId }, data: { sex: "MALE" } })
 
   const places = await smallFleet("2027-01-01", organiser.id, checker.id)
@@ -66,7 +68,7 @@ export async function busySession() {
   await db().busRider.create({ data: { participationId: id, busId } })
 
   const task = await db().task.create({
-    data: { eventId, meetingId: opening, kind: "OTHER", title: "审定主持词", ownerId: id, backupId },
+    data: { eventId, meetingId: opening, kind: "OTHER", title: "审定主持词", ownerId: people.周海燕, leaderId: id },
   })
 
   const holds = async () => {
@@ -76,7 +78,7 @@ export async function busySession() {
       lunch: servingsOf((await lunch()).ordered).has(id),
       bed: (await db().stay.count({ where: { participationId: id } })) > 0,
       bus: (await db().busRider.count({ where: { participationId: id } })) > 0,
-      task: (await db().task.count({ where: { id: task.id, ownerId: id } })) > 0,
+      task: (await db().task.count({ where: { id: task.id, leaderId: id } })) > 0,
     }
   }
   return { ...late, ...late.session, id, personId, backupId, askCar, request, holds }

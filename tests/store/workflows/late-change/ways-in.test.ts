@@ -13,6 +13,7 @@ import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { recordFormat } from "@/lib/workflows/late-change/schema/record"
 import { FOLLOWED_SINGLY, followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { publishVersion } from "@/lib/workflows/publishing/store/publish"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { call, outcomeOf, tokenOf } from "@/tests/support/api/client"
@@ -83,6 +84,27 @@ test("the API frees without asking, and gives back when the decision is changed"
   expect(outcomeOf(await send(APPROVED))).toBe("200")
   expect(await busy.holds()).toEqual(NOTHING_HELD)
   expect(outcomeOf(await send({ decision: "REFUSED", note: "须出席" }))).toBe("200")
+  expect(await busy.holds()).toEqual(EVERYTHING)
+})
+
+test("an answer that is refused is named and left undone, and the rest goes ahead", async () => {
+  const busy = await busySession()
+  // Only staff may own a task, so this one cannot be saved again.
+  await db().task.updateMany({ where: { leaderId: busy.id }, data: { ownerId: busy.people.王伟 } })
+  const { presenceId } = await requested(busy)
+  const { asked, agree } = await atForm(() => decide(busy.organiser, presenceId, APPROVED, NOW))
+  expect(asked).toMatch(/审定主持词.*\n此项未能自动办理/)
+  await agree()
+  expect(await busy.holds()).toEqual({ ...NOTHING_HELD, task: true })
+})
+
+test("leave that the desk has entered again comes back whole with the undo of that change", async () => {
+  const busy = await busySession()
+  const { eventId, organiser } = busy
+  accepted(await decide(organiser, (await requested(busy)).presenceId, APPROVED, NOW))
+  const again = { what: "leave", who: busy.id, scope: "event", reason: "住院", approvedBy: "主任" }
+  const { changeId } = accepted(await busy.confirm(busy.asked(again), { publish: false }))
+  accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, NOW))
   expect(await busy.holds()).toEqual(EVERYTHING)
 })
 
@@ -205,7 +227,7 @@ test("a car does not follow a move that the published version lacks, and Today's
   accepted(await publishVersion(busy.organiser, versionId, NOW))
   expect((await busy.request()).at).toBe(before.at)
   const item = (await waitingFor(busy.organiser, NOW)).find(({ code }) => code === "car_behind_meeting")
-  expect(accepted(await settleWaiting(busy.organiser, item, NOW)).toCall).toHaveLength(1)
+  expect(accepted(await settleWaiting(busy.organiser, item, NOW)).toCall).toContain("贺志刚")
 })
 
 test("the record of a late change names whom to phone about a car", async () => {
