@@ -102,6 +102,7 @@ test("leave that the desk has entered again comes back whole with the undo of th
   const busy = await busySession()
   const { eventId, organiser } = busy
   accepted(await decide(organiser, (await requested(busy)).presenceId, APPROVED, NOW))
+  expect(await busy.holds()).toEqual(NOTHING_HELD)
   const again = { what: "leave", who: busy.id, scope: "event", reason: "住院", approvedBy: "主任" }
   const { changeId } = accepted(await busy.confirm(busy.asked(again), { publish: false }))
   accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, NOW))
