@@ -7,7 +7,7 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { type AnswerRefusal, decideAnswer, isAway, receiptStateOf } from "../rules/answer"
-import type { PresenceScope } from "../rules/scope"
+import { type PresenceScope, WHOLE_EVENT } from "../rules/scope"
 import type { AnswerFields } from "../schema"
 
 /** What an answer is about: the event or a part of it, or what a notice asks. */
@@ -110,7 +110,7 @@ async function end(tx: Tx, actor: Actor, eventId: string, row: Row, now: Date): 
   if (row.substituteId !== null) await removeSubstitute(tx, row.substituteId)
 }
 
-/** Runs `work`, for which those whom it enters are on leave from the whole event. Afterwards nothing is left of that leave. */
+/** Runs `work`, for which those whom it enters are on leave from the whole event. Afterwards their answers are as before. */
 export async function supposeAway(
   tx: Tx,
   actor: Actor,
@@ -118,10 +118,18 @@ export async function supposeAway(
   work: (enter: (participationId: string) => Promise<void>) => Promise<void>,
 ): Promise<void> {
   const ids: string[] = []
+  const setAside: string[] = []
   const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
   await work(async (participationId) => {
+    // Only one answer about the whole event can stand.
+    const own = await tx.presence.findFirst({
+      where: { participationId, ...WHOLE_EVENT, noticeId: null, endedAt: null },
+    })
+    if (own && isAway(receiptStateOf(own))) return
+    if (own) setAside.push((await tx.presence.update({ where: { id: own.id }, data: { endedAt: now } })).id)
     const data = { participationId, answer: "LEAVE", decision: "APPROVED", ...by } as const
     ids.push((await tx.presence.create({ data, select: { id: true } })).id)
   })
   await tx.presence.deleteMany({ where: { id: { in: ids } } })
+  await tx.presence.updateMany({ where: { id: { in: setAside } }, data: { endedAt: null } })
 }

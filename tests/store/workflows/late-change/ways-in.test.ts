@@ -155,6 +155,8 @@ test("an absence among the appointments is leave and takes the cars, while an ap
 test("a clerk who only keeps the list is shown what goes with a person, and undo and redo follow", async () => {
   const busy = await busySession()
   const { eventId, clerk, id } = busy
+  await requested(busy)
+  const answers = await db().presence.findMany()
   await db().eventMember.updateMany({ where: { userId: clerk.id }, data: { areas: ["people"] } })
   const { asked, agree } = await atForm(() => remove(clerk, { eventId, ids: [id] }))
   for (const line of [/主持人/, /审定主持词/, /取消李龚.*用车/, /301/, /餐/]) expect(asked).toMatch(line)
@@ -165,7 +167,7 @@ test("a clerk who only keeps the list is shown what goes with a person, and undo
     await turnNewest(busy, redo)
     if (!redo) expect(await busy.holds()).toEqual(EVERYTHING)
   }
-  expect(await db().presence.count()).toBe(0)
+  expect(await db().presence.findMany()).toEqual(answers)
 })
 
 test("nobody succeeds somebody with whom they are removed", async () => {
