@@ -9,6 +9,7 @@ import type { RowSteps, StoredStep, Turning } from "@/lib/core/undo-steps/store/
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { listed } from "@/lib/kernel/listed"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
 
 const say = wordsOf("undo")
@@ -37,7 +38,7 @@ async function auditTurn(
   await (edits.length > 0 ? writeAudits(tx, actor, edits) : writeAudit(tx, actor, { action, eventId, subject }))
 }
 
-function askAbout({ sent, toCall }: Addressees): void {
+function askAbout(tx: Tx, { sent, toCall }: Addressees): void {
   const lines = [
     ...(sent.size > 0
       ? [
@@ -54,7 +55,7 @@ function askAbout({ sent, toCall }: Addressees): void {
       ? [say((t, locale) => t("tell.toCall", { names: listed([...toCall.values()].sort(), locale) }))]
       : []),
   ]
-  if (lines.length > 0) askFirst([{ title: say((t) => t("tell.title")), lines }])
+  if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("tell.title")), lines }])
 }
 
 /**
@@ -88,6 +89,6 @@ export async function turnRows(
   const data = rowsFormat.freeze({ ...noted, rows: (await takeRows(tx, rules)).rows })
   await tx.$executeRaw`UPDATE "Step" SET data = ${JSON.stringify(data)}::jsonb WHERE id = ${step.id}`
   await auditTurn(turning, noted, of === "event" ? event.id : null, redo)
-  askAbout(addressees)
+  askAbout(tx, addressees)
   return accept({ toCall: [...addressees.toCall.values()] })
 }
