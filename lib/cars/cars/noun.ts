@@ -11,7 +11,7 @@ export const cars = {
   facts: carsFacts,
   mendPages: { cars: { area: "logistics", path: ({ subject = "" }) => `cars?day=${subject}` } },
   changes: [
-    { kinds: AWAY, tables: "CarRider", answeredBy: ["rides"] },
+    { kinds: [...AWAY, "removed"], tables: "CarRider", answeredBy: ["rides"] },
     { kinds: AWAY, tables: "Driver", answeredBy: ["driving"] },
     { kinds: [...PLACED, "cancelled"], tables: "CarRequest", answeredBy: ["rides"] },
     { kinds: [...PLACED, "cancelled"], namedBy: ["car_behind_meeting"] },
@@ -20,7 +20,7 @@ export const cars = {
     { kinds: OF_FLEET, tables: "Vehicle Trip", followedBy: "lib/cars/cars/rules/moves.ts" },
     { kinds: OF_FLEET, namedBy: ["car_lacking"] },
     {
-      kinds: ["added", "removed", ...DETAILS, "mandateLost"],
+      kinds: ["added", ...DETAILS, "mandateLost"],
       notConcerned:
         "A ride is asked for a person of the directory, whatever list they are on, and stays until it is cancelled.",
     },

@@ -8,6 +8,7 @@ export const bookings = {
   changes: [
     { kinds: ["roomLost"], answeredBy: ["closure"] },
     { kinds: ["roomLost"], tables: "Booking BookingSeries", followedBy: "lib/schedule/bookings/store/closures.ts" },
+    { kinds: ["absent"], followedBy: "lib/schedule/bookings/store/time-away.ts" },
     { kinds: PLACED, namedBy: ["room_taken"] },
     {
       kinds: OF_PERSON,

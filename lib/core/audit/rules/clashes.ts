@@ -31,6 +31,19 @@ function fieldsOf(side: unknown, path = ""): [string, unknown][] {
 const keyOf = ({ after }: Sides, key: "_part" | "_derived" | "_unlisted"): unknown =>
   isRecord(after) ? after[key] : undefined
 
+/** Whether an entry is about this one of the records that share a subject. */
+export const isOfPart = (entry: Sides, part: string): boolean => keyOf(entry, "_part") === part
+
+/** The two sides of an entry for a paper: those of its texts that a save has changed. */
+export function changedWording<Texts extends object>(
+  was: Texts,
+  is: Partial<Texts>,
+): Record<"before" | "after", { wording: string }> {
+  const keys = (Object.keys(is) as (keyof Texts)[]).filter((key) => typeof is[key] === "string" && is[key] !== was[key])
+  const side = (texts: Partial<Texts>) => ({ wording: keys.map((key) => texts[key]).join("\n") })
+  return { before: side(was), after: side(is) }
+}
+
 /** Whether a save replaces anything. Making a record and deleting it do not. */
 export const replaces = (entry: Sides): boolean =>
   Boolean(entry.after && !keyOf(entry, "_derived") && (entry.before || keyOf(entry, "_unlisted")))

@@ -7,7 +7,7 @@ import { editUnderWay, HeldUp } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { withNames } from "../queries/names"
 import { auditWords } from "../queries/words"
-import { changesBy, clashesOf, type FieldClash, replaces } from "../rules/clashes"
+import { changesBy, clashesOf, type FieldClash, isOfPart, replaces } from "../rules/clashes"
 import { plain } from "../rules/differences"
 
 type Change = {
@@ -114,7 +114,7 @@ export async function refuseOverwriting(tx: Tx, actor: Actor, records: readonly 
  */
 export async function isOutdated(
   tx: Tx,
-  subject: { readonly kind?: string; readonly id: string },
+  subject: { readonly kind?: string; readonly id: string; readonly part?: string },
   stored: number | null | undefined,
   sent: number | null | undefined,
 ): Promise<boolean> {
@@ -125,7 +125,9 @@ export async function isOutdated(
     where: { subjectKind: subject.kind, subjectId: subject.id, id: { gt: edit.revision } },
     orderBy: { id: "asc" },
   })
-  const found = changesBy(later.map((entry) => ({ ...entry, own: isOwn(edit, Number(entry.id)) })))
+  const { part } = subject
+  const ofRecord = later.filter((entry) => part === undefined || isOfPart(entry, part))
+  const found = changesBy(ofRecord.map((entry) => ({ ...entry, own: isOwn(edit, Number(entry.id)) })))
   const title = later.at(-1)?.subjectTitle ?? ""
   return found.length > 0
     ? holdUp(

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import type { Actor } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, interval, overlaps, toMinutes } from "@/lib/kernel/interval"
@@ -72,7 +73,7 @@ export const saveShift = (
   inRoster("planners", actor, eventId, now, async (open) => {
     const { tx, event, facts } = open
     const before = facts.shifts.find(({ id }) => id === shiftId)
-    if (shiftId && (before?.revision !== input.revision || before.role !== role))
+    if (shiftId && (before?.role !== role || (await isOutdated(tx, { id: shiftId }, before.revision, input.revision))))
       return refuse({ code: "changed_meanwhile" })
     const from = instantOfField(input.from, event.zone)
     const to = instantOfField(input.to, event.zone)

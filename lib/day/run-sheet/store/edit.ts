@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
@@ -29,7 +30,8 @@ const writeSheet = (
   inEventAs(actor, eventId, mayCallSteps, async (tx, event) => {
     const found = await sheetWithContext(event, meetingId, tx)
     if (!found) return refuse({ code: "no_such_meeting" })
-    if ((found.sheet?.revision ?? null) !== revision) return refuse({ code: "changed_meanwhile" })
+    if (await isOutdated(tx, { id: meetingId }, found.sheet?.revision ?? null, revision))
+      return refuse({ code: "changed_meanwhile" })
     const before = found.sheet ?? runContent.parse({ steps: [] })
     const changed = change(before, found.context)
     if (!changed.ok) return changed

@@ -1,5 +1,7 @@
 import type { z } from "zod"
+import { changedWording } from "@/lib/core/audit/rules/clashes"
 import { writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { checkOwnApproval } from "@/lib/core/office/queries/own-approval"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
@@ -47,7 +49,7 @@ export const draftCircular = (actor: Actor, { month }: z.output<typeof oneCircul
 /** Refusals: not_allowed, no_such_circular, changed_meanwhile, and those of `work`. */
 const onCircular = (
   action: string,
-  { actor, may, now }: { actor: Actor; may: (actor: Actor) => boolean; now: Date },
+  { actor, may, now, typed }: { actor: Actor; may: (actor: Actor) => boolean; now: Date; typed?: Partial<Circular> },
   { month, revision }: Seen,
   work: (books: Books, circular: Circular) => Promise<Outcome<unknown>>,
 ) =>
@@ -56,11 +58,14 @@ const onCircular = (
     const books = await openBooks(tx, actor, now)
     const circular = await tx.followUpCircular.findUnique({ where: { month } })
     if (!circular) return refuse({ code: "no_such_circular" })
-    if (circular.revision !== revision) return refuse({ code: "changed_meanwhile" })
+    const isStale = typed
+      ? await isOutdated(tx, subjectOf(circular), circular.revision, revision)
+      : circular.revision !== revision
+    if (isStale) return refuse({ code: "changed_meanwhile" })
     await tx.followUpCircular.update({ where: { month }, data: { revision: { increment: 1 } } })
     const done = await work(books, circular)
     if (!done.ok) return done
-    await writeAudit(tx, actor, { action, subject: subjectOf(circular) })
+    await writeAudit(tx, actor, { action, subject: subjectOf(circular), ...(typed && changedWording(circular, typed)) })
     return accept(null)
   })
 
@@ -68,7 +73,7 @@ const onCircular = (
 export const saveCircular = (actor: Actor, input: z.output<typeof circularInput>, now: Date) =>
   onCircular(
     "follow_up.circular_save",
-    { actor, may: mayKeepFollowUp, now },
+    { actor, may: mayKeepFollowUp, now, typed: input },
     input,
     async ({ tx, today }, { issuedAt, authorIds }) => {
       const { month, revision: _, ...data } = input

@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { accept, refuse } from "@/lib/kernel/outcome"
@@ -49,8 +50,9 @@ export const saveStop = (actor: UserActor, input: z.output<typeof stopInput>, no
     const { tx, event, visit, audit } = open
     const { eventId, stopId, title, place, note, day, meal, attendeeIds } = input
     const before = visit.stops.find(({ id }) => id === stopId)
-    if (stopId && (before?.revision !== input.revision || Boolean(before.meal) !== Boolean(meal)))
+    if (stopId && (await isOutdated(tx, { id: eventId, part: stopId }, before?.revision, input.revision)))
       return refuse({ code: "changed_meanwhile" })
+    if (before && Boolean(before.meal) !== Boolean(meal)) return refuse({ code: "changed_meanwhile" })
     if (!before && visit.stops.length >= MOST_STOPS) return refuse({ code: "too_many_records", most: MOST_STOPS })
     if (day < event.startsOn || day > event.endsOn)
       return refuse({ code: "visit_day_outside", from: event.startsOn, to: event.endsOn, input: "day" })
@@ -87,7 +89,7 @@ export const saveStop = (actor: UserActor, input: z.output<typeof stopInput>, no
     await setAttendees(tx, id, attendeeIds)
     await audit(before ? "visit.stop_update" : "visit.stop_add", {
       before: before && audited(before, before.attendees.length),
-      after: audited({ ...times, title, place }, attendeeIds.length),
+      after: { ...audited({ ...times, title, place }, attendeeIds.length), _part: id },
     })
     return accept(null)
   })

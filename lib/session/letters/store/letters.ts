@@ -1,6 +1,8 @@
 import type { z } from "zod"
+import { changedWording } from "@/lib/core/audit/rules/clashes"
 import type { AuditRecord } from "@/lib/core/audit/store"
 import { handOutRecord, writeAudit } from "@/lib/core/audit/store"
+import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { mayCheckVersion } from "@/lib/core/events/policy"
 import { inEventAs, lockForDay } from "@/lib/core/events/store/lock"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
@@ -62,12 +64,22 @@ export const letterRecord = (
 })
 
 /** A letter that has not been sent, as it was seen. Refusals: changed_meanwhile, letter_sent, and those of `lockForDay`. */
-async function openLetter(tx: Tx, actor: Actor, { eventId, letterId, revision }: Input, may = maySendNotices) {
+async function openLetter(
+  tx: Tx,
+  actor: Actor,
+  { eventId, letterId, revision, edit }: Input & { edit?: string },
+  may = maySendNotices,
+) {
   const access = await lockForDay(tx, actor, eventId, may)
   if (!access.ok) return access
   const { letters, ground } = await letterPageData(access.value.event, tx)
   const letter = letters.find(({ id }) => id === letterId)
-  if (letter?.revision !== revision) return refuse({ code: "changed_meanwhile" })
+  // Only a form can choose to overwrite: nobody signs or sends a text that they have not seen.
+  const isStale =
+    edit === "fields"
+      ? await isOutdated(tx, { id: letterId }, letter?.revision, revision)
+      : letter?.revision !== revision
+  if (!letter || isStale) return refuse({ code: "changed_meanwhile" })
   return letter.noticeId ? refuse({ code: "letter_sent" }) : accept({ letter, letters, ground })
 }
 
@@ -132,7 +144,7 @@ export async function editLetter(actor: Actor, input: z.output<typeof editLetter
     if (input.edit === "fields" && isSame(content, letterContent.parse(letter))) return accept(null)
     const data = {
       content,
-      revision: input.revision + 1,
+      revision: letter.revision + 1,
       authorIds: [...new Set([...letter.authorIds, actorId(actor)])],
       signedBy: "",
       signedAt: null,
@@ -141,7 +153,9 @@ export async function editLetter(actor: Actor, input: z.output<typeof editLetter
     await (input.edit === "remove" ? tx.letter.delete({ where: { id } }) : tx.letter.update({ where: { id }, data }))
     await writeAudit(tx, actor, {
       ...letterRecord(input.eventId, input.edit === "remove" ? "letter.delete" : "letter.update", letter),
-      before: { number: letter.number },
+      ...(input.edit === "fields"
+        ? changedWording(letterContent.parse(letter), input.fields)
+        : { before: { number: letter.number } }),
     })
     return accept(null)
   })

@@ -2,10 +2,19 @@ import { beforeAll, expect, test } from "vitest"
 import { updatePerson } from "@/lib/core/directory/store/people"
 import { updateParticipant } from "@/lib/core/people/store/edit"
 import { personData } from "@/lib/core/people/store/person-data"
+import { saveShiftInput } from "@/lib/day/duty/schema"
+import { saveShift } from "@/lib/day/duty/store/plan"
+import { draftCircular, saveCircular } from "@/lib/follow-up/follow-up/store/circulars"
 import type { UserActor } from "@/lib/kernel/actor"
+import { visitFor } from "@/lib/logistics/visits/queries/visit"
+import { createVisitInput, stopInput } from "@/lib/logistics/visits/schema/inputs"
+import { saveStop } from "@/lib/logistics/visits/store/programme"
+import { createVisit } from "@/lib/logistics/visits/store/visit"
 import { db } from "@/lib/platform/db"
 import { asEdit } from "@/lib/platform/editing"
+import { draftLetter, editLetter } from "@/lib/session/letters/store/letters"
 import { savePlan } from "@/lib/workflows/year/store/plan"
+import { accepted, NOW } from "@/tests/store/workflows/publishing/flow"
 import { makeWorld, WORLD } from "@/tests/support/actions/world"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
@@ -79,4 +88,53 @@ test("a person who is on several lists is asked about once, in one line", async 
   const { revision, clashes } = (await asEdit(seen, save)).question.overwrite
   expect(clashes).toHaveLength(1)
   expect((await asEdit({ revision, own: [], overwrites: true }, save)).ok).toBe(true)
+})
+
+/** Each makes a record, and returns its form as two clerks have opened it, with what each of them types. */
+const FORMS = {
+  async shift() {
+    const shift = { eventId: WORLD.eventId, role: "staff", from: "2027-01-12T08:00", holderId: null }
+    const save = (actor, shiftId, to) =>
+      saveShift(actor, saveShiftInput.parse({ ...shift, shiftId, to: `2027-01-12T${to}` }), NOW)
+    accepted(await save(first, null, "20:00"))
+    const { id } = await db().dutyShift.findFirstOrThrow({ where: { eventId: WORLD.eventId }, orderBy: { id: "desc" } })
+    return { save: (actor, typed) => save(actor, id, typed), typed: ["18:00", "19:00"] }
+  },
+  async stop() {
+    const visit = { kind: "reception", unit: "邻县人大", purpose: "考察", startsOn: "2027-02-01", endsOn: "2027-02-01" }
+    const { eventId } = accepted(await createVisit(first, createVisitInput.parse(visit), NOW))
+    const stop = { eventId, day: "2027-02-01", from: "09:00", to: "10:00", attendeeIds: [] }
+    accepted(await saveStop(first, stopInput.parse({ ...stop, title: "参观" }), NOW))
+    const { id: stopId } = await db().visitStop.findFirstOrThrow({ where: { eventId } })
+    const [{ revision }] = (await visitFor(first, eventId, NOW)).visit.stops
+    return {
+      save: (actor, title) => saveStop(actor, stopInput.parse({ ...stop, stopId, revision, title }), NOW),
+      typed: ["座谈", "调研"],
+    }
+  },
+  async letter() {
+    const { eventId } = WORLD
+    const { letterId } = accepted(await draftLetter(first, { eventId, kind: "meeting", meetingId: null }))
+    const { content, revision } = await db().letter.findUniqueOrThrow({ where: { id: letterId } })
+    const save = (actor, contact) =>
+      editLetter(actor, { eventId, letterId, revision, edit: "fields", fields: { ...content, contact } })
+    return { save, typed: ["小王", "小李"] }
+  },
+  async circular() {
+    const words = { month: "2026-12", day: "2026-12-31", title: "通报", addressee: "各单位", opening: "", demands: "" }
+    accepted(await draftCircular(first, words, NOW))
+    return {
+      save: (actor, remarks) => saveCircular(actor, { ...words, revision: 0, remarks }, NOW),
+      typed: ["甲的讲评", "乙的讲评"],
+    }
+  },
+}
+
+test.each(Object.keys(FORMS))("the form of a %s shows the colleague's change, and can overwrite it", async (name) => {
+  const { save, typed } = await FORMS[name]()
+  const seen = await openForm()
+  accepted(await save(first, typed[0]))
+  const { revision, clashes } = (await asEdit(seen, () => save(second, typed[1]))).question.overwrite
+  expect(clashes[0].values.theirs["zh-CN"]).toContain(typed[0])
+  accepted(await asEdit({ revision, own: [], overwrites: true }, () => save(second, typed[1])))
 })
