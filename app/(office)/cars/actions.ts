@@ -20,7 +20,7 @@ import {
   returnRequestInput,
   seenRequestInput,
 } from "@/lib/cars/cars/schema/request"
-import { draftInput, endOutageInput, undoInput } from "@/lib/cars/cars/schema/trip"
+import { draftInput, endOutageInput } from "@/lib/cars/cars/schema/trip"
 import {
   approveRequest,
   followMeeting,
@@ -29,7 +29,7 @@ import {
   submitRequest,
   withdrawRequest,
 } from "@/lib/cars/cars/store/ask"
-import { carryOutDraft, endOutage, undoChange } from "@/lib/cars/cars/store/changes"
+import { carryOutDraft, endOutage } from "@/lib/cars/cars/store/changes"
 import {
   enterDistance,
   enterDriver,
@@ -52,7 +52,6 @@ export const returnCarRequestAction = timedAction("cars.return", returnRequestIn
 export const followMeetingAction = timedAction("cars.follow", seenRequestInput, followMeeting, refresh)
 
 export const dispatchAction = timedAction("cars.dispatch", draftInput, carryOutDraft, refresh)
-export const undoDispatchAction = timedAction("cars.undo", undoInput, undoChange, refresh)
 export const endOutageAction = timedAction("cars.outage_end", endOutageInput, endOutage, refresh)
 
 export const saveVehicleAction = timedAction("cars.vehicle", vehicleInput, enterVehicle, refresh)

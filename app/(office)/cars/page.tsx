@@ -7,6 +7,7 @@ import { calendarDay } from "@/lib/core/events/schema"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
+import { StepButtons } from "../history/step-buttons"
 import { DispatchBoard } from "./_board/board"
 import { AllowancePanel } from "./_components/allowance-panel"
 
@@ -23,7 +24,12 @@ export default async function CarsPage({ searchParams }: { searchParams: Promise
   return (
     <>
       <KeepFresh seconds={30} />
-      <DispatchBoard key={board.day} board={board} prices={board.mayDispatch ? await pricesOf() : []}>
+      <DispatchBoard
+        key={board.day}
+        board={board}
+        steps={<StepButtons area="cars" />}
+        prices={board.mayDispatch ? await pricesOf() : []}
+      >
         <AllowancePanel actor={actor} />
       </DispatchBoard>
     </>

@@ -35,7 +35,7 @@ import { lookAtHealth, saveHealth, saveHealthReaders } from "@/lib/veterans/stor
 import { importRoll } from "@/lib/veterans/store/import"
 import { setUpRoll } from "@/lib/veterans/store/roll"
 import { closeRound, deleteRound, reopenRound, saveRound } from "@/lib/veterans/store/rounds"
-import { arrangeStop, markStop, pickPeople, shareOutRound, undoPlan } from "@/lib/veterans/store/stops"
+import { arrangeStop, markStop, pickPeople, shareOutRound } from "@/lib/veterans/store/stops"
 import { deleteTeam, saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, deleteVeteran, saveVeteran, setOnRoll } from "@/lib/veterans/store/veterans"
 import { deleteWish, finishWish, saveWish } from "@/lib/veterans/store/wishes"
@@ -80,7 +80,6 @@ export const saveRoundTeamAction = timedAction("round.team", teamInput, saveTeam
 export const deleteRoundTeamAction = timedAction("round.team_delete", oneTeamInput, deleteTeam, refresh)
 export const pickRoundPeopleAction = timedAction("round.pick", pickPeopleInput, pickPeople, refresh)
 export const shareOutRoundAction = timedAction("round.share_out", shareOutInput, shareOut, refresh)
-export const undoRoundPlanAction = timedAction("round.undo_plan", oneRoundInput, undoPlan, refresh)
 export const arrangeRoundStopAction = timedAction("round.arrange", arrangeStopInput, arrangeStop, refresh)
 export const markRoundStopAction = timedAction("round.mark", markStopInput, markStop, refresh)
 

@@ -17,6 +17,7 @@ import { rollPage } from "@/lib/veterans/queries/pages"
 import { goneWords } from "@/lib/veterans/rules/words"
 import { rollView } from "@/lib/veterans/schema/veteran"
 import type { SearchParams } from "../directory/_components/frame"
+import { StepButtons } from "../history/step-buttons"
 import { NoRoll, SetUpRoll } from "./_components/no-roll"
 import { Aside, VeteranLink } from "./_components/parts"
 import { VeteranDialog } from "./_components/veteran-dialog"
@@ -81,6 +82,7 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
   }))
   const actions = (
     <>
+      <StepButtons area="veterans" />
       {counts.living > 0 ? <FileLink href="/veterans/paper?paper=roll">{t("paper.print")}</FileLink> : null}
       <FormDialog
         label={t("roll.addKnown")}

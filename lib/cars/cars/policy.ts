@@ -25,3 +25,6 @@ export const mayApproveCars = (actor: Actor, roles: CarRoles): boolean =>
 /** The dispatcher changes any request, and everybody their own. */
 export const mayChangeRequest = (actor: Actor, roles: CarRoles, request: { askedById: string }): boolean =>
   mayDispatch(actor, roles) || isNamed(actor, request.askedById)
+
+export const mayReturn = (actor: Actor, roles: CarRoles): boolean =>
+  mayDispatch(actor, roles) || mayApproveCars(actor, roles)

@@ -9,7 +9,7 @@ import { type Tally, tallyOf } from "../rules/lines"
 import { nextRound } from "../rules/repeat"
 import { isOnRoll, livingSpouse } from "../rules/roll"
 import { STOP_RESULTS } from "../schema/phone"
-import { placements, type Round } from "../schema/round"
+import type { Round } from "../schema/round"
 import { ROLL_ID } from "../schema/veteran"
 import { householdAppointments } from "./household"
 import { healthReaderChoices, readsHealth, rollFor, veteranOf, veteransOf } from "./roll"
@@ -109,7 +109,6 @@ export async function roundPage(actor: Actor, roundId: string, now: Date) {
   return {
     ...pageData,
     places: await placeNames(),
-    mayUndo: placements.parse(row.lastPlan).length > 0,
     next: row.followed ? null : nextRound(pageData.facts.round, pageData.facts.today),
     wishes: await wishesOf(db(), pageData.zone, { roundId }),
   }

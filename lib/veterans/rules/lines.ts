@@ -1,5 +1,6 @@
 import type { Travel } from "@/lib/cars/dispatch/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
+import type { Refusal } from "@/lib/kernel/outcome"
 import type { MissingCause, Ride, Round, Stop, StopState, Team } from "../schema/round"
 import type { Veteran } from "../schema/veteran"
 import { areaOf, homeKey, type NamedPlace } from "./address"
@@ -154,4 +155,13 @@ export function areasWithoutTimes({ round, travel, places }: RoundFacts, lines: 
     from !== to && typeof travel.minutes[travel.places.indexOf(from)]?.[travel.places.indexOf(to)] === "number"
   if (round.kind === "checkUp") return areas.filter((area) => !isKnown(area, areaOf("", round.destination, places)))
   return areas.length > 1 ? areas.filter((area) => !areas.some((other) => isKnown(area, other))) : []
+}
+
+/** As many of those who are missing as a refusal names. */
+const NAMED = 5
+
+/** Why a round cannot be closed; null when it can. */
+export function missingRefusal(lines: readonly RoundLine[]): Refusal | null {
+  const names = lines.filter(({ state }) => state === "missing").map(({ veteran }) => veteran.name)
+  return names.length > 0 ? { code: "round_missing", count: names.length, names: names.slice(0, NAMED) } : null
 }

@@ -58,18 +58,15 @@ export type Team = {
   readonly leader: { readonly personId: string; readonly name: string; readonly phone: string } | null
 }
 
-/** Where stops stand in the plan. It is stored: only add to it. */
-export const placements = z.array(
-  z.object({
-    personId: z.string(),
-    teamId: z.string().nullable(),
-    day: z.string(),
-    position: z.number(),
-    minute: z.number().nullable(),
-    result: z.enum(STOP_RESULTS),
-  }),
-)
-export type Placement = z.output<typeof placements>[number]
+/** Where a stop stands in the plan. */
+export type Placement = {
+  readonly personId: string
+  readonly teamId: string | null
+  readonly day: string
+  readonly position: number
+  readonly minute: number | null
+  readonly result: (typeof STOP_RESULTS)[number]
+}
 export type Stop = Placement & {
   readonly address: string
   readonly note: string

@@ -2,8 +2,10 @@ import type { AuditRecord } from "@/lib/core/audit/store"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
 import { lockBody } from "@/lib/core/directory/store/bodies"
+import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
+import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
-import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { veteranOf } from "../queries/roll"
 import { type RoundPageData, roundPageData } from "../queries/round"
@@ -30,16 +32,32 @@ export const roundSubject = ({ id, title }: Pick<Round, "id" | "title">): AuditR
   title,
 })
 
+export const VETERAN_STEPS: StepRules = {
+  area: "veterans",
+  namedBy: ["directory.death", "directory.death_undo", "round.close", "round.reopen", "veterans", "round"],
+  except: ["HealthRemark", "HealthReader"],
+  // Whoever has become staff for one task may own others by now.
+  spared: { RoundStop: ["asked"], RoundTeam: ["printed"], Task: ["told"], Participation: ["category"] },
+}
+
+/** Locks the roll's body. Refuses no_such_roll, also when the actor does not keep it. */
+export async function openRoll(tx: Tx, actor: Actor, now: Date): Promise<Outcome<OpenRoll>> {
+  const roll = await tx.veteranRoll.findUnique({ where: { id: ROLL_ID } })
+  const body = roll && (await lockBody(tx, actor, roll.bodyId, "keep"))
+  if (!body?.ok) return refuse({ code: "no_such_roll" })
+  return accept({ tx, actor, body: body.value, now, today: await officeDay(now, tx) })
+}
+
 /**
- * Every write to the roll and its rounds runs here: in one transaction, under the lock of the roll's body. Afterwards the requests
- * for cars follow whatever has changed. Refuses no_such_roll, also when the actor does not keep it.
+ * Every write to the roll and its rounds runs here: in one transaction, under the lock of the roll's body, and for a user as one step.
+ * Afterwards the requests for cars follow whatever has changed. Refuses as `openRoll`.
  */
 export const onRoll = <T>(actor: Actor, now: Date, work: (open: OpenRoll) => Promise<Outcome<T>>) =>
   inTransaction<Outcome<T>>(async (tx) => {
-    const roll = await tx.veteranRoll.findUnique({ where: { id: ROLL_ID } })
-    const body = roll && (await lockBody(tx, actor, roll.bodyId, "keep"))
-    if (!body?.ok) return refuse({ code: "no_such_roll" })
-    const done = await work({ tx, actor, body: body.value, now, today: await officeDay(now, tx) })
+    const open = await openRoll(tx, actor, now)
+    if (!open.ok) return open
+    await keepStep(tx, actor, VETERAN_STEPS)
+    const done = await work(open.value)
     if (done.ok) await syncRides(tx, actor, now)
     return done
   })

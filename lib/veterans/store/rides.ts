@@ -3,6 +3,7 @@ import type { Wish } from "@/lib/cars/cars/schema/request"
 import { placeNamed } from "@/lib/cars/cars/store/places"
 import { cancelRequest, changeRequest, makeRequest } from "@/lib/cars/cars/store/requests"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { fingerprint } from "@/lib/kernel/fingerprint"
@@ -77,8 +78,12 @@ async function follow(tx: Tx, actor: Actor, stopId: string, need: Need | null, n
 /**
  * Brings the requests for cars in line with the check-ups from today on. It acts only where a need differs from what was last asked,
  * so what the dispatcher has changed or declined stays. Returns the refusals by person: such a stop has no request, and is missing.
+ * No step holds these requests: they follow an undo like any other change.
  */
-export async function syncRides(tx: Tx, actor: Actor, now: Date): Promise<Map<string, Refusal>> {
+export const syncRides = (tx: Tx, actor: Actor, now: Date): Promise<Map<string, Refusal>> =>
+  unnoted(tx, () => followStops(tx, actor, now))
+
+async function followStops(tx: Tx, actor: Actor, now: Date): Promise<Map<string, Refusal>> {
   const { zone } = await officeSettingsOf(tx)
   const today = dayOf(now, zone)
   const refusals = new Map<string, Refusal>()

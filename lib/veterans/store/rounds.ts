@@ -11,6 +11,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { roundOf } from "../queries/round"
 import { minutesOf } from "../rules/days"
+import { missingRefusal } from "../rules/lines"
 import { madeOn, nextRound } from "../rules/repeat"
 import { MOST_ROUND_DAYS, type oneRoundInput, type Round, type roundInput } from "../schema/round"
 import { ROLL_ID } from "../schema/veteran"
@@ -20,8 +21,6 @@ import { dropWishes, writeWish } from "./wishes"
 type RoundInput = z.output<typeof roundInput>
 type OneRound = z.output<typeof oneRoundInput>
 
-/** As many of those who are missing as a refusal names. */
-const NAMED = 5
 const SETTINGS = [
   "scope",
   "repeat",
@@ -75,7 +74,7 @@ const changeRound = (actor: Actor, input: RoundInput, now: Date) =>
       return refuse({ code: "changed_meanwhile" })
     const roundId = round.id
     const { fromDay, untilDay, scope, startMinute } = read.value
-    await tx.round.update({ where: { id: roundId }, data: { ...read.value, lastPlan: [], revision: { increment: 1 } } })
+    await tx.round.update({ where: { id: roundId }, data: { ...read.value, revision: { increment: 1 } } })
     // Stops on days that the round gives up are planned anew. One that was moved beyond its days by hand stays.
     const formerDays = { gte: round.fromDay, lte: round.untilDay }
     await tx.roundStop.updateMany({
@@ -141,9 +140,8 @@ async function makeNext({ tx, actor, today }: OpenRoll, roundId: string): Promis
 export const closeRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
   onRound<null>(actor, roundId, now, async (open, { facts: { round }, lines }) => {
     const { tx } = open
-    const missing = lines.filter(({ state }) => state === "missing").map(({ veteran }) => veteran.name)
-    if (missing.length > 0)
-      return refuse({ code: "round_missing", count: missing.length, names: missing.slice(0, NAMED) })
+    const missing = missingRefusal(lines)
+    if (missing) return refuse(missing)
     for (const { veteran, stop, team } of lines.filter(({ state }) => state === "arranged")) {
       const text = wordsFor(DEFAULT_LOCALE, "veterans")("wish.leftOver", { title: round.title, name: veteran.name })
       const made = await writeWish(open, veteran, {
@@ -159,7 +157,7 @@ export const closeRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
       where: { roundId, personId: { in: lines.map(({ stop }) => stop.personId) } },
       data: { counted: true },
     })
-    await tx.round.update({ where: { id: roundId }, data: { closedAt: now, lastPlan: [] } })
+    await tx.round.update({ where: { id: roundId }, data: { closedAt: now } })
     await writeAudit(tx, actor, {
       action: "round.close",
       subject: roundSubject(round),

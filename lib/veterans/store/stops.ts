@@ -6,22 +6,16 @@ import type { Tx } from "@/lib/platform/db"
 import type { RoundPageData } from "../queries/round"
 import { areaOf } from "../rules/address"
 import { minutesOf } from "../rules/days"
-import { blankStop, type RoundLine } from "../rules/lines"
+import type { RoundLine } from "../rules/lines"
 import { isOnRoll } from "../rules/roll"
 import { moveStop, shareOut, unplanned } from "../rules/share-out"
-import {
-  type arrangeStopInput,
-  type markStopInput,
-  type oneRoundInput,
-  type Placement,
-  type pickPeopleInput,
-  placements,
-  type shareOutInput,
-} from "../schema/round"
+import type { arrangeStopInput, markStopInput, Placement, pickPeopleInput, shareOutInput } from "../schema/round"
 import { type OpenRoll, onRound, roundSubject } from "./open"
 import { syncRides } from "./rides"
 
-async function writePlacements(tx: Tx, roundId: string, changed: readonly Placement[]): Promise<void> {
+/** Writes a change of the plan. */
+export async function replan(tx: Tx, { facts }: RoundPageData, changed: readonly Placement[]): Promise<void> {
+  const roundId = facts.round.id
   await tx.roundStop.createMany({ data: changed.map(({ personId }) => ({ roundId, personId })), skipDuplicates: true })
   await tx.$executeRaw`
     UPDATE "RoundStop" stop SET ("teamId", day, position, minute, result) = (given."teamId", given.day, given.position, given.minute, given.result),
@@ -29,18 +23,6 @@ async function writePlacements(tx: Tx, roundId: string, changed: readonly Placem
       "resultBy" = CASE WHEN given.result = stop.result THEN stop."resultBy" ELSE '' END
     FROM jsonb_populate_recordset(NULL::"RoundStop", ${JSON.stringify(changed)}::jsonb) given
     WHERE stop."roundId" = ${roundId} AND stop."personId" = given."personId"`
-}
-
-/** Writes a change of the plan, and keeps what it replaces for `undoPlan`. */
-export async function replan(
-  tx: Tx,
-  { facts: { round, stops } }: RoundPageData,
-  changed: readonly Placement[],
-): Promise<void> {
-  const stopOf = new Map(stops.map((stop) => [stop.personId, stop]))
-  const lastPlan = placements.parse(changed.map(({ personId }) => stopOf.get(personId) ?? blankStop(personId)))
-  await writePlacements(tx, round.id, changed)
-  await tx.round.update({ where: { id: round.id }, data: { lastPlan } })
 }
 
 /** Refusals: veteran_dead, not_in_round. */
@@ -66,25 +48,6 @@ export const shareOutRound = (actor: Actor, { roundId, anew }: z.output<typeof s
       action: "round.share_out",
       subject: roundSubject(facts.round),
       after: { people: changed.length },
-    })
-    return accept(null)
-  })
-
-/** Takes back the last sharing out or move, except where a result has been reported since. Refuses no_plan_to_undo. */
-export const undoPlan = (actor: Actor, { roundId }: z.output<typeof oneRoundInput>, now: Date) =>
-  onRound<null>(actor, roundId, now, async ({ tx }, { facts: { round, stops } }) => {
-    const before = placements.parse((await tx.round.findUniqueOrThrow({ where: { id: roundId } })).lastPlan)
-    if (before.length === 0) return refuse({ code: "no_plan_to_undo" })
-    const open = new Set(stops.filter(({ result }) => result === "").map(({ personId }) => personId))
-    const restored = before
-      .filter(({ personId }) => open.has(personId))
-      .map((stop) => (stop.result === "visited" ? { ...stop, result: "" as const } : stop))
-    await writePlacements(tx, roundId, restored)
-    await tx.round.update({ where: { id: roundId }, data: { lastPlan: [] } })
-    await writeAudit(tx, actor, {
-      action: "round.undo_plan",
-      subject: roundSubject(round),
-      after: { people: restored.length },
     })
     return accept(null)
   })

@@ -55,7 +55,6 @@ export const deleteTeam = (actor: Actor, { roundId, teamId }: z.output<typeof on
       return refuse({ code: "team_has_visits" })
     await tx.roundStop.updateMany({ where: { teamId }, data: { day: "", minute: null } })
     await tx.roundTeam.delete({ where: { id: teamId } })
-    await tx.round.update({ where: { id: roundId }, data: { lastPlan: [] } })
     await writeAudit(tx, actor, { action: "round.team", subject: roundSubject(round), before: { name: team.name } })
     return accept(null)
   })

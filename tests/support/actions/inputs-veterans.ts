@@ -41,7 +41,6 @@ export const veteranInputs: Record<string, Trial> = {
   deleteRoundTeamAction: { input: { roundId, teamId } },
   pickRoundPeopleAction: { input: { roundId, personIds: [] } },
   shareOutRoundAction: { input: { roundId } },
-  undoRoundPlanAction: { input: { roundId }, mayRefuse: ["no_plan_to_undo"] },
   arrangeRoundStopAction: { input: { roundId, personId, teamId, day: "2098-01-12" } },
   markRoundStopAction: { input: { roundId, personId, result: "visited", was: "" } },
   saveVeteranWishAction: {

@@ -5,7 +5,6 @@ import { MOST_AMOUNT_FEN, MOST_PRICES } from "@/lib/cars/car-accounts/schema/mon
 import { MOST_PLACES, MOST_SEATS, MOST_VEHICLES } from "@/lib/cars/cars/schema/fleet"
 import { MOST_DAYS_AHEAD, MOST_DAYS_AWAY, MOST_OWN_REQUESTS, MOST_RIDERS } from "@/lib/cars/cars/schema/request"
 import { MOST_STOPS, MOST_TRIPS_AT_ONCE } from "@/lib/cars/cars/schema/trip"
-import { MOST_CHANGES } from "@/lib/cars/cars/store/changes"
 import { PROBLEM_LIMITS as PROBLEM } from "@/lib/cli/arrange/limits"
 import { MAX_HEADER } from "@/lib/cli/backup-file"
 import { MOST_ADVISED } from "@/lib/cli/conflicts"
@@ -229,7 +228,7 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     {
       input: "A change of the dispatch board",
-      rows: n`${MOST_TRIPS_AT_ONCE} trips of ${MOST_STOPS} stops; the last ${MOST_CHANGES} of a day can be taken back`,
+      rows: n`${MOST_TRIPS_AT_ONCE} trips of ${MOST_STOPS} stops`,
     },
     { input: "The roll of veterans", rows: n`${MOST_VETERANS} people, with those who have died or left` },
     { input: "A follow-up ledger that is imported", rows: n`${MOST_IMPORTED_ITEMS} items` },

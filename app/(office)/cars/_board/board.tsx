@@ -7,8 +7,6 @@ import { Button, LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout } from "@/components/ui/panel"
-import { isSecondClick } from "@/components/ui/pointer/double-click"
-import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
 import { DayField } from "@/components/ui/when-field"
 import type { Price } from "@/lib/cars/car-accounts/rules/price"
@@ -18,7 +16,6 @@ import { NO_CHANGE } from "@/lib/cars/cars/schema/trip"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayLabel } from "@/lib/kernel/zoned"
-import { undoDispatchAction } from "../actions"
 import { OutageDialog } from "./outage-dialog"
 import { Preview, Searching } from "./preview"
 import { RequestLine } from "./request-line"
@@ -86,21 +83,6 @@ function FirstSteps({ board: { plan, mayDispatch } }: { board: Board }) {
   )
 }
 
-function Undo({ desk }: { desk: Desk }) {
-  const t = useTranslations("cars")
-  const { lastChange } = desk.board
-  const { run, busy } = useAction(undoDispatchAction, {
-    done: t("board.undone"),
-    onDone: ({ toCall }) => desk.addToCall(toCall),
-  })
-  if (!lastChange) return null
-  return (
-    <Button size="sm" busy={busy} onClick={(event) => isSecondClick(event) || run({ changeId: lastChange.id })}>
-      {t("board.undo", { change: t(`changes.${lastChange.kind}`), name: lastChange.byName })}
-    </Button>
-  )
-}
-
 /** The chosen trip or ride, or else the first ride without a car; above it the change that is being made. */
 function Side({ desk }: { desk: Desk }) {
   const t = useTranslations("cars")
@@ -148,14 +130,16 @@ function Side({ desk }: { desk: Desk }) {
   )
 }
 
-/** 派车: one day of the fleet. `children` stand under the board. */
+/** 派车: one day of the fleet. `steps` stand in its head, and `children` under it. */
 export function DispatchBoard({
   board,
   prices,
+  steps,
   children,
 }: {
   board: Board
   prices: readonly Price[]
+  steps: ReactNode
   children?: ReactNode
 }) {
   const t = useTranslations("cars")
@@ -178,7 +162,12 @@ export function DispatchBoard({
       <PageHead
         title={`${t("title")} · ${dayLabel(fromMinutes(span.from), plan.zone, locale)}`}
         lead={lead}
-        actions={<HeadButtons desk={desk} />}
+        actions={
+          <>
+            {steps}
+            <HeadButtons desk={desk} />
+          </>
+        }
       />
       <div className="grid grid-cols-1 items-start gap-4 xl:grid-cols-[minmax(0,1fr)_340px] xl:grid-rows-[auto_1fr]">
         <div className="flex min-w-0 flex-col gap-3">
@@ -186,12 +175,7 @@ export function DispatchBoard({
           {plan.holidays.includes(day) ? <Callout tone="amber" title={t("board.sealed")} /> : null}
           {plan.rule.baseId ? <RequestLine choices={board.choices} /> : null}
           <Timeline desk={desk} />
-          {board.mayDispatch ? (
-            <div className="flex flex-wrap items-center justify-between gap-2">
-              <p className="m-0 text-ink-2 text-xs">{t("board.keys")}</p>
-              <Undo desk={desk} />
-            </div>
-          ) : null}
+          {board.mayDispatch ? <p className="m-0 text-ink-2 text-xs">{t("board.keys")}</p> : null}
         </div>
         <Side desk={desk} />
         <div className="flex min-w-0 flex-col gap-4">

@@ -85,7 +85,7 @@ export function Preview({ desk, pending: { kind, draft, refusal } }: { desk: Des
         <p className="m-0 text-ink-2">{t("board.tells", { count: people.length, names: list(people) })}</p>
       ) : null}
       {isEmpty ? null : (
-        <Button tone="primary" busy={desk.isBusy} onClick={() => desk.carryOut(kind, draft)}>
+        <Button tone="primary" busy={desk.isBusy} onClick={() => desk.carryOut(draft)}>
           {t(people.length > 0 ? "board.confirmAndTell" : "board.confirm")}
         </Button>
       )}

@@ -62,7 +62,7 @@ export function onKey(event: KeyboardEvent<HTMLElement>, desk: Desk, vehicleIds:
     const next = key === "ArrowDown" ? row + 1 : (row < 0 ? vehicleIds.length : row) - 1
     desk.choose(subject, { minutes: hand.minutes, vehicleId: vehicleIds[next] ?? hand.vehicleId })
   } else if (key === "Enter" && isInHand) {
-    if (desk.pending && !desk.pending.refusal) void desk.carryOut(desk.pending.kind, desk.pending.draft)
+    if (desk.pending && !desk.pending.refusal) void desk.carryOut(desk.pending.draft)
   } else if (key === "Escape") desk.drop()
   else return
   event.preventDefault()

@@ -112,9 +112,9 @@ export function useDesk(board: Board, prices: readonly Price[]) {
       setSearch({ kind, first, posed, seen })
       if (posed) run.start({ ...posed.problem, forHire: [] })
     },
-    async carryOut(kind: ChangeKind, draft: Draft): Promise<void> {
+    async carryOut(draft: Draft): Promise<void> {
       if (saving.busy) return
-      const outcome = await saving.run({ day, seen, kind, ...draft })
+      const outcome = await saving.run({ day, seen, ...draft })
       if (outcome && !outcome.ok) router.refresh()
     },
   }

@@ -156,11 +156,7 @@ function TakeOffer({
     )
   if (refusal) return <p className="m-0 text-seal">{refusalWords(refusal)}</p>
   return (
-    <Button
-      tone="primary"
-      busy={desk.isBusy}
-      onClick={(event) => isSecondClick(event) || desk.carryOut("wayOut", draft)}
-    >
+    <Button tone="primary" busy={desk.isBusy} onClick={(event) => isSecondClick(event) || desk.carryOut(draft)}>
       {t("ways.take", { number })}
     </Button>
   )

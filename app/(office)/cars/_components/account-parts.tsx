@@ -12,6 +12,7 @@ import { payerName } from "@/lib/cars/car-accounts/templates/words"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { localeOf } from "@/lib/kernel/locale"
 import { yuanText } from "@/lib/kernel/money"
+import { StepButtons } from "../../history/step-buttons"
 
 export type SearchParams = Promise<Record<string, string | string[] | undefined>>
 
@@ -51,7 +52,16 @@ export async function AccountFrame({ part, title, lead, actions, bar, children }
   )
   return (
     <>
-      <PageHead title={title ?? t(`${part}.title`)} lead={lead} actions={actions} />
+      <PageHead
+        title={title ?? t(`${part}.title`)}
+        lead={lead}
+        actions={
+          <>
+            <StepButtons area="car-accounts" />
+            {actions}
+          </>
+        }
+      />
       <div className="flex flex-col gap-4">
         <div className="flex flex-wrap items-end gap-x-4 gap-y-2">
           {bar}

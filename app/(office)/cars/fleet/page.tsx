@@ -13,6 +13,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { StepButtons } from "../../history/step-buttons"
 import { ListLinks } from "../_components/list-links"
 import { endOutageAction, removeDriverAction, removeVehicleAction } from "../actions"
 import { DriverDialog, VehicleDialog } from "./dialogs"
@@ -166,7 +167,14 @@ export default async function FleetPage() {
       <PageHead
         title={t("tabs.fleet")}
         lead={t(pageData.mayEdit ? "fleet.lead" : "readOnly")}
-        actions={pageData.mayEdit && <ListLinks list="vehicles" />}
+        actions={
+          pageData.mayEdit && (
+            <>
+              <StepButtons area="cars" />
+              <ListLinks list="vehicles" />
+            </>
+          )
+        }
       />
       <div className="flex flex-col gap-4">
         {pageData.outages.length > 0 ? <Outages pageData={pageData} /> : null}

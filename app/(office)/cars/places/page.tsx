@@ -8,6 +8,7 @@ import { Panel } from "@/components/ui/panel"
 import { placesPageData } from "@/lib/cars/cars/queries/page-data"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
+import { StepButtons } from "../../history/step-buttons"
 import { ListLinks } from "../_components/list-links"
 import { removeDistanceAction, removePlaceAction } from "../actions"
 import { type Desk, DistanceDialog, PlaceDialog, RuleDialog } from "./dialogs"
@@ -148,7 +149,14 @@ export default async function PlacesPage() {
       <PageHead
         title={t("tabs.places")}
         lead={t(pageData.mayEdit ? "places.lead" : "readOnly")}
-        actions={pageData.mayEdit && <ListLinks list="places" />}
+        actions={
+          pageData.mayEdit && (
+            <>
+              <StepButtons area="cars" />
+              <ListLinks list="places" />
+            </>
+          )
+        }
       />
       <div className="flex flex-col gap-4">
         <Rule pageData={pageData} />

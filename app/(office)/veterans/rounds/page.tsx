@@ -12,6 +12,7 @@ import { stateWords } from "@/lib/veterans/rules/words"
 import { STOP_STATES } from "@/lib/veterans/schema/round"
 import { rollView } from "@/lib/veterans/schema/veteran"
 import { NameLink, type SearchParams } from "../../directory/_components/frame"
+import { StepButtons } from "../../history/step-buttons"
 import { NoRoll } from "../_components/no-roll"
 import { Aside } from "../_components/parts"
 import { RoundDialog } from "../_components/round-dialog"
@@ -51,6 +52,7 @@ export default async function RoundsPage({ searchParams }: { searchParams: Searc
   )
   const actions = (
     <>
+      <StepButtons area="veterans" />
       {list.rows.length > 0 ? <FileLink href="/veterans/paper?paper=rounds">{t("paper.print")}</FileLink> : null}
       <RoundDialog places={list.places} />
     </>

@@ -7,6 +7,7 @@ import { clock } from "@/lib/platform/clock"
 import { wishesPage } from "@/lib/veterans/queries/pages"
 import { rollView } from "@/lib/veterans/schema/veteran"
 import type { SearchParams } from "../../directory/_components/frame"
+import { StepButtons } from "../../history/step-buttons"
 import { NoRoll } from "../_components/no-roll"
 import { WishTable } from "../_components/wish-table"
 
@@ -26,7 +27,10 @@ export default async function WishesPage({ searchParams }: { searchParams: Searc
         title={t("parts.wishes")}
         lead={t("wish.pageLead")}
         actions={
-          list.rows.length > 0 ? <FileLink href="/veterans/paper?paper=wishes">{t("paper.print")}</FileLink> : null
+          <>
+            <StepButtons area="veterans" />
+            {list.rows.length > 0 ? <FileLink href="/veterans/paper?paper=wishes">{t("paper.print")}</FileLink> : null}
+          </>
         }
       />
       <Panel>

@@ -1,5 +1,4 @@
 import type { z } from "zod"
-import { withCars } from "@/lib/cars/cars/store/lock"
 import { writeAudit } from "@/lib/core/audit/store"
 import { unitFor } from "@/lib/core/directory/queries/units"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
@@ -22,6 +21,7 @@ import {
   type Payer,
   payerKey,
 } from "../schema/money"
+import { withAccounts } from "./lock"
 import { addEntries, type Writing } from "./post"
 
 const subjectOf = ({ id, name }: NamedPayer) => ({ kind: "car_account", id, title: name })
@@ -50,7 +50,7 @@ async function setGrant(writing: Writing, payer: NamedPayer, year: number, fen: 
 
 /** Gives people, or a unit, an allowance for a year. Refusals: allowance_nobody, allowance_known, no_such_person, no_such_unit. */
 export const grantAllowances = (actor: Actor, input: z.output<typeof grantInput>, now: Date): Promise<Outcome<null>> =>
-  withCars<null>(actor, mayKeepAccounts, async (tx) => {
+  withAccounts<null>(actor, mayKeepAccounts, async (tx) => {
     const ids = [...new Set(input.personIds)]
     const persons = await tx.person.findMany({ where: { id: { in: ids }, AND: await joinablePersons(tx, actor) } })
     if (persons.length < ids.length) return refuse({ code: "no_such_person" })
@@ -81,7 +81,7 @@ export const changeAllowance = (
   { payer, year, fen }: z.output<typeof allowanceInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
-  withCars<null>(actor, mayKeepAccounts, async (tx) => {
+  withAccounts<null>(actor, mayKeepAccounts, async (tx) => {
     const [grant] = await grantsOf(tx, payer, year)
     if (!grant?.payer.id) return refuse({ code: "account_gone" })
     await setGrant({ tx, actor, now }, grant.payer, year, fen)
@@ -94,7 +94,7 @@ export const repeatAllowances = (
   { year }: z.output<typeof ofYearInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
-  withCars<null>(actor, mayKeepAccounts, async (tx) => {
+  withAccounts<null>(actor, mayKeepAccounts, async (tx) => {
     const of = async (asked: number) =>
       allowancesOf(await entriesOf(tx, { kind: "GRANT", day: daysIn(asked) }), asked, `${asked}-01-01`)
     const known = new Set((await of(year)).map(({ payer }) => payerKey(payer)))
@@ -109,7 +109,7 @@ export const addEntry = (
   { kind, day, fen, note, ...input }: z.output<typeof entryInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
-  withCars<null>(actor, mayKeepAccounts, async (tx) => {
+  withAccounts<null>(actor, mayKeepAccounts, async (tx) => {
     const payer = findPayer(await payersFor(actor, tx), input.payer)
     if (!payer) return refuse({ code: "account_no_payer", input: "payer" })
     const year = day.slice(0, 4)
@@ -132,7 +132,7 @@ export const reverseEntry = (
   { entryId }: z.output<typeof oneEntryInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
-  withCars<null>(actor, mayKeepAccounts, async (tx) => {
+  withAccounts<null>(actor, mayKeepAccounts, async (tx) => {
     const found = await entriesOf(tx, {
       kind: { in: ["TOP_UP", "OTHER"] },
       OR: [{ id: entryId }, { reversesId: entryId }],

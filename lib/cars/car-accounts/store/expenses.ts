@@ -1,11 +1,11 @@
 import type { z } from "zod"
-import { withCars } from "@/lib/cars/cars/store/lock"
 import { writeAudit } from "@/lib/core/audit/store"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { mayKeepAccounts } from "../policy"
 import type { expenseInput, oneExpenseInput } from "../schema/money"
+import { withAccounts } from "./lock"
 
 const audited = ({ day, fen }: { day: string; fen: number }) => ({ accountDay: day, accountYuan: fen / 100 })
 
@@ -15,7 +15,7 @@ export const saveExpense = (
   { expenseId, litres, ...input }: z.output<typeof expenseInput>,
   now: Date,
 ): Promise<Outcome<null>> =>
-  withCars<null>(actor, mayKeepAccounts, async (tx) => {
+  withAccounts<null>(actor, mayKeepAccounts, async (tx) => {
     const before = await tx.carExpense.findUnique({ where: { id: expenseId } })
     if (expenseId && !before) return refuse({ code: "account_gone" })
     const vehicle = await tx.vehicle.findUnique({ where: { id: input.vehicleId } })
@@ -37,7 +37,7 @@ export const saveExpense = (
   })
 
 export const deleteExpense = (actor: Actor, { expenseId }: z.output<typeof oneExpenseInput>): Promise<Outcome<null>> =>
-  withCars<null>(actor, mayKeepAccounts, async (tx) => {
+  withAccounts<null>(actor, mayKeepAccounts, async (tx) => {
     const before = await tx.carExpense.findUnique({ where: { id: expenseId }, include: { vehicle: true } })
     if (!before) return refuse({ code: "account_gone" })
     await tx.carExpense.delete({ where: { id: expenseId } })

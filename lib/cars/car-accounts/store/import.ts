@@ -1,7 +1,6 @@
 import { mayDispatch } from "@/lib/cars/cars/policy"
-import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import { saveDriver, saveVehicle } from "@/lib/cars/cars/store/fleet"
-import { lockCars } from "@/lib/cars/cars/store/lock"
+import { withCars } from "@/lib/cars/cars/store/lock"
 import { placeNamed, saveDistance, savePlace } from "@/lib/cars/cars/store/places"
 import { writeAudit } from "@/lib/core/audit/store"
 import { writeDetails } from "@/lib/core/directory/store/people"
@@ -9,10 +8,10 @@ import { personData } from "@/lib/core/people/store/person-data"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { inTransaction } from "@/lib/platform/db"
 import { type ListFile, plannedList } from "../queries/import"
 import type { PlaceWrite } from "../rules/import/places"
 import type { FleetWrite } from "../rules/import/vehicles"
+import { withAccounts } from "./lock"
 import { insertPastTrips } from "./past-trips"
 import type { Writing } from "./post"
 
@@ -66,9 +65,7 @@ export const importList = (
   input: ListFile & { digest: string },
   now: Date,
 ): Promise<Outcome<ListImported>> =>
-  inTransaction<Outcome<ListImported>>(async (tx) => {
-    await lockCars(tx)
-    if (!mayDispatch(actor, await carRuleOf(tx))) return refuse({ code: "not_allowed" })
+  (input.list === "trips" ? withAccounts : withCars)<ListImported>(actor, mayDispatch, async (tx) => {
     const planned = await plannedList(tx, actor, input, now)
     if (!planned.ok) return planned
     const { plan, preview } = planned.value

@@ -1,6 +1,5 @@
 import type { z } from "zod"
 import { mayDispatch } from "@/lib/cars/cars/policy"
-import { withCars } from "@/lib/cars/cars/store/lock"
 import { placeNamed } from "@/lib/cars/cars/store/places"
 import { writeAudit } from "@/lib/core/audit/store"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -16,6 +15,7 @@ import { impossibleReadings } from "../rules/readings"
 import { THE_OFFICE } from "../schema/money"
 import { PAST_ORIGIN, type PastTrip, type pastTripInput } from "../schema/register"
 import { tripSubject } from "./change-trip"
+import { withAccounts } from "./lock"
 import { postTrips, type Writing } from "./post"
 import { measured, queryDoubts, requestPayer } from "./register"
 
@@ -111,7 +111,7 @@ export const enterPastTrip = (
   input: z.output<typeof pastTripInput>,
   now: Date,
 ): Promise<Outcome<{ tripId: string }>> =>
-  withCars<{ tripId: string }>(actor, mayDispatch, async (tx, { baseId }) => {
+  withAccounts<{ tripId: string }>(actor, mayDispatch, async (tx, { baseId }) => {
     const { vehicleId, day, to, groupName, purpose, payer } = input
     const { zone } = await officeSettingsOf(tx)
     const base = await tx.place.findUnique({ where: { id: baseId ?? "" } })

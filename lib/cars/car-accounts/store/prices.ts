@@ -1,6 +1,5 @@
 import type { z } from "zod"
 import { daySpan } from "@/lib/cars/cars/queries/plan"
-import { withCars } from "@/lib/cars/cars/store/lock"
 import { writeAudit } from "@/lib/core/audit/store"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
@@ -9,6 +8,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { mayKeepAccounts } from "../policy"
 import type { Price } from "../rules/price"
 import { MOST_PRICES, type onePriceInput, type priceInput } from "../schema/money"
+import { withAccounts } from "./lock"
 import { repriceTrips, type Writing } from "./post"
 
 /** How many finished trips cost something else now. */
@@ -46,7 +46,7 @@ export const savePrice = (
   { priceId, ...input }: z.output<typeof priceInput>,
   now: Date,
 ): Promise<Outcome<Repriced>> =>
-  withCars<Repriced>(actor, mayKeepAccounts, async (tx) => {
+  withAccounts<Repriced>(actor, mayKeepAccounts, async (tx) => {
     const { validFrom, kind, hired } = input
     const before = await tx.carPrice.findUnique({ where: { id: priceId } })
     if (priceId && !before) return refuse({ code: "account_gone" })
@@ -75,7 +75,7 @@ export const deletePrice = (
   { priceId }: z.output<typeof onePriceInput>,
   now: Date,
 ): Promise<Outcome<Repriced>> =>
-  withCars<Repriced>(actor, mayKeepAccounts, async (tx) => {
+  withAccounts<Repriced>(actor, mayKeepAccounts, async (tx) => {
     const before = await tx.carPrice.findUnique({ where: { id: priceId } })
     if (!before) return refuse({ code: "account_gone" })
     await tx.carPrice.delete({ where: { id: priceId } })

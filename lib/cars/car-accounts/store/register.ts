@@ -1,7 +1,6 @@
 import type { z } from "zod"
 import { mayDispatch } from "@/lib/cars/cars/policy"
 import { releaseVehicle } from "@/lib/cars/cars/store/holds"
-import { withCars } from "@/lib/cars/cars/store/lock"
 import { writeAudit } from "@/lib/core/audit/store"
 import { TRIP } from "@/lib/core/holds/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -16,6 +15,7 @@ import { tripSeen } from "../rules/sheet"
 import { type Payer, payerKey } from "../schema/money"
 import type { answerInput, Measures, RecordValues, recordInput, TripSheet, withdrawInput } from "../schema/register"
 import { changeTrip, removeRecord, storeRecord, tripSubject } from "./change-trip"
+import { withAccounts } from "./lock"
 import type { Writing } from "./post"
 
 type RecordInput = z.output<typeof recordInput>
@@ -27,7 +27,7 @@ const withTrip = <T>(
   now: Date,
   work: (writing: Writing, trip: TripSheet) => Promise<Outcome<T>>,
 ): Promise<Outcome<T>> =>
-  withCars<T>(actor, mayDispatch, async (tx) => {
+  withAccounts<T>(actor, mayDispatch, async (tx) => {
     const trip = await sheetOf(tx, tripId)
     if (!trip) return refuse({ code: "register_no_trip" })
     return tripSeen(trip) === seen ? work({ tx, actor, now }, trip) : refuse({ code: "register_stale" })
@@ -153,7 +153,7 @@ export const withdrawRecord = (
 
 /** The dispatcher has seen a driver's report of a breakdown or a delay. */
 export const settleReport = (actor: Actor, nonce: string, now: Date): Promise<Outcome<null>> =>
-  withCars<null>(actor, mayDispatch, async (tx) => {
+  withAccounts<null>(actor, mayDispatch, async (tx) => {
     const report = await tx.driverReport.findFirst({ where: { nonce, settledAt: null } })
     const trip = report && (await sheetOf(tx, report.tripId))
     if (!trip) return accept(null)

@@ -8,7 +8,7 @@ import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../p
 import { isOwnRequest } from "../rules/approval"
 import { isBehind } from "../rules/meeting"
 import { isLive, planSeen } from "../rules/rides"
-import { type CarPlan, CHANGE_KINDS, type ChangeKind } from "../schema/trip"
+import type { CarPlan } from "../schema/trip"
 import { type RequestChoices, requestChoices } from "./choices"
 import { slotsOf } from "./meetings"
 import { daySpan, planOfDay } from "./plan"
@@ -28,8 +28,6 @@ export type Board = {
   readonly behind: readonly string[]
   /** The ids of the requests that the reader may approve: not their own, unless the office allows that. */
   readonly approvable: readonly string[]
-  /** The latest change of the day that has not been taken back. */
-  readonly lastChange: { readonly id: string; readonly kind: ChangeKind; readonly byName: string } | null
   readonly choices: RequestChoices
 }
 
@@ -48,10 +46,6 @@ export async function boardFor(actor: Actor, asked: string, now: Date, locale: L
     plan.requests.map(({ meetingId }) => meetingId),
   )
   const changeable = plan.requests.filter((request) => mayChangeRequest(actor, plan.rule, request))
-  const change = dispatches
-    ? await db().carChange.findFirst({ where: { day, undoneAt: null }, orderBy: { id: "desc" } })
-    : null
-  const kind = CHANGE_KINDS.find((known) => known === change?.kind)
   const mayApprove = mayApproveCars(actor, plan.rule)
   const account = await db().user.findUnique({ where: { id: actorId(actor) }, select: { id: true, personId: true } })
   const approvable = plan.requests.filter((request) => mayApprove && (selfApproval || !isOwnRequest(request, account)))
@@ -72,7 +66,6 @@ export async function boardFor(actor: Actor, asked: string, now: Date, locale: L
     behind: changeable
       .filter((request) => isLive(request) && isBehind(request, slots.get(request.meetingId) ?? null))
       .map(({ id }) => id),
-    lastChange: change && kind ? { id: String(change.id), kind, byName: change.byName } : null,
     choices,
   }
 }

@@ -55,7 +55,8 @@ function isWellFormed(plan: CarPlan, trip: PlannedTrip, others: readonly Planned
   })
 }
 
-function loadRefusal(plan: CarPlan, draft: Draft, trip: PlannedTrip, vehicle: Vehicle): Refusal | null {
+/** Too many people aboard, or people who may not share a car. */
+export function loadRefusal(plan: CarPlan, draft: Draft, trip: PlannedTrip, vehicle: Vehicle): Refusal | null {
   const mayShare = (first: CarRequest, second: CarRequest): boolean =>
     draft.sharingAgreed === true ||
     sharingClass(first) === sharingClass(second) ||

@@ -2,13 +2,21 @@ import { type CarRequest, LEGS, type Leg, type Wish } from "../schema/request"
 import type { CarPlan, Draft } from "../schema/trip"
 import { warningsOf } from "./effects"
 import { joined, placeRide, planAfter, takeOff } from "./moves"
-import { headsOf, legsOf, requestIn, tripOf } from "./rides"
+import { dayIn, headsOf, legsOf, requestIn, tripOf } from "./rides"
 
 /** The plan with a request as it is going to be. */
 export const withRequest = (plan: CarPlan, request: CarRequest): CarPlan => ({
   ...plan,
   requests: [...plan.requests.filter(({ id }) => id !== request.id), request],
 })
+
+/** An approval holds for these places and this day. */
+export const isSameJourney = (plan: Pick<CarPlan, "zone">, before: Wish, after: Wish): boolean =>
+  before.fromId === after.fromId && before.toId === after.toId && dayIn(plan, before.at) === dayIn(plan, after.at)
+
+/** Whether the register and the accounts would name somebody else. */
+export const changesBooks = (before: Wish, after: Wish): boolean =>
+  before.payer?.id !== after.payer?.id || `${before.riderIds.toSorted()}` !== `${after.riderIds.toSorted()}`
 
 /** The rides that a changed wish makes other than they were. */
 export function changedLegs(before: Wish, after: Wish): Leg[] {

@@ -9,8 +9,7 @@ import { type CarRequest, LEGS, type Leg } from "./request"
 export const TRIP_STATES = ["PLANNED", "UNDER_WAY", "DONE", "CANCELLED"] as const
 export type TripState = (typeof TRIP_STATES)[number]
 export const STOP_KINDS = ["PICK_UP", "DROP_OFF"] as const
-export const CHANGE_KINDS = ["place", "move", "takeOff", "auto", "wayOut", "outage", "delay"] as const
-export type ChangeKind = (typeof CHANGE_KINDS)[number]
+export type ChangeKind = "place" | "move" | "takeOff" | "auto" | "wayOut" | "outage" | "delay"
 
 /** The cause of the ledger's row for a vehicle or driver who is not available. */
 export const OUTAGE = "OUTAGE"
@@ -88,7 +87,6 @@ export const draftInput = z.object({
   day: calendarDay,
   /** `planSeen` of the plan from which the draft was made. */
   seen: z.string().max(40),
-  kind: z.enum(CHANGE_KINDS),
   put: z
     .array(
       z.object({
@@ -111,5 +109,4 @@ export const draftInput = z.object({
   sharingAgreed: z.boolean().optional(),
   outage: z.object({ subjectId: idInput, from: minute, to: minute, reason: z.string().trim().max(100) }).optional(),
 })
-export const undoInput = z.object({ changeId: z.string().regex(/^\d{1,18}$/) })
 export const endOutageInput = z.object({ outageId: idInput })

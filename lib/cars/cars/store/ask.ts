@@ -12,7 +12,7 @@ import { pick } from "@/lib/kernel/pick"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../policy"
+import { mayApproveCars, mayChangeRequest, mayDispatch, mayReturn, maySeeTrips } from "../policy"
 import { nameablePersons, placesFor } from "../queries/choices"
 import { meetingFor, slotsOf } from "../queries/meetings"
 import { requestsOf } from "../queries/requests"
@@ -164,19 +164,27 @@ async function setApproval(
   return accept({ toCall: [] })
 }
 
+/** Refuses own_approval for a request that is the approver's own. */
+export async function checkApprover(
+  tx: Tx,
+  actor: Actor,
+  rule: CarRule,
+  request: CarRequest,
+): Promise<Outcome<{ selfApproved: boolean }>> {
+  const isOwn = isOwnRequest(request, await tx.user.findUnique({ where: { id: actorId(actor) } }))
+  return checkOwnApproval(tx, actor, { isOwn, mayApprove: (user) => mayApproveCars(user, rule) })
+}
+
 /** Refusals: car_request_closed, own_approval. */
 export const approveRequest = (actor: Actor, input: Seen) =>
   withRequest(actor, input, mayApproveCars, async (tx, request, rule) => {
-    const isOwn = isOwnRequest(request, await tx.user.findUnique({ where: { id: actorId(actor) } }))
-    const own = await checkOwnApproval(tx, actor, { isOwn, mayApprove: (user) => mayApproveCars(user, rule) })
+    const own = await checkApprover(tx, actor, rule, request)
     return own.ok ? setApproval(tx, actor, request, "approve", own.value.selfApproved) : own
   })
 
 /** The dispatcher asks the approver, before a car is hired. */
 export const referRequest = (actor: Actor, input: Seen) =>
   withRequest(actor, input, mayDispatch, (tx, request) => setApproval(tx, actor, request, "refer"))
-
-const mayReturn = (actor: Actor, rule: CarRule): boolean => mayDispatch(actor, rule) || mayApproveCars(actor, rule)
 
 /** Sends a request back, and tells its riders why. */
 export const returnRequest = (actor: Actor, { reason, ...input }: z.output<typeof returnRequestInput>, now: Date) =>

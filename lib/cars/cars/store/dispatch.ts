@@ -7,13 +7,12 @@ import { daySpan, planOfDay } from "../queries/plan"
 import { requestsOf, servedRequests } from "../queries/requests"
 import { draftOf, poseProblem, ridesToDispatch } from "../rules/problem"
 import { dayIn } from "../rules/rides"
-import { recordChange } from "./changes"
 import { lockCars } from "./lock"
 import { writeDraft } from "./write"
 
 /**
- * Gives these requests cars by automatic dispatch, day by day, in the caller's transaction. The caller has checked the right. It
- * can be taken back on the board. `unserved`: the ids of those that still lack a car for some way.
+ * Gives these requests cars by automatic dispatch, day by day, in the caller's transaction. The caller has checked the right.
+ * `unserved`: the ids of those that still lack a car for some way.
  */
 export async function dispatchRequests(
   tx: Tx,
@@ -33,7 +32,6 @@ export async function dispatchRequests(
     const posed = poseProblem(plan, daySpan(day, office.zone), wanted)
     const written = await writeDraft(tx, actor, plan, draftOf(posed, planDay(posed.problem).trips))
     if (!written.ok) return written
-    await recordChange(tx, actor, plan, { day, kind: "auto" }, written.value)
     toCall.push(...written.value.toCall)
   }
   const unserved = (await servedRequests(tx, asked)).filter(({ served }) => !served).map(({ id }) => id)

@@ -1,4 +1,5 @@
 import type { Erasure } from "@/lib/core/contracts/erasure"
+import { forgetRecords } from "@/lib/core/undo-steps/store/erase"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
 import { PRIVATE_REQUESTS } from "../queries/reader"
@@ -50,9 +51,10 @@ export const erasure: Erasure = {
   },
   erasing: async (tx, _, person) => {
     const { personId, pseudonym, others } = person
-    const isRider = (await tx.carRider.count({ where: { personId } })) > 0
-    if (isRider) await lockCars(tx)
+    const rides = await tx.carRider.findMany({ where: { personId } })
+    if (rides.length > 0) await lockCars(tx)
     const places = (await ownPlaces(tx, person)).filter(({ name }) => !others.some((other) => other.includes(name)))
+    await forgetRecords(tx, [...rides.map(({ requestId }) => requestId), ...places.map(({ id }) => id)])
     for (const [index, { id, name }] of places.entries()) {
       await person.forgetSubject("place", name)
       await tx.place.update({

@@ -14,7 +14,7 @@ import { carRuleOf } from "../queries/rule"
 import { ruleWantsApproval } from "../rules/approval"
 import { rideChanges } from "../rules/effects"
 import { planAfter, takeOff } from "../rules/moves"
-import { changedLegs, refitted, withRequest } from "../rules/refit"
+import { changedLegs, changesBooks, isSameJourney, refitted, withRequest } from "../rules/refit"
 import { dayIn, isLive, tripOf, whoOf } from "../rules/rides"
 import { wishRefusal } from "../rules/wish"
 import { type CarRequest, LEGS, type Wish } from "../schema/request"
@@ -165,7 +165,13 @@ type Quietly = { readonly untold?: readonly string[] }
 type Changed = Outcome<{ toCall: string[] }>
 
 /** Tells those who get on or off a ride that has a car, and holds their time. */
-async function changeRiders(tx: Tx, plan: CarPlan, before: CarRequest, after: CarRequest, untold: readonly string[]) {
+export async function changeRiders(
+  tx: Tx,
+  plan: CarPlan,
+  before: CarRequest,
+  after: CarRequest,
+  untold: readonly string[],
+) {
   const trips = plan.trips.filter(
     ({ state, stops }) => state !== "DONE" && stops.some(({ requestId }) => requestId === after.id),
   )
@@ -202,13 +208,10 @@ export async function changeRequest(
   const plan = await planAround(tx, [before, wish], now)
   const stateOf = (leg: (typeof LEGS)[number]) => tripOf(plan.trips, { requestId, leg })?.state ?? "PLANNED"
   const isBooked = LEGS.some((leg) => stateOf(leg) === "DONE")
-  const changesBooks =
-    before.payer?.id !== wish.payer?.id || `${before.riderIds.toSorted()}` !== `${wish.riderIds.toSorted()}`
-  if (changedLegs(before, wish).some((leg) => stateOf(leg) !== "PLANNED") || (isBooked && changesBooks))
+  if (changedLegs(before, wish).some((leg) => stateOf(leg) !== "PLANNED") || (isBooked && changesBooks(before, wish)))
     return refuse({ code: "car_request_driven" })
-  const isSameJourney =
-    before.fromId === wish.fromId && before.toId === wish.toId && dayIn(plan, before.at) === dayIn(plan, wish.at)
-  const stands = isLive(before) && isSameJourney && before.holidayReason === check.value.holidayReason
+  const stands =
+    isLive(before) && isSameJourney(plan, before, wish) && before.holidayReason === check.value.holidayReason
   const state = stands ? before.state : check.value.needsApproval ? "WAITING" : "APPROVED"
   await tx.carRequest.update({
     where: { id: requestId },

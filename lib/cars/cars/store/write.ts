@@ -79,17 +79,10 @@ const audited = (plan: CarPlan, trip: PlannedTrip | null) =>
     endsAt: fromMinutes(trip.to).toISOString(),
   }
 
-/** `before` and `after`: the trips that were touched. `toCall`: the names of those whom no message reaches. */
-export type Written = {
-  readonly before: PlannedTrip[]
-  readonly after: PlannedTrip[]
-  readonly outageId: string | null
-  readonly toCall: string[]
-}
-
 /**
  * Every change of trips is judged and written here, with its holds, its audit rows and its messages. A new trip gets the next
- * number of its year. The cars are locked, and `plan` was read since. `untold`: persons who get no message. Refuses as `judgeDraft`.
+ * number of its year. The cars are locked, and `plan` was read since. `untold`: persons who get no message.
+ * `toCall`: the names of those whom no message reaches. Refuses as `judgeDraft`.
  */
 export async function writeDraft(
   tx: Tx,
@@ -97,7 +90,7 @@ export async function writeDraft(
   plan: CarPlan,
   draft: Draft,
   untold: readonly string[] = [],
-): Promise<Outcome<Written>> {
+): Promise<Outcome<{ toCall: string[] }>> {
   const refusal = judgeDraft(plan, draft)
   if (refusal) return refuse(refusal)
   const changes = tripChanges(plan, draft).sort((a, b) => (a.after?.from ?? 0) - (b.after?.from ?? 0))
@@ -111,11 +104,9 @@ export async function writeDraft(
     where: { id: { in: [...draft.cancel] } },
     data: { state: "CANCELLED", revision: { increment: 1 } },
   })
-  const after: PlannedTrip[] = []
   const records = []
   for (const change of changes) {
     const stored = change.after && (await storeTrip(tx, plan, change.after))
-    if (stored) after.push(stored.trip)
     const id = stored?.trip.id ?? change.before?.id ?? ""
     records.push({
       action: `trip.${change.after ? (change.before ? "change" : "dispatch") : "cancel"}`,
@@ -125,12 +116,12 @@ export async function writeDraft(
     })
   }
   await writeAudits(tx, actor, records)
-  const outageId = await writeOutage(tx, actor, plan, draft)
-  return accept({ before, after, outageId, toCall: await tellOfDraft(tx, actor.name, plan, draft, untold) })
+  await writeOutage(tx, actor, plan, draft)
+  return accept({ toCall: await tellOfDraft(tx, actor.name, plan, draft, untold) })
 }
 
-async function writeOutage(tx: Tx, actor: Actor, plan: CarPlan, { outage }: Draft): Promise<string | null> {
-  if (!outage) return null
+async function writeOutage(tx: Tx, actor: Actor, plan: CarPlan, { outage }: Draft): Promise<void> {
+  if (!outage) return
   const { subjectId, reason } = outage
   const vehicle = plan.vehicles.find(({ id }) => id === subjectId)
   const name = (vehicle ?? plan.drivers.find(({ id }) => id === subjectId))?.name ?? ""
@@ -149,5 +140,4 @@ async function writeOutage(tx: Tx, actor: Actor, plan: CarPlan, { outage }: Draf
       after: { reason, startsAt: from.toISOString(), endsAt: to.toISOString() },
     },
   ])
-  return id
 }

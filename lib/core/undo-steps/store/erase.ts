@@ -12,5 +12,10 @@ export async function forgetPerson(tx: Tx, personId: string): Promise<void> {
     WHERE area = 'people' AND position(${personId} IN data::text) > 0)
   DELETE FROM "Step" step USING places
   WHERE step."eventId" = places."eventId" AND position(places.id IN concat(words::text, data::text)) > 0`
-  await tx.$executeRaw`DELETE FROM "Step" WHERE words ->> 'code' = 'rows' AND position(${personId} IN data::text) > 0`
+  await forgetRecords(tx, [personId])
+}
+
+/** Deletes the steps of rows that hold one of these ids: of an erased person, or of records that tell of them. */
+export async function forgetRecords(tx: Tx, ids: readonly string[]): Promise<void> {
+  await tx.$executeRaw`DELETE FROM "Step" WHERE words ->> 'code' = 'rows' AND data::text LIKE ANY(${ids.map((id) => `%${id}%`)}::text[])`
 }

@@ -32,6 +32,18 @@ export async function noteRows(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT set_config('huiwu.noting', 'on', true)`
 }
 
+/** Keeps what `work` changes out of the step, because the noun works it out again after a turn. */
+export async function unnoted<T>(tx: Tx, work: () => Promise<T>): Promise<T> {
+  const [state] = await tx.$queryRaw<
+    { noting: string | null }[]
+  >`SELECT current_setting('huiwu.noting', true) AS noting`
+  if (state?.noting !== "on") return work()
+  await tx.$executeRaw`SELECT set_config('huiwu.noting', 'off', true)`
+  const result = await work()
+  await noteRows(tx)
+  return result
+}
+
 /** What only follows from the step: a place on the office's list for a message, or a hold that a trigger keeps. */
 function isBeside(change: RowChange): boolean {
   const row = rowOf(change)
@@ -48,7 +60,9 @@ export async function takeRows(tx: Tx, rules: StepRules): Promise<Noted> {
     SELECT "tableName" AS "table", was, becomes - CASE WHEN "tableName" = 'AuditEntry' THEN '{before,after}' ELSE '{}' END::text[] AS becomes, fits
     FROM noted, size WHERE fits OR "tableName" = 'AuditEntry' ORDER BY id`
   const entries = noted.filter(({ table }) => table === "AuditEntry").map(({ becomes }) => becomes as Entry)
-  const own = noted.filter(({ table }) => table !== "AuditEntry" && (rules.only?.includes(table) ?? true))
+  const own = noted.filter(
+    ({ table }) => table !== "AuditEntry" && !rules.except?.includes(table) && (rules.only?.includes(table) ?? true),
+  )
   if (noted[0]?.fits === false) return { rows: null, touched: [], entries }
   const { tables } = await catalogueOf(tx)
   const keyOf = (table: string): readonly string[] => tables.get(table)?.key ?? []
@@ -77,12 +91,14 @@ export async function keepStep(tx: Tx, actor: Actor, rules: StepRules, eventId: 
   beforeCommit(tx, async () => {
     const { rows, touched, entries } = await takeRows(tx, rules)
     const own = entries.filter(({ action }) => rules.namedBy.includes(action.split(".")[0] ?? ""))
-    const action = (own.at(-1) ?? entries.at(-1))?.action
+    const leading = rules.namedBy.find((name) => entries.some((entry) => entry.action === name))
+    const action = leading ?? (own.at(-1) ?? entries.at(-1))?.action
     const named = entries.filter((entry) => entry.action === action)
     const [first] = named
     if (!first || (rows !== null && touched.length === 0)) return accept(null)
     if (eventId === OFFICE_ID) await prepareOffice(tx)
-    const subject = { kind: first.subjectKind, id: first.subjectId, title: first.subjectTitle }
+    const title = (await rules.hidesTitle?.(tx, first.subjectId)) ? "" : first.subjectTitle
+    const subject = { kind: first.subjectKind, id: first.subjectId, title }
     await writeStep(tx, actor, {
       eventId,
       area: rules.area,

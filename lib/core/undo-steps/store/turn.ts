@@ -39,8 +39,17 @@ export type RowSteps = {
   readonly reach: (actor: UserActor, membership: Membership, tx: Tx) => Reach | Promise<Reach>
   /**
    * Takes the noun's lock, calls `reverse` once, holds the result to the rules that no constraint knows, and tells those whom it concerns.
-   * `reverse` returns what it has changed. A refusal rolls all back.
+   * `reverse` returns what it has changed, and `made` are the changes that it takes back. A refusal rolls all back.
    */
-  readonly turn: (turning: Turning, reverse: () => Promise<Outcome<RowChange[]>>) => Promise<Outcome<unknown>>
+  readonly turn: (
+    turning: Turning,
+    reverse: Reverse,
+    made: readonly RowChange[],
+    origin: StepOrigin,
+  ) => Promise<Outcome<unknown>>
 }
+/** Takes the step's changes back, or those that the noun gives in their place. */
+export type Reverse = (changes?: readonly RowChange[]) => Promise<Outcome<RowChange[]>>
+/** Who made a step, the action that names it, and the ids of its entries in the audit log. */
+export type StepOrigin = { readonly byId: string; readonly action: string; readonly entries: readonly number[] }
 export type Reach = "all" | "own" | "none"

@@ -1,11 +1,17 @@
+import { rowSteps as carAccounts } from "@/lib/cars/car-accounts/store/steps"
+import { rowSteps as cars } from "@/lib/cars/cars/store/steps"
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
 import { rowSteps as buses } from "@/lib/logistics/buses/store/steps"
 import { rowSteps as lodging } from "@/lib/logistics/lodging/store/steps"
 import { rowSteps as meals } from "@/lib/logistics/meals/store/steps"
+import { rowSteps as veterans } from "@/lib/veterans/store/steps"
 
 /** The nouns whose undo steps are the rows that they changed. Steps store these names as their area. */
 export const ROW_STEPS: ByNoun<RowSteps> = {
+  cars,
+  "car-accounts": carAccounts,
+  veterans,
   lodging,
   buses,
   meals,

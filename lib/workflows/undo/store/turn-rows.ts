@@ -2,10 +2,11 @@ import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { type Addressees, collectAddressees } from "@/lib/core/notices/store/tell-people"
 import { laterEntry } from "@/lib/core/undo-steps/queries/later"
-import { type NotedStep, type RowChange, rowsFormat } from "@/lib/core/undo-steps/schema/rows"
+import { stepWords } from "@/lib/core/undo-steps/schema"
+import { type NotedStep, rowsFormat } from "@/lib/core/undo-steps/schema/rows"
 import { noteRows, takeRows } from "@/lib/core/undo-steps/store/keep-step"
 import { reverseRows } from "@/lib/core/undo-steps/store/reverse-rows"
-import type { RowSteps, StoredStep, Turning } from "@/lib/core/undo-steps/store/turn"
+import type { Reverse, RowSteps, StoredStep, Turning } from "@/lib/core/undo-steps/store/turn"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { listed } from "@/lib/kernel/listed"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -64,7 +65,7 @@ function askAbout({ sent, toCall }: Addressees): void {
 export async function turnRows(
   turning: Turning,
   { rules, turn, of }: RowSteps,
-  step: Omit<StoredStep, "removed">,
+  step: Omit<StoredStep, "removed"> & { byId: string; words: unknown },
   redo: boolean,
 ): Promise<Outcome<{ toCall: string[] }>> {
   const { tx, event } = turning
@@ -73,13 +74,15 @@ export async function turnRows(
   if (!rows) return refuse({ code: "step_final" })
   const addressees = collectAddressees(tx)
   await noteRows(tx)
-  const turned = await turn(turning, async (): Promise<Outcome<RowChange[]>> => {
-    const result = await reverseRows(tx, rows, rules)
+  const reverse: Reverse = async (changes = rows) => {
+    const result = await reverseRows(tx, changes, rules)
     if (result === "blocked") return refuse({ code: "step_blocked" })
     if (result === "changed")
       return refuse(await laterEntry({ code: "changed_since", ...subject }, step, event.zone, tx))
-    return accept(rows.map(({ table, was, becomes }) => ({ table, was: becomes, becomes: was })))
-  })
+    return accept(changes.map(({ table, was, becomes }) => ({ table, was: becomes, becomes: was })))
+  }
+  const origin = { byId: step.byId, action: stepWords.parse(step.words).action, entries: noted.entries }
+  const turned = await turn(turning, reverse, rows, origin)
   if (!turned.ok) return turned
   const data = rowsFormat.freeze({ ...noted, rows: (await takeRows(tx, rules)).rows })
   await tx.$executeRaw`UPDATE "Step" SET data = ${JSON.stringify(data)}::jsonb WHERE id = ${step.id}`

@@ -19,6 +19,7 @@ import { isOnRoll } from "@/lib/veterans/rules/roll"
 import { goneWords, stateWords } from "@/lib/veterans/rules/words"
 import { TEXT_FIELDS, TEXT_LIMITS } from "@/lib/veterans/schema/veteran"
 import { NameLink } from "../../../directory/_components/frame"
+import { StepButtons } from "../../../history/step-buttons"
 import { VeteranDialog } from "../../_components/veteran-dialog"
 import { WishDialog } from "../../_components/wish-dialog"
 import { WishTable } from "../../_components/wish-table"
@@ -131,6 +132,7 @@ export default async function VeteranPage({ params }: { params: Promise<{ person
   )
   const actions = (
     <>
+      <StepButtons area="veterans" />
       <LinkButton href="/veterans">{t("roll.back")}</LinkButton>
       <DeathDialog shown={shown} />
       <VeteranDialog veteran={veteran} places={shown.places} />

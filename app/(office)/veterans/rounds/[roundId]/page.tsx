@@ -1,6 +1,6 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { ActionButton, FormDialog } from "@/components/ui/action-form"
+import { FormDialog } from "@/components/ui/action-form"
 import { classNames } from "@/components/ui/class-names"
 import { CheckField } from "@/components/ui/field"
 import { FieldGroup } from "@/components/ui/field-group"
@@ -16,16 +16,11 @@ import { tallyOf } from "@/lib/veterans/rules/lines"
 import { isOnRoll } from "@/lib/veterans/rules/roll"
 import { stateWords } from "@/lib/veterans/rules/words"
 import { STOP_STATES } from "@/lib/veterans/schema/round"
+import { StepButtons } from "../../../history/step-buttons"
 import { PaperLinks } from "../../_components/parts"
 import { DeleteRoundDialog, RoundDialog } from "../../_components/round-dialog"
 import { WishTable } from "../../_components/wish-table"
-import {
-  closeRoundAction,
-  pickRoundPeopleAction,
-  reopenRoundAction,
-  shareOutRoundAction,
-  undoRoundPlanAction,
-} from "../../actions"
+import { closeRoundAction, pickRoundPeopleAction, reopenRoundAction, shareOutRoundAction } from "../../actions"
 import { RoundNotes } from "./notes"
 import type { ShownRound } from "./shown"
 import { StopTables } from "./stop-tables"
@@ -54,7 +49,7 @@ async function Count({ shown: { facts, lines } }: ShownRound) {
 }
 
 /** The buttons that plan an open round. */
-async function Planning({ shown: { facts, lines, mayUndo } }: ShownRound) {
+async function Planning({ shown: { facts, lines } }: ShownRound) {
   const t = await getTranslations("veterans")
   const { round, veterans, today } = facts
   const roundId = round.id
@@ -88,9 +83,6 @@ async function Planning({ shown: { facts, lines, mayUndo } }: ShownRound) {
               })}
           </FieldGroup>
         </FormDialog>
-      ) : null}
-      {mayUndo ? (
-        <ActionButton label={t("plan.undo")} done={t("plan.undone")} action={undoRoundPlanAction} input={{ roundId }} />
       ) : null}
       <FormDialog
         tone="primary"
@@ -145,7 +137,17 @@ export default async function RoundPage({ params }: { params: Promise<{ roundId:
   )
   return (
     <>
-      <PageHead serif title={round.title} lead={lead.filter(Boolean).join(" · ")} actions={actions} />
+      <PageHead
+        serif
+        title={round.title}
+        lead={lead.filter(Boolean).join(" · ")}
+        actions={
+          <>
+            <StepButtons area="veterans" />
+            {actions}
+          </>
+        }
+      />
       <div className="flex flex-col gap-4">
         {round.closed ? null : <KeepFresh seconds={60} />}
         <Count shown={shown} />
