@@ -33,6 +33,12 @@ export async function notedRows(passed: readonly string[] = []): Promise<Record<
   return Object.fromEntries(found.map(({ name, rows }) => [name, rows]))
 }
 
+/** The same for cars. A trip that was taken back stays as a cancelled ticket, and whoever was told stays on the office's list. */
+export async function carRows(): Promise<unknown> {
+  const { Trip, Participation, Event, ...rows } = await notedRows()
+  return { rows, trips: ((Trip ?? []) as { state: string }[]).filter(({ state }) => state !== "CANCELLED") }
+}
+
 /** Makes the changes in turn. Each must leave one step, undo must lead back through every state, and redo forward again. */
 export async function expectWayBack(
   actor: UserActor,

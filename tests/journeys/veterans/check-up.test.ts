@@ -110,7 +110,7 @@ test("42 veterans are fetched for their check-up, with one refusal, one move and
   await page.keyboard.press("Escape")
   await pressButton(page, "登记去世")
   await sendDialog(page)
-  await seeText(page, "撤销去世登记")
+  await seeText(page, "删除去世登记")
   await lookInBoth(page, "veterans-person")
   await page.goto(address)
   await counted(page, "41 0 40 1 0")

@@ -14,7 +14,7 @@ import { deathInput, veteranInput } from "@/lib/veterans/schema/veteran"
 import { recordDeath } from "@/lib/veterans/store/deaths"
 import { setUpRoll } from "@/lib/veterans/store/roll"
 import { saveRound } from "@/lib/veterans/store/rounds"
-import { arrangeStop, undoPlan } from "@/lib/veterans/store/stops"
+import { arrangeStop } from "@/lib/veterans/store/stops"
 import { saveTeam } from "@/lib/veterans/store/teams"
 import { saveVeteran } from "@/lib/veterans/store/veterans"
 import { freshDatabase } from "@/tests/support/database"
@@ -42,7 +42,7 @@ async function enter(name: string, address: string): Promise<string> {
 }
 
 /** A round of one day, with a stop at 09:00 for each of these people. */
-async function round(kind: "festival" | "checkUp", title: string, day: string, personIds: string[]): Promise<string> {
+async function round(kind: "festival" | "checkUp", title: string, day: string, personIds: string[]): Promise<void> {
   const input = roundInput.parse({
     ...USUAL_ROUND[kind],
     kind,
@@ -56,7 +56,6 @@ async function round(kind: "festival" | "checkUp", title: string, day: string, p
   const { id: teamId } = await db().roundTeam.findFirstOrThrow({ where: { roundId } })
   for (const personId of personIds)
     accepted(await arrangeStop(keeper, arrangeStopInput.parse({ roundId, teamId, personId, day, time: "09:00" }), NOW))
-  return roundId
 }
 
 const requestsOf = (personId: string) =>
@@ -93,7 +92,7 @@ test("unless somebody says otherwise, nobody calls at the house in the week afte
   const him = await enter("赵德厚", "和平街12号")
   const her = await enter("孙玉兰", "和平街 12 号")
   const neighbour = await enter("李守信", "和平街14号")
-  const roundId = await round("checkUp", "体检", "2027-01-11", [her, neighbour])
+  await round("checkUp", "体检", "2027-01-11", [her, neighbour])
   await round("festival", "春节慰问", "2027-02-01", [her])
   const at = toMinutes(new Date("2027-01-12T09:00+08:00"))
   const outing = { originKind: "form", fromId: placeIds[0], toId: placeIds[1], at, riderIds: [her, neighbour] }
@@ -110,8 +109,6 @@ test("unless somebody says otherwise, nobody calls at the house in the week afte
   ])
   expect(await toldTo(driver)).toMatch(/孙玉兰[^"]*暂缓/)
   expect(await toldTo("周海燕")).toMatch(/孙玉兰1月11日[^"]*暂缓/)
-  accepted(await undoPlan(keeper, { roundId }, NOW))
-  expect(await requestsOf(her)).toHaveLength(1)
 })
 
 test("an appointment that is to go ahead keeps its car, and its driver and its team are told so", async () => {

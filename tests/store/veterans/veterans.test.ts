@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from "vitest"
+import { beforeAll, expect, test, vi } from "vitest"
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"
 import { driverTripOf } from "@/lib/cars/car-accounts/rules/driver"
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
@@ -17,6 +17,7 @@ import { sendNotice } from "@/lib/core/notices/store/send"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { stampOf } from "@/lib/kernel/zoned"
+import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, transaction } from "@/lib/platform/db"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
@@ -36,7 +37,7 @@ import { printVeteranPaper } from "@/lib/veterans/store/papers"
 import { takeDeed } from "@/lib/veterans/store/phone"
 import { setUpRoll } from "@/lib/veterans/store/roll"
 import { closeRound, deleteRound, keepRounds, reopenRound, saveRound } from "@/lib/veterans/store/rounds"
-import { arrangeStop, markStop, shareOutRound, undoPlan } from "@/lib/veterans/store/stops"
+import { arrangeStop, markStop, shareOutRound } from "@/lib/veterans/store/stops"
 import { saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, saveVeteran } from "@/lib/veterans/store/veterans"
 import { saveWish } from "@/lib/veterans/store/wishes"
@@ -45,6 +46,7 @@ import { heldAbout } from "@/lib/workflows/privacy/queries/held"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
+import { undoNewest } from "@/tests/support/row-steps"
 import { makeUser } from "@/tests/support/users"
 import { accepted, codeOf, NOW, published } from "../workflows/publishing/flow"
 import { type SmallSession, smallSession } from "../workflows/publishing/session"
@@ -206,7 +208,9 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
   const asked = await rides()
   expect(Object.keys(asked).sort()).toEqual(["李守信", "赵德厚", "钱秀英"])
   expect(asked.赵德厚).toMatch(/^和平街 2027-01-11 0\d:\d0 RETURN$/)
-  accepted(await undoPlan(keeper, { roundId }, NOW))
+  const stopped = vi.spyOn(clock, "now").mockReturnValue(NOW)
+  accepted(await undoNewest(keeper))
+  stopped.mockRestore()
   expect(await rides()).toEqual({})
   expect(await closeRound(keeper, { roundId }, NOW)).toMatchObject({ refusal: { code: "round_missing", count: 3 } })
   accepted(await shareOutRound(keeper, { roundId, anew: false }, NOW))

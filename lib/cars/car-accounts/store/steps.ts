@@ -23,11 +23,12 @@ async function counterEntries(writing: Writing, ids: readonly string[]): Promise
   for (const entry of entries) {
     const { kind, payer, day, fen, note, reversesId } = entry
     // An earlier undo may have entered it again, under another id.
-    const alike = standingEntries(await entriesOf(tx, { ...payerColumns(payer), kind, day }))
-    const standing = alike.findLast((other) => other.fen === fen && other.note === note)
-    const counter = reversesId ? { ...reversalOf(entry), reversesId: null } : standing && reversalOf(standing)
-    if (!counter) return refuse({ code: "step_blocked" })
-    await addEntries(writing, [{ ...counter, kind, note }])
+    const alike = await entriesOf(tx, { ...payerColumns(payer), kind, day })
+    const standing = standingEntries(alike).findLast((other) => other.fen === fen && other.note === note)
+    const reversed = alike.find(({ id }) => id === reversesId)
+    if (reversed) await addEntries(writing, [{ ...reversalOf(entry), reversesId: null, kind, note: reversed.note }])
+    else if (standing) await addEntries(writing, [{ ...reversalOf(standing), kind, note }])
+    else return refuse({ code: "step_blocked" })
   }
   for (const { payer, day } of entries) {
     const ofYear = standingEntries(await entriesOf(tx, { ...payerColumns(payer), day: daysIn(day.slice(0, 4)) }))

@@ -55,6 +55,12 @@ async function confirm(page: Page): Promise<void> {
   await button.click()
   await button.waitFor({ state: "detached" })
 }
+/** Takes back the step that the button names, and agrees that riders and drivers are told. */
+async function undo(page: Page, step: RegExp): Promise<void> {
+  await page.getByRole("button", { name: "撤销" }).and(page.getByTitle(step)).click()
+  await seeText(page, "须再次通知的人员")
+  await pressButton(page, "一并办理")
+}
 const tripsOfCar = async (name: string): Promise<number> =>
   (
     await rows(
@@ -123,7 +129,7 @@ test("a day of eight leaders and three cars is dispatched, argued with, and chan
   await lookAt(page, "cars-move")
   await page.keyboard.press("Enter")
   await expect.poll(() => evening.getAttribute("aria-label")).not.toBe(before)
-  await pressButton(page, "撤销：调整派车")
+  await undo(page, /派车/)
   await expect.poll(() => evening.getAttribute("aria-label")).toBe(before)
 
   const planned = await tripsOfCar("2号车")
@@ -133,7 +139,7 @@ test("a day of eight leaders and three cars is dispatched, argued with, and chan
   await lookAt(page, "cars-breakdown")
   await confirm(page)
   expect(await tripsOfCar("2号车")).toBe(0)
-  await pressButton(page, "撤销：车辆故障")
+  await undo(page, /登记故障或请假/)
   await expect.poll(() => tripsOfCar("2号车")).toBe(planned)
 
   const phone = await openPage({ viewport: PHONE })

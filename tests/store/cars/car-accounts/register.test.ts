@@ -99,7 +99,8 @@ async function office() {
           accepted(placeRide(plan, { requestId, leg: "OUT" }, { vehicleId: vehicle.id })),
         )
       })
-      tripId = accepted(written).after[0].id
+      accepted(written)
+      tripId = (await db().tripStop.findFirstOrThrow({ orderBy: { requestId: "desc" } })).tripId
     }
     return tripId
   }

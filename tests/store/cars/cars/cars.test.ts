@@ -19,7 +19,7 @@ import { placeInput } from "@/lib/cars/cars/schema/fleet"
 import { requestFormInput } from "@/lib/cars/cars/schema/request"
 import { type CarPlan, type Draft, draftInput } from "@/lib/cars/cars/schema/trip"
 import { approveRequest, followMeeting, returnRequest, submitRequest, withdrawRequest } from "@/lib/cars/cars/store/ask"
-import { carryOutDraft, undoChange } from "@/lib/cars/cars/store/changes"
+import { carryOutDraft } from "@/lib/cars/cars/store/changes"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { enterPlace, removePlace, removeVehicle } from "@/lib/cars/cars/store/keep-fleet"
 import { requestById } from "@/lib/cars/cars/store/requests"
@@ -46,6 +46,7 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { randomOf } from "@/tests/support/random"
 import { textInFile } from "@/tests/support/readers/file-text"
+import { undoNewest } from "@/tests/support/row-steps"
 import { withSelfApproval } from "@/tests/support/self-approval"
 import { makeUser } from "@/tests/support/users"
 
@@ -71,15 +72,8 @@ beforeAll(async () => {
 function deskOf(day: string) {
   const read = (time = "06:00") => planOfDay(db(), day, at(day, time))
   const carry = (plan: CarPlan, draft: Draft, actor = dispatcher) =>
-    carryOutDraft(
-      actor,
-      draftInput.parse({ day, seen: planSeen(plan), kind: "move", ...draft }),
-      new Date(plan.now * 60_000),
-    )
-  const undo = async (time = "06:00") => {
-    const board = await boardFor(dispatcher, day, at(day, time), "zh-CN")
-    return undoChange(dispatcher, { changeId: board?.lastChange?.id ?? "0" }, at(day, time))
-  }
+    carryOutDraft(actor, draftInput.parse({ day, seen: planSeen(plan), ...draft }), new Date(plan.now * 60_000))
+  const undo = () => undoNewest(dispatcher)
   const ask = (fields: object, actor = dispatcher) => {
     const usual = {
       riderIds: [leaderIds[0]],
@@ -147,7 +141,7 @@ test("a busy day is dispatched, argued with, changed by a breakdown at 7:40, and
   })
   expect(today.map(({ code }) => code)).toEqual(["cars_to_dispatch"])
 
-  accepted(await undo("07:40"))
+  accepted(await undo())
   expect(standing(await read())).toEqual(standing(whole))
   accepted(await undo())
   expect(standing(await read())).toEqual(standing(first))
@@ -188,7 +182,7 @@ test("after any moves the ledger holds exactly the trips, numbers have no gaps, 
   expect(made).toBeGreaterThan(14)
   const [hold] = await db().occupancy.findMany({ where: { subjectKind: "CAR" }, omit: { id: true } })
   await expect(db().occupancy.create({ data: hold })).rejects.toThrow(/occupancy_exclusive/)
-  while ((await db().carChange.count({ where: { day, undoneAt: null } })) > 0) accepted(await undo())
+  while ((await db().step.count({ where: { area: "cars", undoneAt: null } })) > 0) accepted(await undo())
   expect((await read()).trips.filter(({ from }) => from > toMinutes(at(day, "00:00")))).toEqual([])
   const numbers = (await db().trip.findMany({ orderBy: { number: "asc" } })).map(({ number }) => number)
   expect(numbers).toEqual(numbers.map((_, nth) => nth + 1))
