@@ -182,7 +182,12 @@ test("undoing a death brings back memberships, the household's stops and rides w
   accepted(await turnStep(keeper, step))
   expect(await facts()).toEqual(before)
   const mailsTo = async (name: string) =>
-    JSON.stringify(await db().outboxMessage.findMany({ where: { payload: { path: ["name"], equals: name } } }))
+    JSON.stringify(
+      await db().outboxMessage.findMany({
+        select: { payload: true },
+        where: { payload: { path: ["name"], equals: name } },
+      }),
+    )
   expect(await mailsTo("周海燕")).toMatch(/赵德厚的去世登记有误，现已更正/)
   expect(await mailsTo("周海燕")).toMatch(/孙玉兰1月11日[^"]*恢复/)
   const [{ rides }] = await servedRequests(db(), { id: requestId })

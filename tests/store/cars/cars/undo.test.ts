@@ -189,7 +189,9 @@ test("an undone dispatch names whom it tells, tells them, shows in the API's cha
   const { digest, parts } = (await press()).question.consequences
   expect(parts[0].lines.map((line) => textIn(line, "zh-CN")).join()).toMatch(/(?=.*徐兰)(?=.*贺志刚)/)
   expect(accepted(await press(digest)).toCall).toContain("贺志刚")
-  expect(JSON.stringify(await db().outboxMessage.findMany())).toMatch(/原定 3月10日[^"]*前往东山镇的派车已/)
+  expect(JSON.stringify(await db().outboxMessage.findMany({ select: { payload: true } }))).toMatch(
+    /原定 3月10日[^"]*前往东山镇的派车已/,
+  )
   expect(new Set((await db().apiChange.findMany()).map(({ kind }) => kind))).toEqual(new Set(["Trip", "CarRequest"]))
   expect(await sheetsOf(db(), { startsAt: { gt: new Date("2027-03-10T00:00+08:00") } })).toMatchObject([
     { state: "CANCELLED", ticket: expect.stringMatching(/^2027-/) },
