@@ -1,5 +1,4 @@
-import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
-import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
+import { type KeepRules, keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
@@ -7,7 +6,7 @@ import { PRIVATE_REQUESTS } from "../queries/reader"
 import { carRuleOf } from "../queries/rule"
 import type { CarRule } from "../schema/fleet"
 
-export const CAR_STEPS: StepRules = {
+export const CAR_STEPS: KeepRules = {
   area: "cars",
   namedBy: [
     "car_register.import",
@@ -32,7 +31,7 @@ export const withCars = <T>(
   actor: Actor,
   may: (actor: Actor, rule: CarRule) => boolean,
   work: (tx: Tx, rule: CarRule) => Promise<Outcome<T>>,
-  steps: StepRules = CAR_STEPS,
+  steps: KeepRules = CAR_STEPS,
 ): Promise<Outcome<T>> =>
   inTransaction<Outcome<T>>(async (tx) => {
     await lockCars(tx)

@@ -1,6 +1,5 @@
 import { z } from "zod"
 import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
-import type { Tx } from "@/lib/platform/db"
 import type { RowArea } from "../schema"
 
 /** A step of the office is forgotten after so many days, because it may hold a record that was deleted. */
@@ -27,8 +26,6 @@ export type StepRules = {
   readonly area: RowArea
   /** The nouns of the audit actions that name a step: "bus" for "bus.delete". A whole action goes before them. */
   readonly namedBy: readonly string[]
-  /** Whether the step leaves its subject unnamed, because not all who meet it may read that name. */
-  readonly hidesTitle?: (tx: Tx, subjectId: string) => Promise<boolean>
   /** No step holds a row of these tables. */
   readonly except?: readonly string[]
   /** Only rows of these tables are taken back, because the noun works the others out again. */

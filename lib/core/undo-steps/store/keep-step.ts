@@ -23,6 +23,9 @@ const NEVER_REVERSED = [
 /** A later step is named as standing in the way only for so many rows. The values are compared for all. */
 const MOST_TOUCHED = 2000
 
+/** `hidesTitle`: whether a step leaves its subject unnamed, because not all who meet it may read that name. */
+export type KeepRules = StepRules & { readonly hidesTitle?: (tx: Tx, subjectId: string) => Promise<boolean> }
+
 type Entry = { id: number; action: string; subjectKind: string; subjectId: string; subjectTitle: string }
 type Noted = Pick<NotedStep, "rows"> & { readonly touched: string[]; readonly entries: Entry[] }
 
@@ -85,7 +88,7 @@ async function prepareOffice(tx: Tx): Promise<void> {
  * Makes all that a user changes from here to the end of this `inTransaction` one step of the history: of the event, or without one of the
  * office. The step takes its words from the audit log. A transaction that changes nothing leaves none.
  */
-export async function keepStep(tx: Tx, actor: Actor, rules: StepRules, eventId: string = OFFICE_ID): Promise<void> {
+export async function keepStep(tx: Tx, actor: Actor, rules: KeepRules, eventId: string = OFFICE_ID): Promise<void> {
   if (actor.kind !== "user" || !keepsSteps(tx)) return
   await noteRows(tx)
   beforeCommit(tx, async () => {
