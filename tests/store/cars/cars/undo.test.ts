@@ -323,9 +323,9 @@ test("a driver's link is no step, and does not come back with the driver", async
 
 test("erasing a rider deletes the steps of their requests and of their home", async () => {
   const personId = await person("魏雅瑶")
-  const home = placeInput.parse({ name: "魏雅瑶家", address: "桂花巷7号", home: true })
-  accepted(await enterPlace(dispatcher, { ...home, isBase: false }))
-  const { ask, seen } = rideOn("2027-03-17", "复诊", { riderIds: [personId] })
+  const home = placeInput.parse({ name: "桂花巷", address: "桂花巷7号", home: true })
+  const { placeId: toId } = accepted(await enterPlace(dispatcher, { ...home, isBase: false }))
+  const { ask, seen } = rideOn("2027-03-17", "复诊", { riderIds: [personId], toId })
   accepted(await ask(dispatcher))
   accepted(await referRequest(dispatcher, await seen()))
   const steps = async () => JSON.stringify(await db().step.findMany({ select: { words: true, data: true } }))
