@@ -157,18 +157,9 @@ describe("one word for taking back", () => {
   const UNDO = /\bund(o|oes|oing|one|id)\b/i
   /** Removal from office is a term of the law. */
   const CHINESE_UNDO = /撤销(?!职务)/
-  /** These buttons of single pages say "take back" in English. */
-  const OWN_BUTTONS = [
-    "cars.board.undone",
-    "refusals.car_change_overtaken",
-    "lodging.plan.undone",
-    "refusals.no_plan_to_undo",
-    "veterans.plan.undo",
-    "veterans.plan.undone",
-  ]
   const keysWith = (locale: Locale, word: RegExp): string[] =>
     saidIn(locale)
-      .filter(({ key, text }) => word.test(text) && !OWN_BUTTONS.includes(key))
+      .filter(({ key, text }) => word.test(text))
       .map(({ key }) => key)
   const chinese = keysWith("zh-CN", CHINESE_UNDO)
   const english = keysWith("en", UNDO)

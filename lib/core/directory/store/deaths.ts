@@ -38,6 +38,18 @@ async function placesFrom(tx: Tx, personId: string, day: string): Promise<Places
   return rows.map(({ id, eventId }) => ({ eventId, ids: [id] }))
 }
 
+/**
+ * Tells the person's events of a death on this day, or with null that it was taken back. That comes last, because the caller settles the
+ * rides of the household in its own way, and so it is no part of the caller's undo step.
+ */
+export function reportDeath(tx: Tx, actor: Actor, personId: string, day: string | null): void {
+  beforeCommit(tx, async () => {
+    for (const places of await placesFrom(tx, personId, day ?? ""))
+      await absenceListener()?.[day === null ? "peopleReturned" : "peopleGo"]({ tx, actor, now: clock.now() }, places)
+    return accept(null)
+  })
+}
+
 /** Enters a death, or corrects its day, and ends the person's memberships with it. Callers check the right. */
 export async function writeDeath(tx: Tx, actor: Actor, { personId, name }: Named, day: string): Promise<void> {
   await raiseDrafts(tx, personId)
@@ -47,13 +59,7 @@ export async function writeDeath(tx: Tx, actor: Actor, { personId, name }: Named
   })
   for (const { id, fromDay } of members)
     await tx.bodyMember.update({ where: { id }, data: { untilDay: fromDay > day ? fromDay : day } })
-  // Last, because the caller settles the rides of the household in its own way.
-  if ((await tx.death.count({ where: { personId } })) === 0)
-    beforeCommit(tx, async () => {
-      for (const places of await placesFrom(tx, personId, day))
-        await absenceListener()?.peopleGo({ tx, actor, now: clock.now() }, places)
-      return accept(null)
-    })
+  if ((await tx.death.count({ where: { personId } })) === 0) reportDeath(tx, actor, personId, day)
   const data = { day, ended: endedMemberships.parse(members) }
   await tx.death.upsert({ where: { personId }, create: { ...data, personId }, update: data })
   const subject = { kind: "person", id: personId, title: name }
@@ -65,8 +71,7 @@ export async function removeDeath(tx: Tx, actor: Actor, { personId, name }: Name
   await raiseDrafts(tx, personId)
   await restoreMemberships(tx, personId)
   await tx.death.deleteMany({ where: { personId } })
-  for (const places of await placesFrom(tx, personId, ""))
-    await absenceListener()?.peopleReturned({ tx, actor, now: clock.now() }, places)
+  reportDeath(tx, actor, personId, null)
   const subject = { kind: "person", id: personId, title: name }
   await writeAudit(tx, actor, { action: "directory.death_undo", subject })
 }

@@ -4,7 +4,11 @@ import type { Actor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 
-export const DIRECTORY_STEPS: StepRules = { area: "directory", namedBy: ["directory"] }
+export const DIRECTORY_STEPS: StepRules = {
+  area: "directory",
+  namedBy: ["directory"],
+  except: ["HealthRemark", "HealthReader"],
+}
 
 /** One change of the directory: one transaction, and one step of the office's history. */
 export const inDirectory = <O extends Outcome<unknown>>(

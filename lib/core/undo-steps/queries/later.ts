@@ -4,6 +4,7 @@ import { dayOf, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { needsOf } from "../rules/needs"
+import { stepWords } from "../schema"
 import { headsOf } from "./undoable"
 
 /** A later change stands in the way: by whom, when, what was done and to what. */
@@ -20,6 +21,13 @@ const timeWords = (at: Date, zone: Zone): string =>
 
 type Step = { id: bigint; eventId: string; touched: readonly string[] }
 
+/** What a step is about: its title, else its people, else what it did. */
+export async function subjectOf(step: { id: bigint; at: Date; words: unknown }, tx: Tx): Promise<string[]> {
+  const [{ title = "", who = [], act } = {}] = await headsOf([step], tx)
+  if (title !== "") return [title]
+  return act ? [textIn(act, DEFAULT_LOCALE)] : who
+}
+
 /** The newest later change that still stands and has touched the same. Null when there is none. */
 export async function laterStep(step: Step, zone: Zone, tx: Tx): Promise<Overtaken | null> {
   const row = await tx.step.findFirst({
@@ -32,11 +40,15 @@ export async function laterStep(step: Step, zone: Zone, tx: Tx): Promise<Overtak
     orderBy: { id: "desc" },
     select: { id: true, at: true, byName: true, words: true },
   })
-  const [head] = row ? await headsOf([row], tx) : []
-  if (!row || !head) return null
-  const subject =
-    head.title === "" ? [...head.who, ...(head.act ? [textIn(head.act, DEFAULT_LOCALE)] : [])] : [head.title]
-  return { code: "step_overtaken", name: row.byName, time: timeWords(row.at, zone), what: head.code, subject }
+  if (!row) return null
+  const subject = await subjectOf(row, tx)
+  return {
+    code: "step_overtaken",
+    name: row.byName,
+    time: timeWords(row.at, zone),
+    what: stepWords.parse(row.words).code,
+    subject,
+  }
 }
 
 /** Something is no longer as the step left it, and nobody knows by whom. */

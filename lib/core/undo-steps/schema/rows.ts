@@ -24,8 +24,10 @@ export type RowChange = NonNullable<NotedStep["rows"]>[number]
 /** What a noun says of its steps. */
 export type StepRules = {
   readonly area: RowArea
-  /** The nouns of the audit actions that name a step: "bus" for "bus.delete". */
+  /** The nouns of the audit actions that name a step: "bus" for "bus.delete". A whole action goes before them. */
   readonly namedBy: readonly string[]
+  /** No step holds a row of these tables. */
+  readonly except?: readonly string[]
   /** Only rows of these tables are taken back, because the noun works the others out again. */
   readonly only?: readonly string[]
   /** The step is listed, so that undo does not pass it in silence, but cannot be taken back. */

@@ -43,8 +43,13 @@ export type RowSteps = {
    */
   readonly turn: (
     turning: Turning,
-    reverse: () => Promise<Outcome<RowChange[]>>,
+    reverse: Reverse,
     made: readonly RowChange[],
+    origin: StepOrigin,
   ) => Promise<Outcome<unknown>>
 }
+/** Takes the step's changes back, or those that the noun gives in their place. */
+export type Reverse = (changes?: readonly RowChange[]) => Promise<Outcome<RowChange[]>>
+/** Who made a step, the action that names it, and the ids of its entries in the audit log. */
+export type StepOrigin = { readonly byId: string; readonly action: string; readonly entries: readonly number[] }
 export type Reach = "all" | "own" | "none"

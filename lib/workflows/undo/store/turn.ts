@@ -3,7 +3,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { lockDraft } from "@/lib/core/events/store/draft"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
-import { laterStep } from "@/lib/core/undo-steps/queries/later"
+import { laterStep, subjectOf } from "@/lib/core/undo-steps/queries/later"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { PLAN_AREAS, type PlanArea, type StepArea } from "@/lib/core/undo-steps/schema"
 import { type RemovedRows, removedBy } from "@/lib/core/undo-steps/schema/removed"
@@ -96,7 +96,8 @@ async function turnIn(tx: Tx, actor: UserActor, input: UndoOrRedoInput): Promise
   if (!step) return refuse({ code: "no_such_step" })
   if ((step.undoneAt !== null) !== input.redo) return refuse({ code: "step_turned_already" })
   const later = await laterStep(step, event.zone, tx)
-  if (later) return refuse(later)
+  // The later step may be one that the user does not see, so a step of rows is named by its own subject.
+  if (later) return refuse(rowSteps ? { ...later, subject: await subjectOf(step, tx) } : later)
   const turning = { tx, actor, event, now: clock.now() }
   const turned = await (rowSteps
     ? turnRows(turning, rowSteps, step, input.redo)
