@@ -159,7 +159,7 @@ describe("one word for taking back", () => {
   const CHINESE_UNDO = /撤销(?!职务)/
   const keysWith = (locale: Locale, word: RegExp): string[] =>
     saidIn(locale)
-      .filter(({ key, text }) => word.test(text))
+      .filter(({ text }) => word.test(text))
       .map(({ key }) => key)
   const chinese = keysWith("zh-CN", CHINESE_UNDO)
   const english = keysWith("en", UNDO)

@@ -6,6 +6,7 @@ import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { saveCarRule } from "@/lib/cars/cars/store/keep-fleet"
 import { makeRequest } from "@/lib/cars/cars/store/requests"
 import { smallFleet } from "@/lib/cli/demo/parts/cars"
+import { listenToAbsences } from "@/lib/core/contracts/absences"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -244,4 +245,18 @@ test("no step holds a health remark or its readers, and erasing a veteran delete
   expect(await allSteps()).toContain("梧桐巷")
   accepted(await eraseUnlisted(keeper, { personId }))
   expect((await allSteps()).match(/冯志远|梧桐巷/)).toBeNull()
+})
+
+test("the events of the person hear of a death, of its undo and of its redo", async () => {
+  accepted(await enter("郑在会", "会堂路1号"))
+  const event = await db().event.create({ data: { title: "座谈会", shortTitle: "座谈会", startsOn: DAY, endsOn: DAY } })
+  await db().participation.create({ data: { eventId: event.id, personId: await idOf("郑在会"), category: "INVITED" } })
+  const heard: string[] = []
+  const listener = { peopleGo: async () => heard.push("go"), peopleReturned: async () => heard.push("back") }
+  await listenToAbsences(listener, async () => {
+    const step = await stepOf(dies("郑在会"))
+    accepted(await turnStep(keeper, step))
+    accepted(await turnStep(keeper, step, true))
+  })
+  expect(heard).toEqual(["go", "back", "go"])
 })

@@ -9,6 +9,7 @@ const NOT_FOLLOWED: Readonly<Record<string, string>> = {
   "lib/logistics/visits/store/people.ts": "a visit refits its own cars and rooms",
   "lib/workflows/api/store/areas/": "every operation is run by answerCall",
   "lib/workflows/jobs/store.ts startJobs": "instrumentation.ts starts it",
+  "lib/workflows/undo/queries/list.ts": "it only asks whose steps a user reaches",
   "lib/cli/demo/": "the demo leaves things for its visitor to settle",
 }
 
