@@ -1,45 +1,9 @@
-import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
-import { StepButtons } from "@/app/(office)/history/step-buttons"
 import { Link } from "@/components/ui/link"
-import { PageHead } from "@/components/ui/page-head"
-import { Tabs } from "@/components/ui/tabs"
 import type { ExportedList } from "@/lib/core/directory/queries/export"
 import type { DirectoryView } from "@/lib/core/directory/schema/inputs"
 
 export type SearchParams = Promise<Record<string, string | string[] | undefined>>
-
-const PARTS = [
-  { part: "people", href: "/directory" },
-  { part: "units", href: "/directory/units" },
-  { part: "bodies", href: "/directory/bodies" },
-  { part: "rank", href: "/directory/rank" },
-  { part: "doubles", href: "/directory/doubles" },
-  { part: "links", href: "/directory/links" },
-] as const
-
-/** The head of the directory's lists. */
-export function DirectoryHead({ part, actions }: { part: (typeof PARTS)[number]["part"]; actions?: ReactNode }) {
-  const t = useTranslations("directory")
-  return (
-    <>
-      <PageHead
-        title={t("title")}
-        lead={t(`leads.${part}`)}
-        actions={
-          <>
-            <StepButtons area="directory" />
-            {actions}
-          </>
-        }
-      />
-      <Tabs
-        label={t("title")}
-        tabs={PARTS.map((tab) => ({ href: tab.href, label: t(`parts.${tab.part}`), here: tab.part === part }))}
-      />
-    </>
-  )
-}
 
 /** An address with those parameters that have a value. */
 export function addressWith(path: string, parameters: Readonly<Record<string, string>>): string {

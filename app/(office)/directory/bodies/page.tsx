@@ -9,8 +9,9 @@ import { bodyLines, keeperChoices } from "@/lib/core/directory/queries/body-page
 import { officeShares } from "@/lib/core/office/queries/settings"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { DirectoryHead, NameLink } from "../_components/frame"
+import { NameLink } from "../_components/frame"
 import { NewBodyDialog } from "../_components/going-dialogs"
+import { DirectoryHead } from "../_components/head"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("directory"))("parts.bodies") }

@@ -3,7 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { probableDoubles } from "@/lib/core/directory/queries/doubles"
 import { requireActor } from "@/lib/platform/auth"
-import { DirectoryHead } from "../_components/frame"
+import { DirectoryHead } from "../_components/head"
 import { PersonPairs, UnitPairs } from "./pairs"
 
 export async function generateMetadata() {

@@ -13,7 +13,8 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { linksPage } from "@/lib/workflows/links/queries/page-data"
 import { linksView } from "@/lib/workflows/links/schema"
-import { DirectoryHead, NameLink, type SearchParams } from "../_components/frame"
+import { NameLink, type SearchParams } from "../_components/frame"
+import { DirectoryHead } from "../_components/head"
 import { ChosenLinks } from "./chosen-links"
 
 export async function generateMetadata() {

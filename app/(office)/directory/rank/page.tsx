@@ -6,7 +6,7 @@ import { leaderOrderFor } from "@/lib/core/rank/queries/leaders"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
-import { DirectoryHead } from "../_components/frame"
+import { DirectoryHead } from "../_components/head"
 import { confirmLeaderOrderAction } from "./actions"
 import { OrderForm } from "./order-form"
 

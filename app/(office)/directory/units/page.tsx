@@ -6,15 +6,9 @@ import { unitsPage } from "@/lib/core/directory/queries/units"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
-import {
-  DirectoryHead,
-  exportAddress,
-  NameLink,
-  PersonLink,
-  type SearchParams,
-  unitAddress,
-} from "../_components/frame"
+import { exportAddress, NameLink, PersonLink, type SearchParams, unitAddress } from "../_components/frame"
 import { UnitDialog } from "../_components/going-dialogs"
+import { DirectoryHead } from "../_components/head"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("directory"))("parts.units") }
