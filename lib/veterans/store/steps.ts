@@ -1,4 +1,5 @@
 import { turnRides } from "@/lib/cars/cars/store/turn-rides"
+import { wordsOf } from "@/lib/core/contracts/words"
 import { readOnlyPersons } from "@/lib/core/directory/queries/person"
 import { raiseDrafts, reportDeath } from "@/lib/core/directory/store/deaths"
 import { valuesIn } from "@/lib/core/undo-steps/rules/rows"
@@ -7,6 +8,7 @@ import { unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Refusal, refuse } from "@/lib/kernel/outcome"
+import { askFirst } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { ownRidesOf } from "../queries/household"
 import { rollFor, veteranOf } from "../queries/roll"
@@ -16,6 +18,8 @@ import { missingRefusal } from "../rules/lines"
 import { type OpenRoll, openRoll, VETERAN_STEPS } from "./open"
 import { syncRides } from "./rides"
 import { tellLeader, tellTeams } from "./tell"
+
+const say = wordsOf("veterans")
 
 type Changes = readonly RowChange[]
 
@@ -129,6 +133,13 @@ export const rowSteps: RowSteps = {
     if (!turned.ok) return turned
     if (await isUnsound(open, personIds)) return refuse({ code: "step_blocked" })
     await tellOfDeath(open, made)
-    return accept(await syncRides(tx, actor, now))
+    const asked = (): Promise<number> =>
+      tx.carRequest.count({ where: { originKind: RIDE_ORIGIN, state: { not: "CANCELLED" } } })
+    const standing = await asked()
+    await syncRides(tx, actor, now)
+    const count = (await asked()) - standing
+    if (count > 0)
+      askFirst(tx, [{ title: say((t) => t("ridesAgain.title")), lines: [say((t) => t("ridesAgain.line", { count }))] }])
+    return accept(null)
   },
 }

@@ -25,7 +25,7 @@ export async function fleetPageData(actor: Actor, now: Date) {
     zone,
     today: dayOf(now, zone),
     phones: new Map(persons.map(({ id, phone }) => [id, phone])),
-    outages: holds.filter(({ cause }) => cause === OUTAGE),
+    outages: holds.filter(({ cause, causeId }) => cause === OUTAGE && causeId !== ""),
   }
 }
 

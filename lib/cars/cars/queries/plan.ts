@@ -1,13 +1,16 @@
+import { ABSENT } from "@/lib/core/holds/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
 import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
-import type { CarPlan, Hold } from "../schema/trip"
+import { wordsFor } from "@/lib/platform/messages"
+import { type CarPlan, type Hold, OUTAGE } from "../schema/trip"
 import { fleetOf, travelBetween } from "./fleet"
 import { requestsOf } from "./requests"
 import { carRuleOf } from "./rule"
@@ -22,14 +25,23 @@ export const isHoliday = (day: string, ownDays: OwnDays): boolean => workingDay(
 
 /** The time of vehicles and drivers in the ledger that touches a period. */
 export async function holdsIn(tx: Tx, spans: readonly Interval[]): Promise<Hold[]> {
+  const OR = spans.map(({ from, to }) => ({ from: { lt: fromMinutes(to) }, to: { gt: fromMinutes(from) } }))
   const rows = await tx.occupancy.findMany({
-    where: {
-      subjectKind: { in: ["CAR", "DRIVER"] },
-      OR: spans.map(({ from, to }) => ({ from: { lt: fromMinutes(to) }, to: { gt: fromMinutes(from) } })),
-    },
+    where: { subjectKind: { in: ["CAR", "DRIVER"] }, OR },
     select: { subjectId: true, cause: true, causeId: true, title: true, from: true, to: true },
     orderBy: [{ from: "asc" }, { causeId: "asc" }, { subjectId: "asc" }],
   })
+  // A driver who is absent from the office is out of service. That is ended among the appointments, so it has no id here.
+  const away = await tx.occupancy.findMany({
+    where: { subjectKind: "PERSON", role: ABSENT, OR },
+    orderBy: { from: "asc" },
+  })
+  const drivers = away.length === 0 ? [] : await tx.driver.findMany({ select: { id: true, personId: true } })
+  for (const { subjectId, from, to } of away) {
+    const driver = drivers.find(({ personId }) => personId === subjectId)
+    const title = wordsFor(DEFAULT_LOCALE, "cars")("absent")
+    if (driver) rows.push({ subjectId: driver.id, cause: OUTAGE, causeId: "", title, from, to })
+  }
   return rows.map((row) => ({ ...row, from: toMinutes(row.from), to: toMinutes(row.to) }))
 }
 

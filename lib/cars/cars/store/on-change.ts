@@ -243,7 +243,9 @@ const driving = passingRoles({
       gte: fromMinutes(daySpan(event.startsOn, event.zone).from),
     }
     const all = await tripsOf(tx, { state: "PLANNED", startsAt: within, driver: { personId: person.personId } })
-    const trips = all.filter(({ from }) => covers(fromMinutes(from)))
+    const trips = all.filter(({ from, to, stops }) =>
+      [from, to - 1, ...stops.map(({ at }) => at)].some((minute) => covers(fromMinutes(minute))),
+    )
     if (trips.length === 0) return []
     const plan = await planOf(tx, trips, now)
     return trips.map((trip) => ({

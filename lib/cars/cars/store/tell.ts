@@ -99,7 +99,12 @@ export async function tellOfDraft(
       .map((change) => rideLine(plan, change, locale, phones)),
     ...drivers
       .filter((driver) => driver.personId === personId)
-      .flatMap(({ id }) => trips.flatMap((change) => tripLines(plan, change, id, locale))),
+      // A short message has room for one line, so what they still drive comes first.
+      .flatMap(({ id }) =>
+        trips
+          .toSorted((a, b) => Number(b.after?.driverId === id) - Number(a.after?.driverId === id))
+          .flatMap((change) => tripLines(plan, change, id, locale)),
+      ),
   ]
   const isSoon = trips.some(({ before, after }) => [before, after].some((trip) => trip && trip.from < plan.now + SOON))
   return tellAboutCars(tx, { personIds, lines, urgentBy: isSoon ? byName : undefined }, fromMinutes(plan.now))

@@ -1,6 +1,7 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { closedOf } from "@/lib/core/events/queries/closed"
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { keptBodies } from "@/lib/core/people/queries/joinable"
 import type { Actor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
@@ -17,7 +18,7 @@ export async function openOffers(tx: Tx, actor: Actor, event: { id: string; star
   const eventId = event.id
   const taken = await tx.eventBody.findMany({
     where: { eventId, body: keptBodies(actor) },
-    include: { known: true, body: { select: { name: true } }, event: { select: { bodyId: true } } },
+    include: { known: true, body: { select: { name: true } }, event: { select: { bodyId: true, kind: true } } },
     orderBy: { id: "asc" },
   })
   if (taken.length === 0) return []
@@ -25,12 +26,18 @@ export async function openOffers(tx: Tx, actor: Actor, event: { id: string; star
     where: { body: { takenBy: { some: { eventId } } }, ...holdsOn(event.startsOn) },
     orderBy: { id: "asc" },
   })
-  const places = await tx.participation.findMany({ where: { eventId }, select: { personId: true } })
-  const listed = new Set(places.map(({ personId }) => personId))
-  return taken.flatMap(({ id: eventBodyId, bodyId, category, known, body, event: { bodyId: ownId } }) => {
+  const places = await tx.participation.findMany({ where: { eventId }, select: { personId: true, category: true } })
+  return taken.flatMap(({ id: eventBodyId, bodyId, category, known, body, event: { bodyId: ownId, kind } }) => {
     const taking = { category, ownBody: bodyId === ownId }
     const elsewhere = new Set(members.filter((member) => member.bodyId !== bodyId).map(({ personId }) => personId))
     const own = members.filter((member) => member.bodyId === bodyId)
+    const wanted = new Map(own.map((member) => [member.personId, category ?? member.category]))
+    // Whoever is taken off a small meeting may stay on its list in these categories, and takes no part.
+    const isAside = (place: (typeof places)[number]): boolean =>
+      isSmallMeeting({ kind }) &&
+      ["AUDITOR", "STAFF"].includes(place.category) &&
+      (wanted.get(place.personId) ?? place.category) !== place.category
+    const listed = new Set(places.filter((place) => !isAside(place)).map(({ personId }) => personId))
     return offersOf(own, known, { listed, elsewhere, taking }).map((offer) => {
       const { personId, role, rank, category: ownCategory, delegation } = offer.member
       const key = `${personId} ${fingerprint(JSON.stringify([bodyId, offer.kind, role, rank, ownCategory, delegation]))}`

@@ -52,4 +52,5 @@ export type RowSteps = {
 export type Reverse = (changes?: readonly RowChange[]) => Promise<Outcome<RowChange[]>>
 /** Who made a step, the action that names it, and the ids of its entries in the audit log. */
 export type StepOrigin = { readonly byId: string; readonly action: string; readonly entries: readonly number[] }
-export type Reach = "all" | "own" | "none"
+/** shown: they see everybody's steps, and turn their own. */
+export type Reach = "all" | "shown" | "own" | "none"

@@ -53,7 +53,7 @@ async function tellAgain(books: Books, before: readonly WholeItem[], after: read
 export const rowSteps: RowSteps = {
   rules: ITEM_STEPS,
   of: "office",
-  reach: (actor) => (mayReadFollowUp(actor) ? "own" : "none"),
+  reach: (actor) => (mayReadFollowUp(actor) ? "shown" : "none"),
   async turn({ tx, actor, now }, reverse, made) {
     const books = await openBooks(tx, actor, now)
     if (made.some((change) => isInCircular(change, books))) return refuse({ code: "item_in_circular" })

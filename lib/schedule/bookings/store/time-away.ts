@@ -2,10 +2,12 @@ import { absenceListener, type Reporting, type TimeAway } from "@/lib/core/contr
 import { wordsOf } from "@/lib/core/contracts/words"
 import { isSmallMeeting, OFFICE_ID } from "@/lib/core/events/schema"
 import { decidePresenceIn } from "@/lib/core/leave/store/decide"
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { answerFields } from "@/lib/core/presence/schema"
 import { endPresence, lockPresence, sayPresence } from "@/lib/core/presence/store/say"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
-import { dayOf } from "@/lib/kernel/zoned"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
@@ -62,6 +64,18 @@ export async function beginTimeAway(
   await absenceListener()?.timeAwayBegan(reporting, away)
 }
 
+/** The person has heard that their leave was approved. */
+async function tellOfReturn({ tx, now }: Reporting, personId: string, from: Date): Promise<void> {
+  const { zone } = await officeSettingsOf(tx)
+  const words = (locale: Locale) => {
+    const t = wordsFor(locale, "bookings")
+    const lines = [t("appointments.leave.ended", { when: dayAndTime(from, zone, locale) })]
+    return { title: t("appointments.leave.endedTitle"), body: "", lines }
+  }
+  const topic = wordsFor(DEFAULT_LOCALE, "bookings")("appointments.leave.title")
+  await tellPersons(tx, { noun: "bookings", topic, personIds: [personId], words }, now)
+}
+
 /** Takes back the leave for exactly the time of an absence whose hold has been deleted. */
 export async function endTimeAway(reporting: Reporting, { id, personId, from, to }: TimeAway): Promise<void> {
   const { tx, actor, now } = reporting
@@ -76,5 +90,6 @@ export async function endTimeAway(reporting: Reporting, { id, personId, from, to
     const row = await tx.presence.findFirst({ where: { ...where, participationId: participation.id, answer: "LEAVE" } })
     if (person && row) await endPresence(tx, actor, person, row, now)
   }
+  if (places.length > 0 && to > now) await tellOfReturn(reporting, personId, from)
   await absenceListener()?.timeAwayEnded(reporting, id)
 }

@@ -45,6 +45,7 @@ export async function answersToAbsence(
   }
   const answers: NamedAnswer[] = []
   for (const [by, responder] of RESPONDERS) {
+    if (!responder.kinds.includes(substituteId ? "replaced" : "absent")) continue
     if (among && !among.includes(responder.noun)) continue
     const answer = await responder.answer({ ...change, chosen: () => (responder.beforeSeats ? "" : undefined) }, tx)
     if (answer.apply) answers.push({ ...answer, by, responder })

@@ -111,7 +111,11 @@ async function leaveBegan(reporting: Reporting, presenceId: string): Promise<voi
   const presence: Presence = new Map(after.presence).set(person.id, others)
   const participants = after.participants.filter(({ id, standsForId }) => id !== row.substituteId || !standsForId)
   const absent = { person, scope, substituteId: row.substituteId, before: { ...after, presence, participants }, after }
-  await announce(reporting, writing, await follow(writing, absent, placeOfLeave(row)))
+  const done = await follow(writing, absent, placeOfLeave(row))
+  // Leave that touches nothing else is approved with one press, and Today then offers the seats.
+  if (done.parts.length > 0)
+    done.parts.push({ title: say((t) => t("atOnce.others")), lines: [say((t) => t("atOnce.seatsLater"))] })
+  await announce(reporting, writing, done)
 }
 
 /** What has been given back may fall into another leave of the person. That of a late change stays as its author has settled it. */

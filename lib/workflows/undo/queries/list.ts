@@ -62,9 +62,9 @@ async function pageWith(
     const area = row.area as StepArea
     const reach = reaches.get(area)
     const turn = undoneAt === null ? ("undo" as const) : ("redo" as const)
-    return reach === "all" || (reach === "own" && byId === actor.id)
-      ? [{ ...row, kind: "step" as const, area, can: later ? (undoneAt ? null : ("later" as const)) : turn }]
-      : []
+    const mayTurn = reach === "all" || (reach !== undefined && byId === actor.id)
+    const can = later ? (undoneAt ? null : ("later" as const)) : turn
+    return mayTurn || reach === "shown" ? [{ ...row, kind: "step" as const, area, can: mayTurn ? can : null }] : []
   })
   const all = [...open, ...others].sort((a, b) => b.at.getTime() - a.at.getTime())
   const { skip, take, ...paging } = pageOf(all.length, Math.max(1, Math.trunc(page)))

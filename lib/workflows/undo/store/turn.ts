@@ -57,7 +57,7 @@ async function openStep(tx: Tx, actor: UserActor, eventId: string, id: bigint): 
     return locked.ok ? accept({ event, area }) : locked
   }
   const reach = await rowSteps.reach(actor, access.membership, tx)
-  if (reach === "none" || (reach === "own" && known?.byId !== actor.id)) return refuse({ code: "no_such_step" })
+  if (reach === "none" || (reach !== "all" && known?.byId !== actor.id)) return refuse({ code: "no_such_step" })
   const opened = accept({ event, area: rowSteps.rules.area, rowSteps })
   if (rowSteps.of === "office") {
     await tx.$queryRaw`SELECT 1 FROM "Step" WHERE id = ${id} FOR UPDATE`
