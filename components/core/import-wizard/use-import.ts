@@ -1,6 +1,7 @@
 "use client"
 
 import { useContext, useEffect, useState } from "react"
+import { useToCall } from "@/components/core/notices/telling"
 import { useAction } from "@/components/ui/use-action"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
 import {
@@ -34,6 +35,7 @@ export function useImport<P extends ImportPreview, D>({
   confirm,
 }: Pick<WizardProps<P, D>, "preview" | "confirm">) {
   const given = useContext(GivenFileContext)
+  const sayToCall = useToCall()
   const [file, setFile] = useState<File | null>(given?.file ?? null)
   const [preview, setPreview] = useState<P | null>(null)
   const [resolutions, setResolutions] = useState<Record<string, string>>({})
@@ -53,8 +55,11 @@ export function useImport<P extends ImportPreview, D>({
         : Promise.resolve(refuse({ code: "file_empty" })),
     {
       quiet: true,
-      onDone: (done) =>
-        given ? given.onDone(preview?.rows.filter(({ status }) => status === "error").length ?? 0) : setResult(done),
+      onDone(done) {
+        sayToCall({ toCall: (done as { toCall?: readonly string[] }).toCall ?? [] })
+        if (given) given.onDone(preview?.rows.filter(({ status }) => status === "error").length ?? 0)
+        else setResult(done)
+      },
     },
   )
   // biome-ignore lint/correctness/useExhaustiveDependencies: a given file is read once, when the wizard opens

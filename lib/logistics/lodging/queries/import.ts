@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
@@ -47,6 +48,11 @@ export function plannedImport(
     lodging,
     situation,
     participants: lodging.participants,
+    away: new Set(
+      absentOf(lodging.presence.keys(), lodging.presence, { meetingId: "", startsAt: null }).map(
+        ({ participationId }) => participationId,
+      ),
+    ),
     days: event,
     usual: usualNights(event),
     hotel: hotels.length > 1 ? "" : (hotels[0]?.name ?? wordsFor(DEFAULT_LOCALE, "lodging")("hotel")),

@@ -8,6 +8,7 @@ import { placementOf } from "../rules/situation"
 import { writeRooms } from "./hotels"
 import { followNeeds, writeNeeds } from "./needs"
 import { auditLodging, inLodging, type OpenLodging, openLodging } from "./open"
+import { type StaysChanged, tellGuests } from "./tell"
 import { writeSexes, writeStays } from "./write"
 
 /** Writes rooms, needs and stays that belong together. Refuses as `writeRooms` and `writeStays`. */
@@ -28,10 +29,10 @@ export async function writeLodging(before: OpenLodging, writes: ImportWrites): P
   return stays.ok ? followNeeds(before) : stays
 }
 
-export type LodgingImported = { readonly written: number; readonly errors: number }
+export type LodgingImported = StaysChanged & { readonly written: number; readonly errors: number }
 
 /**
- * Imports a file as it was previewed, in one transaction. Rows with errors are left out. Refusals: those of the file,
+ * Imports a file as it was previewed, in one transaction, and tells those who get another room. Rows with errors are left out. Refusals: those of the file,
  * import_changed_meanwhile, nothing_to_import.
  */
 export const importLodgingFile = (actor: Actor, input: LodgingFile & { digest: string }, now: Date) =>
@@ -48,5 +49,10 @@ export const importLodgingFile = (actor: Actor, input: LodgingFile & { digest: s
     const written = await writeLodging(open, writes)
     if (!written.ok) return written
     await auditLodging(open, "lodging.import", input.file.name, { after: done })
-    return accept(done)
+    const after = await openLodging(open)
+    const roomIn = ({ situation }: OpenLodging, id: string): string | null =>
+      situation.lodgers.get(id)?.stay?.roomId ?? null
+    const ids = [...new Set([...open.situation.lodgers.keys(), ...after.situation.lodgers.keys()])]
+    const moved = ids.filter((id) => roomIn(open, id) !== roomIn(after, id))
+    return accept({ ...done, ...(await tellGuests(after, new Map(moved.map((id) => [id, roomIn(after, id)])))) })
   })

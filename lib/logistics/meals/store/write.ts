@@ -13,6 +13,13 @@ export const sittingSubject = ({ id, name, from }: Pick<Sitting, "id" | "name" |
   title: `${stampOf(fromMinutes(from), zone)} ${name}`,
 })
 
+const audited = (row: { name: string; place: string; startsAt: Date; endsAt: Date }) => ({
+  name: row.name,
+  address: row.place,
+  startsAt: row.startsAt.toISOString(),
+  endsAt: row.endsAt.toISOString(),
+})
+
 /** Adds a sitting (`id` null) or changes one, and returns its id. The caller has locked the event and checked the right. */
 export async function writeSitting(
   { tx, actor, event }: Omit<Writing, "now">,
@@ -26,6 +33,7 @@ export async function writeSitting(
     categories: categories && [...categories],
     waves: waves && [...waves],
   }
+  const old = id ? await tx.sitting.findUnique({ where: { id } }) : null
   const row = id
     ? await tx.sitting.update({ where: { id, eventId: event.id }, data: { ...data, revision: { increment: 1 } } })
     : await tx.sitting.create({ data: { ...data, eventId: event.id } })
@@ -33,7 +41,8 @@ export async function writeSitting(
     eventId: event.id,
     action: id ? "meal.update" : "meal.create",
     subject: sittingSubject({ ...row, from }, event.zone),
-    after: { name: row.name, startsAt: row.startsAt.toISOString(), endsAt: row.endsAt.toISOString() },
+    before: old && audited(old),
+    after: audited(row),
   })
   return row.id
 }

@@ -333,3 +333,32 @@ test("erasing a rider deletes the steps of their requests and of their home", as
   accepted(await eraseUnlisted(admin, { personId }))
   expect((await steps()).match(/魏雅瑶|桂花巷|复诊/)).toBeNull()
 })
+
+test("a dispatch is named as such, also when its rider is told for the first time", async () => {
+  const ride = rideOn("2027-03-22", "首次通知", { riderIds: [await person("初乘人")] })
+  accepted(await rule("NONE"))
+  accepted(await ride.ask(admin))
+  expect((await stepOf(ride.place())).words).toMatchObject({ action: "trip.dispatch" })
+})
+
+test("a driver who is absent from the office is out of service on the board", async () => {
+  const { driver } = await db().vehicle.findUniqueOrThrow({ where: { name: "1号车" }, include: { driver: true } })
+  const during = { from: new Date("2027-03-23T08:30+08:00"), to: new Date("2027-03-23T18:00+08:00") }
+  const hold = {
+    subjectKind: "PERSON",
+    subjectId: driver.personId,
+    cause: "APPOINTMENT",
+    causeId: "sick",
+    role: "ABSENT",
+  }
+  await db().occupancy.create({ data: { ...hold, ...during, title: "住院", exclusive: false } })
+  const ride = rideOn("2027-03-23", "司机请假")
+  accepted(await ride.ask(admin))
+  await ride.place().catch(() => null)
+  expect(await db().trip.count({ where: { driverId: driver.id, startsAt: { gte: during.from, lt: during.to } } })).toBe(
+    0,
+  )
+  expect((await planOfDay(db(), "2027-03-23", NOW)).holds).toContainEqual(
+    expect.objectContaining({ subjectId: driver.id, title: "请假" }),
+  )
+})

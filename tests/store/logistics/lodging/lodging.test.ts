@@ -257,3 +257,14 @@ test("a substitute of the other sex gets a bed that suits, and undoing gives the
   accepted(await fillHoles(organiser, { eventId, id, chosen: [{ column: "bed", key: roomId("302") }] }, NOW))
   expect(await rooms()).toEqual({ 李龚: "301", 王伟: "301", 张三: "302", 周海燕: "302" })
 })
+
+test("an import gives no bed to somebody on leave, and tells those whom it lodges", async () => {
+  const { eventId, people, usual } = await lodged("城南宾馆")
+  const leave = { answer: "LEAVE", decision: "APPROVED", saidAt: NOW, saidById: "", saidByName: "" } as const
+  await db().presence.create({ data: { participationId: people.赵四, ...leave } })
+  expect(await usual()).toEqual(["create", "create", "create", "error guest_on_leave", "accepted"])
+  const mails = await db().outboxMessage.findMany({
+    where: { kind: "lodging", payload: { path: ["eventId"], equals: eventId } },
+  })
+  expect(mails.map(({ payload }) => payload.name).sort()).toEqual(["张三", "李龚"])
+})

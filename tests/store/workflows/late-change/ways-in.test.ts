@@ -137,6 +137,7 @@ test("an absence among the appointments is leave and takes the cars, while an ap
 
   const sick = await atForm(() => enter({ absent: true, approvedBy: "主任", confidential: true }))
   expect(sick.asked).toContain("在 1 项活动或会议中登记为已批准的请假")
+  expect(sick.asked).not.toContain("编入")
   const { id: holdId } = await sick.agree()
   expect([await busy.holds(), await errandState()]).toEqual([NOTHING_HELD, "CANCELLED"])
   expect(await leave()).toMatchObject([{ decision: "APPROVED", decidedByName: "主任", reason: "个人安排" }])
@@ -144,6 +145,9 @@ test("an absence among the appointments is leave and takes the cars, while an ap
   expect(codeOf(await busy.askCar({ ...errand, time: "19:00" }))).toBe("accepted")
   accepted(await followingAbsences(removeAppointment)(organiser, { holdId }))
   expect([await busy.holds(), await errandState(), await leave()]).toEqual([EVERYTHING, "APPROVED", []])
+  expect(
+    JSON.stringify(await db().outboxMessage.findMany({ where: { kind: "bookings" }, select: { payload: true } })),
+  ).toContain("请假已取消")
 
   const unapproved = await atForm(() => enter({ absent: true }))
   expect(unapproved.asked).toContain("待批准的请假")

@@ -407,6 +407,11 @@ it("a member who is replaced after the notice gives up the seat, and both are to
   const { state, texts } = await deskOf(clerk, meetingId)
   expect([state, texts.flatMap(({ names }) => names)]).toEqual(["sent", expect.arrayContaining(["董学军", "马晓东"])])
   expect(await offersFor(clerk, eventId, NOW)).toEqual([])
+
+  await db().bodyMember.updateMany({ where: { bodyId, person: { name: "董学军" } }, data: { untilDay: null } })
+  const again = (await offersFor(clerk, eventId, NOW)).map(({ key }) => key)
+  expect(valueIn(await takeOffers(clerk, { eventId, shown: again, accepted: again }, NOW))).toEqual({ taken: 1 })
+  expect((await seatsOf(meetingId)).map(({ name }) => name)).toContain("董学军")
 })
 
 it("takes its cars along when it is corrected, asks only then, and frees them when it is called off", async () => {

@@ -28,6 +28,8 @@ export type ImportContext = {
   readonly lodging: Lodging
   readonly situation: Situation
   readonly participants: readonly Participant[]
+  /** The ids of those who have leave from the whole event. */
+  readonly away: ReadonlySet<string>
   readonly days: { readonly startsOn: string; readonly endsOn: string }
   readonly usual: Nights
   readonly hotel: string
@@ -95,7 +97,7 @@ export function planRooms(read: readonly { line: Line; room: ReadRoom | null }[]
 }
 
 /** The person of each row. Namesakes are told apart by delegation and sex, or by the user. */
-function peopleOf(read: readonly ReadGuest[], { participants, resolutions }: ImportContext) {
+function peopleOf(read: readonly ReadGuest[], { participants, resolutions, away }: ImportContext) {
   const byName = groupedBy(participants, ({ name }) => nameKey(name))
   const seen = new Map<string, number>()
   return read.map((guest) => {
@@ -108,6 +110,7 @@ function peopleOf(read: readonly ReadGuest[], { participants, resolutions }: Imp
     const person = possible.length === 1 ? possible[0] : possible.find(({ id }) => id === resolutions[rowKey(line)])
     const earlier = seen.get(person?.id ?? "")
     if (name !== "" && !person) complain(line, "name", possible.length > 0 ? "which_of_list" : "not_on_list", { name })
+    if (person && away.has(person.id)) complain(line, "name", "guest_on_leave", { name })
     if (earlier !== undefined) complain(line, "name", "guest_twice", { name, row: earlier })
     if (person?.sex && sex && person.sex !== sex) complain(line, "sex", "sex_differs", { name })
     if (person && !hasErrors(line.problems)) seen.set(person.id, line.row)
