@@ -42,12 +42,17 @@ export async function openPlan(
   })
 }
 
-/** The people who move, and those who sit on the target seats. */
+/** The people who move, and those who sit on the target seats. A substitute comes only through whom they stand for, so those too. */
 async function concernedBy(tx: Tx, planId: string, moves: readonly SeatMove[]): Promise<string[]> {
   const seats = moves.flatMap((move) => move.to ?? [])
   const sitting = await tx.seatAssignment.findMany({
     where: { planId, seatId: { in: seats } },
     select: { participationId: true },
   })
-  return [...new Set([...moves, ...sitting].map((affected) => affected.participationId))]
+  const ids = [...moves, ...sitting].map((affected) => affected.participationId)
+  const substitutes = await tx.participation.findMany({
+    where: { id: { in: ids }, standsForId: { not: null } },
+    select: { standsForId: true },
+  })
+  return [...new Set([...ids, ...substitutes.flatMap(({ standsForId }) => standsForId ?? [])])]
 }

@@ -1,14 +1,5 @@
-import { z } from "zod"
-import type {
-  Absence,
-  AnswerLine,
-  Applying,
-  Change,
-  OnChange,
-  Responder,
-  Told,
-  Writing,
-} from "@/lib/core/contracts/change"
+import type { z } from "zod"
+import type { Absence, AnswerLine, Applying, Change, OnChange, Responder, Told } from "@/lib/core/contracts/change"
 import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { isSmallMeeting } from "@/lib/core/events/schema"
@@ -22,15 +13,15 @@ import { fleetOf } from "../queries/fleet"
 import { daySpan, planOf } from "../queries/plan"
 import { requestsOf, servedRequests } from "../queries/requests"
 import { tripsOf } from "../queries/trips"
-import { warningsOf } from "../rules/effects"
 import { judgeDraft } from "../rules/judge"
 import { changesVenue, type MeetingSlot, timesFollowing } from "../rules/meeting"
-import { placeRide } from "../rules/moves"
+import { planAfter, takeOff } from "../rules/moves"
 import { refitted } from "../rules/refit"
 import { isLive, legsOf, mayLeaveRide, tripOf, tripsAfter, whoOf } from "../rules/rides"
-import { type CarRequest, LEGS } from "../schema/request"
+import type { CarRequest } from "../schema/request"
 import { followSlot } from "./follow"
 import { lockCars } from "./lock"
+import { keptRequests, tellOfRiders, vehiclesBack } from "./on-change-trips"
 import { withoutRider } from "./own"
 import { changeRequest, planAround, requestById } from "./requests"
 import { writeDraft } from "./write"
@@ -39,21 +30,6 @@ import { writeDraft } from "./write"
 
 const say = wordsOf("cars")
 const LIVE = { state: { in: ["WAITING", "APPROVED"] } }
-
-/** A request before the change. As records of changes store it: only add to it, with defaults. */
-const keptRequests = z.array(
-  z.object({
-    requestId: z.string(),
-    at: z.number(),
-    backAt: z.number().nullable(),
-    toId: z.string(),
-    originKey: z.string(),
-    riderIds: z.array(z.string()).readonly(),
-    payer: z.object({ kind: z.enum(["person", "unit", "event"]), id: z.string() }).nullable(),
-    vehicles: z.array(z.object({ leg: z.enum(LEGS), vehicleId: z.string() })),
-    toCall: z.array(z.string()).default([]),
-  }),
-)
 
 type Step = {
   readonly request: CarRequest
@@ -73,8 +49,8 @@ async function slotAfter({ moved }: Change, meetingId: string | null, tx: Tx): P
   return { from: meeting.from, to: meeting.to, venueId: room?.venueId ?? "" }
 }
 
-/** A request follows its meeting, and keeps its car if that fits. */
-async function following(change: Change, request: CarRequest, tx: Tx): Promise<Step[]> {
+/** A request follows its meeting, and keeps its car if that fits. The others of `all` that go to it move too, and are not in its way. */
+async function following(change: Change, request: CarRequest, all: readonly CarRequest[], tx: Tx): Promise<Step[]> {
   const slot = await slotAfter(change, request.meetingId, tx)
   const times = slot ? timesFollowing(request, slot) : request
   const place =
@@ -92,9 +68,13 @@ async function following(change: Change, request: CarRequest, tx: Tx): Promise<S
     const line = { key, tone: "warning", words: say((t) => t("change.driven", { who })) } as const
     return [{ request, line, told: [], run: null }]
   }
-  const draft = ends ? null : refitted(plan, after)
+  const fellows = all
+    .filter(({ id, meetingId }) => id !== request.id && meetingId === request.meetingId)
+    .flatMap((other) => legsOf(other).map((leg) => ({ requestId: other.id, leg })))
+  const alone = planAfter(plan, takeOff(plan, fellows))
+  const draft = ends ? null : refitted(alone, after)
   const loses =
-    draft && trips.length > 0 && (place === null || rides.some((ride) => !tripOf(tripsAfter(plan, draft), ride)))
+    draft && trips.length > 0 && (place === null || rides.some((ride) => !tripOf(tripsAfter(alone, draft), ride)))
   const outcome = ends ? "ends" : loses ? "loses" : trips.length > 0 ? "keeps" : "moves"
   const words = say((t, locale) =>
     t(`change.${outcome}`, { who, when: dayAndTime(fromMinutes(after.at), change.event.zone, locale) }),
@@ -160,25 +140,6 @@ function withoutAbsent(change: Change, { person, substitute }: Absence, request:
   return { request, line: { key: request.id, words }, told: change.atOnce ? [] : lines, run }
 }
 
-/** Gives a request its old times and riders back, and its old vehicles where they are free. False when it has no car again. */
-async function restore(
-  { tx, actor, now }: Writing,
-  { vehicles, toCall: _, ...old }: z.output<typeof keptRequests>[number],
-): Promise<boolean> {
-  if (!(await changeRequest(tx, actor, old, now)).ok) return false
-  const request = await requestById(tx, old.requestId)
-  let isWhole = true
-  for (const { leg, vehicleId } of request ? vehicles : []) {
-    const plan = await planAround(tx, request ? [request] : [], now)
-    const key = { requestId: old.requestId, leg }
-    if (tripOf(plan.trips, key)) continue
-    const placed = placeRide(plan, key, { vehicleId })
-    const fits = placed.ok && warningsOf(plan, placed.value).length === 0
-    if (!fits || !(await writeDraft(tx, actor, plan, placed.value)).ok) isWhole = false
-  }
-  return isWhole
-}
-
 const rides: Responder = {
   title: () => say((t) => t("title")),
   page: "cars",
@@ -189,8 +150,9 @@ const rides: Responder = {
       ? { at: { gt: now }, riders: { some: { personId: absence.person.personId } } }
       : { meetingId: { in: moved.map(({ id }) => id) } }
     const steps: Step[] = []
-    for (const request of await requestsOf(tx, { ...LIVE, ...concerned }))
-      steps.push(...(absence ? leaving(change, request) : await following(change, request, tx)))
+    const requests = await requestsOf(tx, { ...LIVE, ...concerned })
+    for (const request of requests)
+      steps.push(...(absence ? leaving(change, request) : await following(change, request, requests, tx)))
     return {
       lines: steps.map(({ line }) => line),
       told: steps.flatMap(({ told }) => told),
@@ -205,22 +167,33 @@ const rides: Responder = {
           if (!done.ok) return done
           toCall.set(id, done.value.toCall)
         }
-        return accept(
-          before.filter(isLive).map((request) => ({
+        const kept: z.output<typeof keptRequests> = []
+        for (const request of before.filter(isLive)) {
+          const old = {
             ...pick(request, ["at", "backAt", "toId", "originKey", "riderIds", "payer"]),
             requestId: request.id,
             vehicles: request.rides.map(({ leg, vehicleId }) => ({ leg, vehicleId })),
-            toCall: toCall.get(request.id) ?? [],
-          })),
-        )
+          }
+          const untold = listedRiders(change, request).map(({ personId }) => personId)
+          const more = absence ? await tellOfRiders(applying, old) : (await vehiclesBack(applying, old, untold)).toCall
+          kept.push({ ...old, toCall: [...(toCall.get(request.id) ?? []), ...more] })
+        }
+        return accept(kept)
       },
     }
   },
   toCall: (kept) => keptRequests.parse(kept ?? []).flatMap(({ toCall }) => toCall),
   async undo(undoing, kept) {
     const lines: AnswerLine[] = []
-    for (const old of keptRequests.parse(kept ?? [])) {
-      const isWhole = await restore(undoing, old)
+    const all = keptRequests.parse(kept ?? [])
+    const refused = new Set<string>()
+    for (const { vehicles: _, toCall: __, ...old } of all) {
+      const was = await requestById(undoing.tx, old.requestId)
+      if (!(await changeRequest(undoing.tx, undoing.actor, old, undoing.now)).ok) refused.add(old.requestId)
+      else if (was) await tellOfRiders(undoing, { requestId: was.id, riderIds: was.riderIds })
+    }
+    for (const old of all) {
+      const isWhole = !refused.has(old.requestId) && (await vehiclesBack(undoing, old)).isWhole
       const request = await requestById(undoing.tx, old.requestId)
       if (!request) continue
       const words = say((t) => t(isWhole ? "change.restored" : "change.restoredWithoutCar", { who: whoOf(request) }))

@@ -40,6 +40,20 @@ export function keepPatch(
   return keepPeople(tx, actor, eventId, people.length === 1 ? "person_changed" : "people_changed", changes)
 }
 
+/** The same for new ranks, by participation id. */
+export function keepRanks(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  people: readonly GroupedPerson[],
+  ranks: ReadonlyMap<string, number | null>,
+): Promise<MadeStep> {
+  const changes = people.map((person) =>
+    changeOf(person, { rank: person.rank }, { rank: ranks.get(person.id) ?? null }),
+  )
+  return keepPeople(tx, actor, eventId, people.length === 1 ? "person_changed" : "people_changed", changes)
+}
+
 /** The same for people who came onto the list, or left it. */
 export const keepListed = (
   tx: Tx,

@@ -26,6 +26,8 @@ const keptSeats = z.object({
   replaced: seats,
   /** Who was told of a change from one bus to another. */
   told: z.array(z.object({ id: z.string(), about: z.string() })).default([]),
+  /** The leaders who were told that their bus gains or loses somebody who is absent or new. */
+  leaders: z.array(z.object({ id: z.string(), about: z.string() })).default([]),
   /** Who was left without a bus. */
   waiting: z.array(z.string()).default([]),
 })
@@ -182,14 +184,17 @@ export const riders: Responder = {
           put: stored,
           replaced: [...new Set([...drop, ...buses.seats.filter((seat) => overwritten.has(seatKey(seat)))])],
           told: ofParty.map(({ id, about }) => ({ id, about })),
+          leaders: notices.filter(({ about }) => about !== "bus").map(({ id, about }) => ({ id, about })),
           waiting: waiting.map(applying.idOf),
         })
       },
     }
   },
   async undo(undoing, kept) {
-    const { put, replaced, told: heard } = keptSeats.parse(kept)
-    if (put.length + replaced.length === 0) return accept({ lines: [] })
+    const { put, replaced, told: heard, leaders } = keptSeats.parse(kept)
+    const asBefore = say((t) => t("onChange.asBefore", { name: undoing.subject.name }))
+    const toLeaders = undoing.published ? leaders.map((line) => ({ ...line, words: asBefore })) : []
+    if (put.length + replaced.length === 0) return accept({ lines: [], told: toLeaders })
     const { buses, context } = await busesOf(undoing.event, undoing.tx)
     const current = new Map(buses.seats.map((seat) => [seatKey(seat), seat.busId]))
     const unchanged = put.filter((seat) => current.get(seatKey(seat)) === seat.busId)
@@ -203,7 +208,10 @@ export const riders: Responder = {
     )
     await writeSeats(undoing, back, unchanged)
     const words = say((t) => t("onChange.seatsBack"))
-    return accept({ lines: [{ key: "back", words }], told: heard.map((line) => ({ ...line, words })) })
+    return accept({
+      lines: [{ key: "back", words }],
+      told: [...heard.map((line) => ({ ...line, words })), ...toLeaders],
+    })
   },
   async progress(kept, tx) {
     const id = { in: keptSeats.safeParse(kept).data?.waiting ?? [] }

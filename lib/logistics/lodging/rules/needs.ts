@@ -88,11 +88,23 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
     const group = (person.groupId ? groups.get(person.groupId) : undefined) ?? groups.get(person.category)
     return group ? { arrivesOn: group.arrivesOn, leavesOn: group.leavesOn, source: "group" } : null
   }
+  // Whoever leaves in the course of a day, and does not come back, needs no bed that night.
+  const whilePresent = (id: string, wanted: Wanted): Wanted | null => {
+    const present = days.filter((day) => !awayOn(id, day))
+    const last = present.at(-1)
+    const lastMinute = last && { meetingId: "", startsAt: fromMinutes(last.from + DAY - 1) }
+    const isGone = lastMinute && last.iso !== event.endsOn && absentOf([id], presence, lastMinute).length > 0
+    const leavesOn = isGone ? earlier(wanted.leavesOn, last.iso) : wanted.leavesOn
+    return around(
+      { ...wanted, leavesOn },
+      present.map(({ iso }) => iso),
+      event,
+    )
+  }
   const needs: Need[] = []
   for (const person of people) {
     const wanted = wantedBy(person)
-    const present = () => days.filter((day) => !awayOn(person.id, day)).map(({ iso }) => iso)
-    const nights = wanted && presence.has(person.id) ? around(wanted, present(), event) : wanted
+    const nights = wanted && presence.has(person.id) ? whilePresent(person.id, wanted) : wanted
     if (!nights) continue
     const own = entered.get(person.id)
     needs.push({

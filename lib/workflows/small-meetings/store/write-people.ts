@@ -108,6 +108,8 @@ export async function writePeople(
     await tx.participation.update({ where: { id: row.id }, data: place, select: { id: true } })
     const completed = await addAddresses(tx, actor, eventId, row, person)
     if (!completed.ok) return completed
+    if (row.category === "AUDITOR")
+      await absenceListener()?.peopleReturned({ tx, actor, now: clock.now() }, { eventId, ids: [row.id] })
   }
   return accept({
     ids: new Map(wanted.map(({ person, row }) => [person.key, row.id])),

@@ -1,9 +1,11 @@
 import { createAccount, type FirstPassword } from "@/lib/core/accounts/store/accounts"
 import { lockDraft, openDraft } from "@/lib/core/events/store/draft"
 import { putMember } from "@/lib/core/events/store/members"
+import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { participantInput } from "@/lib/core/people/schema"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { bulkUpdate, createParticipant } from "@/lib/core/people/store/edit"
+import { keepRanks } from "@/lib/core/people/store/keep"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -14,14 +16,18 @@ import type { CheckerInput, RanksInput, StaffInput } from "../schema"
 export const nameHeads = async (actor: Actor, input: { eventId: string; ids: string[] }): Promise<Outcome<unknown>> =>
   input.ids.length === 0 ? refuse({ code: "nobody_picked" }) : bulkUpdate(actor, { ...input, patch: { duty: "团长" } })
 
-/** Stores these ranks together. Refusals: those of openDraft, and no_such_person. */
+/** Stores these ranks together, as one step of the history. Refusals: those of openDraft, and no_such_person. */
 export const saveRanks = (actor: Actor, { eventId, ranks }: RanksInput): Promise<Outcome<null>> =>
   inTransaction(async (tx): Promise<Outcome<null>> => {
     const opened = await openDraft(tx, actor, eventId, "people")
     if (!opened.ok) return opened
     const wanted = new Map(ranks.map(({ id, rank }) => [id, rank]))
-    const known = await tx.participation.count({ where: { eventId, id: { in: [...wanted.keys()] } } })
-    return known === wanted.size ? setRanks(tx, actor, opened.value, wanted) : refuse({ code: "no_such_person" })
+    const people = await groupedPeople(eventId, tx, [...wanted.keys()])
+    if (people.length !== wanted.size) return refuse({ code: "no_such_person" })
+    const stored = await setRanks(tx, actor, opened.value, wanted)
+    const changed = people.filter(({ id, rank }) => rank !== wanted.get(id))
+    if (stored.ok && changed.length > 0) await keepRanks(tx, actor, eventId, changed, wanted)
+    return stored
   })
 
 /** Adds a member of the staff, who can then own tasks. Refusals: those of createParticipant. */

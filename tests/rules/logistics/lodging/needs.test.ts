@@ -52,6 +52,9 @@ test("what is entered goes first, leave shortens a stay at its ends, and a subst
   expect(daysOf(whole, [{ ...away(WHOLE_EVENT), decision: "PENDING" }])).toEqual(["甲 11-15"])
   expect(daysOf(whole, [away(day(13))])).toEqual(["甲 11-15"])
   expect(daysOf(whole, [away(day(12)), away(day(14)), away(day(15))])).toEqual(["甲 12-14"])
+  const afternoon = leaveSpan("afternoon", "2027-01-14", event.zone) ?? WHOLE_EVENT
+  expect(daysOf(whole, [away(afternoon)])).toEqual(["甲 11-15"])
+  expect(daysOf(whole, [away(afternoon), away(day(15))])).toEqual(["甲 11-14"])
   const both = [deputy, { ...deputy, id: "乙", standsForId: "甲" }]
   expect(daysOf(whole, [away(WHOLE_EVENT, "乙")], both)).toEqual(["乙 11-15"])
   expect(daysOf(whole, [away({ meetingId: "m", from: null, to: null }, "乙")], both)).toEqual(["甲 11-15"])

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest"
 import { receiptsFor } from "@/lib/core/notices/queries/receipts"
 import { db } from "@/lib/platform/db"
+import { applyMoves } from "@/lib/seating/store/move"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { changePageData, changesOf } from "@/lib/workflows/late-change/queries/page-data"
@@ -137,7 +138,7 @@ it("an afternoon touches the meetings of that afternoon alone", async () => {
   expect(lines.seats).toEqual([])
 })
 
-it("a substitute takes the seat, and comes to nothing else", async () => {
+it("a substitute takes the seat, can be moved by hand, and comes to nothing else", async () => {
   await db().participation.update({ where: { id: idOf("王伟") }, data: { category: "OBSERVER" } })
   await db().meetingScope.create({
     data: { meetingId: session.opening, role: "ATTEND", kind: "CATEGORY", ref: "OBSERVER" },
@@ -148,6 +149,10 @@ it("a substitute takes the seat, and comes to nothing else", async () => {
   accepted(await confirm(input))
   expect(await seats()).toMatchObject({ 周正: before.王伟 })
   expect(await seats()).not.toHaveProperty("王伟")
+  const { eventId, planId, organiser } = session
+  const { id } = await db().participation.findFirstOrThrow({ where: { standsForId: idOf("王伟") } })
+  const moves = [{ participationId: id, from: before.王伟, to: "0/1/5", reason: null }]
+  expect(codeOf(await applyMoves(organiser, { eventId, planId, moves }))).toBe("accepted")
   const deputy = asked({ ...leave("李龚"), ...more })
   expect(codeOf(await confirm(deputy))).toBe("deputies_attend_in_person")
 })

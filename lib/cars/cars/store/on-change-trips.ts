@@ -1,0 +1,86 @@
+// What the answer to a change does to trips as a whole, once each of its requests has changed.
+
+import { z } from "zod"
+import type { Writing } from "@/lib/core/contracts/change"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { dayAndTime } from "@/lib/kernel/zoned"
+import { wordsFor } from "@/lib/platform/messages"
+import { servedRequests } from "../queries/requests"
+import { warningsOf } from "../rules/effects"
+import { ridersOn } from "../rules/judge"
+import { placeRide } from "../rules/moves"
+import { isLive, tripOf } from "../rules/rides"
+import { LEGS } from "../schema/request"
+import { planAround, requestById } from "./requests"
+import { tellAboutCars } from "./tell"
+import { writeDraft } from "./write"
+
+/** A request before the change. As records of changes store it: only add to it, with defaults. */
+export const keptRequests = z.array(
+  z.object({
+    requestId: z.string(),
+    at: z.number(),
+    backAt: z.number().nullable(),
+    toId: z.string(),
+    originKey: z.string(),
+    riderIds: z.array(z.string()).readonly(),
+    payer: z.object({ kind: z.enum(["person", "unit", "event"]), id: z.string() }).nullable(),
+    vehicles: z.array(z.object({ leg: z.enum(LEGS), vehicleId: z.string() })),
+    toCall: z.array(z.string()).default([]),
+  }),
+)
+
+type KeptRequest = z.output<typeof keptRequests>[number]
+
+/**
+ * Gives the ways of a request that lack a car their old vehicles, where these are free. Of requests that share a trip, the first to move
+ * finds its vehicle taken by the others, so this is done when all have moved. `isWhole`: none is left without.
+ */
+export async function vehiclesBack(
+  { tx, actor, now }: Writing,
+  { requestId, vehicles }: Pick<KeptRequest, "requestId" | "vehicles">,
+  untold: readonly string[] = [],
+): Promise<{ isWhole: boolean; toCall: string[] }> {
+  const [request] = await servedRequests(tx, { id: requestId })
+  const done = { isWhole: true, toCall: [] as string[] }
+  if (!request || !isLive(request)) return done
+  for (const { leg, vehicleId } of vehicles.filter((old) => request.rides.every((ride) => ride.leg !== old.leg))) {
+    const plan = await planAround(tx, [request], now)
+    if (tripOf(plan.trips, { requestId, leg })) continue
+    const placed = placeRide(plan, { requestId, leg }, { vehicleId })
+    const fits = placed.ok && warningsOf(plan, placed.value).length === 0
+    const written = fits ? await writeDraft(tx, actor, plan, placed.value, untold) : null
+    if (written?.ok) done.toCall.push(...written.value.toCall)
+    else done.isWhole = false
+  }
+  return done
+}
+
+/**
+ * Tells the drivers of a request who rides now, if it has other riders than `riderIds`. Their trips are the same, so they would hear
+ * nothing else. Returns the names of those whom no message reaches.
+ */
+export async function tellOfRiders(
+  { tx, now }: Writing,
+  { requestId, riderIds }: Pick<KeptRequest, "requestId" | "riderIds">,
+): Promise<string[]> {
+  const request = await requestById(tx, requestId)
+  if (!request || `${request.riderIds.toSorted()}` === `${riderIds.toSorted()}`) return []
+  const plan = await planAround(tx, [request], now)
+  const trips = plan.trips.filter(
+    ({ state, stops }) => state === "PLANNED" && stops.some((stop) => stop.requestId === requestId),
+  )
+  const drivers = plan.drivers.filter(({ id }) => trips.some(({ driverId }) => driverId === id))
+  const lines = (locale: Locale, personId: string): string[] =>
+    trips
+      .filter(({ driverId }) => drivers.some((driver) => driver.id === driverId && driver.personId === personId))
+      .map((trip) =>
+        wordsFor(locale, "cars")("mail.otherRiders", {
+          when: dayAndTime(fromMinutes(trip.from), plan.zone, locale),
+          who: listed(ridersOn(plan, trip), locale),
+        }),
+      )
+  return tellAboutCars(tx, { personIds: drivers.map(({ personId }) => personId), lines }, now)
+}
