@@ -209,6 +209,13 @@ function drivesTheDead(before: Reading, after: Reading, id: string): boolean {
   return deaths(before) !== deaths(after) && trips(after).length > 0 && isDeepStrictEqual(trips(before), trips(after))
 }
 
+/** A known fault (docs/design/late-change.md#limits): an election keeps the old name of a teller who is renamed away from the desk. */
+function isRenamedTeller(before: Reading, after: Reading, id: string): boolean {
+  const otherwise = (reading: Reading): unknown =>
+    viewOf({ ...reading, holdings: reading.holdings.filter(({ sort }) => sort !== "teller") }, id)
+  return namesOf(before, id)[0] !== namesOf(after, id)[0] && isDeepStrictEqual(otherwise(before), otherwise(after))
+}
+
 /** Who was touched and not told, or told and not touched. `about`: those whom the change names, who may hear of it in any case. */
 export async function wronglyTold(
   before: Reading,
@@ -227,7 +234,14 @@ export async function wronglyTold(
     const own = messages.filter(({ to }) => to === email)
     // The link of somebody who is taken off a list goes with them, so the office tells them itself.
     const hasLeft = placesOf(after, id).length < placesOf(before, id).length
-    if (own.length === 0 && touched.includes(id) && !death && !hasLeft && !drivesTheDead(before, after, id))
+    if (
+      own.length === 0 &&
+      touched.includes(id) &&
+      !death &&
+      !hasLeft &&
+      !drivesTheDead(before, after, id) &&
+      !isRenamedTeller(before, after, id)
+    )
       complaints.push({ text: `${name} was not told` })
     if (own.length > 0 && (death || !mayHear.includes(id)))
       complaints.push({ text: `${name} was told for nothing: ${own[0].text}` })
