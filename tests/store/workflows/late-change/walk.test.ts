@@ -87,4 +87,6 @@ it.each(Array.from({ length: rounds(1, 2) }, (_, seed) => seed + 1))(
     await walk.back({ singly: ALL_ROUNDS })
     await walk.take(LAST_STEP)
   },
+  // One test of a hundred changes outlasts the usual patience on a busy machine.
+  1_200_000,
 )

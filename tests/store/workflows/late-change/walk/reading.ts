@@ -47,11 +47,11 @@ export type Absence = Span & {
   eventId: string | null
   meetingId: string | null
 }
-export type PageLine = Span & { meetingId: string; role: string; room: string; seat?: string; away: boolean }
+type PageLine = Span & { meetingId: string; role: string; room: string; seat?: string; away: boolean }
 /** Time that something takes up: a room by a meeting or a closure, a vehicle or a driver by a trip or an outage. */
 type Hold = Span & { subjectKind: string; subjectId: string; cause: string; causeId: string | null }
 /** A request for a car. `arrives` and `leaves`: when its trips are at the destination; null without a car. */
-export type Ride = Span & {
+type Ride = Span & {
   id: string
   meetingId: string | null
   eventId: string | null

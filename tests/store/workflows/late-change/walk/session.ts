@@ -12,7 +12,7 @@ import { at } from "../../publishing/session"
 
 export const DAYS = { startsOn: "2027-01-12", endsOn: "2027-01-14" } as const
 export const DELEGATIONS = ["城关镇代表团", "南坪镇代表团", "东山镇代表团"] as const
-export const HALL = "大礼堂"
+const HALL = "大礼堂"
 export const CLOSED = "代表团会前会"
 
 const SURNAMES = [..."赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦尤许何吕施张孔曹严华金魏陶姜戚谢邹喻柏水窦章云苏潘葛奚范彭郎"]
