@@ -27,7 +27,7 @@ export async function carryOver(tx: Tx, actor: Actor, opened: OpenPlan, moves: r
 
 export type Followed = { changed: number; unseated: number }
 
-/** Updates one plan that follows another. Returns how many seats changed and who lost theirs. */
+/** Updates one plan that follows another, unless its meeting is closed. Returns how many seats changed and who lost theirs. */
 export async function follow(
   tx: Tx,
   actor: Actor,
@@ -37,7 +37,7 @@ export async function follow(
 ): Promise<Followed> {
   const [situation] = await seatingSituations(eventId, meetingId, tx)
   const { plan, hall } = situation ?? {}
-  if (!situation || !plan?.hallFrom || !hall) return { changed: 0, unseated: 0 }
+  if (!situation || situation.meeting.closed || !plan?.hallFrom || !hall) return { changed: 0, unseated: 0 }
   const gone = new Set(left.map((move) => `${move.participationId}@${move.from}`))
   const seats = plan.seats.filter((seat) => !gone.has(`${seat.participationId}@${seat.seatId}`))
   const after = sharedSeats(plan.hallFrom, {

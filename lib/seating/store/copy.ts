@@ -6,7 +6,7 @@ import { movesBetween } from "../rules/moves"
 import type { CopyPlanInput } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { keepWhole } from "./keep"
-import { openPlan } from "./open"
+import { openPlan, openSourcePlan } from "./open"
 import { auditMoves, planData } from "./write"
 import { writeSeats } from "./write-seats"
 
@@ -22,7 +22,7 @@ export const copyPlan = (
   inTransaction<Outcome<{ copied: number; skipped: number }, SeatingRefusal>>(async (tx) => {
     const opened = await openPlan(tx, actor, input)
     if (!opened.ok) return opened
-    const source = await openPlan(tx, actor, { eventId: input.eventId, planId: input.fromPlanId })
+    const source = await openSourcePlan(tx, actor, { eventId: input.eventId, planId: input.fromPlanId })
     if (!source.ok) return source
     const { plan, hall, situation } = opened.value
     if (source.value.plan.hallId !== plan.hallId) {

@@ -18,9 +18,21 @@ export type OpenPlan = EventAccess & {
 /**
  * Opens a seating plan for a change (area "seating"). Locks the event's draft, so nobody else can change the plan
  * meanwhile, and raises the plan's revision. With `moves`, reads only the people concerned. Refusals: no_such_event,
- * not_allowed, no_such_plan.
+ * not_allowed, no_such_plan, meeting_closed.
  */
 export async function openPlan(
+  tx: Tx,
+  actor: Actor,
+  input: { eventId: string; planId: string },
+  moves?: readonly SeatMove[],
+): Promise<Outcome<OpenPlan, SeatingRefusal>> {
+  const opened = await openSourcePlan(tx, actor, input, moves)
+  const meeting = opened.ok ? opened.value.situation.meeting : null
+  return meeting?.closed ? refuse({ code: "meeting_closed", title: meeting.title }) : opened
+}
+
+/** The same for a plan whose seats are only taken over by another one. Its meeting may be closed. */
+export async function openSourcePlan(
   tx: Tx,
   actor: Actor,
   input: { eventId: string; planId: string },

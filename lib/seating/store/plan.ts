@@ -18,7 +18,7 @@ type NewPlan = { planId: string; settings: SeatingSettings }
 
 /**
  * Creates an empty plan for a meeting in the hall of its room. Refusals: no_such_event, not_allowed, no_such_meeting,
- * meeting_without_hall, plan_exists.
+ * meeting_closed, meeting_without_hall, plan_exists.
  */
 export const createPlan = (actor: Actor, input: CreatePlanInput): Promise<Outcome<NewPlan, SeatingRefusal>> =>
   inTransaction((tx) => writePlan(tx, actor, input))
@@ -34,6 +34,7 @@ export async function writePlan(
   const [situation] = await seatingSituations(input.eventId, input.meetingId, tx)
   if (!situation) return refuse({ code: "no_such_meeting" })
   const { title } = situation.meeting
+  if (situation.meeting.closed) return refuse({ code: "meeting_closed", title })
   if (situation.plan) return refuse({ code: "plan_exists", title })
   if (!situation.roomHallId) return refuse({ code: "meeting_without_hall", title })
   const settings = usualSettings(opened.value.event, situation)

@@ -5,7 +5,7 @@ import { inTransaction } from "@/lib/platform/db"
 import type { PlanInput, ShareHallInput } from "../schema"
 import type { SeatingRefusal } from "../schema/refusals"
 import { type Followed, follow } from "./carry-over"
-import { openPlan } from "./open"
+import { openPlan, openSourcePlan } from "./open"
 import { planData } from "./write"
 
 /**
@@ -18,7 +18,7 @@ export const shareHall = (actor: Actor, input: ShareHallInput): Promise<Outcome<
   inTransaction<Outcome<Followed, SeatingRefusal>>(async (tx) => {
     const opened = await openPlan(tx, actor, input)
     if (!opened.ok) return opened
-    const base = await openPlan(tx, actor, { eventId: input.eventId, planId: input.fromPlanId })
+    const base = await openSourcePlan(tx, actor, { eventId: input.eventId, planId: input.fromPlanId })
     if (!base.ok) return base
     const { plan, subject, event, situation } = opened.value
     const { title } = base.value.subject

@@ -105,11 +105,15 @@ export const deleteHall = (actor: Actor, input: { roomId: string }): Promise<Out
     return accept(null)
   })
 
-const takenSeats = (tx: Tx, hallId: string) =>
-  tx.seatAssignment.findMany({
-    where: { plan: { hallId } },
+/** A closed meeting keeps its seats, whatever becomes of the hall. */
+async function takenSeats(tx: Tx, hallId: string) {
+  const closed = await tx.$queryRaw<{ id: string }[]>`
+    SELECT p.id FROM "SeatingPlan" p JOIN "MeetingState" s USING ("meetingId") WHERE p."hallId" = ${hallId} AND s.phase = 'closed'`
+  return tx.seatAssignment.findMany({
+    where: { plan: { hallId, id: { notIn: closed.map(({ id }) => id) } } },
     include: { plan: { select: { meeting: { select: { title: true } } } } },
   })
+}
 
 const titlesOf = (lost: readonly { plan: { meeting: { title: string } } }[]): string[] =>
   [...new Set(lost.map((seat) => seat.plan.meeting.title))].slice(0, 5)

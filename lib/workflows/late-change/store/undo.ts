@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { removeParticipants } from "@/lib/core/people/store/remove"
@@ -31,13 +32,14 @@ export async function undoChange(
     if (!change) return refuse({ code: "no_such_change" })
     if (change.undoneAt) return refuse({ code: "undone_already" })
     const record = recordFormat.open(change.record)
+    const open = await withoutClosedPlans(tx, eventId, record)
     const published =
       (await tx.planVersion.count({ where: { eventId, status: "PUBLISHED", lateChangeIds: { has: changeId } } })) > 0
     const undo = await undoAnswers({ tx, actor, event: opened.event, now }, record, published)
     if (!undo.ok) return undo
-    const moved = await movePlacesBack(tx, actor, eventId, record, change.before)
+    const moved = await movePlacesBack(tx, actor, eventId, open, change.before)
     if (!moved.ok) return moved
-    const back = await putBack(tx, actor, eventId, record, now)
+    const back = await putBack(tx, actor, eventId, open, now)
     if (!back.ok) return back
     const ranks = new Map(record.ranks.map(({ participationId, rank }) => [participationId, rank]))
     const ranked = await setRanks(tx, actor, opened, ranks)
@@ -55,6 +57,14 @@ export async function undoChange(
     const proposed = await proposeChanges(tx, actor, before, { changeId, goesOut: published, note: "", locale }, now)
     return proposed.ok ? accept({ eventId, versionId: proposed.value }) : proposed
   })
+}
+
+/** The record without the seats of meetings that have closed since, which stay as they are. */
+async function withoutClosedPlans(tx: Tx, eventId: string, record: ChangeRecord): Promise<ChangeRecord> {
+  const { closedIds } = await closedOf(eventId, tx)
+  const kept = await tx.seatingPlan.findMany({ where: { meetingId: { in: [...closedIds] } }, select: { id: true } })
+  const isOpen = ({ planId }: { planId: string }): boolean => kept.every(({ id }) => id !== planId)
+  return { ...record, seats: record.seats.filter(isOpen), closed: record.closed.filter(isOpen) }
 }
 
 /** People and seats as before. Somebody who joined leaves the list, with their seats. */

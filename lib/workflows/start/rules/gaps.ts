@@ -29,9 +29,13 @@ export function peopleToRank(participants: readonly Participant[], findings: rea
     .sort((a, b) => (a.rank ?? Number.MAX_SAFE_INTEGER) - (b.rank ?? Number.MAX_SAFE_INTEGER))
 }
 
-/** Whether people sit in assigned seats at a meeting: it has a time, a hall and people, and is no meal or registration. */
+/** Whether seats are to be assigned at a meeting: it has a time, a hall and people, is not closed, and is no meal or registration. */
 export const needsSeats = ({ meeting, roomHallId, attendIds }: SeatingSituation): boolean =>
-  meeting.from !== null && roomHallId !== null && attendIds.length > 0 && beginsTogether(meeting.kind)
+  !meeting.closed &&
+  meeting.from !== null &&
+  roomHallId !== null &&
+  attendIds.length > 0 &&
+  beginsTogether(meeting.kind)
 
 export type OfferedMove = { meetingId: string; roomId: string | null; from: number; to: number }
 

@@ -20,7 +20,7 @@ export async function seatMeetings(
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayEditArea(actor, access.membership, "seating")) return refuse({ code: "not_allowed" })
   const wanted = (await seatingSituations(eventId))
-    .filter(needsSeats)
+    .filter((situation) => needsSeats(situation) || (situation.meeting.closed && situation.meeting.id === again))
     .filter(({ meeting, plan }) => (again === undefined ? !plan?.seats.length : meeting.id === again))
   if (again !== undefined && wanted.length === 0) return refuse({ code: "no_such_meeting" })
   for (const { meeting, plan } of wanted) {
