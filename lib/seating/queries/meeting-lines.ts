@@ -14,7 +14,7 @@ export function meetingLines(
   const stage = stages.find(({ meetingId }) => meetingId === meeting.id)
   const release = releases.find(({ meetingId }) => meetingId === meeting.id)
   const seated = release ? t("approved", { number: release.number }) : t("seated")
-  const count = unseatedAt(seating, meeting.id)
+  const count = meeting.closed ? 0 : unseatedAt(seating, meeting.id)
   const action = { label: t(stage?.seated ? "change" : "arrange"), href: `/events/${event.id}/seating/${meeting.id}` }
   return [
     {

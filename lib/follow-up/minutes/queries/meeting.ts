@@ -1,4 +1,4 @@
-import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import type { EventHead } from "@/lib/core/events/schema"
 import { readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
@@ -15,7 +15,7 @@ import { enumerated } from "@/lib/kernel/listed"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { asHeld } from "@/lib/session/itineraries/queries/as-held"
 import { type LetterContext, placeOfMeeting } from "@/lib/session/letters/rules/draft"
 import { writtenDay } from "../rules/paper"
 import type { Speaker } from "../rules/speakers"
@@ -23,26 +23,14 @@ import { type Attender, listsOf, openingOf } from "../rules/start"
 
 const ROLES = ["ATTEND", "CHAIR", "SPEAK"] as const
 
-/** A closed meeting of a session is for those for whom it was published: the session's list goes on changing. */
-async function asHeld(tx: Tx, event: EventHead, meeting: MeetingPlan): Promise<MeetingPlan> {
-  const published = meeting.closed && !isSmallMeeting(event) ? await latestPublished(tx, event.id) : null
-  const asPublished = published?.snapshot.meetings.find(({ id }) => id === meeting.id)
-  if (!asPublished) return meeting
-  const lists = { ATTEND: asPublished.attend, CHAIR: asPublished.chair, SPEAK: asPublished.speak }
-  const scopes = ROLES.flatMap((role) =>
-    lists[role].map((participationId) => ({ role, kind: "PERSON" as const, ref: "", participationId })),
-  )
-  return { ...meeting, scopes }
-}
-
 /** A meeting in its event's plan, with everybody who may speak at it. Callers check permissions. */
 export async function meetingInPlan(tx: Tx, event: EventHead, meetingId: string) {
   const read = await readPlan(event, tx)
   const drafted = read.meetings.find(({ id }) => id === meetingId)
   if (!drafted) return null
-  const meeting = await asHeld(tx, event, drafted)
+  const roster = await read.roster()
+  const { meeting, participants } = await asHeld(tx, event, { meeting: drafted, participants: roster.participants })
   const meetings = read.meetings.map((other) => (other === drafted ? meeting : other))
-  const { participants } = await read.roster()
   const ground: LetterContext = { event, plan: { meetings, participants, rooms: await read.rooms() } }
   const called = resolveScope(meeting.scopes, participants, ROLES)
   const names = displayNames(participants)

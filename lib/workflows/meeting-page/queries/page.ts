@@ -10,6 +10,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { asHeld } from "@/lib/session/itineraries/queries/as-held"
 import type { TaskRecord } from "@/lib/session/tasks/schema"
 import { MEETING_LINES } from "@/lib/workflows/nouns/answers/meeting-lines"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
@@ -55,9 +56,11 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   const { from, to } = meeting
   const { phase } = from === null || to === null ? state : phaseAt(state, { from, to }, now.getTime())
   const isClosed = state.phase === "closed"
-  const input = { ...access, actor, meeting, phase, locale, isUnannounced: unannounced.has(meetingId) }
+  const atClose = await asHeld(db(), event, { meeting, participants: snapshot.plan.participants })
+  const facts = isClosed ? { ...snapshot, plan: { ...snapshot.plan, participants: atClose.participants } } : snapshot
+  const input = { ...access, actor, meeting: atClose.meeting, phase, locale, isUnannounced: unannounced.has(meetingId) }
   const answering = meeting.cancelled ? [] : await answersInUse(MEETING_LINES)
-  const answers = await Promise.all(answering.map((linesOf) => linesOf(input, snapshot)))
+  const answers = await Promise.all(answering.map((linesOf) => linesOf(input, facts)))
   const mayPlan = mayReadFindings(actor) && !meeting.cancelled
   const t = wordsFor(locale, "meetingPage")
   const areaLine = ({ area, tasks }: AreaWork): MeetingLine => ({

@@ -1,0 +1,41 @@
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
+import type { Participant } from "@/lib/core/people/schema"
+import type { Tx } from "@/lib/platform/db"
+import { PLAN_KEY, storedPlan } from "./stored-plan"
+
+type WithPeople = { readonly meeting: MeetingPlan; readonly participants: readonly Participant[] }
+
+const LISTS = [
+  ["ATTEND", "attend"],
+  ["CHAIR", "chair"],
+  ["SPEAK", "speak"],
+  ["SERVE", "serve"],
+] as const
+
+/**
+ * A closed meeting of a session is for those for whom it was published at its close, in the categories that they had then: the
+ * session's list goes on changing. Any other meeting is as drafted. Callers check permissions.
+ */
+export async function asHeld(tx: Tx, event: EventHead, drafted: WithPeople): Promise<WithPeople> {
+  const { meeting, participants } = drafted
+  if (!meeting.closed || isSmallMeeting(event)) return drafted
+  const { since } = await stateOfMeeting(meeting.id, tx)
+  const where = { eventId: event.id, status: "PUBLISHED" } as const
+  const newest = { orderBy: { number: "desc" }, select: PLAN_KEY } as const
+  const version =
+    (await tx.planVersion.findFirst({ ...newest, where: { ...where, publishedAt: { lte: new Date(since) } } })) ??
+    (await tx.planVersion.findFirst({ ...newest, where }))
+  const published = version && (await storedPlan(tx, version))
+  const lists = published?.meetings.find(({ id }) => id === meeting.id)
+  if (!published || !lists) return drafted
+  const scopes = LISTS.flatMap(([role, list]) =>
+    lists[list].map((participationId) => ({ role, kind: "PERSON" as const, ref: "", participationId })),
+  )
+  const categories = new Map(published.people.map(({ id, category }) => [id, category]))
+  return {
+    meeting: { ...meeting, scopes },
+    participants: participants.map((person) => ({ ...person, category: categories.get(person.id) ?? person.category })),
+  }
+}
