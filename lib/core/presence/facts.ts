@@ -52,7 +52,7 @@ function facts(rows: Read, { closes }: ClosedFacts): PresenceFacts {
   return {
     answers,
     presence: presenceOfRows(
-      earliestFirst.map((row) => dated(row, "from", "to", "saidAt", "endedAt")),
+      earliestFirst.map((row) => dated(row, "from", "to", "saidAt", "decidedAt", "endedAt")),
       closes,
     ),
   }

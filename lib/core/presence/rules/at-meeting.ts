@@ -12,6 +12,8 @@ export type Said = {
   /** Only of what is approved, by somebody who is known or whose entry is. */
   readonly approval?: ApprovalWords
   readonly saidAt: Date
+  /** Only of what was approved later than it was said. */
+  readonly approvedAt?: Date
   readonly reason: string
   readonly substituteName: string
   readonly substitutePost: string
@@ -35,6 +37,10 @@ export function presenceIndex(receipts: readonly Said[]): Presence {
   }
   return index
 }
+
+/** What had been said and approved by this instant. */
+export const presenceBy = (presence: Presence, at: Date): Presence =>
+  presenceIndex([...presence.values()].flat().filter(({ saidAt, approvedAt }) => (approvedAt ?? saidAt) <= at))
 
 /** 0 = the whole event, 1 = a span of time, 2 = one meeting. */
 const narrowness = ({ scope }: Said): number => (partOf(scope) === null ? 0 : scope.meetingId === null ? 1 : 2)

@@ -6,13 +6,14 @@ import { scopeOf } from "./scope"
 /** An answer as the database and an event file hold it. */
 type PresenceRow = Omit<Said, "scope" | "approval"> &
   Parameters<typeof scopeOf>[0] &
-  LeaveApproval & { readonly endedAt: Date | null }
+  LeaveApproval & { readonly decidedAt: Date | null; readonly endedAt: Date | null }
 
 const saidOf = (row: PresenceRow): Said => {
   const { participationId, answer, decision, saidAt, reason, substituteName, substitutePost, substituteId } = row
   const about = { participationId, scope: scopeOf(row), answer, decision, saidAt, reason }
   const approval = decision === "APPROVED" && (row.decidedByName || row.enteredByName) ? approvalWords(row) : undefined
-  return { ...about, substituteName, substitutePost, substituteId, approval }
+  const later = decision === "APPROVED" && row.decidedAt && row.decidedAt > saidAt ? { approvedAt: row.decidedAt } : {}
+  return { ...about, ...later, substituteName, substitutePost, substituteId, approval }
 }
 
 /**

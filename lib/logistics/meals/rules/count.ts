@@ -2,7 +2,7 @@ import type { EventPart } from "@/lib/core/findings/rules/details"
 import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
-import { type Presence, whoComes } from "@/lib/core/presence/rules/at-meeting"
+import { type Presence, presenceBy, whoComes } from "@/lib/core/presence/rules/at-meeting"
 import type { Held } from "@/lib/core/presence/rules/scope"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -58,7 +58,8 @@ function dinersAt(sitting: Sitting, meeting: MeetingPlan | undefined, context: M
   const eating = diners.parse({})
   eating.unlisted = sitting.extra + sitting.extraPacked + drivers.all
   eating.unlistedPacked = sitting.extraPacked + drivers.packed
-  for (const id of comingOf(invitedTo(sitting, meeting, context), context.presence, occasion)) {
+  const presence = presenceBy(context.presence, occasion.startsAt)
+  for (const id of comingOf(invitedTo(sitting, meeting, context), presence, occasion)) {
     const choice = sitting.choices.get(id)
     if (choice === "skips" || (!choice && notArrived.has(id))) continue
     const along = context.along.get(id) ?? 0
