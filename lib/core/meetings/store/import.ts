@@ -73,7 +73,7 @@ async function plannedImport(
   const imported = await importedBefore(tx, event.id)
   const plan = planImport(read, existing, rooms, zone, { imported, resolutions: choices?.resolutions ?? {} })
   const digest = createHash("sha256")
-    .update(JSON.stringify([plan.items, read.problems]))
+    .update(JSON.stringify([plan.items, plan.problems]))
     .digest("hex")
   const { counts, notInFile } = plan
   const made = plan.items.filter(({ entry, action }) => entry.row === 0 && action === "create")

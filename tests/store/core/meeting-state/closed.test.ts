@@ -90,7 +90,6 @@ test("no way into the plan changes a closed meeting, until it is opened again wi
     board: async () => moveMeeting(actor, { ...(await seen()), ...later, family: true }),
     several: async () => moveMeetings(actor, { eventId, moves: [{ ...(await seen()), ...later }] }),
     arrangement: async () => applyArrangement(actor, { eventId, moves: [{ ...(await seen()), ...later }] }),
-    schedule: () => fromSchedule(actor, eventId, { id: "1", title: "甲", span: "11:00-12:00", roomId }),
     calendar: () => fromCalendar(actor, eventId, { id: "2", title: "乙", span: "16:00-17:00", roomId }),
     undo: () => undoOrRedo(actor, { eventId, stepId, redo: false }),
     cancel: async () => cancelMeeting(actor, await seen(), evening),
@@ -98,6 +97,8 @@ test("no way into the plan changes a closed meeting, until it is opened again wi
     remove: () => deleteMeeting(actor, { eventId, meetingId, confirmed: true }),
     removeEvent: () => deleteEvent(actor, eventId),
   })
+  const row = { id: "1", title: "甲", span: "11:00-12:00", roomId }
+  expect(accepted(await fromSchedule(actor, eventId, row))).toEqual({ created: 0, updated: 0, unchanged: 0 })
   expect(await meetingPlansOf(eventId)).toEqual(before)
   expect(await form("09:00-10:30", roomId)).toMatchObject({ refusal: { title: "甲" } })
 

@@ -1,14 +1,15 @@
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { type FieldChange, type HandChange, isTaken } from "@/lib/kernel/sheets/import"
+import { type FieldChange, type HandChange, isTaken, rowKey } from "@/lib/kernel/sheets/import"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan, ScopeItem } from "../../schema"
 import { usualWord } from "../../schema/kinds"
 import { sameItem } from "../scope-words"
 import { timeWords } from "../summary"
 import { type ImportedMeeting, partsByHand, type RowPart, saidOf, withParts } from "./by-hand"
-import type { ScheduleEntry, ScheduleRead } from "./schema"
+import { closedRows } from "./closed-rows"
+import type { ScheduleEntry, ScheduleProblem, ScheduleRead } from "./schema"
 
 const COMPARED = [
   "title",
@@ -44,6 +45,8 @@ type Before = {
 const NOTHING: Before = { imported: new Map(), resolutions: {} }
 export type ScheduleImport = {
   items: ImportItem[]
+  /** Those of the file, and the rows that would change a closed meeting. */
+  problems: ScheduleProblem[]
   counts: { create: number; update: number; unchanged: number; errors: number; warnings: number }
   /** Titles of existing meetings that are missing in the file. They stay as they are. */
   notInFile: string[]
@@ -136,7 +139,7 @@ export function planImport(
     parent,
   })
   const used = new Set<string>()
-  const items = read.entries.map((incoming): ImportItem => {
+  const matched = read.entries.map((incoming): ImportItem => {
     const key = dayKey(incoming.title, incoming.from, zone)
     const found = (incoming.code === "" ? undefined : byCode.get(incoming.code)) ?? byDay.get(key) ?? asSaid.get(key)
     const columns = read.columns.get(incoming.sheet)
@@ -168,17 +171,22 @@ export function planImport(
     const action = changes.length > 0 ? "update" : "unchanged"
     return { entry, action, meetingId: found.id, changes, ...provenance, byHand }
   })
+  const refused = closedRows(matched, existing, zone)
+  for (const { meetingId } of refused) used.add(meetingId)
+  const refusedRows = new Set(refused.map(({ problem }) => rowKey(problem)))
+  const items = matched.filter(({ entry }) => !refusedRows.has(rowKey(entry)))
+  const problems = [...read.problems, ...refused.map(({ problem }) => problem)]
   const count = (action: ImportItem["action"]): number => items.filter((item) => item.action === action).length
   const notInFile = existing
     .filter((meeting) => !used.has(meeting.id) && meeting.from !== null)
     .map((meeting) => meeting.title)
-  const errors = read.problems.filter((problem) => problem.severity === "error").length
+  const errors = problems.filter((problem) => problem.severity === "error").length
   const counts = {
     create: count("create"),
     update: count("update"),
     unchanged: count("unchanged"),
     errors,
-    warnings: read.problems.length - errors,
+    warnings: problems.length - errors,
   }
-  return { items, counts, notInFile }
+  return { items, problems, counts, notInFile }
 }

@@ -37,7 +37,7 @@ export function previewRows(read: ScheduleRead, plan: ScheduleImport, rooms: rea
     plan.items.filter(({ entry }) => entry.row > 0),
     ({ entry }) => rowKey(entry),
   )
-  const problemsByRow = groupedBy(read.problems, rowKey)
+  const problemsByRow = groupedBy(plan.problems, rowKey)
   return read.rows.map(({ skipped, times, ...row }): PreviewRow => {
     const own = items.get(rowKey(row)) ?? []
     const problems = (problemsByRow.get(rowKey(row)) ?? []).map(

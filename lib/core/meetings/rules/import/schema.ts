@@ -46,6 +46,7 @@ export type ScheduleProblemCode =
   | "scope_away"
   | "text_too_long"
   | "lines_differ"
+  | "meeting_closed"
 
 /**
  * A row of the file: the index of its sheet, the number shown in the spreadsheet, and its part in side-by-side lists. `cell`: its
