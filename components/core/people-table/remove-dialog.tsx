@@ -1,12 +1,12 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { ConfirmDialog } from "@/components/ui/dialog"
+import { ConfirmDialog, Dialog } from "@/components/ui/dialog"
 import { useList } from "@/components/ui/use-list"
 import { sumDependents } from "@/lib/core/people/rules/dependents"
 import { HANGING, type RosterRow } from "@/lib/core/people/schema"
 
-/** Confirms the deletion of people and lists what will be deleted with them. */
+/** Confirms the deletion of people and lists what will be deleted with them, or says who cannot be deleted. */
 export function RemoveDialog({
   people,
   open,
@@ -14,7 +14,7 @@ export function RemoveDialog({
   onClose,
   onConfirm,
 }: {
-  people: readonly Pick<RosterRow, "displayName" | "hanging">[]
+  people: readonly Pick<RosterRow, "displayName" | "hanging" | "mustStay">[]
   open: boolean
   busy: boolean
   onClose: () => void
@@ -24,6 +24,15 @@ export function RemoveDialog({
   const list = useList()
   const total = sumDependents(people)
   const hangs = HANGING.filter((kind) => total[kind] > 0)
+  const named = (some: typeof people): string =>
+    list(some.slice(0, 12).map(({ displayName }) => displayName)) + (some.length > 12 ? "…" : "")
+  const staying = people.filter(({ mustStay }) => mustStay)
+  if (staying.length > 0)
+    return (
+      <Dialog open={open} onClose={onClose} title={t("remove.cannot")}>
+        <p className="m-0">{t("remove.mustStay", { names: named(staying) })}</p>
+      </Dialog>
+    )
   return (
     <ConfirmDialog
       open={open}
@@ -34,10 +43,7 @@ export function RemoveDialog({
       title={t("remove.title", { count: people.length })}
       confirm={t("remove.confirm")}
     >
-      <p className="m-0 mb-2">
-        {list(people.slice(0, 12).map(({ displayName }) => displayName))}
-        {people.length > 12 ? "…" : ""}
-      </p>
+      <p className="m-0 mb-2">{named(people)}</p>
       {hangs.length > 0 ? (
         <>
           <p className="m-0">{t("remove.hangs")}</p>

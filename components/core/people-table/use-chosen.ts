@@ -4,7 +4,7 @@ import type { RosterPage } from "@/lib/core/people/rules/roster-page"
 import type { RosterRow } from "@/lib/core/people/schema"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 
-export type ChosenPerson = Pick<RosterRow, "id" | "displayName" | "hanging">
+export type ChosenPerson = Pick<RosterRow, "id" | "displayName" | "hanging" | "mustStay">
 
 async function fetchAll(address: string): Promise<Outcome<ChosenPerson[]>> {
   const response = await fetch(address, { cache: "no-store" })

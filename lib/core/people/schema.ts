@@ -91,6 +91,8 @@ export type RosterPerson = ListedPerson & {
 export type RosterRow = RosterPerson & {
   /** What depends on the person in this event: seats, tasks, scopes of meetings, receipts, personal links. */
   hanging: [seats: number, tasks: number, scopes: number, receipts: number, links: number]
+  /** They count in a register or were published for a closed meeting, and cannot be removed. */
+  mustStay?: boolean
 }
 
 export const HANGING = ["seats", "tasks", "scopes", "receipts", "links"] as const

@@ -18,6 +18,20 @@ export async function closedIn(eventIds: readonly string[], tx: Tx = db()): Prom
 export const closedOf = async (eventId: string, tx: Tx = db()): Promise<Closed> =>
   (await closedIn([eventId], tx))(eventId)
 
+type PublishedFor = { readonly meetingId: string; readonly participationId: string }
+
+/** Which of these people the published plan has at which closed meeting. Callers check permissions. */
+export async function publishedWith(tx: Tx, eventId: string, people: readonly string[]): Promise<PublishedFor[]> {
+  const closedIds = people.length > 0 ? (await closedOf(eventId, tx)).closedIds : []
+  if (closedIds.length === 0) return []
+  return tx.$queryRaw`
+    SELECT line.id AS "meetingId", person.id AS "participationId" FROM (
+      SELECT snapshot FROM "PlanVersion" WHERE "eventId" = ${eventId} AND status = 'PUBLISHED' ORDER BY number DESC LIMIT 1) latest,
+      jsonb_to_recordset(snapshot->'meetings') AS line (id text, attend jsonb, chair jsonb, speak jsonb, serve jsonb),
+      jsonb_array_elements_text(line.attend || line.chair || line.speak || line.serve) AS person (id)
+    WHERE line.id = ANY(${[...closedIds]}::text[]) AND person.id = ANY(${[...people]}::text[])`
+}
+
 /** Callers check permissions. */
 export const isArchived = async (eventId: string, tx: Tx): Promise<boolean> =>
   (await tx.event.count({ where: { id: eventId, archivedAt: { not: null } } })) > 0

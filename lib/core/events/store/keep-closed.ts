@@ -1,5 +1,6 @@
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { beforeCommit, PREPARED, type Tx } from "@/lib/platform/db"
+import { publishedWith } from "../queries/closed"
 
 export type ClosedRefusal = { readonly code: "meeting_closed"; readonly title: string }
 
@@ -25,17 +26,6 @@ async function listedIds(tx: Tx, eventId: string): Promise<string[]> {
   return row?.ids ?? []
 }
 
-/** The ids of the meetings at which the published plan has one of these people. */
-async function publishedWith(tx: Tx, eventId: string, people: readonly string[]): Promise<string[]> {
-  if (people.length === 0) return []
-  const rows = await tx.$queryRaw<{ id: string }[]>`
-    SELECT line.id FROM (
-      SELECT snapshot FROM "PlanVersion" WHERE "eventId" = ${eventId} AND status = 'PUBLISHED' ORDER BY number DESC LIMIT 1) latest,
-      jsonb_to_recordset(snapshot->'meetings') AS line (id text, attend jsonb, chair jsonb, speak jsonb, serve jsonb)
-    WHERE (line.attend || line.chair || line.speak || line.serve) ?| ${[...people]}::text[]`
-  return rows.map(({ id }) => id)
-}
-
 const watchedIn = new WeakMap<Tx, Set<string>>()
 
 /**
@@ -54,7 +44,7 @@ export async function keepClosed(tx: Tx, eventId: string): Promise<void> {
     const after = new Map((await closedMeetings(tx, eventId)).map(({ id, facts }) => [id, facts]))
     const staying = new Set(await listedIds(tx, eventId))
     const gone = people.filter((id) => !staying.has(id))
-    const missed = await publishedWith(tx, eventId, gone)
+    const missed = (await publishedWith(tx, eventId, gone)).map(({ meetingId }) => meetingId)
     const changed = before.find(({ id, facts }) => after.get(id) !== facts || missed.includes(id))
     return changed ? refuse({ code: "meeting_closed", title: changed.title }) : accept(null)
   })

@@ -1,3 +1,4 @@
+import { publishedWith } from "@/lib/core/events/queries/closed"
 import { db } from "@/lib/platform/db"
 import type { RosterPerson, RosterRow } from "../schema"
 
@@ -19,8 +20,13 @@ export async function withHanging(eventId: string, people: readonly RosterPerson
       (SELECT count(*)::int FROM "PersonalLink" link WHERE link."participationId" = p.id) AS links
     FROM unnest(${ids}::text[]) AS p(id)`
   const counts = new Map(rows.map((row) => [row.id, row]))
+  const registers = await db().register.findMany({ where: { eventId }, select: { memberIds: true } })
+  const staying = new Set([
+    ...registers.flatMap(({ memberIds }) => memberIds),
+    ...(await publishedWith(db(), eventId, ids)).map(({ participationId }) => participationId),
+  ])
   return people.map((person) => {
     const { seats = 0, tasks = 0, scopes = 0, receipts = 0, links = 0 } = counts.get(person.id) ?? {}
-    return { ...person, hanging: [seats, tasks, scopes, receipts, links] }
+    return { ...person, hanging: [seats, tasks, scopes, receipts, links], mustStay: staying.has(person.id) }
   })
 }

@@ -74,11 +74,11 @@ export async function selectableFor(
   actor: Actor,
   eventId: string,
   view: RosterView,
-): Promise<Pick<RosterRow, "id" | "displayName" | "hanging">[] | null> {
+): Promise<Pick<RosterRow, "id" | "displayName" | "hanging" | "mustStay">[] | null> {
   const roster = await rosterFor(actor, eventId)
   if (!roster?.mayEdit) return null
   const people = await withHanging(eventId, inView(roster.rows, view))
-  return people.map(({ id, displayName, hanging }) => ({ id, displayName, hanging }))
+  return people.map(({ id, displayName, hanging, mustStay }) => ({ id, displayName, hanging, mustStay }))
 }
 
 /** One person of the event. Null when the person does not exist or the actor may not see the event. */
