@@ -70,7 +70,7 @@ async function read(
 ): Promise<Covered> {
   const meetings = meetingsOnDay(plan.meetings, input.day)
   const begun = new Set(stages.flatMap(({ meetingId, seated }) => (seated ? meetingId : [])))
-  const toCome = new Set(meetings.flatMap(({ id, to, closed }) => (!closed && to > toMinutes(input.now) ? id : [])))
+  const toCome = new Set(meetings.flatMap(({ id, to }) => (to > toMinutes(input.now) ? id : [])))
   const inPlans = plans.flatMap(({ meetingId, findings }) =>
     findings.flatMap(({ code, participationIds }) =>
       code === "without_seat" && begun.has(meetingId) ? participationIds.map((id) => ({ id, meetingId })) : [],

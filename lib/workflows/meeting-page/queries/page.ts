@@ -56,7 +56,10 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   const { from, to } = meeting
   const { phase } = from === null || to === null ? state : phaseAt(state, { from, to }, now.getTime())
   const isClosed = state.phase === "closed"
-  const atClose = await asHeld(db(), event, { meeting, participants: snapshot.plan.participants })
+  const atClose = await asHeld(db(), event, {
+    meeting: { ...meeting, closed: isClosed },
+    participants: snapshot.plan.participants,
+  })
   const facts = isClosed ? { ...snapshot, plan: { ...snapshot.plan, participants: atClose.participants } } : snapshot
   const input = { ...access, actor, meeting: atClose.meeting, phase, locale, isUnannounced: unannounced.has(meetingId) }
   const answering = meeting.cancelled ? [] : await answersInUse(MEETING_LINES)

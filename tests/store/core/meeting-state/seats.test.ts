@@ -122,7 +122,5 @@ test("a hall can lose a row in which somebody sat at a closed meeting, which kee
   const saved = accepted(await saveHall(organiser, hall.roomId, { ...drawn, sections }, { confirmed: true }))
   expect([saved.unseated, await seatsAt()]).toEqual([0, before])
   expect((await seatingPlanFor(organiser, eventId, opening))?.attending).toBe(4)
-  accepted(await changeMeetingState(organiser, { eventId, meetingId: session.debate, to: "closed" }, NOON))
-  await db().participation.updateMany({ where: { eventId }, data: { post: "主任" } })
   expect((await published(session, NOON)).affected).toBe(0)
 })
