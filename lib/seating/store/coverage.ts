@@ -28,6 +28,7 @@ const say = wordsOf("coverage")
 
 /** Whether somebody needs a seat at a meeting to come whose other people are seated. */
 const lacksSeat = ({ meeting, plan, attendIds }: SeatingSituation, id: string, now: Date): boolean =>
+  !meeting.closed &&
   (meeting.to ?? 0) > toMinutes(now) &&
   plan !== null &&
   plan.seats.length > 0 &&
