@@ -110,6 +110,18 @@ async function end(tx: Tx, actor: Actor, eventId: string, row: Row, now: Date): 
   if (row.substituteId !== null) await removeSubstitute(tx, row.substituteId)
 }
 
+/** Runs `work`, for which this person has no approved leave. Afterwards their answers are as before. */
+export async function supposeBack<T>(tx: Tx, participationId: string, now: Date, work: () => Promise<T>): Promise<T> {
+  const setAside = await tx.presence.updateManyAndReturn({
+    where: { participationId, answer: "LEAVE", decision: "APPROVED", endedAt: null },
+    data: { endedAt: now },
+    select: { id: true },
+  })
+  const result = await work()
+  await tx.presence.updateMany({ where: { id: { in: setAside.map(({ id }) => id) } }, data: { endedAt: null } })
+  return result
+}
+
 /** Runs `work`, for which those whom it enters are on leave from the whole event. Afterwards their answers are as before. */
 export async function supposeAway(
   tx: Tx,

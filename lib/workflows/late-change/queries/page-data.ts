@@ -15,7 +15,11 @@ import { checkersOf } from "./checkers"
 import { toldLine } from "./told"
 import { type WorkedOut, workOut } from "./work-out"
 
-export type ChangePreview = Pick<WorkedOut, "shown" | "subject"> & { lines: ChangeLines & { told: ToldLine } }
+export type ChangePreview = Pick<WorkedOut, "shown" | "subject"> & {
+  lines: ChangeLines & { told: ToldLine }
+  /** Approved leave covers the absence already, so neither a reason nor an approver is asked for. */
+  isOnLeave: boolean
+}
 
 /** What there is to choose from when a room, a seat or a time changes. `startsAt`: ISO instant. */
 export type ChangePlaces = {
@@ -77,6 +81,7 @@ export async function changePageData(
         lines: { ...worked.lines, told: await toldLine(input.happened, worked) },
         shown: worked.shown,
         subject: worked.subject,
+        isOnLeave: worked.standingLeaveId !== null,
       },
   }
 }

@@ -114,10 +114,10 @@ async function openLines(event: EventHead, { record, at }: ChangeHead): Promise<
 /** The absence of a change against the event as it is now. Null when it has ended. */
 async function absenceAgain(
   event: EventHead,
-  { presenceId, what, subject }: ChangeRecord,
+  { presenceId, standingLeaveId, what, subject }: ChangeRecord,
   now: Date,
 ): Promise<Change | null> {
-  const row = await db().presence.findFirst({ where: { id: presenceId ?? "", endedAt: null } })
+  const row = await db().presence.findFirst({ where: { id: presenceId ?? standingLeaveId ?? "", endedAt: null } })
   const { state } = await stateOf(event, db())
   const person = state.participants.find(({ id }) => id === subject.id)
   if (!row || !person) return null

@@ -14,7 +14,8 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
   if (eventIds.length === 0) return []
   const changes = await db().$queryRaw<{ id: string; eventId: string; name: string }[]>`
     SELECT change.id, change."eventId", change."subjectName" AS name
-    FROM "LateChange" change JOIN "Presence" absence ON absence.id = change.record->>'presenceId'
+    FROM "LateChange" change
+      JOIN "Presence" absence ON absence.id = COALESCE(change.record->>'presenceId', change.record->>'standingLeaveId')
     WHERE change."eventId" = ANY(${eventIds}) AND change."undoneAt" IS NULL AND absence."endedAt" IS NOT NULL AND NOT EXISTS (
       SELECT FROM "Presence" WHERE "participationId" = absence."participationId" AND "endedAt" IS NULL AND decision = 'APPROVED')
     ORDER BY change.at, change.id`

@@ -20,6 +20,7 @@ import { brokenSeat } from "./broken-seat"
 import { FOLLOWERS, lostTime, newPlaces } from "./places"
 import { problemsOf } from "./problems"
 import { reprintLines, seatsLines } from "./seats-lines"
+import { standingLeave } from "./standing-leave"
 
 export type WorkedOut = {
   readonly lines: ChangeLines
@@ -35,6 +36,8 @@ export type WorkedOut = {
   readonly beforeSeats: readonly GivenAnswer[]
   readonly afterSeats: readonly GivenAnswer[]
   readonly recastIds: string[]
+  /** Approved leave that covers the absence already, so that none is entered. */
+  readonly standingLeaveId: string | null
   /** The findings of the seats that the change waives. */
   readonly excused: readonly Finding[]
   readonly read: KnownPlan
@@ -109,10 +112,12 @@ export async function workOut(
     })),
   }
   const recastIds = recast.map(({ id }) => id)
+  const standingLeaveId = await standingLeave(asked, tx)
   return {
     lines,
+    standingLeaveId,
     subject: found.subject,
-    shown: digest(lines),
+    shown: digest(lines, standingLeaveId),
     change,
     solved,
     beforeSeats,
@@ -190,7 +195,7 @@ async function ofPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): 
 }
 
 /** Leaves out all words: names and reasons are typed after the change has been worked out. */
-function digest({ seats, answers, meetings, places }: ChangeLines): string {
+function digest({ seats, answers, meetings, places }: ChangeLines, standingLeaveId: string | null): string {
   const cards = seats.map(({ meetingId, method, cards }) => [
     meetingId,
     method,
@@ -208,6 +213,6 @@ function digest({ seats, answers, meetings, places }: ChangeLines): string {
     to,
     roomId,
   ])
-  const parts = [cards, choices, meetings.map(({ meetingId }) => meetingId), moves]
+  const parts = [cards, choices, meetings.map(({ meetingId }) => meetingId), moves, standingLeaveId]
   return createHash("sha256").update(JSON.stringify(parts)).digest("hex")
 }

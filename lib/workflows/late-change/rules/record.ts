@@ -22,15 +22,17 @@ export function recordOf(
     subject,
     change,
     recastIds,
-  }: { lines: ChangeLines; subject: Named; change: SeatChange; recastIds: string[] },
+    standingLeaveId,
+  }: { lines: ChangeLines; subject: Named; change: SeatChange; recastIds: string[]; standingLeaveId: string | null },
   { newcomerId, ...written }: Written,
 ): ChangeRecord {
   const own = (id: string): string => (id === NEWCOMER && newcomerId !== null ? newcomerId : id)
-  const away = "reason" in happened ? happened : null
+  const away = "reason" in happened && standingLeaveId === null ? happened : null
   return {
     ...written,
     format: 3,
     recastIds,
+    standingLeaveId,
     undo: null,
     what: happened.what,
     subject: { id: own(subject.id), name: subject.name },

@@ -90,7 +90,9 @@ const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum:
   what: z.enum([...recordV2.shape.what.options, "delegation"]),
   /** The group ("" = none) and the duty in it before they changed. */
   group: z.object({ groupId: z.string(), duty: z.string() }).nullable().default(null),
-  /** The blocking findings that seats had before they went to another hall. An undo may bring them back. */
+  /** Leave that was approved before, and for which the change has entered none. An undo leaves it standing. */
+  standingLeaveId: z.string().nullable().default(null),
+  /** The blocking findings that the change has mended with another hall, or after such leave. An undo may bring them back. */
   hadBlockers: z.array(z.object({ code: z.string(), meetingIds: z.array(z.string()) })).default([]),
   ...answered.shape,
   /** The meetings with another chair or speaker. */

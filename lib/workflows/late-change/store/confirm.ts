@@ -13,7 +13,7 @@ import { isToPerson, NEWCOMER } from "../rules/suppose"
 import type { ConfirmChange } from "../schema"
 import { recordFormat } from "../schema/record"
 import { applyAnswers, storedProblems } from "./answers"
-import { blockersOfSeats, changeTransaction, proposeChanges } from "./propose"
+import { blockersAt, changeTransaction, proposeChanges } from "./propose"
 import { NOTHING, writePeople } from "./write-people"
 import { writePlaces } from "./write-places"
 import { writeSeats } from "./write-seats"
@@ -40,7 +40,8 @@ export async function confirmChange(
     if (!worked) return refuse({ code: "nothing_known" })
     if (worked.shown !== input.shown) return refuse({ code: "change_looks_different" })
     const { happened } = input
-    const hadBlockers = await blockersOfSeats(tx, opened, worked.lines.halls)
+    const mended = worked.standingLeaveId === null ? worked.lines.halls : worked.lines.meetings
+    const hadBlockers = await blockersAt(tx, opened, mended)
     const people = isToPerson(happened) ? await writePeople(tx, actor, opened, happened, worked, now) : accept(NOTHING)
     if (!people.ok) return people
     const places = await writePlaces(tx, actor, event, worked)

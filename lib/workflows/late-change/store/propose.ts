@@ -49,15 +49,15 @@ export async function changeTransaction<T>(
   return !first.ok && first.refusal.code === "change_not_ready" ? attempt(draftFindings) : first
 }
 
-/** What blocks publishing at these meetings, before their seats go to another hall. */
-export async function blockersOfSeats(
+/** What blocks publishing at these meetings, before the change is made. */
+export async function blockersAt(
   tx: Tx,
   { event, read }: OpenedForChange,
-  halls: readonly { meetingId: string }[],
+  meetings: readonly { meetingId: string }[],
 ): Promise<ChangeRecord["hadBlockers"]> {
-  if (halls.length === 0) return []
+  if (meetings.length === 0) return []
   return readinessOf(await draftFindings(event, tx, read))
-    .blockers.filter(({ meetingIds }) => halls.some(({ meetingId }) => meetingIds.includes(meetingId)))
+    .blockers.filter(({ meetingIds }) => meetings.some(({ meetingId }) => meetingIds.includes(meetingId)))
     .map(({ code, meetingIds }) => ({ code, meetingIds: [...meetingIds] }))
 }
 

@@ -2,7 +2,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { removeParticipants } from "@/lib/core/people/store/remove"
-import { endPresence, lockPresence } from "@/lib/core/presence/store/say"
+import { endPresence, lockPresence, supposeBack } from "@/lib/core/presence/store/say"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -37,7 +37,9 @@ export async function undoChange(
     if (!undo.ok) return undo
     const moved = await movePlacesBack(tx, actor, eventId, record, change.before)
     if (!moved.ok) return moved
-    const back = await putBack(tx, actor, eventId, record, now)
+    const restore = () => putBack(tx, actor, eventId, record, now)
+    // Nobody on leave can be given a seat, and this person had one in spite of their leave.
+    const back = await (record.standingLeaveId === null ? restore() : supposeBack(tx, record.subject.id, now, restore))
     if (!back.ok) return back
     const ranks = new Map(record.ranks.map(({ participationId, rank }) => [participationId, rank]))
     const ranked = await setRanks(tx, actor, opened, ranks)

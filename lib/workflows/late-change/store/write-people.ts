@@ -25,7 +25,7 @@ export async function writePeople(
   actor: Actor,
   access: EventAccess,
   happened: ToPerson,
-  { change, before: { participants }, after }: WorkedOut,
+  { change, before: { participants }, after, standingLeaveId }: WorkedOut,
   now: Date,
 ): Promise<Outcome<Written, PeopleRefusal>> {
   const { event } = access
@@ -63,6 +63,7 @@ export async function writePeople(
     const old = participants.find((participant) => participant.id === id)
     return accept({ ...NOTHING, details: old ? { name: old.name, post: old.post } : null })
   }
+  if (standingLeaveId !== null) return accept(NOTHING)
   const { who: participationId, reason, approvedBy } = happened
   const scope = scopeOfPart(happened.scope, event)
   if (!scope) return refuse({ code: "nothing_known" })

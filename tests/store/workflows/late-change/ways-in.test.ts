@@ -14,7 +14,7 @@ import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { recordFormat } from "@/lib/workflows/late-change/schema/record"
 import { FOLLOWED_SINGLY, followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
-import { publishVersion } from "@/lib/workflows/publishing/store/publish"
+import { confirmUrgent, publishVersion } from "@/lib/workflows/publishing/store/publish"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { call, outcomeOf, tokenOf } from "@/tests/support/api/client"
 import { freshDatabase } from "@/tests/support/database"
@@ -22,7 +22,7 @@ import { makeUser } from "@/tests/support/users"
 import { accepted, checked, codeOf, NOW } from "../publishing/flow"
 import { addPerson, at } from "../publishing/session"
 import { atForm, busySession, EVERYTHING, NOTHING_HELD } from "./busy-session"
-import { lateDesk, saidBy } from "./desk"
+import { lateDesk, later, saidBy } from "./desk"
 
 freshDatabase({ forEachTest: true })
 beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
@@ -98,15 +98,37 @@ test("an answer that is refused is named and left undone, and the rest goes ahea
   expect(await busy.holds()).toEqual({ ...NOTHING_HELD, task: true })
 })
 
-test("leave that the desk has entered again comes back whole with the undo of that change", async () => {
+test("the desk enters no leave beside an approved request, asks for no approver, and its undo leaves the leave standing", async () => {
   const busy = await busySession()
   const { eventId, organiser } = busy
-  accepted(await decide(organiser, (await requested(busy)).presenceId, APPROVED, NOW))
-  expect(await busy.holds()).toEqual(NOTHING_HELD)
-  const again = { what: "leave", who: busy.id, scope: "event", reason: "住院", approvedBy: "主任" }
-  const { changeId } = accepted(await busy.confirm(busy.asked(again), { publish: false }))
-  accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, NOW))
+  const { delegate, presenceId } = await requested(busy)
+  accepted(await decide(organiser, presenceId, APPROVED, NOW))
+  const leave = await db().presence.findMany()
+  const seats = await busy.seats()
+  const again = busy.asked({ what: "leave", who: busy.id, scope: "event" }, { answers: busy.chairedBy("张三") })
+  const { changeId, versionId } = accepted(await busy.confirm(again))
+  expect((await busy.desk(again)).isOnLeave).toBe(true)
+  expect(await busy.seats()).not.toHaveProperty("李龚")
+  accepted(await confirmUrgent(busy.checker, versionId, later(6)))
+  accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, later(7)))
+  expect([await db().presence.findMany(), await busy.seats(), await busy.holds()]).toEqual([leave, seats, NOTHING_HELD])
+  accepted(await withdraw(delegate, presenceId, NOW))
   expect(await busy.holds()).toEqual(EVERYTHING)
+})
+
+test("a sick day that is deleted after the desk has cleared the seat leaves no leave, and Today offers the undo", async () => {
+  const busy = await busySession()
+  const { organiser, personId } = busy
+  const span = { personId, title: "就医", day: "2027-01-13", from: "08:00", endDay: "2027-01-13", to: "18:00" }
+  const sick = appointmentInput.parse({ ...span, absent: true, approvedBy: "主任" })
+  const { id: holdId } = accepted(await followingAbsences(createAppointment)(organiser, sick))
+  const from = (scope: string) => busy.asked({ what: "leave", who: busy.id, scope })
+  // The second day is not covered.
+  expect(codeOf(await busy.confirm(from("event"), { publish: false }))).toBe("needs_approver")
+  const { changeId } = accepted(await busy.confirm(from(`meeting:${busy.opening}`), { publish: false }))
+  accepted(await followingAbsences(removeAppointment)(organiser, { holdId }))
+  expect(await db().presence.count({ where: { endedAt: null } })).toBe(0)
+  expect((await waitingFor(organiser, NOW)).find(({ code }) => code === "comes_after_all")?.id).toBe(changeId)
 })
 
 test("of two leaves, the one that stays keeps free what falls into it", async () => {

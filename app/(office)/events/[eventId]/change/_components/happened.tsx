@@ -77,7 +77,7 @@ export function HappenedFields({ eventId, what, address, preview, words, onWords
           onKeyDown={(event) => (event.key === "Enter" ? event.currentTarget.blur() : undefined)}
         />
       ) : null}
-      {typed}
+      {preview?.isOnLeave ? <p className="m-0 self-center text-ink-2 sm:col-span-2">{t("onLeave")}</p> : typed}
     </div>
   )
 }

@@ -1,0 +1,33 @@
+import type { Change } from "@/lib/core/contracts/change"
+import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
+import { type PresenceScope, scopeCovers, scopeOf } from "@/lib/core/presence/rules/scope"
+import { instantOf } from "@/lib/kernel/zoned"
+import type { Tx } from "@/lib/platform/db"
+
+type Asked = Pick<Change, "what" | "event" | "now" | "before" | "meetings" | "absence">
+
+/** Whether leave for `leave` includes all that is still to come of `asked`. */
+function includes(leave: PresenceScope, asked: PresenceScope, { event, now, before }: Asked): boolean {
+  if (asked.meetingId !== null)
+    return before.meetings.some((meeting) => meeting.id === asked.meetingId && scopeCovers(leave, heldOf(meeting)))
+  if (leave.from === null) return leave.meetingId === null
+  const from = asked.from ?? instantOf(event.startsOn, "00:00", event.zone)
+  const to = asked.to ?? instantOf(event.endsOn, "24:00", event.zone)
+  return from !== null && to !== null && (leave.from <= from || leave.from <= now) && to <= leave.to
+}
+
+/** The id of approved leave that covers the leave which the desk is given. Null when there is none, and for other changes. */
+export async function standingLeave(asked: Asked, tx: Tx): Promise<string | null> {
+  const { what, absence, before, meetings } = asked
+  if (what !== "leave" || !absence) return null
+  const participationId = absence.person.id
+  // They may have said since that they come to one of these meetings.
+  if (meetings.some((meeting) => absentOf([participationId], before.presence, heldOf(meeting)).length === 0))
+    return null
+  const rows = await tx.presence.findMany({
+    where: { participationId, answer: "LEAVE", decision: "APPROVED", noticeId: null, endedAt: null },
+    orderBy: { id: "asc" },
+  })
+  return rows.find((row) => includes(scopeOf(row), absence.scope, asked))?.id ?? null
+}
