@@ -15,6 +15,7 @@ import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
 import { inParts } from "./in-parts"
 import { keepListed, keepPatch } from "./keep"
 import { participationData, personData } from "./person-data"
+import { askAboutRegrouping } from "./regrouped"
 import { tellOtherEvents } from "./shared-details"
 
 export type EditRefusal =
@@ -170,7 +171,10 @@ export async function patchPeople(
  * people the actor may not edit.
  */
 export const updateParticipant = (actor: Actor, input: PatchInput) =>
-  inTransaction((tx) => patchParticipant(tx, actor, input))
+  inTransaction(async (tx) => {
+    await askAboutRegrouping(tx, input.eventId, [input.id], input.patch)
+    return patchParticipant(tx, actor, input)
+  })
 
 type PatchInput = { eventId: string; id: string; patch: ParticipantPatch }
 
@@ -201,5 +205,6 @@ export const bulkUpdate = (actor: Actor, input: { eventId: string; ids: string[]
     if (!opened.ok) return opened
     const people = await groupedPeople(input.eventId, tx, input.ids)
     if (people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
+    await askAboutRegrouping(tx, input.eventId, input.ids, input.patch)
     return patchPeople(tx, actor, input.eventId, people, input.patch)
   })
