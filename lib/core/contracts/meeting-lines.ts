@@ -14,6 +14,8 @@ export type MeetingInput = EventAccess & {
   readonly phase: MeetingPhase
   /** It is new, or has another time or room, since the newest published version. */
   readonly isUnannounced: boolean
+  /** The listed deputies who may not act as such when it begins. Nobody once it is closed. */
+  readonly barredIds: ReadonlySet<string>
   readonly locale: Locale
 }
 

@@ -11,7 +11,7 @@ import { presenceOfPlain } from "@/lib/core/presence/rules/plain"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { oncePer } from "@/lib/kernel/recent"
 import { badgeMark } from "./rules/badges"
-import { barredAt, type DatedMandate, deputiesInOffice, outOfOffice, suspendedAt } from "./rules/mandates"
+import { barredOnList, type DatedMandate, deputiesInOffice, outOfOffice, suspendedAt } from "./rules/mandates"
 import { quorumOf } from "./rules/quorum"
 
 /** `open`: meetings at which people were checked in, and which are not closed. */
@@ -72,10 +72,7 @@ export const attendanceChecks = detailChecks<Part>("attendance", ["plan", "event
     find({ plan, now, day: { mandates } }) {
       const last = mandates.length > 0 ? scheduledOf(plan.meetings).at(-1) : undefined
       if (!last || last.from <= now) return []
-      const barred = barredAt(mandates, fromMinutes(last.from))
-      // dead_on_list names these.
-      for (const { participationId, cause, inDirectory } of mandates)
-        if (inDirectory && cause === "died") barred.delete(participationId)
+      const barred = barredOnList(mandates, fromMinutes(last.from))
       const presence = presenceOfPlain(plan.said ?? [])
       return plan.participants
         .filter(({ id }) => barred.has(id) && !awayFrom(presence, id, heldOf(last)))

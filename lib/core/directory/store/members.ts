@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { type Precondition, type Tx } from "@/lib/platform/db"
+import type { Precondition, Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { memberRows } from "../queries/bodies"
 import { personFor } from "../queries/person"
@@ -20,6 +20,7 @@ import type {
 } from "../schema/inputs"
 import { lockBody } from "./bodies"
 import { raiseDrafts } from "./deaths"
+import { askAboutLeaving } from "./leaving"
 import { insertPerson } from "./new-person"
 import { inDirectory } from "./open"
 import { deleteUnusedPersons } from "./unused"
@@ -134,6 +135,9 @@ export async function changeMember(
   const checked = await checkTime(tx, body.id, [member.personId], after, member.id)
   if (!checked.ok) return checked
   if (after.untilDay !== member.untilDay) await raiseDrafts(tx, member.personId)
+  const { untilDay } = after
+  if (untilDay !== null && (member.untilDay === null || untilDay < member.untilDay))
+    await askAboutLeaving(tx, actor, body.id, { ...member, untilDay })
   await tx.bodyMember.update({ where: { id: member.id }, data: change })
   const action =
     member.untilDay === null && after.untilDay !== null ? "directory.member_end" : "directory.member_update"

@@ -12,20 +12,22 @@ import { comingTo } from "../rules/meeting-lists"
 
 /** Who comes, by category, and how many are away. */
 export function meetingLines(
-  { actor, event, membership, meeting, locale }: MeetingInput,
+  { actor, event, membership, meeting, locale, barredIds }: MeetingInput,
   { plan: { participants }, presence }: PlanPart & PresenceFacts,
 ): MeetingLine[] {
   const t = wordsFor(locale, "presence.onPage")
   const categoryWord = wordsFor(locale, "people.category")
   const coming = new Set(comingTo(meeting, participants, presence, SEATED_ROLES))
   const away = [...resolveScope(meeting.scopes, participants, SEATED_ROLES)].filter((id) => !coming.has(id)).length
+  const barred = [...barredIds].filter((id) => coming.has(id)).length
   const byCategory = groupedBy(
-    participants.filter(({ id }) => coming.has(id)),
+    participants.filter(({ id }) => coming.has(id) && !barredIds.has(id)),
     ({ category }) => category,
   )
   const counts = CATEGORIES.filter((category) => byCategory.has(category)).map(
     (category) => `${categoryWord(category)} ${byCategory.get(category)?.length}`,
   )
+  if (barred > 0) counts.push(t("barred", { count: barred }))
   const href = isSmallMeeting(event) ? `/meetings/${meeting.id}/edit` : `/events/${event.id}/people`
   return [
     {
@@ -34,7 +36,7 @@ export function meetingLines(
       area: "people",
       label: t("people"),
       text: [...counts, ...(away > 0 ? [t("away", { count: away })] : [])].join(" · ") || t("nobody"),
-      state: coming.size > 0 ? "done" : "open",
+      state: barred > 0 ? "attention" : coming.size > 0 ? "done" : "open",
       action: mayEditArea(actor, membership, "people") ? { label: t("list"), href } : null,
     },
   ]

@@ -78,6 +78,14 @@ export function suspendedAt(changes: readonly DatedMandate[], at: Date): Set<str
 export const barredAt = (changes: readonly DatedMandate[], at: Date): Set<string> =>
   new Set([...outOfOffice(changes, at), ...suspendedAt(changes, at)])
 
+/** `barredAt` without the deaths of the directory, which are followed and named on their own. */
+export function barredOnList(changes: readonly DatedMandate[], at: Date): Set<string> {
+  const barred = barredAt(changes, at)
+  for (const { participationId, cause, inDirectory } of changes)
+    if (inDirectory && cause === "died") barred.delete(participationId)
+  return barred
+}
+
 /** 实有代表: the number the event states, or else its listed deputies, without those who are out of office. */
 export const deputiesInOffice = (stated: number | null, listedDeputies: number, out: ReadonlySet<string>): number =>
   Math.max(0, (stated ?? listedDeputies) - out.size)

@@ -6,7 +6,9 @@ import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { phaseAt } from "@/lib/core/meeting-state/rules"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { answersInUse } from "@/lib/core/office/queries/areas"
+import { barredAt } from "@/lib/day/attendance/rules/mandates"
 import type { UserActor } from "@/lib/kernel/actor"
+import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -55,7 +57,8 @@ export async function meetingPageFor(actor: UserActor, meetingId: string, locale
   const { from, to } = meeting
   const { phase } = from === null || to === null ? state : phaseAt(state, { from, to }, now.getTime())
   const isClosed = state.phase === "closed"
-  const input = { ...access, actor, meeting, phase, locale, isUnannounced: unannounced.has(meetingId) }
+  const barredIds = from === null || isClosed ? new Set<string>() : barredAt(snapshot.day.mandates, fromMinutes(from))
+  const input = { ...access, actor, meeting, phase, locale, barredIds, isUnannounced: unannounced.has(meetingId) }
   const answering = meeting.cancelled ? [] : await answersInUse(MEETING_LINES)
   const answers = await Promise.all(answering.map((linesOf) => linesOf(input, snapshot)))
   const mayPlan = mayReadFindings(actor) && !meeting.cancelled

@@ -7,6 +7,7 @@ import { waiting as leave } from "@/lib/core/leave/queries/waiting"
 import { waiting as notices } from "@/lib/core/notices/queries/waiting"
 import { waiting as rank } from "@/lib/core/rank/queries/waiting"
 import { waiting as absenceRules } from "@/lib/day/absence-rules/queries/waiting"
+import { waiting as attendance } from "@/lib/day/attendance/queries/waiting"
 import { waiting as duty } from "@/lib/day/duty/queries/waiting"
 import { waiting as materials } from "@/lib/day/materials/queries/waiting"
 import { waiting as votes } from "@/lib/day/votes/queries/waiting"
@@ -44,6 +45,7 @@ export const WAITING: ByNoun<Waiting> = {
   bookings,
   neighbours,
   tasks,
+  attendance,
   votes,
   "absence-rules": absenceRules,
   letters,
