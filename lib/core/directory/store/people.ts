@@ -10,7 +10,7 @@ import { type ChangedDetails, tellOtherEvents } from "@/lib/core/people/store/sh
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { type Precondition, type Tx } from "@/lib/platform/db"
+import type { Precondition, Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayOpenDirectory } from "../policy"
 import { bodiesOf, memberRows } from "../queries/bodies"
