@@ -32,9 +32,9 @@ test("the first screen shows the day, and leave is approved on it by one press",
     { decision: "APPROVED" },
   ])
   await page.getByRole("link", { name: /^调整 · 欧阳志远/ }).click()
-  await pressButton(page, "确认并送审")
-  await page.getByRole("combobox", { name: "批准人" }).and(page.locator("[aria-invalid]")).waitFor()
-  await lookAt(page, "field-error")
+  await page.getByText("请假已批准，不再重复登记。").waitFor()
+  expect(await page.getByRole("combobox", { name: "批准人" }).count()).toBe(0)
+  await lookAt(page, "change-after-leave")
 })
 
 test("an event has its own menu, with parts as tabs, short pages of settings and a way back", async () => {
