@@ -60,12 +60,14 @@ export function Toolbar({
             words={undoing("undo")}
             title={history.undoLabel}
             Icon={Undo2}
+            busy={history.busy}
             go={history.canUndo ? history.undo : null}
           />
           <Step
             words={undoing("redo")}
             title={history.redoLabel}
             Icon={Redo2}
+            busy={history.busy}
             go={history.canRedo ? history.redo : null}
           />
           {TOOLS.map(({ name, Icon }) => (
@@ -124,19 +126,23 @@ function Step({
   words,
   title,
   Icon,
+  busy,
   go,
 }: {
   words: string
   /** What would be undone or redone. */
   title: string
   Icon: typeof Undo2
+  /** A step is being turned, and another press does nothing. The button is not disabled, so it keeps the focus. */
+  busy: boolean
   go: (() => void) | null
 }) {
   return (
     <button
       type="button"
-      className={`${iconButton} border-line bg-white disabled:opacity-40`}
+      className={`${iconButton} border-line bg-white disabled:opacity-40 aria-busy:opacity-40`}
       disabled={go === null}
+      aria-busy={busy || undefined}
       aria-label={words}
       title={title}
       onClick={once(() => go?.())}

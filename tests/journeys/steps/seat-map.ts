@@ -43,6 +43,8 @@ export async function saved(page: Page, step: () => Promise<void>): Promise<void
   const answer = page.waitForResponse(isStep)
   await step()
   expect((await answer).status()).toBe(200)
+  // The page reads an answer some time after its headers have come. Until then, another press of undo does nothing.
+  await page.locator("button[aria-busy][aria-label]").first().waitFor({ state: "detached" })
 }
 
 /** Drags from seat to seat; `meanwhile` is done before the pointer is let go. */
