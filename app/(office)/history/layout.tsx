@@ -1,1 +1,6 @@
-export { default } from "../my-tasks/layout"
+import type { ReactNode } from "react"
+import { PlainFrame } from "../plain-frame"
+
+export default function HistoryLayout({ children }: { children: ReactNode }) {
+  return <PlainFrame>{children}</PlainFrame>
+}

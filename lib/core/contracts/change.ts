@@ -97,7 +97,12 @@ export type Told = {
 }
 
 /** The transaction of a change, or of its undo. The event is locked, and the actor runs it. */
-export type Writing = { readonly tx: Tx; readonly actor: Actor; readonly event: EventHead; readonly now: Date }
+export type Writing<Who extends Actor = Actor> = {
+  readonly tx: Tx
+  readonly actor: Who
+  readonly event: EventHead
+  readonly now: Date
+}
 
 export type Applying = Writing & {
   /** The stored id of a person in `Change.after`. */

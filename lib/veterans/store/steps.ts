@@ -1,6 +1,7 @@
 import { turnRides } from "@/lib/cars/cars/store/turn-rides"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { readOnlyPersons } from "@/lib/core/directory/queries/person"
+import { hasUnsoundMembership } from "@/lib/core/directory/queries/unsound"
 import { raiseDrafts, reportDeath } from "@/lib/core/directory/store/deaths"
 import { valuesIn } from "@/lib/core/undo-steps/rules/rows"
 import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
@@ -57,17 +58,9 @@ async function detailsRefusal({ tx, actor }: OpenRoll, made: Changes): Promise<R
   return first ? { code: "details_elsewhere", name: String(first.becomes?.name) } : null
 }
 
-/** The dead hold no membership and no ride, and nobody is on the roll twice. */
-async function isUnsound({ tx, body, now }: OpenRoll, personIds: string[]): Promise<boolean> {
-  const personId = { in: personIds }
-  const members = await tx.bodyMember.findMany({ where: { personId, untilDay: null } })
-  const dead = (await tx.death.findMany({ where: { personId } })).map((death) => death.personId)
-  const onRoll = members.filter(({ bodyId }) => bodyId === body.id).map((member) => member.personId)
-  return (
-    new Set(onRoll).size < onRoll.length ||
-    members.some((member) => dead.includes(member.personId)) ||
-    (await ownRidesOf(tx, dead, now)).length > 0
-  )
+async function hasRideOfDead({ tx, now }: OpenRoll, personIds: string[]): Promise<boolean> {
+  const dead = (await tx.death.findMany({ where: { personId: { in: personIds } } })).map((death) => death.personId)
+  return (await ownRidesOf(tx, dead, now)).length > 0
 }
 
 /** When a death goes or comes, its events follow. The teams hear of the person's own stops, and of those of the household that it had put off. */
@@ -127,11 +120,12 @@ export const rowSteps: RowSteps = {
     const personIds = [
       ...new Set([...valuesIn(made, "Death", "personId"), ...valuesIn(made, "BodyMember", "personId")]),
     ]
-    for (const personId of personIds) await raiseDrafts(tx, personId)
+    await raiseDrafts(tx, personIds)
     await dropIdleRides(open, made)
     const turned = await turnRides(turning, reverse, made.map(unasked), origin)
     if (!turned.ok) return turned
-    if (await isUnsound(open, personIds)) return refuse({ code: "step_blocked" })
+    if ((await hasUnsoundMembership(tx, made)) || (await hasRideOfDead(open, personIds)))
+      return refuse({ code: "step_blocked" })
     await tellOfDeath(open, made)
     const asked = (): Promise<number> =>
       tx.carRequest.count({ where: { originKind: RIDE_ORIGIN, state: { not: "CANCELLED" } } })

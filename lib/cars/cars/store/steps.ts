@@ -1,7 +1,8 @@
+import type { Writing } from "@/lib/core/contracts/change"
 import { valuesIn } from "@/lib/core/undo-steps/rules/rows"
 import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
-import type { RowSteps, StepOrigin, Turning } from "@/lib/core/undo-steps/store/turn"
-import type { Actor } from "@/lib/kernel/actor"
+import type { RowSteps, StepOrigin } from "@/lib/core/undo-steps/store/turn"
+import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { mayApproveCars, mayChangeRequest, mayDispatch, mayReturn, maySeeTrips, maySetCarRule } from "../policy"
@@ -34,7 +35,7 @@ function mayTurn(actor: Actor, rule: CarRule, made: readonly RowChange[], { acti
 
 /** To give an approval again, or to take back somebody else's decision against it, is to approve. Refusals: not_allowed, own_approval. */
 async function checkApproval(
-  { tx, actor }: Turning,
+  { tx, actor }: Writing<UserActor>,
   rule: CarRule,
   made: readonly RowChange[],
   { action, byId }: StepOrigin,

@@ -1,9 +1,11 @@
 import { z } from "zod"
+import type { Writing } from "@/lib/core/contracts/change"
 import { TRIP } from "@/lib/core/holds/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { rowOf, valuesIn } from "@/lib/core/undo-steps/rules/rows"
 import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
-import type { Reverse, StepOrigin, Turning } from "@/lib/core/undo-steps/store/turn"
+import type { Reverse, StepOrigin } from "@/lib/core/undo-steps/store/turn"
+import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -139,7 +141,7 @@ async function judged(tx: Tx, { plan, after, draft, requests }: Turned, origin: 
  * Refusals: car_request_moved_on, car_rider_dead, car_meeting_off, and as `turnRefusal` and `judgeDraft`.
  */
 export async function turnRides(
-  { tx, actor, now }: Turning,
+  { tx, actor, now }: Writing<UserActor>,
   reverse: Reverse,
   made: readonly RowChange[],
   origin: StepOrigin,

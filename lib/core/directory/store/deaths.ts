@@ -12,11 +12,11 @@ type Named = { readonly personId: string; readonly name: string }
 /** The memberships that a death has ended, each with the last day that it had before. It is stored: only add to it. */
 const endedMemberships = z.array(z.object({ id: z.string(), untilDay: z.string().nullable() }))
 
-/** Has the findings and the rolls of the person's events made anew. */
-export const raiseDrafts = (tx: Tx, personId: string): Promise<number> => tx.$executeRaw`
+/** Has the findings and the rolls of these persons' events made anew. */
+export const raiseDrafts = (tx: Tx, personIds: readonly string[]): Promise<number> => tx.$executeRaw`
   UPDATE "Event" SET "draftRevision" = "draftRevision" + 1 WHERE id IN (
     SELECT id FROM "Event" WHERE "archivedAt" IS NULL
-      AND id IN (SELECT "eventId" FROM "Participation" WHERE "personId" = ${personId}) ORDER BY id FOR UPDATE)`
+      AND id IN (SELECT "eventId" FROM "Participation" WHERE "personId" = ANY(${[...personIds]})) ORDER BY id FOR UPDATE)`
 
 async function restoreMemberships(tx: Tx, personId: string): Promise<void> {
   const death = await tx.death.findUnique({ where: { personId } })
@@ -52,7 +52,7 @@ export function reportDeath(tx: Tx, actor: Actor, personId: string, day: string 
 
 /** Enters a death, or corrects its day, and ends the person's memberships with it. Callers check the right. */
 export async function writeDeath(tx: Tx, actor: Actor, { personId, name }: Named, day: string): Promise<void> {
-  await raiseDrafts(tx, personId)
+  await raiseDrafts(tx, [personId])
   await restoreMemberships(tx, personId)
   const members = await tx.bodyMember.findMany({
     where: { personId, OR: [{ untilDay: null }, { untilDay: { gt: day } }] },
@@ -68,7 +68,7 @@ export async function writeDeath(tx: Tx, actor: Actor, { personId, name }: Named
 
 /** Takes back a death that was entered by mistake. Callers check the right. */
 export async function removeDeath(tx: Tx, actor: Actor, { personId, name }: Named): Promise<void> {
-  await raiseDrafts(tx, personId)
+  await raiseDrafts(tx, [personId])
   await restoreMemberships(tx, personId)
   await tx.death.deleteMany({ where: { personId } })
   reportDeath(tx, actor, personId, null)

@@ -134,7 +134,7 @@ export async function changeMember(
   const after = { ...member, ...change }
   const checked = await checkTime(tx, body.id, [member.personId], after, member.id)
   if (!checked.ok) return checked
-  if (after.untilDay !== member.untilDay) await raiseDrafts(tx, member.personId)
+  if (after.untilDay !== member.untilDay) await raiseDrafts(tx, [member.personId])
   const { untilDay } = after
   if (untilDay !== null && (member.untilDay === null || untilDay < member.untilDay))
     await askAboutLeaving(tx, actor, body.id, { ...member, untilDay })

@@ -1,5 +1,5 @@
 import { OFFICE_ID } from "@/lib/core/events/schema"
-import { openOffice } from "@/lib/core/events/store/office"
+import { ensureOffice } from "@/lib/core/events/store/office"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { enlistPersons } from "./enlist"
@@ -9,7 +9,7 @@ import { enlistPersons } from "./enlist"
  * guests, and see nothing of its duty. Whoever has a place keeps it as it is. Returns the places by person.
  */
 export async function placesInOffice(tx: Tx, personIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
-  if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
+  await ensureOffice(tx)
   const people = personIds.map((personId) => ({ personId, category: "INVITED" as const }))
   const enlisted = await enlistPersons(tx, THE_PROGRAM, { eventId: OFFICE_ID, people })
   if (!enlisted.ok) throw new Error(`The office's list refused: ${enlisted.refusal.code}`)

@@ -1,17 +1,21 @@
+import type { Writing } from "@/lib/core/contracts/change"
 import { maySeeEvent } from "@/lib/core/events/policy"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { valuesIn } from "@/lib/core/undo-steps/rules/rows"
 import type { RowChange } from "@/lib/core/undo-steps/schema/rows"
-import type { RowSteps, Turning } from "@/lib/core/undo-steps/store/turn"
+import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
+import type { UserActor } from "@/lib/kernel/actor"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { mayOpenDirectory } from "../policy"
 import { bodiesOf } from "../queries/bodies"
+import { hasUnsoundMembership } from "../queries/unsound"
+import { raiseDrafts } from "./deaths"
 import { DIRECTORY_STEPS } from "./open"
 import { lockUnits } from "./unit-names"
 
 /** The bodies and persons of these rows that exist and are hidden from the actor. */
-async function hiddenIn({ tx, actor }: Turning, rows: readonly RowChange[]): Promise<string[]> {
+async function hiddenIn({ tx, actor }: Writing<UserActor>, rows: readonly RowChange[]): Promise<string[]> {
   const seen = new Set((await bodiesOf(actor, tx, true)).map(({ id }) => id))
   const bodyIds = [...valuesIn(rows, "Body", "id"), ...valuesIn(rows, "BodyMember", "bodyId")].filter(
     (id) => !seen.has(id),
@@ -27,20 +31,12 @@ async function hiddenIn({ tx, actor }: Turning, rows: readonly RowChange[]): Pro
   return [...bodies, ...persons].map(({ id }) => id).filter((id) => !seen.has(id))
 }
 
-/** Whether somebody is now a member twice on one day, or after their death, or belongs to a unit that has lost its name. */
-async function isUnsound(tx: Tx, rows: readonly RowChange[]): Promise<boolean> {
+/** Whether somebody belongs to a unit that has lost its name. */
+async function hasLostUnit(tx: Tx, rows: readonly RowChange[]): Promise<boolean> {
   const lostNames = rows.flatMap(({ table, was, becomes }) =>
     table === "Unit" && was && becomes && was.name !== becomes.name ? [String(was.name)] : [],
   )
-  const [found] = await tx.$queryRaw<{ unsound: boolean }[]>`
-    SELECT EXISTS (
-      SELECT FROM "BodyMember" member WHERE id = ANY(${valuesIn(rows, "BodyMember", "id")}) AND (
-        "untilDay" IS NULL AND EXISTS (SELECT FROM "Death" WHERE "personId" = member."personId")
-        OR EXISTS (SELECT FROM "BodyMember" other
-          WHERE other.id <> member.id AND other."bodyId" = member."bodyId" AND other."personId" = member."personId"
-            AND other."fromDay" <= coalesce(member."untilDay", '9') AND member."fromDay" <= coalesce(other."untilDay", '9')))
-    ) OR EXISTS (SELECT FROM "Person" WHERE unit = ANY(${lostNames})) AS unsound`
-  return found?.unsound === true
+  return (await tx.person.count({ where: { unit: { in: lostNames } } })) > 0
 }
 
 /** Steps name people and bodies that not everybody sees, so only administrators reach those of others. */
@@ -56,17 +52,14 @@ export const rowSteps: RowSteps = {
     if ((await hiddenIn(turning, made)).length > 0) return refuse({ code: "no_such_step" })
     const reversed = await reverse()
     if (!reversed.ok) return reversed
-    if (await isUnsound(tx, reversed.value)) return refuse({ code: "step_blocked" })
+    if ((await hasUnsoundMembership(tx, made)) || (await hasLostUnit(tx, reversed.value)))
+      return refuse({ code: "step_blocked" })
     const edited = { id: { in: valuesIn(made, "Body", "id") } }
     if ((await tx.veteranRoll.count({ where: { body: { ...edited, shared: true } } })) > 0)
       return refuse({ code: "roll_is_restricted" })
     // Events may have been added since the step.
     await tx.event.updateMany({ where: { shared: true, body: { ...edited, shared: false } }, data: { shared: false } })
-    const personId = { in: [...valuesIn(made, "Person", "id"), ...valuesIn(made, "BodyMember", "personId")] }
-    await tx.event.updateMany({
-      where: { archivedAt: null, participations: { some: { personId } } },
-      data: { draftRevision: { increment: 1 } },
-    })
+    await raiseDrafts(tx, [...valuesIn(made, "Person", "id"), ...valuesIn(made, "BodyMember", "personId")])
     return accept(null)
   },
 }

@@ -1,6 +1,6 @@
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { OFFICE_ID } from "../schema"
 
@@ -18,4 +18,9 @@ export async function openOffice(): Promise<string> {
   const { count } = await db().event.createMany({ data, skipDuplicates: true })
   if (count === 0) await db().event.update({ where: { id }, data: head })
   return id
+}
+
+/** Makes the container for a transaction that needs it. One that exists is left as it is, because the transaction may have locked it. */
+export async function ensureOffice(tx: Tx): Promise<void> {
+  if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
 }

@@ -1,13 +1,12 @@
 import { OFFICE_ID } from "@/lib/core/events/schema"
-import { openOffice } from "@/lib/core/events/store/office"
+import { ensureOffice } from "@/lib/core/events/store/office"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { keysOf } from "@/lib/platform/catalogue"
-import { clock } from "@/lib/platform/clock"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { changedColumns, netChanges, rowOf, touchedBy } from "../rules/rows"
 import { KEPT_ROWS_MB } from "../schema/removed"
-import { type NotedStep, OFFICE_STEP_DAYS, type RowChange, rowsFormat, type StepRules } from "../schema/rows"
+import { type NotedStep, type RowChange, rowsFormat, type StepRules } from "../schema/rows"
 import { keepNoSteps, keepsSteps, writeStep } from "./record"
 
 /** Their rows hold rooms or have been published, so only their own stores may change them. */
@@ -83,14 +82,6 @@ export async function takeRows(tx: Tx, rules: StepRules): Promise<Noted> {
   }
 }
 
-async function prepareOffice(tx: Tx): Promise<void> {
-  if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
-  const oldest = new Date(clock.now().getTime() - OFFICE_STEP_DAYS * 86_400_000)
-  await tx.step.deleteMany({
-    where: { eventId: OFFICE_ID, at: { lt: oldest }, data: { path: ["entries"], array_contains: [] } },
-  })
-}
-
 /**
  * Makes all that a user changes from here to the end of this `inTransaction` one step of the history: of the event, or without one of the
  * office. The step takes its words from the audit log. A transaction that changes nothing leaves none.
@@ -106,7 +97,7 @@ export async function keepStep(tx: Tx, actor: Actor, rules: KeepRules, eventId: 
     const named = entries.filter((entry) => entry.action === action)
     const [first] = named
     if (!first || (rows !== null && touched.length === 0)) return accept(null)
-    if (eventId === OFFICE_ID) await prepareOffice(tx)
+    if (eventId === OFFICE_ID) await ensureOffice(tx)
     const title = (await rules.hidesTitle?.(tx, first.subjectId)) ? "" : first.subjectTitle
     const subject = { kind: first.subjectKind, id: first.subjectId, title }
     await writeStep(tx, actor, {

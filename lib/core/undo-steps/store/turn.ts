@@ -1,4 +1,5 @@
-import type { EventHead, Membership } from "@/lib/core/events/schema"
+import type { Writing } from "@/lib/core/contracts/change"
+import type { Membership } from "@/lib/core/events/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import type { Zone } from "@/lib/kernel/zoned"
@@ -27,9 +28,6 @@ export type Turn = (tx: Tx, actor: UserActor, step: StoredStep, redo: boolean, z
 /** Holds rows that have come back to the rules that no constraint knows, and deletes those that break one. */
 export type AfterRestore = (tx: Tx, restored: RemovedRows) => Promise<void>
 
-/** The transaction in which a step of rows is turned. An event is locked; for the office, `event` is its container. */
-export type Turning = { readonly tx: Tx; readonly actor: UserActor; readonly event: EventHead; readonly now: Date }
-
 /** How the steps that a noun keeps with `keepStep` are taken back and made again. */
 export type RowSteps = {
   readonly rules: StepRules
@@ -40,9 +38,10 @@ export type RowSteps = {
   /**
    * Takes the noun's lock, calls `reverse` once, holds the result to the rules that no constraint knows, and tells those whom it concerns.
    * `reverse` returns what it has changed, and `made` are the changes that it takes back. A refusal rolls all back.
+   * The step's event is locked. In the office, `event` is its container and only the step is locked.
    */
   readonly turn: (
-    turning: Turning,
+    turning: Writing<UserActor>,
     reverse: Reverse,
     made: readonly RowChange[],
     origin: StepOrigin,

@@ -10,7 +10,7 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
-import { openOffice } from "@/lib/core/events/store/office"
+import { ensureOffice } from "@/lib/core/events/store/office"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
@@ -177,7 +177,7 @@ async function peopleGo(reporting: Reporting, { eventId, ids }: Places): Promise
 /** Rides, shifts and tasks outside any event are asked about in the office's own container, whose days are those of the absence. */
 async function timeAwayBegan(reporting: Reporting, { id, personId, from, to }: TimeAway): Promise<void> {
   const { tx } = reporting
-  if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
+  await ensureOffice(tx)
   const office = await writingIn(reporting, OFFICE_ID)
   if (!office) return
   const { zone } = office.event

@@ -1,4 +1,5 @@
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
+import type { Writing } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { type Addressees, collectAddressees } from "@/lib/core/notices/store/tell-people"
 import { laterEntry } from "@/lib/core/undo-steps/queries/later"
@@ -6,8 +7,9 @@ import { stepWords } from "@/lib/core/undo-steps/schema"
 import { type NotedStep, rowsFormat } from "@/lib/core/undo-steps/schema/rows"
 import { noteRows, takeRows } from "@/lib/core/undo-steps/store/keep-step"
 import { reverseRows } from "@/lib/core/undo-steps/store/reverse-rows"
-import type { Reverse, RowSteps, StoredStep, Turning } from "@/lib/core/undo-steps/store/turn"
+import type { Reverse, RowSteps, StoredStep } from "@/lib/core/undo-steps/store/turn"
 import type { Prisma } from "@/lib/generated/prisma/client"
+import type { UserActor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -20,7 +22,7 @@ const NAMED = 20
 
 /** The log gets each edit of the step again, the other way round for an undo. So a form that was open meanwhile notices it. */
 async function auditTurn(
-  { tx, actor }: Turning,
+  { tx, actor }: Writing<UserActor>,
   { entries, subject }: NotedStep,
   eventId: string | null,
   redo: boolean,
@@ -64,7 +66,7 @@ function askAbout(tx: Tx, { sent, toCall }: Addressees): void {
  * is asked first. Refusals: step_final, step_overtaken, changed_since, step_blocked, and those of the noun.
  */
 export async function turnRows(
-  turning: Turning,
+  turning: Writing<UserActor>,
   { rules, turn, of }: RowSteps,
   step: Omit<StoredStep, "removed"> & { byId: string; words: unknown },
   redo: boolean,

@@ -1,3 +1,4 @@
+import type { Writing } from "@/lib/core/contracts/change"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { lockDraft } from "@/lib/core/events/store/draft"
@@ -10,7 +11,7 @@ import { type RemovedRows, removedBy } from "@/lib/core/undo-steps/schema/remove
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { takeRemoved } from "@/lib/core/undo-steps/store/remove-rows"
 import { missingRows } from "@/lib/core/undo-steps/store/restore-rows"
-import type { RowSteps, StoredStep, Turning } from "@/lib/core/undo-steps/store/turn"
+import type { RowSteps, StoredStep } from "@/lib/core/undo-steps/store/turn"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
@@ -68,7 +69,7 @@ async function openStep(tx: Tx, actor: UserActor, eventId: string, id: bigint): 
 }
 
 async function turnPlan(
-  turning: Turning,
+  turning: Writing<UserActor>,
   area: PlanArea,
   step: Omit<StoredStep, "removed">,
   { redo, anyway }: UndoOrRedoInput,
