@@ -44,6 +44,8 @@ type Overwrite = { readonly title: string; readonly revision: number; readonly c
 /** What else a change does. Sent again with this `digest` as `agreed`, it is done. */
 export type Consequences = {
   readonly digest: string
+  /** What the user confirms. follows: the lines are done along with the change. remains: they say what it leaves as it is. */
+  readonly kind: "follows" | "remains" | "undo" | "redo"
   readonly parts: readonly { readonly title: Worded; readonly lines: readonly Worded[] }[]
 }
 

@@ -47,6 +47,10 @@ export async function asEdit<O extends object>(
 }
 
 const toAsk = new WeakMap<Tx, Consequences["parts"]>()
+const kinds = new WeakMap<Tx, Consequences["kind"]>()
+
+/** Whatever is asked in this transaction confirms an undo or a redo. */
+export const askAs = (tx: Tx, kind: "undo" | "redo"): void => void kinds.set(tx, kind)
 
 /** Parts with the same heading stand together, and a line is said once. */
 const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
@@ -59,13 +63,14 @@ const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
  * Holds a save up until its user has agreed to these consequences. They are asked once, when all of the transaction is known.
  * Programs, commands and phones are not asked.
  */
-export function askFirst(tx: Tx, parts: Consequences["parts"]): void {
+export function askFirst(tx: Tx, parts: Consequences["parts"], kind: "follows" | "remains" = "follows"): void {
   const edit = edits.getStore()
   if (!edit || parts.length === 0) return
+  if ((kinds.get(tx) ?? "remains") === "remains") kinds.set(tx, kind)
   const ask = async (): Promise<Outcome<null>> => {
     const all = merged(toAsk.get(tx) ?? [])
     const digest = fingerprint(JSON.stringify(all))
-    if (edit.agreed !== digest) throw new HeldUp({ consequences: { digest, parts: all } })
+    if (edit.agreed !== digest) throw new HeldUp({ consequences: { digest, kind: kinds.get(tx) ?? kind, parts: all } })
     return accept(null)
   }
   // It goes to the end of the line, because what else runs before the commit may have consequences too.

@@ -18,7 +18,9 @@ import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { mayHoldMeetings } from "@/lib/workflows/small-meetings/policy"
 import { firstSteps } from "@/lib/workflows/start/queries/office"
 import { todayFor } from "@/lib/workflows/today/queries/today"
+import { lastEventWithStep } from "@/lib/workflows/undo/queries/list"
 import { chooseAreasAction } from "../(settings)/rooms/settings/actions"
+import { StepButtons } from "../history/step-buttons"
 import { FirstStepsPanel } from "./_set-up/first-steps"
 import { EventsPanel, WeekStrip } from "./ahead-panels"
 import { LeadersPanel, MeetingsPanel } from "./day-panels"
@@ -38,11 +40,12 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   ])
   if (isOfficer(actor.role)) redirect(officerHome(actor))
   const now = clock.now()
-  const [found, items, steps, settings] = await Promise.all([
+  const [found, items, steps, settings, decidedIn] = await Promise.all([
     todayFor(actor, now, locale),
     waitingFor(actor, now, locale),
     firstSteps(actor, now),
     officeSettingsOf(),
+    lastEventWithStep(actor, "leave"),
   ])
   const { zone, events, isEmpty } = found
   const mayCreate = mayCreateEvent(actor)
@@ -67,6 +70,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
         lead={lead}
         actions={
           <>
+            {decidedIn ? <StepButtons area="leave" eventId={decidedIn} /> : null}
             <LinkButton href="/rooms/week-list">{t("weekList")}</LinkButton>
             {(mayCreate ? steps || !isEmpty : mayHoldMeetings(actor)) ? newMeeting : null}
           </>

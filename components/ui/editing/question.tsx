@@ -111,12 +111,12 @@ function ConsequencesDialog({
       open
       above
       onClose={() => answer("back")}
-      title={t("title")}
+      title={t(`title.${consequences.kind}`)}
       footer={
         <>
           <Button onClick={() => answer("back")}>{t("back")}</Button>
           <Button tone="primary" onClick={() => answer("goOn")}>
-            {t("goOn")}
+            {t(`goOn.${consequences.kind}`)}
           </Button>
         </>
       }

@@ -47,9 +47,9 @@ export async function openChannels(tx: Tx = db()): Promise<OpenChannels> {
 export async function routedPeople(tx: Tx, eventId: string, ids: readonly string[]) {
   const open = await openChannels(tx)
   const rows = await tx.$queryRaw<
-    { id: string; name: string; email: string; phone: string; channels: string[] | null }[]
+    { id: string; personId: string; name: string; email: string; phone: string; channels: string[] | null }[]
   >`
-    SELECT place.id, name, email, phone, channels FROM "Participation" place JOIN "Person" person ON person.id = "personId"
+    SELECT place.id, "personId", name, email, phone, channels FROM "Participation" place JOIN "Person" person ON person.id = "personId"
     LEFT JOIN "ChannelChoice" ON "participationId" = place.id WHERE "eventId" = ${eventId} AND place.id = ANY(${ids})
       AND NOT EXISTS (SELECT FROM "Death" death WHERE death."personId" = person.id) ORDER BY "listNumber", place.id`
   return {

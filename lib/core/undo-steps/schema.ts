@@ -9,7 +9,17 @@ export const PLAN_AREAS = ["meetings", "seating", "people", "tasks"] as const
 export type PlanArea = (typeof PLAN_AREAS)[number]
 
 /** The nouns whose steps are the rows that a transaction has changed (store/keep-step.ts). */
-export type RowArea = "directory" | "cars" | "car-accounts" | "veterans" | "lodging" | "buses" | "meals" | "follow-up"
+export type RowArea =
+  | "directory"
+  | "cars"
+  | "car-accounts"
+  | "veterans"
+  | "lodging"
+  | "buses"
+  | "meals"
+  | "follow-up"
+  | "leave"
+  | "bookings"
 
 /** What was done. Texts are messages `history.steps.<code>`. */
 const STEP_CODES = [

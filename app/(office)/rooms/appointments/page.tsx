@@ -11,6 +11,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { appointmentsFor } from "@/lib/schedule/bookings/queries/appointments"
 import { namedPerson } from "@/lib/schedule/bookings/queries/named-person"
+import { StepButtons } from "../../history/step-buttons"
 import { createAppointmentAction, removeAppointmentAction } from "../actions"
 
 export async function generateMetadata() {
@@ -39,7 +40,11 @@ export default async function AppointmentsPage({
   const first = day && /^\d{4}-\d{2}-\d{2}$/.test(day) ? day : dayOf(now, zone)
   return (
     <>
-      <PageHead title={t("tabs.appointments")} lead={t("appointments.lead")} />
+      <PageHead
+        title={t("tabs.appointments")}
+        lead={t("appointments.lead")}
+        actions={<StepButtons area="bookings" />}
+      />
       <div className="flex max-w-4xl flex-col gap-4">
         <Panel title={t("appointments.new")}>
           <AppointmentForm

@@ -37,5 +37,5 @@ export async function askAboutLeaving(
     ...(all > own.length ? [say((t) => t("leaving.others", { name, count: all - own.length }))] : []),
     say((t) => t("leaving.next")),
   ]
-  askFirst(tx, [{ title: say((t) => t("leaving.title")), lines }])
+  askFirst(tx, [{ title: say((t) => t("leaving.title")), lines }], "remains")
 }

@@ -48,7 +48,7 @@ type Telling = {
   readonly letterId?: string
 }
 
-/** Names by participation id: of those who get a message, and of those whom no channel reaches. */
+/** Names by the id of the person: of those who get a message, and of those whom no channel reaches. */
 export type Addressees = Readonly<Record<"sent" | "toCall", Map<string, string>>>
 const listeners = new WeakMap<Tx, Addressees>()
 
@@ -57,6 +57,15 @@ export function collectAddressees(tx: Tx): Addressees {
   const addressees = { sent: new Map(), toCall: new Map() }
   listeners.set(tx, addressees)
   return addressees
+}
+
+/** Puts each of these people among those who get a message, or among those who have to be called. */
+export function addAddressees(
+  addressees: Addressees,
+  { open, people }: Awaited<ReturnType<typeof routedPeople>>,
+): void {
+  for (const { personId, name, route } of people)
+    addressees[hasOpenChannel(open, route) ? "sent" : "toCall"].set(personId, name)
 }
 
 /** When a round to so many people begins. An urgent one does not wait. */
@@ -155,8 +164,8 @@ export async function tellPeople(
     )
   }
   const toCall = people.filter(({ route }) => !hasOpenChannel(open, route))
-  for (const person of people)
-    listeners.get(tx)?.[toCall.includes(person) ? "toCall" : "sent"].set(person.id, person.name)
+  const listener = listeners.get(tx)
+  if (listener) addAddressees(listener, { open, people })
   return {
     reached: reached.length,
     mails: await inChunks(reached, messageTo, (some) => enqueue(tx, some, now)),

@@ -51,5 +51,5 @@ export async function askAboutRegrouping(
         return t(`regrouped.${what}`, { names: count > NAMED ? t("regrouped.many", { names, count }) : names })
       }),
     )
-  if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("regrouped.title")), lines }])
+  if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("regrouped.title")), lines }], "remains")
 }

@@ -16,13 +16,13 @@ type Overtaken = {
   readonly subject: readonly string[]
 }
 
-const timeWords = (at: Date, zone: Zone): string =>
+export const timeWords = (at: Date, zone: Zone): string =>
   dayOf(at, zone) === dayOf(clock.now(), zone) ? timeOf(at, zone) : stampOf(at, zone)
 
 type Step = { id: bigint; eventId: string; touched: readonly string[] }
 
 /** What a step is about: its title, else its people, else what it did. */
-export async function subjectOf(step: { id: bigint; at: Date; words: unknown }, tx: Tx): Promise<string[]> {
+async function subjectOf(step: { id: bigint; at: Date; words: unknown }, tx: Tx): Promise<string[]> {
   const [{ title = "", who = [], act } = {}] = await headsOf([step], tx)
   if (title !== "") return [title]
   return act ? [textIn(act, DEFAULT_LOCALE)] : who

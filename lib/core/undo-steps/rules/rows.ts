@@ -40,7 +40,7 @@ export function changedColumns(change: RowChange, { spared }: Pick<StepRules, "s
 }
 
 /** The rows and the parts of rows that changes have touched, as `needsOf` reads them. */
-export const touchedBy = (changes: readonly RowChange[], keyOf: KeyOf, rules: StepRules): string[] =>
+export const touchedBy = (changes: readonly RowChange[], keyOf: KeyOf, rules: Pick<StepRules, "spared">): string[] =>
   changes.flatMap((change) => {
     const name = nameOf(change.table, rowOf(change), keyOf)
     const columns = changedColumns(change, rules)
@@ -54,5 +54,16 @@ export const valuesIn = (changes: readonly RowChange[], table: string, column: s
     changes
       .flatMap((change) => (change.table === table ? [change.was?.[column], change.becomes?.[column]] : []))
       .filter((value) => typeof value === "string"),
+  ),
+]
+
+/** The ids of these rows and of the records that they refer to, apart from their event. */
+export const idsIn = (rows: readonly KeptRow[]): string[] => [
+  ...new Set(
+    rows
+      .flatMap((row) => Object.entries(row))
+      .filter(([column]) => /^id$|Id$/.test(column) && column !== "eventId")
+      .map(([, value]) => value)
+      .filter((value): value is string => typeof value === "string" && value !== ""),
   ),
 ]

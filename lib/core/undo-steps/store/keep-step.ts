@@ -4,7 +4,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept } from "@/lib/kernel/outcome"
 import { keysOf } from "@/lib/platform/catalogue"
 import { beforeCommit, type Tx } from "@/lib/platform/db"
-import { changedColumns, netChanges, rowOf, touchedBy } from "../rules/rows"
+import { changedColumns, type KeyOf, netChanges, rowOf, touchedBy } from "../rules/rows"
 import { KEPT_ROWS_MB } from "../schema/removed"
 import { type NotedStep, type RowChange, rowsFormat, type StepRules } from "../schema/rows"
 import { keepNoSteps, keepsSteps, writeStep } from "./record"
@@ -28,22 +28,52 @@ export type KeepRules = StepRules & { readonly hidesTitle?: (tx: Tx, subjectId: 
 type Entry = { id: number; action: string; subjectKind: string; subjectId: string; subjectTitle: string }
 type Noted = Pick<NotedStep, "rows"> & { readonly touched: string[]; readonly entries: Entry[] }
 
+const setNoting = (tx: Tx, isOn: boolean): Promise<number> =>
+  tx.$executeRaw`SELECT set_config('huiwu.noting', ${isOn ? "on" : "off"}, true)`
+
+async function isNoting(tx: Tx): Promise<boolean> {
+  const [state] = await tx.$queryRaw<
+    { noting: string | null }[]
+  >`SELECT current_setting('huiwu.noting', true) AS noting`
+  return state?.noting === "on"
+}
+
 /** From now on the database notes each row that this transaction changes, and its changes leave no steps of their own. */
 export async function noteRows(tx: Tx): Promise<void> {
   keepNoSteps(tx)
-  await tx.$executeRaw`SELECT set_config('huiwu.noting', 'on', true)`
+  await setNoting(tx, true)
 }
 
 /** Keeps what `work` changes out of the step, because the noun works it out again after a turn. */
 export async function unnoted<T>(tx: Tx, work: () => Promise<T>): Promise<T> {
-  const [state] = await tx.$queryRaw<
-    { noting: string | null }[]
-  >`SELECT current_setting('huiwu.noting', true) AS noting`
-  if (state?.noting !== "on") return work()
-  await tx.$executeRaw`SELECT set_config('huiwu.noting', 'off', true)`
+  if (!(await isNoting(tx))) return work()
+  await setNoting(tx, false)
   const result = await work()
-  await noteRows(tx)
+  await setNoting(tx, true)
   return result
+}
+
+async function keysIn(tx: Tx, changes: readonly RowChange[]): Promise<KeyOf> {
+  const keys = await keysOf(
+    tx,
+    changes.map(({ table }) => table),
+  )
+  return (table) => keys.get(table) ?? []
+}
+
+/** The same for work that is taken back in a way of its own. It also returns what that has touched, so that it can be named as a later change. */
+export async function notedApart<T>(tx: Tx, work: () => Promise<T>): Promise<{ result: T; touched: string[] }> {
+  const wasNoting = await isNoting(tx)
+  const [last] = await tx.$queryRaw<{ id: bigint }[]>`
+    SELECT coalesce(max(id), 0) AS id FROM "RowChange" WHERE "transactionId" = txid_current()`
+  await setNoting(tx, true)
+  const result = await work()
+  await setNoting(tx, wasNoting)
+  const noted = await tx.$queryRaw<RowChange[]>`
+    WITH noted AS (DELETE FROM "RowChange" WHERE "transactionId" = txid_current() AND id > ${last?.id} RETURNING *)
+    SELECT "tableName" AS "table", was, becomes FROM noted WHERE "tableName" <> 'AuditEntry' ORDER BY id`
+  const keyOf = await keysIn(tx, noted)
+  return { result, touched: touchedBy(netChanges(noted, keyOf), keyOf, {}).slice(0, MOST_TOUCHED) }
 }
 
 /** What only follows from the step: a place on the office's list for a message, or a hold that a trigger keeps. */
@@ -55,7 +85,7 @@ function isBeside(change: RowChange): boolean {
 
 /** Ends `noteRows`, and returns what has changed since. */
 export async function takeRows(tx: Tx, rules: StepRules): Promise<Noted> {
-  await tx.$executeRaw`SELECT set_config('huiwu.noting', 'off', true)`
+  await setNoting(tx, false)
   const noted = await tx.$queryRaw<(RowChange & { fits: boolean })[]>`
     WITH noted AS (DELETE FROM "RowChange" WHERE "transactionId" = txid_current() RETURNING *),
       size AS (SELECT sum(octet_length(concat(was, becomes))) <= ${KEPT_ROWS_MB * 2 ** 20}::bigint AS fits FROM noted)
@@ -66,11 +96,7 @@ export async function takeRows(tx: Tx, rules: StepRules): Promise<Noted> {
     ({ table }) => table !== "AuditEntry" && !rules.except?.includes(table) && (rules.only?.includes(table) ?? true),
   )
   if (noted[0]?.fits === false) return { rows: null, touched: [], entries }
-  const keys = await keysOf(
-    tx,
-    own.map(({ table }) => table),
-  )
-  const keyOf = (table: string): readonly string[] => keys.get(table) ?? []
+  const keyOf = await keysIn(tx, own)
   const rows = netChanges(own, keyOf).filter((change) => !isBeside(change))
   const isFinal = rows.some(
     (change) => NEVER_REVERSED.includes(change.table) && changedColumns(change, rules).length > 0,

@@ -2,6 +2,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { type Catalogue, catalogueOf, quotedNames } from "@/lib/platform/catalogue"
 import type { Tx } from "@/lib/platform/db"
 import { COUNTERS, changedColumns, rowOf } from "../rules/rows"
+import type { KeptRow } from "../schema/removed"
 import type { RowChange, StepRules } from "../schema/rows"
 import { attempt, hasTarget, keptRows, type Part, partOf, sameRow } from "./kept-rows"
 
@@ -26,15 +27,17 @@ function batchesOf(catalogue: Catalogue, changes: readonly RowChange[], rules: S
   })
 }
 
-/** Locks the rows, and tells whether they are as the step left them. */
-async function isUntouched(tx: Tx, { way, written, left }: Batch): Promise<boolean> {
-  if (way === "insert" || written.length === 0) return true
-  const found = await tx.$queryRawUnsafe<unknown[]>(
-    `SELECT 1 FROM ${keptRows(left)} JOIN "${left.table.name}" stored ON ${sameRow(left)}
+/** Locks the rows, and returns those that are no longer as the step left them. */
+async function changedIn(tx: Tx, { way, written, left }: Batch): Promise<KeptRow[]> {
+  if (way === "insert" || written.length === 0) return []
+  const found = await tx.$queryRawUnsafe<{ place: bigint }[]>(
+    `SELECT kept.ordinality AS place FROM jsonb_populate_recordset(NULL::"${left.table.name}", $1::jsonb) WITH ORDINALITY kept
+    JOIN "${left.table.name}" stored ON ${sameRow(left)}
     WHERE ROW(${quotedNames(written, "stored")}) IS NOT DISTINCT FROM ROW(${quotedNames(written, "kept")}) FOR UPDATE OF stored`,
     JSON.stringify(left.rows),
   )
-  return found.length === left.rows.length
+  const untouched = new Set(found.map(({ place }) => Number(place) - 1))
+  return left.rows.filter((_, index) => !untouched.has(index))
 }
 
 /** A row is deleted only when nothing refers to it, and inserted only when all that it refers to is there. */
@@ -87,17 +90,20 @@ async function writeAll(tx: Tx, catalogue: Catalogue, batches: readonly Batch[])
 }
 
 /**
- * Takes changes of rows back. changed: a row is no longer as they left it. blocked: a row that would go is in use, or the database refuses
+ * Takes changes of rows back. changed: these rows are no longer as they left them. blocked: a row that would go is in use, or the database refuses
  * one that would come back. After either the caller rolls back.
  */
 export async function reverseRows(
   tx: Tx,
   changes: readonly RowChange[],
   rules: StepRules,
-): Promise<"done" | "changed" | "blocked"> {
+): Promise<"done" | { changed: KeptRow[] } | "blocked"> {
   const catalogue = await catalogueOf(tx)
   const batches = batchesOf(catalogue, changes, rules)
-  for (const batch of batches) if (!(await isUntouched(tx, batch))) return "changed"
+  for (const batch of batches) {
+    const changed = await changedIn(tx, batch)
+    if (changed.length > 0) return { changed }
+  }
   const stuck = await writeAll(tx, catalogue, batches)
   if (stuck.length === 0) return "done"
   // Rows that take each other's unique values go through only one by one.

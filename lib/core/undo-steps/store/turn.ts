@@ -49,7 +49,12 @@ export type RowSteps = {
 }
 /** Takes the step's changes back, or those that the noun gives in their place. */
 export type Reverse = (changes?: readonly RowChange[]) => Promise<Outcome<RowChange[]>>
-/** Who made a step, the action that names it, and the ids of its entries in the audit log. */
-export type StepOrigin = { readonly byId: string; readonly action: string; readonly entries: readonly number[] }
+/** Who made a step and when, the action that names it, and the ids of its entries in the audit log. */
+export type StepOrigin = {
+  readonly byId: string
+  readonly at: Date
+  readonly action: string
+  readonly entries: readonly number[]
+}
 /** shown: they see everybody's steps, and turn their own. */
 export type Reach = "all" | "shown" | "own" | "none"

@@ -2,6 +2,8 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { ABSENT } from "@/lib/core/holds/schema"
 import { timeWords } from "@/lib/core/meetings/rules/summary"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
+import { keepStep, unnoted } from "@/lib/core/undo-steps/store/keep-step"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -14,6 +16,8 @@ import type { AppointmentFields, BookingRefusal } from "../schema"
 import { beginTimeAway, endTimeAway } from "./time-away"
 
 type AppointmentRefusal = BookingRefusal | { readonly code: "no_such_venue" }
+
+export const APPOINTMENT_STEPS: StepRules = { area: "bookings", namedBy: ["appointment"], only: ["Occupancy"] }
 
 /**
  * Adds an appointment (另有安排) of a person, which counts in every event. It is never refused
@@ -33,6 +37,7 @@ export const createAppointment = (
     if (!slot.ok) return slot
     if (input.venueId !== null && !(await tx.venue.findUnique({ where: { id: input.venueId } })))
       return refuse({ code: "no_such_venue" })
+    await keepStep(tx, actor, APPOINTMENT_STEPS)
     const id = newId()
     const { from, to } = slot.value
     const { title, note, venueId, confidential, absent } = input
@@ -66,7 +71,7 @@ export const createAppointment = (
     })
     if (absent) {
       const away = { id, personId: input.personId, from: fromMinutes(from), to: fromMinutes(to) }
-      await beginTimeAway({ tx, actor, now: clock.now() }, away, input)
+      await unnoted(tx, () => beginTimeAway({ tx, actor, now: clock.now() }, away, input))
     }
     return accept({ id })
   })
@@ -77,6 +82,7 @@ export const removeAppointment = (actor: Actor, input: { holdId: string }): Prom
     const found = await tx.occupancy.findFirst({ where: { id: input.holdId, cause: "APPOINTMENT" } })
     if (!found || !(await mayKeepCalendarOf(actor, found.subjectId, tx))) return refuse({ code: "no_such_hold" })
     const person = await tx.person.findUnique({ where: { id: found.subjectId }, select: { name: true } })
+    await keepStep(tx, actor, APPOINTMENT_STEPS)
     const { count } = await tx.occupancy.deleteMany({ where: { id: found.id } })
     if (count === 0) return refuse({ code: "no_such_hold" })
     const { zone } = await officeSettingsOf(tx)
@@ -89,6 +95,6 @@ export const removeAppointment = (actor: Actor, input: { holdId: string }): Prom
       },
     })
     if (found.role === ABSENT)
-      await endTimeAway({ tx, actor, now: clock.now() }, { ...found, personId: found.subjectId })
+      await unnoted(tx, () => endTimeAway({ tx, actor, now: clock.now() }, { ...found, personId: found.subjectId }))
     return accept(null)
   })

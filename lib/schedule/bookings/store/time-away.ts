@@ -4,9 +4,11 @@ import { isSmallMeeting, OFFICE_ID } from "@/lib/core/events/schema"
 import { decidePresenceIn } from "@/lib/core/leave/store/decide"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { checkNoneClosed } from "@/lib/core/presence/queries/closed-since"
 import { answerFields } from "@/lib/core/presence/schema"
 import { endPresence, lockPresence, sayPresence } from "@/lib/core/presence/store/say"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
@@ -31,14 +33,34 @@ async function placesDuring(tx: Tx, { personId, from, to }: TimeAway): Promise<{
   )
 }
 
+/** Leave for a span that is over corrects the meetings in it, so no undo begins or ends it once one of them has closed after `since`. */
+export async function checkClosedDuring({ tx, now }: Reporting, away: TimeAway, since: Date): Promise<Outcome<null>> {
+  if (away.to > now) return accept(null)
+  const eventIds = (await placesDuring(tx, away)).map(({ eventId }) => eventId)
+  return checkNoneClosed(tx, eventIds, { meetingId: null, from: away.from, to: away.to }, since)
+}
+
+/** Who had approved the person's last leave for exactly this time. Undefined when it was not approved. */
+async function formerApprover(tx: Tx, participationId: string, { from, to }: TimeAway): Promise<string | undefined> {
+  const last = await tx.presence.findFirst({
+    where: { participationId, from, to, endedAt: { not: null } },
+    orderBy: { id: "desc" },
+  })
+  return last?.decision === "APPROVED" ? (last.decidedByName ?? "") : undefined
+}
+
 /**
  * Enters an absence from the office as leave from each event of that time. The rules for leave hold: where they do not let the user
- * approve it, it waits for whoever decides.
+ * approve it, it waits for whoever decides. Without `approvedBy` an undo brings the absence back, and only what was approved is so again.
  */
 export async function beginTimeAway(
   reporting: Reporting,
   away: TimeAway,
-  { title, confidential, approvedBy }: AppointmentFields,
+  {
+    title,
+    confidential,
+    approvedBy,
+  }: Pick<AppointmentFields, "title" | "confidential"> & { readonly approvedBy?: string },
 ): Promise<void> {
   const { tx, actor, now } = reporting
   const reason = confidential ? wordsFor(DEFAULT_LOCALE, "bookings")("tabs.appointments") : title
@@ -53,9 +75,11 @@ export async function beginTimeAway(
     if (!person || standing > 0) continue
     const asked = await sayPresence(tx, actor, person, { about, fields, seenVersion: null }, now)
     if (!asked.ok) continue
-    const approval = { decision: "APPROVED", note: "", decidedBy: approvedBy } as const
-    const decided = await decidePresenceIn(tx, actor, asked.value.presenceId, approval, now)
-    counts[decided.ok ? "approved" : "waiting"] += 1
+    const decidedBy = approvedBy ?? (await formerApprover(tx, id, away))
+    const approval = { decision: "APPROVED", note: "", decidedBy } as const
+    const isApproved =
+      decidedBy !== undefined && (await decidePresenceIn(tx, actor, asked.value.presenceId, approval, now)).ok
+    counts[isApproved ? "approved" : "waiting"] += 1
   }
   const lines = (["approved", "waiting"] as const)
     .filter((state) => counts[state] > 0)

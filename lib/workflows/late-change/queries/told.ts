@@ -1,8 +1,8 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import { hasOpenChannel } from "@/lib/core/channels/rules"
-import { db } from "@/lib/platform/db"
+import { db, type Tx } from "@/lib/platform/db"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
-import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { toldByLateChanges } from "@/lib/workflows/publishing/queries/late-told"
@@ -86,4 +86,17 @@ export async function toldLine(happened: WhatHappened, worked: WorkedOut): Promi
       Number(mailsNewcomer && hasAddress),
     mailsNewcomer: mailsNewcomer && !hasAddress,
   }
+}
+
+/** The ids of those whom a proposed version will tell. Nobody, once it is published. Callers check permissions. */
+export async function toldByVersion(tx: Tx, eventId: string, versionId: string): Promise<string[]> {
+  const version = await tx.planVersion.findFirst({
+    where: { id: versionId, status: "PROPOSED" },
+    select: { lateChangeIds: true },
+  })
+  const plan = version && (await frozenPlan(tx, eventId, versionId))
+  const published = plan && (await latestPublished(tx, eventId))
+  if (!version || !plan || !published) return []
+  const remarks = await toldByLateChanges(tx, version.lateChangeIds)
+  return [...new Set([...diffSnapshots(published.snapshot, plan).keys(), ...remarks.keys()])]
 }

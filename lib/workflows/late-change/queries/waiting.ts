@@ -5,7 +5,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 
-/** Absences that a late change has carried out, of people who have since said that they come. Its undo gives their seats and roles back. */
+/** Absences that a late change has carried out, of people who have no approved leave any more. Its undo gives their seats and roles back. */
 export const waiting: Waiting = async ({ actor, now, locale, events }) => {
   const eventIds = idsWhere(
     events,
@@ -16,7 +16,7 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
     SELECT change.id, change."eventId", change."subjectName" AS name
     FROM "LateChange" change
       JOIN "Presence" absence ON absence.id = COALESCE(change.record->>'presenceId', change.record->>'standingLeaveId')
-    WHERE change."eventId" = ANY(${eventIds}) AND change."undoneAt" IS NULL AND absence."endedAt" IS NOT NULL AND NOT EXISTS (
+    WHERE change."eventId" = ANY(${eventIds}) AND change."undoneAt" IS NULL AND NOT EXISTS (
       SELECT FROM "Presence" WHERE "participationId" = absence."participationId" AND "endedAt" IS NULL AND decision = 'APPROVED')
     ORDER BY change.at, change.id`
   const t = wordsFor(locale, "lateChange.comesAfterAll")

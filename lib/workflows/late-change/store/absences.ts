@@ -17,6 +17,7 @@ import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
 import { type PresenceScope, scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { supposeAway } from "@/lib/core/presence/store/say"
+import { notedApart } from "@/lib/core/undo-steps/store/keep-step"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -78,8 +79,10 @@ async function announce({ tx, actor }: Reporting, writing: Writing, { parts, tol
 }
 
 async function follow(writing: Writing, absent: Absent, place: KeptPlace, among?: readonly string[]): Promise<Done> {
-  const done = await carryOut(writing, await answersToAbsence(writing, absent, among))
-  await keepAnswers(writing, place, absent.person, done.kept)
+  const answers = await answersToAbsence(writing, absent, among)
+  if (answers.length === 0) return { parts: [], told: [] }
+  const { result: done, touched } = await notedApart(writing.tx, () => carryOut(writing, answers))
+  await keepAnswers(writing, place, absent.person, done.kept, touched)
   return done
 }
 

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import type { Named, Told, Writing } from "@/lib/core/contracts/change"
+import { OFFICE_ID } from "@/lib/core/events/schema"
 import { actorId } from "@/lib/kernel/actor"
 import { attempt, type CarriedOut, leftUndone } from "@/lib/workflows/publishing/store/carry-out"
 import { RESPONDERS } from "../queries/answers"
@@ -18,11 +19,17 @@ const keptAnswers = z.object({
 
 const markOf = ({ area, key }: KeptPlace): string => `${area} ${key}`
 
+/** The words of the audit log for the change that the answers have followed. */
+const actionOf = ({ area }: KeptPlace, eventId: string): string =>
+  area === "removal" ? "change.gone" : eventId === OFFICE_ID ? "appointment.create" : "presence.decide"
+
+/** `touched`: the rows that the answers have changed. By them the undo of an earlier step finds what is in its way. */
 export async function keepAnswers(
   { tx, actor, event, now }: Writing,
   place: KeptPlace,
   { id, name }: Named,
   kept: CarriedOut["kept"],
+  touched: readonly string[],
 ): Promise<void> {
   const answers = Object.entries(kept).map(([by, value]) => ({ by, kept: value ?? null }))
   if (answers.length === 0) return
@@ -33,8 +40,8 @@ export async function keepAnswers(
       at: now,
       byId: actorId(actor),
       byName: actor.name,
-      words: { code: "other" },
-      touched: [markOf(place)],
+      words: { code: "other", action: actionOf(place, event.id), title: name },
+      touched: [markOf(place), ...touched],
       data: keptAnswers.parse(JSON.parse(JSON.stringify({ subject: { id, name }, answers }))),
     },
     select: { id: true },

@@ -1,5 +1,9 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { routedPeople } from "@/lib/core/channels/queries"
+import { wordsOf } from "@/lib/core/contracts/words"
 import { closedOf } from "@/lib/core/events/queries/closed"
+import { askAboutAddressees } from "@/lib/core/notices/store/ask-addressees"
+import { type Addressees, addAddressees, collectAddressees } from "@/lib/core/notices/store/tell-people"
 import { patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { removeParticipants } from "@/lib/core/people/store/remove"
@@ -8,11 +12,15 @@ import type { Actor, UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
+import { askAs, askFirst } from "@/lib/platform/editing"
 import { moveSeats } from "@/lib/seating/store/move"
+import { toldByVersion } from "../queries/told"
 import { type ChangeRecord, recordFormat } from "../schema/record"
 import { undoAnswers } from "./answers"
 import { changeTransaction, proposeChanges } from "./propose"
 import { movePlacesBack } from "./undo-places"
+
+const say = wordsOf("lateChange")
 
 type Undone = { eventId: string; versionId: string | null }
 
@@ -20,6 +28,7 @@ type Undone = { eventId: string; versionId: string | null }
  * Takes a late change back: everybody sits and comes as before, and each noun takes back its answer.
  * Refuses when somebody has been seated elsewhere
  * since, so that nobody's later work is lost. What was published already is proposed anew without the change.
+ * The user is asked first, and sees who is told.
  */
 export async function undoChange(
   actor: UserActor,
@@ -31,6 +40,9 @@ export async function undoChange(
     const change = await tx.lateChange.findFirst({ where: { id: changeId, eventId } })
     if (!change) return refuse({ code: "no_such_change" })
     if (change.undoneAt) return refuse({ code: "undone_already" })
+    const atOnce = collectAddressees(tx)
+    askAs(tx, "undo")
+    askFirst(tx, [{ title: say((t) => t("record.undo")), lines: [say((t) => t("record.undoAsk"))] }])
     const record = recordFormat.open(change.record)
     const open = await withoutClosedPlans(tx, eventId, record)
     const published =
@@ -57,7 +69,14 @@ export async function undoChange(
     })
     const before = { ...opened, blockers: [...opened.blockers, ...record.hadBlockers] }
     const proposed = await proposeChanges(tx, actor, before, { changeId, goesOut: published, note: "", locale }, now)
-    return proposed.ok ? accept({ eventId, versionId: proposed.value }) : proposed
+    if (!proposed.ok) return proposed
+    const versionId = proposed.value
+    // Otherwise the version only carries other changes that were waiting.
+    const ids = published && versionId ? await toldByVersion(tx, eventId, versionId) : []
+    const withVersion: Addressees = { sent: new Map(), toCall: new Map() }
+    addAddressees(withVersion, await routedPeople(tx, eventId, ids))
+    askAboutAddressees(tx, atOnce, withVersion)
+    return accept({ eventId, versionId })
   })
 }
 

@@ -129,3 +129,11 @@ export async function rowStepsFor(actor: UserActor, area: RowArea, eventId: stri
   const reach = access && (await ROW_STEPS[area]?.reach(actor, access.membership, db()))
   return reach && reach !== "none" ? undoableFor(actor, { eventId, area }) : null
 }
+
+/** For a page that spans events: the event in which the actor has last made or undone a step of this area. */
+export async function lastEventWithStep(actor: UserActor, area: RowArea): Promise<string | null> {
+  const [last] = await db().$queryRaw<{ eventId: string }[]>`
+    SELECT "eventId" FROM "Step" WHERE area = ${area} AND "byId" = ${actor.id}
+    ORDER BY coalesce("undoneAt", at) DESC, id DESC LIMIT 1`
+  return last?.eventId ?? null
+}

@@ -1,24 +1,20 @@
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
-import { wordsOf } from "@/lib/core/contracts/words"
-import { type Addressees, collectAddressees } from "@/lib/core/notices/store/tell-people"
-import { laterEntry } from "@/lib/core/undo-steps/queries/later"
+import { askAboutAddressees } from "@/lib/core/notices/store/ask-addressees"
+import { collectAddressees } from "@/lib/core/notices/store/tell-people"
+import { rowOf } from "@/lib/core/undo-steps/rules/rows"
 import { stepWords } from "@/lib/core/undo-steps/schema"
+import type { KeptRow } from "@/lib/core/undo-steps/schema/removed"
 import { type NotedStep, rowsFormat } from "@/lib/core/undo-steps/schema/rows"
 import { noteRows, takeRows } from "@/lib/core/undo-steps/store/keep-step"
 import { reverseRows } from "@/lib/core/undo-steps/store/reverse-rows"
-import type { Reverse, RowSteps, StoredStep } from "@/lib/core/undo-steps/store/turn"
-import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Reverse, RowSteps } from "@/lib/core/undo-steps/store/turn"
+import type { Prisma, Step } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
-import { listed } from "@/lib/kernel/listed"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { Tx } from "@/lib/platform/db"
-import { askFirst } from "@/lib/platform/editing"
-
-const say = wordsOf("undo")
-
-/** Of those who get a message, so many are named. Those who have to be called are all named. */
-const NAMED = 20
+import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
+import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
+import { attempt } from "@/lib/workflows/publishing/store/carry-out"
+import { type Asking, type Blocker, entryAbout, isInTheWay, stepFoundByTrial, touchingStep } from "./blocker"
 
 /** The log gets each edit of the step again, the other way round for an undo. So a form that was open meanwhile notices it. */
 async function auditTurn(
@@ -41,24 +37,37 @@ async function auditTurn(
   await (edits.length > 0 ? writeAudits(tx, actor, edits) : writeAudit(tx, actor, { action, eventId, subject }))
 }
 
-function askAbout(tx: Tx, { sent, toCall }: Addressees): void {
-  const lines = [
-    ...(sent.size > 0
-      ? [
-          say((t, locale) =>
-            t("tell.sent", {
-              names: listed([...sent.values()].sort().slice(0, NAMED), locale),
-              count: sent.size,
-              more: String(sent.size > NAMED),
-            }),
-          ),
-        ]
-      : []),
-    ...(toCall.size > 0
-      ? [say((t, locale) => t("tell.toCall", { names: listed([...toCall.values()].sort(), locale) }))]
-      : []),
-  ]
-  if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("tell.title")), lines }])
+/** Has the step's noun turn it. `changed` gets the rows that are no longer as the step left them. */
+async function turnByNoun(turning: Writing<UserActor>, step: Step, changed: KeptRow[] = []): Promise<Outcome<unknown>> {
+  const { rows, subject, entries } = rowsFormat.open(step.data)
+  const rowSteps = ROW_STEPS[step.area]
+  if (!rows || !rowSteps) return refuse({ code: "step_final" })
+  const reverse: Reverse = async (changes = rows) => {
+    const result = await reverseRows(turning.tx, changes, rowSteps.rules)
+    if (result === "done")
+      return accept(changes.map(({ table, was, becomes }) => ({ table, was: becomes, becomes: was })))
+    if (result === "blocked") return refuse({ code: "step_blocked" })
+    changed.push(...result.changed)
+    return refuse({ code: "changed_since", ...subject })
+  }
+  const origin = { byId: step.byId, at: step.at, action: stepWords.parse(step.words).action, entries }
+  return rowSteps.turn(turning, reverse, rows, origin)
+}
+
+/** Adds to a refusal which change is in the way, where that can be found. */
+async function withBlocker(
+  asking: Asking,
+  { rules }: RowSteps,
+  step: Step,
+  refusal: Refusal,
+  changed: readonly KeptRow[],
+): Promise<Refusal> {
+  const byStep = async (): Promise<Blocker | null> =>
+    (await touchingStep(asking, step, "all")) ?? stepFoundByTrial(asking, step, (other) => turnByNoun(asking, other))
+  if (refusal.code === "step_blocked") return { ...refusal, what: "other", ...(await byStep()) }
+  const rows = changed.length > 0 ? changed : (rowsFormat.open(step.data).rows ?? []).map(rowOf)
+  const blocker = (await byStep()) ?? (await entryAbout(asking, step, rows, rules))
+  return blocker ? { code: "step_overtaken", ...blocker } : refusal
 }
 
 /**
@@ -66,30 +75,26 @@ function askAbout(tx: Tx, { sent, toCall }: Addressees): void {
  * is asked first. Refusals: step_final, step_overtaken, changed_since, step_blocked, and those of the noun.
  */
 export async function turnRows(
-  turning: Writing<UserActor>,
-  { rules, turn, of }: RowSteps,
-  step: Omit<StoredStep, "removed"> & { byId: string; words: unknown },
+  asking: Asking,
+  rowSteps: RowSteps,
+  step: Step,
   redo: boolean,
 ): Promise<Outcome<{ toCall: string[] }>> {
-  const { tx, event } = turning
-  const noted = rowsFormat.open(step.data)
-  const { rows, subject } = noted
-  if (!rows) return refuse({ code: "step_final" })
+  const { tx, event } = asking
+  const later = await touchingStep(asking, step, "own")
+  if (later) return refuse({ code: "step_overtaken", ...later })
   const addressees = collectAddressees(tx)
   await noteRows(tx)
-  const reverse: Reverse = async (changes = rows) => {
-    const result = await reverseRows(tx, changes, rules)
-    if (result === "blocked") return refuse({ code: "step_blocked" })
-    if (result === "changed")
-      return refuse(await laterEntry({ code: "changed_since", ...subject }, step, event.zone, tx))
-    return accept(changes.map(({ table, was, becomes }) => ({ table, was: becomes, becomes: was })))
-  }
-  const origin = { byId: step.byId, action: stepWords.parse(step.words).action, entries: noted.entries }
-  const turned = await turn(turning, reverse, rows, origin)
-  if (!turned.ok) return turned
-  const data = rowsFormat.freeze({ ...noted, rows: (await takeRows(tx, rules)).rows })
+  const changed: KeptRow[] = []
+  const turned = await attempt(tx, () => turnByNoun(asking, step, changed))
+  if (!turned.ok)
+    return isInTheWay(turned.refusal)
+      ? refuse(await withBlocker(asking, rowSteps, step, turned.refusal, changed))
+      : turned
+  const noted = rowsFormat.open(step.data)
+  const data = rowsFormat.freeze({ ...noted, rows: (await takeRows(tx, rowSteps.rules)).rows })
   await tx.$executeRaw`UPDATE "Step" SET data = ${JSON.stringify(data)}::jsonb WHERE id = ${step.id}`
-  await auditTurn(turning, noted, of === "event" ? event.id : null, redo)
-  askAbout(tx, addressees)
+  await auditTurn(asking, noted, rowSteps.of === "event" ? event.id : null, redo)
+  askAboutAddressees(tx, addressees)
   return accept({ toCall: [...addressees.toCall.values()] })
 }

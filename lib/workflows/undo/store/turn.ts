@@ -4,7 +4,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { lockDraft } from "@/lib/core/events/store/draft"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
-import { laterStep, subjectOf } from "@/lib/core/undo-steps/queries/later"
+import { laterStep } from "@/lib/core/undo-steps/queries/later"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { PLAN_AREAS, type PlanArea, type StepArea } from "@/lib/core/undo-steps/schema"
 import { type RemovedRows, removedBy } from "@/lib/core/undo-steps/schema/removed"
@@ -13,9 +13,11 @@ import { takeRemoved } from "@/lib/core/undo-steps/store/remove-rows"
 import { missingRows } from "@/lib/core/undo-steps/store/restore-rows"
 import type { RowSteps, StoredStep } from "@/lib/core/undo-steps/store/turn"
 import { THE_PROGRAM, type UserActor } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
+import { askAs } from "@/lib/platform/editing"
 import { AFTER_RESTORE } from "@/lib/workflows/nouns/answers/after-restore"
 import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
 import { TURNS } from "@/lib/workflows/nouns/answers/turn"
@@ -39,8 +41,11 @@ const keepRemoved = (tx: Tx, id: bigint): Promise<number> => tx.$executeRaw`
  * somebody was faster (or a key was pressed twice), `rows_cannot_return` with the tables of removed rows whose place is taken or
  * gone (unless asked to go on `anyway`), and whatever the change itself could be refused for.
  */
-export const undoOrRedo = (actor: UserActor, input: UndoOrRedoInput): Promise<Outcome<Turned>> =>
-  ledgerTransaction((tx) => turnIn(tx, actor, input))
+export const undoOrRedo = (
+  actor: UserActor,
+  input: UndoOrRedoInput,
+  locale: Locale = DEFAULT_LOCALE,
+): Promise<Outcome<Turned>> => ledgerTransaction((tx) => turnIn(tx, actor, input, locale))
 
 type Opened = { readonly event: EventHead; readonly area: StepArea; readonly rowSteps?: RowSteps }
 
@@ -75,6 +80,8 @@ async function turnPlan(
   { redo, anyway }: UndoOrRedoInput,
 ): Promise<Outcome<object>> {
   const { tx, actor, event } = turning
+  const later = await laterStep(step, event.zone, tx)
+  if (later) return refuse(later)
   keepNoSteps(tx)
   const removed = removedBy(step.data)
   const turned = await turnAtOnce(turning, step, redo, () =>
@@ -87,7 +94,7 @@ async function turnPlan(
   return turned
 }
 
-async function turnIn(tx: Tx, actor: UserActor, input: UndoOrRedoInput): Promise<Outcome<Turned>> {
+async function turnIn(tx: Tx, actor: UserActor, input: UndoOrRedoInput, locale: Locale): Promise<Outcome<Turned>> {
   const id = BigInt(input.stepId)
   const opened = await openStep(tx, actor, input.eventId, id)
   if (!opened.ok) return opened
@@ -96,12 +103,10 @@ async function turnIn(tx: Tx, actor: UserActor, input: UndoOrRedoInput): Promise
   const step = await tx.step.findUnique({ where: { id } })
   if (!step) return refuse({ code: "no_such_step" })
   if ((step.undoneAt !== null) !== input.redo) return refuse({ code: "step_turned_already" })
-  const later = await laterStep(step, event.zone, tx)
-  // The later step may be one that the user does not see, so a step of rows is named by its own subject.
-  if (later) return refuse(rowSteps ? { ...later, subject: await subjectOf(step, tx) } : later)
+  askAs(tx, input.redo ? "redo" : "undo")
   const turning = { tx, actor, event, now: clock.now() }
   const turned = await (rowSteps
-    ? turnRows(turning, rowSteps, step, input.redo)
+    ? turnRows({ ...turning, locale }, rowSteps, step, input.redo)
     : turnPlan(turning, area as PlanArea, step, input))
   if (!turned.ok) return turned
   const undone = { undoneAt: clock.now(), undoneById: actor.id, undoneByName: actor.name }

@@ -59,7 +59,7 @@ async function confirm(page: Page): Promise<void> {
 async function undo(page: Page, step: RegExp): Promise<void> {
   await page.getByRole("button", { name: "撤销" }).and(page.getByTitle(step)).click()
   await seeText(page, "须再次通知的人员")
-  await pressButton(page, "一并办理")
+  await pressButton(page, "确认撤销")
 }
 const tripsOfCar = async (name: string): Promise<number> =>
   (

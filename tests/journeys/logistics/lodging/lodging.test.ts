@@ -76,7 +76,7 @@ test("two delegations are lodged from the hotel's list, moved by hand, printed a
   for (const number of ["403", man?.number]) {
     await pressButton(page, "撤销")
     await seeText(page, "须再次通知的人员")
-    await pressButton(page, "一并办理")
+    await pressButton(page, "确认撤销")
     await room(number).locator(chip).waitFor()
   }
   expect(new Set(await stays())).toEqual(new Set(before))

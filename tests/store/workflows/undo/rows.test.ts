@@ -188,6 +188,10 @@ test("undo overwrites nothing that came later, and takes back one field beside a
     "step_blocked",
     "step_blocked",
   ])
+  for (const step of [left, furnished])
+    expect(await turnStep(organiser, step)).toMatchObject({
+      refusal: { name: organiser.name, change: "安排房间“王伟”" },
+    })
   expect([codeOf(await turnStep(clerk, phoned)), codeOf(await turnStep(outsider, phoned))]).toEqual([
     "no_such_step",
     "no_such_event",
@@ -198,7 +202,7 @@ test("undo overwrites nothing that came later, and takes back one field beside a
   expect(codeOf(await turnStep(organiser, phoned))).toBe("step_turned_already")
   expect(await db().hotel.findFirst({ where: { eventId } })).toMatchObject({ phone: "", address: "北门街1号" })
   await db().hotel.updateMany({ where: { eventId }, data: { phone: "110" } })
-  expect(codeOf(await turnStep(organiser, phoned, true))).toMatch(/step_overtaken|changed_since/)
+  expect(codeOf(await turnStep(organiser, phoned, true))).toBe("changed_since")
   expect((await roomOf("王伟")).number).toBe("301")
   const { entries } = await historyFor(organiser, eventId, 1)
   expect(

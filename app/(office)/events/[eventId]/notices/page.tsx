@@ -26,6 +26,7 @@ import { receiptQuery, receiptView } from "@/lib/core/notices/schema/receipt-vie
 import { askedIn } from "@/lib/core/presence/queries/asked"
 import type { Locale } from "@/lib/kernel/locale"
 import { requireActor } from "@/lib/platform/auth"
+import { StepButtons } from "../../../history/step-buttons"
 import { revealPhoneAction } from "../people/actions"
 import { decideAction, enterAnswerAction, remindAction, retryMailAction } from "./actions"
 import { listed, requestsIn } from "./listed"
@@ -78,11 +79,14 @@ export default async function NoticesPage({ params, searchParams }: Props) {
               : t("leadNone")
         }
         actions={
-          board.maySend ? (
-            <LinkButton tone="primary" href={`/events/${eventId}/notices/new`}>
-              {t("write")}
-            </LinkButton>
-          ) : null
+          <>
+            <StepButtons area="leave" eventId={eventId} />
+            {board.maySend ? (
+              <LinkButton tone="primary" href={`/events/${eventId}/notices/new`}>
+                {t("write")}
+              </LinkButton>
+            ) : null}
+          </>
         }
       />
       <NoticeTabs access={access} here="receipts" />

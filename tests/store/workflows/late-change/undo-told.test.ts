@@ -1,0 +1,66 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { undoChange } from "@/lib/workflows/late-change/store/undo"
+import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { freshDatabase } from "@/tests/support/database"
+import { accepted, NOW } from "../publishing/flow"
+import { atForm, busySession } from "./busy-session"
+import { later } from "./desk"
+
+freshDatabase({ forEachTest: true })
+beforeEach(() => {
+  vi.spyOn(clock, "now").mockReturnValue(NOW)
+  vi.stubEnv("SMTP_URL", "smtp://mail.invalid")
+})
+afterEach(() => {
+  vi.restoreAllMocks()
+  vi.unstubAllEnvs()
+})
+
+const undo = followingAbsences(undoChange)
+
+test.each(["leave", "time"])(
+  "the undo of a published change of %s first names all who then hear of it",
+  async (what) => {
+    const busy = await busySession()
+    const { eventId, organiser, checker, opening } = busy
+    const leave = { what, who: busy.id, scope: "event", reason: "住院", approvedBy: "主任" }
+    const input =
+      what === "leave"
+        ? busy.asked(leave, { answers: busy.chairedBy("张三") })
+        : busy.asked({ what, meetingId: opening, day: "2027-01-13", from: "09:00" })
+    const { changeId, versionId: first } = accepted(await busy.confirm(input))
+    accepted(await confirmUrgent(checker, first, later(6)))
+    const known = (await db().outboxMessage.findMany()).map(({ id }) => id)
+
+    const { asked, agree } = await atForm(() => undo(organiser, { eventId, changeId }, later(7)))
+    expect(await db().lateChange.count({ where: { undoneAt: null } })).toBe(1)
+    const { versionId } = await agree()
+    accepted(await confirmUrgent(checker, versionId, later(8)))
+
+    const namesIn = (line: RegExp) => new Set([...asked.matchAll(line)].flatMap(([, names]) => names.split(/[、和]/)))
+    const sent = await db().outboxMessage.findMany({ where: { id: { notIn: known } } })
+    expect(namesIn(/系统将通知(.+)。/g)).toEqual(new Set(sent.map(({ payload }) => (payload as { name: string }).name)))
+    const copies = await db().noticeRecipient.findMany({
+      where: { notice: { versionId } },
+      select: { participation: { select: { person: true } } },
+    })
+    expect(copies.length).toBeGreaterThan(1)
+    expect(namesIn(/发布后.*通知(.+)。/g)).toEqual(
+      new Set(copies.map(({ participation }) => participation.person.name)),
+    )
+    expect(asked).toContain(`须通知 ${copies.length} 人`)
+  },
+)
+
+test("the undo of a change that was never published asks, and promises no notice", async () => {
+  const busy = await busySession()
+  const { eventId, organiser, people } = busy
+  const leave = { what: "leave", who: people.王伟, scope: "event", reason: "住院", approvedBy: "主任" }
+  const { changeId } = accepted(await busy.confirm(busy.asked(leave)))
+  const { asked } = await atForm(() => undo(organiser, { eventId, changeId }, later(7)))
+  expect(asked).toContain("恢复为变动前的状态")
+  expect(asked).not.toContain("通知")
+})
