@@ -26,7 +26,9 @@ const TRIED = 6
 /** A step that holds more records is compared by the first of them. */
 const MOST_IDS = 200
 
-export const isInTheWay = ({ code }: Refusal): boolean => code === "step_blocked" || code === "changed_since"
+/** The refusals that say that a later change is in the way, but not which. */
+const IN_THE_WAY: readonly string[] = ["step_blocked", "changed_since", "car_request_moved_on"]
+export const isInTheWay = ({ code }: Refusal): boolean => IN_THE_WAY.includes(code)
 
 /** The user may not see the subject of a step in another history, or of somebody else's in the office. */
 async function blockerOf({ tx, actor, event, locale }: Asking, step: Omit<Step, "data">): Promise<Blocker | null> {

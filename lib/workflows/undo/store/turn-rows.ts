@@ -64,7 +64,7 @@ async function withBlocker(
 ): Promise<Refusal> {
   const byStep = async (): Promise<Blocker | null> =>
     (await touchingStep(asking, step, "all")) ?? stepFoundByTrial(asking, step, (other) => turnByNoun(asking, other))
-  if (refusal.code === "step_blocked") return { ...refusal, what: "other", ...(await byStep()) }
+  if (refusal.code !== "changed_since") return { ...refusal, what: "other", ...(await byStep()) }
   const rows = changed.length > 0 ? changed : (rowsFormat.open(step.data).rows ?? []).map(rowOf)
   const blocker = (await byStep()) ?? (await entryAbout(asking, step, rows, rules))
   return blocker ? { code: "step_overtaken", ...blocker } : refusal

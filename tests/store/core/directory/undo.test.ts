@@ -69,6 +69,7 @@ test("undo makes nobody a member twice, deletes nobody who is in use, and leaves
     "step_blocked",
     "step_overtaken",
   ])
+  expect(await turnStep(actor, ended)).toMatchObject({ refusal: { what: "named", name: actor.name } })
   const { personId: double } = accepted(await addPerson(actor, addPersonInput.parse({ name: "诸葛云" })))
   accepted(await mergePersons(actor, { keptId: member("马源").personId, goneIds: [double] }, NOW))
   expect(codeOf(await undoNewest(actor))).toBe("step_final")

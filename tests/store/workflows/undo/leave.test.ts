@@ -4,11 +4,12 @@ import { decidePresence } from "@/lib/core/leave/store/decide"
 import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
 import { leaveFields } from "@/lib/core/presence/schema"
 import type { UserActor } from "@/lib/kernel/actor"
+import { accept } from "@/lib/kernel/outcome"
 import { refusalText } from "@/lib/kernel/refusal-text"
 import { moveGuests } from "@/lib/logistics/lodging/store/stays"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
-import { asEdit } from "@/lib/platform/editing"
+import { db, inTransaction } from "@/lib/platform/db"
+import { asEdit, askFirst } from "@/lib/platform/editing"
 import { wordsFor } from "@/lib/platform/messages"
 import { appointmentInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
@@ -81,7 +82,7 @@ test("an approval on Today is taken back to the request, gives all back once, an
   expect((await rowStepsFor(organiser, "leave", eventId)).undo).toMatchObject([{ id: String(step.id), title: "李龚" }])
 
   const { asked, agree } = await atForm(() => turn(organiser, step))
-  expect(asked).toMatch(/301.*通知.*李龚/s)
+  expect(asked).toMatch(/房间安排已恢复.*请电话通知孙强、李龚、贺志刚。/s)
   expect(await busy.holds()).toEqual(NOTHING_HELD)
   await agree()
   expect([await rowOf(presenceId), await busy.holds()]).toEqual([request, EVERYTHING])
@@ -239,7 +240,7 @@ test("the undo of a bed that the desk has freed names who did that", async () =>
   accepted(await busy.confirm(busy.asked(happened, { answers: busy.chairedBy("张三") }), { publish: false }, colleague))
   const { presenceId } = await requested({ ...busy, id: busy.people.王伟 })
   accepted(await decide(busy.organiser, presenceId, REFUSED, NOW))
-  expect(await refusalOf(busy.organiser, placed)).toMatch(RegExp(`${colleague.name}于.*房间“李龚”`))
+  expect(await refusalOf(busy.organiser, placed)).toMatch(RegExp(`${colleague.name}于.*退掉床位“李龚”`))
 })
 
 test("the question before an undo or a redo says which it is", async () => {
@@ -253,6 +254,20 @@ test("the question before an undo or a redo says which it is", async () => {
   expect(await kindOf(() => turn(busy.organiser, step))).toBe("undo")
   accepted(await turn(busy.organiser, step))
   expect(await kindOf(() => turn(busy.organiser, step, true))).toBe("redo")
+})
+
+test("a question is a plain confirmation only when nothing in it follows", async () => {
+  const kindOf = async (...kinds: ("follows" | "remains")[]) => {
+    const save = () =>
+      inTransaction(async (tx) => {
+        for (const kind of kinds) askFirst(tx, [{ title: { en: kind }, lines: [] }], kind)
+        return accept(null)
+      })
+    return (await asEdit({ revision: null, own: [] }, save)).question.consequences.kind
+  }
+  expect(await kindOf("remains")).toBe("remains")
+  expect(await kindOf("remains", "follows")).toBe("follows")
+  expect(await kindOf("follows", "remains")).toBe("follows")
 })
 
 test("the office's steps go after 90 days although no other is written, and what an absence has freed stays", async () => {
