@@ -10,13 +10,14 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
-import { openOffice } from "@/lib/core/events/store/office"
+import { ensureOffice } from "@/lib/core/events/store/office"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Presence, Said } from "@/lib/core/presence/rules/at-meeting"
 import { type PresenceScope, scopeOf, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { supposeAway } from "@/lib/core/presence/store/say"
+import { notedApart } from "@/lib/core/undo-steps/store/keep-step"
 import type { Presence as PresenceRow } from "@/lib/generated/prisma/client"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -78,8 +79,10 @@ async function announce({ tx, actor }: Reporting, writing: Writing, { parts, tol
 }
 
 async function follow(writing: Writing, absent: Absent, place: KeptPlace, among?: readonly string[]): Promise<Done> {
-  const done = await carryOut(writing, await answersToAbsence(writing, absent, among))
-  await keepAnswers(writing, place, absent.person, done.kept)
+  const answers = await answersToAbsence(writing, absent, among)
+  if (answers.length === 0) return { parts: [], told: [] }
+  const { result: done, touched } = await notedApart(writing.tx, () => carryOut(writing, answers))
+  await keepAnswers(writing, place, absent.person, done.kept, touched)
   return done
 }
 
@@ -177,7 +180,7 @@ async function peopleGo(reporting: Reporting, { eventId, ids }: Places): Promise
 /** Rides, shifts and tasks outside any event are asked about in the office's own container, whose days are those of the absence. */
 async function timeAwayBegan(reporting: Reporting, { id, personId, from, to }: TimeAway): Promise<void> {
   const { tx } = reporting
-  if ((await tx.event.count({ where: { id: OFFICE_ID } })) === 0) await openOffice()
+  await ensureOffice(tx)
   const office = await writingIn(reporting, OFFICE_ID)
   if (!office) return
   const { zone } = office.event
