@@ -49,7 +49,7 @@ export async function asEdit<O extends object>(
 const toAsk = new WeakMap<Tx, Consequences["parts"]>()
 
 /** Parts with the same heading stand together, and a line is said once. */
-const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
+export const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
   [...groupedBy(parts, ({ title }) => JSON.stringify(title)).values()].map((alike) => ({
     title: alike[0]?.title ?? {},
     lines: [...new Map(alike.flatMap(({ lines }) => lines).map((line) => [JSON.stringify(line), line])).values()],

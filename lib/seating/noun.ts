@@ -21,6 +21,7 @@ export const seating = {
       tables: "SeatAssignment",
       followedBy: "lib/workflows/late-change/store/write-seats.ts",
     },
+    { kinds: ["regrouped"], followedBy: "lib/workflows/late-change/store/regrouped.ts" },
     {
       kinds: [...AWAY, "added", "regrouped", "reranked", "seatLost"],
       namedBy: ["without_seat", "not_attending", "delegation_split", "rostrum_order", "unusable_seat"],

@@ -11,7 +11,10 @@ export type Places = { readonly eventId: string; readonly ids: readonly string[]
 /** An absence from the whole office. `id`: its hold. */
 export type TimeAway = { readonly id: string; readonly personId: string; readonly from: Date; readonly to: Date }
 
-/** What the stores report that write an absence. They come before the nouns that answer, and so cannot ask them. */
+/** A place on the list goes from one delegation or work group to another. Null: none. */
+export type Regrouping = { readonly id: string; readonly from: string | null; readonly to: string | null }
+
+/** What the stores report that write an absence or another delegation. They come before the nouns that answer, and so cannot ask them. */
 export type AbsenceListener = {
   /** The approval of this row of Presence has been written. */
   leaveBegan(reporting: Reporting, presenceId: string): Promise<void>
@@ -21,6 +24,15 @@ export type AbsenceListener = {
   peopleGo(reporting: Reporting, places: Places): Promise<void>
   /** That has been taken back. */
   peopleReturned(reporting: Reporting, places: Places): Promise<void>
+  /** These people of a published event have another delegation now. `withDuty`: the ids of those whose duty has changed with it. */
+  peopleRegrouped(
+    reporting: Reporting,
+    regrouped: {
+      readonly eventId: string
+      readonly moves: readonly Regrouping[]
+      readonly withDuty: readonly string[]
+    },
+  ): Promise<void>
   timeAwayBegan(reporting: Reporting, away: TimeAway): Promise<void>
   timeAwayEnded(reporting: Reporting, holdId: string): Promise<void>
 }

@@ -137,6 +137,8 @@ export type Responder = {
   readonly page?: string
   /** The seats depend on it, so it is asked and applied before them. */
   readonly beforeSeats?: boolean
+  /** It reads little, and so is asked about each person however many change delegation together. */
+  readonly isQuick?: boolean
   /** Is asked for the kinds that the noun's `changes` name it for. Writes nothing. No lines: the change touches nothing here. */
   readonly answer: (change: Change, tx: Tx) => Promise<Answer>
   /** Runs while the rest of the change still stands. Its own `kept` is for `progress`. */

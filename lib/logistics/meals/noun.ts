@@ -18,6 +18,7 @@ export const meals = {
       answeredBy: ["counts"],
     },
     { kinds: ["regrouped"], answeredBy: ["waves"] },
+    { kinds: ["regrouped"], followedBy: "lib/logistics/meals/queries/person-lines.ts" },
     { kinds: ["moved"], answeredBy: ["days"] },
     { kinds: [...AWAY, "added", "removed", "regrouped", ...PLACED, "cancelled"], namedBy: ["meal_order_changed"] },
     { kinds: GONE, namedBy: ["out_of_office_on_list", "dead_on_list"] },

@@ -8,6 +8,7 @@ export const itineraries = {
   changes: [
     { kinds: [...AWAY, "added", "moved", "relocated"], tables: "Itinerary", answeredBy: ["calendars"] },
     { kinds: ["regrouped"], answeredBy: ["delegation"] },
+    { kinds: ["regrouped"], followedBy: "lib/workflows/publishing/store/regrouped.ts" },
     { kinds: ["removed"], tables: "NoticeRecipient", followedBy: "lib/core/undo-steps/store/remove-rows.ts" },
     { kinds: ["reranked", "lengthened", "cancelled", ...OF_HALL], followedBy: "lib/session/itineraries/rules/diff.ts" },
     { kinds: ["renamed", "agendaChanged", "eventDays"], followedBy: "lib/session/itineraries/rules/snapshot.ts" },

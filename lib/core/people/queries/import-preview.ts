@@ -1,11 +1,13 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { ImportChoices, ImportPreview, SheetInfo } from "@/lib/kernel/sheets/import"
 import { aside } from "@/lib/platform/aside"
+import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
 import type { ReadRefusal, SpreadsheetFile } from "@/lib/platform/xlsx"
 import { planDigest } from "../rules/import/digest"
@@ -18,6 +20,8 @@ export type PeoplePreview = ImportPreview & {
   newGroups: { name: string; shortName: string; rows: number }[]
   missing: { id: string; label: string }[]
   renumbered: number
+  /** How many change delegation in a published event, and how many of them have a seat at a meeting to come. */
+  regrouped: { count: number; seated: number }
 }
 export type PreviewRefusal = ReadRefusal | { readonly code: "no_such_event" } | { readonly code: "not_allowed" }
 
@@ -39,6 +43,22 @@ export async function plannedImport(
   const plan = planImport(read.value, sheets, choices?.resolutions ?? {}, { ...situation, unattended })
   const notes = notesOfPeople(read.value, sheets)
   return accept({ sheets, notes, plan, digest: planDigest(plan) })
+}
+
+async function regroupedBy({ update }: ImportPlan, event: EventHead): Promise<PeoplePreview["regrouped"]> {
+  const ids = update
+    .filter(({ changes }) => changes.some(({ field }) => field === "groupName"))
+    .map(({ person }) => person.id)
+  const isFollowed =
+    ids.length > 0 &&
+    !isSmallMeeting(event) &&
+    (await db().planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })) > 0
+  if (!isFollowed) return { count: 0, seated: 0 }
+  const seated = await db().seatAssignment.groupBy({
+    by: ["participationId"],
+    where: { participationId: { in: ids }, plan: { meeting: { cancelledAt: null, endsAt: { gt: clock.now() } } } },
+  })
+  return { count: ids.length, seated: seated.length }
 }
 
 /**
@@ -68,6 +88,7 @@ export async function previewImport(
       label: [p.name, p.groupName || p.unit].filter(Boolean).join(" · "),
     })),
     renumbered: plan.renumber.length,
+    regrouped: await regroupedBy(plan, access.event),
   })
 }
 

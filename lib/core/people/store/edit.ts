@@ -15,7 +15,7 @@ import { PARTICIPATION_FIELDS, PERSON_FIELDS } from "../schema/fields"
 import { inParts } from "./in-parts"
 import { keepListed, keepPatch } from "./keep"
 import { participationData, personData } from "./person-data"
-import { askAboutRegrouping } from "./regrouped"
+import { askAboutVote, watchGroups } from "./regrouped"
 import { tellOtherEvents } from "./shared-details"
 
 export type EditRefusal =
@@ -172,7 +172,8 @@ export async function patchPeople(
  */
 export const updateParticipant = (actor: Actor, input: PatchInput) =>
   inTransaction(async (tx) => {
-    await askAboutRegrouping(tx, input.eventId, [input.id], input.patch)
+    await askAboutVote(tx, input.eventId, [input.id], input.patch)
+    if (input.patch.groupId !== undefined) await watchGroups(tx, actor, input.eventId)
     return patchParticipant(tx, actor, input)
   })
 
@@ -205,6 +206,7 @@ export const bulkUpdate = (actor: Actor, input: { eventId: string; ids: string[]
     if (!opened.ok) return opened
     const people = await groupedPeople(input.eventId, tx, input.ids)
     if (people.length !== new Set(input.ids).size) return refuse({ code: "no_such_person" })
-    await askAboutRegrouping(tx, input.eventId, input.ids, input.patch)
+    await askAboutVote(tx, input.eventId, input.ids, input.patch)
+    if (input.patch.groupId !== undefined) await watchGroups(tx, actor, input.eventId)
     return patchPeople(tx, actor, input.eventId, people, input.patch)
   })

@@ -7,6 +7,7 @@ import { inTransaction } from "@/lib/platform/db"
 import type { ReadRefusal, SpreadsheetFile } from "@/lib/platform/xlsx"
 import { plannedImport } from "../queries/import-preview"
 import type { ImportPlan } from "../rules/import/plan"
+import { watchGroups } from "./regrouped"
 import { writeImport } from "./write-import"
 
 export type ImportDone = {
@@ -60,6 +61,7 @@ export const confirmImport = (actor: Actor, input: ConfirmImport): Promise<Outco
     if (done.created + done.updated + done.renumbered === 0) {
       return refuse({ code: "nothing_to_import" })
     }
+    if (done.updated > 0) await watchGroups(tx, actor, input.eventId)
     await writeImport(tx, actor, input.eventId, plan)
     await writeAudit(tx, actor, {
       eventId: input.eventId,

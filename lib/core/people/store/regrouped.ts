@@ -1,7 +1,10 @@
+import { absenceListener } from "@/lib/core/contracts/absences"
 import { wordsOf } from "@/lib/core/contracts/words"
+import type { Actor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
+import { accept } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
-import type { Tx } from "@/lib/platform/db"
+import { beforeCommit, type Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
 import type { ParticipantPatch } from "../schema"
 
@@ -9,23 +12,23 @@ const say = wordsOf("people")
 /** As many people as a line names. */
 const NAMED = 5
 
-type Holder = { name: string; groupId: string | null; category: string }
+type Holder = { name: string; category: string }
 
 /**
- * Seats and buses do not follow another delegation, or a vote that is gained or lost, when it is entered in the list. So the form of a
- * published event asks first about those who hold one. Call it before the patch is written.
+ * Seats and buses do not follow a vote that is gained or lost. So the form of a published event asks
+ * first about those who hold one. Call it before the patch is written.
  */
-export async function askAboutRegrouping(
+export async function askAboutVote(
   tx: Tx,
   eventId: string,
   ids: readonly string[],
-  { groupId, category }: ParticipantPatch,
+  { category }: ParticipantPatch,
 ): Promise<void> {
-  if (groupId === undefined && category === undefined) return
+  if (category === undefined) return
   const holders = await tx.$queryRaw<Holder[]>`
     WITH coming AS (
       SELECT id FROM "Meeting" WHERE "eventId" = ${eventId} AND "cancelledAt" IS NULL AND "endsAt" > ${clock.now()})
-    SELECT person.name, place."groupId", place.category::text
+    SELECT person.name, place.category::text
     FROM "Participation" place JOIN "Person" person ON person.id = place."personId"
     WHERE place."eventId" = ${eventId} AND place.id = ANY(${[...ids]}) AND EXISTS (SELECT FROM coming)
       AND EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = ${eventId} AND status = 'PUBLISHED')
@@ -33,23 +36,42 @@ export async function askAboutRegrouping(
         SELECT FROM "SeatAssignment" seat JOIN "SeatingPlan" plan ON plan.id = seat."planId"
         WHERE seat."participationId" = place.id AND plan."meetingId" IN (SELECT id FROM coming)))
     ORDER BY place.id`
-  const touched = {
-    group: holders.filter((holder) => groupId !== undefined && (holder.groupId ?? "") !== groupId),
-    vote: holders.filter(
-      (holder) => category !== undefined && (holder.category === "DEPUTY") !== (category === "DEPUTY"),
-    ),
-  }
-  const lines = (["group", "vote"] as const)
-    .filter((what) => touched[what].length > 0)
-    .map((what) =>
-      say((t, locale) => {
-        const count = touched[what].length
-        const names = listed(
-          touched[what].slice(0, NAMED).map(({ name }) => name),
-          locale,
-        )
-        return t(`regrouped.${what}`, { names: count > NAMED ? t("regrouped.many", { names, count }) : names })
-      }),
+  const touched = holders.filter((holder) => (holder.category === "DEPUTY") !== (category === "DEPUTY"))
+  if (touched.length === 0) return
+  const line = say((t, locale) => {
+    const count = touched.length
+    const names = listed(
+      touched.slice(0, NAMED).map(({ name }) => name),
+      locale,
     )
-  if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("regrouped.title")), lines }])
+    return t("regrouped.vote", { names: count > NAMED ? t("regrouped.many", { names, count }) : names })
+  })
+  askFirst(tx, [{ title: say((t) => t("regrouped.title")), lines: [line] }])
+}
+
+/**
+ * Reports, just before the commit, who in a published event has got another delegation since this call. A small meeting seats its
+ * people anew with each correction, and is not watched.
+ */
+export async function watchGroups(tx: Tx, actor: Actor, eventId: string): Promise<void> {
+  const listener = absenceListener()
+  if (!listener) return
+  const published = await tx.$queryRaw<unknown[]>`
+    SELECT 1 FROM "Event" WHERE id = ${eventId} AND kind <> 'meeting'
+      AND EXISTS (SELECT FROM "PlanVersion" WHERE "eventId" = ${eventId} AND status = 'PUBLISHED') FOR UPDATE`
+  if (published.length === 0) return
+  const places = () =>
+    tx.participation.findMany({
+      where: { eventId },
+      select: { id: true, groupId: true, duty: true },
+      orderBy: { id: "asc" },
+    })
+  const before = new Map((await places()).map((place) => [place.id, place]))
+  beforeCommit(tx, async () => {
+    const changed = (await places()).filter(({ id, groupId }) => before.has(id) && before.get(id)?.groupId !== groupId)
+    const moves = changed.map(({ id, groupId }) => ({ id, from: before.get(id)?.groupId ?? null, to: groupId }))
+    const withDuty = changed.filter(({ id, duty }) => before.get(id)?.duty !== duty).map(({ id }) => id)
+    if (moves.length > 0) await listener.peopleRegrouped({ tx, actor, now: clock.now() }, { eventId, moves, withDuty })
+    return accept(null)
+  })
 }

@@ -11,6 +11,7 @@ import { type PersonChange, peopleStep, type SentValues } from "../schema/step"
 import { bringBack } from "./bring-back"
 import { type EditRefusal, patchPeople, twinOf } from "./edit"
 import { sentValue } from "./keep"
+import { watchGroups } from "./regrouped"
 import { removeParticipants } from "./remove"
 
 type TurnPeopleRefusal = EditRefusal | ChangedSince | { readonly code: "person_in_use"; readonly name: string }
@@ -57,6 +58,7 @@ async function turnPeople(
     const gone = await removeParticipants(tx, actor, { eventId, ids }, action)
     return gone.ok ? accept(null) : gone
   }
+  if (changes.some(({ after }) => after?.groupId !== undefined)) await watchGroups(tx, actor, eventId)
   return patchAlike(tx, actor, eventId, changes, people, action)
 }
 

@@ -2,6 +2,7 @@ import { z } from "zod"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { toMinutes } from "@/lib/kernel/interval"
+import { partyKey } from "@/lib/logistics/buses/rules/propose"
 import { inMinutes } from "@/lib/platform/sql-minutes"
 import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 import { waveStart } from "../rules/waves"
@@ -14,7 +15,8 @@ const sittings = z.array(
     to: z.number(),
     meetingId: z.string().nullable(),
     ofMeeting: z.boolean(),
-    wave: z.number().nullable(),
+    waves: z.array(z.string()).nullable(),
+    party: z.string(),
     packed: z.boolean(),
   }),
 )
@@ -23,8 +25,7 @@ const sittings = z.array(
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   SELECT s.name, s.place, ${inMinutes(Prisma.sql`s."startsAt"`)} AS "from", ${inMinutes(Prisma.sql`s."endsAt"`)} AS "to", s."meetingId",
     s.audience = 'meeting' AND own.choice IS NULL AS "ofMeeting",
-    (SELECT min(nth) - 1 FROM unnest(s.waves) WITH ORDINALITY wave(keys, nth)
-      WHERE coalesce(place."groupId", place.category::text) = ANY(string_to_array(keys, ' '))) AS wave,
+    s.waves, coalesce(place."groupId", place.category::text) AS party,
     coalesce(s.style = 'packed' OR own.choice = 'packed' OR s."kitchenOrder" -> 'packed' @> to_jsonb(place.id), false) AS packed
   FROM "Sitting" s LEFT JOIN "MealChoice" own ON own."sittingId" = s.id AND own."participationId" = place.id
   WHERE s."eventId" = e.id AND (s."endsAt" > ${now} OR s."meetingId" IS NOT NULL) AND CASE
@@ -36,8 +37,8 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
     ELSE s.audience <> 'named' END
   ORDER BY s."startsAt", s.id`
 
-/** The next meal of somebody who still has a meeting to go to, with the time of their wave. */
-export const lines: PersonLines<PublishedNow>["lines"] = (found, { now, plan, meetings }) => {
+/** The next meal of somebody who still has a meeting to go to, with the time of the wave of their published delegation. */
+export const lines: PersonLines<PublishedNow>["lines"] = (found, { now, plan, meetings, participationId }) => {
   const timed = sittings.parse(found).flatMap((sitting) => {
     const { startsAt, endsAt, cancelled } = plan?.meetings.find(({ id }) => id === sitting.meetingId) ?? {}
     if (cancelled || (sitting.ofMeeting && !meetings.some(({ meetingId }) => meetingId === sitting.meetingId)))
@@ -48,7 +49,10 @@ export const lines: PersonLines<PublishedNow>["lines"] = (found, { now, plan, me
   })
   const [next] = timed.filter(({ to }) => to > now).sort((a, b) => a.from - b.from)
   if (!next || meetings.length === 0) return []
-  const at = next.packed ? next.from : waveStart(next, next.wave ?? 0)
+  const published = plan?.people.find(({ id }) => id === participationId)
+  const party = published ? partyKey(published) : next.party
+  const wave = (next.waves ?? []).findIndex((keys) => keys.split(" ").includes(party))
+  const at = next.packed ? next.from : waveStart(next, Math.max(0, wave))
   const values = { sitting: next.name, time: { dayAndTime: at }, place: next.place, packed: String(next.packed) }
   return [{ at, urgency: "planned", sentence: { key: "personLines.next", values } } satisfies PersonLine]
 }

@@ -4,9 +4,9 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { PresenceScope } from "@/lib/core/presence/rules/scope"
 import type { Tx } from "@/lib/platform/db"
 import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
+import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import type { NamedAnswer } from "@/lib/workflows/publishing/store/carry-out"
 import { absenceOf, meetingsOf } from "../rules/touched"
-import { RESPONDERS } from "./answers"
 
 /** `alsoGoing`: the ids of those who go with the same change, and so succeed nobody. */
 export type Absent = {

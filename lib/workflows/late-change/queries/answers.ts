@@ -1,25 +1,11 @@
-import type { Answer, Change, Responder } from "@/lib/core/contracts/change"
-import { type ChangeKind, kindsAnsweredBy, kindsOf } from "@/lib/core/contracts/change-kinds"
+import type { Answer, Change } from "@/lib/core/contracts/change"
+import { kindsOf } from "@/lib/core/contracts/change-kinds"
 import type { Tx } from "@/lib/platform/db"
-import { ON_CHANGE } from "@/lib/workflows/nouns/answers/on-change"
-import { NOUNS } from "@/lib/workflows/nouns/list"
+import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import type { ChangeInput } from "../schema"
 import type { AnswerPart } from "../schema/lines"
 
 export type GivenAnswer = AnswerPart & Answer
-
-/** `kinds`: those for which its noun's row names it. */
-type Declared = Responder & { readonly noun: string; readonly kinds: readonly ChangeKind[] }
-
-/** Every responder of every noun, in the order of the list, by "<noun>.<responder>". */
-export const RESPONDERS: ReadonlyMap<string, Declared> = new Map(
-  NOUNS.flatMap(({ name: noun, changes = [] }) =>
-    Object.entries(ON_CHANGE[noun] ?? {}).map(
-      ([name, responder]) =>
-        [`${noun}.${name}`, { ...responder, noun, kinds: kindsAnsweredBy(changes, name) }] as const,
-    ),
-  ),
-)
 
 /** The answers of those who have something to say of a change: either those that come before the seats, or the others. */
 export async function askNouns(

@@ -33,6 +33,7 @@ export function recordOf(
     format: 3,
     recastIds,
     standingLeaveId,
+    newGroupId: happened.what === "delegation" ? happened.groupId : null,
     undo: null,
     what: happened.what,
     subject: { id: own(subject.id), name: subject.name },

@@ -31,10 +31,11 @@ import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
 import { type CarriedOut, callLines, carryOut } from "@/lib/workflows/publishing/store/carry-out"
+import { giveBack, type KeptPlace, keepAnswers } from "@/lib/workflows/publishing/store/kept-answers"
 import { type Absent, answersToAbsence, servedByOffice } from "../queries/absent"
 import { stateOf } from "../queries/work-out"
 import { NEWCOMER, newcomer } from "../rules/suppose"
-import { giveBack, type KeptPlace, keepAnswers } from "./kept-answers"
+import { peopleRegrouped } from "./regrouped"
 
 /** Each answer reads the whole event for each person. When more than so many go together, only the office's records are asked. */
 export const FOLLOWED_SINGLY = 20
@@ -195,6 +196,7 @@ const LISTENER: AbsenceListener = {
   leaveBegan,
   leaveEnds,
   peopleGo,
+  peopleRegrouped,
   timeAwayBegan,
   async peopleReturned(reporting, { eventId, ids }) {
     await takeBack(
@@ -210,7 +212,7 @@ const LISTENER: AbsenceListener = {
 
 /**
  * Wraps a way in: an action, a form of a phone, a call of the API or a job. Each absence that its store begins or ends is put to the
- * answers of a late change, in the store's own transaction.
+ * answers of a late change, in the store's own transaction. So is each change of delegation.
  */
 export const followingAbsences =
   <A extends unknown[], T>(save: (...input: A) => T) =>

@@ -12,7 +12,11 @@ export async function writeSeats(
   tx: Tx,
   actor: Actor,
   eventId: string,
-  { lines, change, solved }: WorkedOut,
+  {
+    lines,
+    change,
+    solved,
+  }: Pick<WorkedOut, "change" | "solved"> & { readonly lines: Pick<WorkedOut["lines"], "seats"> },
   newcomerId: string | null,
 ): Promise<Outcome<null, SeatingRefusal>> {
   const own = (id: string): string => (id === NEWCOMER && newcomerId !== null ? newcomerId : id)

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import type { Told } from "@/lib/core/contracts/change"
 import type { Tx } from "@/lib/platform/db"
 import type { Change } from "@/lib/session/itineraries/schema"
 
@@ -33,6 +34,12 @@ export async function toldByLateChanges(tx: Tx, ids: readonly string[]): Promise
       all.filter((line) => line.id === id).map(({ id: _, ...line }) => ({ ...line, code: "late_change" as const })),
     ]),
   )
+}
+
+/** Adds these lines to what people are told. */
+export function withTold(known: Map<string, Change[]>, lines: readonly Told[]): Map<string, Change[]> {
+  for (const { id, ...line } of lines) known.set(id, [...(known.get(id) ?? []), { ...line, code: "late_change" }])
+  return known
 }
 
 /** Late changes that the whole draft takes along: those that wait to be checked, and those that were only saved or returned. */

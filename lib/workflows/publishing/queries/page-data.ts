@@ -2,7 +2,10 @@ import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/polic
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import type { Actor } from "@/lib/kernel/actor"
+import type { Consequences } from "@/lib/kernel/editing"
+import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { merged } from "@/lib/platform/editing"
 import { mayReadVersions } from "@/lib/session/itineraries/policy"
 import { draftPlan } from "@/lib/session/itineraries/queries/draft-plan"
 import { frozenPlan, publishedPlan, type VersionHead, versionHeads } from "@/lib/session/itineraries/queries/versions"
@@ -10,7 +13,8 @@ import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { findingStream, type JudgedFinding } from "@/lib/workflows/readiness/queries/stream"
 import { type Readiness, readinessOf } from "../rules/readiness"
-import { toldByLateChanges, unpublishedChanges } from "./late-told"
+import { toldByLateChanges, unpublishedChanges, withTold } from "./late-told"
+import { regroupedIn, whatWillFollow } from "./regrouped"
 
 type PersonChange = { participationId: string; name: string; groupName: string; changes: Change[] }
 
@@ -38,6 +42,8 @@ export type PublishPageData = {
    * version.
    */
   next: Comparison
+  /** What follows other delegations when that is published. */
+  follows: Consequences["parts"]
   /** Seats of single meetings that are on their own way: approving them publishes them. */
   releases: { meetingId: string; title: string; status: "SUBMITTED" | "CHECKED"; author: string; at: Date }[]
 }
@@ -59,6 +65,9 @@ export async function publishPageData(actor: Actor, eventId: string): Promise<Pu
   const proposal =
     open && (await db().planVersion.findUnique({ where: { id: open.id }, select: { lateChangeIds: true } }))
   const changeIds = proposal?.lateChangeIds ?? (await unpublishedChanges(db(), eventId))
+  const regrouped = before ? await regroupedIn(db(), event, { before, after, changeIds }, clock.now()) : []
+  const following = await whatWillFollow({ tx: db(), event, now: clock.now() }, regrouped)
+  const remarks = withTold(await toldByLateChanges(db(), changeIds), following.told)
   return {
     event,
     mayRun: mayRunEvent(actor, membership),
@@ -67,7 +76,8 @@ export async function publishPageData(actor: Actor, eventId: string): Promise<Pu
     open,
     published,
     history,
-    next: compare(before, after, published?.number ?? null, null, await toldByLateChanges(db(), changeIds)),
+    next: compare(before, after, published?.number ?? null, null, remarks),
+    follows: merged(following.parts),
     releases: await openReleases(eventId),
   }
 }

@@ -29,6 +29,7 @@ import { datesLine, firstMeetingLines, nextEntry } from "../rules/first-mail"
 import { followVersion } from "./at-once"
 import { checkLocked, type StepRefusal } from "./check"
 import { lockVersion } from "./lock"
+import { followDelegations } from "./regrouped"
 import { tellOfMeeting } from "./tell-of-meeting"
 import { writeItineraries } from "./write-itineraries"
 
@@ -84,7 +85,10 @@ export async function publish(
 ): Promise<Published> {
   const last = await latestPublished(tx, event.id)
   const number = (last?.number ?? 0) + 1
-  const parts = await writeItineraries(tx, versionId, last)
+  const plan = await frozenPlan(tx, event.id, versionId)
+  const writing = { tx, actor, event, now }
+  const following = plan && last ? await followDelegations(writing, versionId, last.snapshot, plan) : []
+  const parts = await writeItineraries(tx, versionId, last, following)
   const data = { status: "PUBLISHED" as const, number, publisherId: actorId(actor), publishedAt: now }
   const { urgent } = await tx.planVersion.update({ where: { id: versionId }, data, select: { urgent: true } })
   await followPublished(tx, event.id)
@@ -98,9 +102,8 @@ export async function publish(
     parts.map(([id, part]) => [id, part.revised]),
     now,
   )
-  const plan = await frozenPlan(tx, event.id, versionId)
   if (plan && last) beforeCommit(tx, () => checkClosed(tx, plan, last.snapshot))
-  if (plan) await followVersion({ tx, actor, event, now }, plan)
+  if (plan) await followVersion(writing, plan)
   if (plan) await recordWebhooks(tx, publishedNews(event.id, number, last?.snapshot ?? null, plan), now)
   const subject = { kind: "version", id: versionId, title: event.title }
   await writeAudit(tx, actor, {

@@ -1,3 +1,4 @@
+import type { Told } from "@/lib/core/contracts/change"
 import type { Tx } from "@/lib/platform/db"
 import { inChunks } from "@/lib/platform/in-chunks"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
@@ -5,23 +6,25 @@ import { itinerariesOf, touchedPeople } from "@/lib/session/itineraries/rules/it
 import { type EarlierPart, follow, type PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { changesFormat, entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
-import { toldByLateChanges } from "../queries/late-told"
+import { toldByLateChanges, withTold } from "../queries/late-told"
 
 type Last = { readonly id: string; readonly snapshot: PlanSnapshot }
 
 /**
  * Writes everybody's part of a version that is being published. Whoever is not touched gets a copy of their part of the
- * `last` version. What its late changes tell a person counts among that person's changes. Returns the parts of the others, by participation id.
+ * `last` version. What its late changes tell a person counts among that person's changes, and so does what is `following`
+ * it. Returns the parts of the others, by participation id.
  */
 export async function writeItineraries(
   tx: Tx,
   versionId: string,
   last: Last | null,
+  following: readonly Told[],
 ): Promise<[string, PersonalVersion][]> {
   const select = { ...PLAN_KEY, lateChangeIds: true }
   const version = await tx.planVersion.findUniqueOrThrow({ where: { id: versionId }, select })
   const plan = await storedPlan(tx, version)
-  const remarks = await toldByLateChanges(tx, version.lateChangeIds)
+  const remarks = withTold(await toldByLateChanges(tx, version.lateChangeIds), following)
   const touched = last ? touchedPeople(last.snapshot, plan) : new Set(plan.people.map(({ id }) => id))
   for (const id of remarks.keys()) touched.add(id)
   const fresh = itinerariesOf(plan, touched)

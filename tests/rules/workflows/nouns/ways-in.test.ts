@@ -7,6 +7,7 @@ const NOT_FOLLOWED: Readonly<Record<string, string>> = {
   "lib/workflows/late-change/store/confirm.ts confirmChange": "the desk asks the nouns itself, with the user's choices",
   "lib/core/leave/queries/waiting.ts waiting": "it only makes the button, which settleWaitingAction presses",
   "lib/logistics/visits/store/people.ts": "a visit refits its own cars and rooms",
+  "lib/workflows/start/store/people.ts": "it names heads of delegations, and moves nobody to another",
   "lib/workflows/api/store/areas/": "every operation is run by answerCall",
   "lib/workflows/jobs/store.ts startJobs": "instrumentation.ts starts it",
   "lib/workflows/undo/queries/list.ts": "it only asks whose steps a user reaches",

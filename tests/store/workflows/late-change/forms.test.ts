@@ -16,23 +16,17 @@ freshDatabase()
 beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
 afterEach(() => void vi.restoreAllMocks())
 
-test("a form asks before a seated person of a published event gets another delegation, or gains or loses the vote", async () => {
+test("a form asks before a seated person of a published event gains or loses the vote", async () => {
   const { eventId, organiser, people } = (await lateDesk()).session
   const { id: groupId } = await db().group.findFirstOrThrow({ where: { eventId, shortName: "南坪镇" } })
   const edit = (id: string, patch: object) => atForm(() => updateParticipant(organiser, { eventId, id, patch }))
-  const groupOf = async (id: string) => (await db().participation.findUniqueOrThrow({ where: { id } })).groupId
-  const moved = await edit(people.王伟, { groupId })
-  expect(moved.asked).toMatch(/王伟.*座位.*临时变动/s)
-  expect(await groupOf(people.王伟)).not.toBe(groupId)
-  await moved.agree()
-  expect(await groupOf(people.王伟)).toBe(groupId)
   expect((await edit(people.张三, { groupId, category: "DEPUTY", duty: "团长" })).asked).toBe("")
   expect((await edit(people.周海燕, { groupId })).asked).toBe("")
   const several = { eventId, ids: [people.赵四, people.周海燕], patch: { category: "OBSERVER" as const } }
   expect((await atForm(() => bulkUpdate(organiser, several))).asked).toMatch(/^赵四的.*座位/)
 
   const draft = await smallSession("draft")
-  const unpublished = { eventId: draft.eventId, id: draft.people.王伟, patch: { groupId: "" } }
+  const unpublished = { eventId: draft.eventId, id: draft.people.王伟, patch: { category: "OBSERVER" as const } }
   expect((await atForm(() => updateParticipant(draft.organiser, unpublished))).asked).toBe("")
 })
 

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from "vitest"
 import { AT_THE_DESK, CHANGE_KINDS } from "@/lib/core/contracts/change-kinds"
 import { clock } from "@/lib/platform/clock"
-import { RESPONDERS } from "@/lib/workflows/late-change/queries/answers"
+import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
 import { type KeptRows, keepRows } from "@/tests/support/actions/kept-world"
 import { freshDatabase } from "@/tests/support/database"
 import { ALL_ROUNDS, rounds } from "@/tests/support/rounds"
@@ -73,6 +73,7 @@ it.each([
   ["lodging.beds", "phone", "replaced", /is absent \(substitute\) and holds: bed/],
   ["duty.shifts", "desk", "absent", /is absent \(leave\) and holds: shift/],
   ["cars.rides", "appointment", "absent", /is absent \(away\) and holds: car/],
+  ["buses.riders", "form", "regrouped", /rides the bus of another delegation/],
 ])("fails without the answer %s", async (answer, way, kind, complaint) => {
   vi.spyOn(RESPONDERS.get(answer), "answer").mockResolvedValue({ lines: [] })
   const steps = STEPS.filter((step) => step.way === way && step.kind === kind)

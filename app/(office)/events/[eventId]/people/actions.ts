@@ -8,7 +8,6 @@ import { bulkPatch, groupInput, participantInput, participantPatch } from "@/lib
 import { copyParticipants } from "@/lib/core/people/store/copy"
 import { bulkUpdate, createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
 import { createGroup, deleteGroup, orderGroups, updateGroup } from "@/lib/core/people/store/groups"
-import { confirmImport } from "@/lib/core/people/store/import"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { revealPhone } from "@/lib/core/people/store/reveal"
 import { importChoices } from "@/lib/kernel/sheets/import"
@@ -17,13 +16,14 @@ import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
 import { importUpload } from "@/lib/platform/upload"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { importPeople } from "@/lib/workflows/late-change/store/import-people"
 
 const inEvent = z.object({ eventId: idInput })
 const ids = z.array(idInput).min(1).max(20_000)
 const upload = inEvent.extend({ file: z.instanceof(File), choices: importChoices.nullable() })
 
 const preview = runAside("lib/core/people/queries/import-preview", { encodedPreview })
-const confirm = runAside("lib/core/people/store/import", { confirmImport }, { writes: true })
+const confirm = runAside("lib/workflows/late-change/store/import-people", { importPeople }, { writes: true })
 
 /** Reads no stored data: checks the file sent with the request. */
 export const previewImportAction = formAction("people.import_preview", upload, (actor, { eventId, file, choices }) =>
@@ -44,9 +44,11 @@ export const createParticipantAction = formAction(
   () => refresh(),
 )
 const update = inEvent.extend({ id: idInput, patch: participantPatch })
-export const updateParticipantAction = formAction("people.update", update, updateParticipant, () => refresh())
+export const updateParticipantAction = formAction("people.update", update, followingAbsences(updateParticipant), () =>
+  refresh(),
+)
 /** An edited cell. The list shows the returned value and is not loaded again. */
-export const editCellAction = formAction("people.update", update, updateParticipant)
+export const editCellAction = formAction("people.update", update, followingAbsences(updateParticipant))
 /** The whole number of a masked phone. Recorded. */
 export const revealPhoneAction = formAction("people.reveal", inEvent.extend({ id: idInput }), (actor, input) =>
   revealPhone(actor, input, clock.now()),
@@ -54,7 +56,7 @@ export const revealPhoneAction = formAction("people.reveal", inEvent.extend({ id
 export const bulkUpdateAction = formAction(
   "people.bulk_update",
   inEvent.extend({ ids, patch: bulkPatch }),
-  bulkUpdate,
+  followingAbsences(bulkUpdate),
   () => refresh(),
 )
 export const deleteParticipantsAction = formAction(

@@ -11,10 +11,11 @@ import { ReleaseList } from "@/components/session/itinerary/release-list"
 import { VersionHistory } from "@/components/session/itinerary/version-history"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
-import { EmptyState } from "@/components/ui/panel"
+import { EmptyState, Panel } from "@/components/ui/panel"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { checkerChoices } from "@/lib/core/events/queries/checkers"
 import { maySendNotices } from "@/lib/core/notices/policy"
+import { textIn } from "@/lib/kernel/worded"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -122,6 +123,19 @@ export default async function PublishPage({ params, searchParams }: Props) {
               waiving={waiving}
             />
           </details>
+        ) : null}
+        {pageData.follows.length > 0 && !compared ? (
+          <Panel title={t("follows")} padded>
+            <ul className="m-0 pl-5">
+              {pageData.follows.flatMap(({ title, lines }) =>
+                lines.map((line) => (
+                  <li key={textIn(title, locale) + textIn(line, locale)}>
+                    <strong>{textIn(title, locale)}</strong> {textIn(line, locale)}
+                  </li>
+                )),
+              )}
+            </ul>
+          </Panel>
         ) : null}
         {compared ? (
           <ComparisonPanel comparison={compared} zone={zone} actions={back} />

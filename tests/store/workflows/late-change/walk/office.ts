@@ -69,13 +69,22 @@ async function lodgeAndFeed({ organiser, eventId }: Session): Promise<void> {
   })
 
   const leaderId = (await listed(eventId, "STAFF"))[1].id
-  const bus = saveBusInput.parse({ eventId, name: "一号大巴", stop: "云溪宾馆", seats: 49, leaderId })
-  accepted(await saveBus(organiser, bus, now))
-  const { id: busId } = await db().bus.findFirstOrThrow()
+  // Each delegation has a bus, and the other guests ride with the first.
+  for (const n of [1, 2, 3]) {
+    const bus = { eventId, name: `${n}号大巴`, stop: "云溪宾馆", seats: 49, ...(n === 1 && { leaderId }) }
+    accepted(await saveBus(organiser, saveBusInput.parse(bus), now))
+  }
+  const busIds = (await db().bus.findMany({ orderBy: { name: "asc" } })).map(({ id }) => id)
+  const groupIds = [...new Set(guests.map(({ groupId }) => groupId))]
   const meetingIds = (await db().meeting.findMany({ where: { kind: "PLENARY" } })).map(({ id }) => id)
-  const runs = { eventId, meetingIds, busIds: [busId], before: 40, after: 10, minutes: 15 }
+  const runs = { eventId, meetingIds, busIds, before: 40, after: 10, minutes: 15 }
   accepted(await saveRuns(organiser, saveRunsInput.parse(runs), now))
-  await db().busRider.createMany({ data: guests.map(({ id }) => ({ participationId: id, busId })) })
+  await db().busRider.createMany({
+    data: guests.map(({ id, groupId }) => ({
+      participationId: id,
+      busId: busIds[groupIds.indexOf(groupId)] ?? busIds[0],
+    })),
+  })
 
   const meals = [{ wanted: true, name: "午餐", from: "12:00", to: "13:00", price: "40", audience: "everybody" }]
   const days = { firstDay: "2027-01-13", lastDay: DAYS.endsOn }

@@ -14,7 +14,7 @@ export async function inHistory({ organiser }: Session, act: () => Promise<unkno
   const { _max } = await db().step.aggregate({ _max: { id: true } })
   await act()
   const steps = await db().step.findMany({
-    where: { id: { gt: _max.id ?? 0 }, area: { notIn: ["absence", "removal"] } },
+    where: { id: { gt: _max.id ?? 0 }, area: { notIn: ["absence", "removal", "regrouping", "reseating"] } },
     orderBy: { id: "desc" },
   })
   return async () => {

@@ -15,6 +15,7 @@ import {
   wronglyTold,
 } from "./complaints"
 import { SHOWS } from "./kinds"
+import { leftBehind } from "./left-behind"
 import { findingsOf, type Line, linesOfToday } from "./named"
 import type { Office } from "./office"
 import { inHistory, publishDraft, publishUrgent, type Undo, unseatAbsent } from "./publishing"
@@ -98,6 +99,7 @@ export class Walk {
   async take({ kind, way, what, take }: Step): Promise<void> {
     const name = `${kind} by ${way} (${what})`
     const { office, reading: before } = this
+    const known = await db().outboxMessage.count()
     await this.watch(name, async () => {
       const done = await take({ ...office, reading: before, pick: pickerOf(this.random), number: 10 + this.count++ })
       // Only seats and chairs may wait for the version.
@@ -110,6 +112,8 @@ export class Walk {
       return done.about ?? []
     })
     expect(SHOWS[kind](before, this.reading), `${name} has happened`).toBe(true)
+    const behind = leftBehind(before, this.reading, await messagesAfter(known))
+    if (behind.length > 0) throw new Error(`${name}: ${behind.join("\n")}`)
   }
 
   private publish({ inDraft }: Done): Promise<void> {
@@ -149,8 +153,9 @@ export class Walk {
         await this.undo(taken).catch((cause: Error) => {
           throw new Error(`${taken.name}: ${cause.message}`, { cause })
         })
-        // Cars follow a meeting only when its time is published, and earlier steps have left them at the earlier time.
-        if (taken.kind === "moved" || taken.kind === "lengthened") await this.publish(taken)
+        // Cars follow a meeting only when its time is published, and earlier steps have left them at the earlier time. The same
+        // holds for what follows a delegation.
+        if (["moved", "lengthened", "regrouped"].includes(taken.kind)) await this.publish(taken)
       }
       await publishDraft(this.office)
       return null
