@@ -76,6 +76,10 @@ const ofMeeting = ({ meetingId, title, from }: SeatedMeeting, code: Code, data: 
   sentence: { key: `findings.${code}`, values },
 })
 
+/** What the key of a finding is made of. Waivers store it, so it leaves out what only words the ids of a split delegation. */
+const situationOf = (finding: SeatingFinding): object =>
+  finding.code === "delegation_split" ? { ...finding, name: undefined, apart: undefined } : finding
+
 /** A waiver of the order of a row holds as long as the same people are out of order on the same seats. */
 function membersOf(finding: SeatingFinding): Found["members"] {
   const { code, participationIds: ids, seatIds } = finding
@@ -93,7 +97,7 @@ export const seatingChecks = defineChecks({
     seating.flatMap((meeting) => {
       const { findings, alarm } = meeting
       const found: Found<Code>[] = findings.map((finding) => ({
-        ...ofMeeting(meeting, finding.code, finding),
+        ...ofMeeting(meeting, finding.code, situationOf(finding), wordValues(finding)),
         ...gravityOf(finding),
         members: membersOf(finding),
       }))

@@ -65,7 +65,8 @@ function findingsOf(seated: SeatedDelegation, geometry: HallGeometry): SeatingFi
   if (parts.length > 1) {
     const apart = new Set(parts.slice(1).flatMap((part) => part.map((seat) => seats[seat]?.id)))
     const away = own.filter(({ seat }) => apart.has(seat.id))
-    findings.push({ ...about("delegation_split", "warning", away), delegation, parts: parts.length })
+    const who = { name: away[0]?.person.name ?? "", apart: away.length }
+    findings.push({ ...about("delegation_split", "warning", away), delegation, parts: parts.length, ...who })
   }
   const firstRow = Math.min(...own.map(({ seat }) => seat.rowIndex))
   const behind = own.filter(({ person, seat }) => isHead(person) && seat.rowIndex > firstRow)

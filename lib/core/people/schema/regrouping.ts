@@ -1,5 +1,5 @@
-/** Buses, beds and meals read the whole event for each person. They follow no more than so many who change delegation in one version. */
+/**
+ * Seats, buses, beds and meals follow no more than so many who change delegation together. Each further person makes the search for
+ * seats slower, and has the whole event read again.
+ */
 export const REGROUPED_SINGLY = 20
-
-/** When more than so many change delegation with one save, the seats do not follow: the hall is better arranged anew. */
-export const RESEATED_TOGETHER = 50

@@ -5,7 +5,7 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { isDeputyHead, isHead } from "@/lib/core/people/rules/heads"
-import { RESEATED_TOGETHER } from "@/lib/core/people/schema/regrouping"
+import { REGROUPED_SINGLY } from "@/lib/core/people/schema/regrouping"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
@@ -64,7 +64,7 @@ async function seatAsBefore(writing: Writing, moves: readonly Regrouping[]): Pro
 /** Seats these people with their new delegations, as the desk proposes it. */
 async function seatAnew(writing: Writing, moves: readonly Regrouping[], state: EventState): Promise<Worded[]> {
   const { tx, actor, event, now } = writing
-  if (moves.length > RESEATED_TOGETHER) return [say((t) => t("regrouped.tooMany", { count: moves.length }))]
+  if (moves.length > REGROUPED_SINGLY) return [say((t) => t("regrouped.tooMany", { count: moves.length }))]
   const left = new Map(moves.map(({ id, from }) => [id, from]))
   const groups = new Map((await tx.group.findMany({ where: { eventId: event.id } })).map(({ id, name }) => [id, name]))
   const formerly = state.participants.map((person) => {
@@ -77,10 +77,19 @@ async function seatAnew(writing: Writing, moves: readonly Regrouping[], state: E
   )
   const meetings = state.meetings.filter((meeting) => own.has(meeting))
   const change = { ...NO_SEATS, regrouped: moves.map(({ id, from }) => ({ participationId: id, from })) }
-  const { seats, solved } = await seatsLines(event, { ...state, meetings }, change, { chosen: {}, compared: null }, tx)
+  const { seats, solved, problems } = await seatsLines(
+    event,
+    { ...state, meetings },
+    change,
+    { chosen: {}, compared: null },
+    tx,
+  )
   const moving = seats.filter(({ cards }) => cards.length > 0)
   const lines = moving.map(({ title, cards }) => say((t) => t("regrouped.seats", { title, count: cards.length })))
-  if (moving.length === 0) return []
+  const apart = problems.worse
+    .filter(({ findings }) => findings.some(({ code }) => code === "delegation_split"))
+    .map(({ title }) => say((t) => t("regrouped.apart", { title })))
+  if (moving.length === 0) return apart
   const written = await attempt(tx, () => writeSeats(tx, actor, event.id, { lines: { seats }, change, solved }, null))
   if (!written.ok) return [...lines, leftUndone()]
   const kept = (await plansOf(writing)).map(({ id: planId }) => ({
@@ -96,7 +105,7 @@ async function seatAnew(writing: Writing, moves: readonly Regrouping[], state: E
   }))
   // It holds only ids, so it needs no subject.
   await keepAnswers(writing, placeOf(moves), { id: "", name: "" }, { seats: kept })
-  return lines
+  return [...lines, ...apart]
 }
 
 /** What the next version will do for these people. */

@@ -195,10 +195,10 @@ test("two who change together in the list both change buses, and neither takes o
   expect(await newsOf("代表0", ids[1])).not.toContain("记录")
 })
 
-test("of more than 20 at once, all are told and roles pass, and the form says that buses and beds stay", async () => {
+test("of more than 20 at once, all are told and roles pass, and the form says that seats, buses and beds stay", async () => {
   const ids = await moreDeputies(20)
   const { asked, agree } = await inList(ids)
-  expect(asked).toMatch(/21 人.*乘车、住宿/)
+  expect(asked).toMatch(/21 人.*重新排座.*21 人.*乘车、住宿/s)
   await agree()
   await published(late.session)
   expect(await holdings()).toEqual({ ...AS_BEFORE, isRecorder: false })

@@ -1,5 +1,6 @@
 // What the reader of the walk demands when a deputy changes delegation. It imports nothing of a change.
 
+import type { Complaint } from "./complaints"
 import type { Holding, Message, Place, Reading } from "./reading"
 
 /** The id of a seat in the hall is "section/row/place". */
@@ -15,30 +16,33 @@ const holdingsOf = ({ holdings }: Reading, sort: string, people: readonly Place[
 const membersOf = ({ places }: Reading, groupId: string): Place[] => places.filter((place) => place.groupId === groupId)
 
 /** What has not followed those who have another delegation after a step. */
-export function leftBehind(before: Reading, after: Reading, messages: readonly Message[]): string[] {
-  const complaints: string[] = []
+export function leftBehind(before: Reading, after: Reading, messages: readonly Message[]): Complaint[] {
+  const complaints: Complaint[] = []
   for (const place of after.places) {
     const old = before.places.find(({ id }) => id === place.id)?.groupId
     if (!old || old === place.groupId) continue
     const fellows = membersOf(after, place.groupId).filter(({ id }) => id !== place.id)
     for (const bus of holdingsOf(after, "bus", [place]))
       if (holdingsOf(after, "bus", fellows).every(({ key }) => key !== bus.key))
-        complaints.push(`${place.name} rides the bus of another delegation`)
+        complaints.push({ text: `${place.name} rides the bus of another delegation` })
     for (const seat of holdingsOf(after, "seat", [place])) {
       const { closed, cancelled } = after.meetings.find(({ id }) => id === seat.meetingId)
       const theirs = holdingsOf(after, "seat", fellows).filter(({ meetingId }) => meetingId === seat.meetingId)
-      if (
-        !closed &&
-        !cancelled &&
-        !seat.detail.startsWith("stage/") &&
-        !theirs.some((other) => areNeighbours(seat, other))
+      const stays = holdingsOf(before, "seat", [place]).some(
+        ({ meetingId, detail }) => meetingId === seat.meetingId && detail === seat.detail,
       )
-        complaints.push(`${place.name} sits apart from the delegation`)
+      const isApart = !seat.detail.startsWith("stage/") && !theirs.some((other) => areNeighbours(seat, other))
+      if (!closed && !cancelled && stays && isApart)
+        complaints.push({
+          text: `${place.name} keeps a seat apart from the delegation`,
+          unless: { codes: ["delegation_split"], names: [place.name], eventId: place.eventId },
+        })
     }
     const hasTeller = (reading: Reading): boolean => holdingsOf(reading, "teller", membersOf(reading, old)).length > 0
-    if (hasTeller(before) && !hasTeller(after)) complaints.push(`the old delegation of ${place.name} has no teller`)
+    if (hasTeller(before) && !hasTeller(after))
+      complaints.push({ text: `the old delegation of ${place.name} has no teller` })
     if (!messages.some(({ to, text }) => to === place.email && text.includes("您改编入")))
-      complaints.push(`${place.name} was not told of the delegation`)
+      complaints.push({ text: `${place.name} was not told of the delegation` })
   }
   return complaints
 }

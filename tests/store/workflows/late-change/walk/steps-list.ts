@@ -28,9 +28,12 @@ const removable = (scene: Scene): Place => {
   return member(scene, (place) => place.rank === null && !isForImports(place) && !wasThere(place))
 }
 
-const otherGroup = async (scene: Scene, { groupId }: Place) =>
+const otherGroup = async (scene: Scene, { groupId }: Place, except = "") =>
   scene.pick(
-    await db().group.findMany({ where: { kind: "DELEGATION", id: { not: groupId } }, orderBy: { position: "asc" } }),
+    await db().group.findMany({
+      where: { kind: "DELEGATION", id: { not: groupId }, name: { not: except } },
+      orderBy: { position: "asc" },
+    }),
   )
 
 async function onList(scene: Scene, who: Place, act: () => Promise<unknown>): Promise<Done> {
@@ -158,7 +161,9 @@ export const LIST_STEPS: readonly Step[] = [
   }),
   step("regrouped", "Today", "a deputy", async (scene) => {
     const who = member(scene)
-    return offeredChange(scene, who, { delegation: (await otherGroup(scene, who)).name })
+    // The list may have another delegation than the body by now, and Today offers only what changes in the body.
+    const { delegation } = await db().bodyMember.findUniqueOrThrow({ where: { id: await membershipOf(scene, who) } })
+    return offeredChange(scene, who, { delegation: (await otherGroup(scene, who, delegation)).name })
   }),
 
   step("renamed", "desk", "a name", (scene) =>

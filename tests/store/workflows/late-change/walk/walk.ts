@@ -112,8 +112,9 @@ export class Walk {
       return done.about ?? []
     })
     expect(SHOWS[kind](before, this.reading), `${name} has happened`).toBe(true)
-    const behind = leftBehind(before, this.reading, await messagesAfter(known))
-    if (behind.length > 0) throw new Error(`${name}: ${behind.join("\n")}`)
+    await this.judge(leftBehind(before, this.reading, await messagesAfter(known))).catch((cause: Error) => {
+      throw new Error(`${name}: ${cause.message}`, { cause })
+    })
   }
 
   private publish({ inDraft }: Done): Promise<void> {

@@ -9,7 +9,7 @@ import type { PeoplePreview } from "@/lib/core/people/queries/import-preview"
 import { fieldLabel } from "@/lib/core/people/rules/field-label"
 import { IMPORT_FIELDS } from "@/lib/core/people/rules/import/fields"
 import { CATEGORIES } from "@/lib/core/people/schema"
-import { REGROUPED_SINGLY, RESEATED_TOGETHER } from "@/lib/core/people/schema/regrouping"
+import { REGROUPED_SINGLY } from "@/lib/core/people/schema/regrouping"
 import type { ImportDone } from "@/lib/core/people/store/import"
 import { decodeOutcome } from "@/lib/kernel/encoded"
 import { clauses } from "@/lib/kernel/listed"
@@ -78,10 +78,7 @@ function Consequences({ preview }: { preview: PeoplePreview }) {
       ) : null}
       {regrouped.count > 0 ? (
         <Callout tone="amber" title={t("import.regrouped.title", regrouped)}>
-          {t("import.regrouped.follows", {
-            seats: String(regrouped.count <= RESEATED_TOGETHER),
-            singly: String(regrouped.count <= REGROUPED_SINGLY),
-          })}
+          {t(regrouped.count <= REGROUPED_SINGLY ? "import.regrouped.follows" : "import.regrouped.many")}
         </Callout>
       ) : null}
       {renumbered > 0 ? <Callout>{t("import.renumbered", { count: renumbered })}</Callout> : null}
