@@ -53,7 +53,7 @@ const kinds = new WeakMap<Tx, Consequences["kind"]>()
 export const askAs = (tx: Tx, kind: "undo" | "redo"): void => void kinds.set(tx, kind)
 
 /** Parts with the same heading stand together, and a line is said once. */
-const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
+export const merged = (parts: Consequences["parts"]): Consequences["parts"] =>
   [...groupedBy(parts, ({ title }) => JSON.stringify(title)).values()].map((alike) => ({
     title: alike[0]?.title ?? {},
     lines: [...new Map(alike.flatMap(({ lines }) => lines).map((line) => [JSON.stringify(line), line])).values()],
