@@ -31,7 +31,7 @@ export function WaitingPanel({ items, showsAll, now, zone, locale }: Props) {
     <Panel title={t("title")} aside={items.length > 0 ? t("aside", { count: items.length }) : null}>
       {items.length === 0 ? <EmptyState title={t("none")} /> : null}
       <ul className="m-0 list-none p-0">
-        {shown.map(({ code, id, due, kind, sentence, detail, event, href, button, press }) => {
+        {shown.map(({ code, id, due, kind, sentence, detail, event, href, button, leadsTo, press }) => {
           const urgency = urgencyOf(due, now, zone)
           const when = { time: timeOf(due ?? now, zone), day: shortDay(due ?? now, zone, locale) }
           return (
@@ -63,7 +63,7 @@ export function WaitingPanel({ items, showsAll, now, zone, locale }: Props) {
                   input={{ code, id }}
                 />
               ) : (
-                <LinkButton size="sm" href={href} aria-label={`${button} · ${sentence}`}>
+                <LinkButton size="sm" href={leadsTo ?? href} aria-label={`${button} · ${sentence}`}>
                   {button}
                 </LinkButton>
               )}

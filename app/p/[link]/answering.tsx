@@ -2,7 +2,7 @@ import { LeaveForm } from "@/components/session/itinerary/leave-form"
 import { LeaveLine } from "@/components/session/itinerary/leave-line"
 import { CameBadge, leaveAt } from "@/components/session/itinerary/meeting-standing"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
-import { ReceiptForms } from "@/components/session/itinerary/receipt-forms"
+import { ReceiptForms, StandingBadge } from "@/components/session/itinerary/receipt-forms"
 import { Fold } from "@/components/ui/link-fields"
 import type { InboxItem } from "@/lib/core/notices/queries/inbox"
 import type { Asked } from "@/lib/core/presence/queries/asked"
@@ -31,11 +31,19 @@ type Props = {
  * that at its own meeting goes before the answer for the whole event.
  */
 export function Answering({ words, link, part, days, receipt, now, chosen, entry, came, leave }: Props) {
+  if (entry.away && entry.bar)
+    return (
+      <div className="border-line-2 border-t px-4 py-[0.8em]">
+        <StandingBadge words={words} standing={entry.away}>
+          {words.t(`bars.${entry.bar}`)}
+        </StandingBadge>
+      </div>
+    )
   const { zone } = part.event
   const meetingDays = days.map(({ day, entries }) => ({
     day,
     meetings: entries
-      .filter((entry) => !entry.cancelled)
+      .filter((entry) => !entry.cancelled && !entry.bar)
       .map(({ meetingId, title, startsAt, endsAt }) => ({
         meetingId,
         title,

@@ -1,4 +1,6 @@
-"use client"
+import { LinkButton } from "@/components/ui/button"
+
+;("use client")
 
 import { useTranslations } from "next-intl"
 import { useState } from "react"
@@ -12,6 +14,12 @@ type Props = { eventId: string; request: ListedRequest; decide: DecideAction }
 export function EnterApproval({ eventId, request, decide }: Props) {
   const t = useTranslations("notices")
   const [decidedBy, setDecidedBy] = useState("")
+  if (request.desk)
+    return (
+      <LinkButton size="sm" href={request.desk} aria-label={`${t("enterApproval")} · ${request.name}`}>
+        {t("enterApproval")}
+      </LinkButton>
+    )
   return (
     <FormDialog
       label={t("enterApproval")}

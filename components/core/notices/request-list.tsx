@@ -4,7 +4,7 @@ import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { WordsDialog } from "@/components/session/itinerary/words-dialog"
 import { Badge } from "@/components/ui/badge"
-import { Button } from "@/components/ui/button"
+import { Button, LinkButton } from "@/components/ui/button"
 import { useAction } from "@/components/ui/use-action"
 import { EnterApproval } from "./enter-approval"
 import type { DecideAction, ListedRequest } from "./types"
@@ -28,7 +28,7 @@ export function RequestList({
   return (
     <ul className="m-0 list-none p-0">
       {requests.map((request) => {
-        const { id, name, groupName, text, mine } = request
+        const { id, name, groupName, text, mine, desk } = request
         return (
           <li
             key={id}
@@ -45,14 +45,20 @@ export function RequestList({
             {mayDecide && mine ? <span className="text-[14px] text-ink-2">{t("decideByOther")}</span> : null}
             {mayDecide && !mine ? (
               <span className="flex gap-2">
-                <Button
-                  size="sm"
-                  busy={approve.busy}
-                  aria-label={`${t("approve")}: ${name}`}
-                  onClick={() => approve.run({ presenceId: id, decision: "APPROVED" })}
-                >
-                  {t("approve")}
-                </Button>
+                {desk ? (
+                  <LinkButton size="sm" href={desk} aria-label={`${t("approve")}: ${name}`}>
+                    {t("approve")}
+                  </LinkButton>
+                ) : (
+                  <Button
+                    size="sm"
+                    busy={approve.busy}
+                    aria-label={`${t("approve")}: ${name}`}
+                    onClick={() => approve.run({ presenceId: id, decision: "APPROVED" })}
+                  >
+                    {t("approve")}
+                  </Button>
+                )}
                 <Button
                   size="sm"
                   tone="danger"

@@ -56,4 +56,6 @@ export type ListedRequest = {
   text: string
   marks: readonly string[]
   mine: boolean
+  /** The address of the late-change desk, where a request that touches a seat or a role is approved. */
+  desk?: string
 }

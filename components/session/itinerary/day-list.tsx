@@ -112,7 +112,11 @@ function Held({ words, link, now, views, leave, asks, stateOf, cameTo, entry }: 
       </p>
       {seat && view ? <p className="m-0 text-[0.9em] text-ink-2">{wayWords(words, seat, view)}</p> : null}
       {came ? <CameBadge words={words} /> : null}
-      {entry.away && !own ? <StandingBadge words={words} standing={entry.away} /> : null}
+      {entry.away && !own ? (
+        <StandingBadge words={words} standing={entry.away}>
+          {entry.bar && t(`bars.${entry.bar}`)}
+        </StandingBadge>
+      ) : null}
       {own ? <LeaveLine {...{ words, link }} leave={own} what="" /> : null}
       <p className="no-print m-0 flex flex-wrap gap-x-4 text-[0.9em]">
         {view ? (
@@ -124,7 +128,7 @@ function Held({ words, link, now, views, leave, asks, stateOf, cameTo, entry }: 
             {t("plan")}
           </a>
         ) : null}
-        {asks && !away && !came && phase !== "closed" ? (
+        {asks && !away && !entry.bar && !came && phase !== "closed" ? (
           <a
             href={`/p/${link}?leave=${encodeURIComponent(`meeting:${meetingId}`)}#leave`}
             aria-label={t("leave.askOf", { title: entry.title })}

@@ -4,6 +4,7 @@ import type { Candidate } from "@/lib/core/names/rules/candidates"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import type { PresenceScope } from "@/lib/core/presence/rules/scope"
+import type { Bar } from "@/lib/core/presence/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -28,6 +29,8 @@ export type Absence = {
   readonly person: Participant
   readonly scope: PresenceScope
   readonly substitute: Participant | null
+  /** It is no leave: the person may not attend. */
+  readonly bar?: Bar
   /** Whether this absence keeps the person away then. */
   readonly covers: (occasion: Occasion) => boolean
   /** Everybody else who is not away then: the substitute first, then the others by rank. */

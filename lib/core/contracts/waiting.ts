@@ -46,6 +46,8 @@ export type WaitingItem = {
   /** The page where it is settled, and the word of the button that leads there. */
   readonly href: string
   readonly button: string
+  /** Where the button leads, if that is not `href`. */
+  readonly leadsTo?: string
   /** The page whose entry in the menu counts it: a key of EVENT_PAGES or OFFICE_PAGES (components/shell/pages.ts). */
   readonly marks: string
   readonly eventId?: string

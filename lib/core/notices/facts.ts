@@ -86,9 +86,12 @@ function facts(rows: Read, { answers }: PresenceFacts, refusalsSent: readonly st
   const places = byId(rows.Participation)
   const persons = byId(rows.Person)
   const [first] = sortedBy(rows.Notice, ({ createdAt }) => [millisecondsOf(createdAt)])
-  const leaves = answers.filter(
-    ({ answer, noticeId, decision }) => answer === "LEAVE" && noticeId === null && decision && decision !== "REFUSED",
-  )
+  // The absence of somebody without a mandate is approved in nobody's name, and the rules for leave do not hold for it.
+  const leaves = answers
+    .filter(({ answer, noticeId }) => answer === "LEAVE" && noticeId === null)
+    .filter(
+      (row) => row.decision === "PENDING" || (row.decision === "APPROVED" && (row.decidedByName || row.enteredByName)),
+    )
   return {
     notices: {
       firstSentAt: first ? toMinutes(new Date(first.createdAt)) : null,

@@ -52,3 +52,7 @@ export const decideInput = decisionFields.extend({
 
 /** Marks the line that confirms an absence to its person. Their page drops it once they are no longer away. */
 export const ABOUT_ABSENCE = "absence"
+
+/** Why somebody may not attend: their mandate has ended or is suspended, or they have died. Such an absence is no leave. */
+export const BARS = ["ended", "suspended", "died"] as const
+export type Bar = (typeof BARS)[number]

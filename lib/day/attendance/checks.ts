@@ -6,12 +6,18 @@ import type { ListFacts } from "@/lib/core/people/checks"
 import type { Participant } from "@/lib/core/people/schema"
 import type { SaidPart } from "@/lib/core/presence/checks"
 import { absentOf, awayFrom } from "@/lib/core/presence/rules/at-meeting"
+import {
+  barredOnList,
+  type DatedMandate,
+  deputiesInOffice,
+  outOfOffice,
+  suspendedAt,
+} from "@/lib/core/presence/rules/mandates"
 import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { presenceOfPlain } from "@/lib/core/presence/rules/plain"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { oncePer } from "@/lib/kernel/recent"
 import { badgeMark } from "./rules/badges"
-import { barredOnList, type DatedMandate, deputiesInOffice, outOfOffice, suspendedAt } from "./rules/mandates"
 import { quorumOf } from "./rules/quorum"
 
 /** `open`: meetings at which people were checked in, and which are not closed. */

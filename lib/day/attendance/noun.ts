@@ -18,7 +18,7 @@ export const attendance = {
     { kinds: AT_THE_DESK, answeredBy: ["lists"] },
     { kinds: AWAY, answeredBy: ["quorum"] },
     { kinds: [...AWAY, "removed", ...GONE], namedBy: ["quorum_at_risk"] },
-    { kinds: GONE, tables: "MandateChange", followedBy: "lib/day/attendance/queries/mandates.ts" },
+    { kinds: GONE, tables: "MandateChange", followedBy: "lib/core/presence/queries/mandates.ts" },
     { kinds: ["replaced", "added", "regrouped", "renamed"], tables: "PrintedBadge", namedBy: ["badges_outdated"] },
     { kinds: ["removed"], tables: "CheckInCard", followedBy: "lib/core/undo-steps/store/remove-rows.ts" },
     { kinds: ["lengthened", "cancelled"], followedBy: "lib/day/attendance/rules/roll.ts" },

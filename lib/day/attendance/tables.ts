@@ -1,3 +1,4 @@
+import { MANDATE_CAUSES } from "@/lib/core/presence/rules/mandates"
 import {
   account,
   choice,
@@ -19,7 +20,6 @@ import {
   whole,
 } from "@/lib/kernel/tables/columns"
 import { localTable, recordTable } from "@/lib/kernel/tables/table"
-import { MANDATE_CAUSES } from "./rules/mandates"
 import { headCountFormat } from "./schema/head-count"
 import { CALL_KINDS, DOOR_KINDS, DOOR_WAYS } from "./schema/register"
 

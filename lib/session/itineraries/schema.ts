@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import type { Bar } from "@/lib/core/presence/schema"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
 import type { Newest } from "@/lib/kernel/frozen"
 import type { changesFormat, entriesFormat } from "./schema/itinerary"
@@ -13,7 +14,10 @@ export type PlanSnapshot = Newest<typeof planFormat>
 export type SnapshotMeeting = PlanSnapshot["meetings"][number]
 
 /** One line of a person's schedule. */
-export type ItineraryEntry = Newest<typeof entriesFormat>[number]
+export type ItineraryEntry = Newest<typeof entriesFormat>[number] & {
+  /** The person is away because they may not attend. It is worked out on reading, and never stored. */
+  bar?: Bar
+}
 /** A difference for one person between two versions. Texts are messages `changes.<code>`. */
 export type Change = Newest<typeof changesFormat>[number]
 

@@ -19,7 +19,8 @@ export const WHATS = ["leave", "substitute", "joins", "details", "rank", "delega
 
 /** 临时变动: one thing that happened, as the office tells it. */
 const whatHappened = z.discriminatedUnion("what", [
-  z.object({ what: z.literal("leave"), ...absence }),
+  /** `requestId`: the person's waiting request, which the change approves. Its scope and reason then hold. */
+  z.object({ what: z.literal("leave"), ...absence, requestId: idInput.optional() }),
   z.object({
     what: z.literal("substitute"),
     ...absence,

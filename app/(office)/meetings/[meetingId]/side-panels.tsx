@@ -8,6 +8,7 @@ import { dayAndTime, timeOf } from "@/lib/kernel/zoned"
 import { currentLocale } from "@/lib/platform/i18n"
 import { smallChartFor } from "@/lib/seating/queries/small-chart"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { headingOf } from "@/lib/workflows/late-change/rules/record"
 import type { MeetingPage } from "@/lib/workflows/meeting-page/queries/page"
 
 const CHANGES_SHOWN = 5
@@ -73,7 +74,7 @@ export async function SidePanels({ actor, page }: { actor: UserActor; page: Meet
               <li key={id} className={ROW}>
                 <span className="text-ink-2 text-sm">{dayAndTime(at, event.zone, locale)}</span>
                 <Link href={`/events/${event.id}/change/${id}`} className="min-w-0 flex-1 text-blue">
-                  {record.subject.name} · {whats(record.what)}
+                  {record.subject.name} · {whats(headingOf(record))}
                 </Link>
               </li>
             ))}

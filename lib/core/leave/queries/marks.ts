@@ -29,6 +29,17 @@ export type LeaveMarks = {
   readonly approver?: { readonly id: string; readonly name: string }
 }
 
+/** Whether a user may approve a request in their own name, as it stands. `saidById`: who entered it. */
+export function mayApproveAlone(
+  userId: string,
+  { settings }: EventHead,
+  saidById: string,
+  { awaitsHead, approver }: Partial<LeaveMarks> = {},
+): boolean {
+  if (awaitsHead || (settings.leaveNeedsSecondPerson && saidById === userId)) return false
+  return !approver || approver.id === userId || approver.id === saidById
+}
+
 /** How each request for leave in an event stands to its rules, by id. Callers check permissions. */
 export async function leaveMarks(event: EventHead, tx: Tx = db()): Promise<Map<string, LeaveMarks>> {
   const rows = await tx.presence.findMany({

@@ -9,7 +9,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { leaveWords } from "../rules/words"
 import { decidePresence } from "../store/decide"
-import { leaveMarks } from "./marks"
+import { leaveMarks, mayApproveAlone } from "./marks"
 
 type Request = {
   id: string
@@ -26,8 +26,8 @@ type Request = {
   to: Date | null
 }
 
-/** Requests for leave or a substitute that this user can approve as they stand. */
-export const waiting: Waiting = async (input) => {
+/** Requests for leave or a substitute that this user can approve as they stand. Today has them through the late-change desk. */
+export const requestsToDecide: Waiting = async (input) => {
   const eventIds = idsWhere(input.events, ({ membership }) => mayDecidePresence(input.actor, membership))
   if (eventIds.length === 0) return []
   const requests = await db().$queryRaw<Request[]>`
@@ -47,11 +47,7 @@ async function itemsOf(input: WaitingInput, eventId: string, requests: readonly 
   if (!event) return []
   const marks = await leaveMarks(event)
   const t = wordsFor(locale, "notices")
-  const mayApprove = ({ id, saidById }: Request): boolean => {
-    const { awaitsHead, approver } = marks.get(id) ?? {}
-    if (awaitsHead || (event.settings.leaveNeedsSecondPerson && saidById === actor.id)) return false
-    return !approver || approver.id === actor.id || approver.id === saidById
-  }
+  const mayApprove = ({ id, saidById }: Request): boolean => mayApproveAlone(actor.id, event, saidById, marks.get(id))
   return requests.filter(mayApprove).map((request) => {
     const { id, name, reason, substituteName: substitute } = request
     const scope = partOf(scopeOf(request))

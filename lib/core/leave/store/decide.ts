@@ -7,6 +7,7 @@ import type { OwnApprovalRefusal } from "@/lib/core/office/queries/own-approval"
 import type { ValueRefusal } from "@/lib/core/people/rules/clean"
 import { putSubstitute, removeSubstitute } from "@/lib/core/people/store/substitute"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
+import { isSettledByMandate } from "@/lib/core/presence/queries/bars"
 import { checkOwnLeave } from "@/lib/core/presence/queries/own-leave"
 import { isAway, receiptStateOf } from "@/lib/core/presence/rules/answer"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
@@ -24,7 +25,7 @@ export type DecideRefusal =
   | { readonly code: "no_such_leave" }
   | { readonly code: "not_allowed" }
   | { readonly code: "entered_by_yourself" }
-  | { readonly code: "refusal_needs_reason" | "leave_needs_head" }
+  | { readonly code: "refusal_needs_reason" | "leave_needs_head" | "settled_by_mandate" }
   | { readonly code: "leave_needs_approver"; readonly name: string }
   | OwnApprovalRefusal
   | ValueRefusal
@@ -74,6 +75,8 @@ export async function decidePresenceIn(
   // It may have been taken back meanwhile.
   const row = await requestRow(tx, presenceId)
   if (!row) return refuse({ code: "no_such_leave" })
+  if (row.decision === "APPROVED" && (await isSettledByMandate(tx, row.participationId, scopeOf(row), now)))
+    return refuse({ code: "settled_by_mandate" })
   const isEntered = decidedBy !== "" && decidedBy !== actor.name
   if (event.settings.leaveNeedsSecondPerson && row.saidById === actorId(actor) && !isEntered)
     return refuse({ code: "entered_by_yourself" })

@@ -1,5 +1,6 @@
+import { isSettledByMandate } from "@/lib/core/presence/queries/bars"
 import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
-import { type PresenceScope, scopeOfPart, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
+import { type PresenceScope, scopeOf, scopeOfPart, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { answerFields, type LeaveFields, type LeavePart } from "@/lib/core/presence/schema"
 import { endPresence, lockPresence, sayPresence } from "@/lib/core/presence/store/say"
 import type { DelegateActor } from "@/lib/kernel/actor"
@@ -58,12 +59,14 @@ export const withdrawLeave = (
   delegate: DelegateActor,
   presenceId: string,
   now: Date,
-): Promise<Outcome<{ eventId: string }, { readonly code: "no_such_leave" }>> =>
+): Promise<Outcome<{ eventId: string }, { readonly code: "no_such_leave" | "settled_by_mandate" }>> =>
   inTransaction(async (tx) => {
     const { eventId, participationId } = delegate
     const person = await lockPresence(tx, eventId, participationId)
     const row = await tx.presence.findFirst({ where: { id: presenceId, participationId, endedAt: null } })
     if (!person || !row || row.answer === "ATTEND") return refuse({ code: "no_such_leave" })
+    if (row.decision === "APPROVED" && (await isSettledByMandate(tx, participationId, scopeOf(row), now)))
+      return refuse({ code: "settled_by_mandate" })
     await endPresence(tx, delegate, person, row, now)
     return accept({ eventId })
   })

@@ -1,3 +1,4 @@
+import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { receiptStateOf, type Standing } from "@/lib/core/presence/rules/answer"
 import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
 import type { DelegateActor } from "@/lib/kernel/actor"
@@ -29,7 +30,7 @@ export type InboxItem = {
 }
 
 /** `ofSmallMeeting`: its stored words speak of the meeting, and stay. */
-type Raw = Omit<InboxItem, "standing"> & { ofSmallMeeting: boolean }
+type Raw = Omit<InboxItem, "standing"> & { ofSmallMeeting: boolean; presenceId: string | null }
 
 /** A delegate's own notices, newest first (at most 50). What the program wrote itself is in the reader's language. */
 export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<InboxItem[]> {
@@ -42,9 +43,13 @@ export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<
     WHERE r."participationId" = ${delegate.participationId} AND n."eventId" = ${delegate.eventId}
     ORDER BY n."createdAt" DESC, n.id DESC LIMIT 50`
   const t = wordsFor(locale, "notices")
+  const isAway = rows.some(({ decision }) => decision === "APPROVED")
+  const barred = isAway ? await barredAbsences({ participationIds: [delegate.participationId] }) : null
   return rows.map(({ ofSmallMeeting, ...row }) => {
     const words = row.versionNumber === null || ofSmallMeeting ? {} : publishedWords(row.versionNumber, t)
-    return { ...row, ...words, standing: receiptStateOf(row) }
+    // Somebody who may not attend is asked nothing.
+    const wantsAnswer = row.wantsAnswer && !barred?.has(row.presenceId ?? "")
+    return { ...row, ...words, wantsAnswer, standing: receiptStateOf(row) }
   })
 }
 

@@ -1,9 +1,11 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { mayReadPresence, withheldReasons } from "@/lib/core/presence/policy"
+import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { isOpen, mayBeRepresented, receiptStateOf, type Standing } from "@/lib/core/presence/rules/answer"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
+import { partOf, scopeCovers } from "@/lib/core/presence/rules/scope"
 import type { AnswerState, DecisionState } from "@/lib/core/presence/schema"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -116,7 +118,8 @@ export async function receiptLines(tx: Tx, eventId: string, noticeId: string | n
       FROM ${copiesOf(eventId, noticeId)} ${IN_ORDER}) line`
   const lines: Line[] = JSON.parse(found?.lines ?? "[]")
   const standingIn = await standings(tx, eventId, lines[0]?.askedMeetingId ?? null)
-  return lines.map((line) => Object.assign(line, { standing: standingIn(line) }))
+  const isAsked = await stillAsked(tx, eventId, lines[0]?.askedMeetingId ?? null)
+  return lines.filter(isAsked).map((line) => Object.assign(line, { standing: standingIn(line) }))
 }
 
 /**
@@ -138,7 +141,8 @@ export async function receiptRows(
     FROM ${copiesOf(eventId, noticeId, only)} LEFT JOIN "User" u ON u.id = said."saidById" ${IN_ORDER}`
   const standingIn = await standings(tx, eventId, rows[0]?.askedMeetingId ?? null)
   const event = await tx.event.findUnique({ where: { id: eventId }, select: { kind: true, bodyId: true } })
-  return rows.map(({ phone, askedMeetingId: _, ...row }) => ({
+  const isAsked = await stillAsked(tx, eventId, rows[0]?.askedMeetingId ?? null)
+  return rows.filter(isAsked).map(({ phone, askedMeetingId: _, ...row }) => ({
     ...row,
     represented: mayBeRepresented(row.category, event ?? undefined),
     standing: standingIn(row),
@@ -148,6 +152,20 @@ export async function receiptRows(
 }
 
 type Answered = { participationId: string; answer: AnswerState; decision: DecisionState }
+
+/** The ids of those who are out of the event, or of this meeting, because they may not attend. No receipt lists or counts them. */
+async function barredFrom(tx: Tx, eventId: string, meetingId: string | null): Promise<string[]> {
+  const absences = [...(await barredAbsences({ eventIds: [eventId] }, tx)).values()]
+  const meeting = absences.length > 0 && meetingId ? await tx.meeting.findUnique({ where: { id: meetingId } }) : null
+  return absences
+    .filter(({ scope }) => (meeting ? scopeCovers(scope, { ...meeting, meetingId: meeting.id }) : !partOf(scope)))
+    .map(({ participationId }) => participationId)
+}
+
+async function stillAsked(tx: Tx, eventId: string, meetingId: string | null): Promise<(row: Answered) => boolean> {
+  const barred = await barredFrom(tx, eventId, meetingId)
+  return ({ participationId }) => !barred.includes(participationId)
+}
 
 /** How people stand to a notice. Who is away from its meeting for another reason is not asked about it again. */
 async function standings(tx: Tx, eventId: string, meetingId: string | null): Promise<(row: Answered) => Standing> {
@@ -179,7 +197,7 @@ export async function receiptTallies(eventId: string): Promise<(GroupTally & { n
   const rows = await db().$queryRaw<Counted[]>`
     SELECT pa."groupId", coalesce(g.name, '') AS name, coalesce(said.answer::text, 'NONE') AS answer,
       said.decision::text, count(*)::int AS count
-    FROM ${copiesOf(eventId, null)}
+    FROM ${copiesOf(eventId, null)} WHERE pa.id <> ALL(${await barredFrom(db(), eventId, null)}::text[])
     GROUP BY pa."groupId", g.id, said.answer, said.decision
     ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa."groupId"`
   const names = new Map(rows.map(({ groupId, name }) => [groupId, name]))

@@ -4,6 +4,7 @@ import { db } from "@/lib/platform/db"
 import { mayReadPresence, withheldReasons } from "../policy"
 import { type PresenceScope, scopeOf } from "../rules/scope"
 import type { DecisionState, GivenAnswer } from "../schema"
+import { barredAbsences } from "./bars"
 
 /** Somebody's request to be away from the event or a part of it, and what was decided. */
 export type Asked = {
@@ -55,7 +56,8 @@ export async function ownRequests({ participationId }: DelegateActor): Promise<A
     where: { participationId, noticeId: null, ...ABSENCES },
     orderBy: BY_TIME,
   })
-  return rows.flatMap((row) => askedOf(row) ?? [])
+  const barred = rows.length === 0 ? null : await barredAbsences({ participationIds: [participationId] })
+  return rows.filter(({ id }) => !barred?.has(id)).flatMap((row) => askedOf(row) ?? [])
 }
 
 /** All requests for leave and substitutes in an event, oldest first. Null when the actor may not see them. */
@@ -72,9 +74,10 @@ export async function askedIn(actor: Actor, eventId: string): Promise<AskedBy[] 
     orderBy: BY_TIME,
   })
   const withheld = withheldReasons(actor, access.membership)
+  const barred = await barredAbsences({ eventIds: [eventId] })
   return rows.flatMap((row) => {
     const asked = askedOf(row)
-    if (!asked) return []
+    if (!asked || barred.has(row.id)) return []
     const { participationId, substituteName, substitutePost, saidAt, saidById, participation, meeting, notice } = row
     const who = { participationId, name: participation.person.name, groupName: participation.group?.name ?? "" }
     const about = notice ? { scope: null, title: notice.title } : { scope: asked.scope, title: meeting?.title ?? "" }

@@ -18,7 +18,9 @@ export function meetingLines(
   const t = wordsFor(locale, "presence.onPage")
   const categoryWord = wordsFor(locale, "people.category")
   const coming = new Set(comingTo(meeting, participants, presence, SEATED_ROLES))
-  const away = [...resolveScope(meeting.scopes, participants, SEATED_ROLES)].filter((id) => !coming.has(id)).length
+  const away = [...resolveScope(meeting.scopes, participants, SEATED_ROLES)].filter(
+    (id) => !coming.has(id) && !barredIds.has(id),
+  ).length
   const barred = [...barredIds].filter((id) => coming.has(id)).length
   const byCategory = groupedBy(
     participants.filter(({ id }) => coming.has(id) && !barredIds.has(id)),

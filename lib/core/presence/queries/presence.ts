@@ -1,6 +1,7 @@
 import { db, type Tx } from "@/lib/platform/db"
 import type { Presence } from "../rules/at-meeting"
 import { presenceOfRows } from "../rules/stored"
+import { barredAbsences } from "./bars"
 
 /** What follows from these answers, beside the closed meetings of their events. Those are read only if somebody is away. */
 async function besideClosed(tx: Tx, rows: Parameters<typeof presenceOfRows>[0]): Promise<Presence> {
@@ -45,9 +46,13 @@ export async function presenceOfPeople(
     where: { participationId: { in: [...participationIds] }, noticeId: null },
     orderBy: [{ saidAt: "asc" }, { id: "asc" }],
   })
+  const standing = rows.filter((row) => row.endedAt === null)
+  const barred = standing.some(({ decision }) => decision === "APPROVED")
+    ? await barredAbsences({ participationIds })
+    : null
   const presence = await besideClosed(
     db(),
-    rows.filter((row) => row.endedAt === null),
+    standing.map((row) => ({ ...row, bar: barred?.get(row.id)?.bar })),
   )
   const turns = new Map<string, number>()
   for (const { participationId, decidedAt, endedAt } of rows)

@@ -24,6 +24,7 @@ export type AnswerRefusal =
   | { readonly code: "leave_needs_reason" }
   | { readonly code: "substitute_needs_name" }
   | { readonly code: "deputies_attend_in_person" }
+  | { readonly code: "settled_by_mandate" }
 
 export type GivenReceipt = Receipt & { answer: GivenAnswer }
 

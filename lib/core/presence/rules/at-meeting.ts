@@ -1,4 +1,4 @@
-import type { DecisionState, GivenAnswer } from "../schema"
+import type { Bar, DecisionState, GivenAnswer } from "../schema"
 import { isAway, receiptStateOf, type Standing } from "./answer"
 import type { ApprovalWords } from "./approval"
 import { type Held, type PresenceScope, partOf, scopeCovers } from "./scope"
@@ -23,6 +23,8 @@ export type Said = {
   readonly notAt?: readonly string[]
   /** It has ended, and counts only for these meetings, which closed while it stood. */
   readonly onlyAt?: readonly string[]
+  /** It is no leave, for the person may not attend. Only `presenceOfPeople` says so. */
+  readonly bar?: Bar
 }
 
 /** Everything that was said, by participation id. People about whom nothing was said come. */

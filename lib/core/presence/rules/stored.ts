@@ -13,7 +13,15 @@ const saidOf = (row: PresenceRow): Said => {
   const about = { participationId, scope: scopeOf(row), answer, decision, saidAt, reason }
   const approval = decision === "APPROVED" && (row.decidedByName || row.enteredByName) ? approvalWords(row) : undefined
   const later = decision === "APPROVED" && row.decidedAt && row.decidedAt > saidAt ? { approvedAt: row.decidedAt } : {}
-  return { ...about, ...later, substituteName, substitutePost, substituteId, approval }
+  return {
+    ...about,
+    ...later,
+    substituteName,
+    substitutePost,
+    substituteId,
+    approval,
+    ...(row.bar && { bar: row.bar }),
+  }
 }
 
 /**

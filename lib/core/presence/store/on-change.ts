@@ -11,23 +11,25 @@ const confirmation: Responder = {
   title: () => say((t) => t("onChange.title")),
   async answer({ absence, before, event: { zone } }) {
     if (!absence) return { lines: [] }
-    const { person, substitute, scope } = absence
+    const { person, substitute, scope, bar } = absence
     const title = before.meetings.find(({ id }) => id === scope.meetingId)?.title
     const words = (key: "line" | "told") =>
       say((t, locale) => {
         const span = scope.from && `${dayAndTime(scope.from, zone, locale)}–${dayAndTime(scope.to, zone, locale)}`
         const values = { name: person.name, part: title ?? span ?? t("onChange.whole"), by: substitute?.name ?? "" }
+        if (bar) return t(`onChange.barred.${key}`, { ...values, bar: t(`bars.${bar}`) })
         return t(`onChange.${substitute ? "substitute" : "leave"}.${key}`, values)
       })
     return {
       lines: [{ key: "away", words: words("line") }],
-      told: [{ id: person.id, words: words("told"), about: ABOUT_ABSENCE }],
+      told: bar === "died" ? [] : [{ id: person.id, words: words("told"), about: ABOUT_ABSENCE }],
+      ...(bar && { apply: async () => accept(bar) }),
     }
   },
-  undo: async ({ subject: { id, name } }) =>
+  undo: async ({ subject: { id, name } }, bar) =>
     accept({
       lines: [{ key: "away", words: say((t) => t("onChange.back.line", { name })) }],
-      told: [{ id, words: say((t) => t("onChange.back.told")) }],
+      told: bar === "died" ? [] : [{ id, words: say((t) => t(bar ? "onChange.barred.back" : "onChange.back.told")) }],
     }),
 }
 

@@ -3,13 +3,15 @@ import { raiseDraft } from "@/lib/core/events/store/draft"
 import type { OwnApprovalRefusal } from "@/lib/core/office/queries/own-approval"
 import { recordWebhooks } from "@/lib/core/webhooks/store/record"
 import { type Actor, actorId } from "@/lib/kernel/actor"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
 import { checkOwnLeave } from "../queries/own-leave"
 import type { AnswerRefusal } from "../rules/answer"
 import type { PresenceScope } from "../rules/scope"
-import type { AnswerFields } from "../schema"
-import { lockPresence, sayPresence } from "./say"
+import { type AnswerFields, answerFields, type Bar } from "../schema"
+import { lockPresence, writeAnswer } from "./say"
 
 export type RecordRefusal =
   | AnswerRefusal
@@ -44,7 +46,7 @@ export async function recordAbsence(
   const own = await checkOwnLeave(tx, actor, person, approvedBy)
   if (!own.ok) return own
   const about = { ...scope, noticeId: null }
-  const receipt = await sayPresence(tx, actor, person, { about, fields, seenVersion: null }, now)
+  const receipt = await writeAnswer(tx, actor, person, { about, fields, seenVersion: null }, now)
   if (!receipt.ok) return receipt
   const { presenceId } = receipt.value
   const names = { decidedByName: approvedBy || null, enteredByName: approvedBy === actor.name ? "" : actor.name }
@@ -61,5 +63,27 @@ export async function recordAbsence(
     subject: { kind: "participation", id: participationId, title: person.person.name },
     after: { answer: fields.answer, decision: "APPROVED", approvedBy },
   })
+  return accept({ presenceId })
+}
+
+/** Takes somebody who may not attend out of the plan. Nobody approves that, so no approval is logged or pushed to other programs. */
+export async function recordBarred(
+  tx: Tx,
+  actor: Actor,
+  { eventId, participationId, scope, bar }: Pick<Input, "eventId" | "participationId" | "scope"> & { bar: Bar },
+  now: Date,
+): Promise<Outcome<{ presenceId: string }, RecordRefusal>> {
+  const person = await lockPresence(tx, eventId, participationId)
+  if (!person) return refuse({ code: "no_such_person" })
+  const fields = answerFields.parse({ answer: "LEAVE", reason: wordsFor(DEFAULT_LOCALE, "presence")(`bars.${bar}`) })
+  const about = { ...scope, noticeId: null }
+  const receipt = await writeAnswer(tx, actor, person, { about, fields, seenVersion: null }, now)
+  if (!receipt.ok) return receipt
+  const { presenceId } = receipt.value
+  await tx.presence.update({
+    where: { id: presenceId },
+    data: { decision: "APPROVED", decidedById: actorId(actor), decidedAt: now },
+  })
+  await raiseDraft(tx, eventId)
   return accept({ presenceId })
 }

@@ -4,10 +4,12 @@ import { raiseDraft } from "@/lib/core/events/store/draft"
 import { removeSubstitute } from "@/lib/core/people/store/substitute"
 import type { Presence } from "@/lib/generated/prisma/client"
 import { type Actor, actorId } from "@/lib/kernel/actor"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
+import { isSettledByMandate } from "../queries/bars"
 import { type AnswerRefusal, decideAnswer, isAway, receiptStateOf } from "../rules/answer"
-import { type PresenceScope, WHOLE_EVENT } from "../rules/scope"
+import { type PresenceScope, scopeOf, WHOLE_EVENT } from "../rules/scope"
 import type { AnswerFields } from "../schema"
 
 /** What an answer is about: the event or a part of it, or what a notice asks. */
@@ -37,6 +39,8 @@ type Row = Pick<Presence, "id" | "answer" | "decision" | "substituteId">
 
 export type Answered = { eventId: string; presenceId: string; changed: boolean }
 
+type AnswerInput = { about: About; fields: AnswerFields; seenVersion: number | null }
+
 /**
  * Writes what somebody says about coming. It replaces what they said about the same before; asking for leave or a
  * substitute waits for a decision. Callers have locked the person and asked whether the actor may answer for them.
@@ -45,7 +49,21 @@ export async function sayPresence(
   tx: Tx,
   actor: Actor,
   person: LockedPerson,
-  input: { about: About; fields: AnswerFields; seenVersion: number | null },
+  input: AnswerInput,
+  now: Date,
+): Promise<Outcome<Answered, AnswerRefusal>> {
+  const { about } = input
+  if (about.noticeId === null && (await isSettledByMandate(tx, person.id, scopeOf(columnsOf(about)), now)))
+    return refuse({ code: "settled_by_mandate" })
+  return writeAnswer(tx, actor, person, input, now)
+}
+
+/** `sayPresence` for the desk, which also enters the absence of somebody who may not attend. */
+export async function writeAnswer(
+  tx: Tx,
+  actor: Actor,
+  person: LockedPerson,
+  input: AnswerInput,
   now: Date,
 ): Promise<Outcome<Answered, AnswerRefusal>> {
   const { id: participationId, eventId } = person
@@ -96,6 +114,29 @@ export async function endPresence(
     subject: { kind: "participation", id, title: person.name },
     before: { answer: row.answer },
   })
+}
+
+/** Ends approved leave, which stays as history, and puts its request back as it was made. Returns the id of that. */
+export async function awaitAgain(
+  tx: Tx,
+  actor: Actor,
+  person: LockedPerson,
+  row: Presence,
+  now: Date,
+): Promise<string> {
+  await end(tx, actor, person.eventId, row, now)
+  const about = pick(row, ["participationId", "meetingId", "from", "to", "answer", "reason", "endorsedBy"])
+  const by = pick(row, ["saidAt", "saidById", "saidByName", "seenVersion"])
+  const { id } = await tx.presence.create({ data: { ...about, ...by, decision: "PENDING" }, select: { id: true } })
+  await tx.unitReply.updateMany({ where: { participationId: person.id, presenceId: row.id }, data: { presenceId: id } })
+  await writeAudit(tx, actor, {
+    eventId: person.eventId,
+    action: "presence.decide",
+    subject: { kind: "participation", id: person.id, title: person.person.name },
+    before: { decision: row.decision },
+    after: { answer: row.answer, decision: "PENDING", _part: row.id },
+  })
+  return id
 }
 
 /**

@@ -3,6 +3,7 @@ import { personFor } from "@/lib/core/directory/queries/person"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { inOrderOfRank } from "@/lib/core/rank/rules/order"
 import type { Actor } from "@/lib/kernel/actor"
@@ -46,6 +47,7 @@ async function comingLeave(actor: Actor, bodyId: string, today: string) {
     },
     select: {
       id: true,
+      participationId: true,
       reason: true,
       decision: true,
       meeting: { select: { title: true } },
@@ -55,16 +57,19 @@ async function comingLeave(actor: Actor, bodyId: string, today: string) {
     },
     orderBy: [{ participation: { event: { startsOn: "asc" } } }, { id: "asc" }],
   })
-  return rows.map(({ id, reason, decision, meeting, participation: { person, event: own } }) => {
-    return {
-      id,
-      name: person.name,
-      date: own.startsOn,
-      meeting: meeting?.title ?? own.title,
-      reason,
-      approved: decision === "APPROVED",
-    }
-  })
+  const barred = await barredAbsences({ participationIds: rows.map(({ participationId }) => participationId) })
+  return rows
+    .filter(({ id }) => !barred.has(id))
+    .map(({ id, reason, decision, meeting, participation: { person, event: own } }) => {
+      return {
+        id,
+        name: person.name,
+        date: own.startsOn,
+        meeting: meeting?.title ?? own.title,
+        reason,
+        approved: decision === "APPROVED",
+      }
+    })
 }
 
 /**

@@ -1,7 +1,7 @@
+import { mandatesAmong } from "@/lib/core/presence/queries/mandates"
+import { outOfOffice } from "@/lib/core/presence/rules/mandates"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
-import { outOfOffice } from "../rules/mandates"
-import { mandatesAmong } from "./mandates"
 
 /** A person in one body, or a death. `id`: their place at the event that last recorded a change of that mandate, or else their own id. */
 type Seat = { personId: string; bodyId: string | null; id: string; hasChanged: boolean }

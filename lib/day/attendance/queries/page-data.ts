@@ -4,6 +4,7 @@ import { leaveApprovers } from "@/lib/core/leave/queries/marks"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
 import { displayNames } from "@/lib/core/people/rules/display-names"
+import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import type { Actor } from "@/lib/kernel/actor"
 import { pick } from "@/lib/kernel/pick"
 import { dayOf } from "@/lib/kernel/zoned"
@@ -13,7 +14,6 @@ import { mayKeepRegister } from "../policy"
 import { deviceExpiry, pairableSince } from "../rules/devices"
 import { heldMeetings } from "../rules/roll"
 import { isSilent } from "./board"
-import { mandatesOf } from "./mandates"
 
 /** The published meetings of an event with their states. Null when the actor may not see the event. */
 export async function registersFor(actor: Actor, eventId: string) {

@@ -6,6 +6,7 @@ import { closedAt } from "@/lib/core/meeting-state/rules"
 import type { MeetingState } from "@/lib/core/meeting-state/schema"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
+import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { Recent } from "@/lib/kernel/recent"
@@ -16,7 +17,6 @@ import { placesInRoll } from "../rules/feed"
 import { buildRoll } from "../rules/roll"
 import type { MeetingInEvent } from "../schema/inputs"
 import type { DoorIndex, Roll } from "../schema/register"
-import { mandatesOf } from "./mandates"
 
 /**
  * The roll of a meeting from the newest published version, or from the one it was closed with. Null when that does not hold

@@ -1,13 +1,16 @@
 import type { CurrentEvent, Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn, goesOn, idsWhere } from "@/lib/core/events/queries/current"
+import { barsIn } from "@/lib/core/presence/queries/bars"
+import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
+import { barredOnList } from "@/lib/core/presence/rules/mandates"
+import { scopeCovers, scopeOfPart } from "@/lib/core/presence/rules/scope"
+import { leavePart } from "@/lib/core/presence/schema"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { barredOnList } from "../rules/mandates"
-import { mandatesOf } from "./mandates"
 
 async function outOfOfficeIn(event: CurrentEvent, { now, locale }: WaitingInput): Promise<WaitingItem[]> {
   const { id: eventId, zone } = event
@@ -30,11 +33,18 @@ async function outOfOfficeIn(event: CurrentEvent, { now, locale }: WaitingInput)
     select: { id: true, person: { select: { name: true } } },
     orderBy: { id: "asc" },
   })
+  if (people.length === 0) return []
+  const barOf = await barsIn(eventId, [...last.barred])
   const t = wordsFor(locale, "attendance.outOfOffice")
   return people.map(({ id: who, person: { name } }): WaitingItem => {
     const first = meetings.find((meeting) => meeting.barred.has(who) && !awayFrom(presence, who, meeting)) ?? last
     // They keep their place at the meetings that they may still attend.
-    const scope = meetings.every(({ barred }) => barred.has(who)) ? "event" : `day:${dayOf(first.startsAt, zone)}`
+    const day = dayOf(first.startsAt, zone)
+    const scope =
+      ["event", `day:${day}`, `afternoon:${day}`].find((part) => {
+        const whole = scopeOfPart(leavePart.parse(part), event)
+        return whole && scopeCovers(whole, first) && barOf(who, whole, now)
+      }) ?? `meeting:${first.meetingId}`
     return {
       code: "out_of_office",
       id: who,

@@ -1,8 +1,8 @@
 import { z } from "zod"
 import { calendarDay, clockTime, idInput } from "@/lib/core/events/schema"
 import { attendanceSettings } from "@/lib/core/events/schema/attendance"
+import { MANDATE_CAUSES } from "@/lib/core/presence/rules/mandates"
 import { reportFormat } from "@/lib/session/documents/schema/report"
-import { MANDATE_CAUSES } from "../rules/mandates"
 import { BATCH_SIZE, CALL_KINDS, DOOR_KINDS, DOOR_WAYS } from "./register"
 
 const instant = z.number().int().min(0).max(8e12)

@@ -3,11 +3,11 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { mandatesOf } from "@/lib/core/presence/queries/mandates"
+import { barredAt, deputiesInOffice, outOfOffice } from "@/lib/core/presence/rules/mandates"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { mandatesOf } from "../queries/mandates"
-import { barredAt, deputiesInOffice, outOfOffice } from "../rules/mandates"
 import { quorumOf } from "../rules/quorum"
 
 const say = wordsOf("attendance")

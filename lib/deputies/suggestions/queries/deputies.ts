@@ -1,6 +1,6 @@
 import { officeDay } from "@/lib/core/directory/queries/today"
-import { mandatesAmong } from "@/lib/day/attendance/queries/mandates"
-import { barredAt } from "@/lib/day/attendance/rules/mandates"
+import { mandatesAmong } from "@/lib/core/presence/queries/mandates"
+import { barredAt } from "@/lib/core/presence/rules/mandates"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
 import { countedAt, countMotion } from "../rules/signers"

@@ -4,8 +4,10 @@ import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { importanceOf } from "@/lib/core/people/rules/heads"
+import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
-import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
+import { comingTo, heldOf } from "@/lib/core/presence/rules/meeting-lists"
+import { scopeCovers } from "@/lib/core/presence/rules/scope"
 import { readLog } from "@/lib/day/attendance/queries/log"
 import { readRoll } from "@/lib/day/attendance/queries/roll"
 import { rollLines, WHEREABOUTS } from "@/lib/day/attendance/rules/tally"
@@ -55,13 +57,16 @@ async function checkedIn(tx: Tx, { id: meetingId, eventId }: MeetingPlan, now: D
   })
 }
 
-/** Who was called, with leave and substitutes. */
+/** Who was called, with leave and substitutes. Whoever has no mandate is not on leave. */
 async function expectedAt(tx: Tx, { meeting, ground, called, names }: InPlan): Promise<Attender[]> {
   const { participants } = ground.plan
   const presence = await presenceOnRecord(meeting.eventId, tx)
   const coming = new Set(comingTo(meeting, participants, presence, ROLES))
+  const barred = [...(await barredAbsences({ eventIds: [meeting.eventId] }, tx)).values()]
+    .filter(({ scope }) => scopeCovers(scope, heldOf(meeting)))
+    .map(({ participationId }) => participationId)
   return participants
-    .filter(({ id }) => called.has(id) || coming.has(id))
+    .filter(({ id }) => (called.has(id) && !barred.includes(id)) || coming.has(id))
     .sort((a, b) => importanceOf(a) - importanceOf(b))
     .map(({ id, name, category }) => ({
       name: names.get(id) ?? name,

@@ -2,6 +2,8 @@ import type { Say } from "next-intl"
 import type { Assembly } from "@/lib/core/events/rules/assembly"
 import { displayNames, shortAdditions } from "@/lib/core/people/rules/display-names"
 import type { Participant } from "@/lib/core/people/schema"
+import type { BarredAbsence } from "@/lib/core/presence/rules/bars"
+import { scopeCovers } from "@/lib/core/presence/rules/scope"
 import { isFloorNumber } from "@/lib/core/venues/rules/floor"
 import { seatValues } from "@/lib/core/venues/rules/seat-name"
 import type { SeatName } from "@/lib/core/venues/schema/seat-name"
@@ -28,6 +30,8 @@ export type Paper = {
   readonly small?: boolean
   /** Whose meeting it is; a congress where nothing says so. */
   readonly assembly?: Assembly
+  /** The absences that are no leave. */
+  readonly barred?: readonly BarredAbsence[]
   readonly now: Date
   /** Who prints, for the file's properties. */
   readonly author?: string
@@ -112,7 +116,10 @@ export function rankWords({ plan, t }: Paper, meetingId: string): string {
 }
 
 /** Who does not come to the meeting although it is for them, and their substitutes; `remarks`: what a list says of both. */
-export function absencesOf(paper: Paper, { away = [] }: SnapshotMeeting) {
+export function absencesOf(paper: Paper, { id: meetingId, startsAt, away = [] }: SnapshotMeeting) {
+  const occasion = { meetingId, startsAt: startsAt === null ? null : new Date(startsAt) }
+  const barred = (paper.barred ?? []).filter(({ scope }) => scopeCovers(scope, occasion))
+  const barredIds = new Set(barred.map(({ participationId }) => participationId))
   const nameOf = (id: string | null): string => (id === null ? "" : toldApart(paper, id))
   const remarks = new Map<string, string>()
   for (const { participationId, standing, substituteId } of away) {
@@ -124,7 +131,9 @@ export function absencesOf(paper: Paper, { away = [] }: SnapshotMeeting) {
     )
     if (substituteId !== null) remarks.set(substituteId, t("signIn.standsFor", { name: nameOf(participationId) }))
   }
+  for (const { participationId, bar } of barred) remarks.set(participationId, paper.t(`signIn.bars.${bar}`))
   return {
+    barredIds,
     away: new Set(away.map((absence) => absence.participationId)),
     onLeave: new Set(away.flatMap((absence) => (absence.standing === "onLeave" ? absence.participationId : []))),
     substitutes: new Set(away.flatMap((absence) => absence.substituteId ?? [])),

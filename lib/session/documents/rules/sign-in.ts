@@ -105,16 +105,17 @@ export function signInDocument(
 }
 
 /**
- * 应到: everybody the meeting is for, also those on leave; a substitute is counted as the person they stand for. The leave
+ * 应到: everybody the meeting is for, also those on leave, but nobody without a mandate; a substitute is counted as the person they stand for. The leave
  * is known, the rest is counted at the door.
  */
 function totalWords(
   { t }: Paper,
   members: readonly Participant[],
-  { onLeave, substitutes }: ReturnType<typeof absencesOf>,
+  { onLeave, substitutes, barredIds }: ReturnType<typeof absencesOf>,
 ): string {
-  const count = members.filter((person) => !substitutes.has(person.id)).length
-  const leave = members.filter((person) => onLeave.has(person.id)).length
+  const due = members.filter((person) => !barredIds.has(person.id))
+  const count = due.filter((person) => !substitutes.has(person.id)).length
+  const leave = due.filter((person) => onLeave.has(person.id)).length
   return leave === 0 ? t("signIn.total", { count }) : t("signIn.totalWithLeave", { count, leave })
 }
 

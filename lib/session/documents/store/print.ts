@@ -5,6 +5,7 @@ import { deadBefore } from "@/lib/core/directory/queries/deaths"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { isSmallMeeting } from "@/lib/core/events/schema"
+import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -92,7 +93,8 @@ export async function prepare(
   if (!mayTakeFiles(actor)) return refuse({ code: "no_files" })
   if (!hasFormat(asked)) return refuse({ code: "no_such_format" })
   const dead = await deadBefore(found.value.plan.people.map(({ id }) => id))
-  const paper = paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when)
+  const barred = asked.kind === "sign-in" ? [...(await barredAbsences({ eventIds: [eventId] })).values()] : []
+  const paper = { ...paperOf({ ...found.value, plan: withoutPeople(found.value.plan, dead) }, actor, when), barred }
   const kept: Paper = { ...paper, locale: "zh-CN", t: wordsFor("zh-CN", "documents") }
   const codes = withCodes ? await personalCodes(actor, paper) : accept(new Map<string, string>())
   if (!codes.ok) return codes

@@ -15,10 +15,10 @@ export function withPresence(
   return entries.map((entry) => {
     const { away: _, ...line } = entry
     const occasion = { meetingId: entry.meetingId, startsAt: new Date(entry.startsAt) }
-    const standing = awayFrom(presence, participationId, occasion)?.standing ?? "attends"
+    const { standing = "attends", bar } = awayFrom(presence, participationId, occasion) ?? {}
     const sequence = entry.sequence + turns
     return isAway(standing) && !cameTo?.has(entry.meetingId)
-      ? { ...line, sequence, away: standing, seat: null }
+      ? { ...line, sequence, away: standing, seat: null, ...(bar && { bar }) }
       : { ...line, sequence }
   })
 }

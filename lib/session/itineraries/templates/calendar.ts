@@ -10,7 +10,7 @@ type CalendarWords = {
   /** The title of a cancelled meeting. Many calendar programs do not show its state. */
   cancelled: (title: string) => string
   /** The title of a meeting the person does not come to. */
-  away: (title: string, standing: NonNullable<ItineraryEntry["away"]>) => string
+  away: (title: string, standing: NonNullable<ItineraryEntry["away" | "bar"]>) => string
 }
 /** The words of single entries. */
 export type EntryWords = Omit<CalendarWords, "calendarName">
@@ -43,7 +43,7 @@ export const personalEntry = (
   title: entry.cancelled
     ? words.cancelled(entry.title)
     : entry.away
-      ? words.away(entry.title, entry.away)
+      ? words.away(entry.title, entry.bar ?? entry.away)
       : entry.title,
   place: [placeOf(entry), entry.floor, entry.address].filter((part) => part !== "").join(" "),
   text: describe(entry, words),

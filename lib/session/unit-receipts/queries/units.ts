@@ -5,6 +5,7 @@ import { maySendNotices } from "@/lib/core/notices/policy"
 import { saidAbout } from "@/lib/core/notices/queries/receipts"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { isHead } from "@/lib/core/people/rules/heads"
+import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
@@ -28,15 +29,16 @@ import type { ReplyLine, UnitMember } from "../schema"
 /** The people of an event whom a unit can answer for, or `only` those. Callers check permissions. */
 export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: string[]): Promise<UnitMember[]> {
   const participation = { eventId, id: only && { in: only } }
-  const [people, replies, answers] = await Promise.all([
+  const [people, replies, answers, barred] = await Promise.all([
     participantsOf(eventId, tx, only),
     tx.unitReply.findMany({ where: { participation } }),
     tx.presence.findMany({
       where: { participation, ...WHOLE_EVENT, noticeId: null, endedAt: null },
       select: { id: true, participationId: true, answer: true, decision: true, substituteName: true },
     }),
+    barredAbsences({ eventIds: [eventId] }, tx),
   ])
-  return unitMembers(people, replies, answers)
+  return unitMembers(people, replies, answers).filter(({ presenceId }) => !barred.has(presenceId))
 }
 
 /** Whom an actor answers for: the office for everybody, a liaison for their units. Null for anybody else. */

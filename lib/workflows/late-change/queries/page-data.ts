@@ -4,14 +4,17 @@ import { closedOf } from "@/lib/core/events/queries/closed"
 import type { EventHead } from "@/lib/core/events/schema"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import type { GroupRow } from "@/lib/core/people/schema"
+import type { Bar } from "@/lib/core/presence/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
+import { pick } from "@/lib/kernel/pick"
 import { db } from "@/lib/platform/db"
 import type { ChangeInput } from "../schema"
 import type { ChangeLines, ToldLine } from "../schema/lines"
 import { type ChangeRecord, recordFormat } from "../schema/record"
 import { checkersOf } from "./checkers"
+import { type LeaveRequest, needsOtherApprover } from "./requests"
 import { toldLine } from "./told"
 import { type WorkedOut, workOut } from "./work-out"
 
@@ -19,6 +22,10 @@ export type ChangePreview = Pick<WorkedOut, "shown" | "subject"> & {
   lines: ChangeLines & { told: ToldLine }
   /** Approved leave covers the absence already, so neither a reason nor an approver is asked for. */
   isOnLeave: boolean
+  /** The person may not attend then, which needs neither. */
+  bar: Bar | null
+  /** The request that the change approves. `needsApprover`: the user may not do that in their own name. */
+  request: (Pick<LeaveRequest, "scope" | "title" | "reason"> & { needsApprover: boolean }) | null
 }
 
 /** What there is to choose from when a room, a seat or a time changes. `startsAt`: ISO instant. */
@@ -82,6 +89,11 @@ export async function changePageData(
         shown: worked.shown,
         subject: worked.subject,
         isOnLeave: worked.standingLeaveId !== null,
+        bar: worked.absence?.bar ?? null,
+        request: worked.request && {
+          ...pick(worked.request, ["scope", "title", "reason"]),
+          needsApprover: await needsOtherApprover(actor, event, worked.request),
+        },
       },
   }
 }

@@ -1,37 +1,21 @@
-import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { Waiting } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
-import { dayOf } from "@/lib/kernel/zoned"
-import { db } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
+import { requestsToDecide } from "@/lib/core/leave/queries/waiting"
+import { comingAgain } from "./comes-again"
+import { requestsForDesk } from "./requests"
 
-/** Absences that a late change has carried out, of people who have since said that they come. Its undo gives their seats and roles back. */
-export const waiting: Waiting = async ({ actor, now, locale, events }) => {
+/** Requests for leave. The button of one that touches a seat or a role leads to the desk, which approves it. */
+const requests: Waiting = async (input) => {
+  const { actor, events, now } = input
+  const items = await requestsToDecide(input)
   const eventIds = idsWhere(
     events,
-    (event) => event.endsOn >= dayOf(now, event.zone) && mayRunEvent(actor, event.membership),
+    ({ id, membership }) => mayRunEvent(actor, membership) && items.some(({ eventId }) => eventId === id),
   )
-  if (eventIds.length === 0) return []
-  const changes = await db().$queryRaw<{ id: string; eventId: string; name: string }[]>`
-    SELECT change.id, change."eventId", change."subjectName" AS name
-    FROM "LateChange" change
-      JOIN "Presence" absence ON absence.id = COALESCE(change.record->>'presenceId', change.record->>'standingLeaveId')
-    WHERE change."eventId" = ANY(${eventIds}) AND change."undoneAt" IS NULL AND absence."endedAt" IS NOT NULL AND NOT EXISTS (
-      SELECT FROM "Presence" WHERE "participationId" = absence."participationId" AND "endedAt" IS NULL AND decision = 'APPROVED')
-    ORDER BY change.at, change.id`
-  const t = wordsFor(locale, "lateChange.comesAfterAll")
-  return changes.map(
-    ({ id, eventId, name }): WaitingItem => ({
-      code: "comes_after_all",
-      id,
-      due: eventIn(events, eventId).due,
-      kind: t("kind"),
-      sentence: t("sentence", { name }),
-      detail: t("detail"),
-      href: `/events/${eventId}/change/${id}`,
-      button: t("open"),
-      marks: "change",
-      eventId,
-    }),
-  )
+  const found = await Promise.all(eventIds.map((id) => requestsForDesk(id, eventIn(events, id).closedIds, now)))
+  const desks = new Map(found.flatMap((ofEvent) => [...ofEvent]))
+  return items.map((item) => (desks.has(item.id) ? { ...item, press: undefined, leadsTo: desks.get(item.id) } : item))
 }
+
+export const waiting: Waiting = async (input) => (await Promise.all([requests(input), comingAgain(input)])).flat()

@@ -4,8 +4,12 @@ import type { EventHead } from "@/lib/core/events/schema"
 import type { Finding } from "@/lib/core/findings/schema"
 import { type KnownPlan, readPlan } from "@/lib/core/meetings/queries/known-plan"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { groupsOf } from "@/lib/core/people/queries/participants"
+import { barsIn } from "@/lib/core/presence/queries/bars"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { absentOf } from "@/lib/core/presence/rules/at-meeting"
+import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { db, type Tx } from "@/lib/platform/db"
 import type { SolvedPlan } from "@/lib/seating/rules/change/propose"
@@ -19,6 +23,7 @@ import { askNouns, type GivenAnswer } from "./answers"
 import { brokenSeat } from "./broken-seat"
 import { FOLLOWERS, lostTime, newPlaces } from "./places"
 import { problemsOf } from "./problems"
+import { type LeaveRequest, waitingRequest } from "./requests"
 import { reprintLines, seatsLines } from "./seats-lines"
 import { standingLeave } from "./standing-leave"
 
@@ -38,6 +43,9 @@ export type WorkedOut = {
   readonly recastIds: string[]
   /** Approved leave that covers the absence already, so that none is entered. */
   readonly standingLeaveId: string | null
+  /** The waiting request that the change approves. */
+  readonly request: LeaveRequest | null
+  readonly absence: Change["absence"]
   /** The findings of the seats that the change waives. */
   readonly excused: readonly Finding[]
   readonly read: KnownPlan
@@ -50,6 +58,7 @@ type Happening = Pick<Change, "meetings"> &
   Partial<Pick<Change, "after" | "moved" | "absence" | "renaming" | "lostRoom">> & {
     readonly subject: WorkedOut["subject"]
     readonly seats: SeatChange | null
+    readonly request?: LeaveRequest | null
     readonly places?: PlacesLines
     readonly offers?: AnswerPart
     readonly undrawn?: readonly AnswerLine[]
@@ -84,7 +93,7 @@ export async function workOut(
   const { read, state: before } = await stateOf(event, tx, known)
   const found = await happeningOf({ ...before, event }, input, now, tx)
   if (!found) return null
-  const { seats: seatChange, places, offers, undrawn = [], ...happening } = found
+  const { seats: seatChange, places, offers, undrawn = [], request = null, ...happening } = found
   const { what } = input.happened
   const usual = { after: before, moved: [], absence: null, renaming: null, lostRoom: null, cards: [] }
   const asked = { what, event, now, before, ...usual, ...happening }
@@ -116,8 +125,10 @@ export async function workOut(
   return {
     lines,
     standingLeaveId,
+    request,
+    absence: asked.absence,
     subject: found.subject,
-    shown: digest(lines, standingLeaveId),
+    shown: digest(lines, [standingLeaveId, asked.absence?.bar]),
     change,
     solved,
     beforeSeats,
@@ -138,12 +149,18 @@ function happeningOf(before: Before, input: ChangeInput, now: Date, tx: Tx): Pro
 
 async function ofPerson(before: Before, happened: ToPerson, now: Date, tx: Tx): Promise<Happening | null> {
   const regroups = happened.what === "delegation"
-  const supposed = suppose(happened, before, regroups ? await groupsOf(before.event.id, tx) : [], now)
+  const requestId = happened.what === "leave" ? happened.requestId : undefined
+  const request = requestId && "who" in happened ? await waitingRequest(requestId, happened.who, tx) : null
+  if (requestId && !request) return null
+  const supposed = suppose(happened, before, regroups ? await groupsOf(before.event.id, tx) : [], now, request)
   if (!supposed) return null
   const { subject, seats, participants, presence } = supposed
   const { id, name } = subject
   const after = { participants, presence, meetings: before.meetings }
-  const scope = "scope" in happened ? scopeOfPart(happened.scope, before.event) : null
+  const scope = request?.scope ?? ("scope" in happened ? scopeOfPart(happened.scope, before.event) : null)
+  const bar = scope && happened.what === "leave" ? (await barsIn(before.event.id, [id], tx))(id, scope, now) : null
+  // Since asking, they may have said that they come to one of its meetings.
+  const isMissed = (meeting: MeetingPlan): boolean => !request || absentOf([id], presence, heldOf(meeting)).length > 0
   const oldName = before.participants.find((person) => person.id === id)?.name ?? name
   const rosters = regroups ? (seats.regrouped ? [before.participants, participants] : []) : [participants]
   const own = new Set(rosters.flatMap((people) => meetingsOf(id, before.meetings, indexRoster(people), scope, now)))
@@ -154,8 +171,12 @@ async function ofPerson(before: Before, happened: ToPerson, now: Date, tx: Tx): 
       group: before.participants.find((person) => person.id === id)?.groupName ?? subject.groupName,
     },
     after,
-    meetings: before.meetings.filter((meeting) => own.has(meeting)),
-    absence: scope && absenceOf(subject, scope, happened.what === "substitute" ? NEWCOMER : null, after),
+    meetings: before.meetings.filter((meeting) => own.has(meeting) && isMissed(meeting)),
+    request: bar ? null : request,
+    absence: scope && {
+      ...absenceOf(subject, scope, happened.what === "substitute" ? NEWCOMER : null, after),
+      ...(bar && { bar }),
+    },
     renaming: oldName === name ? null : { from: { id, name: oldName }, to: { id, name } },
     seats: happened.what === "details" ? null : seats,
   }
@@ -195,7 +216,7 @@ async function ofPlaces(before: Before, input: ChangeInput, now: Date, tx: Tx): 
 }
 
 /** Leaves out all words: names and reasons are typed after the change has been worked out. */
-function digest({ seats, answers, meetings, places }: ChangeLines, standingLeaveId: string | null): string {
+function digest({ seats, answers, meetings, places }: ChangeLines, ground: readonly unknown[]): string {
   const cards = seats.map(({ meetingId, method, cards }) => [
     meetingId,
     method,
@@ -213,6 +234,6 @@ function digest({ seats, answers, meetings, places }: ChangeLines, standingLeave
     to,
     roomId,
   ])
-  const parts = [cards, choices, meetings.map(({ meetingId }) => meetingId), moves, standingLeaveId]
+  const parts = [cards, choices, meetings.map(({ meetingId }) => meetingId), moves, ground]
   return createHash("sha256").update(JSON.stringify(parts)).digest("hex")
 }

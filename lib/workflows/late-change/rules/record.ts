@@ -1,4 +1,5 @@
-import type { Named } from "@/lib/core/contracts/change"
+import type { Absence, Named } from "@/lib/core/contracts/change"
+import type { Bar } from "@/lib/core/presence/schema"
 import type { SeatChange } from "@/lib/seating/schema/change"
 import type { Touched } from "@/lib/workflows/publishing/rules/limited"
 import type { WhatHappened } from "../schema"
@@ -14,29 +15,34 @@ type Written = Pick<
   newcomerId: string | null
 }
 
+type Worked = Pick<ChangeRecord, "recastIds" | "standingLeaveId"> & {
+  lines: ChangeLines
+  subject: Named
+  change: SeatChange
+  request: { readonly reason: string } | null
+  absence: Absence | null
+}
+
 /** What is kept of a change: enough to read it later, and to take it back. */
 export function recordOf(
   happened: WhatHappened,
-  {
-    lines,
-    subject,
-    change,
-    recastIds,
-    standingLeaveId,
-  }: { lines: ChangeLines; subject: Named; change: SeatChange; recastIds: string[]; standingLeaveId: string | null },
+  { lines, subject, change, recastIds, standingLeaveId, request, absence }: Worked,
   { newcomerId, ...written }: Written,
 ): ChangeRecord {
   const own = (id: string): string => (id === NEWCOMER && newcomerId !== null ? newcomerId : id)
-  const away = "reason" in happened && standingLeaveId === null ? happened : null
+  const bar = absence?.bar ?? null
+  const away = "reason" in happened && !bar && (request || standingLeaveId === null) ? happened : null
   return {
     ...written,
     format: 3,
     recastIds,
     standingLeaveId,
+    wasRequest: request !== null,
+    bar,
     undo: null,
     what: happened.what,
     subject: { id: own(subject.id), name: subject.name },
-    reason: away?.reason ?? "",
+    reason: request?.reason ?? away?.reason ?? "",
     approvedBy: away?.approvedBy ?? "",
     newcomer: newcomerId !== null && "name" in happened ? { id: newcomerId, name: happened.name } : null,
     meetings: [...lines.meetings],
@@ -60,6 +66,9 @@ export function recordOf(
     ),
   }
 }
+
+/** The key of the word that names a change. */
+export const headingOf = ({ what, bar }: ChangeRecord): ChangeRecord["what"] | Bar => bar ?? what
 
 /** What has to be published for these changes. */
 export function touchedBy(records: readonly ChangeRecord[]): Touched {

@@ -6,6 +6,7 @@ import type { CardLine, PlaceOf } from "../schema/lines"
 import type { ChangeRecord } from "../schema/record"
 import { byTitle } from "./by-title"
 import { placeText } from "./place-text"
+import { headingOf } from "./record"
 
 /** The data of templates/late-change.typ. */
 export type ChangeSheet = {
@@ -30,7 +31,7 @@ export function changeSheet(
 ): ChangeSheet {
   const { t, locale, plan } = paper
   const inWords = (place: PlaceOf): string => placeText(place, plan.event.zone, locale, t("unscheduled"))
-  const what = t(`change.what.${record.what}`)
+  const what = t(`change.what.${headingOf(record)}`)
   const { reason, approvedBy, places, answers, seats } = record
   const lines = [
     { title: t("change.reason"), texts: [reason] },

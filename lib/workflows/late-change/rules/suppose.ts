@@ -32,9 +32,16 @@ type Supposed = {
 export const NO_SEATS: SeatChange = { absent: [], added: [], substitutes: [], ranks: [], broken: [] }
 
 /**
- * People and presence as they would be after the change. Null when the person, the group or the day does not exist.
+ * People and presence as they would be after the change. Null when the person, the group or the day does not exist. `request`:
+ * what the change approves.
  */
-export function suppose(happened: ToPerson, before: Before, groups: readonly GroupRow[], now: Date): Supposed | null {
+export function suppose(
+  happened: ToPerson,
+  before: Before,
+  groups: readonly GroupRow[],
+  now: Date,
+  request: Pick<Said, "scope" | "saidAt"> | null,
+): Supposed | null {
   const { participants, presence } = before
   if (happened.what === "joins") {
     const { name, post, category, groupId, rank } = happened
@@ -67,14 +74,14 @@ export function suppose(happened: ToPerson, before: Before, groups: readonly Gro
     const people = participants.map((participant) => (participant.id === renamed.id ? renamed : participant))
     return { participants: people, presence, seats: NO_SEATS, subject: renamed }
   }
-  const scope = scopeOfPart(happened.scope, before.event)
+  const scope = request?.scope ?? scopeOfPart(happened.scope, before.event)
   if (!scope) return null
   const receipt: Said = {
     participationId: subject.id,
     scope,
     answer: happened.what === "leave" ? "LEAVE" : "SUBSTITUTE",
     decision: "APPROVED",
-    saidAt: now,
+    saidAt: request?.saidAt ?? now,
     reason: happened.reason,
     substituteName: "",
     substitutePost: "",

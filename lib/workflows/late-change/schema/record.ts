@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { BARS } from "@/lib/core/presence/schema"
 import { frozenSeatV1 } from "@/lib/core/venues/schema/frozen"
 import { frozenFormat, type Newest } from "@/lib/kernel/frozen"
 
@@ -92,6 +93,10 @@ const recordV3 = recordV2.omit({ instead: true, open: true, tasks: true, quorum:
   group: z.object({ groupId: z.string(), duty: z.string() }).nullable().default(null),
   /** Leave that was approved before, and for which the change has entered none. An undo leaves it standing. */
   standingLeaveId: z.string().nullable().default(null),
+  /** `presenceId` is a request that the change has approved. An undo lets it wait again. */
+  wasRequest: z.boolean().default(false),
+  /** Why the person might not attend, where the absence was no leave. */
+  bar: z.enum(BARS).nullable().default(null),
   /** The blocking findings that the change has mended with another hall, or after such leave. An undo may bring them back. */
   hadBlockers: z.array(z.object({ code: z.string(), meetingIds: z.array(z.string()) })).default([]),
   ...answered.shape,

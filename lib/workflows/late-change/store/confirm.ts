@@ -59,7 +59,12 @@ export async function confirmChange(
     const answers = [...storedProblems(worked.lines.answers), ...first.value.answers, ...rest.value.answers]
     const remarks = [...first.value.told, ...rest.value.told]
     const { planMarks, before: plansBefore } = places.value
-    const record = recordOf(happened, worked, { ...people.value, hadBlockers, planMarks, answers, told: remarks })
+    // A request that names no other approver is approved by the user.
+    const decided =
+      worked.request && "approvedBy" in happened
+        ? { ...happened, approvedBy: happened.approvedBy || actor.name }
+        : happened
+    const record = recordOf(decided, worked, { ...people.value, hadBlockers, planMarks, answers, told: remarks })
     const change = await tx.lateChange.create({
       data: {
         eventId: event.id,

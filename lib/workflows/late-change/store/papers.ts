@@ -8,7 +8,7 @@ import type { PrintedRecord } from "@/lib/session/documents/schema/printed"
 import { type PrintedFile, type PrintRefusal, printTogether } from "@/lib/session/documents/store/print"
 import { asksOf } from "@/lib/session/documents/store/reprint"
 import { changesOf } from "../queries/page-data"
-import { peopleNamed } from "../rules/record"
+import { headingOf, peopleNamed } from "../rules/record"
 import { changeSheet } from "../rules/sheet"
 
 /** What the newest print of a document was made from, before version `number`. Undefined when there is none. */
@@ -86,7 +86,8 @@ export async function printChange(
       first: (paper) => ({ template: "late-change", data: changeSheet(paper, record, listed, change.byName) }),
       people: peopleNamed(record),
       asks,
-      title: ({ t }) => t("title.lateChange", { name: record.subject.name, what: t(`change.what.${record.what}`) }),
+      title: ({ t }) =>
+        t("title.lateChange", { name: record.subject.name, what: t(`change.what.${headingOf(record)}`) }),
     },
     when,
   )

@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { closedOf } from "@/lib/core/events/queries/closed"
+import { reopenRequest } from "@/lib/core/leave/store/reopen"
 import { patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { removeParticipants } from "@/lib/core/people/store/remove"
@@ -39,6 +40,7 @@ export async function undoChange(
     if (!undo.ok) return undo
     const moved = await movePlacesBack(tx, actor, eventId, open, change.before)
     if (!moved.ok) return moved
+    if (record.wasRequest && record.presenceId) await reopenRequest(tx, actor, opened.event, record.presenceId, now)
     const restore = () => putBack(tx, actor, eventId, open, now)
     // Nobody on leave can be given a seat, and this person had one in spite of their leave.
     const back = await (record.standingLeaveId === null ? restore() : supposeBack(tx, record.subject.id, now, restore))
@@ -89,7 +91,7 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
     })
     if (!left.ok) return left
   }
-  const person = presenceId === null ? null : await lockPresence(tx, eventId, subject.id)
+  const person = presenceId === null || record.wasRequest ? null : await lockPresence(tx, eventId, subject.id)
   const receipt = await tx.presence.findFirst({ where: { id: presenceId ?? "", endedAt: null } })
   if (person && receipt) await endPresence(tx, actor, person, receipt, now)
   for (const { planId, cards } of seats) {

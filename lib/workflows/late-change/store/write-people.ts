@@ -1,21 +1,22 @@
 import type { EventAccess } from "@/lib/core/events/queries/access"
+import { type DecideRefusal, decidePresenceIn } from "@/lib/core/leave/store/decide"
 import type { ValueRefusal } from "@/lib/core/people/rules/clean"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { addParticipant, type EditRefusal, patchParticipant } from "@/lib/core/people/store/edit"
 import { setRanks } from "@/lib/core/people/store/ranks"
 import { putSubstitute } from "@/lib/core/people/store/substitute"
-import { scopeOfPart } from "@/lib/core/presence/rules/scope"
 import { answerFields } from "@/lib/core/presence/schema"
-import { type RecordRefusal, recordAbsence } from "@/lib/core/presence/store/record"
+import { type RecordRefusal, recordAbsence, recordBarred } from "@/lib/core/presence/store/record"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { changedRanks } from "@/lib/seating/rules/change/ranks"
+import { needsOtherApprover } from "../queries/requests"
 import type { WorkedOut } from "../queries/work-out"
 import { NEWCOMER, type ToPerson } from "../rules/suppose"
 import type { ChangeRecord } from "../schema/record"
 
-type PeopleRefusal = RecordRefusal | EditRefusal | ValueRefusal | { readonly code: "nothing_known" }
+type PeopleRefusal = RecordRefusal | DecideRefusal | EditRefusal | ValueRefusal | { readonly code: "nothing_known" }
 type Written = Pick<ChangeRecord, "presenceId" | "ranks" | "details" | "group"> & { newcomerId: string | null }
 export const NOTHING: Written = { presenceId: null, newcomerId: null, ranks: [], details: null, group: null }
 
@@ -25,7 +26,7 @@ export async function writePeople(
   actor: Actor,
   access: EventAccess,
   happened: ToPerson,
-  { change, before: { participants }, after, standingLeaveId }: WorkedOut,
+  { change, before: { participants }, after, standingLeaveId, request, absence }: WorkedOut,
   now: Date,
 ): Promise<Outcome<Written, PeopleRefusal>> {
   const { event } = access
@@ -63,10 +64,21 @@ export async function writePeople(
     const old = participants.find((participant) => participant.id === id)
     return accept({ ...NOTHING, details: old ? { name: old.name, post: old.post } : null })
   }
-  if (standingLeaveId !== null) return accept(NOTHING)
   const { who: participationId, reason, approvedBy } = happened
-  const scope = scopeOfPart(happened.scope, event)
-  if (!scope) return refuse({ code: "nothing_known" })
+  if (request) {
+    if (approvedBy === "" && (await needsOtherApprover(actor, event, request, tx)))
+      return refuse({ code: "needs_approver", input: "approvedBy" })
+    const approval = { decision: "APPROVED", note: "", decidedBy: approvedBy } as const
+    const approved = await decidePresenceIn(tx, actor, request.id, approval, now)
+    return approved.ok ? accept({ ...NOTHING, presenceId: request.id }) : approved
+  }
+  if (standingLeaveId !== null) return accept(NOTHING)
+  if (!absence) return refuse({ code: "nothing_known" })
+  const { scope, bar } = absence
+  if (bar) {
+    const barred = await recordBarred(tx, actor, { eventId, participationId, scope, bar }, now)
+    return barred.ok ? accept({ ...NOTHING, ...barred.value }) : barred
+  }
   const substitute = happened.what === "substitute" ? happened : null
   const fields = answerFields.parse({
     answer: substitute ? "SUBSTITUTE" : "LEAVE",

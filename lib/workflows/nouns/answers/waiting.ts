@@ -3,7 +3,6 @@ import { waiting as cars } from "@/lib/cars/cars/queries/waiting"
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import type { Waiting } from "@/lib/core/contracts/waiting"
 import { waiting as directory } from "@/lib/core/directory/queries/waiting"
-import { waiting as leave } from "@/lib/core/leave/queries/waiting"
 import { waiting as notices } from "@/lib/core/notices/queries/waiting"
 import { waiting as rank } from "@/lib/core/rank/queries/waiting"
 import { waiting as absenceRules } from "@/lib/day/absence-rules/queries/waiting"
@@ -41,7 +40,6 @@ export const WAITING: ByNoun<Waiting> = {
   directory,
   seating,
   notices,
-  leave,
   bookings,
   neighbours,
   tasks,

@@ -2,6 +2,7 @@ import { maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { kindRules } from "@/lib/core/meetings/schema/kinds"
 import { mayReadPresence } from "@/lib/core/presence/policy"
+import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { answersIn } from "@/lib/core/presence/queries/presence"
 import { isAway, receiptStateOf } from "@/lib/core/presence/rules/answer"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
@@ -74,25 +75,28 @@ export async function outlookFor(actor: Actor, eventId: string, now: Date) {
   const rolls = await Promise.all(
     coming.slice(0, FORECASTS).map(({ id }) => currentRoll({ eventId, meetingId: id }, now)),
   )
-  const changes = changed.map((row) => {
-    const standing = row.endedAt ? ("withdrawn" as const) : receiptStateOf(row)
-    const away = standing !== "withdrawn" && isAway(standing)
-    const reply = maySeePersonalData(actor, access.membership) ? row.participation.unitReply : null
-    const seats = row.participation.seats.filter(({ plan: { meeting } }) =>
-      scopeCovers(scopeOf(row), { meetingId: meeting.id, startsAt: meeting.startsAt }),
-    )
-    return {
-      id: row.id,
-      standing,
-      name: row.participation.person.name,
-      at: row.endedAt ?? row.decidedAt ?? row.saidAt,
-      part: partOf(scopeOf(row)),
-      title: row.meeting?.title ?? "",
-      /** What was ordered for somebody who now stays away altogether. */
-      ordered: away && reply && !partOf(scopeOf(row)) ? unitReply.parse(reply.content) : null,
-      seatsHeld: away ? seats.length : 0,
-    }
-  })
+  const barred = await barredAbsences({ eventIds: [eventId] })
+  const changes = changed
+    .filter(({ id }) => !barred.has(id))
+    .map((row) => {
+      const standing = row.endedAt ? ("withdrawn" as const) : receiptStateOf(row)
+      const away = standing !== "withdrawn" && isAway(standing)
+      const reply = maySeePersonalData(actor, access.membership) ? row.participation.unitReply : null
+      const seats = row.participation.seats.filter(({ plan: { meeting } }) =>
+        scopeCovers(scopeOf(row), { meetingId: meeting.id, startsAt: meeting.startsAt }),
+      )
+      return {
+        id: row.id,
+        standing,
+        name: row.participation.person.name,
+        at: row.endedAt ?? row.decidedAt ?? row.saidAt,
+        part: partOf(scopeOf(row)),
+        title: row.meeting?.title ?? "",
+        /** What was ordered for somebody who now stays away altogether. */
+        ordered: away && reply && !partOf(scopeOf(row)) ? unitReply.parse(reply.content) : null,
+        seatsHeld: away ? seats.length : 0,
+      }
+    })
   return {
     ...access,
     confirmed,

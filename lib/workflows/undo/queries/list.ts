@@ -11,6 +11,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { lastApplied } from "@/lib/schedule/arrangement/queries/last-applied"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { headingOf } from "@/lib/workflows/late-change/rules/record"
 import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
 
 type Made = { at: Date; byName: string; undoneByName: string | null }
@@ -100,7 +101,7 @@ export async function historyFor(actor: UserActor, eventId: string, page: number
     kind: "change",
     changeId: id,
     subject: record.subject.name,
-    what: record.what,
+    what: headingOf(record),
     ...made,
     can: undoneAt ? null : "undo",
   }))

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
 import { attendanceSettings } from "@/lib/core/events/schema/attendance"
+import { outOfOffice, suspendedAt } from "@/lib/core/presence/rules/mandates"
 import { checkInCode, codeDigest } from "@/lib/day/attendance/rules/codes"
 import { isStillIn, repeatsOf } from "@/lib/day/attendance/rules/door"
 import { dayStanding, NO_MOVEMENTS, replay } from "@/lib/day/attendance/rules/fold"
-import { outOfOffice, suspendedAt } from "@/lib/day/attendance/rules/mandates"
 import { LEGAL_QUORUM, quorumRuleOf } from "@/lib/day/attendance/rules/quorum"
 import { chairSentence } from "@/lib/day/attendance/rules/tally"
 import type {

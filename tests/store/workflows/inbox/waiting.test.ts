@@ -1,6 +1,7 @@
 import { beforeEach, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { checkerChoices } from "@/lib/core/events/queries/checkers"
+import { decidePresence } from "@/lib/core/leave/store/decide"
 import { receiptsFor } from "@/lib/core/notices/queries/receipts"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
 import { answerFields } from "@/lib/core/presence/schema"
@@ -76,9 +77,10 @@ it("leave that was asked for waits for somebody who did not enter it, and then t
   const leaveItem = { code: "leave_to_decide", id: answered.presenceId }
   const gone = { ok: false, refusal: { code: "no_such_waiting_item" } }
   for (const other of [organiser, checker]) expect(await settleWaiting(other, leaveItem, NOW), other.name).toEqual(gone)
-  accepted(await settleWaiting(second, leaveItem, NOW))
-  expect(await db().presence.findUnique({ where: { id: leaveItem.id } })).toMatchObject({ decision: "APPROVED" })
+  // The person has a seat, so Today's button leads to the desk. The API approves without it.
   expect(await settleWaiting(second, leaveItem, NOW)).toEqual(gone)
+  accepted(await decidePresence(second, leaveItem.id, { decision: "APPROVED", note: "" }, NOW))
+  expect(await db().presence.findUnique({ where: { id: leaveItem.id } })).toMatchObject({ decision: "APPROVED" })
   expect(await items(second)).toMatchObject([{ code: "seat_to_clear", detail: "第一次全体会议" }])
   await db().seatAssignment.deleteMany({ where: { participationId: row?.participationId } })
   expect(await codes(second)).toEqual([])

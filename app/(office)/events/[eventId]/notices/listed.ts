@@ -63,11 +63,12 @@ export function listed(row: ReceiptRow, asked: readonly AskedBy[], { t, zone, lo
   }
 }
 
-/** What waits for a decision. `ownId`: a user who may not decide on what they entered themselves. */
+/** What waits for a decision. `ownId`: a user who may not decide on what they entered themselves. `desks`: see `requestsForDesk`. */
 export const requestsIn = (
   asked: readonly AskedBy[],
   ownId: string | null,
   marks: ReadonlyMap<string, LeaveMarks>,
+  desks: ReadonlyMap<string, string>,
   words: Words,
 ): ListedRequest[] =>
   asked
@@ -88,6 +89,7 @@ export const requestsIn = (
         marks: notes.flatMap((note) => note || []),
         text: requestText(request, words),
         mine: saidById === ownId,
+        desk: awaitsHead ? undefined : desks.get(id),
       }
     })
 

@@ -13,8 +13,9 @@ import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { mayIssueLinks } from "@/lib/core/accounts/policy"
 import { openChannels } from "@/lib/core/channels/queries"
 import { offeredChannels } from "@/lib/core/channels/rules"
-import { maySeePersonalData } from "@/lib/core/events/policy"
+import { mayRunEvent, maySeePersonalData } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { closedOf } from "@/lib/core/events/queries/closed"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { leaveMarks } from "@/lib/core/leave/queries/marks"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
@@ -26,6 +27,8 @@ import { receiptQuery, receiptView } from "@/lib/core/notices/schema/receipt-vie
 import { askedIn } from "@/lib/core/presence/queries/asked"
 import type { Locale } from "@/lib/kernel/locale"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
+import { requestsForDesk } from "@/lib/workflows/late-change/queries/requests"
 import { revealPhoneAction } from "../people/actions"
 import { decideAction, enterAnswerAction, remindAction, retryMailAction } from "./actions"
 import { listed, requestsIn } from "./listed"
@@ -59,7 +62,10 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const words = { t, zone, locale: (await getLocale()) as Locale }
   const list = { ...page, rows: page.rows.map((row) => listed(row, asked, words)) }
   const ownId = access.event.settings.leaveNeedsSecondPerson ? actor.id : null
-  const requests = requestsIn(asked, ownId, await leaveMarks(access.event), words)
+  const desks = mayRunEvent(actor, access.membership)
+    ? await requestsForDesk(eventId, [...(await closedOf(eventId)).closedIds], clock.now())
+    : new Map<string, string>()
+  const requests = requestsIn(asked, ownId, await leaveMarks(access.event), desks, words)
   const phones = maySeePersonalData(actor, access.membership)
   const ofPlan = selected?.kind !== "EXPLICIT" && !isSmallMeeting(access.event)
   const reminder = reminderPreview(receipts, ofPlan ? null : ((selected ?? board.notices[0])?.title ?? null), words)

@@ -1,3 +1,5 @@
+import { clock } from "@/lib/platform/clock"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 // Somebody is absent or replaced, loses the mandate, or dies.
 
 import { endMemberAction } from "@/app/(office)/directory/actions"
@@ -66,6 +68,22 @@ async function askedByPhone(
   return { about: [who.personId], ...AWAY, undo: () => fromPhone(who.id, "withdraw-leave", { presenceId }) }
 }
 
+/** Follows the button of a line on Today to the desk, and confirms there without typing anything. */
+async function fromToday(scene: Scene, code: string, id: string, who: Place): Promise<Done> {
+  const lines = await waitingFor(scene.organiser, clock.now())
+  const { href, leadsTo = href } = lines.find((line) => line.code === code && line.id === id)
+  const address = Object.fromEntries(new URL(leadsTo, "http://huiwu.test").searchParams)
+  return atDesk(scene, { scope: "event", ...address }, who)
+}
+
+async function resigns(scene: Scene, { id: participationId, personId }: Place): Promise<Done> {
+  const { organiser, eventId } = scene
+  const resigned = { cause: "resigned", day: "2027-01-12", time: "09:45", basis: "常委会公告" }
+  await press(organiser, addMandateAction, { eventId, participationId, ...resigned })
+  const { id: changeId } = await db().mandateChange.findFirstOrThrow({ where: { participationId } })
+  return { about: [personId], undo: () => press(organiser, removeMandateAction, { eventId, changeId }) }
+}
+
 export const membershipOf = async ({ bodyId }: Scene, { personId }: Place): Promise<string> =>
   (await db().bodyMember.findFirstOrThrow({ where: { bodyId, personId } })).id
 /** An import leaves alone what was changed by hand, so three deputies are kept for it. */
@@ -95,9 +113,19 @@ export const ABSENCE_STEPS: readonly Step[] = [
       press(scene.second, decideAction, { presenceId, decision: "APPROVED" }),
     )
   }),
-  step("absent", "Today", "a deputy", (scene) =>
-    askedByPhone(member(scene), "event", (id) =>
-      press(scene.second, settleWaitingAction, { code: "leave_to_decide", id }),
+  step("absent", "Today", "a deputy, at the desk", async (scene) => {
+    const who = member(scene)
+    await fromPhone(who.id, "leave", { scope: "event", reason: "住院", version: "0" })
+    const done = await fromToday(scene, "leave_to_decide", await requestOf(who), who)
+    // The undo lets the request wait again.
+    const withdraw = async () => fromPhone(who.id, "withdraw-leave", { presenceId: await requestOf(who) })
+    return { ...done, undo: () => done.undo().then(withdraw) }
+  }),
+  step("absent", "Today", "somebody without a seat", (scene) =>
+    askedByPhone(
+      busiest(scene, "STAFF", (place) => !sortsOf(scene, place).has("seat")),
+      "event",
+      (id) => press(scene.second, settleWaitingAction, { code: "leave_to_decide", id }),
     ),
   ),
   step("absent", "appointment", "a deputy, for a week", async (scene) => {
@@ -127,13 +155,12 @@ export const ABSENCE_STEPS: readonly Step[] = [
     byReceipt(scene, busiest(scene, "OBSERVER"), { answer: "SUBSTITUTE", ...substitute(scene) }),
   ),
 
-  step("mandateLost", "form", "a resignation", async (scene) => {
-    const { organiser, eventId } = scene
-    const { id: participationId, personId } = member(scene)
-    const resigned = { cause: "resigned", day: "2027-01-12", time: "09:45", basis: "常委会公告" }
-    await press(organiser, addMandateAction, { eventId, participationId, ...resigned })
-    const { id: changeId } = await db().mandateChange.findFirstOrThrow({ where: { participationId } })
-    return { about: [personId], undo: () => press(organiser, removeMandateAction, { eventId, changeId }) }
+  step("mandateLost", "form", "a resignation", (scene) => resigns(scene, member(scene))),
+  step("mandateLost", "Today", "a resignation, at the desk", async (scene) => {
+    const who = member(scene)
+    const resigned = await resigns(scene, who)
+    const done = await fromToday(scene, "out_of_office", who.id, who)
+    return { ...done, undo: () => done.undo().then(resigned.undo) }
   }),
   step("mandateLost", "directory", "a membership ends", async (scene) => {
     const memberId = await membershipOf(scene, member(scene))

@@ -10,7 +10,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
-import { wayBack } from "@/lib/workflows/late-change/rules/record"
+import { headingOf, wayBack } from "@/lib/workflows/late-change/rules/record"
 import { Grounds } from "../_components/grounds"
 import { ChangeProgress } from "../_components/progress"
 import { RecordAreas } from "../_components/record-areas"
@@ -42,7 +42,7 @@ export default async function ChangeRecordPage({ params }: Props) {
   return (
     <>
       <PageHead
-        title={t("record.title", { name: record.subject.name, what: t(`whats.${record.what}`) })}
+        title={t("record.title", { name: record.subject.name, what: t(`whats.${headingOf(record)}`) })}
         lead={t("record.lead", { time: momentLabel(at, zone, locale), by: byName })}
         actions={
           <>

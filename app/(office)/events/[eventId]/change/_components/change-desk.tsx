@@ -83,7 +83,11 @@ export function ChangeDesk(props: ChangeDeskProps) {
         </RefusedFields>
       </section>
       {!preview ? (
-        <EmptyState title={t(props.asked ? "unknown" : isOfPlace(what) ? "startPlace" : "start")} />
+        <EmptyState
+          title={t(
+            props.asked ? (address.requestId ? "request.gone" : "unknown") : isOfPlace(what) ? "startPlace" : "start",
+          )}
+        />
       ) : touchesNothing(preview.lines) ? (
         <EmptyState title={t("nothing")} />
       ) : (

@@ -1,4 +1,6 @@
-"use client"
+import { RequestFields } from "./request-fields"
+
+;("use client")
 
 import { useTranslations } from "next-intl"
 import { Picker } from "@/components/core/directory/picker"
@@ -11,7 +13,7 @@ import type { ChangeDeskProps, Choice } from "./types"
 
 type Props = Pick<
   ChangeDeskProps,
-  "eventId" | "needsApprover" | "what" | "address" | "preview" | "scopes" | "categories" | "groups" | "places"
+  "eventId" | "zone" | "needsApprover" | "what" | "address" | "preview" | "scopes" | "categories" | "groups" | "places"
 > & {
   words: TypedWords
   onWords: (words: TypedWords) => void
@@ -23,7 +25,8 @@ type Props = Pick<
 export function HappenedFields({ eventId, what, address, preview, words, onWords, onShow, ...choices }: Props) {
   const t = useTranslations("lateChange")
   const { scopes, categories, groups, places } = choices
-  const show = (next: Record<string, string>): void => onShow({ ...address, ...next })
+  const { requestId: _, ...asked } = address
+  const show = (next: Record<string, string>): void => onShow({ ...asked, ...next })
   const typed = (
     <TypedFields eventId={eventId} needsApprover={choices.needsApprover} what={what} words={words} onChange={onWords} />
   )
@@ -34,6 +37,16 @@ export function HappenedFields({ eventId, what, address, preview, words, onWords
       </JoinsFields>
     )
   if (isOfPlace(what)) return <PlaceFields {...{ what, address, places, scopes }} onShow={show} />
+  if (preview?.request)
+    return (
+      <RequestFields
+        {...{ eventId, words, onWords }}
+        zone={choices.zone}
+        name={preview.subject.name}
+        request={preview.request}
+      />
+    )
+  const settled = preview?.bar ? t(`barred.${preview.bar}`) : preview?.isOnLeave ? t("onLeave") : null
   return (
     <div className="grid gap-3 sm:grid-cols-2 lg:grid-cols-4">
       <Picker
@@ -77,7 +90,7 @@ export function HappenedFields({ eventId, what, address, preview, words, onWords
           onKeyDown={(event) => (event.key === "Enter" ? event.currentTarget.blur() : undefined)}
         />
       ) : null}
-      {preview?.isOnLeave ? <p className="m-0 self-center text-ink-2 sm:col-span-2">{t("onLeave")}</p> : typed}
+      {settled ? <p className="m-0 self-center text-ink-2 sm:col-span-2">{settled}</p> : typed}
     </div>
   )
 }

@@ -10,7 +10,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
 import { PROBLEMS } from "@/lib/workflows/late-change/rules/problems"
-import { wayBack } from "@/lib/workflows/late-change/rules/record"
+import { headingOf, wayBack } from "@/lib/workflows/late-change/rules/record"
 import { returnAction } from "../../publish/actions"
 import { CheckButtons } from "../_components/check-buttons"
 import { Grounds } from "../_components/grounds"
@@ -66,7 +66,7 @@ export default async function CheckChangePage({ params }: Props) {
               <h2 className="m-0 font-bold font-serif text-[24px]">
                 {t(undone ? "check.undoTitle" : "record.title", {
                   name: record.subject.name,
-                  what: t(`whats.${record.what}`),
+                  what: t(`whats.${headingOf(record)}`),
                 })}
               </h2>
               <p className="m-0 text-ink-2">

@@ -9,6 +9,7 @@ import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { headingOf } from "@/lib/workflows/late-change/rules/record"
 
 type Props = { params: Promise<{ eventId: string }> }
 
@@ -37,7 +38,7 @@ export default async function ChangeRecordsPage({ params }: Props) {
               className="flex flex-wrap items-baseline gap-x-3 border-line-2 border-b px-4 py-2.5 last:border-b-0"
             >
               <Link href={`/events/${eventId}/change/${id}`} className="min-h-7 font-medium text-blue">
-                {t("record.title", { name: record.subject.name, what: t(`whats.${record.what}`) })}
+                {t("record.title", { name: record.subject.name, what: t(`whats.${headingOf(record)}`) })}
               </Link>
               <span className="text-[14px] text-ink-2">{t("touched", { count: record.meetings.length })}</span>
               {undoneAt ? <Badge>{t("record.undoDone")}</Badge> : null}

@@ -1,0 +1,45 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { ApproverField } from "@/components/core/notices/approver-field"
+import { leaveWords } from "@/lib/core/leave/rules/words"
+import { partOf } from "@/lib/core/presence/rules/scope"
+import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-data"
+import type { TypedWords } from "./happened-fields"
+
+type Props = {
+  eventId: string
+  zone: string
+  name: string
+  request: NonNullable<ChangePreview["request"]>
+  words: TypedWords
+  onWords: (words: TypedWords) => void
+}
+
+/** A request for leave as it was made, and who approves it. */
+export function RequestFields({ eventId, zone, name, request, words, onWords }: Props) {
+  const t = useTranslations("lateChange")
+  const notices = useTranslations("notices")
+  const locale = useLocale()
+  const { title, reason, needsApprover } = request
+  const scope = partOf(request.scope)
+  const part = scope ? leaveWords(scope, title, notices, zone, locale) : t("wholeEvent")
+  return (
+    <div className="grid gap-3 sm:grid-cols-2">
+      <div className="break-words">
+        <p className="m-0 font-semibold">{notices("toDo.asksLeave", { name, part })}</p>
+        <p className="m-0 text-ink-2">{t("record.reason", { reason })}</p>
+        <p className="m-0 text-ink-2">{t("request.lead")}</p>
+      </div>
+      <ApproverField
+        eventId={eventId}
+        name="approvedBy"
+        label={t("approvedBy")}
+        required={needsApprover}
+        hint={t(needsApprover ? "request.byOther" : "request.byYou")}
+        value={words.approvedBy}
+        onChange={(approvedBy) => onWords({ ...words, approvedBy })}
+      />
+    </div>
+  )
+}

@@ -1,0 +1,82 @@
+import type { EventHead } from "@/lib/core/events/schema"
+import { leaveMarks, mayApproveAlone } from "@/lib/core/leave/queries/marks"
+import { type PresenceScope, scopeCovers, scopeOf } from "@/lib/core/presence/rules/scope"
+import { type Actor, actorId } from "@/lib/kernel/actor"
+import { itemsOf } from "@/lib/kernel/listed"
+import { db, type Tx } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { listedNames } from "@/lib/session/itineraries/rules/listed-names"
+import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
+
+const WAITING_LEAVE = { answer: "LEAVE", decision: "PENDING", noticeId: null, endedAt: null } as const
+
+/** A request for leave that waits for a decision. `title`: of its meeting, or "". */
+export type LeaveRequest = {
+  readonly id: string
+  readonly scope: PresenceScope
+  readonly title: string
+  readonly reason: string
+  readonly saidAt: Date
+  readonly saidById: string
+}
+
+/** This person's request with this id. Null when it is another's, or waits no longer. */
+export async function waitingRequest(id: string, participationId: string, tx: Tx): Promise<LeaveRequest | null> {
+  const row = await tx.presence.findFirst({
+    where: { id, participationId, ...WAITING_LEAVE },
+    include: { meeting: { select: { title: true } } },
+  })
+  if (!row) return null
+  const { reason, saidAt, saidById } = row
+  return { id, scope: scopeOf(row), title: row.meeting?.title ?? "", reason, saidAt, saidById }
+}
+
+/** Whether the rules let this user only enter the approval of somebody else. */
+export async function needsOtherApprover(
+  actor: Actor,
+  event: EventHead,
+  { id, saidById }: LeaveRequest,
+  tx: Tx = db(),
+): Promise<boolean> {
+  const { approver } = (await leaveMarks(event, tx)).get(id) ?? {}
+  return !mayApproveAlone(actorId(actor), event, saidById, { approver })
+}
+
+function sitsOrSpeaks(plan: PlanSnapshot, meeting: PlanSnapshot["meetings"][number], id: string): boolean {
+  const seats = plan.seating.find(({ meetingId }) => meetingId === meeting.id)?.seats ?? []
+  return (
+    [...meeting.chair, ...meeting.speak].includes(id) ||
+    seats.some(({ participationId }) => participationId === id) ||
+    meeting.agenda.some(({ speaker }) => itemsOf(speaker).includes(listedNames(plan).get(id) ?? ""))
+  )
+}
+
+/**
+ * The address of the desk, by the id of each waiting request that is approved there: its person has a seat, chairs or speaks at a
+ * published meeting to come that it covers. `closedIds`: the closed meetings. Callers check that the user may use the desk.
+ */
+export async function requestsForDesk(
+  eventId: string,
+  closedIds: readonly string[],
+  now: Date,
+): Promise<Map<string, string>> {
+  const rows = await db().presence.findMany({ where: { participation: { eventId }, ...WAITING_LEAVE } })
+  const plan = rows.length === 0 ? undefined : (await latestPublished(db(), eventId))?.snapshot
+  if (!plan) return new Map()
+  const coming = plan.meetings.filter(
+    ({ id, cancelled, endsAt }) => !cancelled && !closedIds.includes(id) && endsAt !== null && new Date(endsAt) > now,
+  )
+  const touchesPlan = (row: (typeof rows)[number]): boolean =>
+    coming
+      .filter(({ id, startsAt }) => scopeCovers(scopeOf(row), { meetingId: id, startsAt: new Date(startsAt ?? 0) }))
+      .filter(({ away = [] }) => away.every(({ participationId }) => participationId !== row.participationId))
+      .some((meeting) => sitsOrSpeaks(plan, meeting, row.participationId))
+  return new Map(
+    rows
+      .filter(touchesPlan)
+      .map(({ id: requestId, participationId: who }) => [
+        requestId,
+        `/events/${eventId}/change?${new URLSearchParams({ what: "leave", who, requestId })}`,
+      ]),
+  )
+}
