@@ -279,14 +279,23 @@ test("an office with its own spreadsheets: from the files to a published session
   await page.goto(`${event}/notices`)
   await page.getByText("请假：赴省里参加培训").waitFor()
   await axe(page)
-  await page.getByRole("button", { name: `同意: ${DEPUTY}`, exact: true }).click()
+  // The deputy has a seat, so the request is approved at the desk.
+  await page.getByRole("link", { name: `同意: ${DEPUTY}`, exact: true }).click()
+  await page.getByRole("button", { name: "仅保存，暂不送审" }).click()
+  await page.getByText("草稿已更新").waitFor()
+  const change = page.url()
+  await page.goto(`${event}/notices`)
   await page.getByText("请假 1 人").waitFor()
   await phone.goto(link)
   await phone.getByText("请假已批准").first().waitFor()
-  // Back again: the seat is still there, and the plan can go on.
+  // Back again: the undo gives the seat back, and the plan can go on.
   await phone.getByText("更改回执").click()
   await phone.getByRole("button", { name: "出席", exact: true }).click()
   await phone.getByText("已回执：出席").first().waitFor()
+  await page.goto(change)
+  await page.getByRole("button", { name: "撤销本次变动" }).click()
+  await page.getByRole("dialog").getByRole("button", { name: "撤销本次变动" }).click()
+  await page.getByText("撤销前的变动").waitFor()
 
   await page.goto(`${event}/schedule`)
   await page.getByRole("button", { name: /^●?\s*南河镇代表团审议工作报告/ }).click()

@@ -40,6 +40,8 @@ export const WAITING: ByNoun<Waiting> = {
   directory,
   seating,
   notices,
+  // Among items of one deadline, requests for leave come early.
+  "late-change": lateChange,
   bookings,
   neighbours,
   tasks,
@@ -67,6 +69,5 @@ export const WAITING: ByNoun<Waiting> = {
   year,
   lessons,
   archive,
-  "late-change": lateChange,
   links,
 }

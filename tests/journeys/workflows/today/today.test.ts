@@ -11,7 +11,7 @@ useBrowser({ clock: BEFORE_OPENING })
 const menuOf = (page: Page) => page.getByRole("navigation", { name: "主导航" })
 const heightOf = (page: Page) => page.evaluate(() => document.documentElement.scrollHeight)
 
-test("the first screen shows the day, and leave is approved on it by one press", async () => {
+test("the first screen shows the day, and its request for leave is approved at the desk with one confirmation", async () => {
   const eventId = await sample.eventId()
   const deputy = await sample.participationId(eventId, "欧阳志远")
   await rows(
@@ -26,15 +26,27 @@ test("the first screen shows the day, and leave is approved on it by one press",
     .getByRole("link", { name: /^今日\s*\d+/ })
     .waitFor()
   await lookInBoth(page, "today")
-  await pressButton(page, /^批准 · 欧阳志远请假/)
-  await page.getByRole("link", { name: /^欧阳志远请假/ }).waitFor({ state: "detached" })
+  await page.getByRole("link", { name: /^批准 · 欧阳志远请假/ }).click()
+  await seeText(page, "确认后即批准该申请，并办理以下各项。")
+  await lookAt(page, "change-request")
+  await pressButton(page, "确认并送审")
+  await seeText(page, "等待核对")
   expect(await rows(`select decision from "Presence" where "participationId" = $1`, [deputy])).toEqual([
     { decision: "APPROVED" },
   ])
-  await page.getByRole("link", { name: /^调整 · 欧阳志远/ }).click()
-  await page.getByText("请假已批准，不再重复登记。").waitFor()
-  expect(await page.getByRole("combobox", { name: "批准人" }).count()).toBe(0)
-  await lookAt(page, "change-after-leave")
+  await pressButton(page, "撤销本次变动")
+  await page.getByRole("dialog").getByRole("button", { name: "撤销本次变动" }).click()
+  await seeText(page, "撤销前的变动")
+  await menuOf(page)
+    .getByRole("link", { name: /办公室/ })
+    .click()
+  await page.getByRole("link", { name: /^批准 · 欧阳志远请假/ }).waitFor()
+
+  // Leave that nobody has asked for needs an approver.
+  await page.goto(new URL(`/events/${eventId}/change?what=leave&who=${deputy}`, page.url()).href)
+  await pressButton(page, "确认并送审")
+  await page.getByRole("combobox", { name: "批准人" }).and(page.locator("[aria-invalid]")).waitFor()
+  await lookAt(page, "field-error")
 })
 
 test("an event has its own menu, with parts as tabs, short pages of settings and a way back", async () => {
