@@ -20,11 +20,11 @@ const NO_ANSWER: Receipt = {
   decision: null,
 }
 
-export type AnswerRefusal =
+export type FieldsRefusal =
   | { readonly code: "leave_needs_reason" }
   | { readonly code: "substitute_needs_name" }
   | { readonly code: "deputies_attend_in_person" }
-  | { readonly code: "settled_by_mandate" }
+export type AnswerRefusal = FieldsRefusal | { readonly code: "settled_by_mandate" }
 
 export type GivenReceipt = Receipt & { answer: GivenAnswer }
 
@@ -48,7 +48,7 @@ export function decideAnswer(
   input: AnswerFields,
   category: string,
   event?: Gathering,
-): Outcome<{ receipt: GivenReceipt; changed: boolean }, AnswerRefusal> {
+): Outcome<{ receipt: GivenReceipt; changed: boolean }, FieldsRefusal> {
   if (input.answer === "LEAVE" && input.reason === "") return refuse({ code: "leave_needs_reason" })
   if (input.answer === "SUBSTITUTE" && (input.substituteName === "" || input.substitutePost === ""))
     return refuse({ code: "substitute_needs_name" })

@@ -1,6 +1,6 @@
 import type { Say } from "next-intl"
 import { nameKey } from "@/lib/core/names/rules/normalise"
-import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
+import type { FieldsRefusal } from "@/lib/core/presence/rules/answer"
 import { decideAnswer } from "@/lib/core/presence/rules/answer"
 import { ANSWERS } from "@/lib/core/presence/schema"
 import type { FileNote } from "@/lib/kernel/file-note"
@@ -57,7 +57,7 @@ export function replyTable(members: readonly UnitMember[], t: Say<"unitReceipts"
 /** `cell`: where it stands, such as "D5". `field`: its column, for a value that is not allowed there. */
 export type ReplyProblem = {
   readonly cell: string
-  readonly kind: "heading" | "stranger" | "twice" | "value" | AnswerRefusal["code"]
+  readonly kind: "heading" | "stranger" | "twice" | "value" | FieldsRefusal["code"]
   readonly text: string
   readonly field?: string
 }
