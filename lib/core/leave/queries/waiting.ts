@@ -26,8 +26,8 @@ type Request = {
   to: Date | null
 }
 
-/** Requests for leave or a substitute that this user can approve as they stand. Today has them through the late-change desk. */
-export const requestsToDecide: Waiting = async (input) => {
+/** Requests for leave or a substitute that this user can approve as they stand. */
+export const waiting: Waiting = async (input) => {
   const eventIds = idsWhere(input.events, ({ membership }) => mayDecidePresence(input.actor, membership))
   if (eventIds.length === 0) return []
   const requests = await db().$queryRaw<Request[]>`

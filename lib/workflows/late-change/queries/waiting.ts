@@ -1,21 +1,144 @@
-import type { Waiting } from "@/lib/core/contracts/waiting"
+import type { CurrentEvent, Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
-import { requestsToDecide } from "@/lib/core/leave/queries/waiting"
-import { comingAgain } from "./comes-again"
-import { requestsForDesk } from "./requests"
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import { barredAbsences } from "@/lib/core/presence/queries/bars"
+import { presenceOf } from "@/lib/core/presence/queries/presence"
+import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { listed } from "@/lib/kernel/listed"
+import { dayOf } from "@/lib/kernel/zoned"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
+import { recordFormat } from "../schema/record"
 
-/** Requests for leave. The button of one that touches a seat or a role leads to the desk, which approves it. */
-const requests: Waiting = async (input) => {
-  const { actor, events, now } = input
-  const items = await requestsToDecide(input)
-  const eventIds = idsWhere(
-    events,
-    ({ id, membership }) => mayRunEvent(actor, membership) && items.some(({ eventId }) => eventId === id),
-  )
-  const found = await Promise.all(eventIds.map((id) => requestsForDesk(id, eventIn(events, id).closedIds, now)))
-  const desks = new Map(found.flatMap((ofEvent) => [...ofEvent]))
-  return items.map((item) => (desks.has(item.id) ? { ...item, press: undefined, leadsTo: desks.get(item.id) } : item))
+/** An absence that may no longer hold. `changeId`: the late change that has carried it out and still stands. */
+type Lapsed = {
+  id: string
+  eventId: string
+  who: string
+  name: string
+  stands: boolean
+  changeId: string | null
+  record: unknown
 }
 
-export const waiting: Waiting = async (input) => (await Promise.all([requests(input), comingAgain(input)])).flat()
+/** Absences that have ended or were refused, that a later yes may override, or that were entered for want of a mandate. */
+const lapsedIn = (eventIds: readonly string[]): Promise<Lapsed[]> => db().$queryRaw`
+  SELECT absence.id, place."eventId", place.id AS who, person.name, change.id AS "changeId", change.record,
+    absence.decision = 'APPROVED' AND absence."endedAt" IS NULL AS stands
+  FROM "Presence" absence JOIN "Participation" place ON place.id = absence."participationId"
+    JOIN "Person" person ON person.id = place."personId"
+    LEFT JOIN "LateChange" change ON change."eventId" = place."eventId" AND change."undoneAt" IS NULL
+      AND absence.id = COALESCE(change.record->>'presenceId', change.record->>'standingLeaveId')
+  WHERE place."eventId" = ANY(${[...eventIds]}) AND absence."noticeId" IS NULL AND absence.decision IN ('APPROVED', 'REFUSED') AND (
+    absence.decision = 'REFUSED' OR absence."endedAt" IS NOT NULL OR change.record->>'bar' IS NOT NULL OR EXISTS (
+      SELECT FROM "Presence" WHERE "participationId" = place.id AND answer = 'ATTEND' AND "endedAt" IS NULL
+        AND "saidAt" > absence."saidAt"))
+  ORDER BY change.at, change.id, place.id`
+
+const comesTo = (presence: Presence, who: string, meetingId: string, startsAt: string | null): boolean =>
+  absentOf([who], presence, { meetingId, startsAt: startsAt === null ? null : new Date(startsAt) }).length === 0
+
+/** The late changes whose ground has gone. Their undo gives seats and roles back, and sends that for publication. */
+async function changesToUndo(eventId: string, lapsed: readonly Lapsed[], presence: Presence): Promise<Lapsed[]> {
+  const changes = lapsed.filter(({ changeId }) => changeId !== null)
+  const barred = changes.some(({ stands }) => stands) ? await barredAbsences({ eventIds: [eventId] }) : new Map()
+  return changes.filter(({ id, who, stands, record }) => {
+    const { bar, meetings } = recordFormat.open(record)
+    if (stands) return bar !== null && !barred.has(id)
+    if (meetings.length === 0) return (presence.get(who) ?? []).every(({ decision }) => decision !== "APPROVED")
+    return meetings.every(({ meetingId, startsAt }) => comesTo(presence, who, meetingId, startsAt))
+  })
+}
+
+/** Those who come again, and have a seat neither in the published version nor in one that waits to be checked. */
+async function seatsToReturn(
+  { id: eventId, closedIds }: CurrentEvent,
+  lapsed: readonly Lapsed[],
+  presence: Presence,
+  { now, locale }: WaitingInput,
+): Promise<WaitingItem[]> {
+  if (lapsed.length === 0) return []
+  const version = await db().planVersion.findFirst({
+    where: { eventId, status: { in: ["PROPOSED", "CHECKED", "PUBLISHED"] } },
+    orderBy: { number: { sort: "desc", nulls: "first" } },
+    select: { ...PLAN_KEY, event: { select: { kind: true } } },
+  })
+  if (!version) return []
+  const plan = await storedPlan(db(), version)
+  const names = new Map(lapsed.map(({ who, name }) => [who, name]))
+  const drafted = await db().seatAssignment.findMany({
+    where: { participationId: { in: [...names.keys()] } },
+    select: { participationId: true, plan: { select: { meetingId: true } } },
+  })
+  const coming = plan.meetings
+    .filter(({ id, cancelled, startsAt }) => !cancelled && !closedIds.includes(id) && new Date(startsAt ?? 0) > now)
+    .sort((a, b) => Date.parse(a.startsAt ?? "") - Date.parse(b.startsAt ?? ""))
+  const t = wordsFor(locale, "lateChange.seatToReturn")
+  return [...names].flatMap(([who, name]): WaitingItem[] => {
+    const isOwn = ({ participationId }: { participationId: string }): boolean => participationId === who
+    const isDrafted = (id: string): boolean => drafted.some((seat) => isOwn(seat) && seat.plan.meetingId === id)
+    const unseated = coming.filter(({ id, startsAt, attend, chair, speak, away = [] }) => {
+      const seats = plan.seating.find(({ meetingId }) => meetingId === id)?.seats
+      if (!seats || seats.some(isOwn) || !comesTo(presence, who, id, startsAt)) return false
+      return isDrafted(id) || (away.some(isOwn) && [...attend, ...chair, ...speak].includes(who))
+    })
+    const [first] = unseated
+    if (!first) return []
+    const toSeat = unseated.find(({ id }) => !isDrafted(id))
+    const next = toSeat ? "seat" : "publish"
+    const publishing = isSmallMeeting(version.event) ? `/meetings/${first.id}` : `/events/${eventId}/publish`
+    const titles = unseated.map(({ title }) => title)
+    return [
+      {
+        code: "seat_to_return",
+        id: who,
+        due: new Date(first.startsAt ?? 0),
+        kind: t("kind"),
+        sentence: t("sentence", { name }),
+        detail: t(`details.${next}`, { meetings: listed(titles, locale) }),
+        href: toSeat ? `/events/${eventId}/seating/${toSeat.id}` : publishing,
+        button: t(`buttons.${next}`),
+        marks: toSeat ? "seating" : "publish",
+        eventId,
+      },
+    ]
+  })
+}
+
+async function itemsOf(event: CurrentEvent, lapsed: readonly Lapsed[], input: WaitingInput): Promise<WaitingItem[]> {
+  const eventId = event.id
+  const presence = await presenceOf(eventId)
+  const toUndo = await changesToUndo(eventId, lapsed, presence)
+  const t = wordsFor(input.locale, "lateChange.comesAfterAll")
+  const undos = toUndo.map(
+    ({ changeId, name, stands }): WaitingItem => ({
+      code: "comes_after_all",
+      id: String(changeId),
+      due: event.due,
+      kind: t(stands ? "mandate.kind" : "kind"),
+      sentence: t(stands ? "mandate.sentence" : "sentence", { name }),
+      detail: t("detail"),
+      href: `/events/${eventId}/change/${changeId}`,
+      button: t("open"),
+      marks: "change",
+      eventId,
+    }),
+  )
+  const others = lapsed.filter(({ who }) => toUndo.every((change) => change.who !== who))
+  return [...undos, ...(await seatsToReturn(event, others, presence, input))]
+}
+
+/** People who come after all, until they have their seats again in a version. */
+export const waiting: Waiting = async (input) => {
+  const { actor, now, events } = input
+  const eventIds = idsWhere(
+    events,
+    (event) => event.endsOn >= dayOf(now, event.zone) && mayRunEvent(actor, event.membership),
+  )
+  if (eventIds.length === 0) return []
+  const byEvent = [...groupedBy(await lapsedIn(eventIds), ({ eventId }) => eventId)]
+  return (await Promise.all(byEvent.map(([id, lapsed]) => itemsOf(eventIn(events, id), lapsed, input)))).flat()
+}

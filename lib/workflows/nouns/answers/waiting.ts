@@ -3,6 +3,7 @@ import { waiting as cars } from "@/lib/cars/cars/queries/waiting"
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import type { Waiting } from "@/lib/core/contracts/waiting"
 import { waiting as directory } from "@/lib/core/directory/queries/waiting"
+import { waiting as leave } from "@/lib/core/leave/queries/waiting"
 import { waiting as notices } from "@/lib/core/notices/queries/waiting"
 import { waiting as rank } from "@/lib/core/rank/queries/waiting"
 import { waiting as absenceRules } from "@/lib/day/absence-rules/queries/waiting"
@@ -40,8 +41,7 @@ export const WAITING: ByNoun<Waiting> = {
   directory,
   seating,
   notices,
-  // Among items of one deadline, requests for leave come early.
-  "late-change": lateChange,
+  leave,
   bookings,
   neighbours,
   tasks,
@@ -69,5 +69,6 @@ export const WAITING: ByNoun<Waiting> = {
   year,
   lessons,
   archive,
+  "late-change": lateChange,
   links,
 }

@@ -5,7 +5,7 @@ import { type Module, modulesOf, readSources } from "@/tests/support/architectur
 /** Callers of a store that writes an absence, which need not ask the nouns, each with its reason. */
 const NOT_FOLLOWED: Readonly<Record<string, string>> = {
   "lib/workflows/late-change/store/confirm.ts confirmChange": "the desk asks the nouns itself, with the user's choices",
-  "lib/core/leave/queries/waiting.ts requestsToDecide": "it only makes the button, which settleWaitingAction presses",
+  "lib/core/leave/queries/waiting.ts waiting": "it only makes the button, which settleWaitingAction presses",
   "lib/logistics/visits/store/people.ts": "a visit refits its own cars and rooms",
   "lib/workflows/api/store/areas/": "every operation is run by answerCall",
   "lib/workflows/jobs/store.ts startJobs": "instrumentation.ts starts it",
