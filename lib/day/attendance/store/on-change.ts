@@ -17,7 +17,8 @@ const lists: Responder = {
   title: () => say((t) => t("onChange.lists")),
   async answer({ what, subject, absence, meetings: { length: count } }) {
     const values = { count, name: (absence?.substitute ?? subject).name }
-    return { lines: count === 0 ? [] : [{ key: "lists", words: say((t) => t(`onChange.listsOf.${what}`, values)) }] }
+    const kind = absence?.bar ? "barred" : what
+    return { lines: count === 0 ? [] : [{ key: "lists", words: say((t) => t(`onChange.listsOf.${kind}`, values)) }] }
   },
 }
 
