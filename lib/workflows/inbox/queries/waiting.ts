@@ -5,7 +5,6 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { isOfficer, type UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
-import { leadingToDesk } from "@/lib/workflows/late-change/queries/requests"
 import { WAITING } from "@/lib/workflows/nouns/answers/waiting"
 import { waiting as erasure } from "@/lib/workflows/privacy/queries/waiting"
 
@@ -25,7 +24,8 @@ export async function waitingFor(actor: UserActor, now: Date, locale: Locale = D
   const input: WaitingInput = { actor, now, locale, zone, personId, events: new Map(events.map((e) => [e.id, e])) }
   // Retention erases from all nouns, so it is not in their list.
   const lists = await Promise.all([...(await answersInUse(WAITING)), erasure].map((waiting) => waiting(input)))
-  return (await leadingToDesk(lists.flat(), input))
+  return lists
+    .flat()
     .map((item) => ({ ...item, event: (item.eventId && input.events.get(item.eventId)?.shortTitle) || "" }))
     .sort((a, b) => deadlineOf(a) - deadlineOf(b))
 }

@@ -1,4 +1,4 @@
-import type { WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
+import type { Waiting } from "@/lib/core/contracts/waiting"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
 import type { EventHead } from "@/lib/core/events/schema"
@@ -84,17 +84,15 @@ export async function requestsForDesk(
   )
 }
 
-/** These items, of which the requests that are approved at the desk lead there in place of being pressed. */
-export async function leadingToDesk(
-  items: readonly WaitingItem[],
-  { actor, events, now }: WaitingInput,
-): Promise<WaitingItem[]> {
-  const isRequest = ({ code }: WaitingItem): boolean => code === "leave_to_decide"
-  const asking = new Set(items.filter(isRequest).map(({ eventId }) => eventId))
-  const eventIds = idsWhere(events, ({ id, membership }) => asking.has(id) && mayRunEvent(actor, membership))
-  const found = await Promise.all(eventIds.map((id) => requestsForDesk(id, eventIn(events, id).closedIds, now)))
-  const desks = new Map(found.flatMap((ofEvent) => [...ofEvent]))
-  return items.map((item) =>
-    isRequest(item) && desks.has(item.id) ? { ...item, press: undefined, leadsTo: desks.get(item.id) } : item,
-  )
-}
+/** The lines of `requests`. The button of one that is approved at the desk leads there in place of being pressed. */
+export const leadingToDesk =
+  (requests: Waiting): Waiting =>
+  async (input) => {
+    const { actor, events, now } = input
+    const items = await requests(input)
+    const asking = new Set(items.map(({ eventId }) => eventId))
+    const eventIds = idsWhere(events, ({ id, membership }) => asking.has(id) && mayRunEvent(actor, membership))
+    const found = await Promise.all(eventIds.map((id) => requestsForDesk(id, eventIn(events, id).closedIds, now)))
+    const desks = new Map(found.flatMap((ofEvent) => [...ofEvent]))
+    return items.map((item) => (desks.has(item.id) ? { ...item, press: undefined, leadsTo: desks.get(item.id) } : item))
+  }

@@ -28,6 +28,7 @@ import { waiting as letters } from "@/lib/session/letters/queries/waiting"
 import { waiting as tasks } from "@/lib/session/tasks/queries/waiting"
 import { waiting as veterans } from "@/lib/veterans/queries/waiting"
 import { waiting as archive } from "@/lib/workflows/archive/queries/waiting"
+import { leadingToDesk } from "@/lib/workflows/late-change/queries/requests"
 import { waiting as lateChange } from "@/lib/workflows/late-change/queries/waiting"
 import { waiting as lessons } from "@/lib/workflows/lessons/store/waiting"
 import { waiting as links } from "@/lib/workflows/links/queries/waiting"
@@ -41,7 +42,7 @@ export const WAITING: ByNoun<Waiting> = {
   directory,
   seating,
   notices,
-  leave,
+  leave: leadingToDesk(leave),
   bookings,
   neighbours,
   tasks,
