@@ -1,6 +1,3 @@
-import type { Waiting } from "@/lib/core/contracts/waiting"
-import { mayRunEvent } from "@/lib/core/events/policy"
-import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
 import type { EventHead } from "@/lib/core/events/schema"
 import { leaveMarks, mayApproveAlone } from "@/lib/core/leave/queries/marks"
 import { type PresenceScope, scopeCovers, scopeOf } from "@/lib/core/presence/rules/scope"
@@ -83,16 +80,3 @@ export async function requestsForDesk(
       ]),
   )
 }
-
-/** The lines of `requests`. The button of one that is approved at the desk leads there in place of being pressed. */
-export const leadingToDesk =
-  (requests: Waiting): Waiting =>
-  async (input) => {
-    const { actor, events, now } = input
-    const items = await requests(input)
-    const asking = new Set(items.map(({ eventId }) => eventId))
-    const eventIds = idsWhere(events, ({ id, membership }) => asking.has(id) && mayRunEvent(actor, membership))
-    const found = await Promise.all(eventIds.map((id) => requestsForDesk(id, eventIn(events, id).closedIds, now)))
-    const desks = new Map(found.flatMap((ofEvent) => [...ofEvent]))
-    return items.map((item) => (desks.has(item.id) ? { ...item, press: undefined, leadsTo: desks.get(item.id) } : item))
-  }

@@ -12,6 +12,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { PLAN_KEY, storedPlan } from "@/lib/session/itineraries/queries/stored-plan"
 import { recordFormat } from "../schema/record"
+import { requestsForDesk } from "./requests"
 
 /** An absence that may no longer hold. `changeId`: the late change that has carried it out and still stands. */
 type Lapsed = {
@@ -142,3 +143,16 @@ export const waiting: Waiting = async (input) => {
   const byEvent = [...groupedBy(await lapsedIn(eventIds), ({ eventId }) => eventId)]
   return (await Promise.all(byEvent.map(([id, lapsed]) => itemsOf(eventIn(events, id), lapsed, input)))).flat()
 }
+
+/** The lines of `requests`. The button of one that is approved at the desk leads there in place of being pressed. */
+export const leadingToDesk =
+  (requests: Waiting): Waiting =>
+  async (input) => {
+    const { actor, events, now } = input
+    const items = await requests(input)
+    const asking = new Set(items.map(({ eventId }) => eventId))
+    const eventIds = idsWhere(events, ({ id, membership }) => asking.has(id) && mayRunEvent(actor, membership))
+    const found = await Promise.all(eventIds.map((id) => requestsForDesk(id, eventIn(events, id).closedIds, now)))
+    const desks = new Map(found.flatMap((ofEvent) => [...ofEvent]))
+    return items.map((item) => (desks.has(item.id) ? { ...item, press: undefined, leadsTo: desks.get(item.id) } : item))
+  }
