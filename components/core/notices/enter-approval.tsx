@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
+import { LinkButton } from "@/components/ui/button"
 import { ApproverField } from "./approver-field"
 import type { DecideAction, ListedRequest } from "./types"
 
@@ -12,6 +13,12 @@ type Props = { eventId: string; request: ListedRequest; decide: DecideAction }
 export function EnterApproval({ eventId, request, decide }: Props) {
   const t = useTranslations("notices")
   const [decidedBy, setDecidedBy] = useState("")
+  if (request.desk)
+    return (
+      <LinkButton size="sm" href={request.desk} aria-label={`${t("enterApproval")} · ${request.name}`}>
+        {t("enterApproval")}
+      </LinkButton>
+    )
   return (
     <FormDialog
       label={t("enterApproval")}

@@ -9,7 +9,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { leaveWords } from "../rules/words"
 import { decidePresence } from "../store/decide"
-import { leaveMarks } from "./marks"
+import { leaveMarks, mayApproveAlone } from "./marks"
 
 type Request = {
   id: string
@@ -47,11 +47,7 @@ async function itemsOf(input: WaitingInput, eventId: string, requests: readonly 
   if (!event) return []
   const marks = await leaveMarks(event)
   const t = wordsFor(locale, "notices")
-  const mayApprove = ({ id, saidById }: Request): boolean => {
-    const { awaitsHead, approver } = marks.get(id) ?? {}
-    if (awaitsHead || (event.settings.leaveNeedsSecondPerson && saidById === actor.id)) return false
-    return !approver || approver.id === actor.id || approver.id === saidById
-  }
+  const mayApprove = ({ id, saidById }: Request): boolean => mayApproveAlone(actor.id, event, saidById, marks.get(id))
   return requests.filter(mayApprove).map((request) => {
     const { id, name, reason, substituteName: substitute } = request
     const scope = partOf(scopeOf(request))

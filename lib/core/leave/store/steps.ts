@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { keepClosed } from "@/lib/core/events/store/keep-closed"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
+import { isSettledByMandate } from "@/lib/core/presence/queries/bars"
 import { checkNoneClosed } from "@/lib/core/presence/queries/closed-since"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
 import { lockPresence } from "@/lib/core/presence/store/say"
@@ -32,6 +33,8 @@ export const rowSteps: RowSteps = {
     const row = await requestRow(tx, id)
     if (!person) return refuse({ code: "step_blocked" })
     if (!row) return refuse({ code: "changed_since", id, title: person.person.name })
+    if (row.decision === "APPROVED" && (await isSettledByMandate(tx, participationId, scopeOf(row), turning.now)))
+      return refuse({ code: "settled_by_mandate" })
     if ((row.decision === "APPROVED") !== (decision === "APPROVED")) {
       const open = await checkNoneClosed(tx, [event.id], scopeOf(row), origin.at)
       if (!open.ok) return open

@@ -3,11 +3,11 @@ import { wordsOf } from "@/lib/core/contracts/words"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
+import { mandatesOf } from "@/lib/core/presence/queries/mandates"
+import { barredAt, deputiesInOffice, outOfOffice } from "@/lib/core/presence/rules/mandates"
 import { comingTo } from "@/lib/core/presence/rules/meeting-lists"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { mandatesOf } from "../queries/mandates"
-import { barredAt, deputiesInOffice, outOfOffice } from "../rules/mandates"
 import { quorumOf } from "../rules/quorum"
 
 const say = wordsOf("attendance")
@@ -17,7 +17,8 @@ const lists: Responder = {
   title: () => say((t) => t("onChange.lists")),
   async answer({ what, subject, absence, meetings: { length: count } }) {
     const values = { count, name: (absence?.substitute ?? subject).name }
-    return { lines: count === 0 ? [] : [{ key: "lists", words: say((t) => t(`onChange.listsOf.${what}`, values)) }] }
+    const kind = absence?.bar ? "barred" : what
+    return { lines: count === 0 ? [] : [{ key: "lists", words: say((t) => t(`onChange.listsOf.${kind}`, values)) }] }
   },
 }
 
