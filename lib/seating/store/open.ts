@@ -57,14 +57,11 @@ export async function openSourcePlan(
 /** The people who move, and those who sit on the target seats. A substitute comes only through whom they stand for, so those too. */
 async function concernedBy(tx: Tx, planId: string, moves: readonly SeatMove[]): Promise<string[]> {
   const seats = moves.flatMap((move) => move.to ?? [])
-  const sitting = await tx.seatAssignment.findMany({
-    where: { planId, seatId: { in: seats } },
-    select: { participationId: true },
-  })
-  const ids = [...moves, ...sitting].map((affected) => affected.participationId)
-  const substitutes = await tx.participation.findMany({
-    where: { id: { in: ids }, standsForId: { not: null } },
-    select: { standsForId: true },
-  })
-  return [...new Set([...ids, ...substitutes.flatMap(({ standsForId }) => standsForId ?? [])])]
+  const movers = moves.map(({ participationId }) => participationId)
+  const rows = await tx.$queryRaw<{ id: string; standsForId: string | null }[]>`
+    SELECT id, place."standsForId" FROM (
+      SELECT "participationId" AS id FROM "SeatAssignment" WHERE "planId" = ${planId} AND "seatId" = ANY(${seats}::text[])
+      UNION SELECT unnest(${movers}::text[])
+    ) concerned JOIN "Participation" place USING (id)`
+  return [...new Set(rows.flatMap(({ id, standsForId }) => (standsForId ? [id, standsForId] : id)))]
 }

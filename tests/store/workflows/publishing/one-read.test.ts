@@ -35,7 +35,6 @@ test("a seat that is given reads its meeting, who gets it and who has it: nobody
   const move = (from: string, to: string) =>
     applyMoves(organiser, { eventId, planId, moves: [{ participationId, from, to, reason: null }] })
   const sent = await statementsOf(async () => expect(await move("0/0/1", "0/0/4")).toMatchObject({ ok: true }))
-  // One of the two reads only asks whether these people are substitutes.
-  expect([plansRead(sent), readsOf("Participation", sent)]).toEqual([1, 2])
+  expect([plansRead(sent), readsOf("Participation", sent)]).toEqual([1, 1])
   expect(await move("0/0/4", "0/0/2")).toMatchObject({ refusal: { code: "seat_taken", by: "张三" } })
 })
