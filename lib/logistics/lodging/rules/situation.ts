@@ -33,11 +33,13 @@ export type Situation = {
   readonly tonight: string
 }
 
+const sleptUntil = ({ leavesOn }: Stay, tonight: string): string => (leavesOn < tonight ? leavesOn : tonight)
+
 /** Nights that have passed stay as they were, unless the office has entered others. */
 function wantedNights(need: Need | null, stay: Stay | null, tonight: string): Nights | null {
   if (need?.source === "entered") return need
   if (stay && stay.arrivesOn < tonight) {
-    const slept = stay.leavesOn < tonight ? stay.leavesOn : tonight
+    const slept = sleptUntil(stay, tonight)
     return { arrivesOn: stay.arrivesOn, leavesOn: need && need.leavesOn > tonight ? need.leavesOn : slept }
   }
   return need && need.arrivesOn < tonight && tonight < need.leavesOn ? { ...need, arrivesOn: tonight } : need
@@ -133,6 +135,23 @@ export const releasesOf = (lodgers: readonly Lodger[]): StayChanges =>
         : null,
     ]),
   )
+
+/** What is left of a stay when its guest is taken out of the room: the nights that have passed, which the hotel bills. */
+export function vacated({ lodgers, tonight }: Situation, id: string): Placement | null {
+  const { current, stay } = lodgers.get(id) ?? {}
+  if (!current || !stay || stay.arrivesOn >= tonight) return null
+  return placementOf({ ...current, leavesOn: sleptUntil(stay, tonight) }, stay.roomId, stay.pinned)
+}
+
+/** The new room of everybody who has another one for the nights to come. Null: none. */
+export function otherRooms(before: Situation, after: Situation): Map<string, string | null> {
+  const roomIn = ({ lodgers, tonight }: Situation, id: string): string | null => {
+    const stay = lodgers.get(id)?.stay
+    return stay && stay.leavesOn > tonight ? stay.roomId : null
+  }
+  const ids = [...before.lodgers.keys(), ...after.lodgers.keys()]
+  return new Map(ids.filter((id) => roomIn(before, id) !== roomIn(after, id)).map((id) => [id, roomIn(after, id)]))
+}
 
 const wishOf = (guest?: Guest | null): string =>
   guest ? [guest.arrivesOn, guest.leavesOn, guest.sex, guest.single, guest.stepFree].join() : ""

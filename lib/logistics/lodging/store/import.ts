@@ -49,10 +49,5 @@ export const importLodgingFile = (actor: Actor, input: LodgingFile & { digest: s
     const written = await writeLodging(open, writes)
     if (!written.ok) return written
     await auditLodging(open, "lodging.import", input.file.name, { after: done })
-    const after = await openLodging(open)
-    const roomIn = ({ situation }: OpenLodging, id: string): string | null =>
-      situation.lodgers.get(id)?.stay?.roomId ?? null
-    const ids = [...new Set([...open.situation.lodgers.keys(), ...after.situation.lodgers.keys()])]
-    const moved = ids.filter((id) => roomIn(open, id) !== roomIn(after, id))
-    return accept({ ...done, ...(await tellGuests(after, new Map(moved.map((id) => [id, roomIn(after, id)])))) })
+    return accept({ ...done, ...(await tellGuests(open)) })
   })

@@ -1,13 +1,13 @@
 import type { z } from "zod"
 import type { Actor } from "@/lib/kernel/actor"
-import { type Outcome, refuse } from "@/lib/kernel/outcome"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { hindranceOf } from "../rules/fit"
 import { proposeAllocation } from "../rules/propose"
-import { placementOf } from "../rules/situation"
+import { placementOf, vacated } from "../rules/situation"
 import { roomNamer } from "../rules/words"
 import type { adoptAllocationInput, moveGuestsInput, Placement } from "../schema/inputs"
 import { inLodging } from "./open"
-import { type StaysChanged, withGuestsTold } from "./tell"
+import { type StaysChanged, tellGuests } from "./tell"
 import { writeStays } from "./write"
 
 /** Makes the proposal that was seen the allocation. Refuses changed_meanwhile. */
@@ -19,12 +19,13 @@ export const adoptAllocation = (
   inLodging(actor, input.eventId, now, async (open) => {
     const { changes, seen } = proposeAllocation(open.situation, input.scope)
     if (seen !== input.seen) return refuse({ code: "changed_meanwhile" })
-    return withGuestsTold(open, await writeStays(open, changes))
+    const written = await writeStays(open, changes)
+    return written.ok ? accept(await tellGuests(open)) : written
   })
 
 /**
- * Puts one person into a room or out of it, or exchanges two, each for the nights that they need. Refusals: changed_meanwhile, and
- * those of `writeStays`.
+ * Puts one person into a room or out of it, or exchanges two, each for the nights that they need. Whoever is taken out keeps the nights
+ * that have passed. Refusals: changed_meanwhile, stay_over, and those of `writeStays`.
  */
 export const moveGuests = (
   actor: Actor,
@@ -43,7 +44,11 @@ export const moveGuests = (
         const named = { name: lodger.person.name, room: roomNamer(open.lodging)(room.id) }
         return refuse({ code: "bed_refused", ...named, why: why.cause, night: "" })
       }
-      changes.set(participationId, roomId === null ? null : placementOf(guest, roomId, pinned))
+      if (roomId === null && lodger.stay && lodger.stay.leavesOn <= open.situation.tonight)
+        return refuse({ code: "stay_over", name: lodger.person.name })
+      const to = roomId === null ? vacated(open.situation, participationId) : placementOf(guest, roomId, pinned)
+      changes.set(participationId, to)
     }
-    return withGuestsTold(open, await writeStays(open, changes))
+    const written = await writeStays(open, changes)
+    return written.ok ? accept(await tellGuests(open)) : written
   })

@@ -1,9 +1,9 @@
-import { valuesIn } from "@/lib/core/undo-steps/rules/rows"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { mayLodge } from "../policy"
 import { later } from "../rules/needs"
 import { shareNight } from "../rules/nights"
+import { otherRooms } from "../rules/situation"
 import { roomNamer } from "../rules/words"
 import { LODGING_STEPS, openLodging } from "./open"
 import { tellGuests } from "./tell"
@@ -18,12 +18,8 @@ export const rowSteps: RowSteps = {
     const reversed = await reverse()
     if (!reversed.ok) return reversed
     const after = await openLodging(turning)
-    const rooms = new Map<string, string | null>()
-    for (const id of valuesIn(reversed.value, "Stay", "participationId")) {
+    for (const [id, roomId] of otherRooms(before.situation, after.situation)) {
       const lodger = after.situation.lodgers.get(id)
-      const roomId = lodger?.stay?.roomId ?? null
-      if (roomId === (before.situation.lodgers.get(id)?.stay?.roomId ?? null)) continue
-      rooms.set(id, roomId)
       if (!lodger?.stay) continue
       const { stay, person } = lodger
       const taken = after.lodging.taken.find((nights) => nights.roomId === roomId && shareNight(nights, stay))
@@ -36,6 +32,6 @@ export const rowSteps: RowSteps = {
         night: later(taken.arrivesOn, stay.arrivesOn),
       })
     }
-    return accept(await tellGuests(after, rooms))
+    return accept(await tellGuests(before, after))
   },
 }

@@ -1,22 +1,21 @@
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
 import type { Locale } from "@/lib/kernel/locale"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
+import { otherRooms } from "../rules/situation"
 import { roomNamer } from "../rules/words"
-import type { WayBack } from "../schema/inputs"
-import type { OpenLodging } from "./open"
+import { type OpenLodging, openLodging } from "./open"
 
 /** The names of those whom no message has reached. */
 export type StaysChanged = { readonly toCall: readonly string[] }
 
-/** Once a version is published, tells these people their new room, or that they have none. */
-export async function tellGuests(
-  { tx, event, lodging, now }: OpenLodging,
-  rooms: ReadonlyMap<string, string | null>,
-): Promise<StaysChanged> {
-  if (rooms.size === 0 || (await tx.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })) === 0)
-    return { toCall: [] }
+/** Once a version is published, tells those who have another room than `before`, or none. `known`: the lodging as it is now. */
+export async function tellGuests(before: OpenLodging, known?: OpenLodging): Promise<StaysChanged> {
+  const { tx, event, now } = before
+  if ((await tx.planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } })) === 0) return { toCall: [] }
+  const { lodging, situation } = known ?? (await openLodging(before))
+  const rooms = otherRooms(before.situation, situation)
+  if (rooms.size === 0) return { toCall: [] }
   const nameOf = roomNamer(lodging)
   const words = (locale: Locale, id: string) => {
     const t = wordsFor(locale, "lodging")
@@ -26,12 +25,4 @@ export async function tellGuests(
   }
   const { toCall } = await tellPeople(tx, event, { key: `lodging:${newId()}`, to: [...rooms.keys()], words }, now)
   return { toCall }
-}
-
-/** Tells those whom `writeStays` has given another room, or none. */
-export async function withGuestsTold(open: OpenLodging, written: Outcome<WayBack>): Promise<Outcome<StaysChanged>> {
-  if (!written.ok) return written
-  // The way back leads from the new room to the old stay.
-  const moves = written.value.filter(({ was, to }) => was !== (to?.roomId ?? null))
-  return accept(await tellGuests(open, new Map(moves.map(({ participationId, was }) => [participationId, was]))))
 }

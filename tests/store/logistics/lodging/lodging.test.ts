@@ -3,7 +3,7 @@ import { handbookParts } from "@/lib/logistics/lodging/queries/handbook"
 import { previewLodgingFile } from "@/lib/logistics/lodging/queries/import"
 import { allocationProposal, lodgingFor } from "@/lib/logistics/lodging/queries/page-data"
 import { search } from "@/lib/logistics/lodging/queries/search"
-import { lodgedOf } from "@/lib/logistics/lodging/rules/nights"
+import { hotelNights, lodgedOf } from "@/lib/logistics/lodging/rules/nights"
 import {
   type LodgingImport,
   lodgingPaperInput,
@@ -26,6 +26,7 @@ import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries/stream"
 import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/desk"
 import { accepted, codeOf, NOW } from "@/tests/store/workflows/publishing/flow"
+import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { textOf } from "@/tests/support/pdf-text"
 import { undoNewest } from "@/tests/support/row-steps"
@@ -267,4 +268,22 @@ test("an import gives no bed to somebody on leave, and tells those whom it lodge
     where: { kind: "lodging", payload: { path: ["eventId"], equals: eventId } },
   })
   expect(mails.map(({ payload }) => payload.name).sort()).toEqual(["张三", "李龚"])
+})
+
+test("a guest who is taken out of a room during the stay keeps the nights that are past, and is told", async () => {
+  const { eventId, organiser, people, roomId, state, usual } = await lodged("东湖宾馆")
+  await usual()
+  const takeOut = (who: string, room: string, now: Date) =>
+    moveGuests(
+      organiser,
+      { eventId, moves: [{ participationId: people[who], was: roomId(room), roomId: null, pinned: false }] },
+      now,
+    )
+  const billed = async () => hotelNights((await state()).lodging).map(({ night, people: count }) => `${night} ${count}`)
+  const secondDay = at("2027-01-13", "10:00")
+  expect(accepted(await takeOut("王伟", "301", secondDay)).toCall).toEqual(["王伟"])
+  expect(await billed()).toEqual(["2027-01-12 4", "2027-01-13 3"])
+  expect(codeOf(await takeOut("王伟", "301", secondDay))).toBe("stay_over")
+  accepted(await takeOut("张三", "302", at("2027-01-12", "15:00")))
+  expect(await billed()).toEqual(["2027-01-12 3", "2027-01-13 2"])
 })

@@ -80,6 +80,7 @@ export default async function LodgingPage(props: LodgingPageProps) {
           hotels={lodging.hotels}
           rooms={rooms}
           guests={guests}
+          tonight={situation.tonight}
           mayEdit={mayEdit}
           shownRoom={typeof asked.room === "string" ? asked.room : ""}
         />

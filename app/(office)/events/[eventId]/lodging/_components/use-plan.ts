@@ -30,11 +30,12 @@ export type PlanProps = {
   readonly hotels: readonly Hotel[]
   readonly rooms: readonly PlanRoom[]
   readonly guests: readonly PlanGuest[]
+  readonly tonight: string
   readonly mayEdit: boolean
 }
 
 /** Judges moves at once by the rules that the server applies again, and says what became of each. */
-export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) {
+export function usePlan({ eventId, hotels, rooms, guests, tonight, mayEdit }: PlanProps) {
   const t = useTranslations("lodging")
   const words = lodgingWords(t, useLocale())
   const refusalWords = useRefusalWords()
@@ -116,7 +117,10 @@ export function usePlan({ eventId, hotels, rooms, guests, mayEdit }: PlanProps) 
       setStatus({ text: refusedText(guest, room, why), refused: true })
       return false
     },
-    takeOut: (guest: PlanGuest) => send([[guest, null]], t("plan.takenOut", { name: guest.name })),
+    takeOut(guest: PlanGuest): Promise<boolean> {
+      const hasSlept = guest.current !== null && guest.current.arrivesOn < tonight
+      return send([[guest, null]], t(hasSlept ? "plan.takenOutLater" : "plan.takenOut", { name: guest.name }))
+    },
     pin: (guest: PlanGuest, pinned: boolean) =>
       send(
         [[guest, guest.current?.roomId ?? null, pinned]],
