@@ -28,6 +28,8 @@ export type Absence = {
   readonly person: Participant
   readonly scope: PresenceScope
   readonly substitute: Participant | null
+  /** It is no leave: the person is taken off the list, or has died. */
+  readonly goes?: boolean
   /** Whether this absence keeps the person away then. */
   readonly covers: (occasion: Occasion) => boolean
   /** Everybody else who is not away then: the substitute first, then the others by rank. */
@@ -77,7 +79,7 @@ export type AnswerLine = {
   readonly words: Worded
   /** warning: worth a look. open: somebody has to settle it; it is settled once the noun answers without this line. */
   readonly tone?: "warning" | "open"
-  /** The line has a tick box. `chosen` gives "" for one that the user has cleared. */
+  /** The line has a tick box, and its words say what a tick does. `chosen` gives "" for one that the user has cleared. */
   readonly ticked?: boolean
   readonly choice?: {
     readonly label: Worded
@@ -109,6 +111,8 @@ type Undoing = Writing & {
   /** From the new name to the old one. */
   readonly renaming: Renaming | null
   readonly cards: readonly CardsToMove[]
+  /** The person was on leave before the change, and still is. */
+  readonly leaveStands?: boolean
   /** Whether the change has been published. */
   readonly published: boolean
 }

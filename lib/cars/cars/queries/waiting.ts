@@ -1,6 +1,7 @@
 import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { DAY } from "@/lib/kernel/day-minutes"
+import { fingerprint } from "@/lib/kernel/fingerprint"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
@@ -14,7 +15,8 @@ import { driverUnfit, vehicleUnfit } from "../rules/fitness"
 import { isBehind } from "../rules/meeting"
 import { isLive, legsOf, whoOf } from "../rules/rides"
 import { DAYS_OF_WARNING, type Fleet } from "../schema/fleet"
-import { approveRequest, followMeeting } from "../store/ask"
+import { approveRequest, followMeeting, keepRide } from "../store/ask"
+import { undecidedLeave } from "./during-leave"
 import { fleetOf } from "./fleet"
 import { slotsOf } from "./meetings"
 import { carReaderOf } from "./reader"
@@ -50,6 +52,34 @@ function toDispatch(requests: readonly ServedRequest[], { now, zone, locale }: W
       href: `/cars?day=${day}`,
       button: t("tabs.board"),
       marks: "cars",
+    }
+  })
+}
+
+/** Rides during approved leave of a rider. The button keeps the ride, and the sentence leads to the board, where it can be cancelled. */
+async function duringLeave(requests: readonly ServedRequest[], input: WaitingInput): Promise<WaitingItem[]> {
+  const { actor, now, zone, locale } = input
+  const t = wordsFor(locale, "cars")
+  const undecided = await undecidedLeave(requests, zone, now)
+  return requests.flatMap(({ id, revision, at, riders, toName }) => {
+    const leave = undecided.get(id) ?? []
+    if (leave.length === 0) return []
+    const leaveIds = leave.map((own) => own.id)
+    const names = riders
+      .filter(({ personId }) => leave.some((own) => own.personId === personId))
+      .map(({ name }) => name)
+    const due = fromMinutes(at)
+    return {
+      code: "car_during_leave",
+      id: `${id} ${revision} ${fingerprint(leaveIds.join())}`,
+      due,
+      kind: t("title"),
+      sentence: t("toDo.duringLeave", { who: listed(names, locale) }),
+      detail: t("toDo.duringLeaveDetail", { when: dayAndTime(due, zone, locale), to: toName }),
+      href: `/cars?day=${dayOf(due, zone)}`,
+      button: t("toDo.keep"),
+      marks: "cars",
+      press: { done: t("toDo.kept"), settle: () => keepRide(actor, { requestId: id, revision }, leaveIds) },
     }
   })
 }
@@ -95,7 +125,7 @@ async function fleetItems({ vehicles, drivers }: Fleet, { now, zone, locale }: W
 }
 
 /**
- * For the approver, requests to approve; for the dispatcher, those without a car and the fleet's papers; for whoever asked, what was
+ * For the approver, requests to approve; for the dispatcher, those without a car or during leave, and the fleet's papers; for whoever asked, what was
  * sent back. Administrators get what nobody is named for, and the approver's own requests.
  */
 export const waiting: Waiting = async (input) => {
@@ -176,6 +206,7 @@ export const waiting: Waiting = async (input) => {
         button: t("request.follow"),
         press: { done: t("request.followed"), settle: () => followMeeting(actor, seen(request), now) },
       })),
+    ...(dispatches ? await duringLeave(requests, input) : []),
     ...(dispatches ? [...toDispatch(requests, input), ...(await fleetItems(await fleetOf(), input))] : []),
   ]
 }

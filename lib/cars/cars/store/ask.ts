@@ -14,6 +14,7 @@ import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayApproveCars, mayChangeRequest, mayDispatch, mayReturn, maySeeTrips } from "../policy"
 import { nameablePersons, placesFor } from "../queries/choices"
+import { KEEP_RIDE } from "../queries/during-leave"
 import { meetingFor, slotsOf } from "../queries/meetings"
 import { requestsOf } from "../queries/requests"
 import { isOwnRequest } from "../rules/approval"
@@ -143,6 +144,14 @@ export const followMeeting = (actor: Actor, input: Seen, now: Date) =>
     return isLive(request) && isBehind(request, slot)
       ? followSlot(tx, actor, { request, slot }, now)
       : accept({ toCall: [] })
+  })
+
+/** The dispatcher decides that a ride stays in spite of this leave of its riders. */
+export const keepRide = (actor: Actor, input: Seen, leaveIds: readonly string[]) =>
+  withRequest(actor, input, mayDispatch, async (tx, request) => {
+    const after = { startsAt: fromMinutes(request.at).toISOString(), _leaveIds: [...leaveIds] }
+    await writeAudit(tx, actor, { action: KEEP_RIDE, subject: requestSubject(request), after })
+    return accept({ toCall: [] })
   })
 
 async function setApproval(

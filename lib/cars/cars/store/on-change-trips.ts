@@ -2,19 +2,12 @@
 
 import { z } from "zod"
 import type { Writing } from "@/lib/core/contracts/change"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { listed } from "@/lib/kernel/listed"
-import type { Locale } from "@/lib/kernel/locale"
-import { dayAndTime } from "@/lib/kernel/zoned"
-import { wordsFor } from "@/lib/platform/messages"
 import { servedRequests } from "../queries/requests"
 import { warningsOf } from "../rules/effects"
-import { ridersOn } from "../rules/judge"
 import { placeRide } from "../rules/moves"
 import { isLive, tripOf } from "../rules/rides"
 import { LEGS } from "../schema/request"
-import { planAround, requestById } from "./requests"
-import { tellAboutCars } from "./tell"
+import { planAround } from "./requests"
 import { writeDraft } from "./write"
 
 /** A request before the change. As records of changes store it: only add to it, with defaults. */
@@ -56,31 +49,4 @@ export async function vehiclesBack(
     else done.isWhole = false
   }
   return done
-}
-
-/**
- * Tells the drivers of a request who rides now, if it has other riders than `riderIds`. Their trips are the same, so they would hear
- * nothing else. Returns the names of those whom no message reaches.
- */
-export async function tellOfRiders(
-  { tx, now }: Writing,
-  { requestId, riderIds }: Pick<KeptRequest, "requestId" | "riderIds">,
-): Promise<string[]> {
-  const request = await requestById(tx, requestId)
-  if (!request || `${request.riderIds.toSorted()}` === `${riderIds.toSorted()}`) return []
-  const plan = await planAround(tx, [request], now)
-  const trips = plan.trips.filter(
-    ({ state, stops }) => state === "PLANNED" && stops.some((stop) => stop.requestId === requestId),
-  )
-  const drivers = plan.drivers.filter(({ id }) => trips.some(({ driverId }) => driverId === id))
-  const lines = (locale: Locale, personId: string): string[] =>
-    trips
-      .filter(({ driverId }) => drivers.some((driver) => driver.id === driverId && driver.personId === personId))
-      .map((trip) =>
-        wordsFor(locale, "cars")("mail.otherRiders", {
-          when: dayAndTime(fromMinutes(trip.from), plan.zone, locale),
-          who: listed(ridersOn(plan, trip), locale),
-        }),
-      )
-  return tellAboutCars(tx, { personIds: drivers.map(({ personId }) => personId), lines }, now)
 }

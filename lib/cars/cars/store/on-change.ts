@@ -2,18 +2,18 @@ import type { z } from "zod"
 import type { Absence, AnswerLine, Applying, Change, OnChange, Responder, Told } from "@/lib/core/contracts/change"
 import { passingRoles } from "@/lib/core/contracts/roles"
 import { wordsOf } from "@/lib/core/contracts/words"
-import { isSmallMeeting } from "@/lib/core/events/schema"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { dayAndTime, dayOf } from "@/lib/kernel/zoned"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { fleetOf } from "../queries/fleet"
 import { daySpan, planOf } from "../queries/plan"
 import { requestsOf, servedRequests } from "../queries/requests"
 import { tripsOf } from "../queries/trips"
 import { judgeDraft } from "../rules/judge"
+import { fallsInLeave } from "../rules/leave"
 import { changesVenue, type MeetingSlot, timesFollowing } from "../rules/meeting"
 import { planAfter, takeOff } from "../rules/moves"
 import { refitted } from "../rules/refit"
@@ -21,7 +21,7 @@ import { isLive, legsOf, mayLeaveRide, tripOf, tripsAfter, whoOf } from "../rule
 import type { CarRequest } from "../schema/request"
 import { followSlot } from "./follow"
 import { lockCars } from "./lock"
-import { keptRequests, tellOfRiders, vehiclesBack } from "./on-change-trips"
+import { keptRequests, vehiclesBack } from "./on-change-trips"
 import { withoutRider } from "./own"
 import { changeRequest, planAround, requestById } from "./requests"
 import { writeDraft } from "./write"
@@ -101,18 +101,25 @@ function leaving(change: Change, request: CarRequest): Step[] {
 
 /**
  * A ride for something else during the absence is asked about. It goes unless the user keeps it, when the leave names its day.
- * Leave from a whole event says nothing of the person's day, so then it stays unless the user ticks it.
+ * Leave from a whole event may be for the very errand, so then it stays unless the user ticks it. A ride that stays says so.
  */
 function otherRide(change: Change, absence: Absence, request: CarRequest): Step[] {
   const { event, now, chosen } = change
-  const day = dayOf(fromMinutes(request.at), event.zone)
-  const isDuring = absence.covers(fromMinutes(request.at)) && event.startsOn <= day && day <= event.endsOn
+  if (absence.goes || !fallsInLeave(absence.scope, event, request.at)) return []
+  const stays = (why: "arranged" | "wholeEvent" | "chosen"): Step => {
+    const words = say((t, locale) => {
+      const when = dayAndTime(fromMinutes(request.at), event.zone, locale)
+      return t("change.stays", { who: absence.person.name, when, why })
+    })
+    return { request, line: { key: `stays ${request.id}`, tone: "warning", words }, told: [], run: null }
+  }
+  if (!mayLeaveRide(request, toMinutes(now))) return [stays("arranged")]
   const namesDay = absence.scope.from !== null
-  if (!isDuring || !mayLeaveRide(request, toMinutes(now)) || (!namesDay && isSmallMeeting(event))) return []
   const ticked = (chosen(request.id) ?? (namesDay ? "yes" : "")) !== ""
   const step = withoutAbsent(change, { ...absence, substitute: null }, request)
   const line = { ...step.line, ticked }
-  return [ticked ? { ...step, line } : { request, line, told: [], run: null }]
+  if (ticked) return [{ ...step, line }]
+  return [{ request, line, told: [], run: null }, stays(namesDay ? "chosen" : "wholeEvent")]
 }
 
 function withoutAbsent(change: Change, { person, substitute }: Absence, request: CarRequest): Step {
@@ -175,7 +182,7 @@ const rides: Responder = {
             vehicles: request.rides.map(({ leg, vehicleId }) => ({ leg, vehicleId })),
           }
           const untold = listedRiders(change, request).map(({ personId }) => personId)
-          const more = absence ? await tellOfRiders(applying, old) : (await vehiclesBack(applying, old, untold)).toCall
+          const more = absence ? [] : (await vehiclesBack(applying, old, untold)).toCall
           kept.push({ ...old, toCall: [...(toCall.get(request.id) ?? []), ...more] })
         }
         return accept(kept)
@@ -187,11 +194,8 @@ const rides: Responder = {
     const lines: AnswerLine[] = []
     const all = keptRequests.parse(kept ?? [])
     const refused = new Set<string>()
-    for (const { vehicles: _, toCall: __, ...old } of all) {
-      const was = await requestById(undoing.tx, old.requestId)
+    for (const { vehicles: _, toCall: __, ...old } of all)
       if (!(await changeRequest(undoing.tx, undoing.actor, old, undoing.now)).ok) refused.add(old.requestId)
-      else if (was) await tellOfRiders(undoing, { requestId: was.id, riderIds: was.riderIds })
-    }
     for (const old of all) {
       const isWhole = !refused.has(old.requestId) && (await vehiclesBack(undoing, old)).isWhole
       const request = await requestById(undoing.tx, old.requestId)

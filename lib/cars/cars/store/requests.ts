@@ -5,7 +5,6 @@ import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { inOrderOfRank } from "@/lib/core/rank/rules/order"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { fromMinutes, type Interval, toMinutes } from "@/lib/kernel/interval"
-import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
@@ -13,16 +12,15 @@ import { daySpan, isHoliday, planOf } from "../queries/plan"
 import { requestsOf } from "../queries/requests"
 import { carRuleOf } from "../queries/rule"
 import { ruleWantsApproval } from "../rules/approval"
-import { rideChanges } from "../rules/effects"
 import { planAfter, takeOff } from "../rules/moves"
 import { changedLegs, changesBooks, isSameJourney, refitted, withRequest } from "../rules/refit"
 import { dayIn, isLive, tripOf, whoOf } from "../rules/rides"
 import { wishRefusal } from "../rules/wish"
 import { type CarRequest, LEGS, type Wish } from "../schema/request"
-import { type CarPlan, NO_CHANGE } from "../schema/trip"
+import type { CarPlan } from "../schema/trip"
 import { lockCars } from "./lock"
-import { rideLine, tellAboutCars } from "./tell"
-import { renewHolds, writeDraft } from "./write"
+import { changeRiders } from "./riders"
+import { writeDraft } from "./write"
 
 // These run in the caller's transaction, who has checked the right.
 
@@ -179,31 +177,6 @@ type Quietly = { readonly untold?: readonly string[] }
 /** `toCall`: the names of those whom no message reaches. */
 type Changed = Outcome<{ toCall: string[] }>
 
-/** Tells those who get on or off a ride that has a car, and holds their time. */
-export async function changeRiders(
-  tx: Tx,
-  plan: CarPlan,
-  before: CarRequest,
-  after: CarRequest,
-  untold: readonly string[],
-) {
-  const trips = plan.trips.filter(
-    ({ state, stops }) => state !== "DONE" && stops.some(({ requestId }) => requestId === after.id),
-  )
-  for (const trip of trips) await renewHolds(tx, plan, trip)
-  const seats = rideChanges({ ...plan, trips: [] }, { ...NO_CHANGE, put: trips }).filter(
-    ({ requestId, after: seat }) => requestId === after.id && seat && seat.dropOff.at > plan.now,
-  )
-  const personIds = [...before.riderIds, ...after.riderIds].filter(
-    (id) => before.riderIds.includes(id) !== after.riderIds.includes(id) && !untold.includes(id),
-  )
-  const lines = (locale: Locale, personId: string): string[] =>
-    seats.map((seat) =>
-      rideLine(plan, after.riderIds.includes(personId) ? seat : { ...seat, before: seat.after, after: null }, locale),
-    )
-  return seats.length > 0 ? tellAboutCars(tx, { personIds, lines }, fromMinutes(plan.now)) : []
-}
-
 /**
  * Changes a request, or hands in again one that was sent back or cancelled. A ride that has a car keeps it if that still fits, and
  * else waits for another. Approval lapses when a place or the day changes. Refuses as `makeRequest`, and car_request_driven.
@@ -249,7 +222,7 @@ export async function changeRequest(
   const written = await writeDraft(tx, actor, next, draft, untold)
   if (!written.ok) return written
   if (`${before.riderIds}` === `${after.riderIds}`) return accept({ toCall: written.value.toCall })
-  const toCall = await changeRiders(tx, planAfter(next, draft), before, after, untold)
+  const toCall = await changeRiders(tx, planAfter(next, draft), { before, after, earlier: plan.trips, untold })
   return accept({ toCall: [...written.value.toCall, ...toCall] })
 }
 

@@ -18,7 +18,8 @@ import type { CarRequest } from "../schema/request"
 import type { CarPlan, Draft } from "../schema/trip"
 import { releaseVehicle } from "./holds"
 import { lockCars } from "./lock"
-import { absentRider, changeRiders } from "./requests"
+import { absentRider } from "./requests"
+import { changeRiders } from "./riders"
 import { tellOfDraft } from "./tell"
 import { renewHolds } from "./write"
 
@@ -160,6 +161,7 @@ export async function turnRides(
   for (const trip of after.trips) if (draft.put.some(({ id }) => id === trip.id)) await renewHolds(tx, after, trip)
   await tellOfDraft(tx, actor.name, plan, draft, [])
   for (const { was, is } of requests)
-    if (was && `${was.riderIds}` !== `${is.riderIds}`) await changeRiders(tx, after, was, is, [])
+    if (was && `${was.riderIds}` !== `${is.riderIds}`)
+      await changeRiders(tx, after, { before: was, after: is, earlier: plan.trips, untold: [] })
   return accept(null)
 }

@@ -6,7 +6,7 @@ import type { Tx } from "@/lib/platform/db"
 import { AT_ONCE } from "@/lib/workflows/nouns/answers/at-once"
 import type { NamedAnswer } from "@/lib/workflows/publishing/store/carry-out"
 import { absenceOf, meetingsOf } from "../rules/touched"
-import { RESPONDERS } from "./answers"
+import { respondersTo } from "./answers"
 
 /** `alsoGoing`: the ids of those who go with the same change, and so succeed nobody. */
 export type Absent = {
@@ -38,14 +38,17 @@ export async function answersToAbsence(
     after,
     meetings: meetingsOf(person.id, after.meetings, indexRoster(after.participants), scope, now),
     moved: [],
-    absence: { ...absence, others: (when) => absence.others(when).filter(({ id }) => !alsoGoing?.has(id)) },
+    absence: {
+      ...absence,
+      goes: alsoGoing?.has(person.id),
+      others: (when) => absence.others(when).filter(({ id }) => !alsoGoing?.has(id)),
+    },
     renaming: null,
     lostRoom: null,
     cards: [],
   }
   const answers: NamedAnswer[] = []
-  for (const [by, responder] of RESPONDERS) {
-    if (!responder.kinds.includes(substituteId ? "replaced" : "absent")) continue
+  for (const [by, responder] of respondersTo(new Set([substituteId ? "replaced" : "absent"]))) {
     if (among && !among.includes(responder.noun)) continue
     const answer = await responder.answer({ ...change, chosen: () => (responder.beforeSeats ? "" : undefined) }, tx)
     if (answer.apply) answers.push({ ...answer, by, responder })

@@ -21,6 +21,10 @@ export const RESPONDERS: ReadonlyMap<string, Declared> = new Map(
   ),
 )
 
+/** The responders whose rows name any of these kinds. */
+export const respondersTo = (kinds: ReadonlySet<ChangeKind>): [by: string, responder: Declared][] =>
+  [...RESPONDERS].filter(([, responder]) => responder.kinds.some((kind) => kinds.has(kind)))
+
 /** The answers of those who have something to say of a change: either those that come before the seats, or the others. */
 export async function askNouns(
   change: Omit<Change, "chosen">,
@@ -28,9 +32,7 @@ export async function askNouns(
   tx: Tx,
 ): Promise<GivenAnswer[]> {
   const given: GivenAnswer[] = []
-  const kinds = kindsOf(change)
-  for (const [by, responder] of RESPONDERS) {
-    if (!responder.kinds.some((kind) => kinds.has(kind))) continue
+  for (const [by, responder] of respondersTo(kindsOf(change))) {
     if ((responder.beforeSeats ?? false) !== beforeSeats) continue
     const answer = await responder.answer({ ...change, chosen: (key) => chosen[`${responder.noun}:${key}`] }, tx)
     if (answer.lines.length > 0) given.push({ ...answer, by, title: responder.title() })

@@ -198,17 +198,6 @@ export function touchedBetween(before: Reading, after: Reading): string[] {
   return [...new Set(everybody)].filter((id) => !isDeepStrictEqual(viewOf(before, id), viewOf(after, id)))
 }
 
-/** A known fault (docs/design/late-change.md#limits): after a death or its undo, a driver whose trips keep their times hears nothing. */
-function drivesTheDead(before: Reading, after: Reading, id: string): boolean {
-  const deaths = ({ absences }: Reading): number => absences.filter(({ why }) => why === "death").length
-  const trips = ({ holdings }: Reading): string[] =>
-    holdings
-      .filter(({ sort, personId }) => sort === "trip" && personId === id)
-      .map(({ key, from, to }) => `${key} ${from} ${to}`)
-      .sort()
-  return deaths(before) !== deaths(after) && trips(after).length > 0 && isDeepStrictEqual(trips(before), trips(after))
-}
-
 /** A known fault (docs/design/late-change.md#limits): an election keeps the old name of a teller who is renamed away from the desk. */
 function isRenamedTeller(before: Reading, after: Reading, id: string): boolean {
   const otherwise = (reading: Reading): unknown =>
@@ -234,14 +223,7 @@ export async function wronglyTold(
     const own = messages.filter(({ to }) => to === email)
     // The link of somebody who is taken off a list goes with them, so the office tells them itself.
     const hasLeft = placesOf(after, id).length < placesOf(before, id).length
-    if (
-      own.length === 0 &&
-      touched.includes(id) &&
-      !death &&
-      !hasLeft &&
-      !drivesTheDead(before, after, id) &&
-      !isRenamedTeller(before, after, id)
-    )
+    if (own.length === 0 && touched.includes(id) && !death && !hasLeft && !isRenamedTeller(before, after, id))
       complaints.push({ text: `${name} was not told` })
     if (own.length > 0 && (death || !mayHear.includes(id)))
       complaints.push({ text: `${name} was told for nothing: ${own[0].text}` })

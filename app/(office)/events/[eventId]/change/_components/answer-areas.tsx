@@ -1,4 +1,4 @@
-import { useLocale } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { Picker } from "@/components/core/directory/picker"
 import { SelectField } from "@/components/ui/field"
 import type { AnswerLine } from "@/lib/core/contracts/change"
@@ -36,7 +36,11 @@ function Line({
   onChoose?: (value: string) => void
 }) {
   const locale = useLocale()
-  const text = <span className={tone ? "text-amber" : undefined}>{`${tone ? "▲ " : ""}${textIn(words, locale)}`}</span>
+  const t = useTranslations("lateChange")
+  // An empty box alone is overlooked, and the sentence beside it then reads as a promise.
+  const sentence = ticked === false ? t("unticked", { line: textIn(words, locale) }) : textIn(words, locale)
+  const colour = tone ? "text-amber" : ticked === false ? "text-ink-2" : undefined
+  const text = <span className={colour}>{`${tone ? "▲ " : ""}${sentence}`}</span>
   return (
     <div
       className={`-mx-2 flex flex-wrap items-center gap-x-3 gap-y-1 rounded-md px-2 py-1 ${tone === "open" ? "bg-amber-soft" : ""}`}

@@ -1,0 +1,13 @@
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { type PresenceScope, scopeCovers } from "@/lib/core/presence/rules/scope"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayIn } from "./rides"
+
+type LeftEvent = Pick<EventHead, "kind" | "zone" | "startsOn" | "endsOn">
+
+/** Whether leave from an event covers a ride that is for none of its meetings. Leave from a small meeting says nothing of the day. */
+export function fallsInLeave(scope: PresenceScope, event: LeftEvent, at: number): boolean {
+  const day = dayIn(event, at)
+  if (day < event.startsOn || day > event.endsOn || (scope.from === null && isSmallMeeting(event))) return false
+  return scopeCovers(scope, { meetingId: "", startsAt: fromMinutes(at) })
+}

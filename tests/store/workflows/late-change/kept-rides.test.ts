@@ -1,0 +1,110 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { changeRequest } from "@/lib/cars/cars/store/requests"
+import { decidePresence } from "@/lib/core/leave/store/decide"
+import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
+import { deleteParticipants } from "@/lib/core/people/store/remove"
+import { leaveFields } from "@/lib/core/presence/schema"
+import { toMinutes } from "@/lib/kernel/interval"
+import { clock } from "@/lib/platform/clock"
+import { db, inTransaction } from "@/lib/platform/db"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+import { settleWaiting } from "@/lib/workflows/inbox/store"
+import { recordFormat } from "@/lib/workflows/late-change/schema/record"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { freshDatabase } from "@/tests/support/database"
+import { accepted, NOW } from "../publishing/flow"
+import { at } from "../publishing/session"
+import { atForm, busySession } from "./busy-session"
+import { saidBy } from "./desk"
+
+freshDatabase({ forEachTest: true })
+beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
+afterEach(() => void vi.restoreAllMocks())
+
+const KEPT = "李龚 1月13日 周三 15:00 的用车保留"
+
+/** 李龚 also has a ride that is for no meeting, on the afternoon of the first day. */
+async function withErrand() {
+  const busy = await busySession()
+  const { eventId, organiser, id } = busy
+  const errand = { meetingId: "", day: "2027-01-13", time: "15:00", shape: "ONE_WAY", backTime: "" }
+  const { requestId } = accepted(await busy.askCar(errand))
+  const delegate = { kind: "delegate", eventId, participationId: id, name: "李龚" } as const
+  return {
+    ...busy,
+    requestId,
+    state: async () => (await db().carRequest.findUniqueOrThrow({ where: { id: requestId } })).state,
+    undecided: async (reader = organiser) =>
+      (await waitingFor(reader, NOW)).filter(({ code }) => code === "car_during_leave"),
+    async approve(scope: string) {
+      accepted(await askLeave(delegate, leaveFields.parse({ scope, reason: "因公" }), 1, NOW))
+      const row = await db().presence.findFirstOrThrow({ where: { participationId: id, decision: "PENDING" } })
+      const approval = { decision: "APPROVED", note: "" } as const
+      const { asked, agree } = await atForm(() => followingAbsences(decidePresence)(organiser, row.id, approval, NOW))
+      await agree()
+      return { asked, withdraw: async () => accepted(await followingAbsences(withdrawLeave)(delegate, row.id, NOW)) }
+    },
+  }
+}
+
+test("approving leave from the whole session says that another ride is kept, and Today names it until it is decided", async () => {
+  const { organiser, clerk, requestId, approve, state, undecided } = await withErrand()
+  expect(await undecided()).toEqual([])
+  const first = await approve("event")
+  expect(first.asked).toContain(`${KEPT}：全程请假可能因公外出`)
+  expect(first.asked).not.toContain("取消李龚 1月13日 周三 15:00")
+  const [item] = await undecided()
+  expect([item?.sentence, await state(), await undecided(clerk)]).toEqual([
+    "李龚已请假，其间的用车仍保留",
+    "APPROVED",
+    [],
+  ])
+  accepted(await settleWaiting(organiser, item, NOW))
+  expect([await undecided(), await state()]).toEqual([[], "APPROVED"])
+
+  const later = { requestId, at: toMinutes(at("2027-01-14", "15:00")) }
+  accepted(await inTransaction((tx) => changeRequest(tx, organiser, later, NOW)))
+  accepted(await settleWaiting(organiser, (await undecided())[0] ?? expect.fail("another time is asked about"), NOW))
+  await first.withdraw()
+  const second = await approve("event")
+  expect(await undecided()).toHaveLength(1)
+  await second.withdraw()
+  expect(await undecided()).toEqual([])
+})
+
+test("the desk and its record say that the ride is kept, unless its line is ticked", async () => {
+  const { id, requestId, asked, desk, confirm, chairedBy, state, undecided } = await withErrand()
+  const leave = (scope: string, answers: object = {}) =>
+    asked(
+      { what: "leave", who: id, scope, reason: "因病", approvedBy: "主任" },
+      { answers: { ...chairedBy("张三"), ...answers } },
+    )
+  const shown = async (scope: string, answers?: object) =>
+    saidBy((await desk(leave(scope, answers))).lines, "cars.rides").join()
+  expect(await shown("event", { [`cars:${requestId}`]: "yes" })).not.toContain(KEPT)
+  expect(await shown("day:2027-01-13")).not.toContain(KEPT)
+  expect(await shown("day:2027-01-13", { [`cars:${requestId}`]: "" })).toContain(KEPT)
+  const { changeId } = accepted(await confirm(leave("event"), { publish: false }))
+  const { record } = await db().lateChange.findUniqueOrThrow({ where: { id: changeId } })
+  expect(saidBy(recordFormat.open(record), "cars.rides").join()).toContain(KEPT)
+  expect([await state(), (await undecided()).length]).toEqual(["APPROVED", 1])
+})
+
+test("a ride that another noun has arranged is kept and named, also in leave for its day", async () => {
+  const { requestId, approve, state, undecided } = await withErrand()
+  await db().carRequest.update({ where: { id: requestId }, data: { originKind: "visit" } })
+  await approve("morning:2027-01-13")
+  expect(await undecided()).toEqual([])
+  expect((await approve("day:2027-01-13")).asked).toContain(`${KEPT}：该用车随其他工作安排`)
+  expect([await state(), (await undecided()).length]).toEqual(["APPROVED", 1])
+})
+
+test("leave from the session names no ride after its days, and a removal from the list is no leave", async () => {
+  const { eventId, organiser, id, requestId, approve, undecided } = await withErrand()
+  const removal = await atForm(() => followingAbsences(deleteParticipants)(organiser, { eventId, ids: [id] }))
+  expect(removal.asked).toContain("取消李龚")
+  expect(removal.asked).not.toContain(KEPT)
+  await db().carRequest.update({ where: { id: requestId }, data: { at: at("2027-01-15", "00:30") } })
+  expect((await approve("event")).asked).not.toContain("用车保留")
+  expect(await undecided()).toEqual([])
+})
