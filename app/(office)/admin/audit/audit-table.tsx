@@ -32,7 +32,7 @@ export async function AuditTable({ lines, ...list }: Props) {
         ) : null}
       </div>,
       <ul key="change" className="m-0 list-none p-0">
-        {words.changes(line.differences).map((change) => (
+        {words.changes(line.differences, line.action).map((change) => (
           <li key={change.field} style={{ overflowWrap: "anywhere" }}>
             <span className="text-ink-2">{change.field + colonOf(locale)}</span>
             {change.before ? <del className="text-ink-2">{change.before}</del> : null}

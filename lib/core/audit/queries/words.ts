@@ -98,13 +98,15 @@ export function auditWords(locale: Locale) {
   const firstAt = (places: readonly string[], key: string): string | null =>
     places.map((place) => at(place, key)).find((text) => text !== null) ?? null
 
-  function field(name: string): string | null {
+  /** A noun may log a field under a common name, and has its own label for it in `audit.fieldsOf`: by action, or for all its actions. */
+  function field(name: string, action = ""): string | null {
     // The whole entry is one list.
     if (name === "") return t("column.change")
     const { last, keyed } = partsOf(name)
     if (keyed) return keyed.names.length === 0 ? last : firstAt(keyed.names, last)
     const own = NAMED_AT[last]
-    return firstAt(own ? [own] : NAMES, last)
+    const ofAction = [action.replaceAll(".", "_"), action.split(".")[0]].map((key) => `audit.fieldsOf.${key}`)
+    return firstAt([...ofAction, ...(own ? [own] : NAMES)], last)
   }
 
   function valueText(name: string, value: string): string {
@@ -138,9 +140,9 @@ export function auditWords(locale: Locale) {
     },
     noun: (noun: string): string => at("audit.nouns", noun) ?? noun,
     /** What changed, without the fields that only the program reads. */
-    changes: (differences: readonly Difference[]): Difference[] =>
+    changes: (differences: readonly Difference[], action = ""): Difference[] =>
       differences.flatMap(({ field: name, before, after }) => {
-        const label = field(name)
+        const label = field(name, action)
         return label === null ? [] : [{ field: label, before: text(name, before), after: text(name, after) }]
       }),
   }

@@ -16,7 +16,7 @@ type Change = {
   readonly before?: unknown
   readonly after?: unknown
 }
-type Author = { readonly id: bigint; readonly actorName: string; readonly at: Date }
+type Author = { readonly id: bigint; readonly action: string; readonly actorName: string; readonly at: Date }
 
 const isPlain = (value: unknown): value is Plain => ["string", "number", "boolean"].includes(typeof value)
 
@@ -28,7 +28,9 @@ async function valueWords(field: string, value: unknown, tx: Tx): Promise<Worded
 async function worded({ entry, field }: FieldClash<Author>, tx: Tx): Promise<Clash> {
   const author = {
     label: inEveryLanguage(
-      (locale) => (field && auditWords(locale).field(field.path)) ?? wordsFor(locale, "audit")("overwrite.otherField"),
+      (locale) =>
+        (field && auditWords(locale).field(field.path, entry.action)) ??
+        wordsFor(locale, "audit")("overwrite.otherField"),
     ),
     by: inEveryLanguage((locale) => auditWords(locale).actor(entry.actorName)),
     at: entry.at.toISOString(),

@@ -95,3 +95,21 @@ describe("the audit log shows words, not what is stored", () => {
     expect(auditWords("zh-CN").action(action)).toBe(words)
   })
 })
+
+it.each([
+  ["meal.update", "address", "地点"],
+  ["visit.stop_update", "address", "地点"],
+  ["lodging.hotel", "address", "地址"],
+  ["lodging.place", "room", "房间"],
+  ["lodging.rooms", "capacity", "床位"],
+  ["lodging.bill", "rooms", "间数"],
+  ["meeting.update", "room", "会场"],
+  ["round.arrange", "group", "小组"],
+  ["round.update", "from", "开始日期"],
+  ["year.update", "startsOn", "通过日期"],
+  ["suggestion.intake", "people", "议案法定联名人数"],
+  ["people.update", "name", "姓名"],
+  ["group.update", "name", "名称"],
+])("in %s, the field %s is called %s", (action, field, label) =>
+  expect(auditWords("zh-CN").field(field, action)).toBe(label),
+)

@@ -46,7 +46,7 @@ export const GET = route({}, async (request: Request) => {
           words.action(line.action),
           line.subjectTitle,
           line.eventTitle,
-          clauses(words.changes(line.differences).map(change), locale),
+          clauses(words.changes(line.differences, line.action).map(change), locale),
         ]),
       },
     ],
