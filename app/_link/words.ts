@@ -12,6 +12,7 @@ export async function ownWords(): Promise<OwnWords> {
     t: wordsFor(locale, "delegate"),
     changes: wordsFor(locale, "changes"),
     venues: wordsFor(locale, "venues"),
+    notices: wordsFor(locale, "notices"),
     refusals: wordsFor(locale, "refusals"),
   }
 }

@@ -13,6 +13,8 @@ export type ListedHold = {
   title: string
   from: number
   to: number
+  /** Stands in the place of its day and times. */
+  when?: string
   /** Further details: reason, place, author. Empty ones are not shown. */
   about: readonly string[]
   marks: readonly string[]
@@ -46,8 +48,8 @@ export function HoldList({
             className="flex flex-wrap items-center gap-x-4 gap-y-1 border-line-2 border-b px-4 py-2.5 last:border-b-0"
           >
             <span style={{ minWidth: 190 }}>
-              <span className="font-medium">{dayWords(hold.from)}</span>{" "}
-              <span className="text-ink-2">{span(hold.from, hold.to)}</span>
+              <span className="font-medium">{hold.when ?? dayWords(hold.from)}</span>{" "}
+              {hold.when ? null : <span className="text-ink-2">{span(hold.from, hold.to)}</span>}
             </span>
             <span className="min-w-0 flex-1" style={{ flexBasis: 200 }}>
               {hold.title || t("taken")}

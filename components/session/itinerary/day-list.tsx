@@ -1,5 +1,6 @@
 import type { MeetingStates } from "@/lib/core/meeting-state/schema"
 import type { Asked } from "@/lib/core/presence/queries/asked"
+import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { partOfSpan, scopeCovers } from "@/lib/core/presence/rules/scope"
 import { isFloorNumber } from "@/lib/core/venues/rules/floor"
 import { dayLabel, dayOf, timeOf } from "@/lib/kernel/zoned"
@@ -41,10 +42,11 @@ export function DayList({ days, ...shared }: Shared & { days: readonly OwnDay[] 
               {dayLabel(new Date(entries[0]?.startsAt ?? day), zone, locale)}
             </h2>
             {leave.map((request) => {
-              const { from, to } = request.scope
-              if (from === null || dayOf(from, zone) !== day) return null
-              const part = partOfSpan(from, to, day, zone)
-              const what = part ? t(`leave.${part}`) : `${timeOf(from, zone)}–${timeOf(to, zone)}`
+              const { scope } = request
+              if (scope.from === null || dayOf(scope.from, zone) !== day) return null
+              // The heading has the day already.
+              const part = partOfSpan(scope.from, scope.to, day, zone)
+              const what = part ? t(`leave.${part}`) : leaveWords(scope, "", words.notices, zone, locale)
               return <LeaveLine key={request.id} {...{ words, link, what }} leave={request} />
             })}
           </div>

@@ -6,6 +6,7 @@ export type OwnWords = {
   readonly locale: Locale
   readonly t: Translator<"delegate">
   readonly changes: Translator<"changes">
+  readonly notices: Translator<"notices">
   readonly venues: Translator<"venues">
   readonly refusals: Translator<"refusals">
 }

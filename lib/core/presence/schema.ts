@@ -49,6 +49,3 @@ export const decideInput = decisionFields.extend({
   presenceId: idInput,
   decidedBy: z.string().trim().max(50).optional(),
 })
-
-/** Marks the line that confirms an absence to its person. Their page drops it once they are no longer away. */
-export const ABOUT_ABSENCE = "absence"

@@ -1,14 +1,16 @@
-import { getTranslations } from "next-intl/server"
+import { getLocale, getTranslations } from "next-intl/server"
 import { AppointmentForm } from "@/components/schedule/bookings/appointment-form"
 import { HoldList } from "@/components/schedule/bookings/hold-list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { venuesFor } from "@/lib/core/venues/queries/rooms"
-import { toMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { wordsFor } from "@/lib/platform/messages"
 import { appointmentsFor } from "@/lib/schedule/bookings/queries/appointments"
 import { namedPerson } from "@/lib/schedule/bookings/queries/named-person"
 import { createAppointmentAction, removeAppointmentAction } from "../actions"
@@ -37,6 +39,11 @@ export default async function AppointmentsPage({
     getTranslations("bookings"),
   ])
   const first = day && /^\d{4}-\d{2}-\d{2}$/.test(day) ? day : dayOf(now, zone)
+  const locale = await getLocale()
+  const asLeave = ({ from, to }: { from: number; to: number }): string => {
+    const span = { meetingId: null, from: fromMinutes(from), to: fromMinutes(to) }
+    return leaveWords(span, "", wordsFor(locale, "notices"), zone, locale)
+  }
   return (
     <>
       <PageHead title={t("tabs.appointments")} lead={t("appointments.lead")} />
@@ -58,6 +65,7 @@ export default async function AppointmentsPage({
             title: `${appointment.personName} · ${appointment.title || t("taken")}`,
             from: appointment.from,
             to: appointment.to,
+            when: appointment.absent ? asLeave(appointment) : undefined,
             about: [appointment.venueName, appointment.note, appointment.createdByName],
             marks: [
               appointment.absent ? t("appointments.leave.title") : "",

@@ -2,12 +2,12 @@ import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/wa
 import { eventFor } from "@/lib/core/events/queries/access"
 import { eventIn, idsWhere } from "@/lib/core/events/queries/current"
 import { mayDecidePresence } from "@/lib/core/presence/policy"
+import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { clauses } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { leaveWords } from "../rules/words"
 import { decidePresence } from "../store/decide"
 import { leaveMarks } from "./marks"
 

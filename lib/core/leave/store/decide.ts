@@ -9,6 +9,7 @@ import { putSubstitute, removeSubstitute } from "@/lib/core/people/store/substit
 import { mayDecidePresence } from "@/lib/core/presence/policy"
 import { checkOwnLeave } from "@/lib/core/presence/queries/own-leave"
 import { isAway, receiptStateOf } from "@/lib/core/presence/rules/answer"
+import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import type { DecisionFields } from "@/lib/core/presence/schema"
 import { lockPresence } from "@/lib/core/presence/store/say"
@@ -17,7 +18,6 @@ import { type Actor, actorId } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { leaveMarks } from "../queries/marks"
-import { leaveWords } from "../rules/words"
 import { tellDecision } from "./tell-decision"
 
 export type DecideRefusal =

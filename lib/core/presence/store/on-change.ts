@@ -1,8 +1,10 @@
 import type { OnChange, Responder } from "@/lib/core/contracts/change"
 import { wordsOf } from "@/lib/core/contracts/words"
 import { accept } from "@/lib/kernel/outcome"
-import { dayAndTime } from "@/lib/kernel/zoned"
-import { ABOUT_ABSENCE } from "../schema"
+import { wordsFor } from "@/lib/platform/messages"
+import { leaveWords } from "../rules/leave-words"
+import { ABOUT_RETURN, aboutAbsence } from "../rules/remarks"
+import { partOf } from "../rules/scope"
 
 const say = wordsOf("presence")
 
@@ -12,23 +14,26 @@ const confirmation: Responder = {
   async answer({ absence, before, event: { zone } }) {
     if (!absence) return { lines: [] }
     const { person, substitute, scope } = absence
-    const title = before.meetings.find(({ id }) => id === scope.meetingId)?.title
+    const title = before.meetings.find(({ id }) => id === scope.meetingId)?.title ?? ""
+    const leave = partOf(scope)
     const words = (key: "line" | "told") =>
       say((t, locale) => {
-        const span = scope.from && `${dayAndTime(scope.from, zone, locale)}–${dayAndTime(scope.to, zone, locale)}`
-        const values = { name: person.name, part: title ?? span ?? t("onChange.whole"), by: substitute?.name ?? "" }
+        const part = leave ? leaveWords(leave, title, wordsFor(locale, "notices"), zone, locale) : t("onChange.whole")
+        const values = { name: person.name, part, by: substitute?.name ?? "" }
         return t(`onChange.${substitute ? "substitute" : "leave"}.${key}`, values)
       })
     return {
       lines: [{ key: "away", words: words("line") }],
-      told: [{ id: person.id, words: words("told"), about: ABOUT_ABSENCE }],
+      told: [{ id: person.id, words: words("told"), about: aboutAbsence(scope) }],
     }
   },
-  undo: async ({ subject: { id, name } }) =>
-    accept({
+  async undo({ subject: { id, name }, leaveStands }) {
+    if (leaveStands) return accept({ lines: [{ key: "away", words: say((t) => t("onChange.stands", { name })) }] })
+    return accept({
       lines: [{ key: "away", words: say((t) => t("onChange.back.line", { name })) }],
-      told: [{ id, words: say((t) => t("onChange.back.told")) }],
-    }),
+      told: [{ id, words: say((t) => t("onChange.back.told")), about: ABOUT_RETURN }],
+    })
+  },
 }
 
 export const onChange = { confirmation } satisfies OnChange

@@ -1,7 +1,8 @@
 import { type EventSettings, eventSettings } from "@/lib/core/events/schema"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { mayBeRepresented } from "@/lib/core/presence/rules/answer"
-import { ABOUT_ABSENCE } from "@/lib/core/presence/schema"
+import { holdsBeside } from "@/lib/core/presence/rules/remarks"
+import { scopeOf } from "@/lib/core/presence/rules/scope"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { db, PREPARED } from "@/lib/platform/db"
 import { diffItineraries } from "../rules/diff"
@@ -89,7 +90,7 @@ export async function ownPart(delegate: DelegateActor, cameTo?: ReadonlySet<stri
 
 /**
  * The changes for the delegate since the version they acknowledged (知道了), or since the first version. Empty when
- * that version did not list them, because then everything is new.
+ * that version did not list them, because then everything is new. What a later change has outdated is left out.
  */
 export async function changesSince(delegate: DelegateActor, part: OwnPart, seenVersion: number): Promise<Change[]> {
   const baseline = Math.max(1, seenVersion)
@@ -101,15 +102,20 @@ export async function changesSince(delegate: DelegateActor, part: OwnPart, seenV
   })
   const since = await db().itinerary.findMany({
     where: { participationId, version: { eventId, number: { gt: baseline } } },
-    select: { changes: true },
+    select: { changes: true, version: { select: { lateChangeIds: true } } },
     orderBy: { version: { number: "asc" } },
   })
-  const all = since
-    .flatMap(({ changes }) => changesFormat.open(changes))
-    .filter((change) => change.code === "late_change")
-  const isAway = (await db().presence.count({ where: { participationId, endedAt: null, decision: "APPROVED" } })) > 0
+  // A late change is in a second version only when it has been taken back.
+  const all = since.flatMap(({ changes }, at) => {
+    const takenBack = new Set(since.slice(at + 1).flatMap(({ version }) => version.lateChangeIds))
+    return changesFormat
+      .open(changes)
+      .filter((change) => change.code === "late_change")
+      .filter(({ changeId }) => !changeId || !takenBack.has(changeId))
+  })
+  const absences = await db().presence.findMany({ where: { participationId, endedAt: null, decision: "APPROVED" } })
   const remarks = all
-    .filter(({ about }) => isAway || about !== ABOUT_ABSENCE)
+    .filter(({ about }) => holdsBeside(about, absences.map(scopeOf)))
     .filter(({ about }, at, shown) => !about || shown.findLastIndex((other) => other.about === about) === at)
   return [...(before ? diffItineraries(entriesFormat.open(before.entries), part.entries) : []), ...remarks]
 }

@@ -64,7 +64,12 @@ const changeV1 = z.discriminatedUnion("code", [
   z.object({ code: z.literal("person_added") }),
   z.object({ code: z.literal("person_removed") }),
   /** What a late change says to the person beyond their schedule, by language. */
-  z.object({ code: z.literal("late_change"), words: z.record(z.string(), z.string()), about: z.string().optional() }),
+  z.object({
+    code: z.literal("late_change"),
+    words: z.record(z.string(), z.string()),
+    about: z.string().optional(),
+    changeId: z.string().optional(),
+  }),
 ])
 
 /** Itinerary.changes and NoticeRecipient.changes. */

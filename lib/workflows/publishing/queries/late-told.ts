@@ -16,12 +16,12 @@ export async function toldByLateChanges(tx: Tx, ids: readonly string[]): Promise
   if (ids.length === 0) return new Map()
   const rows = await tx.lateChange.findMany({
     where: { id: { in: [...ids] } },
-    select: { record: true, undoneAt: true },
+    select: { id: true, record: true, undoneAt: true },
     orderBy: [{ at: "asc" }, { id: "asc" }],
   })
-  const all = rows.flatMap(({ record, undoneAt }) => {
+  const all = rows.flatMap(({ id: changeId, record, undoneAt }) => {
     const read = ofRecord.parse(record)
-    return (undoneAt ? read.undo : read)?.told ?? []
+    return ((undoneAt ? read.undo : read)?.told ?? []).map((line) => ({ ...line, changeId }))
   })
   const listed = await tx.participation.findMany({
     where: { id: { in: all.map(({ id }) => id) } },

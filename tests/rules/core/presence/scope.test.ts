@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { leaveWords } from "@/lib/core/leave/rules/words"
+import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { leaveChoices, leaveSpan, scopeCovers } from "@/lib/core/presence/rules/scope"
 import { leavePart } from "@/lib/core/presence/schema"
 import { instantOf } from "@/lib/kernel/zoned"
@@ -60,4 +60,7 @@ test("what leave is for reads in both languages", () => {
   expect(told(leaveSpan("afternoon", "2027-01-13", ZONE), "en")).toBe("afternoon of Wed 13 Jan")
   const long = { meetingId: null, from: at("2027-01-13", "15:00"), to: at("2027-01-14", "18:00") }
   expect(told(long, "zh-CN")).toBe("1月13日 周三 15:00–1月14日 周四 18:00")
+  const days = { meetingId: null, from: at("2027-01-13", "00:00"), to: at("2027-01-15", "00:00") }
+  expect(told(days, "zh-CN")).toBe("1月13日 周三至1月14日 周四全天")
+  expect(told({ ...long, to: at("2027-01-13", "18:00") }, "zh-CN")).toBe("1月13日 周三 15:00–18:00")
 })

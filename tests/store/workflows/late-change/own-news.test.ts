@@ -1,0 +1,86 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { decidePresence } from "@/lib/core/leave/store/decide"
+import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
+import { leaveFields } from "@/lib/core/presence/schema"
+import { textIn } from "@/lib/kernel/worded"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { changesSince, ownPart } from "@/lib/session/itineraries/queries/own"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
+import { undoChange } from "@/lib/workflows/late-change/store/undo"
+import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { freshDatabase } from "@/tests/support/database"
+import { accepted, NOW } from "../publishing/flow"
+import { busySession } from "./busy-session"
+import { later } from "./desk"
+
+freshDatabase({ forEachTest: true })
+beforeEach(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
+afterEach(() => void vi.restoreAllMocks())
+
+const BACK = "您的请假或委托已取消，请按日程出席"
+
+/** Changes about 李龚 that are published, and what his page then says beyond his schedule. */
+async function newsDesk() {
+  const busy = await busySession()
+  const { eventId, organiser, checker, id } = busy
+  const delegate = { kind: "delegate", eventId, participationId: id, name: "李龚" } as const
+  return {
+    organiser,
+    delegate,
+    async leave(scope: string): Promise<string> {
+      const happened = { what: "leave", who: id, scope, reason: "因病", approvedBy: "主任" }
+      const done = accepted(await busy.confirm(busy.asked(happened, { answers: busy.chairedBy("张三") })))
+      accepted(await confirmUrgent(checker, done.versionId, later(6)))
+      return done.changeId
+    },
+    async undo(changeId: string): Promise<void> {
+      const { versionId } = accepted(await followingAbsences(undoChange)(organiser, { eventId, changeId }, later(7)))
+      accepted(await confirmUrgent(checker, versionId, later(8)))
+    },
+    async news(): Promise<string[]> {
+      const changes = await changesSince(delegate, await ownPart(delegate), 1)
+      return changes.filter(({ code }) => code === "late_change").map(({ words }) => textIn(words, "zh-CN"))
+    },
+  }
+}
+
+const ofLeave = (news: readonly string[]): string[] => news.filter((line) => line.includes("请假"))
+
+test("leave for a whole day reads as that day", async () => {
+  const { leave, news } = await newsDesk()
+  await leave("day:2027-01-13")
+  expect(ofLeave(await news())).toEqual(["您的请假已登记：1月13日 周三全天"])
+})
+
+test("a page drops all that a change has said once it is taken back, and drops the return once there is leave again", async () => {
+  const { leave, undo, news } = await newsDesk()
+  const changeId = await leave("event")
+  expect((await news()).join()).toMatch(/取消李龚.*用车/)
+  await undo(changeId)
+  expect(ofLeave(await news())).toEqual([BACK])
+  expect((await news()).join()).not.toMatch(/取消李龚.*用车/)
+  await leave("event")
+  expect(ofLeave(await news())).toEqual(["您的请假已登记：全程"])
+})
+
+test("of two leaves, a page confirms those that stand", async () => {
+  const { delegate, leave, news } = await newsDesk()
+  await leave("morning:2027-01-13")
+  await leave("morning:2027-01-14")
+  expect(ofLeave(await news())).toHaveLength(2)
+  const { id } = await db().presence.findFirstOrThrow({ where: { endedAt: null }, orderBy: { from: "desc" } })
+  accepted(await followingAbsences(withdrawLeave)(delegate, id, NOW))
+  expect(ofLeave(await news())).toEqual(["您的请假已登记：1月13日 周三上午"])
+})
+
+test("an undo that leaves the leave standing does not call the person back", async () => {
+  const { organiser, delegate, leave, undo } = await newsDesk()
+  accepted(await askLeave(delegate, leaveFields.parse({ scope: "event", reason: "因病" }), 1, NOW))
+  const { id } = await db().presence.findFirstOrThrow({ where: { decision: "PENDING" } })
+  accepted(await followingAbsences(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, NOW))
+  await undo(await leave("event"))
+  const told = JSON.stringify(await db().noticeRecipient.findMany({ select: { changes: true } }))
+  expect(told).toContain("您的请假已登记")
+  expect(told).not.toContain(BACK)
+})
