@@ -1,20 +1,61 @@
 import { z } from "zod"
+import { ABSENT } from "@/lib/core/holds/schema"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import { scopeOf } from "@/lib/core/presence/rules/scope"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { isSame } from "@/lib/kernel/same"
+import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { fallsInLeave } from "../rules/leave"
-import { dayIn, isLive } from "../rules/rides"
+import { isLive } from "../rules/rides"
 import type { CarRequest } from "../schema/request"
 
 /** The action under which the log has the dispatcher's decision that a ride stays. */
 export const KEEP_RIDE = "car_request.keep"
 const keptRide = z.object({ startsAt: z.string(), _leaveIds: z.array(z.string()) })
 
-/** Approved leave of a rider, by the id of its row. */
-export type RiderLeave = { readonly id: string; readonly personId: string }
+/** Approved leave of a rider, or their absence from the office, by the id of its row. */
+type RiderLeave = { readonly id: string; readonly personId: string; readonly covers: (ride: CarRequest) => boolean }
+
+async function leaveFromEvents(rides: readonly CarRequest[], today: string): Promise<RiderLeave[]> {
+  const running = { archivedAt: null, endsOn: { gte: today } }
+  const participation = { personId: { in: rides.flatMap(({ riderIds }) => riderIds) }, event: running }
+  const rows = await db().presence.findMany({
+    where: { decision: "APPROVED", answer: { not: "ATTEND" }, endedAt: null, noticeId: null, participation },
+    include: { participation: { select: { personId: true, event: true } } },
+    orderBy: { id: "asc" },
+  })
+  if (rows.length === 0) return []
+  const [presenceOf, meetings] = await Promise.all([
+    presenceOfPeople(rows.map(({ participationId }) => participationId)),
+    db().meeting.findMany({ where: { id: { in: rides.flatMap(({ meetingId }) => meetingId ?? []) } } }),
+  ])
+  return rows.map(({ participation: { personId, event }, ...row }) => ({
+    id: row.id,
+    personId,
+    covers(ride) {
+      const meeting = meetings.find(({ id, eventId }) => id === ride.meetingId && eventId === event.id)
+      if (!meeting) return fallsInLeave(scopeOf(row), event, ride.at)
+      const { presence } = presenceOf(row.participationId)
+      const [away] = absentOf([row.participationId], presence, { meetingId: meeting.id, startsAt: meeting.startsAt })
+      return away !== undefined && isSame(away.scope, scopeOf(row))
+    },
+  }))
+}
+
+async function absencesFromOffice(rides: readonly CarRequest[], now: Date): Promise<RiderLeave[]> {
+  const subjectId = { in: rides.flatMap(({ riderIds }) => riderIds) }
+  const holds = await db().occupancy.findMany({
+    where: { subjectKind: "PERSON", subjectId, role: ABSENT, to: { gt: now } },
+    orderBy: { id: "asc" },
+  })
+  return holds.map(({ id, subjectId: personId, from, to }) => ({
+    id,
+    personId,
+    covers: ({ at }) => toMinutes(from) <= at && at < toMinutes(to),
+  }))
+}
 
 /**
  * By request id, the leave that covers a ride to come and about which nobody has decided. A decision holds for one time of the ride
@@ -25,44 +66,24 @@ export async function undecidedLeave(
   zone: string,
   now: Date,
 ): Promise<Map<string, RiderLeave[]>> {
-  const toCome = requests.filter((request) => isLive(request) && request.at > toMinutes(now))
-  if (toCome.length === 0) return new Map()
-  const running = { archivedAt: null, endsOn: { gte: dayIn({ zone }, toMinutes(now)) } }
-  const participation = { personId: { in: toCome.flatMap(({ riderIds }) => riderIds) }, event: running }
-  const rows = await db().presence.findMany({
-    where: { decision: "APPROVED", answer: { not: "ATTEND" }, endedAt: null, noticeId: null, participation },
-    include: { participation: { select: { personId: true, event: true } } },
-    orderBy: { id: "asc" },
+  const rides = requests.filter((request) => isLive(request) && request.at > toMinutes(now))
+  if (rides.length === 0) return new Map()
+  const all = (await Promise.all([leaveFromEvents(rides, dayOf(now, zone)), absencesFromOffice(rides, now)])).flat()
+  if (all.length === 0) return new Map()
+  const decisions = await db().auditEntry.findMany({
+    where: { subjectKind: "car_request", subjectId: { in: rides.map(({ id }) => id) }, action: KEEP_RIDE },
   })
-  if (rows.length === 0) return new Map()
-  const [presenceOf, meetings, decisions] = await Promise.all([
-    presenceOfPeople(rows.map(({ participationId }) => participationId)),
-    db().meeting.findMany({ where: { id: { in: toCome.flatMap(({ meetingId }) => meetingId ?? []) } } }),
-    db().auditEntry.findMany({
-      where: { subjectKind: "car_request", subjectId: { in: toCome.map(({ id }) => id) }, action: KEEP_RIDE },
-    }),
-  ])
-  const covers = (row: (typeof rows)[number], request: CarRequest): boolean => {
-    const { personId, event } = row.participation
-    if (!request.riderIds.includes(personId)) return false
-    const scope = scopeOf(row)
-    const meeting = meetings.find(({ id, eventId }) => id === request.meetingId && eventId === event.id)
-    if (!meeting) return fallsInLeave(scope, event, request.at)
-    const { presence } = presenceOf(row.participationId)
-    const [away] = absentOf([row.participationId], presence, { meetingId: meeting.id, startsAt: meeting.startsAt })
-    return isSame(away?.scope, scope)
-  }
   const isDecided = (leaveId: string, { id, at }: CarRequest): boolean =>
     decisions.some(({ subjectId, after }) => {
       const kept = keptRide.safeParse(after).data
       return subjectId === id && kept?.startsAt === fromMinutes(at).toISOString() && kept._leaveIds.includes(leaveId)
     })
   return new Map(
-    toCome.map((request) => [
-      request.id,
-      rows
-        .filter((row) => covers(row, request) && !isDecided(row.id, request))
-        .map(({ id, participation: { personId } }) => ({ id, personId })),
+    rides.map((ride) => [
+      ride.id,
+      all.filter(
+        ({ id, personId, covers }) => ride.riderIds.includes(personId) && covers(ride) && !isDecided(id, ride),
+      ),
     ]),
   )
 }

@@ -7,6 +7,8 @@ import { leaveFields } from "@/lib/core/presence/schema"
 import { toMinutes } from "@/lib/kernel/interval"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction } from "@/lib/platform/db"
+import { appointmentInput } from "@/lib/schedule/bookings/schema"
+import { createAppointment } from "@/lib/schedule/bookings/store/appointments"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { recordFormat } from "@/lib/workflows/late-change/schema/record"
@@ -107,4 +109,16 @@ test("leave from the session names no ride after its days, and a removal from th
   await db().carRequest.update({ where: { id: requestId }, data: { at: at("2027-01-15", "00:30") } })
   expect((await approve("event")).asked).not.toContain("用车保留")
   expect(await undecided()).toEqual([])
+})
+
+test("a ride that an absence from the office cannot cancel is named too", async () => {
+  const { organiser, personId, requestId, undecided } = await withErrand()
+  const arranged = { originKind: "visit", at: at("2027-01-15", "15:00") }
+  await db().carRequest.update({ where: { id: requestId }, data: arranged })
+  const span = { personId, title: "住院", day: "2027-01-15", from: "08:00", endDay: "2027-01-15", to: "18:00" }
+  const sick = appointmentInput.parse({ ...span, absent: true, approvedBy: "主任" })
+  const { asked, agree } = await atForm(() => followingAbsences(createAppointment)(organiser, sick))
+  expect(asked).toContain("李龚 1月15日 周五 15:00 的用车保留")
+  await agree()
+  expect(await undecided()).toHaveLength(1)
 })
