@@ -6,6 +6,7 @@ import type { Tx } from "@/lib/platform/db"
 import { mayLodge } from "../policy"
 import { later } from "../rules/needs"
 import { shareNight } from "../rules/nights"
+import { otherRooms } from "../rules/situation"
 import { roomNamer } from "../rules/words"
 import { LODGING_STEPS, openLodging } from "./open"
 import { tellGuests } from "./tell"
@@ -32,12 +33,8 @@ export const rowSteps: RowSteps = {
     const reversed = await reverse(await withPresentIds(turning.tx, made))
     if (!reversed.ok) return reversed
     const after = await openLodging(turning)
-    const rooms = new Map<string, string | null>()
-    for (const id of valuesIn(reversed.value, "Stay", "participationId")) {
+    for (const [id, roomId] of otherRooms(before.situation, after.situation)) {
       const lodger = after.situation.lodgers.get(id)
-      const roomId = lodger?.stay?.roomId ?? null
-      if (roomId === (before.situation.lodgers.get(id)?.stay?.roomId ?? null)) continue
-      rooms.set(id, roomId)
       if (!lodger?.stay) continue
       const { stay, person } = lodger
       const taken = after.lodging.taken.find((nights) => nights.roomId === roomId && shareNight(nights, stay))
@@ -50,6 +47,6 @@ export const rowSteps: RowSteps = {
         night: later(taken.arrivesOn, stay.arrivesOn),
       })
     }
-    return accept(await tellGuests(after, rooms))
+    return accept(await tellGuests(before, after))
   },
 }

@@ -1,7 +1,7 @@
 import type { Answer, Change } from "@/lib/core/contracts/change"
 import { kindsOf } from "@/lib/core/contracts/change-kinds"
 import type { Tx } from "@/lib/platform/db"
-import { RESPONDERS } from "@/lib/workflows/publishing/queries/responders"
+import { respondersTo } from "@/lib/workflows/publishing/queries/responders"
 import type { ChangeInput } from "../schema"
 import type { AnswerPart } from "../schema/lines"
 
@@ -14,9 +14,7 @@ export async function askNouns(
   tx: Tx,
 ): Promise<GivenAnswer[]> {
   const given: GivenAnswer[] = []
-  const kinds = kindsOf(change)
-  for (const [by, responder] of RESPONDERS) {
-    if (!responder.kinds.some((kind) => kinds.has(kind))) continue
+  for (const [by, responder] of respondersTo(kindsOf(change))) {
     if ((responder.beforeSeats ?? false) !== beforeSeats) continue
     const answer = await responder.answer({ ...change, chosen: (key) => chosen[`${responder.noun}:${key}`] }, tx)
     if (answer.lines.length > 0) given.push({ ...answer, by, title: responder.title() })

@@ -13,7 +13,7 @@ import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { cardsByPerson, wayBackOf } from "../rules/regrouped"
 import type { CarriedOut, NamedAnswer } from "../store/carry-out"
 import { keptKeys } from "../store/kept-answers"
-import { RESPONDERS } from "./responders"
+import { respondersTo } from "./responders"
 
 const say = wordsOf("publishing")
 
@@ -145,9 +145,9 @@ export async function answersToRegrouping(
   const asLast = changeAfter(all.filter((other) => other !== person))
   const inTurn = all.length <= REGROUPED_SINGLY ? changeAfter(done) : null
   const answers: NamedAnswer[] = []
-  for (const [by, responder] of RESPONDERS) {
+  for (const [by, responder] of respondersTo(new Set(["regrouped"]))) {
     const change = responder.isQuick ? asLast : inTurn
-    if (!change || !responder.kinds.includes("regrouped")) continue
+    if (!change) continue
     const answer = await responder.answer(change, tx)
     if (answer.apply || answer.told?.length) answers.push({ ...answer, by, responder })
   }

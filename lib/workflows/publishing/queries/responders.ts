@@ -15,3 +15,7 @@ export const RESPONDERS: ReadonlyMap<string, Declared> = new Map(
     ),
   ),
 )
+
+/** The responders whose rows name any of these kinds. */
+export const respondersTo = (kinds: ReadonlySet<ChangeKind>): [by: string, responder: Declared][] =>
+  [...RESPONDERS].filter(([, responder]) => responder.kinds.some((kind) => kinds.has(kind)))
