@@ -38,6 +38,8 @@ declare module "next-intl" {
   export type Messages = Record<string, unknown>
 
   export function useTranslations<N extends Namespace>(namespace: N): Translator<N>
+  /** For whole keys that come from data, through `messageOfData`. */
+  export function useTranslations(): (key: never) => string
   export function useLocale(): Locale
   type Source = { locale: Locale; messages: object; onError?: (error: Error) => void }
   export function createTranslator<N extends Namespace>(from: Source & { namespace: N }): Translator<N>

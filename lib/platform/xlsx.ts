@@ -23,7 +23,10 @@ const isBareWorkbook = (bytes: Uint8Array): boolean =>
 
 const isWord = (zip: Zip): boolean => [...zip.names].some((part) => /^word\/document\d*\.xml$/.test(part))
 
-function sheetsOfWorkbook(zip: Zip): Table[] {
+/** `passBigSheets`: a sheet of an .xlsx with too many rows or columns comes empty, with its refusal, so that the others can be read. */
+type ReadOptions = { readonly passBigSheets?: boolean }
+
+function sheetsOfWorkbook(zip: Zip, { passBigSheets }: ReadOptions): Table[] {
   const book = readWorkbook(zip)
   const allowance = new Allowance()
   const parts = new Set<string>()
@@ -33,12 +36,18 @@ function sheetsOfWorkbook(zip: Zip): Table[] {
     parts.add(path)
     const xml = zip.read(path)
     if (xml === null) return unreadable({ code: "file_broken" })
-    return { ...readWorksheet(xml, name, book, allowance), ...(hidden ? { hidden } : {}) }
+    try {
+      return { ...readWorksheet(xml, name, book, allowance), ...(hidden ? { hidden } : {}) }
+    } catch (error) {
+      const isBig = error instanceof Unreadable && ["too_many_rows", "too_many_columns"].includes(error.refusal.code)
+      if (!isBig || !passBigSheets) throw error
+      return { sheet: name, rows: [], refusal: error.refusal }
+    }
   })
 }
 
 /** The libraries for Word and for old workbooks are loaded by the first file that needs them. */
-async function tablesOf({ name, bytes }: SpreadsheetFile): Promise<Table[]> {
+async function tablesOf({ name, bytes }: SpreadsheetFile, options: ReadOptions): Promise<Table[]> {
   if (bytes.byteLength === 0) return unreadable({ code: "file_empty" })
   if (bytes.byteLength > MAX_FILE_BYTES) return unreadable({ code: "file_too_big", limitMb: MAX_FILE_BYTES / 1048576 })
   if (isCompoundFile(bytes)) return (await import("./xlsx/compound-file")).readCompoundFile(bytes)
@@ -46,7 +55,7 @@ async function tablesOf({ name, bytes }: SpreadsheetFile): Promise<Table[]> {
   const title = name.replace(/^.*[\\/]/, "").replace(/\.\w+$/, "")
   if (!isZip(bytes)) return readText(bytes, title)
   const zip = openZip(bytes)
-  return isWord(zip) ? (await import("./xlsx/word")).readWord(zip, title) : sheetsOfWorkbook(zip)
+  return isWord(zip) ? (await import("./xlsx/word")).readWord(zip, title) : sheetsOfWorkbook(zip, options)
 }
 
 /**
@@ -54,10 +63,15 @@ async function tablesOf({ name, bytes }: SpreadsheetFile): Promise<Table[]> {
  * values, or pasted text. Returns one table per sheet with plain cells (lib/kernel/sheets/sheet.ts). The content tells the format;
  * the name only titles a sheet that has none. A file that cannot be read completely within xlsx/limits.ts is refused.
  */
-export async function readTables(file: SpreadsheetFile): Promise<Outcome<Table[], ReadRefusal>> {
+export async function readTables(
+  file: SpreadsheetFile,
+  options: ReadOptions = {},
+): Promise<Outcome<Table[], ReadRefusal>> {
   try {
-    const tables = (await tablesOf(file)).map(storableTable)
-    return tables.some((table) => table.rows.length > 0) ? accept(tables) : refuse({ code: "file_empty" })
+    const tables = (await tablesOf(file, options)).map(storableTable)
+    return tables.some((table) => table.rows.length > 0 || table.refusal)
+      ? accept(tables)
+      : refuse({ code: "file_empty" })
   } catch (error) {
     if (error instanceof Unreadable) return refuse(error.refusal)
     throw error

@@ -33,7 +33,7 @@ async function importItems(actor: UserActor, first: number, last: number): Promi
     ].join()
   })
   const bytes = new TextEncoder().encode(["督办事项,承办单位,交办日期,期限,办结日期,进展情况", ...rows].join("\n"))
-  const input = { file: { name: "台账.csv", bytes }, choices: null }
+  const input = { file: { name: "台账.csv", bytes }, answers: {} }
   accepted(
     await importLedger(actor, { ...input, digest: accepted(await previewLedger(actor, input, NOW)).digest }, NOW),
   )

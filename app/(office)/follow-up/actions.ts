@@ -2,6 +2,7 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { encodedLedgerPreview } from "@/lib/follow-up/follow-up/queries/import"
 import {
   changeItemInput,
@@ -23,7 +24,6 @@ import { changeItem, correctStep, deleteItem, removeStep } from "@/lib/follow-up
 import { importLedger } from "@/lib/follow-up/follow-up/store/import"
 import { moveItem, openItem } from "@/lib/follow-up/follow-up/store/items"
 import { accept } from "@/lib/kernel/outcome"
-import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
@@ -62,7 +62,7 @@ export const recallCircularAction = timedAction(
 )
 export const deleteCircularAction = timedAction("follow_up.circular_delete", circularRevisionInput, deleteCircular)
 
-const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
+const upload = z.object({ file: z.instanceof(File), answers: importAnswers })
 const preview = runAside("lib/follow-up/follow-up/queries/import", { encodedLedgerPreview })
 const confirm = runAside("lib/follow-up/follow-up/store/import", { importLedger }, { writes: true })
 

@@ -1,3 +1,4 @@
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { account, cascading, code, id, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 
@@ -17,6 +18,7 @@ export const followUpTables = {
       unitId: of("Unit"),
       ownerId: perhaps("Person"),
       ownerName: personal(),
+      keptColumns: personal(keptColumns),
     },
     {
       ...office,

@@ -4,6 +4,7 @@
  */
 
 import type { FileNote } from "@/lib/kernel/file-note"
+import type { Refusal } from "@/lib/kernel/outcome"
 
 /**
  * A formula without a usable result: none was stored with it, or an error (#N/A). Formulas are never evaluated; where a
@@ -25,6 +26,11 @@ export type Table = {
   notes?: readonly FileNote[]
   merges?: readonly Area[]
   lines?: readonly string[]
+  /** Rows and columns count from 0. */
+  hiddenRows?: readonly number[]
+  struck?: readonly Pick<Area, "row" | "column">[]
+  /** Why it was not read. It has no rows then. */
+  refusal?: Refusal
 }
 
 /** `unless`: a heading with one of these words is not this field, although it contains one of its names (提醒时间). */

@@ -11,7 +11,7 @@ export class SheetCells {
   readonly #merges: Area[] = []
   readonly #hiddenRows = new Set<number>()
   readonly #hiddenColumns = new Set<number>()
-  readonly #struckRows = new Set<number>()
+  readonly #struck: Pick<Area, "row" | "column">[] = []
   #computed = 0
 
   constructor(
@@ -28,7 +28,7 @@ export class SheetCells {
     if (typeof value === "string") checkText(this.sheet, row, value)
     if (marks.computed) this.#computed += 1
     if (marks.hiddenRow) this.#hiddenRows.add(row)
-    if (marks.struck) this.#struckRows.add(row)
+    if (marks.struck) this.#struck.push({ row: row - 1, column: column - 1 })
     if (marks.hiddenColumn) this.#hiddenColumns.add(column)
     while (this.#rows.length < row) this.#rows.push([])
     this.#write(row - 1, column - 1, value)
@@ -64,7 +64,7 @@ export class SheetCells {
     const columns = [...this.#hiddenColumns].map((number) => columnName(number - 1))
     const notes = [
       ...noted("hidden_rows", [...this.#hiddenRows].map(String)),
-      ...noted("struck_rows", [...this.#struckRows].map(String)),
+      ...noted("struck_rows", [...new Set(this.#struck.map(({ row }) => String(row + 1)))]),
       ...noted("hidden_columns", columns),
       ...(this.#computed > 0 ? [{ code: "formula_results", data: { sheet, count: this.#computed } }] : []),
     ]
@@ -72,6 +72,8 @@ export class SheetCells {
       sheet,
       rows: this.#rows,
       ...(this.#merges.length > 0 ? { merges: this.#merges } : {}),
+      ...(this.#hiddenRows.size > 0 ? { hiddenRows: [...this.#hiddenRows].map((row) => row - 1) } : {}),
+      ...(this.#struck.length > 0 ? { struck: this.#struck } : {}),
       ...(notes.length > 0 ? { notes } : {}),
     }
   }

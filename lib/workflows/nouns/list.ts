@@ -9,6 +9,7 @@ import { directory } from "@/lib/core/directory/noun"
 import { events } from "@/lib/core/events/noun"
 import { findings } from "@/lib/core/findings/noun"
 import { holds } from "@/lib/core/holds/noun"
+import { imports } from "@/lib/core/imports/noun"
 import { leave } from "@/lib/core/leave/noun"
 import { meetingState } from "@/lib/core/meeting-state/noun"
 import { meetings } from "@/lib/core/meetings/noun"
@@ -77,6 +78,7 @@ export const DECLARED = [
   findings,
   undoSteps,
   names,
+  imports,
   people,
   venues,
   accounts,

@@ -4,7 +4,7 @@ import type { Trial } from "./inputs"
 const { itemId, stepId, month } = FOLLOW_UP
 const upload = () => ({
   file: new File(["督办事项,承办单位,期限\n修路,县交通局,2098-01-20\n"], "ledger.csv", { type: "text/csv" }),
-  choices: null,
+  answers: {},
 })
 const details = { title: "修路", sourceKind: "instruction", supervisorId: "no-account" }
 const seen = { month, revision: 0 }

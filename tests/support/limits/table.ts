@@ -14,6 +14,8 @@ import { MOST as MOST_ON_ROSTRUM } from "@/lib/cli/rostrum"
 import { PLAN_FILE_LIMITS } from "@/lib/cli/seat/plan-file"
 import { LIMITS as SIGN_IN, WINDOW_MINUTES } from "@/lib/core/accounts/rules/throttle"
 import { MOST_PICKED } from "@/lib/core/directory/schema/inputs"
+import { KEPT_LIMITS } from "@/lib/core/imports/schema/kept"
+import { MOST_ANSWERS } from "@/lib/core/imports/schema/preview"
 import * as programme from "@/lib/core/meetings/rules/exchange/programme"
 import { MOST_ROWS as MOST_IMPORTED } from "@/lib/core/meetings/store/import"
 import { NAME_LIMIT } from "@/lib/core/people/schema"
@@ -30,7 +32,7 @@ import { MOST_MARKS } from "@/lib/day/run-sheet/store/press"
 import { REPLY_LIMITS } from "@/lib/deputies/replies/schema/kinds"
 import { ITEM_LIMITS as SUGGESTION } from "@/lib/deputies/suggestions/schema/item"
 import { MOST_OWN_ITEMS } from "@/lib/deputies/suggestions/store/own-draft"
-import { MOST_IMPORTED_ITEMS } from "@/lib/follow-up/follow-up/rules/import/fields"
+import { LEDGER } from "@/lib/follow-up/follow-up/rules/import/list"
 import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
 import { MINUTES_LIMITS as MINUTES } from "@/lib/follow-up/minutes/schema/text"
 import { NEIGHBOUR_LIMITS as NEIGHBOURS } from "@/lib/integration/neighbours/schema/inputs"
@@ -231,7 +233,12 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       rows: n`${MOST_TRIPS_AT_ONCE} trips of ${MOST_STOPS} stops`,
     },
     { input: "The roll of veterans", rows: n`${MOST_VETERANS} people, with those who have died or left` },
-    { input: "A follow-up ledger that is imported", rows: n`${MOST_IMPORTED_ITEMS} items` },
+    { input: "A follow-up ledger that is imported", rows: n`${LEDGER.most} items` },
+    {
+      input: "The columns that an import keeps with one record",
+      rows: n`${KEPT_LIMITS.columns} columns of ${KEPT_LIMITS.text} characters`,
+    },
+    { input: "The answers and mended cells of one import", rows: n`${MOST_ANSWERS}` },
     {
       input: "A follow-up item",
       rows: n`${ITEM_LIMITS.steps} steps, ${ITEM_LIMITS.helpers} helpers, ${ITEM_LIMITS.checkPoints} check points`,

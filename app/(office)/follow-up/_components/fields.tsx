@@ -10,6 +10,7 @@ import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
 import { type DueContext, readDue } from "@/lib/follow-up/follow-up/rules/deadline"
 import { ITEM_LIMITS } from "@/lib/follow-up/follow-up/schema/inputs"
+import { NO_DEADLINE } from "@/lib/follow-up/follow-up/schema/item"
 import { TASK_FILE_LIMITS } from "@/lib/session/tasks/schema/choices"
 
 type DueProps = { label: string; hint?: string; required?: boolean; context: DueContext }
@@ -25,7 +26,11 @@ export function DueField({ label, hint, required, context }: DueProps) {
       <TextField
         name="deadline"
         label={label}
-        hint={due ? t("form.readAs", { day: due }) : (hint ?? t("form.dueHint"))}
+        hint={
+          due
+            ? t("form.readAs", { day: due === NO_DEADLINE ? t("import.standing") : due })
+            : (hint ?? t("form.dueHint"))
+        }
         maxLength={60}
         required={required}
         autoComplete="off"

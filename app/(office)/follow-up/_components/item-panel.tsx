@@ -65,7 +65,12 @@ export function ItemPanel({ page, title }: { page: OfficeItemPage; title: string
           <ItemBadge line={whole} t={t} />{" "}
           {lamp ? <span className={LAMP_INK[lamp.colour]}>{lampText(lamp, t)}</span> : null}
         </p>
-        <FactList rows={factsOf(item, words)} />
+        <FactList
+          rows={[
+            ...factsOf(item, words),
+            ...item.keptColumns.map(({ heading, text }): [string, string] => [heading, text]),
+          ]}
+        />
       </div>
       <div className={PART}>
         <Timeline steps={steps} words={words} papers={PAPERS} more={belowStep} />

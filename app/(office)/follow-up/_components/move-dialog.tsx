@@ -11,6 +11,7 @@ import type { Candidate } from "@/lib/core/names/rules/candidates"
 import type { OwnDays } from "@/lib/core/office/schema"
 import { ITEM_LIMITS, type moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import type { Item, MoveKind } from "@/lib/follow-up/follow-up/schema/item"
+import { NO_DEADLINE } from "@/lib/follow-up/follow-up/schema/item"
 import type { Editing } from "@/lib/kernel/editing"
 import { moveItemAction } from "../actions"
 import { DueField, EvidenceFields, PersonOrName, UnitField } from "./fields"
@@ -84,7 +85,11 @@ function MoveFields({ kind, item, today, ownDays, units }: Props) {
         <DueField label={t("fields.lookAgainOn")} hint={t("form.lookAgainHint")} context={context} />
       ) : null}
       {kind === "reopen" ? (
-        <DueField label={t("fields.newDue")} hint={t("form.reopenHint", { day: item.due })} context={context} />
+        <DueField
+          label={t("fields.newDue")}
+          hint={t("form.reopenHint", { day: item.due === NO_DEADLINE ? t("standing") : item.due })}
+          context={context}
+        />
       ) : null}
     </>
   )

@@ -1,11 +1,9 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { LinkButton } from "@/components/ui/button"
-import { PageHead } from "@/components/ui/page-head"
+import { Importer } from "@/components/core/imports/importer"
 import { mayRunFollowUp } from "@/lib/follow-up/follow-up/policy"
-import { LEDGER_COLUMNS } from "@/lib/follow-up/follow-up/rules/import/fields"
 import { requireActor } from "@/lib/platform/auth"
-import { LedgerImport } from "./ledger-import"
+import { importItemsAction, previewItemsAction } from "../actions"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("followUp"))("import.title") }
@@ -14,15 +12,13 @@ export async function generateMetadata() {
 export default async function LedgerImportPage() {
   if (!mayRunFollowUp(await requireActor())) notFound()
   const t = await getTranslations("followUp")
-  const fields = LEDGER_COLUMNS.map((column) => ({
-    key: column.key,
-    required: "required" in column,
-    label: t(`fields.${column.key}`),
-  }))
   return (
-    <>
-      <PageHead title={t("import.title")} actions={<LinkButton href="/follow-up">{t("back")}</LinkButton>} />
-      <LedgerImport fields={fields} />
-    </>
+    <Importer
+      title={t("import.title")}
+      lead={t("import.lead")}
+      back={{ href: "/follow-up?view=open", label: t("import.toLedger") }}
+      preview={previewItemsAction}
+      confirm={importItemsAction}
+    />
   )
 }

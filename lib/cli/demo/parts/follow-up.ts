@@ -34,7 +34,7 @@ function ledgerFile(today: string) {
     ]
   })
   const text = ["督办事项,来源,承办单位,交办日期,首次期限,期限,办结日期,状态,办理情况", ...rows.map(String)].join("\n")
-  return { file: { name: "督办台账.csv", bytes: new TextEncoder().encode(text) }, choices: null }
+  return { file: { name: "督办台账.csv", bytes: new TextEncoder().encode(text) }, answers: {} }
 }
 
 /** `handed` and the first number of a step: working days from today. */

@@ -1,65 +1,71 @@
+import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
+import { UnitNames } from "@/lib/core/imports/rules/kinds/units"
+import type { Preview } from "@/lib/core/imports/schema/preview"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import type { UserActor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { ImportChoices, ImportPreview } from "@/lib/kernel/sheets/import"
-import { notesOfSheets } from "@/lib/kernel/sheets/import-sheets"
-import { textOf } from "@/lib/kernel/sheets/sheet"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { dayOf } from "@/lib/kernel/zoned"
-import { aside } from "@/lib/platform/aside"
 import { db, type Tx } from "@/lib/platform/db"
-import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { mayRunFollowUp } from "../policy"
-import { MOST_IMPORTED_ITEMS } from "../rules/import/fields"
-import { type LedgerPlan, planLedger, recordsOf, sheetsOfLedger } from "../rules/import/plan"
+import type { KnownItem } from "../rules/import/known"
+import { LEDGER } from "../rules/import/list"
+import { type LedgerWrites, planLedger } from "../rules/import/plan"
+import type { Row } from "../rules/import/row"
 import { unitNamesFor } from "./item-page"
-import { CAN_SUPERVISE, whoIs } from "./items"
+import { CAN_SUPERVISE, itemsWhere, whoIs } from "./items"
 
-export type LedgerFile = { file: SpreadsheetFile; choices: ImportChoices | null }
+/** So many items are read by one statement. */
+const AT_ONCE = 5000
 
-/** Compares a file with the ledger as stored in `tx`. Refusals: not_allowed, too_many_records, and those of the file. */
+/** The items that have the title of one of these rows. */
+async function knownItems(tx: Tx, rows: readonly Row[]): Promise<KnownItem[]> {
+  const titles = [...new Set(rows.flatMap(({ values }) => values.title?.replace(/\s/g, "") ?? []))]
+  const found = await tx.$queryRaw<{ id: string; isFiled: boolean; reports: string[] }[]>`
+    SELECT item.id, bool_and(step.imported) AS "isFiled", array_agg(step.text) AS reports
+    FROM "FollowUpItem" item JOIN "FollowUpStep" step ON step."itemId" = item.id
+    WHERE regexp_replace(item.title, '[[:space:]\u00a0\u3000]', '', 'g') = ANY(${titles}) GROUP BY item.id ORDER BY item.id`
+  const histories = new Map(found.map((history) => [history.id, history]))
+  const items: KnownItem[] = []
+  for (let from = 0; from < found.length; from += AT_ONCE)
+    for (const item of await itemsWhere(tx, { id: { in: found.slice(from, from + AT_ONCE).map(({ id }) => id) } }))
+      items.push({ isFiled: false, reports: [], ...histories.get(item.id), ...item })
+  return items
+}
+
+/** Compares a file with the ledger as stored in `tx`. Refusals: not_allowed, and as `planImport`. */
 export async function plannedLedger(
   tx: Tx,
   actor: UserActor,
-  { file, choices }: LedgerFile,
+  input: ImportInput,
   now: Date,
-): Promise<Outcome<LedgerPlan & Pick<ImportPreview, "sheets" | "notes">>> {
+): Promise<Outcome<Planned<LedgerWrites>>> {
   if (!mayRunFollowUp(actor)) return refuse({ code: "not_allowed" })
-  const read = await aside("readTables", file)
-  if (!read.ok) return read
-  const sheets = sheetsOfLedger(read.value, choices?.sheets ?? null)
-  const records = sheets.map((sheet) => recordsOf(read.value, sheet))
-  if (records.flat().length > MOST_IMPORTED_ITEMS)
-    return refuse({ code: "too_many_records", most: MOST_IMPORTED_ITEMS })
-  const names = records.flat().flatMap(({ cells }) => [textOf(cells.owner), textOf(cells.asker)])
   const { zone, ownDays } = await officeSettingsOf(tx)
-  const units = await tx.unit.findMany()
-  const nameOfUnit = new Map(units.map(({ id, name }) => [id, name]))
-  const items = await tx.followUpItem.findMany({ select: { title: true, unitId: true, handedOn: true, state: true } })
-  const accounts = await tx.user.findMany({ where: CAN_SUPERVISE })
-  const plan = planLedger(read.value, sheets, {
-    today: dayOf(now, zone),
-    ownDays,
-    importer: { id: actor.id, name: actor.name, personId: (await whoIs(tx, actor)).personId },
-    supervisors: accounts.map(({ id, displayName, personId }) => ({ id, name: displayName, personId })),
-    people: await personsNamed(tx, actor, [...new Set(names)]),
-    units: new Map([
-      ...(await unitsByOtherName(tx)),
-      ...[...nameOfUnit.values(), ...(await unitNamesFor(actor, tx))].map((name) => [name, name] as const),
-    ]),
-    items: items.map((item) => ({ ...item, unit: nameOfUnit.get(item.unitId) ?? "" })),
-  })
-  return accept({ ...plan, sheets, notes: notesOfSheets(read.value, sheets, (index) => records[index] ?? []) })
+  const names = [...(await tx.unit.findMany()).map(({ name }) => name), ...(await unitNamesFor(actor, tx))]
+  const units = new UnitNames(new Map([...(await unitsByOtherName(tx)), ...names.map((name) => [name, name] as const)]))
+  const context = { today: dayOf(now, zone), ownDays, units, when: whenReader() }
+  async function judge(rows: readonly Row[]): Promise<ReturnType<typeof planLedger>> {
+    const people = rows.flatMap(({ values }) => [values.owner ?? [], values.asker ?? []].flat())
+    const accounts = await tx.user.findMany({ where: CAN_SUPERVISE })
+    return planLedger(rows, {
+      ...context,
+      importer: { id: actor.id, name: actor.name, personId: (await whoIs(tx, actor)).personId },
+      supervisors: accounts.map(({ id, displayName, personId }) => ({ id, name: displayName, personId })),
+      people: await personsNamed(tx, actor, [...new Set(people)]),
+      items: await knownItems(tx, rows),
+    })
+  }
+  return planImport(tx, { list: LEDGER, context, judge }, input)
 }
 
 /** What importing a file would do. Refuses as `plannedLedger`. */
-export async function previewLedger(actor: UserActor, input: LedgerFile, now: Date): Promise<Outcome<ImportPreview>> {
+export async function previewLedger(actor: UserActor, input: ImportInput, now: Date): Promise<Outcome<Preview>> {
   const planned = await plannedLedger(db(), actor, input, now)
-  if (!planned.ok) return planned
-  const { items: _, ...preview } = planned.value
-  return accept(preview)
+  return planned.ok ? accept(planned.value.preview) : planned
 }
 
 /** previewLedger for the way to the browser. */

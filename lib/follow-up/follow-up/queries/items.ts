@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -49,6 +50,7 @@ function itemOf(row: Prisma.FollowUpItemGetPayload<{ include: typeof ITEM }>): I
   return {
     ...item,
     ...choices.parse(item),
+    keptColumns: keptColumns.parse(item.keptColumns),
     asker: row.asker?.name ?? askerName,
     unit: row.unit.name,
     owner: row.owner?.name ?? row.ownerName,

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -67,6 +68,7 @@ export async function ledgerOn(tx: Tx, { day: asked, scope = "year", where = {} 
     return {
       ...row,
       ...standing,
+      keptColumns: keptColumns.parse(row.keptColumns),
       sourceKind: sourceKind.parse(row.sourceKind),
       asker: names.get(row.askerId) ?? row.askerName,
       supervisor: names.get(row.supervisorId) ?? "",

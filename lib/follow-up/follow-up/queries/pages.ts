@@ -1,4 +1,5 @@
 import { pageOf } from "@/lib/core/directory/rules/paging"
+import { idsKeeping } from "@/lib/core/imports/queries/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
@@ -52,7 +53,7 @@ export type MonthClosed = Readonly<Record<Ending | "withdrawn", number>> & { rea
 const closedSince = (day: string): Promise<MonthClosed[]> => db().$queryRaw`
   SELECT left("endedOn", 7) AS month, count(*) FILTER (WHERE ending = 'onTime')::int AS "onTime",
     count(*) FILTER (WHERE ending = 'extended')::int AS extended, count(*) FILTER (WHERE ending = 'late')::int AS late,
-    count(*) FILTER (WHERE ending IS NULL)::int AS withdrawn
+    count(*) FILTER (WHERE state = 'withdrawn')::int AS withdrawn
   FROM "FollowUpItem" WHERE "endedOn" >= ${day} GROUP BY 1`
 
 /** The ledger as it stands. It reads the open items and counts the year's, so it does not slow down with the years. */
@@ -94,7 +95,9 @@ export async function ledgerPage(actor: Actor, { view, order, q, page }: LedgerV
     ),
   }
   if (view === "ended" || q !== "") {
-    const where = q === "" ? { endedOn: { not: null } } : { OR: [namedBy(q), { AND: q.split(/\s+/).map(namedBy) }] }
+    const inKept = { id: { in: q === "" ? [] : await idsKeeping(db(), "FollowUpItem", q) } }
+    const where =
+      q === "" ? { endedOn: { not: null } } : { OR: [namedBy(q), { AND: q.split(/\s+/).map(namedBy) }, inKept] }
     const { skip, take, ...paging } = pageOf(await db().followUpItem.count({ where }), page)
     const first = {
       due: [],

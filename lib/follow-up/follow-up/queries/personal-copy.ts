@@ -1,16 +1,18 @@
 import type { CopyLine, PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 
 const item = { select: { title: true } }
 
 export const personalCopy: PersonalCopy = {
-  async FollowUpItem({ personId, locale }) {
+  async FollowUpItem({ personId, locale, joined }) {
     const t = wordsFor(locale, "followUp")
     const items = await db().followUpItem.findMany({ where: { OR: [{ ownerId: personId }, { askerId: personId }] } })
-    return items.map(
-      ({ title, ownerId }): CopyLine => [t("word"), title, t(ownerId === personId ? "fields.owner" : "fields.asker")],
-    )
+    return items.map((row): CopyLine => {
+      const kept = keptColumns.parse(row.keptColumns).map(({ heading, text }) => `${heading} ${text}`)
+      return [t("word"), row.title, row.ownerId === personId ? joined(t("fields.owner"), ...kept) : t("fields.asker")]
+    })
   },
 
   async FollowUpHelper({ personId, locale }) {

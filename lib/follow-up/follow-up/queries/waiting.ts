@@ -7,7 +7,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { mayReadFollowUp, mayRunFollowUp } from "../policy"
 import { isDueToLookAgain, type Line, linesOf } from "../rules/figures"
 import { lampText } from "../rules/words"
-import { itemPath } from "../schema/item"
+import { itemPath, NO_DEADLINE } from "../schema/item"
 import { itemsOfTheGone } from "./gone"
 import { CAN_SUPERVISE, itemsWhere } from "./items"
 import { currentOn } from "./pages"
@@ -51,7 +51,8 @@ export const waiting: Waiting = async ({ actor, now, zone, locale, personId }) =
   return [...groupedBy(lines, waitOf)].flatMap(([wait, some]): WaitingItem[] => {
     if (wait === null) return []
     const common = { code: `follow_up_${wait}`, kind: t("word"), button: t("open"), marks: "followUpLedger" }
-    const dueOf = (line: Line) => instantOf(wait === "work" ? line.due : today, "23:59", zone)
+    const dueOf = (line: Line) =>
+      instantOf(wait === "work" && line.due !== NO_DEADLINE ? line.due : today, "23:59", zone)
     const named = some.map((line) => ({
       ...common,
       id: line.id,

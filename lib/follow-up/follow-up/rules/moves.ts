@@ -8,6 +8,7 @@ import {
   type ItemState,
   MOVE_KINDS,
   type MoveKind,
+  NO_DEADLINE,
   type Party,
   STILL_OPEN,
   type Who,
@@ -87,6 +88,8 @@ export const isMadeElsewhere = (item: Pick<Item, "answerPath">, kind: MoveKind):
 /** What holds for every step, whoever enters it and from wherever. */
 export function checkMove(who: Who, item: WholeItem, kind: MoveKind): Outcome<null> {
   if (!STATES[kind].includes(item.state)) return refuse({ code: "item_moved_on", state: item.state })
+  if ((kind === "extend" || kind === "askExtension") && item.due === NO_DEADLINE)
+    return refuse({ code: "item_standing" })
   if (kind === "declineExtension" && item.askedDue === null) return refuse({ code: "item_no_request" })
   if (kind === "close" && who.userId !== item.supervisorId)
     return refuse({ code: "item_supervisor_closes", name: item.supervisor })

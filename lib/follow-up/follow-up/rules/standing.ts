@@ -1,9 +1,9 @@
 import { daysBetween } from "@/lib/kernel/when/days"
-import type { Ending, Standing, Step } from "../schema/item"
+import { type Ending, NO_DEADLINE, type Standing, type Step } from "../schema/item"
 
-/** An item is on time only by its first date. */
-const endingOf = ({ firstDue, due }: Standing, doneOn: string): Ending =>
-  doneOn <= firstDue ? "onTime" : doneOn <= due ? "extended" : "late"
+/** An item is on time only by its first date. A standing item is neither on time nor late. */
+const endingOf = ({ firstDue, due }: Standing, doneOn: string): Ending | null =>
+  firstDue === NO_DEADLINE ? null : doneOn <= firstDue ? "onTime" : doneOn <= due ? "extended" : "late"
 
 const ownerOf = ({ ownerId, ownerName }: Step) => ({ ownerId, ownerName })
 const NOT_DONE = { doneOn: null, endedOn: null, lookAgainOn: null, ending: null } as const

@@ -2,15 +2,19 @@ import type { Say } from "next-intl"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { shortDay } from "@/lib/kernel/zoned"
-import type { Item, ShownStep } from "../schema/item"
+import { type Item, NO_DEADLINE, type ShownStep } from "../schema/item"
 import type { Line } from "./figures"
 import type { Lamp } from "./lamp"
 
 /** `today`: days of its year are written without the year. */
 export type Wording = { readonly t: Say<"followUp">; readonly locale: Locale; readonly today: string }
 
-export const dayText = (day: string, { locale, today }: Wording): string =>
-  day.slice(0, 4) === today.slice(0, 4) ? shortDay(new Date(day), "UTC", locale) : day
+export const dayText = (day: string, { t, locale, today }: Wording): string =>
+  day === NO_DEADLINE
+    ? t("standing")
+    : day.slice(0, 4) === today.slice(0, 4)
+      ? shortDay(new Date(day), "UTC", locale)
+      : day
 
 export const monthText = (month: string, locale: Locale, year?: "numeric"): string =>
   new Intl.DateTimeFormat(locale, { year, month: "short", timeZone: "UTC" }).format(new Date(`${month}-01`))

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { calendarDay } from "@/lib/core/events/schema"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { dayPeriod } from "@/lib/core/office/schema/period"
 import type { Actor } from "@/lib/kernel/actor"
 
@@ -51,6 +52,9 @@ export type StepKind = (typeof STEP_KINDS)[number]
 export const ENDINGS = ["onTime", "extended", "late"] as const
 export type Ending = (typeof ENDINGS)[number]
 export const RETURNS = ["sendBack", "reopen"] as const
+
+/** The deadline of a standing item (长期坚持). It is never late, and no rate counts it. */
+export const NO_DEADLINE = "9999-12-31"
 
 /** A deadline that is counted, and so moves with the holidays. */
 export const counting = z.object({ from: calendarDay, period: dayPeriod })
@@ -129,6 +133,7 @@ export type Item = Standing & {
   readonly handedOn: string
   readonly helpers: readonly Helper[]
   readonly checkPoints: readonly CheckPoint[]
+  readonly keptColumns: KeptColumns
   readonly revision: number
 }
 

@@ -40,7 +40,7 @@ async function correctDates(
     await tx.followUpStep.update({ where: { id: opened.id }, data: { day: handedOn, knownOn } })
     await tx.followUpItem.update({ where: { id: item.id }, data: { handedOn, knownOn } })
   }
-  const read = readDue(written ?? item.due, { saidOn: handedOn, ownDays })
+  const read = readDue(written ?? item.due, { saidOn: handedOn, ownDays, mayStand: true })
   if (!read.ok) return read
   const { due } = read.value
   if (due < handedOn) return refuse({ code: "item_due_early", input: "deadline", day: handedOn })

@@ -1,16 +1,18 @@
-import { writeAudit } from "@/lib/core/audit/store"
+import type { Counts } from "@/lib/core/imports/schema/preview"
+import { type ConfirmInput, confirmImport } from "@/lib/core/imports/store/confirm"
 import { inParts } from "@/lib/core/people/store/in-parts"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import type { Outcome } from "@/lib/kernel/outcome"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
-import { type LedgerFile, plannedLedger } from "../queries/import"
+import { plannedLedger } from "../queries/import"
+import type { ItemUpdate } from "../rules/import/known"
 import type { PlannedItem } from "../rules/import/plan"
 import { itemStateOf } from "../rules/standing"
 import type { Step, StepKind } from "../schema/item"
-import { type Books, inLedger, latest, openBooks } from "./books"
+import { appendStep, type Books, inLedger, latest, openBooks } from "./books"
 import { unitNamed } from "./parts"
 
 type NewStep = Step & Prisma.FollowUpStepCreateManyInput
@@ -32,11 +34,10 @@ function stepsOf({ now, today, openFrom }: Books, itemId: string, unitId: string
       ...more,
     })
   }
-  const remarks = [row.keptSupervisor && t("import.supervisor", { name: row.keptSupervisor }), texts.remark]
   add("open", handedOn, {
     due: row.firstDue,
     counting: row.counting ?? undefined,
-    text: remarks.filter(Boolean).join("\n"),
+    text: row.keptSupervisor && t("import.supervisor", { name: row.keptSupervisor }),
   })
   if (state !== "assigned") add("accept", handedOn)
   if (row.due !== row.firstDue)
@@ -77,8 +78,9 @@ async function writeImported(books: Books, planned: readonly PlannedItem[]): Pro
       ...itemStateOf(steps),
       ...(kept[at] ?? take(year, (highest.get(year) ?? 0) + 1)),
       id,
-      ledgerNumber: kept[at] ? "" : texts.number,
-      title: texts.title,
+      ledgerNumber: texts.ledgerNumber || (kept[at] ? "" : texts.number),
+      title: row.title,
+      keptColumns: row.keptColumns,
       demand: texts.demand,
       sourceKind: row.sourceKind,
       sourceText: texts.source || (row.sourceKind === "other" ? texts.kind : ""),
@@ -98,21 +100,34 @@ async function writeImported(books: Books, planned: readonly PlannedItem[]): Pro
   for (const data of inParts(written.flatMap(({ helpers }) => helpers))) await tx.followUpHelper.createMany({ data })
 }
 
-export type LedgerImported = Readonly<Record<"created" | "unchanged" | "errors", number>>
+/** Adds to an item what a newer file says of it. Nobody is told of it. */
+async function writeUpdate(books: Books, { id, news, ...details }: ItemUpdate): Promise<void> {
+  const { tx, today, now } = books
+  const item = await tx.followUpItem.update({
+    where: { id },
+    data: { ...details, changedAt: now, revision: { increment: 1 } },
+  })
+  if (!news) return
+  const by = { ...books, party: { kind: "system", name: wordsFor(DEFAULT_LOCALE, "followUp")("import.by") } } as const
+  const { unitId, ownerId, ownerName } = item
+  const add = (kind: StepKind, day: string, more: Partial<NewStep> = {}): Promise<string> =>
+    appendStep(by, { itemId: id, unitId, ownerId, ownerName, kind, day, announced: true, imported: true, ...more })
+  const { state, doneOn, endedOn, progress: text } = news
+  if (doneOn && item.state !== "done") await add("done", doneOn, { text })
+  else if (text !== "" && item.state !== "done") await add("progress", today, { text })
+  if (endedOn && state === "closed")
+    await add("close", latest(endedOn, item.doneOn ?? ""), { byUserId: item.supervisorId })
+  if (endedOn && state === "withdrawn") await add("withdraw", endedOn)
+}
 
-/** Imports what the preview showed. Refusals: as `plannedLedger`, import_changed_meanwhile, nothing_to_import. */
-export const importLedger = (actor: UserActor, input: LedgerFile & { digest: string }, now: Date) =>
-  inLedger<Outcome<LedgerImported>>(actor, async (tx) => {
+/** Imports what the preview showed. Refuses as `plannedLedger` and `confirmImport`. */
+export const importLedger = (actor: UserActor, input: ConfirmInput, now: Date): Promise<Outcome<Counts>> =>
+  inLedger(actor, async (tx) => {
     const books = await openBooks(tx, actor, now)
     const planned = await plannedLedger(tx, actor, input, now)
     if (!planned.ok) return planned
-    const { rows, items, digest } = planned.value
-    if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
-    if (items.length === 0) return refuse({ code: "nothing_to_import" })
-    await writeImported(books, items)
-    const count = (status: string): number => rows.filter((row) => row.status === status).length
-    const done = { created: items.length, unchanged: count("unchanged"), errors: count("error") }
-    const subject = { kind: "file", id: digest, title: input.file.name }
-    await writeAudit(tx, actor, { action: "follow_up.import", subject, after: done })
-    return accept(done)
+    return confirmImport(tx, actor, planned.value, input, async ({ items, updates }) => {
+      await writeImported(books, items)
+      for (const update of updates) await writeUpdate(books, update)
+    })
   })

@@ -25,7 +25,7 @@ export async function openItemIn(tx: Tx, actor: Actor, draft: ItemDraft, now: Da
   if (handedOn > books.today) return refuse({ code: "item_day_ahead", input: "handedOn" })
   const responsible = await responsibleOf(books, read.value)
   if (!responsible.ok) return responsible
-  const counted = readDue(deadline, { saidOn: handedOn, ownDays: books.ownDays })
+  const counted = readDue(deadline, { saidOn: handedOn, ownDays: books.ownDays, mayStand: true })
   if (!counted.ok) return counted
   const { due, counting } = counted.value
   if (due < handedOn) return refuse({ code: "item_due_early", input: "deadline", day: handedOn })

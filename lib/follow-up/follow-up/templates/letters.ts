@@ -6,6 +6,7 @@ import { byUrgency, closedOf, figuresOf, judgedOf, type Ledger, percentText, rat
 import type { Lamp } from "../rules/lamp"
 import { dayText, firstDueText, lampText, numberText, sourceText, type Wording } from "../rules/words"
 import type { Item, ShownStep } from "../schema/item"
+import { NO_DEADLINE } from "../schema/item"
 import type { Circular } from "../schema/views"
 import { unitsTable } from "./lists"
 
@@ -56,9 +57,11 @@ export function noticeLetter(item: Item, issuer: string, words: Wording): Letter
     helpers.length > 0 && t("paper.helpers", { names: listed(helpers, locale) }),
   ]
   const dates = [
-    item.firstDue === item.due
-      ? t("paper.due", { day: fullDate(item.due) })
-      : t("paper.dueMoved", { day: fullDate(item.due), first: fullDate(item.firstDue) }),
+    item.due === NO_DEADLINE
+      ? t("paper.standing")
+      : item.firstDue === item.due
+        ? t("paper.due", { day: fullDate(item.due) })
+        : t("paper.dueMoved", { day: fullDate(item.due), first: fullDate(item.firstDue) }),
     ...item.checkPoints.map(({ day, text }) =>
       t("paper.checkPoint", { day: fullDate(day), text: text || t("paper.progress") }),
     ),
@@ -96,7 +99,7 @@ export function slipLetter(item: Item, { step, count, lamp }: Slip, issuer: stri
       title: titleWithin(item),
       number,
       handedOn: fullDate(item.handedOn),
-      due: fullDate(item.due),
+      due: item.due === NO_DEADLINE ? t("standing") : fullDate(item.due),
     }) +
       (lamp
         ? t("paper.slipLamp", { day: fullDate(step.day), why: lampText(lamp, t), colour: t(`colours.${lamp.colour}`) })
@@ -153,7 +156,7 @@ export function circularBody(circular: Circular, ledger: Ledger, words: Wording)
       title: titleWithin(line),
       number: numberText(line, t),
       unit: line.unit,
-      day: paperDay(line.due, words),
+      day: line.due === NO_DEADLINE ? t("standing") : paperDay(line.due, words),
       why: line.lamp ? lampText(line.lamp, t) : "",
     }),
   )

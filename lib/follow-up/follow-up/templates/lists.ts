@@ -1,3 +1,4 @@
+import { keptForExport } from "@/lib/core/imports/rules/kept"
 import { listed } from "@/lib/kernel/listed"
 import type { ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import {
@@ -11,6 +12,7 @@ import {
   rateText,
 } from "../rules/figures"
 import { dayText, firstDueText, lampText, numberText, sourceText, stateText, type Wording } from "../rules/words"
+import { NO_DEADLINE } from "../schema/item"
 
 type Reports = ReadonlyMap<string, { readonly day: string; readonly text: string }>
 
@@ -85,6 +87,7 @@ function linesTable(title: string, some: readonly Line[], reports: Reports, word
 
 /** One fact in each column, under the headings that the import reads. */
 function linesSheet(some: readonly Line[], reports: Reports, { t, locale }: Wording): ReportTable {
+  const written = (due: string): string => (due === NO_DEADLINE ? t("standing") : due)
   const columns: readonly (readonly [header: string, width: number, cell: (line: Line) => string | number])[] = [
     [t("fields.number"), 18, (line) => numberText(line, t)],
     [t("fields.title"), 36, ({ title }) => title],
@@ -105,8 +108,8 @@ function linesSheet(some: readonly Line[], reports: Reports, { t, locale }: Word
         ),
     ],
     [t("fields.handedOn"), 12, ({ handedOn }) => handedOn],
-    [t("fields.firstDue"), 12, ({ firstDue }) => firstDue],
-    [t("fields.due"), 12, ({ due }) => due],
+    [t("fields.firstDue"), 12, ({ firstDue }) => written(firstDue)],
+    [t("fields.due"), 12, ({ due }) => written(due)],
     [t("fields.extensions"), 8, ({ extensions }) => extensions],
     [t("fields.state"), 10, ({ state }) => t(`states.${state}`)],
     [t("fields.lamp"), 24, ({ lamp }) => (lamp ? `${t(`colours.${lamp.colour}`)} ${lampText(lamp, t)}` : "")],
@@ -114,6 +117,7 @@ function linesSheet(some: readonly Line[], reports: Reports, { t, locale }: Word
     [t("fields.doneOn"), 12, ({ doneOn }) => doneOn ?? ""],
     [t("fields.endedOn"), 12, ({ endedOn }) => endedOn ?? ""],
     [t("fields.ledgerNumber"), 12, ({ ledgerNumber }) => ledgerNumber],
+    ...keptForExport(some).map(({ header, cell }) => [header, 16, cell] as const),
   ]
   return {
     kind: "table",

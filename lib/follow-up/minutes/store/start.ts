@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import type { Item } from "@/lib/follow-up/follow-up/schema/item"
+import { NO_DEADLINE } from "@/lib/follow-up/follow-up/schema/item"
 import { type Actor, actorId } from "@/lib/kernel/actor"
 import { phrases } from "@/lib/kernel/listed"
 import { accept, refuse } from "@/lib/kernel/outcome"
@@ -32,7 +33,10 @@ async function usualHead(tx: Tx, eventId: string) {
 
 function carriedOver({ title, unit, owner, due, state }: Item, at: number): Block {
   const standing = state === "done" ? "已报办结，待销号" : "尚在办理"
-  const who = phrases([`由${unit}${owner}负责`, `时限为${writtenDay(due)}`, standing], "zh-CN")
+  const who = phrases(
+    [`由${unit}${owner}负责`, due === NO_DEADLINE ? "须长期坚持" : `时限为${writtenDay(due)}`, standing],
+    "zh-CN",
+  )
   return { id: `open-${at}`, kind: "text", text: `“${title.replace(/。$/, "")}”${who}。` }
 }
 

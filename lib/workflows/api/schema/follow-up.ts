@@ -26,7 +26,7 @@ export const itemRow = z.object({
   owner: z.string(),
   handedOn: isoDate,
   firstDue: isoDate,
-  due: isoDate,
+  due: isoDate.describe("9999-12-31 for a standing item, which has no deadline."),
   doneOn: isoDate.nullable(),
   endedOn: isoDate.nullable(),
   steps: z.array(
@@ -47,7 +47,9 @@ export const itemFilter = z.object({ state: z.enum(ITEM_STATES).optional(), unit
 
 export const supervisorList = z.object({ data: z.array(z.object({ id: z.string(), name: z.string() })) })
 
-const due = text(60).min(1).describe("A day such as 2027-03-05, or a period such as 15个工作日.")
+const due = text(60)
+  .min(1)
+  .describe("A day such as 2027-03-05, a period such as 15个工作日, or 长期 for a standing item.")
 const responsible = {
   unit: text(ITEM_LIMITS.name).optional().describe("The name of the responsible unit. Without it, that of the owner."),
   ownerId: idInput.optional().describe("The responsible person."),

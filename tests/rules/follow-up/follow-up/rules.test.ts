@@ -2,12 +2,10 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
 import { readDue } from "@/lib/follow-up/follow-up/rules/deadline"
-import { readLedgerRow } from "@/lib/follow-up/follow-up/rules/import/row"
 import { type LampFacts, lampOf } from "@/lib/follow-up/follow-up/rules/lamp"
 import { recounted } from "@/lib/follow-up/follow-up/rules/recount"
 import { daysLate, itemStateOf } from "@/lib/follow-up/follow-up/rules/standing"
 import type { Step, StepKind } from "@/lib/follow-up/follow-up/schema/item"
-import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { dayAfter } from "@/lib/kernel/when/days"
 
 /** A Monday. */
@@ -107,37 +105,4 @@ test("another calendar moves a counted deadline later, never earlier", () => {
     { seed: 32, endOnFailure: true },
   )
   expect(moved).toBeGreaterThan(5)
-})
-
-test.each<[Record<string, string | number>, object | string]>([
-  [{ due: "2025.3.20" }, { due: "2025-03-20", state: "accepted" }],
-  [{ due: "２０２５年３月２０日" }, { due: "2025-03-20" }],
-  [{ due: 45736 }, { due: "2025-03-20" }],
-  [
-    { handedOn: "3月3日", due: "3月20日前" },
-    { handedOn: START, due: "2025-03-20" },
-  ],
-  [{ due: "15个工作日" }, { due: "2025-03-24" }],
-  [{ unit: "牵头：县水利局\n配合：县财政局、县审计局" }, { units: ["县水利局", "县财政局", "县审计局"] }],
-  [{ helpers: "无" }, { units: ["县水利局"] }],
-  [
-    { state: "已完成", doneOn: "2025/3/18" },
-    { state: "closed", doneOn: "2025-03-18" },
-  ],
-  [{ state: "未完成" }, { state: "accepted", doneOn: null }],
-  [{ source: "县长批示" }, { sourceKind: "instruction" }],
-  [{ due: "长期坚持" }, "ledger_day_unread"],
-  [{ due: "" }, "ledger_cell_needed"],
-  [{ state: "甲" }, "ledger_state_unread"],
-  [{ due: "2025-03-01" }, "ledger_days_disordered"],
-  [{ doneOn: "2025-05-01" }, "ledger_day_ahead"],
-  [{ title: "长".repeat(201) }, "ledger_text_long"],
-])("a ledger's row with %j", (cells, expected) => {
-  const usual = { title: "修渠", unit: "县水利局", handedOn: START, due: "2025-03-21" }
-  const { row, problems } = readLedgerRow(
-    { ...usual, ...cells },
-    { today: "2025-04-01", ownDays: {}, when: whenReader() },
-  )
-  if (typeof expected === "string") expect([row, problems.map(({ code }) => code)]).toEqual([null, [expected]])
-  else expect(row).toMatchObject(expected)
 })

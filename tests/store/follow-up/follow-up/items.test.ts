@@ -172,9 +172,9 @@ test("a ledger is imported once, its export reads back, and a merged unit keeps 
 1,清淤,水务局,县财政局,2025.6.3,6月20日,已完成,2025.6.18
 2,排涝,同上,,2025.6.3,1个月,正在招标，预计下月开工,
 3,绿化,县林业局,,2025.6.3,长期坚持,,`
-  const input = { file: { name: "台账.csv", bytes: new TextEncoder().encode(text) }, choices: null }
-  const { digest, rows } = accepted(await previewLedger(supervisor, input, now))
-  expect(rows.map(({ status }) => status)).toEqual(["create", "create", "error"])
+  const input = { file: { name: "台账.csv", bytes: new TextEncoder().encode(text) }, answers: {} }
+  const { digest, counts } = accepted(await previewLedger(supervisor, input, now))
+  expect(counts).toMatchObject({ create: 3, error: 0 })
   accepted(await importLedger(supervisor, { ...input, digest }, now))
   expect(await db().followUpItem.findFirst({ where: { title: "清淤" } })).toMatchObject({
     ending: "onTime",
@@ -183,9 +183,9 @@ test("a ledger is imported once, its export reads back, and a merged unit keeps 
   const list = { paper: "ledger", day: "", scope: "year", leader: "", format: "xlsx" } as const
   const { bytes } = accepted(await printFollowUpList(supervisor, list, { now: on("2031-05-01"), locale: "zh-CN" }))
   const back = accepted(
-    await previewLedger(supervisor, { file: { name: "台账.xlsx", bytes }, choices: null }, on("2031-05-01")),
+    await previewLedger(supervisor, { file: { name: "台账.xlsx", bytes }, answers: {} }, on("2031-05-01")),
   )
-  expect(new Set(back.rows.map(({ status }) => status))).toEqual(new Set(["unchanged"]))
+  expect(new Set(back.tables.flatMap(({ rows }) => rows).map(({ status }) => status))).toEqual(new Set(["unchanged"]))
 
   expect(codeOf(await deleteUnit(administrator, { name: "水务局" }))).toBe("unit_in_use")
   accepted(await mergeUnits(administrator, { gone: "水务局", kept: "县交通局" }, now))

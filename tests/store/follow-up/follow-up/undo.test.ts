@@ -58,7 +58,7 @@ test("each change of the ledger is one step that goes back and forth, with its f
       name: "台账.csv",
       bytes: Buffer.from("督办事项,承办单位,交办日期,办理期限\n修桥,县交通局,2025-03-03,2025-04-30"),
     }
-    const input = { file, choices: null, supervisorId: supervisor.id }
+    const input = { file, answers: {}, supervisorId: supervisor.id }
     const { digest } = accepted(await previewLedger(supervisor, input, on("03-06")))
     return importLedger(supervisor, { ...input, digest }, on("03-06"))
   }

@@ -1,0 +1,156 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import { type FormEvent, type ReactNode, useId, useState } from "react"
+import { Button } from "@/components/ui/button"
+import { classNames } from "@/components/ui/class-names"
+import { inputClass } from "@/components/ui/field"
+import { Panel } from "@/components/ui/panel"
+import { type Preview, type Question, TYPED } from "@/lib/core/imports/schema/preview"
+import { listed } from "@/lib/kernel/listed"
+import { messageOfData, plainValues } from "@/lib/kernel/sentence"
+import type { Answering } from "./use-importer"
+import { type ImporterWords, useImporterWords } from "./use-words"
+
+const LINE = "flex flex-wrap items-center gap-x-3 gap-y-2 border-line-2 border-b px-4 py-2.5 last:border-b-0"
+const MARK = "inline-flex h-6 w-6 shrink-0 items-center justify-center rounded-full text-[13px]"
+
+/** The questions that the user answers in this preview, in the order of their numbers. */
+export const askedOf = ({ questions }: Pick<Preview, "questions">): Question[] =>
+  questions.filter(({ by }) => by === null || by === "user")
+
+type Props = { question: Question; words: ImporterWords; answering: Answering }
+
+function Options({
+  question,
+  words,
+  answering: { answer, busy },
+  labelledBy,
+}: Props & { labelledBy: string }): ReactNode {
+  const t = useTranslations("importer")
+  const typed = question.answer?.startsWith(TYPED) ? question.answer.slice(TYPED.length) : ""
+  const send = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    answer(question.key, TYPED + String(new FormData(event.currentTarget).get("typed")).trim())
+  }
+  return (
+    <fieldset aria-labelledby={labelledBy} className="m-0 flex min-w-0 flex-wrap gap-2 border-0 p-0">
+      {question.options.map(({ id, label }) => (
+        <Button
+          key={id}
+          size="sm"
+          disabled={busy}
+          aria-pressed={id === question.answer}
+          className={id === question.answer ? "!border-ink !bg-ink !text-white" : undefined}
+          onClick={() => answer(question.key, id)}
+        >
+          {words.shown(label)}
+        </Button>
+      ))}
+      {question.typed ? (
+        <form className="flex gap-2" onSubmit={send}>
+          <input
+            name="typed"
+            aria-label={t("forAll")}
+            placeholder={t("forAll")}
+            defaultValue={typed}
+            required
+            maxLength={100}
+            className={`${inputClass} !w-44`}
+          />
+          <Button size="sm" type="submit" disabled={busy}>
+            {t("take")}
+          </Button>
+        </form>
+      ) : null}
+    </fieldset>
+  )
+}
+
+function Asked({ number, ...props }: Props & { number: number }): ReactNode {
+  const { question, words } = props
+  const t = useTranslations("importer")
+  const locale = useLocale()
+  const id = useId()
+  const { rows, count, examples } = question
+  const detail = [
+    words.question(question, "detail"),
+    rows.length > 0 && t("inRows", { rows: listed(rows, locale), count, more: String(count > rows.length) }),
+    examples.length > 0 && t("examples", { examples: listed(examples, locale) }),
+  ]
+  return (
+    <li className={LINE}>
+      <span className={classNames(MARK, "text-white", question.answer === null ? "bg-amber" : "bg-ink-2")}>
+        {number}
+      </span>
+      <div className="min-w-0 flex-1 basis-60">
+        <p id={id} className="m-0 break-words font-semibold">
+          {words.question(question, "title")}
+        </p>
+        <p className="m-0 break-words text-[14px] text-ink-2">{detail.filter(Boolean).join(" ")}</p>
+      </div>
+      <Options {...props} labelledBy={id} />
+    </li>
+  )
+}
+
+/** What was assumed, or taken from an earlier import. */
+function Stated(props: Props): ReactNode {
+  const { question, words } = props
+  const t = useTranslations("importer")
+  const id = useId()
+  const [isOpen, open] = useState(false)
+  return (
+    <li className={LINE}>
+      <span aria-hidden="true" className={classNames(MARK, "text-ink-2")}>
+        i
+      </span>
+      <p id={id} className="m-0 min-w-0 flex-1 basis-60 break-words text-[14px] text-ink-2">
+        {question.by === "memory"
+          ? t("asBefore", { question: words.question(question, "title"), answer: words.answer(question) })
+          : words.question(question, "assumed")}
+      </p>
+      {isOpen ? <Options {...props} labelledBy={id} /> : null}
+      <Button tone="quiet" size="sm" aria-describedby={id} aria-expanded={isOpen} onClick={() => open(!isOpen)}>
+        {t("change")}
+      </Button>
+    </li>
+  )
+}
+
+/** All that the file leaves open: first what has to be answered, then what was assumed, then what is to be known. */
+export function Questions({ preview, answering }: { preview: Preview; answering: Answering }): ReactNode {
+  const t = useTranslations("importer")
+  const notes = useTranslations("import.notes")
+  const locale = useLocale()
+  const words = useImporterWords(preview.words)
+  const asked = askedOf(preview)
+  if (preview.questions.length + preview.notes.length === 0) return null
+  return (
+    <Panel
+      title={t(asked.length > 0 ? "questions" : "assumptions")}
+      aside={asked.length > 0 ? t("questionsLead") : null}
+    >
+      <ul className="m-0 list-none p-0">
+        {asked.map((question, at) => (
+          <Asked key={question.key} number={at + 1} {...{ question, words, answering }} />
+        ))}
+        {preview.questions
+          .filter((question) => !asked.includes(question))
+          .map((question) => (
+            <Stated key={question.key} {...{ question, words, answering }} />
+          ))}
+        {preview.notes.map(({ code, data = {} }) => (
+          <li key={`${code} ${JSON.stringify(data)}`} className={LINE}>
+            <span aria-hidden="true" className={classNames(MARK, "text-ink-2")}>
+              i
+            </span>
+            <span className="min-w-0 flex-1 break-words text-[14px] text-ink-2">
+              {messageOfData(notes, code, plainValues(data, locale))}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  )
+}

@@ -1,0 +1,87 @@
+"use client"
+
+import { useRouter } from "next/navigation"
+import { useState } from "react"
+import { useAction } from "@/components/ui/use-action"
+import type { Answers, Counts, Preview } from "@/lib/core/imports/schema/preview"
+import { decodeOutcome, type Encoded } from "@/lib/kernel/encoded"
+import type { Outcome, Refusal } from "@/lib/kernel/outcome"
+
+type Sent = { file: File; answers: Answers }
+
+export type ImportActions = {
+  preview: (input: Sent) => Promise<Outcome<Encoded<Preview>>>
+  confirm: (input: Sent & { digest: string }) => Promise<Outcome<Counts>>
+}
+
+/** An answer of null takes the one with that key away. */
+export type Answering = {
+  answers: Answers
+  busy: boolean
+  answer: (key: string, value: string | null) => void
+  answerAll: (answers: Answers) => void
+}
+
+export type ImportRun = Answering & {
+  file: File | null
+  preview: Preview | null
+  done: Counts | null
+  isWriting: boolean
+  refusal: Refusal | null
+  take: (file: File | null) => void
+  readAgain: () => void
+  confirm: () => void
+}
+
+/** An import from choosing the file to the result. The server keeps nothing meanwhile, so each answer sends the file again. */
+export function useImporter(actions: ImportActions): ImportRun {
+  const router = useRouter()
+  const [file, setFile] = useState<File | null>(null)
+  const [read, setRead] = useState<{ answers: Answers; preview: Preview } | null>(null)
+  const [done, setDone] = useState<Counts | null>(null)
+  const reading = useAction(
+    async (sent: Sent) => {
+      const outcome = decodeOutcome(await actions.preview(sent))
+      if (outcome.ok) setRead({ answers: sent.answers, preview: outcome.value })
+      return outcome
+    },
+    { quiet: true, previews: true },
+  )
+  const writing = useAction((input: Sent & { digest: string }) => actions.confirm(input), {
+    quiet: true,
+    onDone(counts) {
+      setDone(counts)
+      router.refresh()
+    },
+  })
+  const answers = read?.answers ?? {}
+  const busy = reading.busy || writing.busy
+  const send = (next: Answers): void => {
+    writing.clear()
+    if (file && !busy) void reading.run({ file, answers: next })
+  }
+  return {
+    file,
+    answers,
+    preview: read?.preview ?? null,
+    done,
+    busy,
+    isWriting: writing.busy,
+    refusal: writing.refusal ?? reading.refusal,
+    take(next) {
+      setFile(next)
+      setRead(null)
+      setDone(null)
+      reading.clear()
+      writing.clear()
+      if (next) void reading.run({ file: next, answers: {} })
+    },
+    answer(key, value) {
+      const { [key]: _, ...others } = answers
+      send(value === null ? others : { ...others, [key]: value })
+    },
+    answerAll: (more) => send({ ...answers, ...more }),
+    readAgain: () => send(answers),
+    confirm: () => void (file && read && writing.run({ file, answers, digest: read.preview.digest })),
+  }
+}

@@ -1,0 +1,84 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { isDayHeading, normaliseHeader } from "@/lib/kernel/sheets/sheet"
+import type { List } from "../schema/list"
+
+/** What stands above one column. `upper` is the heading of its group of columns, or "". */
+export type Heading = { readonly column: number; readonly upper: string; readonly lower: string }
+
+/** `known`: the fields that have this very heading. `similar`: those that it may mean. */
+export type Meaning = { readonly known: readonly string[]; readonly similar: readonly string[] }
+
+/** These say little by themselves: under 配偶, or before （配偶）, 姓名 is somebody else's. */
+const GENERAL =
+  /^(?:姓名|名字|名称|性别|生日|单位|部门|职务|电话|手机|时间|日期|期限|时限|[地住]址|地点|金额|费用|状态|类[别型]|编号|联系电话|联系方式|手机号码?|电话号码|出生年月|出生日期|工作单位)$/u
+/** Above a group of columns, these change nothing of what each is. */
+const NEUTRAL = /^(?:本人|(?:基本|个人|本人|人员|基础|主要)(?:情况|信息|资料)|[上中下]午|晚上)$/
+/** Under the heading of a group, the column that holds the thing itself. */
+const ITSELF = /^(?:姓名|名称|内容)$/
+/** In brackets, these only say how a cell is filled in. */
+const INSTRUCTION =
+  /[填请如是]|格式|可选|全称|本人|^[年月日时分/.\s-]+$|^(?:男.?女|[万千]?元|公里|千米|km|小时|分钟|[人个间天次])$/i
+const SERIAL = /^(?:总?序号?|顺序号?|行号|no|#|index)$/
+
+export const remarkOf = ({ upper, lower }: Heading): string =>
+  /[([【〔]([^)\]】〕]*)/u.exec(`${lower}${upper}`.normalize("NFKC"))?.[1]?.replace(/\s/g, "") ?? ""
+
+/** A heading on one line. */
+export const headingText = ({ upper, lower }: Heading): string =>
+  [upper, lower]
+    .filter(Boolean)
+    .map((text) => text.replace(/(?<=[^\x20-\x7e])\s+|\s+(?=[^\x20-\x7e])/g, "").replace(/\s+/g, " "))
+    .join("/")
+
+export const isSerial = ({ lower }: Heading): boolean => SERIAL.test(normaliseHeader(lower))
+
+/** The headings that a list knows. */
+export class Vocabulary {
+  readonly #fields: ReadonlyMap<string, readonly string[]>
+  readonly #derived: ReadonlySet<string>
+  readonly main: string
+
+  constructor({ columns, derived = "", main }: Pick<List<never>, "columns" | "derived" | "main">) {
+    const pairs = Object.entries(columns).flatMap(([field, { headings }]) =>
+      headings.split("|").map((heading) => ({ field, word: normaliseHeader(heading) })),
+    )
+    this.#fields = new Map(
+      [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [word, same.map(({ field }) => field)]),
+    )
+    this.#derived = new Set(derived.split("|").filter(Boolean).map(normaliseHeader))
+    this.main = main
+  }
+
+  fieldsOf(text: string): readonly string[] {
+    return this.#fields.get(normaliseHeader(text)) ?? []
+  }
+
+  isDerived({ lower }: Heading): boolean {
+    return this.#derived.has(normaliseHeader(lower))
+  }
+
+  /** The last word of a Chinese heading says what it is, and so does the first part of 责任人及电话. The longest word counts. */
+  #similar(written: string): readonly string[] {
+    const plain = normaliseHeader(written)
+    const parts = written.split(/[及和与、/／]/u).flatMap((part) => this.fieldsOf(part))
+    if (parts.length > 0) return parts
+    for (let from = 1; from <= plain.length - 2; from++) {
+      const fields = /^\p{sc=Han}/u.test(plain.slice(from)) ? this.#fields.get(plain.slice(from)) : undefined
+      if (fields) return fields
+    }
+    return []
+  }
+
+  meaningOf(heading: Heading): Meaning {
+    const lower = normaliseHeader(heading.lower)
+    const upper = isDayHeading(heading.upper) ? "" : normaliseHeader(heading.upper)
+    const remark = remarkOf(heading)
+    const qualified = [remark, upper].filter(Boolean).flatMap((word) => [word + lower, lower + word])
+    const exact = [...qualified, ITSELF.test(lower) ? upper : ""].map((word) => this.#fields.get(word)).find(Boolean)
+    if (exact) return { known: exact, similar: [] }
+    const fields = this.#fields.get(lower)
+    if (!fields) return { known: [], similar: [...this.#similar(heading.lower), ...(this.#fields.get(upper) ?? [])] }
+    const isQualified = (upper !== "" && !NEUTRAL.test(upper)) || (remark !== "" && !INSTRUCTION.test(remark))
+    return isQualified && GENERAL.test(lower) ? { known: [], similar: fields } : { known: fields, similar: [] }
+  }
+}

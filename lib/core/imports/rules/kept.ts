@@ -1,0 +1,34 @@
+import type { KeptColumns } from "../schema/kept"
+import type { Change } from "../schema/preview"
+
+/** The columns of two rows of one record. Different texts under one heading stand one below the other. */
+export function joinKept(first: KeptColumns, second: KeptColumns): KeptColumns {
+  const texts = new Map<string, string[]>()
+  for (const { heading, text } of [...first, ...second]) {
+    const earlier = texts.get(heading) ?? []
+    if (!`\n${earlier.join("\n")}\n`.includes(`\n${text}\n`)) texts.set(heading, [...earlier, text])
+  }
+  return [...texts].map(([heading, lines]) => ({ heading, text: lines.join("\n") }))
+}
+
+/** What a record keeps after a newer file. A blank cell or a missing column clears nothing. */
+export function updateKept(stored: KeptColumns, newer: KeptColumns): { kept: KeptColumns; changes: Change[] } {
+  const before = new Map(stored.map(({ heading, text }) => [heading, text]))
+  const changed = newer.filter(({ heading, text }) => before.get(heading) !== text)
+  const after = new Map([...before, ...changed.map(({ heading, text }) => [heading, text] as const)])
+  return {
+    kept: [...after].map(([heading, text]) => ({ heading, text })),
+    changes: changed.map(({ heading, text }) => ({ label: heading, from: before.get(heading) ?? "", to: text })),
+  }
+}
+
+/** The further columns of an export of these records, in the order in which they first appear. */
+export function keptForExport<Row extends { readonly keptColumns: KeptColumns }>(
+  records: readonly Row[],
+): { header: string; cell: (record: Row) => string }[] {
+  const headings = new Set(records.flatMap(({ keptColumns }) => keptColumns.map(({ heading }) => heading)))
+  return [...headings].map((header) => ({
+    header,
+    cell: ({ keptColumns }) => keptColumns.find(({ heading }) => heading === header)?.text ?? "",
+  }))
+}

@@ -1,0 +1,136 @@
+import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { dayAfter, daysBetween, realDay } from "@/lib/kernel/when/days"
+import { plainWhen } from "@/lib/kernel/when/plain"
+import type { CellAt, Kind } from "../../schema/list"
+import { plainOptions } from "../doubts"
+
+export type DayContext = { readonly today: string; readonly when: WhenReader }
+type At = CellAt<DayContext>
+
+/**
+ * `after`: the field whose day it follows. `edge`: which day a month or a quarter stands for. `isDeadline`: it may be worded as one
+ * (6月底前完成), or be the end of a range.
+ */
+export type DayRules = { readonly after?: string; readonly edge: "first" | "last"; readonly isDeadline?: true }
+
+/** `date` "end": the last of its month. */
+type Parts = { readonly year: number | null; readonly month: number; readonly date: number | "end" }
+
+const YEAR = "(?:(20\\d\\d)(?:年度?|[./-](?=\\d)|$))?"
+const SPAN = new RegExp(
+  `^(?:[今本当]年(?=\\d|[上下第]))?${YEAR}(?:(?<month>\\d{1,2})(?:月份?(?<third>[上中下]旬)?|(?<=\\d{4}\\D\\d{1,2}))|第?(?<quarter>[1-4一二三四])季度|(?<half>[上下])半年|(?<whole>(?:[全今本当]?年度?)?))(?<end>[底末内])?$`,
+  "u",
+)
+const AS_DEADLINE =
+  /^(?:计划|力争|确保|预计|截[至止]到?)?[于在]?|(?:[之以]?前|止)?(?:全面|全部|基本)?(?:完成|办结|完工|到位)?[。.]?$/gu
+/** A spreadsheet drops the zero of 3.10 and of 2026.10. */
+const LOST_ZERO = /^(?:\d{1,2}\.[1-3]|20\d\d\.1)$/
+
+/** A month, a quarter or a year, as its first or last day. */
+function spanOf(text: string, edge: DayRules["edge"]): Parts | null {
+  const found = text === "" ? null : SPAN.exec(text)
+  if (!found?.groups) return null
+  const { month, third, quarter, half, whole, end } = found.groups
+  if (whole === "" && !found[1]) return null
+  const ordinal = quarter ? Number(quarter) || "一二三四".indexOf(quarter) + 1 : 0
+  const last = month ? Number(month) : quarter ? ordinal * 3 : half === "上" ? 6 : 12
+  const year = found[1] ? Number(found[1]) : null
+  const tenth = third ? "上中下".indexOf(third.charAt(0)) : -1
+  if (edge === "last" || (end && end !== "内"))
+    return { year, month: last, date: tenth === 0 || tenth === 1 ? 10 * (tenth + 1) : "end" }
+  return month ? { year, month: last, date: Math.max(0, tenth) * 10 + 1 } : null
+}
+
+function partsOf(text: string, at: At, rules: DayRules): Parts | null {
+  const span = spanOf(text.replace(/\s/g, ""), rules.edge)
+  if (span) return span
+  const { days = [], weekday } = at.context.when(text === at.text ? at.cell : text, "day") ?? {}
+  const [{ part } = { part: null }, second] = days
+  if (part && !second && weekday === null && part.kind !== "date") {
+    if (part.kind !== "open")
+      return { year: part.kind === "full" ? part.year : null, month: part.month, date: part.date }
+    const { first, second: other, year } = part
+    const doubt = { key: "date_order", code: "date_order", options: plainOptions("monthFirst", "dateFirst") }
+    const isMonthFirst = first > 12 ? false : other > 12 || first === other || at.ask(doubt) !== "dateFirst"
+    return { year, month: isMonthFirst ? first : other, date: isMonthFirst ? other : first }
+  }
+  const range = rules.isDeadline ? /^(.+?)\s*(?:至|到|-+|~)\s*((?:20\d\d\D)?[^-]+)$/u.exec(text) : null
+  const [, from = "", to = ""] = range ?? []
+  const start = range && partsOf(/(?:^|年)\d{1,2}$/.test(from) ? `${from}月` : from, at, { edge: "first" })
+  const end = start && partsOf(to, at, { edge: "last" })
+  return end && { ...end, year: end.year ?? (start.year && start.year + (end.month < start.month ? 1 : 0)) }
+}
+
+function dayIn({ month, date }: Parts, year: number): string | null {
+  if (date !== "end") return realDay(year, month, date)
+  const next = month >= 1 && month <= 12 && realDay(month === 12 ? year + 1 : year, (month % 12) + 1, 1)
+  return next ? dayAfter(next, -1) : null
+}
+
+/** The year that the first of these texts with a year names. A text with several names none. */
+function yearAbove(texts: readonly string[]): number | null {
+  for (const text of texts) {
+    const [year, other] = new Set(plainWhen(text.slice(0, 100)).match(/(?<![\d.])20\d\d(?![\d万元项号])/gu))
+    if (year) return other ? null : Number(year)
+  }
+  return null
+}
+const yearsAbove = new WeakMap<readonly string[], number | null>()
+
+/** The year of a day that has none: that of the day which it follows, or of the title. Otherwise it is asked. */
+function yearOf(parts: Parts, at: At, { after = "" }: DayRules): number | undefined {
+  if (!yearsAbove.has(at.above)) yearsAbove.set(at.above, yearAbove(at.above))
+  const titled = yearsAbove.get(at.above) ?? null
+  const start = at.earlier[after]
+  const around = (year: number, id: (step: number) => number) =>
+    [-1, 0, 1].map((step) => ({ id: String(id(step)), label: String(year + step) }))
+  if (typeof start === "string") {
+    const same = Number(start.slice(0, 4))
+    const next = (dayIn(parts, same) ?? start) >= start ? same : same + 1
+    if (next > same && daysBetween(start, dayIn(parts, next) ?? start) > 270) at.warn("day_next_year")
+    if (titled === null || titled <= next) return next
+    const doubt = { key: "year_rivals", code: "year_rivals", data: { year: String(titled) }, lasting: [] }
+    const answer = at.ask({ ...doubt, options: plainOptions("byTitle", "byRow") })
+    return answer === undefined ? undefined : answer === "byTitle" ? titled : next
+  }
+  if (titled !== null) {
+    const options = around(titled, (step) => titled + step)
+    return Number(at.ask({ key: `year:${titled}`, code: "title_year", options, assumed: String(titled), lasting: [] }))
+  }
+  const present = Number(at.context.today.slice(0, 4))
+  const answer = at.ask({ key: "year", code: "year", options: around(present, (step) => step), lasting: ["0"] })
+  return answer === undefined ? undefined : present + Number(answer)
+}
+
+/** The ISO day of a cell. Null when it holds none. Undefined while a question is open. */
+export function readDay(at: At, rules: DayRules): string | null | undefined {
+  let text = typeof at.cell === "number" ? at.text : plainWhen(at.text)
+  if (rules.isDeadline) text = text.replace(AS_DEADLINE, "")
+  if (LOST_ZERO.test(text) && text !== "2.3") {
+    const doubt = { key: `lost_zero:${at.field}`, code: "lost_zero", data: { value: text }, lasting: [] }
+    const answer = at.ask({ ...doubt, options: plainOptions("withoutZero", "withZero") })
+    if (answer === undefined) return undefined
+    if (answer === "withZero") text += "0"
+  }
+  const parts = partsOf(text, at, rules)
+  // A leap year has every day that any year has.
+  if (!parts || !dayIn(parts, 2024)) return null
+  const year = parts.year ?? yearOf(parts, at, rules)
+  if (year === undefined) return undefined
+  const day = year >= 1990 && year <= 2200 ? dayIn(parts, year) : null
+  if (day !== null && day !== at.text) at.show({ day })
+  return day
+}
+
+/** A day on which something has happened. */
+export const pastDay = (rules: DayRules): Kind<string, DayContext> => ({
+  holds: "a day that has come",
+  read(at) {
+    const day = readDay(at, rules)
+    if (day === null) return at.fail("day_unreadable", { value: at.text.slice(0, 40) })
+    // The fit of a column is tried without a field, and with any year.
+    return day !== undefined && day > at.context.today && at.field !== ""
+      ? at.fail("day_ahead", { value: at.text })
+      : day
+  },
+})

@@ -1,0 +1,156 @@
+import type { FileNote } from "@/lib/kernel/file-note"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { isBlank, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import type { Columns, List, ValuesOf } from "../schema/list"
+import { type Counts, KEEP, KEYS, type Preview, type PreviewSheet, READ, ROW_STATUSES } from "../schema/preview"
+import { type Reader, usesOf } from "./columns"
+import type { Doubts } from "./doubts"
+import { firstHeader, HEADER_ROWS, type Header, headerAt, NO_HEADER } from "./header"
+import { Vocabulary } from "./headings"
+import { withLines } from "./lines"
+import { givenAbove, readRows, type Settled } from "./read-rows"
+import type { ImportRow } from "./row"
+import { type Section, sectionsOf } from "./sections"
+
+/** A file as one list. The noun gives each of `records` its verdict, and `preview` then shows all rows. */
+export type ReadList<Values> = {
+  readonly records: readonly ImportRow<Values>[]
+  preview(notes: readonly FileNote[]): Omit<Preview, "digest">
+}
+
+/** So many cells of a column tell whether its values fit a field. */
+const SAMPLE = 50
+/** The reader's notes on these say that they were read. Here they are questions. */
+const ASKED_NOTES: readonly string[] = ["hidden_rows", "struck_rows"]
+
+type Sheet = { readonly table: Table; readonly index: number; readonly header: Header; readonly read: boolean }
+
+/** The sheets with most of what the list needs are read, so a side sheet neither stops the file nor adds to it. */
+function sheetsOf<Context>(tables: readonly Table[], { list, vocabulary, doubts }: Reader<Context>): Sheet[] {
+  const sheets = tables.map((table, index) => {
+    const chosen = Number(doubts.given(KEYS.header(index)) ?? Number.NaN)
+    const found = chosen > 0 ? headerAt(table.rows, chosen - 1, vocabulary) : firstHeader(table.rows, vocabulary)
+    const header = chosen === 0 ? NO_HEADER : found
+    const fields = new Set(header.headings.flatMap(({ lower }) => vocabulary.fieldsOf(lower)))
+    const needed = [...fields].filter((field) => list.columns[field]?.needed && !list.columns[field].above).length
+    const isEmpty = table.hidden || table.rows.length <= header.last + 1
+    const rank = isEmpty ? -1 : header.hasMain ? 1000 + needed : header.known
+    return { table, index, header, rank }
+  })
+  const best = Math.max(0, ...sheets.map(({ rank }) => rank))
+  const first = sheets.find(({ rank }) => rank === best)
+  const wordsOf = ({ headings }: Header): string => headings.map(({ lower }) => lower).join("\n")
+  return sheets.map(({ rank, ...sheet }) => {
+    const isAlike = sheet.header.hasMain || (first !== undefined && wordsOf(sheet.header) === wordsOf(first.header))
+    const chosen = doubts.given(KEYS.sheet(sheet.index))
+    return { ...sheet, read: chosen ? chosen === READ : rank === best && isAlike }
+  })
+}
+
+/** The lines of sections under the same headings, and one use for each of their columns. */
+function settle<Context>(alike: readonly Section[], reader: Reader<Context>): Settled[] {
+  const { list, vocabulary, context, doubts } = reader
+  const columns = alike[0]?.columns ?? []
+  const namesGroup = (text: string, field?: string): boolean =>
+    Object.entries(list.columns).some(
+      ([key, { above, kind }]) => above && (field ?? key) === key && kind.names?.(text, context),
+    )
+  const linesWith = (main: number): ReturnType<typeof withLines> => withLines(alike, { main, namesGroup, doubts })
+  const headed = columns.findIndex((column) => vocabulary.meaningOf(column).known.includes(list.main))
+  const lined = linesWith(headed)
+  const entries = lined.flatMap(({ lines }) => lines.filter(({ kind }) => kind === "entry"))
+  const sampled = columns.map((column, at) => {
+    const cells = entries.map(({ cells: all }) => all[at] ?? null)
+    return { ...column, sample: cells.filter((cell) => !isBlank(cell) && !saysNone(textOf(cell))).slice(0, SAMPLE) }
+  })
+  const isGiven = (field: string): boolean =>
+    lined.every(
+      (section) =>
+        givenAbove(section, field, reader) !== undefined ||
+        section.lines.some(({ group }) => group !== "" && namesGroup(group, field)),
+    )
+  const uses = usesOf(sampled, reader, isGiven)
+  const main = uses.columns.findIndex(({ use }) => use === list.main)
+  return (main === headed ? lined : linesWith(main)).map((section) => ({ ...section, uses }))
+}
+
+function notesOf(sheets: readonly Sheet[], sections: readonly Settled[]): FileNote[] {
+  const named = (code: string, key: string, names: readonly string[]): FileNote[] =>
+    names.length > 0 ? [{ code, data: { [key]: { list: [...new Set(names)] } } }] : []
+  const unread = sheets.filter(({ read, table }) => !read && table.rows.length > 0).map(({ table }) => table)
+  const namesOf = (tables: readonly Table[]): string[] => tables.map(({ sheet }) => sheet)
+  const kept = sections.flatMap(({ uses, lines }) =>
+    uses.columns.filter(({ use }, at) => use === KEEP && lines.some(({ cells }) => !isBlank(cells[at]))),
+  )
+  const own = sheets.flatMap(({ read, table }) => (read ? (table.notes ?? []) : []))
+  return [
+    ...new Set(own.filter(({ code }) => !ASKED_NOTES.includes(code))),
+    ...named("sheets_beside", "sheets", namesOf(sections.filter(({ block }) => block > 0).map(({ table }) => table))),
+    ...named("sheets_left", "sheets", namesOf(unread.filter(({ hidden }) => !hidden))),
+    ...named("hidden_sheets", "sheets", namesOf(unread.filter(({ hidden }) => hidden))),
+    ...named("sheets_too_big", "sheets", namesOf(sheets.map(({ table }) => table).filter(({ refusal }) => refusal))),
+    ...named(
+      "columns_kept",
+      "columns",
+      kept.map(({ heading }) => heading),
+    ),
+  ]
+}
+
+const previewSheet = ({ table, index, header, read }: Sheet): PreviewSheet => ({
+  index,
+  name: table.sheet,
+  read,
+  header: header.last < 0 ? 0 : header.first + 1,
+  firstRows: table.rows
+    .slice(0, HEADER_ROWS)
+    .map((row) => row.map(textOf).filter(Boolean).slice(0, 4).join(" ").slice(0, 40)),
+})
+
+/**
+ * Reads the sheets of a file as a declared list, and puts what they leave open to `doubts`. Refusals: too_many_records, and that of a sheet
+ * beyond the limits, unless another sheet is the list.
+ */
+export function readList<Context, Declared extends Columns<Context>>(
+  list: List<Context, Declared>,
+  file: { readonly name: string; readonly tables: readonly Table[] },
+  context: Context,
+  doubts: Doubts,
+): Outcome<ReadList<ValuesOf<Declared>>> {
+  const reader: Reader<Context> = { list, context, doubts, vocabulary: new Vocabulary(list) }
+  const sheets = sheetsOf(file.tables, reader)
+  const refusal = file.tables.find((table) => table.refusal)?.refusal
+  if (refusal && !sheets.some(({ read, header }) => read && header.hasMain)) return refuse(refusal)
+  const found = sheets.flatMap(({ table, index, header, read }) =>
+    read ? sectionsOf(table, index, header, reader.vocabulary, doubts) : [],
+  )
+  const shapes = groupedBy(found, ({ columns }) => columns.map(({ key }) => key).join("\n"))
+  const sections = [...shapes.values()].flatMap((alike) => settle(alike, reader))
+  if (sections.reduce((sum, { lines }) => sum + lines.length, 0) > list.most)
+    return refuse({ code: "too_many_records", most: list.most })
+  const rows = readRows(sections, reader, file.name)
+  const records = rows.flat().filter(({ status }) => status === undefined)
+
+  function preview(notes: readonly FileNote[]): Omit<Preview, "digest"> {
+    const byUses = groupedBy([...sections.entries()], ([, { uses }]) => uses)
+    const tables = [...byUses].map(([{ columns }, same]) => ({
+      columns,
+      rows: same.flatMap(([at]) => rows[at] ?? []).map((row) => row.preview()),
+    }))
+    const statuses = groupedBy(
+      tables.flatMap((table) => table.rows),
+      ({ status }) => status,
+    )
+    return {
+      words: list.words,
+      fields: Object.keys(list.columns),
+      sheets: sheets.filter(({ table }) => table.rows.length > 0).map(previewSheet),
+      questions: doubts.questions(),
+      notes: [...notesOf(sheets, sections), ...notes],
+      tables,
+      counts: Object.fromEntries(ROW_STATUSES.map((status) => [status, statuses.get(status)?.length ?? 0])) as Counts,
+    }
+  }
+  return accept({ records: records as unknown as ImportRow<ValuesOf<Declared>>[], preview })
+}

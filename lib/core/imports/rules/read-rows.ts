@@ -1,0 +1,219 @@
+import { isSame } from "@/lib/kernel/same"
+import { type Cell, isBlank, isFormula, normaliseHeader, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import { KEPT_LIMITS } from "../schema/kept"
+import { KEEP, KEYS, READ, SKIP } from "../schema/preview"
+import type { Reader, Uses } from "./columns"
+import { plainOptions } from "./doubts"
+import { remarkOf } from "./headings"
+import { joinKept } from "./kept"
+import type { Line } from "./lines"
+import { type AnyRow, ImportRow, type RowSource } from "./row"
+import type { Section } from "./sections"
+
+/** A section with its lines, and with what its columns are read as. */
+export type Settled = Section & {
+  readonly lines: readonly Line[]
+  readonly uses: Uses & { readonly isSettled: boolean }
+}
+
+/** Under this heading a record keeps the name of its group, where no field takes it. */
+const GROUP_HEADING = "分组"
+const OF_REMARKS = /备注|说明|附注|状态|remark|note/
+
+/** The value of a field that the title or the sheet's name gives for all rows: 承办单位：县水利局. */
+export function givenAbove<Context>(section: Section, field: string, reader: Reader<Context>): string | undefined {
+  const { list, vocabulary, context } = reader
+  const declared = list.columns[field]
+  if (!declared?.above) return undefined
+  const labelled = section.titles.flatMap((title) => [
+    ...title.matchAll(/([^\s:：]{2,16})[:：]\s*([^\s:：]+)(?=\s|$)/gu),
+  ])
+  const value = labelled.find(([, label = ""]) => vocabulary.fieldsOf(label).includes(field))?.[2]
+  return value ?? [...section.titles, section.table.sheet].find((text) => declared.kind.names?.(text, context))
+}
+
+/** Reads the rows of one section. */
+class RowReader<Context> {
+  readonly #positions = new Map<string, number[]>()
+  readonly #given = new Map<string, string>()
+  readonly #remarks: readonly string[]
+  readonly #ofRemarks: readonly number[]
+
+  constructor(
+    private readonly section: Settled,
+    private readonly reader: Reader<Context>,
+  ) {
+    for (const [at, { use }] of section.uses.columns.entries())
+      if (use !== null) this.#positions.set(use, [...(this.#positions.get(use) ?? []), at])
+    for (const field of Object.keys(reader.list.columns)) {
+      const text = this.#positions.has(field) ? undefined : givenAbove(section, field, reader)
+      if (text !== undefined) this.#given.set(field, text)
+    }
+    this.#remarks = section.columns.map(remarkOf)
+    this.#ofRemarks = section.columns.flatMap(({ lower }, at) =>
+      OF_REMARKS.test(normaliseHeader(lower)) && section.uses.columns[at]?.use === KEEP ? [at] : [],
+    )
+  }
+
+  survey(): void {
+    const { list, context } = this.reader
+    for (const [field, { kind, above }] of Object.entries(list.columns)) {
+      if (!kind.survey) continue
+      for (const { kind: lineKind, cells, group } of this.section.lines) {
+        if (lineKind === "group" && above && kind.names?.(group, context)) kind.survey(group, context)
+        if (lineKind === "entry")
+          for (const at of this.#positions.get(field) ?? []) kind.survey(textOf(cells[at]).trim(), context)
+      }
+    }
+  }
+
+  /** Leaves out what is no record, and what the file marks as gone. True when it has. */
+  leavesOut(row: AnyRow): boolean {
+    const { list, doubts } = this.reader
+    const { place, kind, cells, struck, hidden, group } = row.line
+    const chosen = doubts.given(KEYS.row(place))
+    const [main = -1] = this.#positions.get(list.main) ?? []
+    const name = textOf(cells[main])
+    const remarks = [
+      ...this.#ofRemarks.map((at) => textOf(cells[at])),
+      /[（(]([^）)]+)[）)]\s*$/u.exec(name)?.[1] ?? "",
+    ]
+    const gone = [...remarks, group, ...this.section.titles.slice(0, 1), this.section.table.sheet].find(
+      (text) => text !== "" && list.isGone?.(text.trim()),
+    )
+    const isSkipped = (code: string, assumed?: string): boolean =>
+      row.ask(list.main, { key: code, code, options: plainOptions(READ, SKIP), ...(assumed && { assumed }) }, name) ===
+      SKIP
+    if (chosen === READ) return false
+    if (chosen === SKIP) row.leaveOut("row_by_user", "note")
+    else if (kind !== "entry") row.leaveOut(`row_${kind}`, "note")
+    else if (gone !== undefined) row.leaveOut("row_gone", "warning", { value: gone.trim().slice(0, 40) })
+    else if (struck.has(main) && isSkipped("struck", SKIP)) row.leaveOut("row_struck", "warning")
+    else if (hidden && isSkipped("hidden")) row.leaveOut("row_hidden", "note")
+    return row.status === "skipped"
+  }
+
+  value(row: AnyRow, field: string, cell: Cell, position?: number): unknown {
+    const text = textOf(cell).trim()
+    if (isBlank(cell) || saysNone(text)) return undefined
+    if (isFormula(cell)) return row.note(field, "formula_unread", "error", { value: text })
+    if (position === undefined) row.show(field, [text])
+    return this.reader.list.columns[field]?.kind.read({
+      cell,
+      text,
+      field,
+      remark: this.#remarks[position ?? -1] ?? "",
+      context: this.reader.context,
+      earlier: row.values,
+      above: row.above,
+      fail: (code, data) => row.note(field, code, "error", data),
+      warn: (code, data) => row.note(field, code, "warning", data),
+      ask: (doubt) => row.ask(field, doubt, text, position),
+      show: (...shown) => row.show(field, shown, position),
+    })
+  }
+
+  /** What holds for a row that has no such cell: its group, the title, or what the user has typed. */
+  #fromAbove(row: AnyRow, field: string): string | undefined {
+    const { list, context } = this.reader
+    const { group } = row.line
+    if (group !== "" && list.columns[field]?.above && list.columns[field].kind.names?.(group, context)) return group
+    const value = this.#given.get(field)
+    if (value === undefined) return this.section.uses.typed.get(field)
+    const doubt = {
+      key: `given:${field}:${value}`,
+      code: "given",
+      data: { field: { word: `${list.words}.${field}` }, value },
+    }
+    return row.ask(field, { ...doubt, options: plainOptions("yes", "no"), assumed: "yes", lasting: [] }) === "yes"
+      ? value
+      : undefined
+  }
+
+  read(row: AnyRow): void {
+    const { cells, merged, struck, group } = row.line
+    const { list } = this.reader
+    let isGroupRead = false
+    for (const [field, { kind }] of Object.entries(list.columns)) {
+      const positions = this.#positions.get(field) ?? []
+      for (const at of positions) {
+        if (kind.once && merged.has(at)) {
+          row.show(field, [{ word: "importer.countedAbove" }], at)
+          continue
+        }
+        const value = this.value(row, field, cells[at] ?? null, at)
+        if (value === undefined) continue
+        if (struck.has(at) && field !== list.main) row.note(field, "cell_struck", "warning")
+        const before = row.values[field]
+        row.values[field] = before === undefined || !kind.join ? value : kind.join(before, value)
+      }
+      const text = positions.every((at) => isBlank(cells[at])) ? this.#fromAbove(row, field) : undefined
+      if (text !== undefined) row.values[field] = this.value(row, field, text)
+      isGroupRead ||= text === group
+    }
+    const kept = (this.#positions.get(KEEP) ?? []).flatMap((at) => {
+      const heading = this.section.uses.columns[at]?.heading ?? ""
+      return isBlank(cells[at]) ? [] : [{ heading, text: textOf(cells[at]).trim() }]
+    })
+    row.kept = joinKept(group === "" || isGroupRead ? [] : [{ heading: GROUP_HEADING, text: group }], kept)
+  }
+
+  /** Adds a row to the record of the one above, if its name is merged with that one's and nothing of it contradicts. */
+  joins(row: AnyRow, previous: AnyRow | undefined): boolean {
+    const { columns, main } = this.reader.list
+    const { values, line } = row
+    const [position = -1] = this.#positions.get(main) ?? []
+    const continues = line.merged.has(position) || isBlank(line.cells[position])
+    if (!previous || !continues || row.isStopped || previous.line.group !== line.group) return false
+    if (row.need(main) === undefined) return false
+    const differing = Object.keys(values).filter((field) => !isSame(values[field], previous.values[field]))
+    const adds = (field: string): boolean => previous.values[field] === undefined || columns[field]?.several === true
+    if (!differing.every(adds)) return false
+    for (const field of differing) {
+      const before = previous.values[field]
+      previous.values[field] = before === undefined ? values[field] : columns[field]?.kind.join?.(before, values[field])
+    }
+    previous.kept = joinKept(previous.kept, row.kept)
+    row.note(null, "row_joined", "note", { row: previous.number })
+    row.settle("joined")
+    return true
+  }
+}
+
+function checkKept(row: AnyRow): void {
+  const long = row.kept.find(({ text }) => text.length > KEPT_LIMITS.text)
+  if (long) row.note(null, "kept_too_long", "error", { heading: long.heading, limit: KEPT_LIMITS.text })
+  if (row.kept.length > KEPT_LIMITS.columns) row.note(null, "kept_too_many", "error", { limit: KEPT_LIMITS.columns })
+}
+
+/** The rows of each section with their values. Those without a status are records, and wait for the noun's verdict. */
+export function readRows<Context>(sections: readonly Settled[], reader: Reader<Context>, fileName: string): AnyRow[][] {
+  const readers = sections.map((section) => ({ section, rows: new RowReader(section, reader) }))
+  for (const { rows } of readers) rows.survey()
+  return readers.map(({ section, rows }) => {
+    // A label such as 填表日期：… says less of the rows than a title or a name does.
+    const isLabel = (text: string): boolean => /[:：]/.test(text)
+    const { titles, table, uses } = section
+    const around = [...titles.filter((text) => !isLabel(text)), table.sheet, fileName, ...titles.filter(isLabel)]
+    const source: RowSource = {
+      columns: uses.columns,
+      doubts: reader.doubts,
+      words: reader.list.words,
+      read: (...at) => rows.value(...at),
+    }
+    let previous: AnyRow | undefined
+    const all = section.lines.map((line) => {
+      const above = line.group === "" ? around : [line.group, ...around]
+      const row: AnyRow = new ImportRow(line, above, source)
+      if (rows.leavesOut(row)) return row
+      rows.read(row)
+      if (!uses.isSettled) row.settle("waiting")
+      else if (rows.joins(row, previous)) return row
+      else row.need(reader.list.main)
+      previous = row
+      return row
+    })
+    for (const row of all) if (row.status === undefined) checkKept(row)
+    return all
+  })
+}

@@ -1,0 +1,138 @@
+import { type CellProblem, hasErrors, type Severity } from "@/lib/kernel/sheets/import"
+import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
+import type { KeptColumns } from "../schema/kept"
+import type { Change, Doubt, PreviewCell, PreviewColumn, PreviewRow, RowStatus, Shown } from "../schema/preview"
+import { SHOWN_CHARACTERS } from "../schema/preview"
+import { type Doubts, plainOptions } from "./doubts"
+import type { Line } from "./lines"
+
+export type AnyRow = ImportRow<Record<string, unknown>>
+
+/** What the rows of one section share. `words`: as the list declares it. */
+export type RowSource = {
+  readonly columns: readonly PreviewColumn[]
+  readonly doubts: Doubts
+  readonly words: string
+  /** The value of a cell, as if it stood at this position of the row. */
+  read(row: AnyRow, field: string, cell: Cell, position: number): unknown
+}
+
+type Field<Values> = keyof Values & string
+
+/** One row of a file, from its cells to the noun's verdict. A field whose cell is blank or could not be read has no value. */
+export class ImportRow<Values> {
+  readonly values = {} as Values
+  readonly problems: CellProblem[] = []
+  kept: KeptColumns = []
+  status: RowStatus | undefined
+  #changes: readonly Change[] = []
+  #isWaiting = false
+  #mayRead = false
+  #marks: Map<number | string, { shown?: readonly Shown[]; question?: string }> | undefined
+
+  /** `above`: what stands above it, the most telling first: its group, the title, the names of sheet and file. */
+  constructor(
+    readonly line: Line,
+    readonly above: readonly string[],
+    private readonly source: RowSource,
+  ) {}
+
+  /** As the spreadsheet numbers it. */
+  get number(): number {
+    return this.line.place.row
+  }
+
+  /** Nothing of it can be written: it has an error, or waits for an answer. */
+  get isStopped(): boolean {
+    return this.#isWaiting || hasErrors(this.problems)
+  }
+
+  /** The position of the field's column, or the field itself where the file has none. */
+  #placeOf(field: string): number | string {
+    const at = this.source.columns.findIndex(({ use }) => use === field)
+    return at < 0 ? field : at
+  }
+
+  #mark(place: number | string, mark: { shown?: readonly Shown[]; question?: string }): void {
+    this.#marks ??= new Map()
+    this.#marks.set(place, { ...this.#marks.get(place), ...mark })
+  }
+
+  hasColumn(field: Field<Values>): boolean {
+    return this.#placeOf(field) !== field
+  }
+
+  note(field: Field<Values> | null, code: string, severity: Severity, data?: CellProblem["data"]): undefined {
+    this.problems.push({ field, code, severity, ...(data && { data }) })
+  }
+
+  /** The answer. Without one the row waits. */
+  ask(field: Field<Values>, doubt: Doubt, example?: string, place = this.#placeOf(field)): string | undefined {
+    const answer = this.source.doubts.ask(doubt, this.number, example)
+    if (answer !== undefined) return answer
+    this.#isWaiting = true
+    if (typeof place === "number") this.#mark(place, { question: doubt.key })
+    return undefined
+  }
+
+  /** What a field is stored as, where that is not its text. */
+  show(field: Field<Values>, shown: readonly Shown[], place = this.#placeOf(field)): void {
+    this.#mark(place, { shown })
+  }
+
+  /** A value without which the row is no record. A blank cell may have been merged with the one above, so that is asked. */
+  need<Key extends Field<Values>>(field: Key): Values[Key] | undefined {
+    const place = this.#placeOf(field)
+    const isUnread = this.#marks?.get(place)?.question || this.problems.some((problem) => problem.field === field)
+    if (this.values[field] !== undefined || isUnread) return this.values[field]
+    const cell = typeof place === "number" && isBlank(this.line.cells[place]) ? this.line.cellsAbove[place] : undefined
+    if (typeof place !== "number" || cell === undefined || isBlank(cell))
+      return this.note(field, "cell_needed", "error")
+    const data = { field: { word: `${this.source.words}.${field}` } }
+    const answer = this.ask(field, {
+      key: `blank:${field}`,
+      code: "blank",
+      data,
+      options: plainOptions("above", "missing"),
+    })
+    if (answer !== "above") return answer === undefined ? undefined : this.note(field, "cell_needed", "error")
+    this.show(field, [textOf(cell)])
+    this.values[field] = this.source.read(this as AnyRow, field, cell, place) as Values[Key]
+    return this.values[field] ?? (this.isStopped ? undefined : this.note(field, "cell_needed", "error"))
+  }
+
+  /** The noun's verdict. */
+  settle(status: RowStatus, changes: readonly Change[] = []): undefined {
+    this.status = status
+    this.#changes = changes
+  }
+
+  /** Leaves it out for a reason that the user may overrule. */
+  leaveOut(code: string, severity: Severity, data?: CellProblem["data"]): void {
+    this.note(null, code, severity, data)
+    this.#mayRead = true
+    this.settle("skipped")
+  }
+
+  preview(): PreviewRow {
+    const further: Record<string, readonly Shown[]> = {}
+    for (const [place, { shown }] of this.#marks ?? []) if (typeof place === "string" && shown) further[place] = shown
+    const cells = this.line.cells.map((cell, at): PreviewCell => {
+      const written = textOf(cell).trim().slice(0, SHOWN_CHARACTERS)
+      const mark = this.#marks?.get(at)
+      return mark ? { written, ...mark } : written
+    })
+    const stopped = hasErrors(this.problems) ? "error" : this.#isWaiting ? "waiting" : undefined
+    const status = this.status === "skipped" ? this.status : (stopped ?? this.status)
+    if (!status) throw new Error(`row ${this.number} was given no verdict`)
+    return {
+      ...this.line.place,
+      status,
+      cells,
+      ...(Object.keys(further).length > 0 && { further }),
+      ...(this.problems.length > 0 && { problems: this.problems }),
+      ...(this.#changes.length > 0 && { changes: this.#changes }),
+      ...(this.#mayRead && { mayRead: true }),
+    }
+  }
+}

@@ -1,0 +1,82 @@
+import type { CellProblem } from "@/lib/kernel/sheets/import"
+import type { Cell } from "@/lib/kernel/sheets/sheet"
+import type { Doubt, Shown } from "./preview"
+
+/** A cell that is not blank, while a kind reads it. `Context` is what the list knows of the office. */
+export type CellAt<Context> = {
+  readonly cell: Cell
+  readonly text: string
+  readonly field: string
+  /** What its heading says in brackets, such as a unit. */
+  readonly remark: string
+  readonly context: Context
+  /** The values of the row's fields that are declared before this one. */
+  readonly earlier: Readonly<Record<string, unknown>>
+  /** What stands above the row, the most telling first: its group, the title, the names of sheet and file. */
+  readonly above: readonly string[]
+  fail(code: string, data?: CellProblem["data"]): undefined
+  warn(code: string, data?: CellProblem["data"]): void
+  /** The answer. Without one the row waits. */
+  ask(doubt: Doubt): string | undefined
+  /** What the cell is read as, where that is not its text. */
+  show(...values: Shown[]): void
+}
+
+/** A kind of value. */
+export type Kind<Value, Context = unknown> = {
+  /** What a cell holds, for docs/lists.md. */
+  readonly holds: string
+  /** Undefined after `fail`, without an answer, and for a cell that says nothing. */
+  read(at: CellAt<Context>): Value | undefined
+  /** Whether a text is like its values, where `read` takes nearly anything. */
+  fits?(text: string): boolean
+  /** One value of two: from two columns, or from the rows beside one merged name. */
+  join?(first: Value, second: Value): Value
+  /** A merged cell counts for its first row only, as an amount does. */
+  readonly once?: true
+  /** Sees every cell of its columns before any is read. */
+  survey?(text: string, context: Context): void
+  /** Whether a text that stands by itself, as a group's row or a sheet's name does, is such a value. */
+  names?(text: string, context: Context): boolean
+}
+
+export type Column<Value, Context> = {
+  /** Parted by bars. A heading that two columns have goes to the one that the file lacks otherwise. */
+  readonly headings: string
+  readonly kind: Kind<Value, Context>
+  /** A file without it raises a question. */
+  readonly needed?: true
+  /** Several columns of a file may hold it, and are joined. */
+  readonly several?: true
+  /** Of two columns that could hold it, the one that is not chosen is this field. */
+  readonly otherwise?: string
+  /** It may stand above its rows instead: in a group's row, behind its heading in the title, or as the sheet's name. */
+  readonly above?: true
+}
+export type Columns<Context> = Readonly<Record<string, Column<unknown, Context>>>
+
+export type ValuesOf<Declared> = {
+  -readonly [Field in keyof Declared]?: Declared[Field] extends { readonly kind: { read(at: never): infer Value } }
+    ? Exclude<Value, undefined>
+    : never
+}
+
+/** What a noun declares of a list that it imports. */
+export type List<Context, Declared extends Columns<Context> = Columns<Context>> = {
+  /** Under this name the office's answers are kept. */
+  readonly name: string
+  /** Each field's label is the message `<words>.<field>`. */
+  readonly words: string
+  /** The action in the audit log, which also finds past imports in the history. */
+  readonly action: string
+  /** In the order in which they are read. */
+  readonly columns: Declared
+  /** The field that names a record. */
+  readonly main: string
+  /** The most rows of one file. */
+  readonly most: number
+  /** Headings of the list's own export that are worked out, and so not read again. */
+  readonly derived?: string
+  /** Whether a remark, a group's row or a sheet's name says that its records do not belong on the list. */
+  isGone?(text: string): boolean
+}
