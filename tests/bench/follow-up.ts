@@ -1,3 +1,4 @@
+import type { ImportInput } from "@/lib/core/imports/queries/plan"
 import { previewLedger } from "@/lib/follow-up/follow-up/queries/import"
 import { ledgerPage } from "@/lib/follow-up/follow-up/queries/pages"
 import { ledgerView } from "@/lib/follow-up/follow-up/schema/views"
@@ -17,8 +18,8 @@ const NOW = new Date(`${TODAY}T02:00:00Z`)
 /** The items that are open, in both ledgers. */
 const OPEN = 46
 
-/** Imports the items from `first` to `last` of 20,000, which go back ten years from today. */
-async function importItems(actor: UserActor, first: number, last: number): Promise<void> {
+/** A file of the items from `first` to `last` of 20,000, which go back ten years from today. */
+function ledgerOf(first: number, last: number): ImportInput {
   const rows = Array.from({ length: last - first }, (_, at) => {
     const index = first + at
     const handedOn = dayAfter(TODAY, -20 - Math.floor(index / 5.48))
@@ -33,7 +34,11 @@ async function importItems(actor: UserActor, first: number, last: number): Promi
     ].join()
   })
   const bytes = new TextEncoder().encode(["督办事项,承办单位,交办日期,期限,办结日期,进展情况", ...rows].join("\n"))
-  const input = { file: { name: "台账.csv", bytes }, answers: {} }
+  return { file: { name: "台账.csv", bytes }, answers: {} }
+}
+
+async function importItems(actor: UserActor, first: number, last: number): Promise<void> {
+  const input = ledgerOf(first, last)
   accepted(
     await importLedger(actor, { ...input, digest: accepted(await previewLedger(actor, input, NOW)).digest }, NOW),
   )
@@ -44,6 +49,9 @@ async function importItems(actor: UserActor, first: number, last: number): Promi
 export async function bench(): Promise<BenchLine[]> {
   const { made } = await prepared(async (actor) => {
     const page = (view: object) => middleOf(21, () => ledgerPage(actor, ledgerView.parse(view), NOW))
+    const previewOf = (input: ImportInput) => middleOf(3, async () => accepted(await previewLedger(actor, input, NOW)))
+    const short = await previewOf(ledgerOf(0, 5000))
+    const long = await previewOf(ledgerOf(0, 19_999))
     await importItems(actor, 0, 80)
     await page({})
     const young = await page({})
@@ -61,6 +69,8 @@ export async function bench(): Promise<BenchLine[]> {
       },
     )
     return [
+      ms("Preview of a ledger of 5,000 rows", short, 1000),
+      { name: "Preview of a ledger of 20,000 rows against 5,000", value: long / short, unit: "×", limit: 5 },
       ms("Follow-up ledger of 20,000, queries", old, 250),
       { name: "Follow-up ledger of 20,000 against one of 80", value: old / young, unit: "×", limit: 1.3 },
       ms("Follow-up ledger of 20,000, queries: items that have ended", await page({ view: "ended" }), 250),

@@ -7,18 +7,20 @@ import { useAction } from "@/components/ui/use-action"
 import type { TurnAction } from "./use-history"
 import { useTurnRefusal } from "./use-turn-refusal"
 
-/** Takes one change of the list back, or makes it again. `what`: what was changed. */
+/** Takes one change of the list back, or makes it again. `what`: what was changed. `label`: instead of the plain word. */
 export function TurnButton({
   eventId,
   stepId,
   redo,
   what,
+  label,
   turn,
 }: {
   eventId: string
   stepId: string
   redo: boolean
   what: string
+  label?: string
   turn: TurnAction
 }) {
   const t = useTranslations("undo")
@@ -34,10 +36,10 @@ export function TurnButton({
     <Button
       size="sm"
       busy={action.busy}
-      aria-label={t(redo ? "redoOne" : "undoOne", { what })}
+      aria-label={label ? `${label} ${what}` : t(redo ? "redoOne" : "undoOne", { what })}
       onClick={() => void press(false)}
     >
-      {t(redo ? "redo" : "undo")}
+      {label ?? t(redo ? "redo" : "undo")}
     </Button>
   )
 }

@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import { IMPORTED_FILE } from "@/lib/core/undo-steps/schema/rows"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -35,7 +36,7 @@ export async function confirmImport<Writes>(
   await remember(tx, planned)
   await writeAudit(tx, actor, {
     action: planned.list.action,
-    subject: { kind: "file", id: digest, title: file.name },
+    subject: { kind: IMPORTED_FILE, id: digest, title: file.name },
     after: { created: counts.create, updated: counts.update, unchanged: counts.unchanged, errors: counts.error },
   })
   return accept(counts)

@@ -18,6 +18,9 @@ const rowsV1 = z.object({
 export const rowsFormat = frozenFormat(rowsV1)
 export type NotedStep = Newest<typeof rowsFormat>
 
+/** The kind of subject of an import. Its undo leaves the records that were changed since, and takes the others back. */
+export const IMPORTED_FILE = "file"
+
 /** `was` null: the row was added. `becomes` null: it was deleted. */
 export type RowChange = NonNullable<NotedStep["rows"]>[number]
 

@@ -40,6 +40,19 @@ async function changedIn(tx: Tx, { way, written, left }: Batch): Promise<KeptRow
   return left.rows.filter((_, index) => !untouched.has(index))
 }
 
+/** The rows of these changes, as `rowOf` gives them, that are no longer as the changes left them. */
+export async function changedSince(
+  tx: Tx,
+  catalogue: Catalogue,
+  changes: readonly RowChange[],
+  rules: StepRules,
+): Promise<Set<KeptRow>> {
+  const changed = new Set<KeptRow>()
+  for (const batch of batchesOf(catalogue, changes, rules))
+    for (const row of await changedIn(tx, batch)) changed.add(row)
+  return changed
+}
+
 /** A row is deleted only when nothing refers to it, and inserted only when all that it refers to is there. */
 function statementOf({ foreignKeys }: Catalogue, { way, written, wanted }: Batch): string {
   const { name } = wanted.table

@@ -1,17 +1,27 @@
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
+import { wordsOf } from "@/lib/core/contracts/words"
 import { askAboutAddressees } from "@/lib/core/notices/store/ask-addressees"
 import { collectAddressees } from "@/lib/core/notices/store/tell-people"
 import { rowOf } from "@/lib/core/undo-steps/rules/rows"
 import { stepWords } from "@/lib/core/undo-steps/schema"
 import type { KeptRow } from "@/lib/core/undo-steps/schema/removed"
-import { type NotedStep, rowsFormat } from "@/lib/core/undo-steps/schema/rows"
+import {
+  IMPORTED_FILE,
+  type NotedStep,
+  type RowChange,
+  rowsFormat,
+  type StepRules,
+} from "@/lib/core/undo-steps/schema/rows"
 import { noteRows, takeRows } from "@/lib/core/undo-steps/store/keep-step"
 import { reverseRows } from "@/lib/core/undo-steps/store/reverse-rows"
 import type { Reverse, RowSteps } from "@/lib/core/undo-steps/store/turn"
+import { unchangedPart } from "@/lib/core/undo-steps/store/unchanged-part"
 import type { Prisma, Step } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
+import type { Tx } from "@/lib/platform/db"
+import { askFirst } from "@/lib/platform/editing"
 import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import { type Asking, type Blocker, entryAbout, isInTheWay, stepFoundByTrial, touchingStep } from "./blocker"
@@ -37,12 +47,28 @@ async function auditTurn(
   await (edits.length > 0 ? writeAudits(tx, actor, edits) : writeAudit(tx, actor, { action, eventId, subject }))
 }
 
+const isUndoOfImport = ({ undoneAt }: Step, { kind }: NotedStep["subject"]): boolean =>
+  undoneAt === null && kind === IMPORTED_FILE
+
+/** So many of the records that an undo leaves are named. */
+const NAMED = 50
+
+/** What nobody has changed since an import. The user is first told what stays. */
+async function partToUndo(tx: Tx, all: readonly RowChange[], rules: StepRules): Promise<readonly RowChange[]> {
+  const { changes, left } = await unchangedPart(tx, all, rules)
+  const say = wordsOf("undo")
+  const title = say((t) => t("imports.left", { count: left.length, more: String(left.length > NAMED), named: NAMED }))
+  if (left.length > 0) askFirst(tx, [{ title, lines: left.slice(0, NAMED).map((name) => say(() => name)) }])
+  return changes
+}
+
 /** Has the step's noun turn it. `changed` gets the rows that are no longer as the step left them. */
 async function turnByNoun(turning: Writing<UserActor>, step: Step, changed: KeptRow[] = []): Promise<Outcome<unknown>> {
   const { rows, subject, entries } = rowsFormat.open(step.data)
   const rowSteps = ROW_STEPS[step.area]
   if (!rows || !rowSteps) return refuse({ code: "step_final" })
-  const reverse: Reverse = async (changes = rows) => {
+  const reverse: Reverse = async (given = rows) => {
+    const changes = isUndoOfImport(step, subject) ? await partToUndo(turning.tx, given, rowSteps.rules) : given
     const result = await reverseRows(turning.tx, changes, rowSteps.rules)
     if (result === "done")
       return accept(changes.map(({ table, was, becomes }) => ({ table, was: becomes, becomes: was })))
@@ -81,7 +107,8 @@ export async function turnRows(
   redo: boolean,
 ): Promise<Outcome<{ toCall: string[] }>> {
   const { tx, event } = asking
-  const later = await touchingStep(asking, step, "own")
+  const noted = rowsFormat.open(step.data)
+  const later = isUndoOfImport(step, noted.subject) ? null : await touchingStep(asking, step, "own")
   if (later) return refuse({ code: "step_overtaken", ...later })
   const addressees = collectAddressees(tx)
   await noteRows(tx)
@@ -91,7 +118,6 @@ export async function turnRows(
     return isInTheWay(turned.refusal)
       ? refuse(await withBlocker(asking, rowSteps, step, turned.refusal, changed))
       : turned
-  const noted = rowsFormat.open(step.data)
   const data = rowsFormat.freeze({ ...noted, rows: (await takeRows(tx, rowSteps.rules)).rows })
   await tx.$executeRaw`UPDATE "Step" SET data = ${JSON.stringify(data)}::jsonb WHERE id = ${step.id}`
   await auditTurn(asking, noted, rowSteps.of === "event" ? event.id : null, redo)
