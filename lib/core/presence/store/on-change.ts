@@ -33,7 +33,10 @@ const confirmation: Responder = {
     if (leaveStands) return accept({ lines: [{ key: "away", words: say((t) => t("onChange.stands", { name })) }] })
     return accept({
       lines: [{ key: "away", words: say((t) => t("onChange.back.line", { name })) }],
-      told: bar === "died" ? [] : [{ id, words: say((t) => t(bar ? "onChange.barred.back" : "onChange.back.told")), about: ABOUT_RETURN }],
+      told:
+        bar === "died"
+          ? []
+          : [{ id, words: say((t) => t(bar ? "onChange.barred.back" : "onChange.back.told")), about: ABOUT_RETURN }],
     })
   },
 }

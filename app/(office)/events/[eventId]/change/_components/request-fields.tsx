@@ -2,7 +2,7 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { ApproverField } from "@/components/core/notices/approver-field"
-import { leaveWords } from "@/lib/core/leave/rules/words"
+import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf } from "@/lib/core/presence/rules/scope"
 import type { ChangePreview } from "@/lib/workflows/late-change/queries/page-data"
 import type { TypedWords } from "./happened-fields"
