@@ -47,7 +47,7 @@ export function useImporter(actions: ImportActions): ImportRun {
     },
     { quiet: true, previews: true },
   )
-  const writing = useAction((input: Sent & { digest: string }) => actions.confirm(input), {
+  const writing = useAction(actions.confirm, {
     quiet: true,
     onDone(counts) {
       setDone(counts)

@@ -102,7 +102,11 @@ export function withLayoutWritten(document: string, numbering: string, inText: b
       paragraphs.pop()
       const number = next(paragraph.list, paragraph.depth)
       const isAlone = cells > 0 && !paragraph.hasText
-      const text = isAlone ? number.replace(/^[(（]|[.．、)）\s]+$/gu, "") : inText && paragraph.hasText ? number : ""
+      const text = isAlone
+        ? number.replace(/^[(（]|[.．、)）\s]{1,4}$/gu, "")
+        : inText && paragraph.hasText
+          ? number
+          : ""
       if (text !== "") insertions.push({ at: paragraph.at, xml: runOf(text) })
     }
   }

@@ -12,6 +12,7 @@ export const OWN_TABLES: Readonly<Record<string, string>> = {
   [`${EVENT}/seating/[meetingId]/tables/_components/table-list.tsx`]:
     "the editor of banquet tables, with a heading for each",
   "components/core/findings/readiness-matrix.tsx": "a matrix of meetings and checks",
+  "components/core/imports/rows.tsx": "the rows of a file under its own headings, each of which is a choice",
   "components/core/import-wizard/preview-table.tsx":
     "a form in which a row of the file takes several lines and asks questions",
   "components/core/people-table/people-grid.tsx": "an editable grid",

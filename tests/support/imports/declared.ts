@@ -5,7 +5,7 @@ import type { Table } from "@/lib/kernel/sheets/sheet"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { readSheets } from "./read"
 
-export const TODAY = "2026-12-27"
+const TODAY = "2026-12-27"
 
 export function readLedger(tables: Table[], { known = [] as string[], today = TODAY, ...options } = {}) {
   const units = new UnitNames(new Map(known.map((name) => [name, name])))

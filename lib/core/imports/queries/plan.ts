@@ -13,7 +13,7 @@ import type { Answers, Preview } from "../schema/preview"
 export type ImportInput = { readonly file: SpreadsheetFile; readonly answers: Answers }
 
 /** `writes`: plain values, which the noun saves. `notes`: what the user should know before, such as what will be missed later. */
-export type Judged<Writes> = { readonly writes: Writes; readonly notes: readonly FileNote[] }
+type Judged<Writes> = { readonly writes: Writes; readonly notes: readonly FileNote[] }
 
 /** A list with what it knows of the office at this moment. Its noun has checked the right. */
 export type Importer<Context, Declared extends Columns<Context>, Writes> = {

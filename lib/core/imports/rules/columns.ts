@@ -49,34 +49,34 @@ const isPrivate = (column: Sampled): boolean =>
   PRIVATE_HEADING.test(labelOf(column)) ||
   column.sample.filter((cell) => PRIVATE_NUMBER.test(textOf(cell).replace(/\s/g, ""))).length * 2 > column.sample.length
 
-/** Gives the columns under one row of headings their uses, one kind of evidence after another. */
+/** The uses that the columns under one row of headings have got so far. */
 class Assigning<Context> {
   readonly uses = new Map<Sampled, string | null>()
   readonly waits = new Map<Sampled, string>()
   readonly typed = new Map<string, string>()
   /** Fields that an open question may still give a column. */
-  readonly #pending = new Set<string>()
+  readonly pending = new Set<string>()
 
   constructor(
-    private readonly all: readonly Sampled[],
-    private readonly reader: Reader<Context>,
+    readonly all: readonly Sampled[],
+    readonly reader: Reader<Context>,
   ) {}
 
-  readonly #free = (): Sampled[] => this.all.filter((column) => !this.uses.has(column))
-  readonly #isTaken = (field: string): boolean => this.#pending.has(field) || [...this.uses.values()].includes(field)
-  readonly #word = (field: string): { word: string } => ({ word: `${this.reader.list.words}.${field}` })
-  readonly #fits = (field: string, column: Sampled): boolean => {
+  readonly free = (): Sampled[] => this.all.filter((column) => !this.uses.has(column))
+  readonly isTaken = (field: string): boolean => this.pending.has(field) || [...this.uses.values()].includes(field)
+  readonly word = (field: string): { word: string } => ({ word: `${this.reader.list.words}.${field}` })
+  readonly fits = (field: string, column: Sampled): boolean => {
     const declared = this.reader.list.columns[field]
     return declared !== undefined && fits(declared.kind, column, this.reader.context)
   }
 
-  #ask(doubt: Doubt, columns: readonly Sampled[], fields: readonly string[]): string | undefined {
+  ask(doubt: Doubt, columns: readonly Sampled[], fields: readonly string[]): string | undefined {
     const [only, other] = columns
     for (const cell of other ? [] : (only?.sample.slice(0, 3) ?? []))
       this.reader.doubts.ask(doubt, undefined, textOf(cell))
     const answer = this.reader.doubts.ask(doubt)
     if (answer !== undefined) return answer
-    for (const field of fields) this.#pending.add(field)
+    for (const field of fields) this.pending.add(field)
     for (const column of columns) {
       this.uses.set(column, null)
       this.waits.set(column, doubt.key)
@@ -84,122 +84,123 @@ class Assigning<Context> {
     return undefined
   }
 
-  #askUse(column: Sampled, code: string, fields: readonly string[]): void {
-    const options = [...fields.map((id) => ({ id, label: this.#word(id) })), ...plainOptions(KEEP, OMIT)]
-    const data = { heading: labelOf(column), field: this.#word(fields[0] ?? "") }
-    const answer = this.#ask({ key: `use:${column.key}`, code, data, options }, [column], fields)
+  askUse(column: Sampled, code: string, fields: readonly string[]): void {
+    const options = [...fields.map((id) => ({ id, label: this.word(id) })), ...plainOptions(KEEP, OMIT)]
+    const data = { heading: labelOf(column), field: this.word(fields[0] ?? "") }
+    const answer = this.ask({ key: `use:${column.key}`, code, data, options }, [column], fields)
     if (answer !== undefined) this.uses.set(column, answer)
   }
 
-  /** What the user has chosen in the preview, now or for an earlier file. */
-  chosen(): void {
-    const { doubts, list } = this.reader
-    for (const column of this.all) {
-      const key = KEYS.column(column.key)
-      const use = column.lower === "" ? doubts.given(key) : doubts.chosen(key)
-      if (use === undefined) continue
-      const declared = Object.hasOwn(list.columns, use) ? list.columns[use] : undefined
-      if (use === KEEP || use === OMIT || (declared && (declared.several || !this.#isTaken(use))))
-        this.uses.set(column, use)
-    }
-  }
-
-  /** Of columns with the same claim, the user chooses. */
-  #settle(field: string, rivals: readonly Sampled[]): void {
-    const declared = this.reader.list.columns[field]
-    const fitting = rivals.filter((column) => this.#fits(field, column))
-    const filled = fitting.filter(({ sample }) => sample.length > 0)
-    const claims = declared?.several ? fitting : filled.length > 0 ? filled : fitting.slice(0, 1)
-    const isFree = declared?.several || !this.#isTaken(field)
-    const [first] = rivals
-    if (claims.length === 0 && first && isFree) this.#askUse(first, "misfit", [field])
-    let winners = isFree ? claims : []
-    if (winners.length > 1 && !declared?.several) {
-      const key = `rivals:${field}:${claims.map((column) => column.key).join("|")}`.slice(0, 280)
-      const other = declared?.otherwise ? this.#word(declared.otherwise) : { word: "importer.options.keep" }
-      const data = { field: this.#word(field), headings: { list: claims.map(labelOf) }, other }
-      const answer = this.#ask({ key, code: "rivals", data, options: claims.map(optionOf) }, claims, [field])
-      if (answer === undefined) return
-      winners = claims.filter((column) => column.key === answer)
-    }
-    for (const column of claims) this.uses.set(column, winners.includes(column) ? field : (declared?.otherwise ?? KEEP))
-  }
-
-  /** Headings that the list knows. One that several fields have goes to a field that has no other column. */
-  known(): void {
-    const { list, vocabulary } = this.reader
-    const known = new Map(this.#free().map((column) => [column, vocabulary.meaningOf(column).known]))
-    for (const field of Object.keys(list.columns))
-      this.#settle(
-        field,
-        this.#free().filter((column) => known.get(column)?.join() === field),
-      )
-    for (const column of this.#free()) {
-      const all = known.get(column) ?? []
-      const open = all.length > 1 ? all.filter((field) => !this.#isTaken(field) && this.#fits(field, column)) : []
-      const needed = open.filter((field) => list.columns[field]?.needed)
-      const [field, other] = needed.length === 1 ? needed : open
-      if (other) this.#askUse(column, "either", open)
-      else if (field) this.uses.set(column, field)
-    }
-  }
-
-  /** Running numbers and what an export has worked out are not stored, and private numbers only on request. */
-  unwanted(): void {
-    for (const column of this.#free()) {
-      if (isSerial(column) || this.reader.vocabulary.isDerived(column)) this.uses.set(column, OMIT)
-      else if (column.sample.length > 0 && isPrivate(column)) {
-        const doubt = { key: `private:${column.key}`, code: "private", data: { heading: labelOf(column) } }
-        this.uses.set(
-          column,
-          this.reader.doubts.ask({ ...doubt, options: plainOptions(OMIT, KEEP), assumed: OMIT }) ?? OMIT,
-        )
-      }
-    }
-  }
-
-  /** A heading that only resembles a known one is asked about, if that field has no column and the values fit. */
-  similar(): void {
-    for (const column of this.#free()) {
-      const fields = [...new Set(this.reader.vocabulary.meaningOf(column).similar)]
-      const open = fields.filter((field) => !this.#isTaken(field) && this.#fits(field, column))
-      if (open.length > 0 && column.sample.length > 0) this.#askUse(column, "similar", open)
-    }
-  }
-
-  /** `isGiven`: whether a field stands above the rows. */
-  needed(isGiven: (field: string) => boolean): void {
-    const { list, doubts } = this.reader
-    const shape = createHash("sha256")
-      .update(this.all.map(({ key }) => key).join("\n"))
-      .digest("hex")
-      .slice(0, 16)
-    for (const [field, { needed }] of Object.entries(list.columns)) {
-      if (!needed || this.#isTaken(field) || isGiven(field)) continue
-      const offered = this.#free().filter((column) => column.sample.length > 0 && this.#fits(field, column))
-      const options = offered.map((column): Option => {
-        const example = textOf(column.sample[0]).replace(/\s+/g, " ").slice(0, 12)
-        return { id: column.key, label: `${labelOf(column)} (${example})` }
-      })
-      const isMain = field === list.main
-      const doubt: Doubt = {
-        key: `needed:${field}:${shape}`,
-        code: isMain && offered.length === 0 ? "no_main" : "needed",
-        data: { field: this.#word(field) },
-        options,
-        ...(isMain ? {} : { typed: true }),
-        ...(this.all.every(({ lower }) => lower === "") ? { lasting: [] } : {}),
-      }
-      const answer = doubts.ask(doubt)
-      const column = offered.find(({ key }) => key === answer)
-      if (column) this.uses.set(column, field)
-      else if (answer !== undefined) this.typed.set(field, answer.slice(TYPED.length))
-      else this.#pending.add(field)
-    }
-  }
-
   get isSettled(): boolean {
-    return this.#pending.size === 0
+    return this.pending.size === 0
+  }
+}
+
+/** What the user has chosen in the preview, now or for an earlier file. */
+function takeChosen<Context>(work: Assigning<Context>): void {
+  const { doubts, list } = work.reader
+  for (const column of work.all) {
+    const key = KEYS.column(column.key)
+    const use = column.lower === "" ? doubts.given(key) : doubts.chosen(key)
+    if (use === undefined) continue
+    const declared = Object.hasOwn(list.columns, use) ? list.columns[use] : undefined
+    if (use === KEEP || use === OMIT || (declared && (declared.several || !work.isTaken(use))))
+      work.uses.set(column, use)
+  }
+}
+
+/** Of columns with the same claim, the user chooses. */
+function settleRivals<Context>(work: Assigning<Context>, field: string, rivals: readonly Sampled[]): void {
+  const declared = work.reader.list.columns[field]
+  const fitting = rivals.filter((column) => work.fits(field, column))
+  const filled = fitting.filter(({ sample }) => sample.length > 0)
+  const claims = declared?.several ? fitting : filled.length > 0 ? filled : fitting.slice(0, 1)
+  const isFree = declared?.several || !work.isTaken(field)
+  const [first] = rivals
+  if (claims.length === 0 && first && isFree) work.askUse(first, "misfit", [field])
+  let winners = isFree ? claims : []
+  if (winners.length > 1 && !declared?.several) {
+    const key = `rivals:${field}:${claims.map((column) => column.key).join("|")}`.slice(0, 280)
+    const other = declared?.otherwise ? work.word(declared.otherwise) : { word: "importer.options.keep" }
+    const data = { field: work.word(field), headings: { list: claims.map(labelOf) }, other }
+    const answer = work.ask({ key, code: "rivals", data, options: claims.map(optionOf) }, claims, [field])
+    if (answer === undefined) return
+    winners = claims.filter((column) => column.key === answer)
+  }
+  for (const column of claims) work.uses.set(column, winners.includes(column) ? field : (declared?.otherwise ?? KEEP))
+}
+
+/** Headings that the list knows. One that several fields have goes to a field that has no other column. */
+function takeKnown<Context>(work: Assigning<Context>): void {
+  const { list, vocabulary } = work.reader
+  const known = new Map(work.free().map((column) => [column, vocabulary.meaningOf(column).known]))
+  for (const field of Object.keys(list.columns))
+    settleRivals(
+      work,
+      field,
+      work.free().filter((column) => known.get(column)?.join() === field),
+    )
+  for (const column of work.free()) {
+    const all = known.get(column) ?? []
+    const open = all.length > 1 ? all.filter((field) => !work.isTaken(field) && work.fits(field, column)) : []
+    const needed = open.filter((field) => list.columns[field]?.needed)
+    const [field, other] = needed.length === 1 ? needed : open
+    if (other) work.askUse(column, "either", open)
+    else if (field) work.uses.set(column, field)
+  }
+}
+
+/** Running numbers and what an export has worked out are not stored, and private numbers only on request. */
+function omitUnwanted<Context>(work: Assigning<Context>): void {
+  for (const column of work.free()) {
+    if (isSerial(column) || work.reader.vocabulary.isDerived(column)) work.uses.set(column, OMIT)
+    else if (column.sample.length > 0 && isPrivate(column)) {
+      const doubt = { key: `private:${column.key}`, code: "private", data: { heading: labelOf(column) } }
+      work.uses.set(
+        column,
+        work.reader.doubts.ask({ ...doubt, options: plainOptions(OMIT, KEEP), assumed: OMIT }) ?? OMIT,
+      )
+    }
+  }
+}
+
+/** A heading that only resembles a known one is asked about, if that field has no column and the values fit. */
+function askSimilar<Context>(work: Assigning<Context>): void {
+  for (const column of work.free()) {
+    const fields = [...new Set(work.reader.vocabulary.meaningOf(column).similar)]
+    const open = fields.filter((field) => !work.isTaken(field) && work.fits(field, column))
+    if (open.length > 0 && column.sample.length > 0) work.askUse(column, "similar", open)
+  }
+}
+
+/** `isGiven`: whether a field stands above the rows. */
+function askNeeded<Context>(work: Assigning<Context>, isGiven: (field: string) => boolean): void {
+  const { list, doubts } = work.reader
+  const shape = createHash("sha256")
+    .update(work.all.map(({ key }) => key).join("\n"))
+    .digest("hex")
+    .slice(0, 16)
+  for (const [field, { needed }] of Object.entries(list.columns)) {
+    if (!needed || work.isTaken(field) || isGiven(field)) continue
+    const offered = work.free().filter((column) => column.sample.length > 0 && work.fits(field, column))
+    const options = offered.map((column): Option => {
+      const example = textOf(column.sample[0]).replace(/\s+/g, " ").slice(0, 12)
+      return { id: column.key, label: `${labelOf(column)} (${example})` }
+    })
+    const isMain = field === list.main
+    const doubt: Doubt = {
+      key: `needed:${field}:${shape}`,
+      code: isMain && offered.length === 0 ? "no_main" : "needed",
+      data: { field: work.word(field) },
+      options,
+      ...(isMain ? {} : { typed: true }),
+      ...(work.all.every(({ lower }) => lower === "") ? { lasting: [] } : {}),
+    }
+    const answer = doubts.ask(doubt)
+    const column = offered.find(({ key }) => key === answer)
+    if (column) work.uses.set(column, field)
+    else if (answer !== undefined) work.typed.set(field, answer.slice(TYPED.length))
+    else work.pending.add(field)
   }
 }
 
@@ -215,11 +216,11 @@ export function usesOf<Context>(
   isGiven: (field: string) => boolean,
 ): Uses & { readonly isSettled: boolean } {
   const assigning = new Assigning(all, reader)
-  assigning.chosen()
-  assigning.known()
-  assigning.unwanted()
-  assigning.similar()
-  assigning.needed(isGiven)
+  takeChosen(assigning)
+  takeKnown(assigning)
+  omitUnwanted(assigning)
+  askSimilar(assigning)
+  askNeeded(assigning, isGiven)
   const { uses, waits, typed, isSettled } = assigning
   const columns = all.map((column): PreviewColumn => {
     const question = waits.get(column)

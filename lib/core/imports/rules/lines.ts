@@ -31,7 +31,7 @@ const NONE: ReadonlySet<number> = new Set()
 const DITTO = /^(?:[〃″]+|"{1,2}|同上|同前|ditto)$/i
 const TOTAL = /^(?:.{0,16}(?:合计|总计|小计)|共计|累计|总数|(?:sub|grand)?total|共\d+\p{sc=Han}{1,2})(?:$|[:(,\d共])/iu
 const NUMBERING = /^(?:\(?[一二三四五六七八九十]{1,3}[、).]|第[一二三四五六七八九十]{1,3}(?:部分|类):?)\s*/u
-const COUNT = /\s*\(共?\s*\d+\s*\p{sc=Han}?\)$|:$/u
+const COUNT = /\(共? ?\d{1,6} ?\p{sc=Han}?\)$|:$/u
 const LABEL = /^[^\d:]{2,10}:/
 
 const marksOfTable = new WeakMap<Table, Marks>()

@@ -1,7 +1,6 @@
-import { isSame } from "@/lib/kernel/same"
-import { type Cell, isBlank, isFormula, normaliseHeader, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEPT_LIMITS } from "../schema/kept"
-import { KEEP, KEYS, READ, SKIP } from "../schema/preview"
+import { KEEP } from "../schema/preview"
 import type { Reader, Uses } from "./columns"
 import { plainOptions } from "./doubts"
 import { remarkOf } from "./headings"
@@ -9,6 +8,7 @@ import { joinKept } from "./kept"
 import type { Line } from "./lines"
 import { type AnyRow, ImportRow, type RowSource } from "./row"
 import type { Section } from "./sections"
+import { joinAbove, leaveOut, sortingOf } from "./sort-rows"
 
 /** A section with its lines, and with what its columns are read as. */
 export type Settled = Section & {
@@ -18,7 +18,6 @@ export type Settled = Section & {
 
 /** Under this heading a record keeps the name of its group, where no field takes it. */
 const GROUP_HEADING = "分组"
-const OF_REMARKS = /备注|说明|附注|状态|remark|note/
 
 /** The value of a field that the title or the sheet's name gives for all rows: 承办单位：县水利局. */
 export function givenAbove<Context>(section: Section, field: string, reader: Reader<Context>): string | undefined {
@@ -37,7 +36,6 @@ class RowReader<Context> {
   readonly #positions = new Map<string, number[]>()
   readonly #given = new Map<string, string>()
   readonly #remarks: readonly string[]
-  readonly #ofRemarks: readonly number[]
 
   constructor(
     private readonly section: Settled,
@@ -50,9 +48,6 @@ class RowReader<Context> {
       if (text !== undefined) this.#given.set(field, text)
     }
     this.#remarks = section.columns.map(remarkOf)
-    this.#ofRemarks = section.columns.flatMap(({ lower }, at) =>
-      OF_REMARKS.test(normaliseHeader(lower)) && section.uses.columns[at]?.use === KEEP ? [at] : [],
-    )
   }
 
   survey(): void {
@@ -65,32 +60,6 @@ class RowReader<Context> {
           for (const at of this.#positions.get(field) ?? []) kind.survey(textOf(cells[at]).trim(), context)
       }
     }
-  }
-
-  /** Leaves out what is no record, and what the file marks as gone. True when it has. */
-  leavesOut(row: AnyRow): boolean {
-    const { list, doubts } = this.reader
-    const { place, kind, cells, struck, hidden, group } = row.line
-    const chosen = doubts.given(KEYS.row(place))
-    const [main = -1] = this.#positions.get(list.main) ?? []
-    const name = textOf(cells[main])
-    const remarks = [
-      ...this.#ofRemarks.map((at) => textOf(cells[at])),
-      /[（(]([^）)]+)[）)]\s*$/u.exec(name)?.[1] ?? "",
-    ]
-    const gone = [...remarks, group, ...this.section.titles.slice(0, 1), this.section.table.sheet].find(
-      (text) => text !== "" && list.isGone?.(text.trim()),
-    )
-    const isSkipped = (code: string, assumed?: string): boolean =>
-      row.ask(list.main, { key: code, code, options: plainOptions(READ, SKIP), ...(assumed && { assumed }) }, name) ===
-      SKIP
-    if (chosen === READ) return false
-    if (chosen === SKIP) row.leaveOut("row_by_user", "note")
-    else if (kind !== "entry") row.leaveOut(`row_${kind}`, "note")
-    else if (gone !== undefined) row.leaveOut("row_gone", "warning", { value: gone.trim().slice(0, 40) })
-    else if (struck.has(main) && isSkipped("struck", SKIP)) row.leaveOut("row_struck", "warning")
-    else if (hidden && isSkipped("hidden")) row.leaveOut("row_hidden", "note")
-    return row.status === "skipped"
   }
 
   value(row: AnyRow, field: string, cell: Cell, position?: number): unknown {
@@ -157,27 +126,6 @@ class RowReader<Context> {
     })
     row.kept = joinKept(group === "" || isGroupRead ? [] : [{ heading: GROUP_HEADING, text: group }], kept)
   }
-
-  /** Adds a row to the record of the one above, if its name is merged with that one's and nothing of it contradicts. */
-  joins(row: AnyRow, previous: AnyRow | undefined): boolean {
-    const { columns, main } = this.reader.list
-    const { values, line } = row
-    const [position = -1] = this.#positions.get(main) ?? []
-    const continues = line.merged.has(position) || isBlank(line.cells[position])
-    if (!previous || !continues || row.isStopped || previous.line.group !== line.group) return false
-    if (row.need(main) === undefined) return false
-    const differing = Object.keys(values).filter((field) => !isSame(values[field], previous.values[field]))
-    const adds = (field: string): boolean => previous.values[field] === undefined || columns[field]?.several === true
-    if (!differing.every(adds)) return false
-    for (const field of differing) {
-      const before = previous.values[field]
-      previous.values[field] = before === undefined ? values[field] : columns[field]?.kind.join?.(before, values[field])
-    }
-    previous.kept = joinKept(previous.kept, row.kept)
-    row.note(null, "row_joined", "note", { row: previous.number })
-    row.settle("joined")
-    return true
-  }
 }
 
 function checkKept(row: AnyRow): void {
@@ -201,14 +149,15 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       words: reader.list.words,
       read: (...at) => rows.value(...at),
     }
+    const sorting = sortingOf(section, uses, reader.list.main)
     let previous: AnyRow | undefined
     const all = section.lines.map((line) => {
       const above = line.group === "" ? around : [line.group, ...around]
       const row: AnyRow = new ImportRow(line, above, source)
-      if (rows.leavesOut(row)) return row
+      if (leaveOut(row, sorting, reader)) return row
       rows.read(row)
       if (!uses.isSettled) row.settle("waiting")
-      else if (rows.joins(row, previous)) return row
+      else if (joinAbove(row, previous, sorting, reader)) return row
       else row.need(reader.list.main)
       previous = row
       return row

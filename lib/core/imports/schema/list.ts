@@ -40,7 +40,7 @@ export type Kind<Value, Context = unknown> = {
   names?(text: string, context: Context): boolean
 }
 
-export type Column<Value, Context> = {
+type Column<Value, Context> = {
   /** Parted by bars. A heading that two columns have goes to the one that the file lacks otherwise. */
   readonly headings: string
   readonly kind: Kind<Value, Context>

@@ -5,7 +5,7 @@ import type { CellProblem } from "@/lib/kernel/sheets/import"
 
 /** A value as the preview shows it: a text, an ISO day, or the message with this whole key. */
 export type Shown = string | { readonly day: string } | { readonly word: string }
-export type QuestionData = Readonly<Record<string, PlainValue | Shown>>
+type QuestionData = Readonly<Record<string, PlainValue | Shown>>
 export type Option = { readonly id: string; readonly label: Shown }
 
 /** Something that a file leaves open. Its words are the messages `importer.asks.<code>`. */

@@ -34,7 +34,7 @@ test("an untidy ledger asks three questions by keyboard, has a cell mended, keep
   await seeText(page, "按标题或文件名算作 2025 年")
   expect(await page.getByRole("button", { name: "回答 2 个问题后导入" }).isDisabled()).toBe(true)
   await lookAt(page, "import-questions")
-  await choose(/“财政局”就是“县财政局”/, "是")
+  await choose(/“财政局”是否即“县财政局”/, "是")
   await choose(/“基本完成，待验收”/, "待销号")
   await seeText(page, "原文：3月底")
   await pressButton(page, "修改第 5 行")
@@ -52,7 +52,7 @@ test("an untidy ledger asks three questions by keyboard, has a cell mended, keep
   expect(await page.locator("main").innerText()).not.toContain("9999")
 
   await page.goto(new URL("/follow-up/import", page.url()).href)
-  await pressButton(page, `撤销这次导入 ${file.name}`)
+  await pressButton(page, `撤销此次导入 ${file.name}`)
   await seeText(page, /已由.+撤销/)
   await page.goto(new URL("/follow-up?q=预算绩效", page.url()).href)
   expect(await page.getByRole("link", { name: "预算绩效公开" }).count()).toBe(0)

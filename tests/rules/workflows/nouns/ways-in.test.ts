@@ -11,6 +11,7 @@ const NOT_FOLLOWED: Readonly<Record<string, string>> = {
   "lib/workflows/api/store/areas/": "every operation is run by answerCall",
   "lib/workflows/jobs/store.ts startJobs": "instrumentation.ts starts it",
   "lib/workflows/undo/queries/list.ts": "it only asks whose steps a user reaches",
+  "lib/workflows/undo/queries/imports.ts": "it only asks whose steps a user reaches",
   "lib/cli/demo/": "the demo leaves things for its visitor to settle",
 }
 

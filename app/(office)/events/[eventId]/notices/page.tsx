@@ -25,6 +25,7 @@ import { reminderPreview } from "@/lib/core/notices/rules/reminder"
 import { sumOf, tallyByGroup } from "@/lib/core/notices/rules/tally"
 import { receiptQuery, receiptView } from "@/lib/core/notices/schema/receipt-view"
 import { askedIn } from "@/lib/core/presence/queries/asked"
+import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
@@ -40,6 +41,20 @@ type Props = { params: Promise<{ eventId: string }>; searchParams: Promise<Recor
 
 export async function generateMetadata() {
   return { title: (await getTranslations("notices"))("title") }
+}
+
+/** The requests that wait for a decision, each with where it is approved. */
+async function requestsFor(
+  actor: UserActor,
+  { event, membership }: NonNullable<Awaited<ReturnType<typeof eventFor>>>,
+  asked: Parameters<typeof requestsIn>[0],
+  words: Parameters<typeof requestsIn>[4],
+): Promise<ReturnType<typeof requestsIn>> {
+  const ownId = event.settings.leaveNeedsSecondPerson ? actor.id : null
+  const desks = mayRunEvent(actor, membership)
+    ? await requestsForDesk(event.id, [...(await closedOf(event.id)).closedIds], clock.now())
+    : new Map<string, string>()
+  return requestsIn(asked, ownId, await leaveMarks(event), desks, words)
 }
 
 export default async function NoticesPage({ params, searchParams }: Props) {
@@ -62,11 +77,7 @@ export default async function NoticesPage({ params, searchParams }: Props) {
   const groups = [...groupNames].map(([id, name]) => ({ id, name }))
   const words = { t, zone, locale: (await getLocale()) as Locale }
   const list = { ...page, rows: page.rows.map((row) => listed(row, asked, words)) }
-  const ownId = access.event.settings.leaveNeedsSecondPerson ? actor.id : null
-  const desks = mayRunEvent(actor, access.membership)
-    ? await requestsForDesk(eventId, [...(await closedOf(eventId)).closedIds], clock.now())
-    : new Map<string, string>()
-  const requests = requestsIn(asked, ownId, await leaveMarks(access.event), desks, words)
+  const requests = await requestsFor(actor, access, asked, words)
   const phones = maySeePersonalData(actor, access.membership)
   const ofPlan = selected?.kind !== "EXPLICIT" && !isSmallMeeting(access.event)
   const reminder = reminderPreview(receipts, ofPlan ? null : ((selected ?? board.notices[0])?.title ?? null), words)

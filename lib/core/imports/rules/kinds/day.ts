@@ -54,7 +54,9 @@ function partsOf(text: string, at: At, rules: DayRules): Parts | null {
     const isMonthFirst = first > 12 ? false : other > 12 || first === other || at.ask(doubt) !== "dateFirst"
     return { year, month: isMonthFirst ? first : other, date: isMonthFirst ? other : first }
   }
-  const range = rules.isDeadline ? /^(.+?)\s*(?:至|到|-+|~)\s*((?:20\d\d\D)?[^-]+)$/u.exec(text) : null
+  const range = rules.isDeadline
+    ? /^(.{1,20}?)(?:至|到|-{1,2}|~)((?:20\d\d\D)?[^-]{1,20})$/u.exec(text.replace(/\s/g, ""))
+    : null
   const [, from = "", to = ""] = range ?? []
   const start = range && partsOf(/(?:^|年)\d{1,2}$/.test(from) ? `${from}月` : from, at, { edge: "first" })
   const end = start && partsOf(to, at, { edge: "last" })

@@ -1,0 +1,76 @@
+import { isSame } from "@/lib/kernel/same"
+import { isBlank, normaliseHeader, textOf } from "@/lib/kernel/sheets/sheet"
+import { KEEP, KEYS, READ, SKIP } from "../schema/preview"
+import type { Reader, Uses } from "./columns"
+import { plainOptions } from "./doubts"
+import { joinKept } from "./kept"
+import type { AnyRow } from "./row"
+import type { Section } from "./sections"
+
+// Which rows of a section are no records of their own.
+
+const OF_REMARKS = /备注|说明|附注|状态|remark|note/
+
+/** `main`: the position of the column that names a record, or -1. `ofRemarks`: those of the kept columns of remarks. */
+type Sorting = { readonly section: Section; readonly main: number; readonly ofRemarks: readonly number[] }
+
+export const sortingOf = (section: Section, { columns }: Uses, main: string): Sorting => ({
+  section,
+  main: columns.findIndex(({ use }) => use === main),
+  ofRemarks: section.columns.flatMap(({ lower }, at) =>
+    OF_REMARKS.test(normaliseHeader(lower)) && columns[at]?.use === KEEP ? [at] : [],
+  ),
+})
+
+/** Leaves out what is no record, and what the file marks as gone. True when it has. */
+export function leaveOut<Context>(
+  row: AnyRow,
+  { section, main, ofRemarks }: Sorting,
+  { list, doubts }: Reader<Context>,
+): boolean {
+  const { place, kind, cells, struck, hidden, group } = row.line
+  const chosen = doubts.given(KEYS.row(place))
+  const name = textOf(cells[main])
+  const remarks = [
+    ...ofRemarks.map((at) => textOf(cells[at])),
+    /[（(]([^（(）)]{1,40})[）)]$/u.exec(name.trim())?.[1] ?? "",
+  ]
+  const gone = [...remarks, group, ...section.titles.slice(0, 1), section.table.sheet].find(
+    (text) => text !== "" && list.isGone?.(text.trim()),
+  )
+  const isSkipped = (code: string, assumed?: string): boolean =>
+    row.ask(list.main, { key: code, code, options: plainOptions(READ, SKIP), ...(assumed && { assumed }) }, name) ===
+    SKIP
+  if (chosen === READ) return false
+  if (chosen === SKIP) row.leaveOut("row_by_user", "note")
+  else if (kind !== "entry") row.leaveOut(`row_${kind}`, "note")
+  else if (gone !== undefined) row.leaveOut("row_gone", "warning", { value: gone.trim().slice(0, 40) })
+  else if (struck.has(main) && isSkipped("struck", SKIP)) row.leaveOut("row_struck", "warning")
+  else if (hidden && isSkipped("hidden")) row.leaveOut("row_hidden", "note")
+  return row.status === "skipped"
+}
+
+/** Adds a row to the record of the one above, if its name is merged with that one's and nothing of it contradicts. */
+export function joinAbove<Context>(
+  row: AnyRow,
+  previous: AnyRow | undefined,
+  { main: position }: Sorting,
+  { list }: Reader<Context>,
+): boolean {
+  const { columns, main } = list
+  const { values, line } = row
+  const continues = line.merged.has(position) || isBlank(line.cells[position])
+  if (!previous || !continues || row.isStopped || previous.line.group !== line.group) return false
+  if (row.need(main) === undefined) return false
+  const differing = Object.keys(values).filter((field) => !isSame(values[field], previous.values[field]))
+  const adds = (field: string): boolean => previous.values[field] === undefined || columns[field]?.several === true
+  if (!differing.every(adds)) return false
+  for (const field of differing) {
+    const before = previous.values[field]
+    previous.values[field] = before === undefined ? values[field] : columns[field]?.kind.join?.(before, values[field])
+  }
+  previous.kept = joinKept(previous.kept, row.kept)
+  row.note(null, "row_joined", "note", { row: previous.number })
+  row.settle("joined")
+  return true
+}
