@@ -78,7 +78,7 @@ const ofMeeting = ({ meetingId, title, from }: SeatedMeeting, code: Code, data: 
 
 /** What the key of a finding is made of. Waivers store it, so it leaves out what only words the ids of a split delegation. */
 const situationOf = (finding: SeatingFinding): object =>
-  finding.code === "delegation_split" ? { ...finding, name: undefined, apart: undefined } : finding
+  finding.code === "delegation_split" ? { ...finding, names: undefined, apart: undefined } : finding
 
 /** A waiver of the order of a row holds as long as the same people are out of order on the same seats. */
 function membersOf(finding: SeatingFinding): Found["members"] {

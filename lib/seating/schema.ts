@@ -130,8 +130,8 @@ export type SeatingFinding = {
   | { code: "rostrum_unranked"; count: number; names: ListValue }
   /** `seats`: how many are empty on the rostrum. */
   | { code: "leaders_in_audience"; count: number; seats: number; names: ListValue }
-  /** `name`: the first of the `apart` people who sit away from its largest part. */
-  | { code: "delegation_split"; delegation: string; parts: number; name: string; apart: number }
+  /** `names`: the first few of the `apart` people who sit away from its largest part. */
+  | { code: "delegation_split"; delegation: string; parts: number; names: ListValue; apart: number }
   | { code: "head_not_in_front"; delegation: string; name: string }
   | { code: "stroke_order"; delegation: string; count: number; name: string }
   | { code: "rotation_not_applied"; delegation: string; session: number }

@@ -12,6 +12,9 @@ import { countsInBlock } from "./constraints/placed"
 import { isDue } from "./rotation/cut"
 import { turnOf } from "./rotation/turn"
 
+/** So many of those who sit apart are named. */
+const NAMED = 8
+
 /** All that the findings of one delegation depend on, besides the hall. */
 type SeatedDelegation = SeatedBlock & { readonly delegation: string; readonly heldSeats: readonly Seat[] }
 
@@ -65,7 +68,7 @@ function findingsOf(seated: SeatedDelegation, geometry: HallGeometry): SeatingFi
   if (parts.length > 1) {
     const apart = new Set(parts.slice(1).flatMap((part) => part.map((seat) => seats[seat]?.id)))
     const away = own.filter(({ seat }) => apart.has(seat.id))
-    const who = { name: away[0]?.person.name ?? "", apart: away.length }
+    const who = { names: { list: away.slice(0, NAMED).map(({ person }) => person.name) }, apart: away.length }
     findings.push({ ...about("delegation_split", "warning", away), delegation, parts: parts.length, ...who })
   }
   const firstRow = Math.min(...own.map(({ seat }) => seat.rowIndex))

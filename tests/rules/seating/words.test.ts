@@ -77,7 +77,7 @@ const findings: SeatingFinding[] = [
   { ...about, code: "rostrum_order", row: "1", count: 2, name: "崔毅", onStage: "yes" },
   { ...about, code: "leaders_in_audience", count: 2, seats: 4, names: { list: ["崔毅", "王伟"] } },
   { ...about, code: "rostrum_unranked", count: 2, names: { list: ["崔毅", "王伟"] } },
-  { ...about, code: "delegation_split", delegation: "南坪镇代表团", parts: 2, name: "王伟", apart: 1 },
+  { ...about, code: "delegation_split", delegation: "南坪镇代表团", parts: 2, names: { list: ["王伟"] }, apart: 1 },
   { ...about, code: "head_not_in_front", delegation: "南坪镇代表团", name: "崔毅" },
   { ...about, code: "stroke_order", delegation: "南坪镇代表团", count: 1, name: "崔毅" },
   { ...about, code: "rotation_not_applied", delegation: "南坪镇代表团", session: 2 },

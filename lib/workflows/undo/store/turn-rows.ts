@@ -47,9 +47,6 @@ async function auditTurn(
   await (edits.length > 0 ? writeAudits(tx, actor, edits) : writeAudit(tx, actor, { action, eventId, subject }))
 }
 
-const isUndoOfImport = ({ undoneAt }: Step, { kind }: NotedStep["subject"]): boolean =>
-  undoneAt === null && kind === IMPORTED_FILE
-
 /** So many of the records that an undo leaves are named. */
 const NAMED = 50
 
@@ -67,8 +64,9 @@ async function turnByNoun(turning: Writing<UserActor>, step: Step, changed: Kept
   const { rows, subject, entries } = rowsFormat.open(step.data)
   const rowSteps = ROW_STEPS[step.area]
   if (!rows || !rowSteps) return refuse({ code: "step_final" })
+  const isUndoOfImport = step.undoneAt === null && subject.kind === IMPORTED_FILE
   const reverse: Reverse = async (given = rows) => {
-    const changes = isUndoOfImport(step, subject) ? await partToUndo(turning.tx, given, rowSteps.rules) : given
+    const changes = isUndoOfImport ? await partToUndo(turning.tx, given, rowSteps.rules) : given
     const result = await reverseRows(turning.tx, changes, rowSteps.rules)
     if (result === "done")
       return accept(changes.map(({ table, was, becomes }) => ({ table, was: becomes, becomes: was })))
@@ -108,7 +106,7 @@ export async function turnRows(
 ): Promise<Outcome<{ toCall: string[] }>> {
   const { tx, event } = asking
   const noted = rowsFormat.open(step.data)
-  const later = isUndoOfImport(step, noted.subject) ? null : await touchingStep(asking, step, "own")
+  const later = noted.subject.kind === IMPORTED_FILE ? null : await touchingStep(asking, step, "own")
   if (later) return refuse({ code: "step_overtaken", ...later })
   const addressees = collectAddressees(tx)
   await noteRows(tx)

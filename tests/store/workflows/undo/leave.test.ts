@@ -14,7 +14,6 @@ import { wordsFor } from "@/lib/platform/messages"
 import { appointmentInput } from "@/lib/schedule/bookings/schema"
 import { createAppointment, removeAppointment } from "@/lib/schedule/bookings/store/appointments"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { allJobs } from "@/lib/workflows/jobs/store"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { historyFor, lastEventWithStep, officeHistoryFor, rowStepsFor } from "@/lib/workflows/undo/queries/list"
@@ -69,13 +68,13 @@ async function refusalOf(...asked: Parameters<typeof turnStep>): Promise<string>
   return outcome.ok ? "" : refusalText(outcome.refusal, { ...words, list: (things) => things.join("、") })
 }
 
-test("an approval on Today is taken back to the request, gives all back once, and is made again", async () => {
+test("an approval is taken back to the request, gives all back once, and is made again", async () => {
   const busy = await busySession()
   const { organiser, eventId } = busy
   const { delegate, presenceId } = await requested(busy)
   const request = await rowOf(presenceId)
   expect(await lastEventWithStep(organiser, "leave")).toBeNull()
-  accepted(await followingAbsences(settleWaiting)(organiser, { code: "leave_to_decide", id: presenceId }, NOW))
+  accepted(await decide(organiser, presenceId, APPROVED, NOW))
   const approval = await rowOf(presenceId)
   const step = await stepIn("leave")
   expect(await lastEventWithStep(organiser, "leave")).toBe(eventId)
