@@ -294,7 +294,7 @@ test("an office with its own spreadsheets: from the files to a published session
   await phone.getByText("已回执：出席").first().waitFor()
   await page.goto(change)
   await page.getByRole("button", { name: "撤销本次变动" }).click()
-  await page.getByRole("dialog").getByRole("button", { name: "撤销本次变动" }).click()
+  await page.getByRole("dialog").getByRole("button", { name: "确认撤销" }).click()
   await page.getByText("撤销前的变动").waitFor()
 
   await page.goto(`${event}/schedule`)

@@ -35,7 +35,7 @@ test("the first screen shows the day, and its request for leave is approved at t
     { decision: "APPROVED" },
   ])
   await pressButton(page, "撤销本次变动")
-  await page.getByRole("dialog").getByRole("button", { name: "撤销本次变动" }).click()
+  await page.getByRole("dialog").getByRole("button", { name: "确认撤销" }).click()
   await seeText(page, "撤销前的变动")
   await menuOf(page)
     .getByRole("link", { name: /办公室/ })

@@ -26,15 +26,15 @@ export function leftBehind(before: Reading, after: Reading, messages: readonly M
       if (holdingsOf(after, "bus", fellows).every(({ key }) => key !== bus.key))
         complaints.push({ text: `${place.name} rides the bus of another delegation` })
     for (const seat of holdingsOf(after, "seat", [place])) {
-      const { closed, cancelled } = after.meetings.find(({ id }) => id === seat.meetingId)
+      const { closed, cancelled, eventId } = after.meetings.find(({ id }) => id === seat.meetingId)
       const theirs = holdingsOf(after, "seat", fellows).filter(({ meetingId }) => meetingId === seat.meetingId)
       const stays = holdingsOf(before, "seat", [place]).some(
         ({ meetingId, detail }) => meetingId === seat.meetingId && detail === seat.detail,
       )
       const isApart = !seat.detail.startsWith("stage/") && !theirs.some((other) => areNeighbours(seat, other))
-      if (!closed && !cancelled && stays && isApart)
+      if (eventId === place.eventId && !closed && !cancelled && stays && isApart)
         complaints.push({
-          text: `${place.name} keeps a seat apart from the delegation`,
+          text: `${place.name} keeps the seat ${seat.detail}, apart from the delegation on ${theirs.map(({ detail }) => detail)}`,
           unless: { codes: ["delegation_split"], names: [place.name], eventId: place.eventId },
         })
     }
