@@ -19,6 +19,7 @@ import {
   SKIP,
 } from "@/lib/core/imports/schema/preview"
 import { listed } from "@/lib/kernel/listed"
+import { isSame } from "@/lib/kernel/same"
 import type { Severity } from "@/lib/kernel/sheets/import"
 import type { Answering } from "./use-importer"
 import type { ImporterWords } from "./use-words"
@@ -123,6 +124,7 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
     const value = shown ? joined(shown) : written
     const own = problems.filter(({ field }) => field !== null && field === column.use).map(({ severity }) => severity)
     const colour = own.includes("error") ? "bg-seal-soft" : question || own.includes("warning") ? "bg-amber-soft" : ""
+    const isAsWritten = value === written || isSame(shown, [{ day: written }])
     const isUnread = column.use === OMIT || row.status === "skipped"
     return (
       <td
@@ -131,6 +133,7 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
           "max-w-80 whitespace-pre-line break-words",
           colour,
           isUnread ? "text-ink-2" : "",
+          column.use === OMIT ? "max-sm:hidden" : "",
           written.length > 8 ? "min-w-36" : "",
         )}
       >
@@ -140,7 +143,7 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
             {t("seeQuestion", { number: numbers.get(question) ?? 0 })}
           </span>
         ) : null}
-        {value === written ? null : (
+        {isAsWritten ? null : (
           <span className="block text-[13px] text-ink-2">
             {t("written", { text: written.replaceAll("\n", "↵") || shared("blank") })}
           </span>

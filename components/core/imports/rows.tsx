@@ -45,7 +45,11 @@ function Headings({
       <th scope="col">{shared("rowNumber")}</th>
       <th scope="col">{shared("result")}</th>
       {table.columns.map(({ key, heading, use }) => (
-        <th key={key} scope="col" className={classNames("align-top", use === null ? "!bg-amber-soft" : "")}>
+        <th
+          key={key}
+          scope="col"
+          className={classNames("align-top", use === null ? "!bg-amber-soft" : "", use === OMIT ? "max-sm:hidden" : "")}
+        >
           <span className="block max-w-48 truncate font-normal" title={heading}>
             {heading}
           </span>

@@ -5,6 +5,7 @@
 
 import type { FileNote } from "@/lib/kernel/file-note"
 import type { Refusal } from "@/lib/kernel/outcome"
+import type { Looks } from "./looks"
 
 /**
  * A formula without a usable result: none was stored with it, or an error (#N/A). Formulas are never evaluated; where a
@@ -19,16 +20,13 @@ export type Area = { row: number; column: number; rows: number; columns: number 
  * One sheet. `rows[0]` is row 1 of the spreadsheet; blank rows are empty arrays. `notes`: what was assumed while reading
  * its cells. `lines`: the rows as they were typed, where the cells were only cut out of a text at commas or spaces.
  */
-export type Table = {
+export type Table = Looks & {
   sheet: string
   rows: Cell[][]
   hidden?: boolean
   notes?: readonly FileNote[]
   merges?: readonly Area[]
   lines?: readonly string[]
-  /** Rows and columns count from 0. */
-  hiddenRows?: readonly number[]
-  struck?: readonly Pick<Area, "row" | "column">[]
   /** Why it was not read. It has no rows then. */
   refusal?: Refusal
 }

@@ -1,9 +1,10 @@
 import type { FileNote } from "@/lib/kernel/file-note"
 import { type Area, type Cell, columnName, isBlank, type Table } from "@/lib/kernel/sheets/sheet"
+import { storable } from "@/lib/kernel/storable"
 import { type Allowance, checkPlace, checkText } from "./limits"
 
 /** What is said of a cell although it is read. `computed`: it is the stored result of a formula. */
-type Marks = { hiddenRow?: boolean; hiddenColumn?: boolean; struck?: boolean; computed?: boolean }
+type Marks = { hiddenRow?: boolean; hiddenColumn?: boolean; struck?: boolean; computed?: boolean; displayed?: string }
 
 /** Collects the cells of one sheet, in whatever format it came, and refuses as soon as one lies beyond the limits. */
 export class SheetCells {
@@ -12,6 +13,7 @@ export class SheetCells {
   readonly #hiddenRows = new Set<number>()
   readonly #hiddenColumns = new Set<number>()
   readonly #struck: Pick<Area, "row" | "column">[] = []
+  readonly #displayed: { row: number; column: number; text: string }[] = []
   #computed = 0
 
   constructor(
@@ -29,6 +31,7 @@ export class SheetCells {
     if (marks.computed) this.#computed += 1
     if (marks.hiddenRow) this.#hiddenRows.add(row)
     if (marks.struck) this.#struck.push({ row: row - 1, column: column - 1 })
+    if (marks.displayed) this.#displayed.push({ row: row - 1, column: column - 1, text: storable(marks.displayed) })
     if (marks.hiddenColumn) this.#hiddenColumns.add(column)
     while (this.#rows.length < row) this.#rows.push([])
     this.#write(row - 1, column - 1, value)
@@ -74,6 +77,7 @@ export class SheetCells {
       ...(this.#merges.length > 0 ? { merges: this.#merges } : {}),
       ...(this.#hiddenRows.size > 0 ? { hiddenRows: [...this.#hiddenRows].map((row) => row - 1) } : {}),
       ...(this.#struck.length > 0 ? { struck: this.#struck } : {}),
+      ...(this.#displayed.length > 0 ? { displayed: this.#displayed } : {}),
       ...(notes.length > 0 ? { notes } : {}),
     }
   }

@@ -1,15 +1,18 @@
 import { cellText } from "@/lib/kernel/when/plain"
 import { isDateFormat } from "./dates"
+import { type Showing, showingOf } from "./displayed"
 import { MAX_SHEETS, unreadable } from "./limits"
 import { attribute, decodeExcel, scanXml } from "./xml"
 import type { Zip } from "./zip"
 
 type SheetPart = { name: string; path: string; hidden: boolean }
 /** `date`: its numbers are dates. `struck`: its text is crossed out. */
-type CellStyle = { date: boolean; struck: boolean }
+type CellStyle = { date: boolean; struck: boolean; showing: Showing }
 export type Workbook = {
   sheets: SheetPart[]
   strings: string[]
+  /** Of the strings that are partly crossed out, what is left. */
+  unstruck: Map<number, string>
   styles: CellStyle[]
   from1904: boolean
 }
@@ -45,25 +48,35 @@ function relationsOf(zip: Zip, part: string): Map<string, { type: string; path: 
 }
 
 /** The shared strings. Rich text is joined; phonetic readings (rPh) are left out. */
-function stringsOf(xml: string | null): string[] {
+function stringsOf(xml: string | null, unstruck: Map<number, string>): string[] {
   const strings: string[] = []
   if (xml === null) return strings
   let current = ""
+  let left = ""
+  let isStruck = false
   let inText = false
   let phonetic = false
   const whole = scanXml(xml, {
-    open(name) {
-      if (name === "si") current = ""
+    open(name, attributes) {
+      if (name === "si") {
+        current = ""
+        left = ""
+      } else if (name === "strike") isStruck = attribute(attributes, "val") !== "0"
       else if (name === "rPh") phonetic = true
       else if (name === "t") inText = !phonetic
     },
     text(text) {
       if (inText) current += text
+      if (inText && !isStruck) left += text
     },
     close(name) {
       if (name === "t") inText = false
       else if (name === "rPh") phonetic = false
-      else if (name === "si") strings.push(cellText(decodeExcel(current)))
+      else if (name === "r") isStruck = false
+      else if (name === "si") {
+        if (left !== current) unstruck.set(strings.length, cellText(decodeExcel(left)))
+        strings.push(cellText(decodeExcel(current)))
+      }
     },
   })
   return whole ? strings : broken()
@@ -79,6 +92,11 @@ function stylesOf(xml: string | null): CellStyle[] {
     dates.set(id, known)
     return known
   }
+  const showings = new Map<number, Showing>()
+  const showingFor = (id: number): Showing => {
+    if (!showings.has(id)) showings.set(id, showingOf(id, codes.get(id)))
+    return showings.get(id) ?? null
+  }
   if (xml === null) return styles
   let inside: "fonts" | "cellXfs" | "" = ""
   scanXml(xml, {
@@ -91,7 +109,7 @@ function stylesOf(xml: string | null): CellStyle[] {
       else if (name === "xf" && inside === "cellXfs") {
         const id = Number(attribute(attributes, "numFmtId") ?? 0)
         const font = Number(attribute(attributes, "fontId") ?? 0)
-        styles.push({ date: isDate(id), struck: struck[font] ?? false })
+        styles.push({ date: isDate(id), struck: struck[font] ?? false, showing: showingFor(id) })
       }
     },
     text: nothing,
@@ -130,6 +148,7 @@ export function readWorkbook(zip: Zip): Workbook {
   if (!whole) broken()
   if (sheets.length > MAX_SHEETS) unreadable({ code: "too_many_sheets", limit: MAX_SHEETS })
   const partOf = (kind: string) => [...relations.values()].find((relation) => relation.type.endsWith(kind))?.path ?? ""
-  const strings = stringsOf(zip.read(partOf("/sharedStrings")))
-  return { sheets, strings, styles: stylesOf(zip.read(partOf("/styles"))), from1904 }
+  const unstruck = new Map<number, string>()
+  const strings = stringsOf(zip.read(partOf("/sharedStrings")), unstruck)
+  return { sheets, strings, unstruck, styles: stylesOf(zip.read(partOf("/styles"))), from1904 }
 }

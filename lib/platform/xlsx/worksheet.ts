@@ -1,6 +1,7 @@
 import { type Area, type Cell, isBlank, type Table } from "@/lib/kernel/sheets/sheet"
 import { cellText } from "@/lib/kernel/when/plain"
 import { serialText } from "@/lib/kernel/when/serial"
+import { displayedAs } from "./displayed"
 import { type Allowance, MAX_COLUMNS, unreadable } from "./limits"
 import { SheetCells } from "./sheet-cells"
 import type { Workbook } from "./workbook"
@@ -66,14 +67,17 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
   let formula: string | null = null
   let hears: "value" | "formula" | "" = ""
   let phonetic = false
+  let hasComments = false
 
   const put = () => {
     const result = plainValue(type, raw, book.styles[style]?.date ?? false, book)
     const value: Cell = formula !== null && isBlank(result) ? { formula: true, text: `=${formula}` } : result
+    const left = type === "s" ? book.unstruck.get(Number(raw)) : undefined
     cells.put(row, column, value, {
+      displayed: left?.trim() || displayedAs(value, book.styles[style]?.showing ?? null),
       hiddenRow,
       hiddenColumn: hiddenColumns.has(column),
-      struck: book.styles[style]?.struck,
+      struck: left === undefined ? book.styles[style]?.struck : left.trim() === "",
       computed: formula !== null && value === result,
     })
   }
@@ -101,6 +105,7 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
         const last = Math.min(Number(attribute(attributes, "max")), MAX_COLUMNS)
         for (let hidden = Number(attribute(attributes, "min")); hidden <= last; hidden++) hiddenColumns.add(hidden)
       } else if (name === "rPh") phonetic = true
+      else if (name === "legacyDrawing") hasComments = true
       else if (name === "mergeCell") {
         const area = areaOf(attribute(attributes, "ref") ?? "")
         if (area) cells.merge(area)
@@ -117,5 +122,5 @@ export function readWorksheet(xml: string, sheet: string, book: Workbook, allowa
     },
   })
   if (!whole || !/<\/(?:\w+:)?worksheet\s*>/.test(xml.slice(-200))) unreadable({ code: "file_broken" })
-  return cells.table()
+  return { ...cells.table(), ...(hasComments ? { hasComments } : {}) }
 }

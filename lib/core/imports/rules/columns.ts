@@ -84,11 +84,11 @@ class Assigning<Context> {
     return undefined
   }
 
-  askUse(column: Sampled, code: string, fields: readonly string[]): void {
+  askUse(columns: readonly Sampled[], code: string, fields: readonly string[]): void {
     const options = [...fields.map((id) => ({ id, label: this.word(id) })), ...plainOptions(KEEP, OMIT)]
-    const data = { heading: labelOf(column), field: this.word(fields[0] ?? "") }
-    const answer = this.ask({ key: `use:${column.key}`, code, data, options }, [column], fields)
-    if (answer !== undefined) this.uses.set(column, answer)
+    const data = { heading: { list: columns.map(labelOf) }, field: this.word(fields[0] ?? "") }
+    const answer = this.ask({ key: `use:${columns[0]?.key}`, code, data, options }, columns, fields)
+    if (answer !== undefined) for (const column of columns) this.uses.set(column, answer)
   }
 
   get isSettled(): boolean {
@@ -117,7 +117,7 @@ function settleRivals<Context>(work: Assigning<Context>, field: string, rivals: 
   const claims = declared?.several ? fitting : filled.length > 0 ? filled : fitting.slice(0, 1)
   const isFree = declared?.several || !work.isTaken(field)
   const [first] = rivals
-  if (claims.length === 0 && first && isFree) work.askUse(first, "misfit", [field])
+  if (claims.length === 0 && first && isFree) work.askUse([first], "misfit", [field])
   let winners = isFree ? claims : []
   if (winners.length > 1 && !declared?.several) {
     const key = `rivals:${field}:${claims.map((column) => column.key).join("|")}`.slice(0, 280)
@@ -145,7 +145,7 @@ function takeKnown<Context>(work: Assigning<Context>): void {
     const open = all.length > 1 ? all.filter((field) => !work.isTaken(field) && work.fits(field, column)) : []
     const needed = open.filter((field) => list.columns[field]?.needed)
     const [field, other] = needed.length === 1 ? needed : open
-    if (other) work.askUse(column, "either", open)
+    if (other) work.askUse([column], "either", open)
     else if (field) work.uses.set(column, field)
   }
 }
@@ -164,12 +164,31 @@ function omitUnwanted<Context>(work: Assigning<Context>): void {
   }
 }
 
-/** A heading that only resembles a known one is asked about, if that field has no column and the values fit. */
+/** A column is asked about if its heading resembles that of a field without a column, or its cells betray that field. */
 function askSimilar<Context>(work: Assigning<Context>): void {
-  for (const column of work.free()) {
-    const fields = [...new Set(work.reader.vocabulary.meaningOf(column).similar)]
-    const open = fields.filter((field) => !work.isTaken(field) && work.fits(field, column))
-    if (open.length > 0 && column.sample.length > 0) work.askUse(column, "similar", open)
+  const { list, vocabulary } = work.reader
+  const isBetrayed = (field: string, { sample }: Sampled): boolean =>
+    sample
+      .map((cell) => textOf(cell).trim())
+      .filter((text) => !list.isGone?.(text) && list.columns[field]?.kind.betrays?.(text)).length >
+    sample.length * 0.6
+  const fieldsOf = (column: Sampled): string[] =>
+    [
+      ...new Set([
+        ...vocabulary.meaningOf(column).similar,
+        ...Object.keys(list.columns).filter((field) => isBetrayed(field, column)),
+      ]),
+    ].filter((field) => column.sample.length > 0 && !work.isTaken(field) && work.fits(field, column))
+  // Headings go before cells.
+  const resembles = (column: Sampled): number => Math.sign(vocabulary.meaningOf(column).similar.length)
+  for (const column of work.free().sort((a, b) => resembles(b) - resembles(a))) {
+    const open = work.uses.has(column) ? [] : fieldsOf(column)
+    const [field] = open
+    if (field === undefined) continue
+    // 10月进展 and 11月进展 are one question.
+    const stem = (each: Sampled): string => labelOf(each).replace(/[\d一二三四五六七八九十]/gu, "")
+    const series = list.columns[field]?.several ? work.free().filter((other) => stem(other) === stem(column)) : [column]
+    work.askUse(series, resembles(column) ? "similar" : "betrayed", open)
   }
 }
 

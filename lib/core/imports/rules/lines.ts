@@ -131,7 +131,7 @@ export function withLines(alike: readonly Section[], telling: Telling): (Section
   const lastGroups = new Map<string, string>()
   return alike.map((section) => {
     const place = `${section.sheet} ${section.block}`
-    const lines = linesOf(section, section.group || (section.goesOn && lastGroups.get(place)) || "", telling)
+    const lines = linesOf(section, groupName(section.group) || (section.goesOn && lastGroups.get(place)) || "", telling)
     lastGroups.set(place, lines.at(-1)?.group ?? "")
     return { ...section, lines }
   })

@@ -12,6 +12,7 @@ import { withLines } from "./lines"
 import { givenAbove, readRows, type Settled } from "./read-rows"
 import type { ImportRow } from "./row"
 import { type Section, sectionsOf } from "./sections"
+import { preferSheet } from "./sort-rows"
 
 /** A file as one list. The noun gives each of `records` its verdict, and `preview` then shows all rows. */
 export type ReadList<Values> = {
@@ -23,6 +24,19 @@ export type ReadList<Values> = {
 const SAMPLE = 50
 /** The reader's notes on these say that they were read. Here they are questions. */
 const ASKED_NOTES: readonly string[] = ["hidden_rows", "struck_rows"]
+
+/** A sheet as its reader sees it. The rows of a merged cell follow its first. */
+function asDisplayed(table: Table): Table {
+  if (!table.displayed) return table
+  const rows = table.rows.map((cells) => [...cells])
+  const heights = new Map((table.merges ?? []).map(({ row, column, rows: height }) => [`${row} ${column}`, height]))
+  for (const { row, column, text } of table.displayed)
+    for (const cells of rows.slice(row, row + (heights.get(`${row} ${column}`) ?? 1))) cells[column] = text
+  return { ...table, rows }
+}
+
+/** A title or a note that gives colours a meaning. */
+const OF_COLOURS = /底纹|底色|标[红黄绿蓝]|[红黄绿蓝灰]色(?:字|背景|填充|标|为|表示)/u
 
 type Sheet = { readonly table: Table; readonly index: number; readonly header: Header; readonly read: boolean }
 
@@ -83,10 +97,20 @@ function notesOf(sheets: readonly Sheet[], sections: readonly Settled[]): FileNo
   const kept = sections.flatMap(({ uses, lines }) =>
     uses.columns.filter(({ use }, at) => use === KEEP && lines.some(({ cells }) => !isBlank(cells[at]))),
   )
+  const speaksOfColours = ({ titles, lines }: Settled): boolean =>
+    [...titles, ...lines.flatMap(({ kind, cells }) => (kind === "note" ? cells.map(textOf) : []))].some((text) =>
+      OF_COLOURS.test(text),
+    )
   const own = sheets.flatMap(({ read, table }) => (read ? (table.notes ?? []) : []))
   return [
     ...new Set(own.filter(({ code }) => !ASKED_NOTES.includes(code))),
     ...named("sheets_beside", "sheets", namesOf(sections.filter(({ block }) => block > 0).map(({ table }) => table))),
+    ...named(
+      "comments_unread",
+      "sheets",
+      namesOf(sections.map(({ table }) => table).filter(({ hasComments }) => hasComments)),
+    ),
+    ...named("colours_unread", "sheets", namesOf(sections.filter(speaksOfColours).map(({ table }) => table))),
     ...named("sheets_left", "sheets", namesOf(unread.filter(({ hidden }) => !hidden))),
     ...named("hidden_sheets", "sheets", namesOf(unread.filter(({ hidden }) => hidden))),
     ...named("sheets_too_big", "sheets", namesOf(sheets.map(({ table }) => table).filter(({ refusal }) => refusal))),
@@ -119,7 +143,7 @@ export function readList<Context, Declared extends Columns<Context>>(
   doubts: Doubts,
 ): Outcome<ReadList<ValuesOf<Declared>>> {
   const reader: Reader<Context> = { list, context, doubts, vocabulary: new Vocabulary(list) }
-  const sheets = sheetsOf(file.tables, reader)
+  const sheets = sheetsOf(file.tables.map(asDisplayed), reader)
   const refusal = file.tables.find((table) => table.refusal)?.refusal
   if (refusal && !sheets.some(({ read, header }) => read && header.hasMain)) return refuse(refusal)
   const found = sheets.flatMap(({ table, index, header, read }) =>
@@ -130,6 +154,7 @@ export function readList<Context, Declared extends Columns<Context>>(
   if (sections.reduce((sum, { lines }) => sum + lines.length, 0) > list.most)
     return refuse({ code: "too_many_records", most: list.most })
   const rows = readRows(sections, reader, file.name)
+  preferSheet(rows.flat(), list.main, file.tables)
   const records = rows.flat().filter(({ status }) => status === undefined)
 
   function preview(notes: readonly FileNote[]): Omit<Preview, "digest"> {

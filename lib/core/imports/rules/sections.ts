@@ -17,7 +17,7 @@ export type Section = {
   readonly columns: readonly FileColumn[]
   /** The lines above its headings, and then those of the sections above. */
   readonly titles: readonly string[]
-  /** What stands above one of several lists side by side. */
+  /** What stands above one of several lists side by side, or a numbered line just above its headings. */
   readonly group: string
   /** It has no title of its own, so it goes on with the group above its headings, as a further page does. */
   readonly goesOn: boolean
@@ -112,6 +112,8 @@ export function sectionsOf(
     const next = nextHeader(rows, from, header, vocabulary)
     const to = next ? titleStart(rows, next, from) : rows.length
     const own = rows.slice(top, header.first).map(lineOf).filter(Boolean)
+    const isNumbered = /^[（(]?[一二三四五六七八九十]{1,3}[、）)]/u.test(own.at(-1) ?? "")
+    const group = isNumbered ? (own.pop() ?? "") : ""
     if (own.length > 0) titles = [...own, ...titles.slice(-4)]
     const filled = new Set<number>()
     for (let row = from; row < to; row++)
@@ -128,7 +130,7 @@ export function sectionsOf(
         to,
         columns: keyed(part, filled),
         titles,
-        group: part.group,
+        group: part.group || group,
         goesOn: top > 0 && own.length === 0,
       })
     top = to

@@ -1,5 +1,6 @@
+import { groupedBy } from "@/lib/kernel/grouped"
 import { isSame } from "@/lib/kernel/same"
-import { isBlank, normaliseHeader, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, isBlank, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEEP, KEYS, READ, SKIP } from "../schema/preview"
 import type { Reader, Uses } from "./columns"
 import { plainOptions } from "./doubts"
@@ -64,7 +65,10 @@ export function joinAbove<Context>(
   if (row.need(main) === undefined) return false
   const differing = Object.keys(values).filter((field) => !isSame(values[field], previous.values[field]))
   const adds = (field: string): boolean => previous.values[field] === undefined || columns[field]?.several === true
-  if (!differing.every(adds)) return false
+  if (!differing.every(adds)) {
+    row.note(null, "row_not_joined", "warning", { row: previous.number })
+    return false
+  }
   for (const field of differing) {
     const before = previous.values[field]
     previous.values[field] = before === undefined ? values[field] : columns[field]?.kind.join?.(before, values[field])
@@ -73,4 +77,35 @@ export function joinAbove<Context>(
   row.note(null, "row_joined", "note", { row: previous.number })
   row.settle("joined")
   return true
+}
+
+/** Sheets that mostly name the same records are one list at different times, such as its months. The user says which of them holds. */
+export function preferSheet(all: readonly AnyRow[], main: string, tables: readonly Table[]): void {
+  const rows = all.filter(({ status, values }) => status === undefined && values[main] !== undefined)
+  const sheetOf = ({ line }: AnyRow): number => line.place.sheet
+  const alike = [...groupedBy(rows, ({ values }) => JSON.stringify(values[main])).values()].filter(
+    (same) => new Set(same.map(sheetOf)).size > 1,
+  )
+  const repeated = groupedBy(alike.flat(), sheetOf)
+  const sizes = groupedBy(rows, sheetOf)
+  if (![...repeated].some(([sheet, some]) => some.length * 2 >= (sizes.get(sheet)?.length ?? 0))) return
+  const sheets = [...repeated.keys()]
+    .sort((a, b) => a - b)
+    .map((sheet) => ({ id: String(sheet), label: tables[sheet]?.sheet ?? "" }))
+  const doubt = {
+    key: "sheets_alike",
+    code: "sheets_alike",
+    options: [...sheets, ...plainOptions("allSheets")],
+    lasting: ["allSheets"],
+  }
+  for (const same of alike)
+    for (const row of same) {
+      const answer = row.ask(main, doubt, textOf(row.values[main] as Cell))
+      if (answer === undefined || answer === "allSheets") continue
+      // A record that the chosen sheet lacks is taken from the first that has it.
+      const holding = same.map(sheetOf).find((sheet) => String(sheet) === answer) ?? Math.min(...same.map(sheetOf))
+      if (sheetOf(row) === holding) continue
+      row.note(null, "row_elsewhere", "note", { sheet: tables[holding]?.sheet ?? "" })
+      row.settle("skipped")
+    }
 }

@@ -30,6 +30,8 @@ export type Kind<Value, Context = unknown> = {
   read(at: CellAt<Context>): Value | undefined
   /** Whether a text is like its values, where `read` takes nearly anything. */
   fits?(text: string): boolean
+  /** Whether a text can hardly be anything else, so that a column of such texts is asked about under any heading. */
+  betrays?(text: string): boolean
   /** One value of two: from two columns, or from the rows beside one merged name. */
   join?(first: Value, second: Value): Value
   /** A merged cell counts for its first row only, as an amount does. */

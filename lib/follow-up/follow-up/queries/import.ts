@@ -21,13 +21,15 @@ import { CAN_SUPERVISE, itemsWhere, whoIs } from "./items"
 /** So many items are read by one statement. */
 const AT_ONCE = 5000
 
-/** The items that have the title of one of these rows. */
+/** The items that have the title of one of these rows, or are open with the deadline of one. */
 async function knownItems(tx: Tx, rows: readonly Row[]): Promise<KnownItem[]> {
   const titles = [...new Set(rows.flatMap(({ values }) => values.title?.replace(/\s/g, "") ?? []))]
+  const days = [...new Set(rows.flatMap(({ values }) => values.due?.due ?? []))]
   const found = await tx.$queryRaw<{ id: string; isFiled: boolean; reports: string[] }[]>`
     SELECT item.id, bool_and(step.imported) AS "isFiled", array_agg(step.text) AS reports
     FROM "FollowUpItem" item JOIN "FollowUpStep" step ON step."itemId" = item.id
-    WHERE regexp_replace(item.title, '[[:space:]\u00a0\u3000]', '', 'g') = ANY(${titles}) GROUP BY item.id ORDER BY item.id`
+    WHERE regexp_replace(item.title, '[[:space:]\u00a0\u3000]', '', 'g') = ANY(${titles})
+      OR (item."endedOn" IS NULL AND item.due = ANY(${days})) GROUP BY item.id ORDER BY item.id`
   const histories = new Map(found.map((history) => [history.id, history]))
   const items: KnownItem[] = []
   for (let from = 0; from < found.length; from += AT_ONCE)

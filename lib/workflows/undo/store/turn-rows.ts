@@ -50,11 +50,12 @@ async function auditTurn(
 /** So many of the records that an undo leaves are named. */
 const NAMED = 50
 
-/** What nobody has changed since an import. The user is first told what stays. */
+/** What nobody has changed since an import. The user is first told what goes and what stays. */
 async function partToUndo(tx: Tx, all: readonly RowChange[], rules: StepRules): Promise<readonly RowChange[]> {
   const { changes, left } = await unchangedPart(tx, all, rules)
   const say = wordsOf("undo")
   const title = say((t) => t("imports.left", { count: left.length, more: String(left.length > NAMED), named: NAMED }))
+  askFirst(tx, [{ title: say((t) => t("imports.undo")), lines: [say((t) => t("imports.what"))] }])
   if (left.length > 0) askFirst(tx, [{ title, lines: left.slice(0, NAMED).map((name) => say(() => name)) }])
   return changes
 }

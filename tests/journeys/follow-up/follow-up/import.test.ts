@@ -9,7 +9,7 @@ useBrowser()
 const LINES = [
   "序号|工作任务|牵头单位|责任单位|完成时限|完成情况|考核分值",
   "1|清理滞留的专项资金|财政局|县审计局|3月底|已按期完成|5",
-  "2|老旧小区加装电梯|县住建局|城关镇|9月底前完成|基本完成，待验收|8",
+  "2|老旧小区加装电梯|县教育局|城关镇|9月底前完成|基本完成，待验收|8",
   "3|预算绩效公开|财政局||长期坚持|正常推进|3",
   "4|北塘乡饮水管网维修|县水利局|北塘乡|尽快|正常推进|6",
   "合  计|4项|||||22",
@@ -53,6 +53,7 @@ test("an untidy ledger asks three questions by keyboard, has a cell mended, keep
 
   await page.goto(new URL("/follow-up/import", page.url()).href)
   await pressButton(page, `撤销此次导入 ${file.name}`)
+  await page.getByRole("dialog").getByRole("button", { name: "确认撤销" }).click()
   await seeText(page, /已由.+撤销/)
   await page.goto(new URL("/follow-up?q=预算绩效", page.url()).href)
   expect(await page.getByRole("link", { name: "预算绩效公开" }).count()).toBe(0)

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs"
+import ExcelJS from "exceljs"
 import { expect, test } from "vitest"
 import { NO_DEADLINE } from "@/lib/follow-up/follow-up/schema/item"
 import { readTables } from "@/lib/platform/xlsx"
@@ -160,4 +161,67 @@ test.each<[string, string[], object[]]>([
   expect(open).toHaveLength(given.length)
   const answers = Object.fromEntries(open.map(({ key }, at) => [key, given[at]]))
   expect(readLedger(tables, { answers }).items).toMatchObject(items)
+})
+
+test("the sheets of several months are one ledger, of which the user chooses the month", () => {
+  const sheets = [
+    sheetOf("事项|承办单位|期限\n修渠|县水利局|2027-02-28", { sheet: "12月" }),
+    sheetOf("事项|承办单位|期限\n修渠|县水利局|2026-12-31\n修路|县交通局|2026-11-30", { sheet: "11月" }),
+  ]
+  expect(readLedger(sheets).open.map(({ key }) => key)).toEqual(["sheets_alike"])
+  expect(readLedger(sheets, { answers: { sheets_alike: "0" } }).items).toMatchObject([
+    { due: "2027-02-28" },
+    { title: "修路" },
+  ])
+})
+
+test("a numbered line above each of two tables is their group", () => {
+  const text =
+    "一、已办结事项\n事项|承办单位|期限\n修渠|县水利局|2026-03-31\n\n二、未办结事项\n事项|期限|承办单位\n修路|2026-03-31|县交通局"
+  expect(readLedger([sheetOf(text)]).items).toMatchObject([{ state: "closed" }, { state: "accepted" }])
+})
+
+test("deadlines run from the meeting that the title names, and one before the title's year is marked", () => {
+  const lines = ["12月20日", "2月20日", "明年3月底", "明年底", "2025-04-30"].map(
+    (due, at) => `事项${at}|县水利局|${due}`,
+  )
+  const { items, problems } = readLedger([
+    sheetOf(["常委会会议（2026年11月20日）交办清单", "事项|承办单位|期限", ...lines].join("\n")),
+  ])
+  expect(items.map(({ due }) => due)).toEqual(["2026-12-20", "2027-02-20", "2027-03-31", "2027-12-31", "2025-04-30"])
+  expect(problems).toEqual(["day_before_title"])
+})
+
+test.each([
+  ["10月进展|11月进展", "施工中|已完成", "similar", "progress", ["ledger_end_mentioned"]],
+  ["本月", "已完成", "betrayed", "state", []],
+])("the columns %s are one question", (headings, cells, code, field, problems) => {
+  const sheets = [sheetOf(`事项|承办单位|期限|${headings}\n修渠|县水利局|2026-03-31|${cells}`)]
+  const { open } = readLedger(sheets)
+  expect(open.map((question) => question.code)).toEqual([code])
+  const answered = readLedger(sheets, { answers: { [open[0]?.key ?? ""]: field } })
+  expect([answered.open, answered.items[0].keptColumns, answered.problems]).toEqual([[], [], problems])
+})
+
+test("cells are read as Excel shows them, and comments and colours are named as not read", async () => {
+  const book = new ExcelJS.Workbook()
+  const sheet = book.addWorksheet("台账")
+  const unit = { richText: [{ text: "县住建局", font: { strike: true } }, { text: "县城管局" }] }
+  sheet.addRows([
+    ["2026年台账（绿色底纹为已完成）"],
+    ["事项", "承办单位", "期限", "状态", "投资"],
+    ["修渠", unit, new Date("2026-12-01"), "在办", 0.45],
+    ["修路", "县交通局", 3.1, "在办"],
+  ])
+  sheet.getCell("C3").numFmt = 'yyyy"年"m"月"'
+  sheet.getCell("E3").numFmt = "0%"
+  sheet.getCell("C4").numFmt = "0.00"
+  sheet.getCell("A4").note = "延期"
+  const read = await readTables({ name: "台账.xlsx", bytes: new Uint8Array(await book.xlsx.writeBuffer()) })
+  const { items, open, preview } = readLedger(read.ok ? read.value : [])
+  expect([open, items]).toMatchObject([
+    [],
+    [{ units: ["县城管局"], due: "2026-12-31", keptColumns: [{ text: "45%" }] }, { due: "2026-03-10" }],
+  ])
+  expect(preview.notes.map(({ code }) => code)).toEqual(expect.arrayContaining(["comments_unread", "colours_unread"]))
 })

@@ -118,7 +118,7 @@ test("undo names the items that were changed since and leaves them whole, with t
   accepted(await deleteItem(supervisor, { itemId: (await items())[3]?.id ?? "" }, NOW))
   const press = (agreed?: string) => asEdit({ revision: null, own: [], agreed }, () => turnStep(supervisor, step))
   const { digest, parts } = (await press()).question.consequences
-  expect(parts.flatMap(({ lines }) => lines.map((line) => textIn(line, "zh-CN")))).toEqual(["清淤"])
+  expect(parts.slice(1).flatMap(({ lines }) => lines.map((line) => textIn(line, "zh-CN")))).toEqual(["清淤"])
   accepted(await press(digest))
   expect(await items()).toMatchObject([{ title: "清淤", helpers: [{ name: "县财政局" }], steps: { length: 4 } }])
   const units = (await db().unit.findMany()).map(({ name }) => name)
@@ -154,4 +154,13 @@ test("a standing item is never late, cannot be extended, and is outside the rate
   accepted(await take("事项,承办单位,期限,状态\n护林,县林业局,长期,已办结"))
   const page = await ledgerPage(supervisor, ledgerView.parse({ view: "open" }), new Date("2025-12-30T02:00:00Z"))
   expect(page?.figures).toMatchObject({ open: 1, red: 0, onTime: 0, withdrawn: 0, pastFirst: 0 })
+})
+
+test("a reworded title or another unit is asked about, and adds no second item unless the user says so", async () => {
+  const first = "事项,承办单位,期限\n扩建县医院急诊楼,县卫健局,2025-08-29\n整治停车,县机关事务中心,2025-09-30"
+  accepted(await take(first))
+  const later = first.replace("县医院", "县人民医院").replace("县机关事务中心", "县城管局")
+  expect(openQuestions(await preview(later)).map(({ key }) => key)).toEqual(["alike:title", "alike:unit"])
+  const { counts } = await preview(later, { "alike:title": "sameRecord", "alike:unit": "otherRecord" })
+  expect(counts).toMatchObject({ unchanged: 1, create: 1 })
 })

@@ -79,11 +79,24 @@ function yearAbove(texts: readonly string[]): number | null {
 }
 const yearsAbove = new WeakMap<readonly string[], number | null>()
 
+/** The day of a meeting that a title names, from which its deadlines run. */
+function dayAbove(texts: readonly string[]): string | null {
+  const title = texts.find(
+    (text) => /会/u.test(text) && !/[:：]|截[至止]/u.test(text) && /20\d\d年\d{1,2}月\d{1,2}日/u.test(text),
+  )
+  const [, year = 0, month = 0, date = 0] = /(20\d\d)年(\d{1,2})月(\d{1,2})日/u.exec(title ?? "")?.map(Number) ?? []
+  return title ? realDay(year, month, date) : null
+}
+
+function titleYear({ above }: At): number | null {
+  if (!yearsAbove.has(above)) yearsAbove.set(above, yearAbove(above))
+  return yearsAbove.get(above) ?? null
+}
+
 /** The year of a day that has none: that of the day which it follows, or of the title. Otherwise it is asked. */
-function yearOf(parts: Parts, at: At, { after = "" }: DayRules): number | undefined {
-  if (!yearsAbove.has(at.above)) yearsAbove.set(at.above, yearAbove(at.above))
-  const titled = yearsAbove.get(at.above) ?? null
-  const start = at.earlier[after]
+function yearOf(parts: Parts, at: At, { after = "", isDeadline }: DayRules): number | undefined {
+  const titled = titleYear(at)
+  const start = at.earlier[after] ?? (isDeadline ? dayAbove(at.above) : null)
   const around = (year: number, id: (step: number) => number) =>
     [-1, 0, 1].map((step) => ({ id: String(id(step)), label: String(year + step) }))
   if (typeof start === "string") {
@@ -114,13 +127,18 @@ export function readDay(at: At, rules: DayRules): string | null | undefined {
     if (answer === undefined) return undefined
     if (answer === "withZero") text += "0"
   }
-  const parts = partsOf(text, at, rules)
+  const isNextYear = /^[明次]年/u.test(text)
+  const parts = partsOf(isNextYear ? text.replace(/^[明次]年(?=[\d上下第])|^[明次]/u, "") : text, at, rules)
   // A leap year has every day that any year has.
   if (!parts || !dayIn(parts, 2024)) return null
-  const year = parts.year ?? yearOf(parts, at, rules)
-  if (year === undefined) return undefined
+  // 明年 counts from the year of the row or the title, in which its last day lies.
+  const from = parts.year ?? yearOf(isNextYear ? { year: null, month: 12, date: 31 } : parts, at, rules)
+  if (from === undefined) return undefined
+  const year = isNextYear ? from + 1 : from
+  if (rules.isDeadline && parts.year !== null && year < (titleYear(at) ?? year))
+    at.warn("day_before_title", { year: String(titleYear(at)) })
   const day = year >= 1990 && year <= 2200 ? dayIn(parts, year) : null
-  if (day !== null && day !== at.text) at.show({ day })
+  if (day !== null) at.show({ day })
   return day
 }
 

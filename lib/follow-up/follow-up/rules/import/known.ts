@@ -1,3 +1,4 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change } from "@/lib/core/imports/schema/preview"
@@ -43,7 +44,52 @@ export function knownItemsOf(rows: readonly Read[], items: readonly KnownItem[])
       if (item) found.set(row, item)
       if (item) taken.add(item)
     }
+  askAboutAlike(
+    rows.filter(({ row }) => !found.has(row)),
+    items.filter((item) => !taken.has(item) && isStillOpen(item.state)),
+    found,
+  )
   return found
+}
+
+const pairsOf = (title: string): Set<string> => new Set([...title].slice(1).map((sign, at) => title.charAt(at) + sign))
+
+/** Whether two titles share most of their pairs of characters. */
+function isReworded(first: string, other: string): boolean {
+  const pairs = pairsOf(first)
+  const shared = [...pairsOf(other)].filter((pair) => pairs.has(pair)).length
+  return shared * 2 >= 0.7 * (first.length + other.length - 2)
+}
+
+/** A row may be an open item that no row has matched, with another unit or a reworded title. */
+function askAboutAlike(rows: readonly Read[], items: readonly KnownItem[], found: Map<Row, KnownItem>): void {
+  const byTitle = groupedBy(items, ({ title }) => itemKey(title, ""))
+  const byWork = groupedBy(items, ({ unit, due }) => `${unit} ${due}`)
+  const taken = new Set<KnownItem>()
+  for (const { row, read } of rows) {
+    const item = [
+      ...(byTitle.get(itemKey(read.title, "")) ?? []).filter(({ unit }) => unit !== read.units[0]),
+      ...(byWork.get(`${read.units[0]} ${read.due}`) ?? [])
+        .slice(0, 50)
+        .filter(({ title }) => title !== read.title && isReworded(title, read.title)),
+    ].find((other) => !taken.has(other))
+    if (!item) continue
+    taken.add(item)
+    const field = item.unit === read.units[0] ? "title" : "unit"
+    const doubt = {
+      key: `alike:${field}`,
+      code: `item_${field}`,
+      options: plainOptions("sameRecord", "otherRecord"),
+      lasting: [],
+    }
+    const answer = row.ask(field, doubt, read.title)
+    row.note(field, "ledger_alike", answer === "otherRecord" ? "note" : "warning", {
+      title: item.title,
+      unit: item.unit,
+      same: String(answer === "sameRecord"),
+    })
+    if (answer === "sameRecord") found.set(row, item)
+  }
 }
 
 const stateWord = (state: string): { word: string } => ({ word: `followUp.states.${state}` })

@@ -41,7 +41,7 @@ const columns = {
   ledgerNumber: { headings: "原编号|Former number", kind: { ...words(60), fits: () => true } },
   title: {
     headings:
-      "督办事项|事项|事项名称|事项内容|督查事项|交办事项|督办内容|督查内容|交办内容|工作任务|任务|任务名称|任务内容|重点任务|重点工作|工作事项|工作内容|标题|Matter",
+      "督办事项|事项|事项名称|事项内容|督查事项|交办事项|督办内容|督查内容|交办内容|工作任务|任务|任务名称|任务内容|重点任务|重点工作|工作事项|工作内容|主要任务|整改事项|项目名称|实事项目|标题|Matter",
     kind: words(title),
     needed: true,
     otherwise: "demand",
@@ -57,7 +57,7 @@ const columns = {
   supervisor: { headings: "督办人|督办责任人|督查人|督办人员|Supervisor", kind: personName(name) },
   unit: {
     headings:
-      "承办单位|责任单位|主办单位|牵头单位|办理单位|落实单位|承办部门|责任部门|牵头部门|责任科室|Responsible unit",
+      "承办单位|责任单位|主办单位|牵头单位|办理单位|落实单位|被督办单位|承办部门|责任部门|牵头部门|责任科室|Responsible unit",
     kind: units,
     needed: true,
     otherwise: "helpers",
@@ -65,7 +65,7 @@ const columns = {
   },
   owner: { headings: "责任人|承办人|负责人|经办人|联系人|Responsible person", kind: personName(name) },
   helpers: {
-    headings: "协办|协办单位|配合单位|会办单位|参与单位|协办部门|配合部门|Helpers",
+    headings: "协办|协办单位|配合|配合单位|会办单位|参与单位|协办部门|配合部门|Helpers",
     kind: units,
     several: true,
   },
@@ -76,13 +76,16 @@ const columns = {
   firstDue: { headings: "首次期限|原定期限|原期限|原定时限|First deadline", kind: deadline },
   due: {
     headings:
-      "期限|办理期限|完成时限|办理时限|办结时限|完成期限|时限|截止日期|截止时间|要求完成时间|计划完成时间|时限要求|时间要求|时间节点|完成时间|Deadline",
+      "期限|办理期限|完成时限|办理时限|办结时限|完成期限|时限|截止日期|截止时间|要求完成时间|计划完成时间|办结期限|整改时限|整改期限|反馈时限|时限要求|时间要求|时间节点|完成时间|Deadline",
     kind: deadline,
     needed: true,
   },
   state: {
     headings: "状态|办理状态|是否办结|是否完成|是否销号|完成状态|销号情况|State",
-    kind: choice(STATE_CHOICES, stateIn),
+    kind: {
+      ...choice(STATE_CHOICES, stateIn),
+      betrays: (cell: string) => cell.length > 2 && cell.length < 8 && stateIn(cell) !== undefined,
+    },
   },
   progress: {
     headings:

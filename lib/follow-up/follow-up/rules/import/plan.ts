@@ -124,6 +124,7 @@ export function planLedger(
   const known = knownItemsOf([...firsts.values()], situation.items)
   const updates = [...firsts.values()].flatMap((each) => {
     const item = known.get(each.row)
+    if (each.row.isStopped) return []
     return (item ? updateOf(each, item) : add(each.row, each.read)) ?? []
   })
   return { writes: { items: [...added.values()], updates }, notes: notesOf(added, situation) }

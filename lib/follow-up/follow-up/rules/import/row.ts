@@ -59,7 +59,7 @@ function stateOf(row: Row): ItemState | undefined {
   const plain = progress === "" ? undefined : stateIn(progress)
   const above = stateAbove(row.above)
   let found = plain ?? above?.state ?? (doneOn || endedOn ? "closed" : undefined)
-  const doubt = found ? null : doubtIn(progress)
+  const doubt = found && found !== "accepted" ? null : doubtIn(progress)
   if (doubt === "words") {
     const answer = row.ask("progress", whichValue(STATE_CHOICES, progress), progress)
     found = STATE_CHOICES.values.find((each) => each === answer)

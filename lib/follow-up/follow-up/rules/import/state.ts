@@ -22,7 +22,7 @@ const STATES: readonly (readonly [RegExp, ItemState])[] = [
     "closed",
   ],
   [
-    /^(?:(?:未|尚未|正在?|在办|部分|持续|长期|按序时|序时|达到序时|[红黄蓝绿]牌).*|已?(?:逾期|超期|延期)(?:未.*)?|(?:进度)?滞后|.{2,4}中|\d\d?%|in progress)$/i,
+    /^(?:(?:未|尚未|正在?|在办|在建|部分|持续|长期|按序时|序时|达到序时|[红黄蓝绿]牌).*|已?(?:逾期|超期|延期)(?:未.*)?|(?:进度)?滞后|.{2,4}中|\d\d?%|in progress)$/i,
     "accepted",
   ],
 ]
@@ -52,6 +52,7 @@ export function doubtIn(report: string): "words" | "mention" | null {
 /** The state of all rows under 已办结事项, or in a sheet of that name. */
 export function stateAbove(texts: readonly string[]): { state: ItemState; text: string } | undefined {
   for (const text of texts) {
+    if (/^(?:未办结|未完成|在办|办理中|正在)/u.test(text)) return undefined
     const [, word = ""] =
       /^(?:20\d\d年度?)?(已(?:办结|完成|销号|终止))(?:的?(?:督办)?(?:事项|任务|台账|清单))*$/u.exec(text) ?? []
     const state = word === "" ? undefined : stateIn(word)

@@ -70,6 +70,10 @@ export async function atDesk(scene: Scene, happened: Record<string, unknown>, wh
   const { preview } = await changePageData(organiser, eventId, changeInput.parse(input), null, clock.now())
   const moves = happened.what === "hall" ? preview.lines.places : []
   const places = Object.fromEntries(moves.map(({ meetingId, is }) => [meetingId, is]))
-  const { changeId } = await press(organiser, confirmChangeAction, { ...input, places, shown: preview.shown })
-  return { about: [who?.personId], undo: () => press(organiser, undoChangeAction, { eventId, changeId }) }
+  // What the desk says cannot be published is only saved, and the hall is then arranged anew.
+  const inDraft =
+    happened.what === "seat" && preview.lines.answers.some(({ lines }) => lines.some(({ tone }) => tone === "open"))
+  const confirmed = { ...input, places, shown: preview.shown, publish: !inDraft }
+  const { changeId } = await press(organiser, confirmChangeAction, confirmed)
+  return { about: [who?.personId], inDraft, undo: () => press(organiser, undoChangeAction, { eventId, changeId }) }
 }
