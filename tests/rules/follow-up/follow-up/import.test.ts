@@ -64,6 +64,7 @@ test.each<[Record<string, string>, object]>([
   [{ unit: "县水利局↵县财政局等" }, { units: ["县水利局", "县财政局"] }],
   [{ unit: "县政府↵办公室" }, { units: ["县政府办公室"] }],
   [{ unit: "市水利局" }, { units: ["市水利局"] }],
+  [{ unit: "县第一中学", helpers: "县第十一中学" }, { units: ["县第一中学", "县第十一中学"] }],
   [{ helpers: "无" }, { units: ["县水利局"] }],
   [
     { state: "已完成", doneOn: "2025/3/18" },

@@ -26,8 +26,11 @@ function coreOf(name: string): { place: string; core: string } {
   return { place: bare.slice(0, bare.length - own.length), core: own }
 }
 
-/** 住建局 is short for 住房和城乡建设局. */
+const numeralsOf = (name: string): string => name.replace(/[^\d一二三四五六七八九十]/gu, "")
+
+/** 住建局 is short for 住房和城乡建设局, but 第一中学 is not for 第十一中学. */
 function isShortFor(short: string, long: string): boolean {
+  if (numeralsOf(short) !== numeralsOf(long)) return false
   let at = 0
   for (const sign of long) if (sign === short[at]) at += 1
   return at === short.length && (short === long || (short.length > 2 && short.at(-1) === long.at(-1)))
