@@ -13,7 +13,7 @@ import { at, workingDayAfter } from "../days"
 import { must } from "../must"
 import type { DemoOffice } from "../office"
 
-const UNITS = ["县水利局", "县交通运输局", "县民政局", "县财政局", "县住建局", "县教育局"]
+const UNITS = ["县水利局", "县交通运输局", "县民政局", "县财政局", "县住房和城乡建设局", "县教育局"]
 const PLACES = ["城关镇", "北塘乡", "南湖镇", "东岭乡", "西河镇"]
 const MATTERS = ["河道清淤", "村道安防设施维修", "敬老院改造", "涉农资金整改", "老旧小区排水改造", "校舍安全排查"]
 
