@@ -23,6 +23,7 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { applyArrangement } from "@/lib/schedule/arrangement/store/apply"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { changesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
@@ -138,7 +139,17 @@ test("a session goes on changing its people, and its closed meeting keeps those 
   accepted(await updateGroup(organiser, { eventId, id: own, kind: "DELEGATION", name: "城区代表团", shortName: "" }))
   const mistake = await addPerson(eventId, "钱五", own, false)
   accepted(await deleteParticipants(organiser, { eventId, ids: [mistake] }))
-  expect((await published(session, evening)).affected).toBe(0)
+  expect((await published(session, evening)).affected).toBe(2)
+  // These two hear of their delegation, and nobody hears of the closed meeting.
+  const { id: versionId } = await db().planVersion.findFirstOrThrow({
+    where: { eventId, status: "PUBLISHED" },
+    orderBy: { number: "desc" },
+  })
+  const parts = await db().itinerary.findMany({ where: { versionId } })
+  const news = parts.flatMap(({ participationId, changes }) =>
+    changesFormat.open(changes).map(({ code }) => `${participationId} ${code}`),
+  )
+  expect(new Set(news)).toEqual(new Set(["赵四", "王伟"].map((name) => `${idOf(name)} late_change`)))
   expect(await kept()).toEqual(before)
 })
 
