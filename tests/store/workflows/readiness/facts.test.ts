@@ -42,10 +42,16 @@ test("late leave is reported, but not when it was refused or withdrawn", async (
   const late = { ...day, answer: "LEAVE", saidAt: at("2027-01-12", "00:00"), saidById: "", saidByName: "" } as const
   await db().presence.createMany({
     data: [
-      { ...late, participationId: people.王伟 ?? "", decision: "APPROVED" },
+      { ...late, participationId: people.王伟 ?? "", decision: "APPROVED", decidedByName: "主任" },
       { ...late, participationId: people.李龚 ?? "", decision: "PENDING", saidAt: at("2027-01-11", "23:59") },
       { ...late, participationId: people.张三 ?? "", decision: "REFUSED" },
-      { ...late, participationId: people.赵四 ?? "", decision: "APPROVED", endedAt: late.saidAt },
+      {
+        ...late,
+        participationId: people.赵四 ?? "",
+        decision: "APPROVED",
+        decidedByName: "主任",
+        endedAt: late.saidAt,
+      },
     ],
   })
   expect(await sentences(eventId, "leave_against_rules")).toEqual(["王伟未提前 3 天请假"])
