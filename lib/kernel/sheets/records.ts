@@ -103,11 +103,12 @@ function timeAbove(above: readonly Cell[], columns: Mapping, others: readonly Ma
 
 const DITTO = /^(?:[〃″]+|"{1,2}|同上|同前|ditto)$/i
 
+export const isDitto = (cell: Cell): boolean => typeof cell === "string" && cell.length < 8 && DITTO.test(cell.trim())
+
 /** Replaces 同上 and 〃 by what stands above. */
 function withoutDitto(cells: Record<string, Cell>, above: Readonly<Record<string, Cell>>): Record<string, Cell> {
   for (const [key, cell] of Object.entries(cells))
-    if (typeof cell === "string" && cell.length < 8 && DITTO.test(cell.trim()) && !isBlank(above[key]))
-      cells[key] = above[key] ?? null
+    if (isDitto(cell) && !isBlank(above[key])) cells[key] = above[key] ?? null
   return cells
 }
 

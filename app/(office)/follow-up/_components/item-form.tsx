@@ -15,14 +15,9 @@ import { DayField } from "@/components/ui/when-field"
 import { calendarDay } from "@/lib/core/events/schema"
 import { type Candidate, candidatesNamed } from "@/lib/core/names/rules/candidates"
 import type { ItemChoices } from "@/lib/follow-up/follow-up/queries/item-page"
+import { dueText } from "@/lib/follow-up/follow-up/rules/words"
 import { ITEM_LIMITS, type typedItemInput } from "@/lib/follow-up/follow-up/schema/inputs"
-import {
-  type CheckPoint,
-  type Item,
-  itemPath,
-  NO_DEADLINE,
-  type SourceKind,
-} from "@/lib/follow-up/follow-up/schema/item"
+import { type CheckPoint, type Item, itemPath, type SourceKind } from "@/lib/follow-up/follow-up/schema/item"
 import type { Editing } from "@/lib/kernel/editing"
 import { changeItemAction, openItemAction } from "../actions"
 import { DueField, PersonOrName, UnitField } from "./fields"
@@ -221,7 +216,7 @@ export function ItemForm(props: Props) {
           />
           <DueField
             label={t(item ? "form.correctDue" : "fields.due")}
-            hint={item && t("form.correctDueHint", { day: item.due === NO_DEADLINE ? t("standing") : item.due })}
+            hint={item && t("form.correctDueHint", { day: dueText(item.due, t) })}
             required={!item}
             context={{ saidOn: handedOn, ownDays, mayStand: true }}
           />

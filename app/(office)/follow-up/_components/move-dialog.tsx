@@ -9,9 +9,9 @@ import { namedOptions } from "@/components/ui/field-group"
 import { DayField } from "@/components/ui/when-field"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import type { OwnDays } from "@/lib/core/office/schema"
+import { dueText } from "@/lib/follow-up/follow-up/rules/words"
 import { ITEM_LIMITS, type moveInput } from "@/lib/follow-up/follow-up/schema/inputs"
 import type { Item, MoveKind } from "@/lib/follow-up/follow-up/schema/item"
-import { NO_DEADLINE } from "@/lib/follow-up/follow-up/schema/item"
 import type { Editing } from "@/lib/kernel/editing"
 import { moveItemAction } from "../actions"
 import { DueField, EvidenceFields, PersonOrName, UnitField } from "./fields"
@@ -87,7 +87,7 @@ function MoveFields({ kind, item, today, ownDays, units }: Props) {
       {kind === "reopen" ? (
         <DueField
           label={t("fields.newDue")}
-          hint={t("form.reopenHint", { day: item.due === NO_DEADLINE ? t("standing") : item.due })}
+          hint={t("form.reopenHint", { day: dueText(item.due, t) })}
           context={context}
         />
       ) : null}

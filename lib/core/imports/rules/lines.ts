@@ -1,4 +1,4 @@
-import { isRemark } from "@/lib/kernel/sheets/records"
+import { isDitto, isRemark } from "@/lib/kernel/sheets/records"
 import { type Cell, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEYS, READ, type RowPlace } from "../schema/preview"
 import type { Doubts } from "./doubts"
@@ -28,7 +28,6 @@ type Marks = {
 }
 
 const NONE: ReadonlySet<number> = new Set()
-const DITTO = /^(?:[〃″]+|"{1,2}|同上|同前|ditto)$/i
 const TOTAL = /^(?:.{0,16}(?:合计|总计|小计)|共计|累计|总数|(?:sub|grand)?total|共\d+\p{sc=Han}{1,2})(?:$|[:(,\d共])/iu
 const NUMBERING = /^(?:\(?[一二三四五六七八九十]{1,3}[、).]|第[一二三四五六七八九十]{1,3}(?:部分|类):?)\s*/u
 const COUNT = /\(共? ?\d{1,6} ?\p{sc=Han}?\)$|:$/u
@@ -101,7 +100,7 @@ function linesOf(section: Section, firstGroup: string, telling: Telling): Line[]
     const place = { sheet, row: row + 1, block }
     const cells = columns.map(({ column }, at) => {
       const cell = telling.doubts.given(KEYS.cell(place, at)) ?? table.rows[row]?.[column] ?? null
-      return typeof cell === "string" && cell.length < 8 && DITTO.test(cell.trim()) ? (above[at] ?? cell) : cell
+      return isDitto(cell) ? (above[at] ?? cell) : cell
     })
     const merged = positions(marks.merged.get(row))
     const filled = cells.flatMap((cell, at) => (isBlank(cell) || merged.has(at) ? [] : [at]))

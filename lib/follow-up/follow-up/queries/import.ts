@@ -4,6 +4,7 @@ import type { Preview } from "@/lib/core/imports/schema/preview"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
+import { inParts } from "@/lib/core/people/store/in-parts"
 import type { UserActor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -18,9 +19,6 @@ import type { Row } from "../rules/import/row"
 import { unitNamesFor } from "./item-page"
 import { CAN_SUPERVISE, itemsWhere, whoIs } from "./items"
 
-/** So many items are read by one statement. */
-const AT_ONCE = 5000
-
 /** The items that have the title of one of these rows, or are open with the deadline of one. */
 async function knownItems(tx: Tx, rows: readonly Row[]): Promise<KnownItem[]> {
   const titles = [...new Set(rows.flatMap(({ values }) => values.title?.replace(/\s/g, "") ?? []))]
@@ -32,8 +30,8 @@ async function knownItems(tx: Tx, rows: readonly Row[]): Promise<KnownItem[]> {
       OR (item."endedOn" IS NULL AND item.due = ANY(${days})) GROUP BY item.id ORDER BY item.id`
   const histories = new Map(found.map((history) => [history.id, history]))
   const items: KnownItem[] = []
-  for (let from = 0; from < found.length; from += AT_ONCE)
-    for (const item of await itemsWhere(tx, { id: { in: found.slice(from, from + AT_ONCE).map(({ id }) => id) } }))
+  for (const ids of inParts(found.map(({ id }) => id)))
+    for (const item of await itemsWhere(tx, { id: { in: ids } }))
       items.push({ isFiled: false, reports: [], ...histories.get(item.id), ...item })
   return items
 }

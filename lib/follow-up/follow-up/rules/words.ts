@@ -9,12 +9,12 @@ import type { Lamp } from "./lamp"
 /** `today`: days of its year are written without the year. */
 export type Wording = { readonly t: Say<"followUp">; readonly locale: Locale; readonly today: string }
 
+/** A deadline as `write` has it, or the word for a standing item. */
+export const dueText = (due: string, t: Say<"followUp">, write: (day: string) => string = (day) => day): string =>
+  due === NO_DEADLINE ? t("standing") : write(due)
+
 export const dayText = (day: string, { t, locale, today }: Wording): string =>
-  day === NO_DEADLINE
-    ? t("standing")
-    : day.slice(0, 4) === today.slice(0, 4)
-      ? shortDay(new Date(day), "UTC", locale)
-      : day
+  dueText(day, t, () => (day.slice(0, 4) === today.slice(0, 4) ? shortDay(new Date(day), "UTC", locale) : day))
 
 export const monthText = (month: string, locale: Locale, year?: "numeric"): string =>
   new Intl.DateTimeFormat(locale, { year, month: "short", timeZone: "UTC" }).format(new Date(`${month}-01`))

@@ -4,7 +4,7 @@ import { titleLines } from "@/lib/session/letters/rules/paper"
 import { type LetterPaper, paperFormat } from "@/lib/session/letters/schema/paper"
 import { byUrgency, closedOf, figuresOf, judgedOf, type Ledger, percentText, rateText } from "../rules/figures"
 import type { Lamp } from "../rules/lamp"
-import { dayText, firstDueText, lampText, numberText, sourceText, type Wording } from "../rules/words"
+import { dayText, dueText, firstDueText, lampText, numberText, sourceText, type Wording } from "../rules/words"
 import type { Item, ShownStep } from "../schema/item"
 import { NO_DEADLINE } from "../schema/item"
 import type { Circular } from "../schema/views"
@@ -99,7 +99,7 @@ export function slipLetter(item: Item, { step, count, lamp }: Slip, issuer: stri
       title: titleWithin(item),
       number,
       handedOn: fullDate(item.handedOn),
-      due: item.due === NO_DEADLINE ? t("standing") : fullDate(item.due),
+      due: dueText(item.due, t, fullDate),
     }) +
       (lamp
         ? t("paper.slipLamp", { day: fullDate(step.day), why: lampText(lamp, t), colour: t(`colours.${lamp.colour}`) })
@@ -156,7 +156,7 @@ export function circularBody(circular: Circular, ledger: Ledger, words: Wording)
       title: titleWithin(line),
       number: numberText(line, t),
       unit: line.unit,
-      day: line.due === NO_DEADLINE ? t("standing") : paperDay(line.due, words),
+      day: dueText(line.due, t, (day) => paperDay(day, words)),
       why: line.lamp ? lampText(line.lamp, t) : "",
     }),
   )

@@ -11,8 +11,16 @@ import {
   type Line,
   rateText,
 } from "../rules/figures"
-import { dayText, firstDueText, lampText, numberText, sourceText, stateText, type Wording } from "../rules/words"
-import { NO_DEADLINE } from "../schema/item"
+import {
+  dayText,
+  dueText,
+  firstDueText,
+  lampText,
+  numberText,
+  sourceText,
+  stateText,
+  type Wording,
+} from "../rules/words"
 
 type Reports = ReadonlyMap<string, { readonly day: string; readonly text: string }>
 
@@ -87,7 +95,6 @@ function linesTable(title: string, some: readonly Line[], reports: Reports, word
 
 /** One fact in each column, under the headings that the import reads. */
 function linesSheet(some: readonly Line[], reports: Reports, { t, locale }: Wording): ReportTable {
-  const written = (due: string): string => (due === NO_DEADLINE ? t("standing") : due)
   const columns: readonly (readonly [header: string, width: number, cell: (line: Line) => string | number])[] = [
     [t("fields.number"), 18, (line) => numberText(line, t)],
     [t("fields.title"), 36, ({ title }) => title],
@@ -108,8 +115,8 @@ function linesSheet(some: readonly Line[], reports: Reports, { t, locale }: Word
         ),
     ],
     [t("fields.handedOn"), 12, ({ handedOn }) => handedOn],
-    [t("fields.firstDue"), 12, ({ firstDue }) => written(firstDue)],
-    [t("fields.due"), 12, ({ due }) => written(due)],
+    [t("fields.firstDue"), 12, ({ firstDue }) => dueText(firstDue, t)],
+    [t("fields.due"), 12, ({ due }) => dueText(due, t)],
     [t("fields.extensions"), 8, ({ extensions }) => extensions],
     [t("fields.state"), 10, ({ state }) => t(`states.${state}`)],
     [t("fields.lamp"), 24, ({ lamp }) => (lamp ? `${t(`colours.${lamp.colour}`)} ${lampText(lamp, t)}` : "")],
