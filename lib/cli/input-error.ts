@@ -12,7 +12,11 @@ export class InputError extends Error {
     readonly key: MessageKey<"commands.input">,
     readonly values: Values,
     /** A refusal or problem whose own text becomes the value `reason`. */
-    readonly reason?: { namespace: "refusals" | "import" | "venues" | "exchange"; key: string; values: Values },
+    readonly reason?: {
+      namespace: "refusals" | "import" | "importer" | "venues" | "exchange"
+      key: string
+      values: Values
+    },
   ) {
     super(key)
   }

@@ -9,10 +9,17 @@ type Shape = z.ZodObject<Record<string, z.ZodType>>
 /** An option without a value. */
 export const flagOption = z.boolean().default(false)
 
+/** An option that may be given several times. */
+export const listOption = z.array(z.string()).default([])
+
 function readOptions<S extends Shape>(argv: string[], shape: S): z.output<S> {
   const options = Object.entries(shape.shape).map(([name, schema]) => [
     name,
-    { type: schema === flagOption ? "boolean" : "string", ...(name === "output" ? { short: "o" } : {}) },
+    {
+      type: schema === flagOption ? "boolean" : "string",
+      multiple: schema === listOption,
+      ...(name === "output" ? { short: "o" } : {}),
+    },
   ])
   let given: Record<string, unknown>
   try {

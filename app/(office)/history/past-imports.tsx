@@ -10,9 +10,12 @@ import { currentLocale } from "@/lib/platform/i18n"
 import { pastImportsFor } from "@/lib/workflows/undo/queries/imports"
 import { undoOrRedoAction } from "../events/[eventId]/history/actions"
 
-/** The latest imports of a list, each with its undo. `action`: as the list declares it. */
-export async function PastImports({ area, action }: { area: RowArea; action: string }): Promise<ReactNode> {
-  const { zone, imports } = await pastImportsFor(await requireActor(), area, action)
+/** `action`: as the list declares it. Without an event, the list is the office's. */
+type Props = { area: RowArea; action: string; eventId?: string }
+
+/** The latest imports of a list, each with its undo. */
+export async function PastImports({ area, action, eventId }: Props): Promise<ReactNode> {
+  const { zone, imports } = await pastImportsFor(await requireActor(), area, action, eventId)
   if (imports.length === 0) return null
   const t = await getTranslations("undo")
   const locale = await currentLocale()
@@ -37,7 +40,7 @@ export async function PastImports({ area, action }: { area: RowArea; action: str
             ) : null}
             {mayUndo ? (
               <TurnButton
-                eventId={OFFICE_ID}
+                eventId={eventId ?? OFFICE_ID}
                 stepId={step.id}
                 redo={false}
                 what={step.title}

@@ -7,7 +7,7 @@ import { Button, LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
-import { type Counts, openQuestions, ROW_STATUSES } from "@/lib/core/imports/schema/preview"
+import { type Counts, openQuestions, ROW_STATUSES, writtenBy } from "@/lib/core/imports/schema/preview"
 import { phrases } from "@/lib/kernel/listed"
 import { FileDrop } from "../import-wizard/file-drop"
 import { Reading } from "../import-wizard/reading"
@@ -22,12 +22,16 @@ type Props = ImportActions & {
   lead: string
   /** The page of the records. */
   back: { href: string; label: string }
+  /** Endings of files besides those of lists. */
+  accept?: string
+  /** Stands above the choice of a file, such as the choice of a list. */
+  above?: ReactNode
   /** The past imports. */
   children?: ReactNode
 }
 
 /** The whole page of an import: the file, its questions, its rows as they would be stored, and one confirmation. */
-export function Importer({ title, lead, back, children, ...actions }: Props): ReactNode {
+export function Importer({ title, lead, back, accept, above, children, ...actions }: Props): ReactNode {
   const t = useTranslations("importer")
   const shared = useTranslations("import")
   const locale = useLocale()
@@ -44,7 +48,7 @@ export function Importer({ title, lead, back, children, ...actions }: Props): Re
       ),
     })
   const open = preview ? openQuestions(preview).length : 0
-  const written = preview ? preview.counts.create + preview.counts.update : 0
+  const written = preview ? writtenBy(preview) : 0
   const confirmWords = written > 0 ? shared("confirm", { count: written }) : shared("nothing")
   return (
     <>
@@ -81,9 +85,10 @@ export function Importer({ title, lead, back, children, ...actions }: Props): Re
             </Callout>
           </Arrival>
         ) : null}
+        {preview ? null : above}
         {preview ? null : (
           <Panel padded>
-            <FileDrop file={done ? null : file} busy={busy} onFile={run.take} />
+            <FileDrop file={done ? null : file} busy={busy} accept={accept} onFile={run.take} />
             {busy && !done ? <Reading /> : null}
           </Panel>
         )}

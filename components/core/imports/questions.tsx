@@ -6,11 +6,11 @@ import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { inputClass } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
+import type { ImporterWords } from "@/lib/core/imports/rules/wording"
 import { type Preview, type Question, TYPED } from "@/lib/core/imports/schema/preview"
-import { listed } from "@/lib/kernel/listed"
 import { messageOfData, plainValues } from "@/lib/kernel/sentence"
 import type { Answering } from "./use-importer"
-import { type ImporterWords, useImporterWords } from "./use-words"
+import { useImporterWords } from "./use-words"
 
 const LINE = "flex flex-wrap items-center gap-x-3 gap-y-2 border-line-2 border-b px-4 py-2.5 last:border-b-0"
 const MARK = "inline-flex h-6 w-6 shrink-0 items-center justify-center rounded-full text-[13px]"
@@ -69,15 +69,7 @@ function Options({
 
 function Asked({ number, ...props }: Props & { number: number }): ReactNode {
   const { question, words } = props
-  const t = useTranslations("importer")
-  const locale = useLocale()
   const id = useId()
-  const { rows, count, examples } = question
-  const detail = [
-    words.question(question, "detail"),
-    rows.length > 0 && t("inRows", { rows: listed(rows, locale), count, more: String(count > rows.length) }),
-    examples.length > 0 && t("examples", { examples: listed(examples, locale) }),
-  ]
   return (
     <li className={LINE}>
       <span className={classNames(MARK, "text-white", question.answer === null ? "bg-amber" : "bg-ink-2")}>
@@ -87,7 +79,7 @@ function Asked({ number, ...props }: Props & { number: number }): ReactNode {
         <p id={id} className="m-0 break-words font-semibold">
           {words.question(question, "title")}
         </p>
-        <p className="m-0 break-words text-[14px] text-ink-2">{detail.filter(Boolean).join(" ")}</p>
+        <p className="m-0 break-words text-[14px] text-ink-2">{words.grounds(question)}</p>
       </div>
       <Options {...props} labelledBy={id} />
     </li>

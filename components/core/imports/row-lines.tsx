@@ -6,6 +6,7 @@ import { Badge, type Tone } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { inputClass } from "@/components/ui/field"
+import type { ImporterWords } from "@/lib/core/imports/rules/wording"
 import {
   KEYS,
   OMIT,
@@ -22,7 +23,6 @@ import { listed } from "@/lib/kernel/listed"
 import { isSame } from "@/lib/kernel/same"
 import type { Severity } from "@/lib/kernel/sheets/import"
 import type { Answering } from "./use-importer"
-import type { ImporterWords } from "./use-words"
 
 /** Green is for what will be imported as new, and for nothing else. */
 const TONES: Readonly<Record<RowStatus, Tone>> = {
@@ -56,9 +56,10 @@ type Props = {
 function Mend({
   row,
   columns,
+  words,
   answering,
   close,
-}: Pick<Props, "row" | "columns" | "answering"> & { close: () => void }): ReactNode {
+}: Pick<Props, "row" | "columns" | "words" | "answering"> & { close: () => void }): ReactNode {
   const t = useTranslations("importer")
   const send = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
@@ -79,7 +80,7 @@ function Mend({
         return use === OMIT ? null : (
           // biome-ignore lint/a11y/noLabelWithoutControl: either field stands inside it
           <label key={key} className="block w-44 text-[13px] text-ink-2">
-            {heading}
+            {heading || words.use(use ?? OMIT)}
             {text.length >= SHOWN_CHARACTERS ? (
               <input className={inputClass} placeholder={t("cutShort")} disabled />
             ) : text.includes("\n") ? (
@@ -156,7 +157,7 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
     <>
       <tr className={isExplained ? "[&>td]:!border-b-0" : undefined}>
         <td className="whitespace-nowrap text-ink-2">
-          {sheet} {row.row}
+          {sheet} {row.cell ?? row.row}
         </td>
         <td className="whitespace-nowrap">
           <Badge tone={TONES[row.status]}>{t(`status.${row.status}`)}</Badge>
@@ -207,7 +208,7 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
                 <ins className="text-blue no-underline">{words.shown(to)}</ins>
               </p>
             ))}
-            {isMending ? <Mend {...{ row, columns, answering }} close={() => mend(false)} /> : null}
+            {isMending ? <Mend {...{ row, columns, words, answering }} close={() => mend(false)} /> : null}
           </td>
         </tr>
       ) : null}

@@ -10,12 +10,13 @@ import { saveTable } from "@/components/ui/save-table"
 import { Scroller } from "@/components/ui/scroller"
 import { Segmented } from "@/components/ui/segmented"
 import { useToast } from "@/components/ui/toasts"
+import type { ImporterWords } from "@/lib/core/imports/rules/wording"
 import { KEEP, KEYS, OMIT, type Preview, type PreviewRow, type PreviewTable } from "@/lib/core/imports/schema/preview"
 import { clauses } from "@/lib/kernel/listed"
 import { askedOf } from "./questions"
 import { RowLines, writtenOf } from "./row-lines"
 import type { Answering } from "./use-importer"
-import { type ImporterWords, useImporterWords } from "./use-words"
+import { useImporterWords } from "./use-words"
 
 const PAGE = 100
 const VIEWS = {
@@ -44,34 +45,44 @@ function Headings({
     <tr>
       <th scope="col">{shared("rowNumber")}</th>
       <th scope="col">{shared("result")}</th>
-      {table.columns.map(({ key, heading, use }) => (
-        <th
-          key={key}
-          scope="col"
-          className={classNames("align-top", use === null ? "!bg-amber-soft" : "", use === OMIT ? "max-sm:hidden" : "")}
-        >
-          <span className="block max-w-48 truncate font-normal" title={heading}>
-            {heading}
-          </span>
-          <select
-            aria-label={shared("sheet.meaning", { column: heading })}
+      {table.columns.map(({ key, heading, use, isFixed }) =>
+        isFixed ? (
+          <th key={key} scope="col">
+            {words.use(use ?? OMIT)}
+          </th>
+        ) : (
+          <th
+            key={key}
+            scope="col"
             className={classNames(
-              "-ml-1 min-h-6 max-w-40 border-0 bg-transparent p-0 font-semibold text-[14px]",
-              use === KEEP || use === OMIT ? "text-ink-2" : "text-ink",
+              "align-top",
+              use === null ? "!bg-amber-soft" : "",
+              use === OMIT ? "max-sm:hidden" : "",
             )}
-            value={use ?? ""}
-            disabled={answering.busy}
-            onChange={({ target }) => answering.answer(KEYS.column(key), target.value)}
           >
-            {use === null ? <option value="">{t("status.waiting")}</option> : null}
-            {[...preview.fields, KEEP, OMIT].map((field) => (
-              <option key={field} value={field}>
-                {words.use(field)}
-              </option>
-            ))}
-          </select>
-        </th>
-      ))}
+            <span className="block max-w-48 truncate font-normal" title={heading}>
+              {heading}
+            </span>
+            <select
+              aria-label={shared("sheet.meaning", { column: heading })}
+              className={classNames(
+                "-ml-1 min-h-6 max-w-40 border-0 bg-transparent p-0 font-semibold text-[14px]",
+                use === KEEP || use === OMIT ? "text-ink-2" : "text-ink",
+              )}
+              value={use ?? ""}
+              disabled={answering.busy}
+              onChange={({ target }) => answering.answer(KEYS.column(key), target.value)}
+            >
+              {use === null ? <option value="">{t("status.waiting")}</option> : null}
+              {[...preview.fields, KEEP, OMIT].map((field) => (
+                <option key={field} value={field}>
+                  {words.use(field)}
+                </option>
+              ))}
+            </select>
+          </th>
+        ),
+      )}
       {further.map((field) => (
         <th key={field} scope="col" className="align-top">
           <span className="block font-normal">{t("noColumn")}</span>
@@ -97,7 +108,7 @@ function Table({ view, ...props }: TableProps): ReactNode {
   const numbers = new Map(askedOf(preview).map(({ key }, at) => [key, at + 1]))
   const errors = table.rows.filter(({ status }) => status === "error")
   const saveErrors = async (): Promise<void> => {
-    const headers = [...table.columns.map(({ heading }) => heading), shared("reason")]
+    const headers = [...table.columns.map(({ heading, use }) => heading || words.use(use ?? OMIT)), shared("reason")]
     const lines = errors.map(({ cells, problems = [] }) => [
       ...cells.map(writtenOf),
       clauses(problems.map(words.problem), locale),

@@ -23,6 +23,8 @@ function whenText(cell: Cell, role: Role): string {
   if (!/^\d*(?:\.\d+)?$/.test(text) || text === "") return text
   const number = Number(text)
   const isDay = isDaySerial(number) && (role === "day" || text.length >= 5)
+  // Where a day is expected, 1.14 is the 14th of January.
+  if (role === "day" && /^1\.\d\d?$/.test(text)) return text
   const isTime = text.includes(".") && number < 2 && (typeof cell === "number" || /\.\d{3}/.test(text))
   return (isDay && /^\d{5}(?:\.|$)/.test(text)) || isTime ? serialText(number) : text
 }

@@ -39,7 +39,8 @@ function fits<Context>(kind: Kind<unknown, Context>, column: Sampled, context: C
     }
     const ask = ({ key, options }: Doubt): string | undefined => doubts.add(key) && options[0]?.id
     const quiet = { warn: () => {}, show: () => {}, fail, ask }
-    kind.read({ ...quiet, cell, text, context, field: "", remark: remarkOf(column), earlier: {}, above: [] })
+    const alone = { isTrial: true, field: "", earlier: {}, above: [] } as const
+    kind.read({ ...quiet, ...alone, cell, text, context, heading: labelOf(column), remark: remarkOf(column) })
     return !failed
   })
   return read.length * 2 >= cells.length && doubts.size <= MOST_DOUBTS

@@ -26,10 +26,12 @@ export class Doubts {
   constructor(
     private readonly answers: Answers,
     private readonly remembered: ReadonlyMap<string, string>,
+    /** Answers that are not given by key, such as the flags of a command. */
+    private readonly answerTo?: (doubt: Doubt) => string | undefined,
   ) {}
 
   #settle(doubt: Doubt): Pick<Question, "answer" | "by"> {
-    const given = this.given(doubt.key)
+    const given = this.given(doubt.key) ?? this.answerTo?.(doubt)
     if (isAllowed(doubt, given)) return { answer: given, by: "user" }
     const earlier = this.remembered.get(doubt.key)
     if (isAllowed(doubt, earlier)) return { answer: earlier, by: "memory" }

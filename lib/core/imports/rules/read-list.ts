@@ -2,7 +2,7 @@ import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isBlank, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
-import type { Columns, List, ValuesOf } from "../schema/list"
+import type { Columns, List, Reshaped, ValuesOf } from "../schema/list"
 import { type Counts, KEEP, KEYS, type Preview, type PreviewSheet, READ, ROW_STATUSES } from "../schema/preview"
 import { type Reader, usesOf } from "./columns"
 import type { Doubts } from "./doubts"
@@ -10,6 +10,7 @@ import { firstHeader, HEADER_ROWS, type Header, headerAt, NO_HEADER } from "./he
 import { Vocabulary } from "./headings"
 import { withLines } from "./lines"
 import { givenAbove, readRows, type Settled } from "./read-rows"
+import { fixedUses, reshapedSection } from "./reshaped"
 import type { ImportRow } from "./row"
 import { type Section, sectionsOf } from "./sections"
 import { preferSheet } from "./sort-rows"
@@ -17,13 +18,16 @@ import { preferSheet } from "./sort-rows"
 /** A file as one list. The noun gives each of `records` its verdict, and `preview` then shows all rows. */
 export type ReadList<Values> = {
   readonly records: readonly ImportRow<Values>[]
-  preview(notes: readonly FileNote[]): Omit<Preview, "digest">
+  preview(notes: readonly FileNote[]): Omit<Preview, "digest" | "others">
 }
 
 /** So many cells of a column tell whether its values fit a field. */
 const SAMPLE = 50
 /** The reader's notes on these say that they were read. Here they are questions. */
 const ASKED_NOTES: readonly string[] = ["hidden_rows", "struck_rows"]
+
+/** Notes on how text was cut into columns say nothing of a sheet that is reshaped. */
+const OF_COLUMNS: readonly string[] = ["delimiter", "uneven_lines"]
 
 /** A sheet as its reader sees it. The rows of a merged cell follow its first. */
 function asDisplayed(table: Table): Table {
@@ -38,25 +42,40 @@ function asDisplayed(table: Table): Table {
 /** A title or a note that gives colours a meaning. */
 const OF_COLOURS = /底纹|底色|标[红黄绿蓝]|[红黄绿蓝灰]色(?:字|背景|填充|标|为|表示)/u
 
-type Sheet = { readonly table: Table; readonly index: number; readonly header: Header; readonly read: boolean }
+type Sheet = {
+  readonly table: Table
+  readonly index: number
+  readonly header: Header
+  readonly reshaped: Reshaped | null
+  readonly read: boolean
+}
 
 /** The sheets with most of what the list needs are read, so a side sheet neither stops the file nor adds to it. */
-function sheetsOf<Context>(tables: readonly Table[], { list, vocabulary, doubts }: Reader<Context>): Sheet[] {
+function sheetsOf<Context>(tables: readonly Table[], { list, vocabulary, doubts, context }: Reader<Context>): Sheet[] {
+  const isNeeded = (field: string): boolean => list.columns[field]?.needed === true && !list.columns[field].above
   const sheets = tables.map((table, index) => {
     const chosen = Number(doubts.given(KEYS.header(index)) ?? Number.NaN)
     const found = chosen > 0 ? headerAt(table.rows, chosen - 1, vocabulary) : firstHeader(table.rows, vocabulary)
     const header = chosen === 0 ? NO_HEADER : found
+    const reshaped = chosen > 0 ? null : (list.reshape?.(table, header, context) ?? null)
+    if (reshaped) {
+      const rank = table.hidden ? -1 : reshaped.isSure ? 1000 + Object.keys(list.columns).filter(isNeeded).length : 999
+      return { table, index, header: NO_HEADER, reshaped, rank }
+    }
     const fields = new Set(header.headings.flatMap(({ lower }) => vocabulary.fieldsOf(lower)))
-    const needed = [...fields].filter((field) => list.columns[field]?.needed && !list.columns[field].above).length
+    const needed = [...fields].filter(isNeeded).length
     const isEmpty = table.hidden || table.rows.length <= header.last + 1
     const rank = isEmpty ? -1 : header.hasMain ? 1000 + needed : header.known
-    return { table, index, header, rank }
+    return { table, index, header, reshaped, rank }
   })
   const best = Math.max(0, ...sheets.map(({ rank }) => rank))
   const first = sheets.find(({ rank }) => rank === best)
   const wordsOf = ({ headings }: Header): string => headings.map(({ lower }) => lower).join("\n")
   return sheets.map(({ rank, ...sheet }) => {
-    const isAlike = sheet.header.hasMain || (first !== undefined && wordsOf(sheet.header) === wordsOf(first.header))
+    const isAlike =
+      sheet.header.hasMain ||
+      sheet.reshaped !== null ||
+      (first !== undefined && wordsOf(sheet.header) === wordsOf(first.header))
     const chosen = doubts.given(KEYS.sheet(sheet.index))
     return { ...sheet, read: chosen ? chosen === READ : rank === best && isAlike }
   })
@@ -101,7 +120,14 @@ function notesOf(sheets: readonly Sheet[], sections: readonly Settled[]): FileNo
     [...titles, ...lines.flatMap(({ kind, cells }) => (kind === "note" ? cells.map(textOf) : []))].some((text) =>
       OF_COLOURS.test(text),
     )
-  const own = sheets.flatMap(({ read, table }) => (read ? (table.notes ?? []) : []))
+  const own = sheets.flatMap(({ read, table, reshaped }) =>
+    !read
+      ? []
+      : [
+          ...(table.notes ?? []).filter(({ code }) => !reshaped || !OF_COLUMNS.includes(code)),
+          ...(reshaped?.notes ?? []),
+        ],
+  )
   return [
     ...new Set(own.filter(({ code }) => !ASKED_NOTES.includes(code))),
     ...named("sheets_beside", "sheets", namesOf(sections.filter(({ block }) => block > 0).map(({ table }) => table))),
@@ -145,19 +171,26 @@ export function readList<Context, Declared extends Columns<Context>>(
   const reader: Reader<Context> = { list, context, doubts, vocabulary: new Vocabulary(list) }
   const sheets = sheetsOf(file.tables.map(asDisplayed), reader)
   const refusal = file.tables.find((table) => table.refusal)?.refusal
-  if (refusal && !sheets.some(({ read, header }) => read && header.hasMain)) return refuse(refusal)
-  const found = sheets.flatMap(({ table, index, header, read }) =>
-    read ? sectionsOf(table, index, header, reader.vocabulary, doubts) : [],
+  if (refusal && !sheets.some(({ read, header, reshaped }) => read && (header.hasMain || reshaped)))
+    return refuse(refusal)
+  const found = sheets.flatMap(({ table, index, header, reshaped, read }) =>
+    read && !reshaped ? sectionsOf(table, index, header, reader.vocabulary, doubts) : [],
   )
   const shapes = groupedBy(found, ({ columns }) => columns.map(({ key }) => key).join("\n"))
   const sections = [...shapes.values()].flatMap((alike) => settle(alike, reader))
+  const own = sheets.flatMap(({ read, reshaped, ...sheet }) => (read && reshaped ? [{ ...sheet, reshaped }] : []))
+  for (const [fields, alike] of groupedBy(own, ({ reshaped }) => reshaped.fields.join("|"))) {
+    const uses = fixedUses(fields.split("|"))
+    for (const { table, index, reshaped } of alike)
+      sections.push({ ...reshapedSection(table, index, reshaped, doubts), uses })
+  }
   if (sections.reduce((sum, { lines }) => sum + lines.length, 0) > list.most)
     return refuse({ code: "too_many_records", most: list.most })
   const rows = readRows(sections, reader, file.name)
   preferSheet(rows.flat(), list.main, file.tables)
   const records = rows.flat().filter(({ status }) => status === undefined)
 
-  function preview(notes: readonly FileNote[]): Omit<Preview, "digest"> {
+  function preview(notes: readonly FileNote[]): Omit<Preview, "digest" | "others"> {
     const byUses = groupedBy([...sections.entries()], ([, { uses }]) => uses)
     const tables = [...byUses].map(([{ columns }, same]) => ({
       columns,

@@ -71,6 +71,7 @@ class RowReader<Context> {
       cell,
       text,
       field,
+      heading: this.section.uses.columns[position ?? -1]?.heading ?? "",
       remark: this.#remarks[position ?? -1] ?? "",
       context: this.reader.context,
       earlier: row.values,

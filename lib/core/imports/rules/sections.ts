@@ -25,7 +25,7 @@ export type Section = {
 
 type Block = { readonly headings: readonly (Heading & { shared?: true })[]; readonly group: string }
 
-const lineOf = (row: readonly Cell[]): string =>
+export const lineOf = (row: readonly Cell[]): string =>
   row
     .map((cell) => textOf(cell).trim())
     .filter(Boolean)

@@ -1,5 +1,6 @@
+import type { FileNote } from "@/lib/kernel/file-note"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
-import type { Cell } from "@/lib/kernel/sheets/sheet"
+import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import type { Doubt, Shown } from "./preview"
 
 /** A cell that is not blank, while a kind reads it. `Context` is what the list knows of the office. */
@@ -7,6 +8,9 @@ export type CellAt<Context> = {
   readonly cell: Cell
   readonly text: string
   readonly field: string
+  /** Only the fit of its column is tried, so nothing is known of its row. */
+  readonly isTrial?: true
+  readonly heading: string
   /** What its heading says in brackets, such as a unit. */
   readonly remark: string
   readonly context: Context
@@ -63,6 +67,23 @@ export type ValuesOf<Declared> = {
     : never
 }
 
+/** `row` as the spreadsheet numbers it. `cell`: where it stands (C5), if a row has several. `cells`: one for each field. */
+type ReshapedRow = {
+  readonly row: number
+  readonly cell?: string
+  readonly cells: readonly Cell[]
+  /** A line that is no record. It is shown and counted. */
+  readonly isNote?: true
+}
+
+/** The records of a sheet that is no table with headings. Unless `isSure`, it is read only if the file has no such table. */
+export type Reshaped = {
+  readonly fields: readonly string[]
+  readonly rows: readonly ReshapedRow[]
+  readonly isSure: boolean
+  readonly notes?: readonly FileNote[]
+}
+
 /** What a noun declares of a list that it imports. */
 export type List<Context, Declared extends Columns<Context> = Columns<Context>> = {
   /** Under this name the office's answers are kept. */
@@ -81,4 +102,10 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   readonly derived?: string
   /** Whether a remark, a group's row or a sheet's name says that its records do not belong on the list. */
   isGone?(text: string): boolean
+  /** Takes apart a sheet of another shape, such as a grid or lines of names. `known`: how many fields its best headings name. */
+  reshape?(
+    table: Table,
+    headings: { readonly known: number; readonly hasMain: boolean },
+    context: Context,
+  ): Reshaped | null
 }

@@ -40,8 +40,8 @@ export const importAnswers = z
   .refine((answers) => Object.keys(answers).length <= MOST_ANSWERS)
 export type Answers = Readonly<Record<string, string>>
 
-/** `row` as the spreadsheet numbers it. `block` counts from 0 where lists stand side by side. */
-export type RowPlace = { readonly sheet: number; readonly row: number; readonly block: number }
+/** `row` as the spreadsheet numbers it. `block` counts from 0 where a row has several records, and `cell` may then say where (C5). */
+export type RowPlace = { readonly sheet: number; readonly row: number; readonly block: number; readonly cell?: string }
 
 /** The keys of the answers that nobody is asked for. */
 export const KEYS = {
@@ -87,11 +87,12 @@ export type PreviewRow = RowPlace & {
   readonly mayRead?: true
 }
 
-/** `use`: a field, KEEP or OMIT. It is null until `question` is answered. */
+/** `use`: a field, KEEP or OMIT. It is null until `question` is answered. `isFixed`: the sheet was reshaped, and has no such column. */
 export type PreviewColumn = {
   readonly key: string
   readonly heading: string
   readonly use: string | null
+  readonly isFixed?: true
   readonly question?: string
 }
 /** The rows that stand under the same headings, in whatever sheet. */
@@ -115,9 +116,15 @@ export type Preview = {
   readonly notes: readonly FileNote[]
   readonly tables: readonly PreviewTable[]
   readonly counts: Counts
+  /** How many records change that have no row, such as members whom the list no longer names. */
+  readonly others: number
   /** Of everything that would be written. The confirmation sends it back, so that only what was seen is written. */
   readonly digest: string
 }
 
 export const openQuestions = ({ questions }: Pick<Preview, "questions">): Question[] =>
   questions.filter(({ answer }) => answer === null)
+
+/** How many records a confirmation would write. */
+export const writtenBy = ({ counts, others }: Pick<Preview, "counts" | "others">): number =>
+  counts.create + counts.update + others

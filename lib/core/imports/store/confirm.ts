@@ -4,7 +4,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import type { ImportInput, Planned } from "../queries/plan"
-import { type Counts, openQuestions } from "../schema/preview"
+import { type Counts, openQuestions, writtenBy } from "../schema/preview"
 
 export type ConfirmInput = ImportInput & { readonly digest: string }
 
@@ -31,7 +31,7 @@ export async function confirmImport<Writes>(
   const open = openQuestions(planned.preview).length
   if (open > 0) return refuse({ code: "import_questions_open", count: open })
   if (digest !== planned.preview.digest) return refuse({ code: "import_changed_meanwhile" })
-  if (counts.create + counts.update === 0) return refuse({ code: "nothing_to_import" })
+  if (writtenBy(planned.preview) === 0) return refuse({ code: "nothing_to_import" })
   await save(planned.writes)
   await remember(tx, planned)
   await writeAudit(tx, actor, {

@@ -33,6 +33,8 @@ export type StepRules = {
   readonly except?: readonly string[]
   /** Only rows of these tables are taken back, because the noun works the others out again. */
   readonly only?: readonly string[]
+  /** Rows of these tables are records of their own, though the database deletes them with another. */
+  readonly records?: readonly string[]
   /** The step is listed, so that undo does not pass it in silence, but cannot be taken back. */
   readonly final?: true
   /** Columns by table that are neither compared nor taken back: secrets, and marks of what has been told. */

@@ -41,7 +41,11 @@ async function usedSince(
 type Link = { readonly from: RowChange; readonly to: RowChange; readonly isPart: boolean }
 
 /** Which of the changed rows refer to each other. A row that is deleted with another is a part of it. */
-function linksOf(foreignKeys: readonly ForeignKey[], byTable: ReadonlyMap<string, RowChange[]>): Link[] {
+function linksOf(
+  foreignKeys: readonly ForeignKey[],
+  byTable: ReadonlyMap<string, RowChange[]>,
+  { records = [] }: StepRules,
+): Link[] {
   return foreignKeys.flatMap(({ table, columns, target, targetColumns, onDelete }) => {
     const sources = byTable.get(table) ?? []
     const targets = new Map(
@@ -52,7 +56,7 @@ function linksOf(foreignKeys: readonly ForeignKey[], byTable: ReadonlyMap<string
     )
     return sources.flatMap((from) => {
       const to = targets.get(valuesOf(rowOf(from), columns))
-      return to ? [{ from, to, isPart: onDelete === "cascade" }] : []
+      return to ? [{ from, to, isPart: onDelete === "cascade" && !records.includes(table) }] : []
     })
   })
 }
@@ -75,7 +79,18 @@ async function stillThere(tx: Tx, records: readonly RowChange[]): Promise<RowCha
   return there
 }
 
-const titleOf = (change: RowChange): string => String(rowOf(change).title ?? rowOf(change).name ?? "")
+const titleOf = (change: RowChange): string =>
+  String(rowOf(change).title ?? rowOf(change).name ?? rowOf(change).number ?? "")
+
+/** The names of the people whose records these are, such as a bed or a place on a list. */
+async function personsOf(tx: Tx, records: readonly RowChange[]): Promise<string[]> {
+  const ids = (column: string): string[] =>
+    records.flatMap((change) => [rowOf(change)[column]].filter((id) => typeof id === "string"))
+  const persons = await tx.$queryRaw<{ name: string }[]>`
+    SELECT name FROM "Person" WHERE id = ANY(${ids("personId")}::text[])
+      OR id IN (SELECT "personId" FROM "Participation" WHERE id = ANY(${ids("participationId")}::text[])) ORDER BY id`
+  return persons.map(({ name }) => name)
+}
 
 /** Of a step of many records, those that nobody has changed since. A record stays whole with its parts, and so does what it refers to. */
 export async function unchangedPart(tx: Tx, all: readonly RowChange[], rules: StepRules): Promise<UnchangedPart> {
@@ -87,7 +102,7 @@ export async function unchangedPart(tx: Tx, all: readonly RowChange[], rules: St
   const changed = await changedSince(tx, catalogue, all, rules)
   const touched = [...all.filter((change) => changed.has(rowOf(change))), ...(await usedSince(tx, catalogue, byTable))]
   if (touched.length === 0) return { changes: all, left: [] }
-  const links = linksOf(catalogue.foreignKeys, byTable)
+  const links = linksOf(catalogue.foreignKeys, byTable, rules)
   const outward = groupedBy(links, ({ from }) => from)
   const inward = groupedBy(links, ({ to }) => to)
   const wholeOf = (change: RowChange): RowChange[] => [
@@ -103,5 +118,8 @@ export async function unchangedPart(tx: Tx, all: readonly RowChange[], rules: St
   const named = [...records].filter(
     (change) => titleOf(change) !== "" && "id" in rowOf(change) && !servesAnother(change),
   )
-  return { changes: all.filter((change) => !staying.has(change)), left: (await stillThere(tx, named)).map(titleOf) }
+  const ofNamed = reached(named, wholeOf)
+  const unnamed = [...records].filter((change) => !ofNamed.has(change) && !servesAnother(change))
+  const left = [...(await stillThere(tx, named)).map(titleOf), ...(await personsOf(tx, unnamed))]
+  return { changes: all.filter((change) => !staying.has(change)), left }
 }

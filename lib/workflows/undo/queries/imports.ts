@@ -4,7 +4,7 @@ import { headsOf } from "@/lib/core/undo-steps/queries/undoable"
 import type { RowArea, StepHead } from "@/lib/core/undo-steps/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
-import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
+import { reachIn } from "./list"
 
 /** So many past imports are listed. Older ones are in the history. */
 const LISTED = 10
@@ -23,17 +23,18 @@ export type PastImport = {
 
 type Row = Omit<PastImport, "step" | "mayUndo"> & { id: bigint; words: unknown; byId: string }
 
-/** The latest imports of one of the office's lists that the actor may see, by the action that the list declares. */
+/** The latest imports of a list that the actor may see, by the action that the list declares. Without an event, the list is the office's. */
 export async function pastImportsFor(
   actor: UserActor,
   area: RowArea,
   action: string,
+  eventId: string = OFFICE_ID,
 ): Promise<{ zone: string; imports: PastImport[] }> {
-  const reach = (await ROW_STEPS[area]?.reach(actor, null, db())) ?? "none"
+  const reach = await reachIn(actor, area, eventId)
   const rows = await db().$queryRaw<Row[]>`
     SELECT step.id, step.at, words, "byId", "byName", "undoneByName", data->'rows' = 'null' AS "isFinal",
       coalesce((entry.after->>'created')::int, 0) AS created, coalesce((entry.after->>'updated')::int, 0) AS updated
-    FROM (SELECT * FROM "Step" WHERE "eventId" = ${OFFICE_ID} AND area = ${area} AND words->>'action' = ${action}
+    FROM (SELECT * FROM "Step" WHERE "eventId" = ${eventId} AND area = ${area} AND words->>'action' = ${action}
       AND ${reach !== "none"} AND (${reach !== "own"} OR "byId" = ${actor.id}) ORDER BY id DESC LIMIT ${LISTED}) step
     LEFT JOIN "AuditEntry" entry ON entry.id = (data->'entries'->>-1)::bigint ORDER BY step.id DESC`
   const heads = await headsOf(rows)

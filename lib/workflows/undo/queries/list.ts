@@ -124,11 +124,16 @@ export async function officeHistoryFor(actor: UserActor, page: number): Promise<
   return { zone: (await officeSettingsOf()).zone, ...(await pageWith(actor, OFFICE_ID, reaches, [], page)) }
 }
 
+/** Whose steps of an area of rows the actor may see and turn. */
+export async function reachIn(actor: UserActor, area: RowArea, eventId: string): Promise<Reach> {
+  const access = eventId === OFFICE_ID ? { membership: null } : await eventFor(actor, eventId)
+  return (access && (await ROW_STEPS[area]?.reach(actor, access.membership, db()))) ?? "none"
+}
+
 /** What a page of an area of rows offers the actor. Null: they may turn nothing there. */
 export async function rowStepsFor(actor: UserActor, area: RowArea, eventId: string): Promise<Undoable | null> {
-  const access = eventId === OFFICE_ID ? { membership: null } : await eventFor(actor, eventId)
-  const reach = access && (await ROW_STEPS[area]?.reach(actor, access.membership, db()))
-  return reach && reach !== "none" ? undoableFor(actor, { eventId, area }) : null
+  const reach = await reachIn(actor, area, eventId)
+  return reach !== "none" ? undoableFor(actor, { eventId, area }) : null
 }
 
 /** For a page that spans events: the event in which the actor has last made or undone a step of this area. */

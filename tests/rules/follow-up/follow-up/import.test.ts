@@ -3,7 +3,7 @@ import ExcelJS from "exceljs"
 import { expect, test } from "vitest"
 import { NO_DEADLINE } from "@/lib/follow-up/follow-up/schema/item"
 import { readTables } from "@/lib/platform/xlsx"
-import { readLedger } from "@/tests/support/imports/declared"
+import { readLedger } from "@/tests/support/imports/lists/follow-up"
 import { sheetOf } from "@/tests/support/imports/read"
 
 const HEADINGS = {

@@ -1,5 +1,7 @@
+import { type Question, yesOrNo } from "@/lib/kernel/yes-no"
 import type { Kind } from "../../schema/list"
 import type { Doubt } from "../../schema/preview"
+import { plainOptions } from "../doubts"
 
 /** A longer text is no word for a value, and is not asked about. */
 const LONGEST_WORD = 30
@@ -34,3 +36,27 @@ export const choice = <Value extends string>(
     return value
   },
 })
+
+/** Yes or no. `meant` knows further words of this column. Any other is asked about, because each office gives ○ its own meaning. */
+export const tick = (question?: Question, meant?: (text: string) => boolean | undefined): Kind<boolean> => ({
+  holds: "yes or no",
+  read({ text, heading, field, ask, fail, show }) {
+    const known = yesOrNo(text, question) ?? meant?.(text)
+    const value = text.slice(0, LONGEST_WORD)
+    if (known === undefined && (value !== text || /^[\d.]+$/.test(text))) return fail("unknown_value", { value })
+    const doubt = { key: `tick:${field}:${value}`, code: "tick", data: { value, heading } }
+    const answer = known === undefined ? ask({ ...doubt, options: plainOptions("yes", "no") }) : known ? "yes" : "no"
+    if (answer !== undefined) show({ word: `importer.options.${answer}` })
+    return answer === undefined ? undefined : answer === "yes"
+  },
+})
+
+const SEXES = { MALE: /^(?:男[性士]?|先生|m|male)$/i, FEMALE: /^(?:女[性士]?|f|female)$/i } as const
+const sexIn = (text: string): keyof typeof SEXES | undefined =>
+  (["MALE", "FEMALE"] as const).find((value) => SEXES[value].test(text.normalize("NFKC")))
+
+export const sex: Kind<keyof typeof SEXES> = {
+  holds: "男 or 女",
+  read: ({ text, fail }) => sexIn(text) ?? fail("unknown_sex", { value: text.slice(0, LONGEST_WORD) }),
+  betrays: (text) => text.length === 1 && /[男女]/u.test(text),
+}

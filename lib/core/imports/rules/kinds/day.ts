@@ -4,7 +4,8 @@ import { plainWhen } from "@/lib/kernel/when/plain"
 import type { CellAt, Kind } from "../../schema/list"
 import { plainOptions } from "../doubts"
 
-export type DayContext = { readonly today: string; readonly when: WhenReader }
+/** `near`: a day around which those of the list lie, such as an event's first. With it, a missing year is assumed instead of asked. */
+export type DayContext = { readonly today: string; readonly when: WhenReader; readonly near?: string }
 type At = CellAt<DayContext>
 
 /**
@@ -112,6 +113,15 @@ function yearOf(parts: Parts, at: At, { after = "", isDeadline }: DayRules): num
     const options = around(titled, (step) => titled + step)
     return Number(at.ask({ key: `year:${titled}`, code: "title_year", options, assumed: String(titled), lasting: [] }))
   }
+  const { near } = at.context
+  if (near !== undefined) {
+    const middle = Number(near.slice(0, 4))
+    const options = [...plainOptions("nearestYear"), ...around(middle, (step) => middle + step)]
+    const doubt = { key: "near_year", code: "near_year", data: { day: { day: near } }, options, lasting: [] }
+    const distance = (year: number): number => Math.abs(daysBetween(near, dayIn(parts, year) ?? "1900-01-01"))
+    const chosen = Number(at.ask({ ...doubt, assumed: "nearestYear" }))
+    return chosen || [middle, middle + 1, middle - 1].sort((a, b) => distance(a) - distance(b))[0]
+  }
   const present = Number(at.context.today.slice(0, 4))
   const answer = at.ask({ key: "year", code: "year", options: around(present, (step) => step), lasting: ["0"] })
   return answer === undefined ? undefined : present + Number(answer)
@@ -142,15 +152,21 @@ export function readDay(at: At, rules: DayRules): string | null | undefined {
   return day
 }
 
+/** A day, past or to come. */
+export const anyDay = (rules: DayRules): Kind<string, DayContext> => ({
+  holds: "a day",
+  read(at) {
+    const day = readDay(at, rules)
+    return day === null ? at.fail("day_unreadable", { value: at.text.slice(0, 40) }) : day
+  },
+})
+
 /** A day on which something has happened. */
 export const pastDay = (rules: DayRules): Kind<string, DayContext> => ({
   holds: "a day that has come",
   read(at) {
-    const day = readDay(at, rules)
-    if (day === null) return at.fail("day_unreadable", { value: at.text.slice(0, 40) })
-    // The fit of a column is tried without a field, and with any year.
-    return day !== undefined && day > at.context.today && at.field !== ""
-      ? at.fail("day_ahead", { value: at.text })
-      : day
+    const day = anyDay(rules).read(at)
+    // The fit of a column is tried with any year.
+    return day !== undefined && day > at.context.today && !at.isTrial ? at.fail("day_ahead", { value: at.text }) : day
   },
 })

@@ -25,6 +25,13 @@ export const words = (limit: number): Kind<string> => ({
   fits: hasWords,
 })
 
+/** A number or a name by which something is known: 301, A-12, 1号车. */
+export const label = (limit: number): Kind<string> => ({
+  ...words(limit),
+  holds: "a name or a number",
+  fits: () => true,
+})
+
 /** The names of people, of which a short one may be spaced out: 丁　香. */
 export const personName = (limit: number): Kind<string> => ({
   holds: "a person's name",

@@ -24,7 +24,7 @@ const deadline: Kind<Due, LedgerContext> = {
     const handedOn = typeof earlier.handedOn === "string" ? earlier.handedOn : null
     const read = readDue(text, { saidOn: handedOn ?? context.today, ownDays: context.ownDays })
     if (!read.ok) return at.fail("day_unreadable", { value: text.slice(0, 40) })
-    if (!handedOn && at.field !== "") return at.fail("ledger_period_without_start", { value: text })
+    if (!handedOn && !at.isTrial) return at.fail("ledger_period_without_start", { value: text })
     at.show({ day: read.value.due })
     return read.value
   },

@@ -1,0 +1,63 @@
+import { listed } from "@/lib/kernel/listed"
+import type { Locale } from "@/lib/kernel/locale"
+import { plainValues } from "@/lib/kernel/sentence"
+import type { CellProblem } from "@/lib/kernel/sheets/import"
+import { KEEP, OMIT, type Question, type Shown, TYPED } from "../schema/preview"
+
+export type ImporterWords = {
+  shown(value: Shown): string
+  /** The label of a field, or what else is done with a column. */
+  use(use: string): string
+  answer(question: Question): string
+  question(question: Question, part: "title" | "detail" | "assumed"): string
+  /** What is to be known for an answer: why it is asked, where, and what the file says. */
+  grounds(question: Question): string
+  problem(problem: CellProblem): string
+}
+
+/** The message with this whole key. */
+type Message = (key: string, values?: Readonly<Record<string, string | number>>) => string
+
+/** The words for a preview. `fields`: each field's label is the message `<fields>.<field>`. */
+export function importerWords(message: Message, locale: Locale, fields: string): ImporterWords {
+  const days = new Intl.DateTimeFormat(locale, { dateStyle: "long", timeZone: "UTC" })
+  const shown = (value: Shown): string =>
+    typeof value === "string" ? value : "day" in value ? days.format(new Date(value.day)) : message(value.word)
+  const use = (key: string): string =>
+    message(key === KEEP ? "importer.options.keep" : key === OMIT ? "importer.options.omit" : `${fields}.${key}`)
+  const answer = ({ answer: given, options }: Question): string =>
+    shown(options.find(({ id }) => id === given)?.label ?? given?.slice(TYPED.length) ?? "")
+  const question: ImporterWords["question"] = (asked, part) => {
+    const values = Object.entries(asked.data ?? {}).map(([name, value]) => [
+      name,
+      typeof value === "number"
+        ? value
+        : typeof value === "object" && "list" in value
+          ? listed(value.list, locale)
+          : shown(value),
+    ])
+    const own = { count: asked.count, answer: answer(asked), id: asked.answer ?? "" }
+    return message(`importer.asks.${asked.code}.${part}`, { ...Object.fromEntries(values), ...own })
+  }
+  return {
+    shown,
+    use,
+    answer,
+    question,
+    grounds(asked) {
+      const { rows, count, examples } = asked
+      return [
+        question(asked, "detail"),
+        rows.length > 0 &&
+          message("importer.inRows", { rows: listed(rows, locale), count, more: String(count > rows.length) }),
+        examples.length > 0 && message("importer.examples", { examples: listed(examples, locale) }),
+      ]
+        .filter(Boolean)
+        .join(" ")
+    },
+    problem({ field, code, data = {} }) {
+      const text = message(`import.problems.${code}`, plainValues(data, locale))
+      return field ? message("import.labelled", { field: use(field), text }) : text
+    },
+  }
+}

@@ -1,0 +1,106 @@
+import { describe, expect, test } from "vitest"
+import { tick } from "@/lib/core/imports/rules/kinds/choice"
+import { anyDay } from "@/lib/core/imports/rules/kinds/day"
+import { count, kilometres, minutes, money } from "@/lib/core/imports/rules/kinds/numbers"
+import { phones } from "@/lib/core/imports/rules/kinds/phone"
+import { personName } from "@/lib/core/imports/rules/kinds/text"
+import { PersonNames } from "@/lib/core/imports/rules/persons"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
+import { readSheets, sheetOf } from "@/tests/support/imports/read"
+
+const listOf = (kind, more = {}) => ({
+  name: "test",
+  words: "test",
+  action: "test.import",
+  main: "name",
+  most: 100,
+  columns: { name: { headings: "姓名", kind: personName(20), needed: true }, value: { headings: "数值", kind } },
+  ...more,
+})
+const context = { today: "2026-12-27", when: whenReader(), near: "2027-01-12" }
+const chosen = (heading: string) => ({ answers: { [`column:${heading.normalize("NFKC")}`]: "value" } })
+
+test.each([
+  [minutes(1, 600), "数值（小时）", "#2", 120],
+  [minutes(1, 600), "数值（小时）", "45分钟", 45],
+  [minutes(1, 600), "数值", "一个半小时", 90],
+  [minutes(1, 600), "数值", "3公里", "number_unreadable"],
+  [kilometres(0, 1e6), "数值（万公里）", "#12.5", 125_000],
+  [kilometres(0, 1e6), "数值（米）", "#800", 0.8],
+  [kilometres(0, 1e6), "数值", "约 1,200 km", 1200],
+  [count("人|座", 1, 99), "数值", "２０人", 20],
+  [count("人|座", 1, 99), "数值", "#2.5", "number_unreadable"],
+  [count("人|座", 1, 99), "数值", "#100", "number_outside"],
+  [money(1e9), "数值（万元）", "#1.25", 1_250_000],
+  [money(1e9), "数值（万元）", "80元", 8000],
+  [money(1e9), "数值", "-3", "amount_unreadable"],
+  [phones, "数值", "8800111/139 0000 1111", ["13900001111", "8800111"]],
+  [phones, "数值", "办公：8800111 手机：13900001111", ["13900001111", "8800111"]],
+  [phones, "数值", "1390000111", "phone_short"],
+  [tick("needed"), "数值", "不需要", false],
+  [anyDay({ edge: "first" }), "数值", "12月30日", "2026-12-30"],
+  [anyDay({ edge: "first" }), "数值", "#1.14", "2027-01-14"],
+])("a cell is read by its kind and its heading (%#)", (kind, heading, cell, expected) => {
+  const { records, problems } = readSheets(
+    listOf(kind),
+    context,
+    [sheetOf(`姓名|${heading}\n郝守仁|${cell}`)],
+    chosen(heading),
+  )
+  expect(records[0]?.value ?? problems[0]).toEqual(expected)
+})
+
+test("an amount that is merged over two rows counts once", () => {
+  const table = sheetOf("姓名|数值\n郝守仁|#60\n邵德昌|#60", { merges: [{ row: 1, column: 1, rows: 2, columns: 1 }] })
+  expect(readSheets(listOf(money(1e6)), context, [table]).records.map(({ value }) => value)).toEqual([6000, undefined])
+})
+
+test("a sign that is neither yes nor no is asked about once", () => {
+  const { open } = readSheets(listOf(tick()), context, [sheetOf("姓名|数值\n郝守仁|○\n邵德昌|○")])
+  expect(open.map(({ code, count: rows }) => [code, rows])).toEqual([["tick", 2]])
+})
+
+test("a reshaped sheet is read and mended as rows are, unless the file has a table", () => {
+  const reshape = ({ rows }, { hasMain }) =>
+    hasMain
+      ? null
+      : {
+          fields: ["name"],
+          isSure: false,
+          rows: rows.flatMap(([line], at) => line.split("、").map((name) => ({ row: at + 1, cells: [name] }))),
+        }
+  const list = listOf(tick(), { reshape })
+  const lines = sheetOf("郝守仁、邵德唱")
+  expect(readSheets(list, context, [lines], { answers: { "cell:0:1:1:0": "邵德昌" } }).records).toEqual([
+    { name: "郝守仁" },
+    { name: "邵德昌" },
+  ])
+  expect(readSheets(list, context, [lines, sheetOf("姓名\n丁香")]).records).toEqual([{ name: "丁香" }])
+})
+
+describe("the person of a row", () => {
+  const people = [
+    ["a", "王凯", "城关代表团", "13900001111"],
+    ["b", "王凯", "河西代表团", ""],
+    ["c", "郝守仁", "县水利局", ""],
+  ].map(([id, name, unit, phone]) => ({ id, name, phone, belongs: [unit], label: `${name} ${unit}` }))
+  test.each([
+    [{ name: "郝守仁" }, "c"],
+    [{ name: "郝守仁", belongs: ["水利局"] }, "c"],
+    [{ name: "郝守仁", belongs: ["县财政局"] }, "namesake"],
+    [{ name: "王凯" }, "namesake"],
+    [{ name: "王凯（河西）" }, "b"],
+    [{ name: "王凯", phone: "13900001111" }, "a"],
+    [{ name: "郝守人" }, "near_name"],
+    [{ name: "邵德昌" }, null],
+  ])("%j", (named, expected) => {
+    const judge = ([row]) => {
+      const person = new PersonNames(people, [named.name]).find(row, "name", named)
+      row.settle("create")
+      return { writes: person?.id ?? null }
+    }
+    const { writes, open } = readSheets(listOf(tick()), context, [sheetOf(`姓名\n${named.name}`)], { judge })
+    expect(open[0]?.code ?? writes).toBe(expected)
+    expect(open[0]?.key ?? "").not.toMatch(/\p{sc=Han}/u)
+  })
+})
