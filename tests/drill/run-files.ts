@@ -2,13 +2,13 @@
 import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { programmeFormat, readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
-import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import { parseSheets } from "@/lib/core/people/rules/import/plan"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { readTables } from "@/lib/platform/xlsx"
+import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 import { randomOf } from "../support/random"
 import { importOthers, OTHER_FILES, TEXT_READERS } from "./other-files"
 
@@ -103,7 +103,7 @@ function damagedJson(bytes: Uint8Array): Uint8Array {
 
 function importAll(tables: readonly Table[]): void {
   parseSheets(tables, guessSheets(tables))
-  readScheduleTables(tables, scheduleSheets(tables, null), { ...context, roster: { participants: [], groups: [] } })
+  readScheduleTables(tables, { ...context, roster: { participants: [], groups: [] } })
   readRoomsFile(tables)
   readSketch(tables, "厅")
   importOthers(tables)

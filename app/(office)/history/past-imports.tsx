@@ -3,7 +3,7 @@ import type { ReactNode } from "react"
 import { TurnButton } from "@/components/core/undo/turn-button"
 import { Panel } from "@/components/ui/panel"
 import { OFFICE_ID } from "@/lib/core/events/schema"
-import type { RowArea } from "@/lib/core/undo-steps/schema"
+import type { StepArea } from "@/lib/core/undo-steps/schema"
 import { momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { currentLocale } from "@/lib/platform/i18n"
@@ -11,7 +11,7 @@ import { pastImportsFor } from "@/lib/workflows/undo/queries/imports"
 import { undoOrRedoAction } from "../events/[eventId]/history/actions"
 
 /** `action`: as the list declares it. Without an event, the list is the office's. */
-type Props = { area: RowArea; action: string; eventId?: string }
+type Props = { area: StepArea; action: string; eventId?: string }
 
 /** The latest imports of a list, each with its undo. */
 export async function PastImports({ area, action, eventId }: Props): Promise<ReactNode> {

@@ -1,22 +1,17 @@
 "use client"
 
-import { useLocale, useTranslations } from "next-intl"
+import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
 import { Arrival } from "@/components/ui/arrival"
 import { Button, LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
-import { useRefusalWords } from "@/components/ui/refusal-words"
-import { type Counts, openQuestions, ROW_STATUSES, writtenBy } from "@/lib/core/imports/schema/preview"
-import { phrases } from "@/lib/kernel/listed"
 import { FileDrop } from "../import-wizard/file-drop"
 import { Reading } from "../import-wizard/reading"
-import { Questions } from "./questions"
-import { Rows } from "./rows"
-import { Sheets } from "./sheets"
+import { ConfirmButton, Previewed, useCounted } from "./previewed"
 import { type ImportActions, useImporter } from "./use-importer"
 
-type Props = ImportActions & {
+type Props<To> = ImportActions<To> & {
   title: string
   /** A sentence about the expected file. */
   lead: string
@@ -31,25 +26,12 @@ type Props = ImportActions & {
 }
 
 /** The whole page of an import: the file, its questions, its rows as they would be stored, and one confirmation. */
-export function Importer({ title, lead, back, accept, above, children, ...actions }: Props): ReactNode {
-  const t = useTranslations("importer")
+export function Importer<To>({ title, lead, back, accept, above, children, ...actions }: Props<To>): ReactNode {
   const shared = useTranslations("import")
-  const locale = useLocale()
-  const refusalWords = useRefusalWords()
+  const counted = useCounted()
   const run = useImporter(actions)
   const { file, done, busy } = run
   const preview = done ? null : run.preview
-  const counted = (counts: Counts): string =>
-    t("counts", {
-      count: ROW_STATUSES.reduce((sum, status) => sum + counts[status], 0),
-      parts: phrases(
-        ROW_STATUSES.map((status) => (counts[status] > 0 ? `${t(`status.${status}`)} ${counts[status]}` : "")),
-        locale,
-      ),
-    })
-  const open = preview ? openQuestions(preview).length : 0
-  const written = preview ? writtenBy(preview) : 0
-  const confirmWords = written > 0 ? shared("confirm", { count: written }) : shared("nothing")
   return (
     <>
       <PageHead
@@ -61,14 +43,7 @@ export function Importer({ title, lead, back, accept, above, children, ...action
               <Button disabled={busy} onClick={() => run.take(null)}>
                 {shared("file.other")}
               </Button>
-              <Button
-                tone={open === 0 && written > 0 ? "primary" : "plain"}
-                busy={busy}
-                disabled={open > 0 || written === 0}
-                onClick={run.confirm}
-              >
-                {open > 0 ? t("answerFirst", { count: open }) : confirmWords}
-              </Button>
+              <ConfirmButton run={run} preview={preview} />
             </>
           ) : (
             <LinkButton href={back.href} tone={done ? "primary" : "plain"}>
@@ -92,29 +67,7 @@ export function Importer({ title, lead, back, accept, above, children, ...action
             {busy && !done ? <Reading /> : null}
           </Panel>
         )}
-        {run.isWriting ? <Callout>{shared("writing")}</Callout> : null}
-        {run.refusal ? (
-          <Callout
-            tone="seal"
-            title={refusalWords(run.refusal)}
-            action={
-              preview && (
-                <Button size="sm" onClick={run.readAgain}>
-                  {shared("again")}
-                </Button>
-              )
-            }
-          >
-            {shared("nothingWritten")}
-          </Callout>
-        ) : null}
-        {preview ? (
-          <Arrival className="flex flex-col gap-4">
-            <Questions preview={preview} answering={run} />
-            <Rows preview={preview} answering={run} />
-            <Sheets sheets={preview.sheets} answering={run} />
-          </Arrival>
-        ) : null}
+        <Previewed run={run} />
         {children}
       </div>
     </>

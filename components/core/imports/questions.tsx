@@ -1,6 +1,6 @@
 "use client"
 
-import { useLocale, useTranslations } from "next-intl"
+import { useTranslations } from "next-intl"
 import { type FormEvent, type ReactNode, useId, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
@@ -8,7 +8,6 @@ import { inputClass } from "@/components/ui/field"
 import { Panel } from "@/components/ui/panel"
 import type { ImporterWords } from "@/lib/core/imports/rules/wording"
 import { type Preview, type Question, TYPED } from "@/lib/core/imports/schema/preview"
-import { messageOfData, plainValues } from "@/lib/kernel/sentence"
 import type { Answering } from "./use-importer"
 import { useImporterWords } from "./use-words"
 
@@ -113,8 +112,6 @@ function Stated(props: Props): ReactNode {
 /** All that the file leaves open: first what has to be answered, then what was assumed, then what is to be known. */
 export function Questions({ preview, answering }: { preview: Preview; answering: Answering }): ReactNode {
   const t = useTranslations("importer")
-  const notes = useTranslations("import.notes")
-  const locale = useLocale()
   const words = useImporterWords(preview.words)
   const asked = askedOf(preview)
   if (preview.questions.length + preview.notes.length === 0) return null
@@ -132,14 +129,12 @@ export function Questions({ preview, answering }: { preview: Preview; answering:
           .map((question) => (
             <Stated key={question.key} {...{ question, words, answering }} />
           ))}
-        {preview.notes.map(({ code, data = {} }) => (
-          <li key={`${code} ${JSON.stringify(data)}`} className={LINE}>
+        {preview.notes.map((note) => (
+          <li key={JSON.stringify(note)} className={LINE}>
             <span aria-hidden="true" className={classNames(MARK, "text-ink-2")}>
               i
             </span>
-            <span className="min-w-0 flex-1 break-words text-[14px] text-ink-2">
-              {messageOfData(notes, code, plainValues(data, locale))}
-            </span>
+            <span className="min-w-0 flex-1 break-words text-[14px] text-ink-2">{words.note(note)}</span>
           </li>
         ))}
       </ul>

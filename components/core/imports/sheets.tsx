@@ -11,6 +11,7 @@ import type { Answering } from "./use-importer"
 export function Sheets({ sheets, answering }: { sheets: readonly PreviewSheet[]; answering: Answering }): ReactNode {
   const t = useTranslations("import.sheet")
   const { answer, busy } = answering
+  if (sheets.length === 0) return null
   return (
     <Panel title={t("name")}>
       {sheets.map(({ index, name, read, header, firstRows }) => (

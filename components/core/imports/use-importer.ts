@@ -9,9 +9,11 @@ import type { Outcome, Refusal } from "@/lib/kernel/outcome"
 
 type Sent = { file: File; answers: Answers }
 
-export type ImportActions = {
-  preview: (input: Sent) => Promise<Outcome<Encoded<Preview>>>
-  confirm: (input: Sent & { digest: string }) => Promise<Outcome<Counts>>
+/** `to`: what both actions take beside the file, such as the id of an event. */
+export type ImportActions<To = object> = {
+  preview: (input: Sent & To) => Promise<Outcome<Encoded<Preview>>>
+  confirm: (input: Sent & To & { digest: string }) => Promise<Outcome<Counts>>
+  to?: To
 }
 
 /** An answer of null takes the one with that key away. */
@@ -28,20 +30,21 @@ export type ImportRun = Answering & {
   done: Counts | null
   isWriting: boolean
   refusal: Refusal | null
-  take: (file: File | null) => void
+  take: (file: File | null, answers?: Answers) => void
   readAgain: () => void
   confirm: () => void
 }
 
 /** An import from choosing the file to the result. The server keeps nothing meanwhile, so each answer sends the file again. */
-export function useImporter(actions: ImportActions): ImportRun {
+export function useImporter<To>(actions: ImportActions<To>, onDone?: (counts: Counts) => void): ImportRun {
+  const to = actions.to as To
   const router = useRouter()
   const [file, setFile] = useState<File | null>(null)
   const [read, setRead] = useState<{ answers: Answers; preview: Preview } | null>(null)
   const [done, setDone] = useState<Counts | null>(null)
   const reading = useAction(
     async (sent: Sent) => {
-      const outcome = decodeOutcome(await actions.preview(sent))
+      const outcome = decodeOutcome(await actions.preview({ ...to, ...sent }))
       if (outcome.ok) setRead({ answers: sent.answers, preview: outcome.value })
       return outcome
     },
@@ -52,6 +55,7 @@ export function useImporter(actions: ImportActions): ImportRun {
     onDone(counts) {
       setDone(counts)
       router.refresh()
+      onDone?.(counts)
     },
   })
   const answers = read?.answers ?? {}
@@ -68,13 +72,13 @@ export function useImporter(actions: ImportActions): ImportRun {
     busy,
     isWriting: writing.busy,
     refusal: writing.refusal ?? reading.refusal,
-    take(next) {
+    take(next, given = {}) {
       setFile(next)
       setRead(null)
       setDone(null)
       reading.clear()
       writing.clear()
-      if (next) void reading.run({ file: next, answers: {} })
+      if (next) void reading.run({ file: next, answers: given })
     },
     answer(key, value) {
       const { [key]: _, ...others } = answers
@@ -82,6 +86,6 @@ export function useImporter(actions: ImportActions): ImportRun {
     },
     answerAll: (more) => send({ ...answers, ...more }),
     readAgain: () => send(answers),
-    confirm: () => void (file && read && writing.run({ file, answers, digest: read.preview.digest })),
+    confirm: () => void (file && read && writing.run({ ...to, file, answers, digest: read.preview.digest })),
   }
 }

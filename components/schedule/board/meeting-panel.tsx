@@ -64,6 +64,7 @@ function Facts({ scene, meeting }: { scene: Scene; meeting: MeetingPlan }) {
     [t("chair"), meeting.chairText],
     [t("dress"), meeting.dress],
     [t("note"), meeting.note],
+    ...(meeting.keptColumns ?? []).map(({ heading, text }): [string, string] => [heading, text]),
   ]
   return (
     <dl className="m-0 grid gap-x-4 gap-y-1" style={{ gridTemplateColumns: "88px minmax(0,1fr)" }}>

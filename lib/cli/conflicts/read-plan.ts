@@ -9,6 +9,7 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { overlaps, toMinutes } from "@/lib/kernel/interval"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { DEFAULT_ZONE, instantOf } from "@/lib/kernel/zoned"
 import { CONFLICT_CHECKS } from "@/lib/schedule/conflicts/rules/severity"
 import { type ConflictPlan, FINDING_KINDS, type FindingKind } from "@/lib/schedule/conflicts/schema"
@@ -40,7 +41,8 @@ export type ReadPlan = {
 export type ReadPlanInput = Pick<
   Options,
   "file" | "rooms" | "roster" | "zone" | "kindNames" | "from" | "to" | "year" | "minutes"
->
+> &
+  Partial<Pick<Options, "answers" | "lang">>
 
 /** The kinds of findings that can be judged with the lists given. Some apply only to sessions. */
 const judgedWith = (given: { rooms: boolean; roster: boolean }, isSession: boolean): ReadonlySet<FindingKind> =>
@@ -143,10 +145,15 @@ export async function readPlan(asked: ReadPlanInput): Promise<ReadPlan> {
     if (!given) sayAlike(read.plan.rooms, asides)
     return { plan: expectedIn(read.plan, away), lines: read.lines, asides, window, judged: judgedWith(lists, false) }
   }
-  const tables = await tablesOf(file)
-  const rooms = roomsFor(roomsNamed(tables), given?.rooms ?? null, asides)
+  const tables = await tablesOf(file, { passBigSheets: true })
+  const { answers = [], lang: locale = DEFAULT_LOCALE } = asked
+  const rooms = roomsFor(roomsNamed(tables, answers), given?.rooms ?? null, asides)
   if (!given) sayAlike(rooms, asides)
-  const read = await readSchedule(file, { participants: roster ?? [], rooms, zone, kindNames, year, minutes }, tables)
+  const read = await readSchedule(
+    file,
+    { participants: roster ?? [], rooms, zone, kindNames, year, minutes },
+    { answers, locale, tables },
+  )
   asides.notes.push(...read.notes)
   asides.left.push(...read.left)
   const { meetings, participants } = roster

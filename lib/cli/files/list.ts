@@ -7,6 +7,7 @@ import type { Columns } from "@/lib/core/imports/schema/list"
 import { type Doubt, openQuestions, type Preview, type Question, TYPED } from "@/lib/core/imports/schema/preview"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { wordsFor } from "@/lib/platform/messages"
 import { InputError } from "../input-error"
 import { orBadInput } from "../plain-command"
@@ -19,6 +20,12 @@ export type Reading = {
   readonly asides: Asides
   readonly locale: Locale
   readonly leavesOut?: true
+  /** A doubt with a likely answer is stated instead of asked. */
+  readonly assumesLikely?: true
+  /** The file's sheets, if they have been read already. */
+  readonly tables?: readonly Table[]
+  /** Thrown instead of any question when no column is one of the list's telling fields. */
+  readonly wrongFile?: InputError
 }
 
 /** A key may hold any text of the file, so a flag names it by a few signs that no shell minds. */
@@ -31,6 +38,9 @@ function answerIn(flags: readonly string[], { key, options }: Doubt): string | u
   const given = flags.findLast((flag) => flag.startsWith(start))?.slice(start.length)
   return given && (options.find((_, at) => letterOf(at) === given)?.id ?? TYPED + given)
 }
+
+export const doubtsOf = ({ answers, assumesLikely }: Pick<Reading, "answers" | "assumesLikely">): Doubts =>
+  new Doubts({}, new Map(), (doubt) => answerIn(answers, doubt), assumesLikely)
 
 /** A question with the flag for each of its answers. */
 function linesOf(question: Question, words: ImporterWords): string[] {
@@ -92,9 +102,9 @@ export async function listIn<Context, Declared extends Columns<Context>, Writes>
   importer: Importer<Context, Declared, Writes>,
   reading: Reading,
 ): Promise<{ writes: Writes; preview: Omit<Preview, "digest"> }> {
-  const { answers, locale } = reading
-  const doubts = new Doubts({}, new Map(), (doubt) => answerIn(answers, doubt))
-  const tables = await tablesOf(file, { passBigSheets: true })
+  const { locale } = reading
+  const doubts = doubtsOf(reading)
+  const tables = reading.tables ?? (await tablesOf(file, { passBigSheets: true }))
   const judged = orBadInput(file, await judgeFile(importer, { name: basename(file), tables }, doubts))
   const message = (key: string, values = {}): string => {
     const [namespace, ...path] = key.split(".")
@@ -102,6 +112,9 @@ export async function listIn<Context, Declared extends Columns<Context>, Writes>
   }
   const words = importerWords(message, locale, importer.list.words)
   const open = openQuestions(judged.preview)
+  const uses = judged.preview.tables.flatMap(({ columns }) => columns.map(({ use }) => use))
+  if (open.length > 0 && reading.wrongFile && !uses.some((use) => use === null || importer.list.columns[use]?.telling))
+    throw reading.wrongFile
   if (open.length > 0)
     throw new InputError("doubts", {
       file,

@@ -1,7 +1,13 @@
 import { basename } from "node:path"
+import { readList } from "@/lib/core/imports/rules/read-list"
+import type { SheetContext } from "@/lib/core/meetings/rules/import/fields"
+import { findRoom } from "@/lib/core/meetings/rules/import/find-room"
+import { sheetsOfRows } from "@/lib/core/meetings/rules/import/judge"
+import { SCHEDULE } from "@/lib/core/meetings/rules/import/list"
 import type { ScheduleContext } from "@/lib/core/meetings/rules/import/read-row"
-import { includedSheets, readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
+import { readSchedule as readSheets } from "@/lib/core/meetings/rules/import/read-schedule"
 import type { ScheduleProblem, ScheduleProblemCode } from "@/lib/core/meetings/rules/import/schema"
+import { type ScheduleRow, scheduleSheets } from "@/lib/core/meetings/rules/import/sheets"
 import { roomsIn } from "@/lib/core/meetings/rules/places"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { KindNames } from "@/lib/core/meetings/schema/kinds"
@@ -9,11 +15,12 @@ import type { Participant } from "@/lib/core/people/schema"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import { InputError } from "../input-error"
-import { type Asides, type LeftOut, noteOf } from "./asides"
-import { tablesOf } from "./tables"
+import { type Asides, type LeftOut, noAsides } from "./asides"
+import { doubtsOf, listIn, type Reading } from "./list"
 
 type Known = {
   participants: readonly Participant[]
@@ -37,8 +44,16 @@ const SAID: readonly ScheduleProblemCode[] = [
   "change_in_words",
 ]
 
-/** Columns that may hold rooms or people. */
-const MATTERS = /会场|会议室|地点|场地|人员|参加|出席|列席|与会|领导|room|place|location|attendee|participant/i
+/** `tables`: the file's sheets, if they have been read already. */
+type ScheduleReading = Pick<Reading, "answers" | "locale" | "tables">
+
+/** A command shows no preview, so only the limits of the file hold. */
+const ANY_LENGTH = { ...SCHEDULE, most: Number.POSITIVE_INFINITY }
+
+const sheetContext = (rooms: Known["rooms"]): SheetContext => ({
+  when: whenReader(),
+  isRoom: (text) => rooms !== null && findRoom(text, rooms).roomId !== null,
+})
 
 const leftOutOf = ({ code, data = {}, row, cell }: ScheduleProblem): LeftOut => ({
   namespace: "import",
@@ -67,15 +82,28 @@ const contextOf = (file: string, zone: Zone, year: number | null = null): Omit<S
 export async function readSchedule(
   file: string,
   { participants, rooms, zone, kindNames, year, minutes }: Known,
-  opened?: readonly Table[],
+  reading: ScheduleReading,
 ): Promise<ScheduleFile> {
-  const tables = opened ?? (await tablesOf(file))
   const names = [...new Set(participants.map((person) => person.groupName))].filter((name) => name !== "")
   const roster = { groups: names.map((name) => ({ name, shortName: "" })), participants }
-  const sheets = scheduleSheets(tables, null)
-  const read = readScheduleTables(tables, sheets, { ...contextOf(file, zone, year), minutes, rooms, roster, kindNames })
+  const known = { ...contextOf(file, zone, year), minutes, rooms, roster, kindNames }
+  const context = sheetContext(rooms)
+  const judge = (rows: readonly ScheduleRow[]) => {
+    const { sheets: found } = sheetsOfRows(rows, context.when, known)
+    for (const row of rows) row.settle(row.status ?? "unchanged")
+    const writes = readSheets(found, known)
+    return { writes, notes: writes.notes }
+  }
+  const asides = noAsides()
+  const wrongFile = new InputError("nothing", { file, what: "schedule" })
+  const { writes: read, preview } = await listIn(
+    file,
+    { list: ANY_LENGTH, context, judge },
+    { ...reading, asides, assumesLikely: true, leavesOut: true, wrongFile },
+  )
+  const sheets = preview.sheets.filter((sheet) => sheet.read)
   const errors = read.problems.filter(({ severity }) => severity === "error")
-  const sheetOf = ({ sheet }: ScheduleProblem): string => sheets[sheet]?.name ?? ""
+  const sheetOf = ({ sheet }: ScheduleProblem): string => sheets.find(({ index }) => index === sheet)?.name ?? ""
   const [first] = errors
   if (read.entries.length === 0 && first) {
     const { namespace, key, values } = leftOutOf(first)
@@ -84,7 +112,7 @@ export async function readSchedule(
     const reason = { namespace, key, values: { ...values } }
     throw cell ? new InputError("cell", { ...where, cell }, reason) : new InputError("row", { ...where, row }, reason)
   }
-  if (read.entries.length === 0) throw new InputError("nothing", { file, what: "schedule" })
+  if (read.entries.length === 0) throw wrongFile
   const untimed = read.entries.filter(({ row, from }) => row > 0 && from === null)
   if (untimed.length === read.entries.filter(({ row }) => row > 0).length) throw new InputError("no_times", { file })
   const ids = new Map(read.entries.map((entry, index) => [entry.code, entry.code || `#${index + 1}`]))
@@ -96,26 +124,25 @@ export async function readSchedule(
     if (row > 0) lines.set(id, row)
     return { id, eventId: "", parentId, position, cancelled: false, revision: 0, agenda: [], ...rest }
   })
-  const unread = sheets.flatMap(({ include, unmapped }) => (include ? unmapped : [])).map(({ header }) => header)
-  const needed = unread.filter((header) => MATTERS.test(header))
-  if (needed.length > 0) read.notes.push({ code: "columns_unread", data: { columns: { list: needed } } })
-  const several = sheets.filter(({ include }) => include).length > 1
+  const several = sheets.length > 1
   return {
     meetings,
     lines,
-    notes: [...read.notes.map(noteOf), ...read.problems.filter(({ code }) => SAID.includes(code)).map(leftOutOf)],
+    notes: [...asides.notes, ...read.problems.filter(({ code }) => SAID.includes(code)).map(leftOutOf)],
     left: errors.map((problem) => ({ ...leftOutOf(problem), ...(several ? { where: `${sheetOf(problem)} ` } : {}) })),
   }
 }
 
 /** The room names in the tables of a schedule, as written and in order. */
-export function roomsNamed(tables: readonly Table[]): string[] {
-  const { included } = includedSheets(tables, scheduleSheets(tables, null), { rooms: null })
+export function roomsNamed(tables: readonly Table[], answers: readonly string[]): string[] {
+  const context = sheetContext(null)
+  const read = readList(ANY_LENGTH, { name: "", tables }, context, doubtsOf({ answers, assumesLikely: true }))
+  const included = read.ok ? scheduleSheets(read.value.records, context.when).sheets : []
   const places = new Map<string, { venueName: string; place: string }>()
-  for (const { cells, alone } of included.flatMap(({ records }) => records)) {
+  for (const { cells, alone, looks } of included.flatMap(({ records }) => records)) {
     const venueName = textOf(cells.venue).trim()
     const place = textOf(cells.room).trim()
-    if (alone === undefined) places.set(`${venueName}\n${place}`, { venueName, place })
+    if (alone === undefined && !looks) places.set(`${venueName}\n${place}`, { venueName, place })
   }
   const names = [...places.values()].flatMap(({ venueName, place }) =>
     roomsIn(place).map((name) => roomTitle({ venueName, name })),

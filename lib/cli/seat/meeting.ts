@@ -4,6 +4,7 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { type KindNames, kindFromWords, type MeetingKind, usualWord } from "@/lib/core/meetings/schema/kinds"
 import { EXECUTIVE_GROUPS, type Participant } from "@/lib/core/people/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
+import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
 import { readSchedule } from "../files/schedule"
 import { InputError } from "../input-error"
@@ -56,7 +57,11 @@ function plainMeeting({ meeting = USUAL, kindNames, participants }: Input): Seat
 }
 
 async function scheduledMeeting({ meeting, kindNames, participants }: Input, schedule: string): Promise<SeatedMeeting> {
-  const { meetings, left } = await readSchedule(schedule, { participants, rooms: null, zone: DEFAULT_ZONE, kindNames })
+  const { meetings, left } = await readSchedule(
+    schedule,
+    { participants, rooms: null, zone: DEFAULT_ZONE, kindNames },
+    { answers: [], locale: DEFAULT_LOCALE },
+  )
   const found =
     meeting === undefined
       ? meetings.find(({ kind }) => kind === "PLENARY")

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { clockTime, idInput, isoDay } from "@/lib/core/events/schema"
 import type { HoldRefusal } from "@/lib/core/holds/schema"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { kindFromWords } from "./schema/kinds"
 
 /** The roles a person can have at a meeting. */
@@ -79,6 +80,8 @@ export type MeetingPlan = {
   pinned?: boolean
   /** UID or guid in the file it was imported from. */
   externalId?: string
+  /** The columns of that file for which it has no field, if there are any. */
+  keptColumns?: KeptColumns
 }
 
 /**

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { calendarDay } from "@/lib/core/events/schema"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import {
   anyRecord,
   cascading,
@@ -49,6 +50,7 @@ export const meetingTables = {
       pinned: flag,
       externalId: thisTimeOnly(personal()),
       imported: thisTimeOnly(personal(anyRecord)),
+      keptColumns: thisTimeOnly(personal(keptColumns)),
       cancelledAt: unmoved(moment),
     },
     { internal: "revision createdAt" },

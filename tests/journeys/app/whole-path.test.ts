@@ -85,10 +85,10 @@ async function importPeople(page: Page, event: string): Promise<void> {
 async function importSchedule(page: Page, event: string): Promise<void> {
   await page.goto(`${event}/schedule/import`)
   await chooseFile(page, await scheduleFile(FIRST, SECOND))
-  await page.getByText("新增 4，更新 0，不变 0，错误 0").waitFor()
+  await page.getByText("行：新增 4").waitFor()
   await axe(page)
   await confirmImport(page, 4)
-  await page.getByRole("link", { name: "查看日程和冲突" }).click()
+  await page.getByRole("link", { name: "返回日程" }).click()
   await page.waitForURL(/\/schedule$/)
 }
 

@@ -29,9 +29,9 @@ export const meetingInputs: Record<string, Trial> = {
   setAgendaAction: { input: { ...seen, items: [{ title: "听取报告", minutes: 30 }] } },
   waiveFindingAction: { input: { eventId, findingKey, reason: "已知情" }, mayRefuse: ["no_such_finding"] },
   unwaiveFindingAction: { input: { eventId, findingKey } },
-  previewScheduleAction: { input: { eventId, file: schedule(), choices: null } },
+  previewScheduleAction: { input: { eventId, file: schedule(), answers: {} } },
   confirmScheduleAction: {
-    input: { eventId, file: schedule(), choices: null, digest: "0".repeat(64) },
+    input: { eventId, file: schedule(), answers: {}, digest: "0".repeat(64) },
     mayRefuse: ["import_changed_meanwhile"],
   },
 

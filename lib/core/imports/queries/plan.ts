@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { aside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
@@ -18,14 +19,15 @@ export type Planned<Writes> = {
   readonly lasting: ReadonlyMap<string, string | null>
 }
 
-/** What importing a file would do to the records as `tx` has them. Refusals: those of the file, too_many_records. */
+/** What importing a file would do to the records as `tx` has them. `opened`: its sheets, if it is no spreadsheet. Refusals: those of the file, too_many_records. */
 export async function planImport<Context, Declared extends Columns<Context>, Writes>(
   tx: Tx,
   importer: Importer<Context, Declared, Writes>,
   { file, answers }: ImportInput,
+  opened?: readonly Table[],
 ): Promise<Outcome<Planned<Writes>>> {
   const { list } = importer
-  const tables = await aside("readTables", file, { passBigSheets: true })
+  const tables = opened ? accept(opened) : await aside("readTables", file, { passBigSheets: true })
   if (!tables.ok) return tables
   const earlier = await tx.importAnswer.findMany({ where: { list: list.name } })
   const doubts = new Doubts(answers, new Map(earlier.map(({ question, answer }) => [question, answer])))

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto"
-import { type Cell, columnName, isFormula, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, columnName, isFormula, normaliseHeader, textOf } from "@/lib/kernel/sheets/sheet"
 import type { Kind, List } from "../schema/list"
 import { type Doubt, KEEP, KEYS, OMIT, type Option, type PreviewColumn, TYPED } from "../schema/preview"
 import { type Doubts, plainOptions } from "./doubts"
@@ -88,7 +88,7 @@ class Assigning<Context> {
   askUse(columns: readonly Sampled[], code: string, fields: readonly string[]): void {
     const options = [...fields.map((id) => ({ id, label: this.word(id) })), ...plainOptions(KEEP, OMIT)]
     const data = { heading: { list: columns.map(labelOf) }, field: this.word(fields[0] ?? "") }
-    const answer = this.ask({ key: `use:${columns[0]?.key}`, code, data, options }, columns, fields)
+    const answer = this.ask({ key: `use:${columns[0]?.key}`, code, data, options, likely: fields[0] }, columns, fields)
     if (answer !== undefined) for (const column of columns) this.uses.set(column, answer)
   }
 
@@ -110,6 +110,40 @@ function takeChosen<Context>(work: Assigning<Context>): void {
   }
 }
 
+/** The column with the earliest of these headings, which are parted by bars. */
+const firstOf = (columns: readonly Sampled[], headings = ""): Sampled | undefined =>
+  headings
+    .split("|")
+    .filter(Boolean)
+    .flatMap((heading) => columns.filter(({ lower }) => normaliseHeader(lower) === normaliseHeader(heading)))[0]
+
+/** What the list tells by place and cells. */
+function takeTold<Context>(work: Assigning<Context>): void {
+  const { list, vocabulary, context } = work.reader
+  const seen = work.all.map((column) => ({
+    ...column,
+    heading: column.lower,
+    known: vocabulary.meaningOf(column).known,
+  }))
+  for (const [at, use] of (list.tell?.(seen, context) ?? []).entries()) {
+    const column = work.all[at]
+    if (use && column && !work.uses.has(column) && (use === KEEP || !work.isTaken(use))) work.uses.set(column, use)
+  }
+}
+
+function takeFallbacks<Context>(work: Assigning<Context>): void {
+  for (const [field, { fallback }] of Object.entries(work.reader.list.columns)) {
+    const column =
+      fallback &&
+      !work.isTaken(field) &&
+      firstOf(
+        work.free().filter((each) => work.fits(field, each)),
+        fallback,
+      )
+    if (column) work.uses.set(column, field)
+  }
+}
+
 /** Of columns with the same claim, the user chooses. */
 function settleRivals<Context>(work: Assigning<Context>, field: string, rivals: readonly Sampled[]): void {
   const declared = work.reader.list.columns[field]
@@ -124,7 +158,8 @@ function settleRivals<Context>(work: Assigning<Context>, field: string, rivals: 
     const key = `rivals:${field}:${claims.map((column) => column.key).join("|")}`.slice(0, 280)
     const other = declared?.otherwise ? work.word(declared.otherwise) : { word: "importer.options.keep" }
     const data = { field: work.word(field), headings: { list: claims.map(labelOf) }, other }
-    const answer = work.ask({ key, code: "rivals", data, options: claims.map(optionOf) }, claims, [field])
+    const likely = firstOf(claims, declared?.headings)?.key
+    const answer = work.ask({ key, code: "rivals", data, options: claims.map(optionOf), likely }, claims, [field])
     if (answer === undefined) return
     winners = claims.filter((column) => column.key === answer)
   }
@@ -237,7 +272,9 @@ export function usesOf<Context>(
 ): Uses & { readonly isSettled: boolean } {
   const assigning = new Assigning(all, reader)
   takeChosen(assigning)
+  takeTold(assigning)
   takeKnown(assigning)
+  takeFallbacks(assigning)
   omitUnwanted(assigning)
   askSimilar(assigning)
   askNeeded(assigning, isGiven)

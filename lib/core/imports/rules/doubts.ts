@@ -28,6 +28,7 @@ export class Doubts {
     private readonly remembered: ReadonlyMap<string, string>,
     /** Answers that are not given by key, such as the flags of a command. */
     private readonly answerTo?: (doubt: Doubt) => string | undefined,
+    private readonly assumesLikely = false,
   ) {}
 
   #settle(doubt: Doubt): Pick<Question, "answer" | "by"> {
@@ -35,14 +36,15 @@ export class Doubts {
     if (isAllowed(doubt, given)) return { answer: given, by: "user" }
     const earlier = this.remembered.get(doubt.key)
     if (isAllowed(doubt, earlier)) return { answer: earlier, by: "memory" }
-    return doubt.assumed === undefined ? { answer: null, by: null } : { answer: doubt.assumed, by: "assumption" }
+    const assumed = doubt.assumed ?? (this.assumesLikely ? doubt.likely : undefined)
+    return assumed === undefined ? { answer: null, by: null } : { answer: assumed, by: "assumption" }
   }
 
   /** The answer, from the user, from an earlier import or by assumption. `row` and `example` say where it arose. */
   ask(doubt: Doubt, row?: number, example?: string): string | undefined {
     let asked = this.#asked.get(doubt.key)
     if (!asked) {
-      const { assumed: _assumed, lasting: _lasting, ...shown } = doubt
+      const { assumed: _assumed, likely: _likely, lasting: _lasting, ...shown } = doubt
       asked = { ...shown, ...this.#settle(doubt), doubt, count: 0, rows: new Set(), examples: new Set() }
       this.#asked.set(doubt.key, asked)
     }

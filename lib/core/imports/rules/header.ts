@@ -110,7 +110,7 @@ export function nextHeader(rows: Rows, from: number, before: Header, vocabulary:
     const cells = rows[row] ?? []
     if (opening !== undefined && cells.includes(opening) && filledIn(cells).map(textOf).join("\t") === again)
       return headerAt(rows, row, vocabulary)
-    if (!cells.some(isMain) || cells.some((cell) => /^[\d\s.:/-]+$/.test(textOf(cell)))) continue
+    if (!cells.some(isMain) || cells.some((cell) => /^[\d\s.:/-]+$|\d[:：]\d\d/.test(textOf(cell)))) continue
     const fromAbove = row > from ? headerAt(rows, row - 1, vocabulary) : null
     const header = fromAbove && fromAbove.last >= row ? fromAbove : headerAt(rows, row, vocabulary)
     if (header.known > 1 && header.known * 2 >= filledIn(cells).length) return header

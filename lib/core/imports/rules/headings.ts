@@ -35,22 +35,28 @@ export const isSerial = ({ lower }: Heading): boolean => SERIAL.test(normaliseHe
 /** The headings that a list knows. */
 export class Vocabulary {
   readonly #fields: ReadonlyMap<string, readonly string[]>
+  readonly #fallbacks: ReadonlyMap<string, readonly string[]>
   readonly #derived: ReadonlySet<string>
   readonly main: string
 
   constructor({ columns, derived = "", main }: Pick<List<never>, "columns" | "derived" | "main">) {
-    const pairs = Object.entries(columns).flatMap(([field, { headings }]) =>
-      headings.split("|").map((heading) => ({ field, word: normaliseHeader(heading) })),
-    )
-    this.#fields = new Map(
-      [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [word, same.map(({ field }) => field)]),
-    )
+    const fieldsBy = (words: "headings" | "fallback"): Map<string, string[]> => {
+      const pairs = Object.entries(columns).flatMap(([field, column]) =>
+        (column[words]?.split("|") ?? []).map((heading) => ({ field, word: normaliseHeader(heading) })),
+      )
+      return new Map(
+        [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [word, same.map(({ field }) => field)]),
+      )
+    }
+    this.#fields = fieldsBy("headings")
+    this.#fallbacks = fieldsBy("fallback")
     this.#derived = new Set(derived.split("|").filter(Boolean).map(normaliseHeader))
     this.main = main
   }
 
   fieldsOf(text: string): readonly string[] {
-    return this.#fields.get(normaliseHeader(text)) ?? []
+    const word = normaliseHeader(text)
+    return this.#fields.get(word) ?? this.#fallbacks.get(word) ?? []
   }
 
   isDerived({ lower }: Heading): boolean {
@@ -77,6 +83,7 @@ export class Vocabulary {
     const exact = [...qualified, ITSELF.test(lower) ? upper : ""].map((word) => this.#fields.get(word)).find(Boolean)
     if (exact) return { known: exact, similar: [] }
     const fields = this.#fields.get(lower)
+    if (!fields && this.#fallbacks.has(lower)) return { known: [], similar: [] }
     if (!fields) return { known: [], similar: [...this.#similar(heading.lower), ...(this.#fields.get(upper) ?? [])] }
     const isQualified = (upper !== "" && !NEUTRAL.test(upper)) || (remark !== "" && !INSTRUCTION.test(remark))
     return isQualified && GENERAL.test(lower) ? { known: [], similar: fields } : { known: fields, similar: [] }

@@ -53,19 +53,20 @@ type Sheet = {
 /** The sheets with most of what the list needs are read, so a side sheet neither stops the file nor adds to it. */
 function sheetsOf<Context>(tables: readonly Table[], { list, vocabulary, doubts, context }: Reader<Context>): Sheet[] {
   const isNeeded = (field: string): boolean => list.columns[field]?.needed === true && !list.columns[field].above
+  const weight = (fields: readonly string[]): number =>
+    1000 + fields.filter(isNeeded).length + (fields.some((field) => list.columns[field]?.telling) ? 0.5 : 0)
   const sheets = tables.map((table, index) => {
     const chosen = Number(doubts.given(KEYS.header(index)) ?? Number.NaN)
     const found = chosen > 0 ? headerAt(table.rows, chosen - 1, vocabulary) : firstHeader(table.rows, vocabulary)
     const header = chosen === 0 ? NO_HEADER : found
     const reshaped = chosen > 0 ? null : (list.reshape?.(table, header, context) ?? null)
     if (reshaped) {
-      const rank = table.hidden ? -1 : reshaped.isSure ? 1000 + Object.keys(list.columns).filter(isNeeded).length : 999
+      const rank = table.hidden ? -1 : reshaped.isSure ? weight(Object.keys(list.columns)) : 999
       return { table, index, header: NO_HEADER, reshaped, rank }
     }
     const fields = new Set(header.headings.flatMap(({ lower }) => vocabulary.fieldsOf(lower)))
-    const needed = [...fields].filter(isNeeded).length
     const isEmpty = table.hidden || table.rows.length <= header.last + 1
-    const rank = isEmpty ? -1 : header.hasMain ? 1000 + needed : header.known
+    const rank = isEmpty ? -1 : header.hasMain ? weight([...fields]) : header.known
     return { table, index, header, reshaped, rank }
   })
   const best = Math.max(0, ...sheets.map(({ rank }) => rank))
@@ -187,8 +188,10 @@ export function readList<Context, Declared extends Columns<Context>>(
   if (sections.reduce((sum, { lines }) => sum + lines.length, 0) > list.most)
     return refuse({ code: "too_many_records", most: list.most })
   const rows = readRows(sections, reader, file.name)
-  preferSheet(rows.flat(), list.main, file.tables)
-  const records = rows.flat().filter(({ status }) => status === undefined)
+  if (!list.readsAllLines) preferSheet(rows.flat(), list.main, file.tables)
+  const records = rows
+    .flat()
+    .filter(({ status }) => status === undefined || (list.readsAllLines && status === "skipped"))
 
   function preview(notes: readonly FileNote[]): Omit<Preview, "digest" | "others"> {
     const byUses = groupedBy([...sections.entries()], ([, { uses }]) => uses)

@@ -63,6 +63,7 @@ class RowReader<Context> {
   }
 
   value(row: AnyRow, field: string, cell: Cell, position?: number): unknown {
+    if (this.reader.list.columns[field]?.kind.asWritten) return isBlank(cell) ? undefined : cell
     const text = textOf(cell).trim()
     if (isBlank(cell) || saysNone(text)) return undefined
     if (isFormula(cell)) return row.note(field, "formula_unread", "error", { value: text })
@@ -103,7 +104,7 @@ class RowReader<Context> {
   read(row: AnyRow): void {
     const { cells, merged, struck, group } = row.line
     const { list } = this.reader
-    let isGroupRead = false
+    let isGroupRead = list.readsAllLines === true
     for (const [field, { kind }] of Object.entries(list.columns)) {
       const positions = this.#positions.get(field) ?? []
       for (const at of positions) {
@@ -145,6 +146,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
     const { titles, table, uses } = section
     const around = [...titles.filter((text) => !isLabel(text)), table.sheet, fileName, ...titles.filter(isLabel)]
     const source: RowSource = {
+      section,
       columns: uses.columns,
       doubts: reader.doubts,
       words: reader.list.words,
@@ -155,9 +157,11 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
     const all = section.lines.map((line) => {
       const above = line.group === "" ? around : [line.group, ...around]
       const row: AnyRow = new ImportRow(line, above, source)
-      if (leaveOut(row, sorting, reader)) return row
-      rows.read(row)
+      const isLeftOut = leaveOut(row, sorting, reader)
+      if (!isLeftOut || reader.list.readsAllLines) rows.read(row)
+      if (isLeftOut) return row
       if (!uses.isSettled) row.settle("waiting")
+      else if (reader.list.readsAllLines) return row
       else if (joinAbove(row, previous, sorting, reader)) return row
       else row.need(reader.list.main)
       previous = row

@@ -20,7 +20,7 @@ export const fixedUses = (fields: readonly string[]): Uses & { readonly isSettle
 export function reshapedSection(
   table: Table,
   sheet: number,
-  { fields, rows }: Reshaped,
+  { fields, rows, titles }: Reshaped,
   doubts: Doubts,
 ): Omit<Settled, "uses"> {
   const hidden = new Set(table.hiddenRows)
@@ -47,7 +47,8 @@ export function reshapedSection(
     from,
     to: table.rows.length,
     columns: fields.map((field, column) => ({ column, upper: "", lower: "", key: `@${field}`, shared: false })),
-    titles: table.rows.slice(0, Math.min(from, 4)).map(lineOf).filter(Boolean),
+    ownTitles: [],
+    titles: titles ?? table.rows.slice(0, Math.min(from, 4)).map(lineOf).filter(Boolean),
     group: "",
     goesOn: false,
     lines,

@@ -2,14 +2,16 @@ import { type CellProblem, hasErrors, type Severity } from "@/lib/kernel/sheets/
 import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import type { KeptColumns } from "../schema/kept"
 import type { Change, Doubt, PreviewCell, PreviewColumn, PreviewRow, RowStatus, Shown } from "../schema/preview"
-import { SHOWN_CHARACTERS } from "../schema/preview"
+import { KEYS, READ, SHOWN_CHARACTERS } from "../schema/preview"
 import { type Doubts, plainOptions } from "./doubts"
 import type { Line } from "./lines"
+import type { Section } from "./sections"
 
 export type AnyRow = ImportRow<Record<string, unknown>>
 
 /** What the rows of one section share. `words`: as the list declares it. */
 export type RowSource = {
+  readonly section: Section
   readonly columns: readonly PreviewColumn[]
   readonly doubts: Doubts
   readonly words: string
@@ -34,12 +36,17 @@ export class ImportRow<Values> {
   constructor(
     readonly line: Line,
     readonly above: readonly string[],
-    private readonly source: RowSource,
+    readonly source: RowSource,
   ) {}
 
   /** As the spreadsheet numbers it. */
   get number(): number {
     return this.line.place.row
+  }
+
+  /** The user has said that it is a record, whatever it looks like. */
+  get isWanted(): boolean {
+    return this.source.doubts.given(KEYS.row(this.line.place)) === READ
   }
 
   /** Nothing of it can be written: it has an error, or waits for an answer. */

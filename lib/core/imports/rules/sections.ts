@@ -1,5 +1,13 @@
 import { isRemark } from "@/lib/kernel/sheets/records"
-import { type Cell, columnName, isBlank, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import {
+  type Cell,
+  columnName,
+  isBlank,
+  isDayHeading,
+  normaliseHeader,
+  type Table,
+  textOf,
+} from "@/lib/kernel/sheets/sheet"
 import { type Doubts, plainOptions } from "./doubts"
 import { type Header, nextHeader } from "./header"
 import { type Heading, headingText, type Vocabulary } from "./headings"
@@ -17,6 +25,8 @@ export type Section = {
   readonly columns: readonly FileColumn[]
   /** The lines above its headings, and then those of the sections above. */
   readonly titles: readonly string[]
+  /** The first of these, which stand between it and the section above. */
+  readonly ownTitles: readonly string[]
   /** What stands above one of several lists side by side, or a numbered line just above its headings. */
   readonly group: string
   /** It has no title of its own, so it goes on with the group above its headings, as a further page does. */
@@ -50,7 +60,10 @@ function blocksOf(headings: readonly Heading[], vocabulary: Vocabulary, doubts: 
   const isSingle = lead === 0 && (first + 1 === second || !repeats(1))
   if (isSingle && plain.slice(first + 1, second).some(Boolean)) return whole
   const groups = anchors.map((at) => headings[at]?.upper ?? "")
-  if (new Set(groups).size > 1) {
+  if (
+    new Set(groups).size > 1 &&
+    !groups.every((group) => /^(?:[上中下]午|晚上)$/u.test(group) || isDayHeading(group))
+  ) {
     const data = { names: { list: groups.filter(Boolean) }, heading: headings[first]?.lower ?? "" }
     const doubt = { key: `beside:${groups.join("|")}`.slice(0, 200), code: "beside", data }
     if (doubts.ask({ ...doubt, options: plainOptions("separate", "single") }) !== "separate") return whole
@@ -130,6 +143,7 @@ export function sectionsOf(
         to,
         columns: keyed(part, filled),
         titles,
+        ownTitles: own,
         group: part.group || group,
         goesOn: top > 0 && own.length === 0,
       })

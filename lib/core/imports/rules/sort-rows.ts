@@ -40,11 +40,10 @@ export function leaveOut<Context>(
     (text) => text !== "" && list.isGone?.(text.trim()),
   )
   const isSkipped = (code: string, assumed?: string): boolean =>
-    row.ask(list.main, { key: code, code, options: plainOptions(READ, SKIP), ...(assumed && { assumed }) }, name) ===
-    SKIP
+    row.ask(list.main, { key: code, code, options: plainOptions(READ, SKIP), assumed, likely: READ }, name) === SKIP
   if (chosen === READ) return false
   if (chosen === SKIP) row.leaveOut("row_by_user", "note")
-  else if (kind !== "entry") row.leaveOut(`row_${kind}`, "note")
+  else if (kind !== "entry" && !list.readsAllLines) row.leaveOut(`row_${kind}`, "note")
   else if (gone !== undefined) row.leaveOut("row_gone", "warning", { value: gone.trim().slice(0, 40) })
   else if (struck.has(main) && isSkipped("struck", SKIP)) row.leaveOut("row_struck", "warning")
   else if (hidden && isSkipped("hidden")) row.leaveOut("row_hidden", "note")

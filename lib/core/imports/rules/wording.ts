@@ -1,3 +1,4 @@
+import type { FileNote } from "@/lib/kernel/file-note"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { plainValues } from "@/lib/kernel/sentence"
@@ -13,10 +14,15 @@ export type ImporterWords = {
   /** What is to be known for an answer: why it is asked, where, and what the file says. */
   grounds(question: Question): string
   problem(problem: CellProblem): string
+  note(note: FileNote): string
 }
 
 /** The message with this whole key. */
 type Message = (key: string, values?: Readonly<Record<string, string | number>>) => string
+
+/** A code with a dot is a whole key. */
+const keyOf = (group: "problems" | "notes", code: string): string =>
+  code.includes(".") ? code : `import.${group}.${code}`
 
 /** The words for a preview. `fields`: each field's label is the message `<fields>.<field>`. */
 export function importerWords(message: Message, locale: Locale, fields: string): ImporterWords {
@@ -55,8 +61,9 @@ export function importerWords(message: Message, locale: Locale, fields: string):
         .filter(Boolean)
         .join(" ")
     },
+    note: ({ code, data = {} }) => message(keyOf("notes", code), plainValues(data, locale)),
     problem({ field, code, data = {} }) {
-      const text = message(`import.problems.${code}`, plainValues(data, locale))
+      const text = message(keyOf("problems", code), plainValues(data, locale))
       return field ? message("import.labelled", { field: use(field), text }) : text
     },
   }

@@ -38,6 +38,8 @@ export type Kind<Value, Context = unknown> = {
   betrays?(text: string): boolean
   /** One value of two: from two columns, or from the rows beside one merged name. */
   join?(first: Value, second: Value): Value
+  /** The cell is the value, whatever it holds, because the noun reads it together with others. `read` is not called. */
+  readonly asWritten?: true
   /** A merged cell counts for its first row only, as an amount does. */
   readonly once?: true
   /** Sees every cell of its columns before any is read. */
@@ -49,7 +51,11 @@ export type Kind<Value, Context = unknown> = {
 type Column<Value, Context> = {
   /** Parted by bars. A heading that two columns have goes to the one that the file lacks otherwise. */
   readonly headings: string
+  /** Headings that are this field only in a file that has no other column for it, the likeliest first. */
+  readonly fallback?: string
   readonly kind: Kind<Value, Context>
+  /** A sheet with one of these fields goes before a sheet with none. */
+  readonly telling?: true
   /** A file without it raises a question. */
   readonly needed?: true
   /** Several columns of a file may hold it, and are joined. */
@@ -81,7 +87,15 @@ export type Reshaped = {
   readonly fields: readonly string[]
   readonly rows: readonly ReshapedRow[]
   readonly isSure: boolean
+  /** What stands above them. By default, the first lines of the sheet. */
+  readonly titles?: readonly string[]
   readonly notes?: readonly FileNote[]
+}
+
+export type ToldColumn = {
+  readonly heading: string
+  readonly known: readonly string[]
+  readonly sample: readonly Cell[]
 }
 
 /** What a noun declares of a list that it imports. */
@@ -102,10 +116,14 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   readonly derived?: string
   /** Whether a remark, a group's row or a sheet's name says that its records do not belong on the list. */
   isGone?(text: string): boolean
+  /** The uses of those columns that their place and their cells tell for sure. `known`: the fields that have a column's heading. */
+  tell?(columns: readonly ToldColumn[], context: Context): readonly (string | undefined)[]
+  /** Its rows depend on those above them. So it judges every line, also groups, notes and what is left out, and joins none. */
+  readonly readsAllLines?: true
   /** Takes apart a sheet of another shape, such as a grid or lines of names. `known`: how many fields its best headings name. */
   reshape?(
     table: Table,
-    headings: { readonly known: number; readonly hasMain: boolean },
+    headings: { readonly first: number; readonly known: number; readonly hasMain: boolean },
     context: Context,
   ): Reshaped | null
 }

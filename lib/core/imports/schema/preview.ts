@@ -19,13 +19,15 @@ export type Doubt = {
   readonly typed?: true
   /** The answer that counts unless the user gives another. With it, the doubt is stated and not asked. */
   readonly assumed?: string
+  /** What a command assumes instead of asking, where it has read such files from the start. */
+  readonly likely?: string
   /** Which answers hold for later files too. Without it, every option does. */
   readonly lasting?: readonly string[]
 }
 export const TYPED = "="
 
 /** `rows` and `examples`: the first few of its `count` rows. */
-export type Question = Omit<Doubt, "assumed" | "lasting"> & {
+export type Question = Omit<Doubt, "assumed" | "likely" | "lasting"> & {
   readonly answer: string | null
   readonly by: "user" | "memory" | "assumption" | null
   readonly count: number

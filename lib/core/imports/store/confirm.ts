@@ -6,7 +6,8 @@ import type { Tx } from "@/lib/platform/db"
 import type { ImportInput, Planned } from "../queries/plan"
 import { type Counts, openQuestions, writtenBy } from "../schema/preview"
 
-export type ConfirmInput = ImportInput & { readonly digest: string }
+/** `eventId`: of a list that belongs to an event. */
+export type ConfirmInput = ImportInput & { readonly digest: string; readonly eventId?: string }
 
 async function remember(tx: Tx, { list: { name: list }, lasting }: Planned<unknown>): Promise<void> {
   for (const [question, answer] of lasting) {
@@ -24,17 +25,19 @@ export async function confirmImport<Writes>(
   tx: Tx,
   actor: Actor,
   planned: Planned<Writes>,
-  { file, digest }: ConfirmInput,
-  save: (writes: Writes) => Promise<void>,
+  { file, digest, eventId }: ConfirmInput,
+  save: (writes: Writes) => Promise<Outcome<unknown>> | Promise<void>,
 ): Promise<Outcome<Counts>> {
   const { counts } = planned.preview
   const open = openQuestions(planned.preview).length
   if (open > 0) return refuse({ code: "import_questions_open", count: open })
   if (digest !== planned.preview.digest) return refuse({ code: "import_changed_meanwhile" })
   if (writtenBy(planned.preview) === 0) return refuse({ code: "nothing_to_import" })
-  await save(planned.writes)
+  const saved = await save(planned.writes)
+  if (saved && !saved.ok) return saved
   await remember(tx, planned)
   await writeAudit(tx, actor, {
+    eventId,
     action: planned.list.action,
     subject: { kind: IMPORTED_FILE, id: digest, title: file.name },
     after: { created: counts.create, updated: counts.update, unchanged: counts.unchanged, errors: counts.error },

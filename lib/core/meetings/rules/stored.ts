@@ -31,6 +31,7 @@ export const planOfRow = ({
   closed,
   createdAt: _,
   imported: _imported,
+  keptColumns,
   ...row
 }: MeetingRow): MeetingPlan => ({
   ...row,
@@ -38,6 +39,7 @@ export const planOfRow = ({
   to: endsAt && toMinutes(endsAt),
   cancelled: cancelledAt !== null,
   ...(closed ? { closed } : {}),
+  ...(keptColumns?.length ? { keptColumns } : {}),
   waitsFor: storedWaits.parse(row.waitsFor),
   scopes: scopes.map(
     ({ role, kind, ref, participationId, optional }) =>

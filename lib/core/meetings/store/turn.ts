@@ -41,7 +41,7 @@ export async function turnMeetings(
   for (const change of [...changes].sort((a, b) => rankOf(a) - rankOf(b))) {
     const before = opened.find(change.id)
     const written = change.after
-      ? await write(tx, opened, change.id, change.after, before, removed)
+      ? await writeState(tx, opened, change.id, change.after, before, removed)
       : await remove(tx, opened, change, action === "meeting.redo")
     if (!written.ok) return written
     const after = written.value
@@ -69,7 +69,7 @@ const isElsewhere = (a: MeetingPlan, b: MeetingPlan): boolean =>
   a.from !== b.from || a.to !== b.to || a.roomId !== b.roomId || a.cancelled !== b.cancelled
 
 /** Tables that are part of a meeting's own state. */
-const OWN_PARTS: readonly string[] = ["MeetingScope", "AgendaItem"]
+export const OWN_PARTS: readonly string[] = ["MeetingScope", "AgendaItem"]
 
 /** A deletion that is made `again` can be taken back once more, so it may take along whatever refers to the meeting. */
 async function remove(
@@ -89,7 +89,7 @@ async function remove(
 }
 
 /** Puts values into a meeting, or brings it back: with the rows that were `removed`, else from its whole state. */
-async function write(
+export async function writeState(
   tx: Tx,
   opened: OpenedMeetings,
   id: string,

@@ -2,8 +2,6 @@ import type { Tx } from "@/lib/platform/db"
 import type { ProgrammeItem, ProgrammePlan, ProgrammeValues } from "../rules/exchange/plan-programme"
 import { asDate, scopeRows } from "./write"
 
-export type ProgrammeWritten = { created: number; updated: number; unchanged: number; rooms: number }
-
 const roomIdOf = ({ room }: ProgrammeValues, made: ReadonlyMap<string, string>): string | null =>
   room.kind === "room" ? room.roomId : room.kind === "new" ? (made.get(room.key) ?? null) : null
 
@@ -27,7 +25,7 @@ export async function writeProgramme(
   plan: ProgrammePlan,
   made: ReadonlyMap<string, string>,
   { newId, now }: { newId: () => string; now: Date },
-): Promise<ProgrammeWritten> {
+): Promise<void> {
   const last = await tx.meeting.aggregate({ where: { eventId }, _max: { position: true } })
   const first = (last._max.position ?? -1) + 1
   const creating = plan.items.filter(({ action }) => action === "create").map((item) => ({ ...item, id: newId() }))
@@ -55,6 +53,4 @@ export async function writeProgramme(
     await tx.meetingScope.deleteMany({ where: { meetingId } })
     await tx.meetingScope.createMany({ data: scopesOf(meetingId, item) })
   }
-  const { counts } = plan
-  return { created: counts.create, updated: counts.update, unchanged: counts.unchanged + counts.skip, rooms: made.size }
 }

@@ -86,3 +86,21 @@ export async function referringTables(tx: Tx, table: string, ids: readonly strin
   const found = await tx.$queryRawUnsafe<{ name: string }[]>(questions.join(" UNION "), targets)
   return found.map(({ name }) => name)
 }
+
+/** Those of these ids to which a row refers, unless it is in one of the tables `except`. */
+export async function referredTo(
+  tx: Tx,
+  table: string,
+  ids: readonly string[],
+  except: readonly string[],
+): Promise<string[]> {
+  const { foreignKeys } = await catalogueOf(tx)
+  const questions = foreignKeys.flatMap(({ table: other, target, columns, targetColumns }) => {
+    const column = columns[targetColumns.indexOf("id")]
+    return target === table && column && !except.includes(other)
+      ? `SELECT "${column}" AS id FROM "${other}" WHERE "${column}" = ANY($1::text[])`
+      : []
+  })
+  if (questions.length === 0) return []
+  return (await tx.$queryRawUnsafe<{ id: string }[]>(questions.join(" UNION "), ids)).map(({ id }) => id)
+}

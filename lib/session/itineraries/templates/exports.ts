@@ -1,6 +1,8 @@
+import { keptForExport } from "@/lib/core/imports/rules/kept"
 import { writeFrabJson } from "@/lib/core/meetings/rules/exchange/write/frab-json"
 import { writeFrabXml } from "@/lib/core/meetings/rules/exchange/write/frab-xml"
 import type { Outgoing } from "@/lib/core/meetings/rules/exchange/write/outgoing"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { KindLabels } from "@/lib/core/meetings/schema/kinds"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
@@ -55,12 +57,21 @@ function calendar(plan: Outgoing, title: string, stamp: Date): string {
   return writeIcs(title, entries)
 }
 
-/** The plan as rows of a schedule, including headings and unscheduled meetings, in the columns the import reads. */
-export function scheduleSheet(plan: Outgoing, { title, columns }: ExportWords): SheetToWrite {
+/** The plan as rows of a schedule, including headings and unscheduled meetings, in the columns the import reads, and with those that the `stored` meetings keep. */
+export function scheduleSheet(
+  plan: Outgoing,
+  { title, columns }: ExportWords,
+  stored: readonly MeetingPlan[] = [],
+): SheetToWrite {
+  const keeping = new Map(stored.map(({ id, keptColumns = [] }) => [id, { keptColumns }]))
+  const kept = keptForExport([...keeping.values()])
   const widths: Partial<Record<string, number>> = { title: 40, room: 24, scope: 36, note: 40 }
   return {
     name: title,
-    columns: EXPORT_COLUMNS.map((key) => ({ header: columns[key], width: widths[key] ?? 12 })),
+    columns: [
+      ...EXPORT_COLUMNS.map((key) => ({ header: columns[key], width: widths[key] ?? 12 })),
+      ...kept.map(({ header }) => ({ header, width: 16 })),
+    ],
     rows: plan.meetings
       .filter(({ cancelled }) => !cancelled)
       .map((meeting) => {
@@ -72,6 +83,7 @@ export function scheduleSheet(plan: Outgoing, { title, columns }: ExportWords): 
           ...[meeting.code, meeting.parentCode, meeting.title, meeting.kind, start ? dayOf(start, plan.zone) : ""],
           ...[start ? timeOf(start, plan.zone) : "", end ? `${endDay}${timeOf(end, plan.zone)}` : ""],
           ...[meeting.room, meeting.scopeText, meeting.chairText, meeting.note, meeting.dress],
+          ...kept.map(({ cell }) => cell(keeping.get(meeting.id) ?? { keptColumns: [] })),
         ]
       }),
   }

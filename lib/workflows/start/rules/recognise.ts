@@ -1,7 +1,10 @@
 import { directoryColumns } from "@/lib/core/directory/rules/columns"
+import { Doubts } from "@/lib/core/imports/rules/doubts"
+import { readList } from "@/lib/core/imports/rules/read-list"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
-import { SCHEDULE_FIELDS } from "@/lib/core/meetings/rules/import/fields"
-import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
+import { SCHEDULE } from "@/lib/core/meetings/rules/import/list"
+import { readSchedule } from "@/lib/core/meetings/rules/import/read-schedule"
+import { scheduleSheets } from "@/lib/core/meetings/rules/import/sheets"
 import { PEOPLE_FIELDS } from "@/lib/core/people/rules/import/fields"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
@@ -12,6 +15,7 @@ import { decoded } from "@/lib/kernel/decoded"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
 import type { SheetChoice, SheetInfo } from "@/lib/kernel/sheets/import"
 import { detectTable, type FieldSpec, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { DEFAULT_ZONE, dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { FilePart, ListKind, RecognisedFile } from "../schema"
 import { bodyOfList } from "./body-of-list"
@@ -27,12 +31,15 @@ function daysOf(times: readonly Interval[], zone: Zone): RecognisedFile["days"] 
 }
 
 /** `dated`: whether the sheet tells its days. */
-type AsSchedule = { sheet: SheetInfo; times: Interval[]; dated: boolean }
+type AsSchedule = { fields: ReadonlySet<string>; times: Interval[]; dated: boolean }
 
-function asSchedule(table: Table, today: string): AsSchedule | null {
-  const [sheet] = scheduleSheets([table], null)
-  if (!sheet) return null
-  const { rows, notes } = readScheduleTables([table], [sheet], {
+function asSchedule(table: Table, today: string): AsSchedule {
+  const when = whenReader()
+  const file = { name: "", tables: [{ ...table, hidden: false }] }
+  const list = { ...SCHEDULE, most: Number.POSITIVE_INFINITY }
+  const read = readList(list, file, { when, isRoom: () => false }, new Doubts({}, new Map(), undefined, true))
+  const { sheets } = scheduleSheets(read.ok ? read.value.records : [], when)
+  const { rows, notes } = readSchedule(sheets, {
     zone: DEFAULT_ZONE,
     startsOn: null,
     endsOn: null,
@@ -44,7 +51,11 @@ function asSchedule(table: Table, today: string): AsSchedule | null {
     knownCodes: [],
     kindNames: {},
   })
-  return { sheet, times: rows.flatMap(({ times }) => times), dated: !notes.some(({ code }) => code === "day_assumed") }
+  return {
+    fields: sheets[0]?.fields ?? new Set(),
+    times: rows.flatMap(({ times }) => times),
+    dated: !notes.some(({ code }) => code === "day_assumed"),
+  }
 }
 
 const FEWEST_SEATS = 8
@@ -67,17 +78,16 @@ function kindOf(table: Table, people: SheetInfo, schedule: AsSchedule, alone: bo
   const venues = readRoomsFile([table])
   const times = schedule.times.length
   if (venues.travel.length > 0 && times === 0) return "rooms"
-  const { mapping } = schedule.sheet
-  const hasTimes = times > 0 || ["day", "from", "time"].some((key) => key in mapping)
+  const hasTimes = times > 0 || ["day", "from", "time"].some((key) => schedule.fields.has(key))
   const lists: [kind: ListKind, fits: boolean, fields: readonly FieldSpec[]][] = [
     ["people", people.include && people.headerRow >= 0, PEOPLE_FIELDS],
     ["rooms", venues.sheets[0]?.kind === "rooms", ROOM_FIELDS],
-    ["schedule", "title" in mapping && hasTimes, SCHEDULE_FIELDS],
   ]
   const [best] = lists
     .filter(([, fits]) => fits)
     .map(([kind, , fields]) => ({ kind, score: detectTable(table.rows, fields).score }))
     .sort((a, b) => b.score - a.score)
+  if (hasTimes && schedule.fields.size * 3 > (best?.score ?? 0)) return "schedule"
   if (best) return best.kind
   // Beside other sheets, a single time is a remark: 请于8:30前入场.
   if (times > (alone ? 0 : 1)) return "schedule"
@@ -115,7 +125,7 @@ export function recogniseTables(tables: readonly Table[], today: string, fileNam
       people: asList,
       phoneList: directoryColumns(asList, tables, null),
       members: directoryColumns(asList, tables, body ?? { kind: "list" }),
-      schedule: choiceOf(schedule.sheet, index),
+      schedule: asList,
     }
     const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), readAs, body }
     const times = kind === "schedule" && schedule.dated ? schedule.times : []

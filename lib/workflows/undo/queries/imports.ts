@@ -1,7 +1,7 @@
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { headsOf } from "@/lib/core/undo-steps/queries/undoable"
-import type { RowArea, StepHead } from "@/lib/core/undo-steps/schema"
+import type { StepArea, StepHead } from "@/lib/core/undo-steps/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { reachIn } from "./list"
@@ -26,14 +26,14 @@ type Row = Omit<PastImport, "step" | "mayUndo"> & { id: bigint; words: unknown; 
 /** The latest imports of a list that the actor may see, by the action that the list declares. Without an event, the list is the office's. */
 export async function pastImportsFor(
   actor: UserActor,
-  area: RowArea,
+  area: StepArea,
   action: string,
   eventId: string = OFFICE_ID,
 ): Promise<{ zone: string; imports: PastImport[] }> {
   const reach = await reachIn(actor, area, eventId)
   const rows = await db().$queryRaw<Row[]>`
-    SELECT step.id, step.at, words, "byId", "byName", "undoneByName", data->'rows' = 'null' AS "isFinal",
-      coalesce((entry.after->>'created')::int, 0) AS created, coalesce((entry.after->>'updated')::int, 0) AS updated
+    SELECT step.id, step.at, words, "byId", "byName", "undoneByName", coalesce(data->'rows' = 'null', false) AS "isFinal",
+      coalesce((coalesce(entry.after, data->'counts')->>'created')::int, 0) AS created, coalesce((coalesce(entry.after, data->'counts')->>'updated')::int, 0) AS updated
     FROM (SELECT * FROM "Step" WHERE "eventId" = ${eventId} AND area = ${area} AND words->>'action' = ${action}
       AND ${reach !== "none"} AND (${reach !== "own"} OR "byId" = ${actor.id}) ORDER BY id DESC LIMIT ${LISTED}) step
     LEFT JOIN "AuditEntry" entry ON entry.id = (data->'entries'->>-1)::bigint ORDER BY step.id DESC`

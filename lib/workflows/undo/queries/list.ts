@@ -124,9 +124,11 @@ export async function officeHistoryFor(actor: UserActor, page: number): Promise<
   return { zone: (await officeSettingsOf()).zone, ...(await pageWith(actor, OFFICE_ID, reaches, [], page)) }
 }
 
-/** Whose steps of an area of rows the actor may see and turn. */
-export async function reachIn(actor: UserActor, area: RowArea, eventId: string): Promise<Reach> {
+/** Whose steps of an area the actor may see and turn. */
+export async function reachIn(actor: UserActor, area: StepArea, eventId: string): Promise<Reach> {
   const access = eventId === OFFICE_ID ? { membership: null } : await eventFor(actor, eventId)
+  const ofPlan = PLAN_AREAS.find((name) => name === area)
+  if (ofPlan) return access && mayEditArea(actor, access.membership, ofPlan) ? "all" : "none"
   return (access && (await ROW_STEPS[area]?.reach(actor, access.membership, db()))) ?? "none"
 }
 

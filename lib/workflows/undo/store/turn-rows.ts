@@ -1,6 +1,5 @@
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
-import { wordsOf } from "@/lib/core/contracts/words"
 import { askAboutAddressees } from "@/lib/core/notices/store/ask-addressees"
 import { collectAddressees } from "@/lib/core/notices/store/tell-people"
 import { rowOf } from "@/lib/core/undo-steps/rules/rows"
@@ -13,6 +12,7 @@ import {
   rowsFormat,
   type StepRules,
 } from "@/lib/core/undo-steps/schema/rows"
+import { askAboutImport } from "@/lib/core/undo-steps/store/ask-import"
 import { noteRows, takeRows } from "@/lib/core/undo-steps/store/keep-step"
 import { reverseRows } from "@/lib/core/undo-steps/store/reverse-rows"
 import type { Reverse, RowSteps } from "@/lib/core/undo-steps/store/turn"
@@ -21,7 +21,6 @@ import type { Prisma, Step } from "@/lib/generated/prisma/client"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
-import { askFirst } from "@/lib/platform/editing"
 import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
 import { type Asking, type Blocker, entryAbout, isInTheWay, stepFoundByTrial, touchingStep } from "./blocker"
@@ -47,16 +46,10 @@ async function auditTurn(
   await (edits.length > 0 ? writeAudits(tx, actor, edits) : writeAudit(tx, actor, { action, eventId, subject }))
 }
 
-/** So many of the records that an undo leaves are named. */
-const NAMED = 50
-
 /** What nobody has changed since an import. The user is first told what goes and what stays. */
 async function partToUndo(tx: Tx, all: readonly RowChange[], rules: StepRules): Promise<readonly RowChange[]> {
   const { changes, left } = await unchangedPart(tx, all, rules)
-  const say = wordsOf("undo")
-  const title = say((t) => t("imports.left", { count: left.length, more: String(left.length > NAMED), named: NAMED }))
-  askFirst(tx, [{ title: say((t) => t("imports.undo")), lines: [say((t) => t("imports.what"))] }])
-  if (left.length > 0) askFirst(tx, [{ title, lines: left.slice(0, NAMED).map((name) => say(() => name)) }])
+  askAboutImport(tx, left)
   return changes
 }
 

@@ -8,6 +8,7 @@ import { laterStep } from "@/lib/core/undo-steps/queries/later"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
 import { PLAN_AREAS, type PlanArea, type StepArea } from "@/lib/core/undo-steps/schema"
 import { type RemovedRows, removedBy } from "@/lib/core/undo-steps/schema/removed"
+import { isOfImport } from "@/lib/core/undo-steps/store/ask-import"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { takeRemoved } from "@/lib/core/undo-steps/store/remove-rows"
 import { missingRows } from "@/lib/core/undo-steps/store/restore-rows"
@@ -80,7 +81,7 @@ async function turnPlan(
   { redo, anyway }: UndoOrRedoInput,
 ): Promise<Outcome<object>> {
   const { tx, actor, event } = turning
-  const later = await laterStep(step, event.zone, tx)
+  const later = isOfImport(step.data) ? null : await laterStep(step, event.zone, tx)
   if (later) return refuse(later)
   keepNoSteps(tx)
   const removed = removedBy(step.data)

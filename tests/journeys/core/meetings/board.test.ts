@@ -235,10 +235,14 @@ test("the sample's faults: one by dragging, the others by what is offered; after
   await page.goto(`/events/${await sample.eventId()}/schedule/import`)
   await page.locator('input[type="file"]').setInputFiles(path.resolve("prisma/sample/county-session/schedule.xlsx"))
   // What was moved here stays, unless the file is chosen.
-  await page.getByRole("button", { name: "全部改用文件内容" }).click()
-  await page.getByText(/手工修改的 \d+ 处改用文件内容/).waitFor()
+  await page
+    .getByRole("listitem")
+    .filter({ hasText: "手工修改与文件不同" })
+    .getByRole("button", { name: "更改" })
+    .click()
+  await page.getByRole("button", { name: "改用文件内容" }).click()
   await page.getByRole("button", { name: /^确认导入/ }).click()
-  await page.getByRole("heading", { name: "导入完成" }).waitFor()
+  await page.getByText("导入完成").waitFor()
 })
 
 test("two at one board: changes arrive by themselves and are named, a stale move is refused and loses nothing", async () => {

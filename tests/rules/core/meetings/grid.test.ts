@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
-import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Area, Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
+import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 
 const ZONE = "Asia/Shanghai"
 const rooms = [room("r1", { name: "第一会议室" }), room("r2", { name: "第二会议室" }), room("r3", { name: "礼堂" })]
@@ -20,7 +20,7 @@ const context = {
 
 /** Each meeting as "甲 03-05 08:30-10:00 r1 张伟", each refused cell as "B3 day_unreadable", and the notes. */
 function read(table: Table): { meetings: string[]; notes: string[] } {
-  const found = readScheduleTables([table], scheduleSheets([table], null), context)
+  const found = readScheduleTables([table], context)
   const meetings = found.entries.map(({ title, from, to, roomId, scopeText }) => {
     const start = from === null ? null : fromMinutes(from)
     const time =
@@ -198,7 +198,7 @@ describe("schedules drawn as a grid", () => {
         ["9:00-10:00", "甲", "礼堂", "乙", "第一会议室"],
       ],
       ["甲 03-01 09:00-10:00 r3", "乙 03-02 09:00-10:00 r1"],
-      ["side_by_side"],
+      ["sheets_beside"],
     ],
     [
       "place, people and time in brackets; the part of the day in the cell",
@@ -276,14 +276,11 @@ describe("schedules drawn as a grid", () => {
     ])
   })
 
-  test("the sheet as chosen is read as it was found; with another header it is a list", () => {
+  test("with headings that the user chooses it is a list", () => {
     const tables = [
       sheet([DAYS, ["9:00-10:00", "甲", "乙"], ["会议名称", "日期", "时间"], ["丙", "3月1日", "9:00-10:00"]]),
     ]
-    const found = scheduleSheets(tables, null)
-    expect(scheduleSheets(tables, found)).toEqual(found)
-    const moved = scheduleSheets(tables, [{ index: 0, include: true, kind: "grid", headerRow: 2, mapping: {} }])
-    expect(moved[0]).toMatchObject({ kind: "schedule", mapping: { title: 0, day: 1, time: 2 } })
+    expect(readScheduleTables(tables, context, { "header:0": "3" }).entries.map(({ title }) => title)).toEqual(["丙"])
   })
 
   test("tables of numbers and ticks are no schedules", () => {
@@ -297,7 +294,8 @@ describe("schedules drawn as a grid", () => {
       ["张伟", "√", "√"],
       ["李娜", "×", "√"],
     ])
-    expect(scheduleSheets([counts, ticks], null).map(({ include }) => include)).toEqual([false, false])
+    for (const table of [counts, ticks])
+      expect(readScheduleTables([table], context)).toMatchObject({ entries: [], open: ["needed"] })
   })
 
   test("lists stay lists", () => {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
 import { findRoom } from "@/lib/core/meetings/rules/import/find-room"
 import { planImport } from "@/lib/core/meetings/rules/import/plan-import"
-import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import type { Cell } from "@/lib/kernel/sheets/sheet"
 import { at, meeting, person, room, who, ZONE } from "@/tests/rules/schedule/conflicts/plans"
+import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 
 const rooms = [
   room("r1", { name: "第一会议室", venueName: "云溪宾馆" }),
@@ -42,7 +42,7 @@ const context = { zone: ZONE, ...days, rooms, roster, knownCodes: [] as string[]
 const HEAD: Cell[] = ["编号", "上级", "会议名称", "日期", "开始", "结束", "会场", "参加范围"]
 const read = (rows: Cell[][], head = HEAD) => {
   const tables = [{ sheet: "日程", rows: [["某县会议日程"], head, ...rows] }]
-  return readScheduleTables(tables, scheduleSheets(tables, null), context)
+  return readScheduleTables(tables, context)
 }
 const problems = (rows: Cell[][], head = HEAD) =>
   read(rows, head).problems.map(({ row, field, code, severity }) => [row, field, code, severity])

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
-import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import type { ScheduleEntry, ScheduleRead } from "@/lib/core/meetings/rules/import/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf, stampOf, timeOf } from "@/lib/kernel/zoned"
 import { readTables } from "@/lib/platform/xlsx"
+import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 
 const ZONE = "Asia/Shanghai"
 const context = {
@@ -21,7 +21,7 @@ const context = {
 async function readFile(name: string): Promise<ScheduleRead> {
   const tables = await readTables({ name, bytes: readFileSync(`tests/fixtures/sheets/${name}`) })
   if (!tables.ok) throw new Error(tables.refusal.code)
-  return readScheduleTables(tables.value, scheduleSheets(tables.value, null), context)
+  return readScheduleTables(tables.value, context, { hidden: "read" })
 }
 
 const stamp = (minutes: number | null): string => (minutes === null ? "" : stampOf(fromMinutes(minutes), ZONE).slice(5))
@@ -40,7 +40,7 @@ describe("files that other programs and people make", () => {
         "已取消的会 03-05 09:00 – 03-05 09:30",
         "主席团会议 03-05 11:00 – 03-05 12:00",
       ],
-      ["hidden_rows"],
+      [],
     ],
     ["two-headers.xlsx", ["预备会议 03-05 08:30 – 03-05 10:00", "主席团会议 03-05 11:00 – 03-05 12:00"], []],
     [
@@ -80,6 +80,17 @@ describe("files that other programs and people make", () => {
     expect(meetings(read)).toEqual(expected)
     expect(codes(read.notes)).toEqual(notes)
     expect(read.problems.filter(({ severity }) => severity === "error")).toEqual([])
+  })
+
+  test("a Word table without headings is read whole", async () => {
+    const read = await readFile("../ledgers/schedule-no-heading.docx")
+    expect(read.entries.map(({ title }) => title)).toEqual([
+      "代表报到",
+      "领取证件",
+      "召集人会议",
+      "集体合影",
+      "开幕大会",
+    ])
   })
 
   test("a day that cannot be read is told, and the rows below do not take an older one", async () => {

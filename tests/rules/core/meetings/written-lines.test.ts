@@ -1,11 +1,10 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import { isProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
-import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { rowKey } from "@/lib/kernel/sheets/import"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
+import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 import { tablesOf } from "../people/sample"
 
 const zone = "Asia/Shanghai"
@@ -16,8 +15,7 @@ const fixture = (name: string): string => readFileSync(`tests/fixtures/sheets/${
 
 async function scheduleOf(text: string) {
   const tables = await tablesOf("日程.txt", Buffer.from(text))
-  // As the page does: the sheets that were detected come back as choices.
-  return readScheduleTables(tables, scheduleSheets(tables, scheduleSheets(tables, null)), context)
+  return readScheduleTables(tables, context)
 }
 
 /** Each meeting as "12 09:00-11:00 预备会议 大礼堂", with its chair and note; then each error as "3 lines_differ". */
@@ -68,8 +66,8 @@ describe("several meetings in one row", () => {
     expect(await read(text)).toEqual(expected)
   })
 
-  test("each has a row of its own in the preview", async () => {
-    expect((await scheduleOf(fixture("parallel-lines.csv"))).rows.map(rowKey)).toEqual(["0:2", "0:2.1", "0:3"])
+  test("each knows its row", async () => {
+    expect((await scheduleOf(fixture("parallel-lines.csv"))).entries.map(({ row }) => row)).toEqual([2, 2, 3])
   })
 })
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
-import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
+import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 
 const ZONE = "Asia/Shanghai"
 const rooms = [room("r1", { name: "第一会议室" }), room("r2", { name: "第二会议室" }), room("r3", { name: "礼堂" })]
@@ -23,7 +23,7 @@ function read(
   tables: Table[],
   more: { startsOn?: string; endsOn?: string; year?: number; fileName?: string; minutes?: number } = {},
 ): string[] {
-  const found = readScheduleTables(tables, scheduleSheets(tables, null), { ...context, ...more })
+  const found = readScheduleTables(tables, { ...context, ...more })
   const entries = found.entries.map(({ title, from, to, roomId }) => {
     if (from === null || to === null) return title
     const start = fromMinutes(from)
@@ -414,8 +414,8 @@ describe("tables", () => {
   test("the year of the event, of the command and of the file's name", () => {
     const rows: Cell[][] = [DAY, ["3月5日", "9:00-10:00", "甲"]]
     const yearOf = (more: Parameters<typeof read>[1]) =>
-      readScheduleTables(sheet(...rows), scheduleSheets(sheet(...rows), null), { ...context, ...more }).entries.map(
-        ({ from }) => dayOf(fromMinutes(from ?? 0), ZONE).slice(0, 4),
+      readScheduleTables(sheet(...rows), { ...context, ...more }).entries.map(({ from }) =>
+        dayOf(fromMinutes(from ?? 0), ZONE).slice(0, 4),
       )
     expect(yearOf({ startsOn: "2029-03-01", endsOn: "2029-03-09" })).toEqual(["2029"])
     expect(yearOf({ year: 2030 })).toEqual(["2030"])

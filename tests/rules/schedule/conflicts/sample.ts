@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs"
 import { REPAIRS } from "@/lib/cli/demo/repairs"
-import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import type { ScheduleRead } from "@/lib/core/meetings/rules/import/schema"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Category } from "@/lib/core/people/schema"
@@ -8,6 +7,7 @@ import type { RoomDto } from "@/lib/core/venues/schema"
 import { textOf } from "@/lib/kernel/sheets/sheet"
 import { readTables } from "@/lib/platform/xlsx"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
+import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 import { at, person, room } from "./plans"
 
 const folder = "prisma/sample/county-session"
@@ -78,7 +78,7 @@ export async function samplePlan(): Promise<{ plan: ConflictPlan; read: Schedule
   const roster = { groups: groups.map((name) => ({ name, shortName: "" })), participants }
   const days = { startsOn: "2027-01-12", endsOn: "2027-01-15" }
   const context = { zone: "Asia/Shanghai", ...days, rooms, roster, knownCodes: [], kindNames: {} }
-  const read = readScheduleTables(tables, scheduleSheets(tables, null), context)
+  const read = readScheduleTables(tables, context)
   const meetings = read.entries.map((entry, position): MeetingPlan => {
     const { code: id, parentCode, ...rest } = entry
     const parentId = parentCode === "" ? null : parentCode

@@ -1,10 +1,10 @@
 import { importScheduleFile } from "@/lib/core/meetings/store/import"
-import { importAny, previewAny } from "@/lib/core/meetings/store/import-any"
 import { importRoomsFile } from "@/lib/core/venues/store/import"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { calendar, entry } from "@/tests/support/calendar"
+import { takeSchedule } from "@/tests/support/imports/schedule"
 
 /** A meeting on 12 January as a file tells of it; `id`: what the file knows it by. */
 type Told = { id: string; title: string; span: string; roomId: string }
@@ -19,8 +19,7 @@ export async function fromCalendar(actor: UserActor, eventId: string, told: Told
   const lines = [`UID:${told.id}`, `SUMMARY:${told.title}`, `LOCATION:${await nameOf(told.roomId)}`]
   const times = [`DTSTART;TZID=Asia/Shanghai:${start}`, `DTEND;TZID=Asia/Shanghai:${end}`]
   const file = { name: "周.ics", bytes: calendar(...entry(...lines, ...times)) }
-  const seen = await previewAny(actor, eventId, file, null)
-  return seen.ok ? importAny(actor, eventId, file, null, seen.value.digest) : seen
+  return takeSchedule(actor, eventId, file)
 }
 
 /** The same from a schedule's table; a meeting with this code is moved. */

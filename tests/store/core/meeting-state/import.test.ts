@@ -1,13 +1,13 @@
 import { expect, test } from "vitest"
+import { FILE_COUNTS } from "@/lib/core/imports/rules/by-hand"
 import { createMeeting } from "@/lib/core/meetings/store/create"
-import { importSchedule, previewSchedule } from "@/lib/core/meetings/store/import"
-import { FROM_FILE, takeKey } from "@/lib/kernel/sheets/import"
 import { db } from "@/lib/platform/db"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { ask, event, room } from "@/tests/store/core/meetings/stage"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { seenSchedule, takeSchedule } from "@/tests/support/imports/schedule"
 
 freshDatabase()
 
@@ -21,12 +21,10 @@ test.each([
   accepted(await changeMeetingState(actor, { eventId, meetingId, to: "closed" }, at("2027-01-12", "12:00")))
   const text = ["日期,会议名称,开始,结束", ...rows.map((row) => `2027-01-12,${row}`)].join("\r\n")
   const file = { name: "日程.csv", bytes: new TextEncoder().encode(text) }
-  const { sheets } = accepted(await previewSchedule(actor, eventId, file))
-  const choices = { sheets: [...sheets], resolutions: { [takeKey()]: FROM_FILE } }
-  const preview = accepted(await previewSchedule(actor, eventId, file, choices))
-  const shown = preview.rows.map(({ status, problems }) => [status, ...problems.map(({ code }) => code)].join(" "))
+  const preview = await seenSchedule(actor, eventId, file, FILE_COUNTS)
+  const shown = preview.rows.map(({ status, problems = [] }) => [status, ...problems.map(({ code }) => code)].join(" "))
   expect(shown).toEqual(expected)
-  expect(preview.notInFile).toEqual([])
-  expect(accepted(await importSchedule(actor, eventId, file, choices, preview.digest)).created).toBe(1)
+  expect(preview.notes).toEqual([])
+  expect(accepted(await takeSchedule(actor, eventId, file, FILE_COUNTS)).create).toBe(1)
   expect(await db().meeting.count({ where: { eventId } })).toBe(2)
 })

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs"
 import ExcelJS from "exceljs"
 import { beforeAll, expect, test } from "vitest"
+import { previewSchedule } from "@/lib/core/meetings/queries/import"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
-import { importSchedule, importScheduleFile, previewSchedule } from "@/lib/core/meetings/store/import"
+import { importSchedule, importScheduleFile } from "@/lib/core/meetings/store/import"
 import { moveMeeting } from "@/lib/core/meetings/store/move"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
@@ -12,6 +13,7 @@ import { alternatives } from "@/lib/schedule/conflicts/rules/alternatives"
 import { prepare } from "@/lib/schedule/conflicts/rules/prepare"
 import { unwaiveFinding, waiveFinding } from "@/lib/workflows/readiness/store/waive"
 import { freshDatabase } from "@/tests/support/database"
+import { seenSchedule, takeSchedule } from "@/tests/support/imports/schedule"
 import { ask } from "@/tests/support/whole-state"
 import { seedPeople, seedRooms } from "./sample-base"
 import { event, minutesAt, organiser } from "./stage"
@@ -43,21 +45,23 @@ const ledgerCounts = async () => {
 }
 
 test("the sample's schedule: preview, import, and the same file again changes nothing", async () => {
-  const preview = await previewSchedule(actor, eventId, { name: "schedule.xlsx", bytes: SAMPLE })
-  if (!preview.ok) throw new Error(preview.refusal.code)
-  expect(preview.value.counts).toEqual({ create: 41, update: 0, unchanged: 0, errors: 0, warnings: 0 })
-  expect(preview.value.headings.map(({ code }) => code)).toEqual(["3", "5", "8"])
+  const preview = await seenSchedule(actor, eventId, { name: "schedule.xlsx", bytes: SAMPLE })
+  expect(preview).toMatchObject({
+    counts: { create: 38, error: 0 },
+    questions: [],
+    notes: [{ code: "schedule_headings", data: { count: 3 } }],
+  })
   expect(await db().meeting.count({ where: { eventId } })).toBe(0)
-  expect(await importScheduleFile(actor, eventId, SAMPLE, "schedule.xlsx")).toEqual({
+  expect(await importScheduleFile(actor, eventId, SAMPLE, "schedule.xlsx")).toMatchObject({
     ok: true,
-    value: { created: 41, updated: 0, unchanged: 0 },
+    value: { create: 38, update: 0, unchanged: 0 },
   })
   // 38 meetings, one rides; two of them (8.7 and 10) lose their room to an earlier row.
   expect(await ledgerCounts()).toEqual([35, 2])
   const before = await meetingPlansOf(eventId)
-  expect(await importScheduleFile(actor, eventId, SAMPLE, "schedule.xlsx")).toEqual({
+  expect(await importScheduleFile(actor, eventId, SAMPLE, "schedule.xlsx")).toMatchObject({
     ok: true,
-    value: { created: 0, updated: 0, unchanged: 41 },
+    value: { create: 0, update: 0, unchanged: 38 },
   })
   expect(await meetingPlansOf(eventId)).toEqual(before)
 })
@@ -118,25 +122,36 @@ test("a corrected file shows what changes, field by field, and what was moved by
     sheet.getRow(18).getCell(6).value = "10:50"
     sheet.getRow(38).getCell(8).value = "人民会堂 主席团会议室"
   })
-  const preview = await previewSchedule(actor, eventId, { name: "改.xlsx", bytes })
-  if (!preview.ok) throw new Error(preview.refusal.code)
-  const changed = preview.value.rows.filter((row) => row.status === "update").map(({ row, changes }) => [row, changes])
+  const preview = await seenSchedule(actor, eventId, { name: "改.xlsx", bytes })
+  const changed = preview.rows.filter((row) => row.status === "update").map(({ row, changes }) => [row, changes])
   expect(changed).toContainEqual([
     18,
-    [{ field: "time", from: "2027-01-13 10:35–12:00", to: "2027-01-13 10:50–12:00" }],
+    [
+      {
+        label: { word: "schedule.importing.fields.time" },
+        from: "2027-01-13 10:35–12:00",
+        to: "2027-01-13 10:50–12:00",
+      },
+    ],
   ])
-  expect(changed).toContainEqual([38, [{ field: "room", from: "人民会堂·贵宾室", to: "人民会堂·主席团会议室" }]])
+  expect(changed).toContainEqual([
+    38,
+    [{ label: { word: "schedule.importing.fields.room" }, from: "人民会堂·贵宾室", to: "人民会堂·主席团会议室" }],
+  ])
   expect(changed.map(([row]) => row)).toEqual([18, 38])
-  const byHand = preview.value.rows.flatMap(({ row, byHand = [] }) => byHand.map(({ field }) => [row, field]))
+  const byHand = preview.rows.flatMap(({ row, problems = [] }) =>
+    problems.filter(({ code }) => code === "by_hand_stays").map(({ field }) => [row, field]),
+  )
   expect(byHand).toEqual([
     [32, "room"],
     [35, "time"],
   ])
-  const confirm = () => importSchedule(actor, eventId, { name: "改.xlsx", bytes }, null, preview.value.digest)
-  expect(await confirm()).toEqual({ ok: true, value: { created: 0, updated: 2, unchanged: 39 } })
+  const confirm = () =>
+    importSchedule(actor, { eventId, file: { name: "改.xlsx", bytes }, answers: {}, digest: preview.digest })
+  expect(await confirm()).toMatchObject({ ok: true, value: { create: 0, update: 2, unchanged: 36 } })
   expect(await confirm()).toEqual({ ok: false, refusal: { code: "import_changed_meanwhile" } })
   const back = await importScheduleFile(actor, eventId, bytes, "改.xlsx")
-  expect(back).toEqual({ ok: true, value: { created: 0, updated: 2, unchanged: 39 } })
+  expect(back).toMatchObject({ ok: true, value: { create: 0, update: 2, unchanged: 36 } })
 })
 
 test("a waiver covers a finding as it is, needs the right to run the event, and dies when the finding changes", async () => {
@@ -173,37 +188,33 @@ test("bad files: one sentence, nothing taken in", async () => {
     readFileSync("prisma/sample/county-session/hall.json"),
     "hall.json",
   )
-  expect(nothing).toMatchObject({ ok: false, refusal: { code: "file_not_a_spreadsheet" } })
+  expect(nothing).toMatchObject({ ok: false, refusal: { code: "nothing_to_import" } })
   const other = await importScheduleFile(actor, eventId, new TextEncoder().encode("甲,乙\n1,2\n"), "x.csv")
-  expect(other).toMatchObject({ ok: false, refusal: { code: "schedule_not_found" } })
+  expect(other).toMatchObject({ ok: false, refusal: { code: "import_questions_open" } })
   expect(await db().meeting.count()).toBe(before)
 })
 
 test("a row on several days and one without an end: asked, imported, and unchanged the second time", async () => {
   const text = "日期,时间,会议名称\n1月13日至14日,20:00-21:00,巡查\n1月13日,晚上9:00,碰头会\n"
   const file = { name: "补充.csv", bytes: new TextEncoder().encode(text) }
-  const asked = await previewSchedule(actor, eventId, file)
-  if (!asked.ok) throw new Error(asked.refusal.code)
-  expect(asked.value.rows.map(({ status, read }) => [status, read?.times.length])).toEqual([
-    ["create", 2],
-    ["error", undefined],
+  const asked = await seenSchedule(actor, eventId, file)
+  expect([asked.rows.map(({ status }) => status), asked.questions.map(({ code }) => code)]).toEqual([
+    ["create", "waiting"],
+    ["without_end"],
   ])
-  const choices = { sheets: [...asked.value.sheets], resolutions: { withoutEnd: "90" } }
-  const bring = async () => {
-    const preview = await previewSchedule(actor, eventId, file, choices)
-    return preview.ok && importSchedule(actor, eventId, file, choices, preview.value.digest)
-  }
-  expect(await bring()).toEqual({ ok: true, value: { created: 3, updated: 0, unchanged: 0 } })
+  const bring = () => takeSchedule(actor, eventId, file, { without_end: "minutes90" })
+  expect(await bring()).toMatchObject({ ok: true, value: { create: 2 } })
+  expect(await db().meeting.count({ where: { eventId, title: "巡查" } })).toBe(2)
   const [added] = await db().meeting.findMany({ where: { eventId, title: "碰头会" } })
   expect([added?.startsAt, added?.endsAt]).toEqual([new Date("2027-01-13T13:00:00Z"), new Date("2027-01-13T14:30:00Z")])
-  expect(await bring()).toEqual({ ok: true, value: { created: 0, updated: 0, unchanged: 3 } })
+  expect(await bring()).toMatchObject({ refusal: { code: "nothing_to_import" } })
 })
 
 test("a schedule of more meetings than any event has is refused before it is compared", async () => {
   const rows = Array.from({ length: 10_001 }, (_, n) => `1月13日,08:00-09:00,座谈会${n}`)
   const bytes = new TextEncoder().encode(["日期,时间,会议名称", ...rows].join("\n"))
-  const preview = await previewSchedule(actor, eventId, { name: "全年.csv", bytes })
-  expect(preview).toEqual({ ok: false, refusal: { code: "too_many_meetings", limit: 10_000 } })
+  const preview = await previewSchedule(actor, { eventId, file: { name: "全年.csv", bytes }, answers: {} })
+  expect(preview).toEqual({ ok: false, refusal: { code: "too_many_records", most: 10_000 } })
 })
 
 test("a meeting without a code that was moved by hand is known by what the last file said, not made a second time", async () => {
@@ -211,19 +222,12 @@ test("a meeting without a code that was moved by hand is known by what the last 
     name: "座谈.csv",
     bytes: new TextEncoder().encode(`日期,时间,会议名称,备注\n1月14日,${from}-21:00,老同志座谈会,带茶杯\n`),
   })
-  const bring = async (from: string) => {
-    const preview = await previewSchedule(actor, eventId, file(from))
-    if (!preview.ok) throw new Error(preview.refusal.code)
-    const done = await importSchedule(actor, eventId, file(from), null, preview.value.digest)
-    return { rows: preview.value.rows, done }
-  }
   const meetings = () => db().meeting.findMany({ where: { eventId, title: "老同志座谈会" } })
-  expect((await bring("20:00")).done).toMatchObject({ value: { created: 1 } })
+  expect(await takeSchedule(actor, eventId, file("20:00"))).toMatchObject({ value: { create: 1 } })
   const [made] = await meetings()
   await db().meeting.update({ where: { id: made?.id ?? "" }, data: { startsAt: new Date("2027-01-14T11:00:00Z") } })
-  const again = await bring("20:00")
-  expect(again.done).toMatchObject({ value: { created: 0, updated: 0 } })
-  expect(again.rows[0]).toMatchObject({ byHand: [{ field: "time", taken: false }] })
+  const again = await seenSchedule(actor, eventId, file("20:00"))
+  expect(again.rows).toMatchObject([{ status: "unchanged", problems: [{ field: "time", code: "by_hand_stays" }] }])
   expect(await meetings()).toMatchObject([{ startsAt: new Date("2027-01-14T11:00:00Z") }])
 })
 

@@ -2,7 +2,6 @@ import { expect, test } from "vitest"
 import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { createMeeting } from "@/lib/core/meetings/store/create"
-import { importAny, previewAny } from "@/lib/core/meetings/store/import-any"
 import { officeSettings } from "@/lib/core/office/schema"
 import { updateOfficeSettings } from "@/lib/core/office/store/settings"
 import { wordsFor } from "@/lib/platform/messages"
@@ -11,6 +10,7 @@ import { exportedPlan } from "@/lib/session/itineraries/queries/export"
 import { outgoingOf } from "@/lib/session/itineraries/rules/outgoing"
 import { EXPORT_COLUMNS, exportText, scheduleSheet } from "@/lib/session/itineraries/templates/exports"
 import { freshDatabase } from "@/tests/support/database"
+import { takeSchedule } from "@/tests/support/imports/schedule"
 import { makeUser } from "@/tests/support/users"
 import { ask, event } from "./stage"
 
@@ -42,9 +42,7 @@ test("a schedule that went out with the office's names of kinds comes back with 
   ]
   for (const file of files) {
     const target = await event()
-    const seen = await previewAny(target.actor, target.eventId, file, null)
-    if (!seen.ok) throw new Error(seen.refusal.code)
-    expect(await importAny(target.actor, target.eventId, file, null, seen.value.digest)).toMatchObject({ ok: true })
+    expect(await takeSchedule(target.actor, target.eventId, file)).toMatchObject({ ok: true })
     const kindsThen = (await meetingPlansOf(target.eventId)).map(({ kind }) => kind)
     expect([file.name, kindsThen]).toEqual([file.name, ["PLENARY", "MEAL", "座谈会"]])
   }

@@ -3,12 +3,12 @@ import { GET } from "@/app/feeds/[token]/calendar.ics/route"
 import type { FeedSubject } from "@/lib/core/accounts/schema/feeds"
 import { createFeedLink, revokeFeedLink } from "@/lib/core/accounts/store/feed-links"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
-import { previewAny } from "@/lib/core/meetings/store/import-any"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { at, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { seenSchedule } from "@/tests/support/imports/schedule"
 
 // Files share their modules: what is replaced here must be loaded anew, before and after.
 vi.hoisted(() => vi.resetModules())
@@ -80,24 +80,15 @@ describe("feeds", () => {
     const { get } = await link(organiser, { kind: "EVENT", subjectId: eventId })
     const text = await (await get()).text()
     expect(text).toContain(`UID:${opening}@huiwu`)
-    const preview = async (ics: string) => {
-      const seen = await previewAny(
-        organiser,
-        eventId,
-        { name: "县人大.ics", bytes: new TextEncoder().encode(ics) },
-        null,
-      )
-      if (!seen.ok) throw new Error(seen.refusal.code)
-      return seen.value
-    }
-    const same = await preview(text)
-    expect([same.counts, same.programme?.rooms]).toEqual([
-      { create: 0, update: 0, unchanged: 2, warnings: 0, errors: 0 },
-      [],
-    ])
+    const preview = (ics: string) =>
+      seenSchedule(organiser, eventId, { name: "县人大.ics", bytes: new TextEncoder().encode(ics) })
+    expect(await preview(text)).toMatchObject({
+      counts: { create: 0, update: 0, unchanged: 2, error: 0 },
+      questions: [],
+    })
     const later = await preview(text.replace("SUMMARY:第一次全体会议", "SUMMARY:开幕会"))
-    expect(later.rows.flatMap(({ changes }) => changes.map(({ field, to }) => [field, to]))).toEqual([
-      ["title", "开幕会"],
+    expect(later.rows.flatMap(({ changes = [] }) => changes.map(({ label, to }) => [label.word, to]))).toEqual([
+      ["schedule.importing.fields.title", "开幕会"],
     ])
   })
 

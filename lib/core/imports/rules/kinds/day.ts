@@ -2,6 +2,7 @@ import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { dayAfter, daysBetween, realDay } from "@/lib/kernel/when/days"
 import { plainWhen } from "@/lib/kernel/when/plain"
 import type { CellAt, Kind } from "../../schema/list"
+import type { Doubt } from "../../schema/preview"
 import { plainOptions } from "../doubts"
 
 /** `near`: a day around which those of the list lie, such as an event's first. With it, a missing year is assumed instead of asked. */
@@ -27,6 +28,12 @@ const AS_DEADLINE =
 /** A spreadsheet drops the zero of 3.10 and of 2026.10. */
 const LOST_ZERO = /^(?:\d{1,2}\.[1-3]|20\d\d\.1)$/
 
+export const DATE_ORDER: Doubt = {
+  key: "date_order",
+  code: "date_order",
+  options: plainOptions("monthFirst", "dateFirst"),
+}
+
 /** A month, a quarter or a year, as its first or last day. */
 function spanOf(text: string, edge: DayRules["edge"]): Parts | null {
   const found = text === "" ? null : SPAN.exec(text)
@@ -51,8 +58,7 @@ function partsOf(text: string, at: At, rules: DayRules): Parts | null {
     if (part.kind !== "open")
       return { year: part.kind === "full" ? part.year : null, month: part.month, date: part.date }
     const { first, second: other, year } = part
-    const doubt = { key: "date_order", code: "date_order", options: plainOptions("monthFirst", "dateFirst") }
-    const isMonthFirst = first > 12 ? false : other > 12 || first === other || at.ask(doubt) !== "dateFirst"
+    const isMonthFirst = first > 12 ? false : other > 12 || first === other || at.ask(DATE_ORDER) !== "dateFirst"
     return { year, month: isMonthFirst ? first : other, date: isMonthFirst ? other : first }
   }
   const range = rules.isDeadline
@@ -127,16 +133,24 @@ function yearOf(parts: Parts, at: At, { after = "", isDeadline }: DayRules): num
   return answer === undefined ? undefined : present + Number(answer)
 }
 
+/** The text of a day as it was meant: 3.1 may be 3.10. Undefined while that question is open. */
+export function withLostZero(
+  text: string,
+  { cell, field, ask }: Pick<At, "cell" | "field" | "ask">,
+): string | undefined {
+  if (!LOST_ZERO.test(text) || text === "2.3") return text
+  const doubt = { key: `lost_zero:${field}`, code: "lost_zero", data: { value: text }, lasting: [] }
+  const likely = typeof cell === "string" ? "withoutZero" : undefined
+  const answer = ask({ ...doubt, options: plainOptions("withoutZero", "withZero"), likely })
+  return answer && (answer === "withZero" ? `${text}0` : text)
+}
+
 /** The ISO day of a cell. Null when it holds none. Undefined while a question is open. */
 export function readDay(at: At, rules: DayRules): string | null | undefined {
-  let text = typeof at.cell === "number" ? at.text : plainWhen(at.text)
-  if (rules.isDeadline) text = text.replace(AS_DEADLINE, "")
-  if (LOST_ZERO.test(text) && text !== "2.3") {
-    const doubt = { key: `lost_zero:${at.field}`, code: "lost_zero", data: { value: text }, lasting: [] }
-    const answer = at.ask({ ...doubt, options: plainOptions("withoutZero", "withZero") })
-    if (answer === undefined) return undefined
-    if (answer === "withZero") text += "0"
-  }
+  let written = typeof at.cell === "number" ? at.text : plainWhen(at.text)
+  if (rules.isDeadline) written = written.replace(AS_DEADLINE, "")
+  const text = withLostZero(written, at)
+  if (text === undefined) return undefined
   const isNextYear = /^[明次]年/u.test(text)
   const parts = partsOf(isNextYear ? text.replace(/^[明次]年(?=[\d上下第])|^[明次]/u, "") : text, at, rules)
   // A leap year has every day that any year has.

@@ -30,8 +30,8 @@ export type RoomMatch =
   | { kind: "new"; key: string; name: string }
   | { kind: "undecided"; name: string }
 
-/** Reads a choice sent by the page: "none", "new:<venue>:<seats>" or the id of a room. Null when invalid. */
-function readRoomChoice(text: string | undefined, rooms: readonly RoomDto[]): RoomChoice | null {
+/** Reads an answer: "none", "new:<venue>:<seats>" or the id of a room. Null when invalid. */
+export function readRoomChoice(text: string | undefined, rooms: readonly RoomDto[]): RoomChoice | null {
   if (text === undefined) return null
   if (text === "none") return { kind: "none" }
   const made = /^new:([^:]{1,40}):([1-9]\d{0,5})$/.exec(text)

@@ -2,11 +2,12 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
-import { type CellProblem, type FieldChange, type HandChange, isTaken } from "@/lib/kernel/sheets/import"
+import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { MeetingPlan, ScopeItem } from "../../schema"
 import { type KindNames, kindFromWords, usualWord } from "../../schema/kinds"
 import { type ImportedMeeting, partsByHand, partsOf, type Told } from "../import/by-hand"
+import type { FieldChange } from "../import/schema"
 import { indexRoster, type RosterIndex } from "../roster-index"
 import { timeWords } from "../summary"
 import { matchPeople, type NameIndex, nameIndex, ROLES_OF, singleNames } from "./match-people"
@@ -24,6 +25,8 @@ export type ProgrammeContext = {
   kindNames: KindNames
   /** What earlier files said, by meeting id. */
   imported?: ReadonlyMap<string, ImportedMeeting>
+  /** Whether the meeting of the file with this index replaces a value that was entered by hand since. */
+  takes?: (index: number, change: FieldChange) => boolean
 }
 
 /** The values a meeting will have. Minutes since the epoch. */
@@ -47,8 +50,6 @@ export type ProgrammeItem = {
   action: "create" | "update" | "unchanged" | "skip" | "error"
   values: ProgrammeValues
   changes: readonly FieldChange[]
-  /** What was entered by hand since the last import and differs from the file. */
-  byHand: readonly HandChange[]
   /** What the file says, to be compared at the next import. */
   told: ImportedMeeting
   problems: readonly CellProblem[]
@@ -136,25 +137,18 @@ function changesOf(found: MeetingPlan, values: ProgrammeValues, input: Input): F
   return changes
 }
 
-function problemsOf(
-  incoming: ProgrammeMeeting,
-  values: ProgrammeValues,
-  people: ReturnType<typeof valuesOf>["people"],
-  input: Input,
-) {
+function problemsOf(incoming: ProgrammeMeeting, people: ReturnType<typeof valuesOf>["people"], input: Input) {
   const { event } = input
   const problems: CellProblem[] = []
   const warn = (field: string, code: string, data: CellProblem["data"] = {}): void => {
     problems.push({ field, code, severity: "warning", data })
   }
-  if (values.room.kind === "undecided")
-    problems.push({ field: "room", code: "room_undecided", severity: "error", data: { room: values.room.name } })
   const day = dayOf(fromMinutes(incoming.from), event.zone)
   if (day < event.startsOn || day > event.endsOn) warn("day", "outside_event", { day })
   if (incoming.title.length > LIMITS.title) warn("title", "text_shortened", { limit: LIMITS.title })
   if (incoming.note.length > LIMITS.note) warn("note", "text_shortened", { limit: LIMITS.note })
-  if (people.unknown.length > 0) warn("people", "people_as_words", { words: { list: people.unknown } })
-  for (const { name, count } of people.ambiguous) warn("people", "scope_ambiguous", { name, count })
+  if (people.unknown.length > 0) warn("scope", "people_as_words", { words: { list: people.unknown } })
+  for (const { name, count } of people.ambiguous) warn("scope", "scope_ambiguous", { name, count })
   return problems
 }
 
@@ -169,18 +163,15 @@ const toldOf = (values: ProgrammeValues, found: MeetingPlan | undefined): Told =
 })
 
 /** The values with what was entered by hand since the last import, but for what the file is chosen for. */
-function keepByHand(values: ProgrammeValues, found: MeetingPlan, row: number, input: Input) {
+function keepByHand(values: ProgrammeValues, found: MeetingPlan, index: number, input: Input): ProgrammeValues {
   const imported = input.imported?.get(found.id)
   // A meeting no file has named yet went out from here: whoever changed the file meant it.
   const parts = imported?.title !== undefined ? partsByHand(toldOf(values, found), found, imported) : []
   const all = changesOf(found, values, input)
-  const byHand = parts.flatMap((part): HandChange[] => {
-    const change = all.find(({ field }) => field === part)
-    return change ? [{ ...change, taken: isTaken(input.choices, { sheet: 0, row }, part) }] : []
-  })
-  const stays = new Set(byHand.flatMap(({ field, taken }) => (taken ? [] : field)))
+  const byHand = all.filter(({ field }) => parts.some((part) => part === field))
+  const stays = new Set(byHand.filter((change) => !input.takes?.(index, change)).map(({ field }) => field))
   const { title, kind, from, to, roomId, note } = found
-  const kept: ProgrammeValues = {
+  return {
     ...values,
     ...(stays.has("title") ? { title } : {}),
     ...(stays.has("kind") ? { kind } : {}),
@@ -188,7 +179,6 @@ function keepByHand(values: ProgrammeValues, found: MeetingPlan, row: number, in
     ...(stays.has("room") ? { room: roomAt(roomId) } : {}),
     ...(stays.has("note") ? { note } : {}),
   }
-  return { values: kept, byHand }
 }
 
 /**
@@ -220,11 +210,11 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
     const found = match && !used.has(match.id) ? match : undefined
     if (found) used.add(found.id)
     const { values: read, people } = valuesOf(incoming, found, input)
-    const { values, byHand } = found ? keepByHand(read, found, index + 1, input) : { values: read, byHand: [] }
+    const values = found ? keepByHand(read, found, index, input) : read
     const parts = partsOf(toldOf(read, found))
-    const problems = problemsOf(incoming, values, people, input)
+    const problems = problemsOf(incoming, people, input)
     const changes = found ? changesOf(found, values, input) : []
-    const undecided = problems.some(({ severity }) => severity === "error")
+    const undecided = values.room.kind === "undecided"
     const action = undecided
       ? "error"
       : found
@@ -234,7 +224,7 @@ export function planProgramme(programme: Programme, context: ProgrammeContext): 
         : values.cancelled
           ? "skip"
           : "create"
-    return { said: incoming, meetingId: found?.id ?? null, action, values, changes, byHand, told: parts, problems }
+    return { said: incoming, meetingId: found?.id ?? null, action, values, changes, told: parts, problems }
   })
   const counts = { create: 0, update: 0, unchanged: 0, skip: 0, error: 0 }
   for (const { action } of items) counts[action] += 1

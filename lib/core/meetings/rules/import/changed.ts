@@ -1,5 +1,5 @@
-import type { SheetRecord } from "@/lib/kernel/sheets/records"
 import { textOf } from "@/lib/kernel/sheets/sheet"
+import type { SheetRecord } from "./schema"
 
 type Cells = SheetRecord["cells"]
 

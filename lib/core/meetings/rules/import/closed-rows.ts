@@ -1,8 +1,7 @@
 import { fromMinutes } from "@/lib/kernel/interval"
-import type { FieldChange } from "@/lib/kernel/sheets/import"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan } from "../../schema"
-import type { ScheduleEntry, ScheduleProblem } from "./schema"
+import type { FieldChange, ScheduleEntry, ScheduleProblem } from "./schema"
 
 type Matched = { entry: ScheduleEntry; meetingId: string | null; changes: readonly FieldChange[] }
 

@@ -99,6 +99,7 @@ export function senseOf(
   titles: string,
   given: GivenDays,
   read: WhenReader,
+  askOrder?: () => DaySense["first"],
 ): { sense: DaySense; notes: FileNote[] } {
   const written = rows.flatMap((cells) => COLUMNS.flatMap(([field, role]) => read(cells[field], role) ?? []))
   const dates = written.flatMap(datesIn)
@@ -110,8 +111,15 @@ export function senseOf(
   if (year && count > 0 && year.from !== "given")
     notes.push({ code: "year_assumed", data: { year: year.near.slice(0, 4), count, source: year.from } })
   if (first && dates.some(({ part }) => part.kind === "open")) notes.push({ code: "date_order", data: { first } })
+  const isOpen = dates.some(
+    ({ part }) => part.kind === "open" && part.first !== part.second && Math.max(part.first, part.second) <= 12,
+  )
   return {
-    sense: { near: year?.near ?? null, first, wholeDay: hours.some((time) => time !== null && time.hour > 12) },
+    sense: {
+      near: year?.near ?? null,
+      first: first ?? (isOpen ? (askOrder?.() ?? null) : null),
+      wholeDay: hours.some((time) => time !== null && time.hour > 12),
+    },
     notes,
   }
 }

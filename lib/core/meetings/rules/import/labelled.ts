@@ -1,15 +1,16 @@
 import { normaliseHeader } from "@/lib/kernel/sheets/sheet"
-import { SCHEDULE_FIELDS } from "./fields"
+import { SCHEDULE_COLUMNS } from "./fields"
 
 const PARTS = ["time", "room", "scope", "chair", "title", "note"] as const
 export type MeetingPart = (typeof PARTS)[number]
 
+const headingsOf = (column: { headings: string; fallback?: string }): string[] =>
+  [column.headings, column.fallback ?? []].flat().flatMap((words) => words.split("|"))
+
+/** A word of two parts, such as 内容, is the later one's. */
 const PART_OF = new Map(
-  SCHEDULE_FIELDS.flatMap(({ key, synonyms }) => {
-    const part = PARTS.find((known) => known === key)
-    return part ? synonyms.map((word) => [normaliseHeader(word), part] as const) : []
-  }),
-)
+  PARTS.flatMap((part) => headingsOf(SCHEDULE_COLUMNS[part]).map((word) => [normaliseHeader(word), part] as const)),
+).set("时段", "time")
 
 const LABELLED = /^([^:：\d]{2,8}?)\s*[:：]\s*(\S.*)$/su
 

@@ -1,15 +1,17 @@
+import { updateKept } from "@/lib/core/imports/rules/kept"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { Change } from "@/lib/core/imports/schema/preview"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { type FieldChange, type HandChange, isTaken, rowKey } from "@/lib/kernel/sheets/import"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { MeetingPlan, ScopeItem } from "../../schema"
 import { usualWord } from "../../schema/kinds"
 import { sameItem } from "../scope-words"
 import { timeWords } from "../summary"
-import { type ImportedMeeting, partsByHand, type RowPart, saidOf, withParts } from "./by-hand"
+import { type ImportedMeeting, partsByHand, saidOf, withParts } from "./by-hand"
 import { closedRows } from "./closed-rows"
-import type { ScheduleEntry, ScheduleProblem, ScheduleRead } from "./schema"
+import type { FieldChange, Place, ScheduleEntry, ScheduleProblem, ScheduleRead } from "./schema"
 
 const COMPARED = [
   "title",
@@ -32,22 +34,22 @@ type ImportItem = {
   /** The existing meeting it updates, if any. */
   meetingId: string | null
   changes: readonly FieldChange[]
-  /** What was entered by hand since the last import and differs from the file. */
-  byHand: readonly HandChange[]
+  /** The columns that it keeps from now on, and how these change. */
+  keeps: { kept: KeptColumns; changes: readonly Change[] }
   /** What the file says, to be compared at the next import. */
   said: ImportedMeeting
 }
-/** What earlier files said, by meeting id, and the user's choices (isTaken). */
+/** What earlier files said, by meeting id. `takes`: whether the file replaces a value that was entered by hand since. */
 type Before = {
   readonly imported: ReadonlyMap<string, ImportedMeeting>
-  readonly resolutions: Readonly<Record<string, string>>
+  takes(entry: ScheduleEntry, change: FieldChange): boolean
+  keptAt(place: Place): KeptColumns
 }
-const NOTHING: Before = { imported: new Map(), resolutions: {} }
+const NOTHING: Before = { imported: new Map(), takes: () => false, keptAt: () => [] }
 export type ScheduleImport = {
   items: ImportItem[]
   /** Those of the file, and the rows that would change a closed meeting. */
   problems: ScheduleProblem[]
-  counts: { create: number; update: number; unchanged: number; errors: number; warnings: number }
   /** Titles of existing meetings that are missing in the file. They stay as they are. */
   notInFile: string[]
 }
@@ -72,7 +74,7 @@ function completed(
     code: has("code") ? entry.code : found.code,
     parentCode: has("code", "parent") ? entry.parentCode : parentCode,
     kind: has("kind") ? entry.kind : found.kind,
-    ...(has("from", "time") ? {} : { from: found.from, to: found.to }),
+    ...(has("from", "time") || entry.from !== null ? {} : { from: found.from, to: found.to }),
     roomId: has("room") ? entry.roomId : found.roomId,
     layout: has("layout") ? entry.layout : found.layout,
     scopeText: has("scope") ? entry.scopeText : found.scopeText,
@@ -116,9 +118,9 @@ const scopeKey = (scopes: MeetingPlan["scopes"]): string =>
 export function planImport(
   read: ScheduleRead,
   existing: readonly MeetingPlan[],
-  rooms: readonly RoomDto[],
+  rooms: readonly Pick<RoomDto, "id" | "name" | "venueName">[],
   zone: Zone,
-  { imported, resolutions }: Before = NOTHING,
+  { imported, takes, keptAt }: Before = NOTHING,
 ): ScheduleImport {
   const roomNames = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
   const byCode = new Map(existing.filter((meeting) => meeting.code !== "").map((meeting) => [meeting.code, meeting]))
@@ -143,7 +145,8 @@ export function planImport(
     const key = dayKey(incoming.title, incoming.from, zone)
     const found = (incoming.code === "" ? undefined : byCode.get(incoming.code)) ?? byDay.get(key) ?? asSaid.get(key)
     const columns = read.columns.get(incoming.sheet)
-    const provenance = { byHand: [], said: saidOf(incoming, columns, (found && imported.get(found.id)) ?? {}) }
+    const keeps = updateKept((found && !used.has(found.id) && found.keptColumns) || [], keptAt(incoming))
+    const provenance = { keeps, said: saidOf(incoming, columns, (found && imported.get(found.id)) ?? {}) }
     if (!found || used.has(found.id))
       return { entry: incoming, action: "create", meetingId: null, changes: [], ...provenance }
     used.add(found.id)
@@ -154,13 +157,9 @@ export function planImport(
     const whole = completed(incoming, found, parentCode, columns)
     const before = view(found, parentCode)
     const known = imported.get(found.id)
-    const byHand = (known ? partsByHand(whole, found, known) : []).map((field): HandChange & { field: RowPart } => ({
-      field,
-      from: before[field],
-      to: view(whole, whole.parentCode)[field],
-      taken: isTaken(resolutions, incoming, field),
-    }))
-    const stays = byHand.flatMap(({ field, taken }) => (taken ? [] : field))
+    const stays = (known ? partsByHand(whole, found, known) : []).filter(
+      (field) => !takes(incoming, { field, from: before[field], to: view(whole, whole.parentCode)[field] }),
+    )
     const entry = withParts(whole, found, stays)
     const after = view(entry, entry.parentCode)
     const changes = COMPARED.filter((field) => before[field] !== after[field]).map((field) => ({
@@ -168,25 +167,17 @@ export function planImport(
       from: before[field],
       to: after[field],
     }))
-    const action = changes.length > 0 ? "update" : "unchanged"
-    return { entry, action, meetingId: found.id, changes, ...provenance, byHand }
+    const action = changes.length + keeps.changes.length > 0 ? "update" : "unchanged"
+    return { entry, action, meetingId: found.id, changes, ...provenance }
   })
   const refused = closedRows(matched, existing, zone)
   for (const { meetingId } of refused) used.add(meetingId)
+  const rowKey = ({ sheet, row, block, part }: Place): string => [sheet, row, block, part].join()
   const refusedRows = new Set(refused.map(({ problem }) => rowKey(problem)))
   const items = matched.filter(({ entry }) => !refusedRows.has(rowKey(entry)))
   const problems = [...read.problems, ...refused.map(({ problem }) => problem)]
-  const count = (action: ImportItem["action"]): number => items.filter((item) => item.action === action).length
   const notInFile = existing
     .filter((meeting) => !used.has(meeting.id) && meeting.from !== null)
     .map((meeting) => meeting.title)
-  const errors = problems.filter((problem) => problem.severity === "error").length
-  const counts = {
-    create: count("create"),
-    update: count("update"),
-    unchanged: count("unchanged"),
-    errors,
-    warnings: problems.length - errors,
-  }
-  return { items, problems, counts, notInFile }
+  return { items, problems, notInFile }
 }

@@ -2,7 +2,6 @@ import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Interval } from "@/lib/kernel/interval"
 import { oncePer, Recent } from "@/lib/kernel/recent"
-import type { SheetRecord } from "@/lib/kernel/sheets/records"
 import { isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { type KindNames, kindFromWords, kindOfTitle } from "../../schema/kinds"
@@ -16,8 +15,17 @@ import { findRoom } from "./find-room"
 import type { MeetingRecord } from "./row-parts"
 import type { Tell, TimeContext } from "./row-reader"
 import { type Above, readRowTime } from "./row-time"
-import type { Place, ScheduleEntry, ScheduleProblem } from "./schema"
+import type { Place, ScheduleEntry, ScheduleProblem, SheetRecord } from "./schema"
 import { timeBeside } from "./time-first"
+
+/** Where a user can be asked, what a row leaves open is no error. A row whose question is open waits, whatever is returned for it. */
+export type Asks = {
+  /** How long a meeting without an end lasts. */
+  minutes(place: Place): number | null
+  /** The id of the room that an unknown name means, or null for none. */
+  room(place: Place, name: string, nearest: readonly string[]): string | null
+  order(): DaySense["first"]
+}
 
 export type ScheduleContext = TimeContext &
   GivenDays & {
@@ -31,6 +39,7 @@ export type ScheduleContext = TimeContext &
     kindByTitle?: boolean
     /** The name of the file, which may tell the year. */
     fileName?: string
+    asks?: Asks
   }
 
 /** An entry whose parent is not looked up yet. */
@@ -55,7 +64,13 @@ const UNDECIDED = /^(?:待定|未定|另定|待通知|另行通知|tbd|tba)$/i
  * The rooms of a row by their ids; null when one of them is not known, which is told. An online meeting has none. A cell may
  * name several rooms.
  */
-function roomsOf(venue: string, place: string, rooms: readonly RoomDto[], tell: Tell): string[] | null {
+function roomsOf(
+  venue: string,
+  place: string,
+  rooms: readonly RoomDto[],
+  tell: Tell,
+  ask?: (name: string, nearest: readonly string[]) => string | null,
+): string[] | null {
   if (place === "" || UNDECIDED.test(place)) return []
   const titled = (room: string): string => roomTitle({ venueName: venue, name: room })
   const whole = findRoom(titled(place), rooms)
@@ -63,6 +78,7 @@ function roomsOf(venue: string, place: string, rooms: readonly RoomDto[], tell: 
   const parts = roomsIn(place)
   const found = parts.map((part) => findRoom(titled(part), rooms).roomId)
   if (found.every((id) => id !== null)) return [...new Set(found)]
+  if (ask) return [ask(titled(place), whole.nearest) ?? []].flat()
   tell("room_unknown", "room", { room: titled(place), nearest: { list: whole.nearest } })
   return null
 }
@@ -128,11 +144,13 @@ export function readScheduleRow(
   if (record.uneven) tell("lines_differ", record.uneven)
   const title = text("title")
   if (title === "" && !isFormula(record.cells.title)) tell("title_missing", "title")
-  const time = readRowTime(record.cells, context, sense, above, read, tell)
+  const { asks, zone, startsOn, endsOn } = context
+  const timing = asks ? { zone, startsOn, endsOn, askMinutes: () => asks.minutes(place) } : context
+  const time = readRowTime(record.cells, timing, sense, above, read, tell)
   const rooms =
     context.rooms === null || isBlank(record.cells.room)
       ? []
-      : roomsOf(text("venue"), text("room"), context.rooms, tell)
+      : roomsOf(text("venue"), text("room"), context.rooms, tell, asks && ((...room) => asks.room(place, ...room)))
   const scopeText = text("scope")
   const chairText = text("chair")
   const scopes = scopesIn(scopeText, chairText, context)

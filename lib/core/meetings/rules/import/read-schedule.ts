@@ -1,5 +1,5 @@
 import type { FileNote } from "@/lib/kernel/file-note"
-import { isRemark, isTotal, type SheetRecord } from "@/lib/kernel/sheets/records"
+import { isRemark } from "@/lib/kernel/sheets/records"
 import { isBlank, isDayHeading, textOf } from "@/lib/kernel/sheets/sheet"
 import { type WhenReader, whenReader } from "@/lib/kernel/sheets/time-cells"
 import { daysOf } from "@/lib/kernel/when/days"
@@ -12,7 +12,7 @@ import { datedIn, monthOf, weekOf } from "./grid/week"
 import { addHeadings } from "./headings"
 import { type Draft, placeOf, readScheduleRow, type ScheduleContext } from "./read-row"
 import { type Above, NOTHING_ABOVE } from "./row-time"
-import type { ScheduleEntry, ScheduleProblem, ScheduleProblemCode, ScheduleRead } from "./schema"
+import type { ScheduleEntry, ScheduleProblem, ScheduleProblemCode, ScheduleRead, SheetRecord } from "./schema"
 
 /**
  * The rows of one sheet. `fields`: the columns that were found. `titles`: its name and the lines above the header. `grid`: each
@@ -34,11 +34,12 @@ const dottedParent = (code: string): string => /^(.+)[.．-][^.．-]+$/.exec(cod
 const WHEN = new Set(["day", "weekday", "period", "time", "from"])
 
 /** Why a row is no meeting; null when it is one. */
-function asideOf({ alone, cells }: SheetRecord): ScheduleProblemCode | null {
+function asideOf({ alone, cells, looks }: SheetRecord): ScheduleProblemCode | null {
+  if (looks) return looks === "note" ? "remark_line" : null
   const field = Object.keys(cells).find((key) => !isBlank(cells[key]))
   const number = /^\d[\d.-]*$/.test(alone ?? "")
   const outside = field === undefined || (field === "code" && !number) || (WHEN.has(field) && !/\d/.test(alone ?? ""))
-  if (isTotal({ cells }) || (alone !== undefined && (outside || isRemark(alone)))) return "remark_line"
+  if (alone !== undefined && (outside || isRemark(alone))) return "remark_line"
   return isCancelled(cells) ? "cancelled_line" : null
 }
 
@@ -46,7 +47,8 @@ function asideOf({ alone, cells }: SheetRecord): ScheduleProblemCode | null {
 const COUNTED_DAY = /^(?:第\s*[一二三四五六七八九十\d]{1,2}\s*[天日]|次日|翌日)[:：]?$/
 
 /** A row that is nothing but a day, or 上午: it holds for the rows below it. Null for other rows. */
-function dayLine({ alone, cells }: SheetRecord, above: Above, sense: DaySense, read: WhenReader): Above | null {
+function dayLine({ alone, cells, looks }: SheetRecord, above: Above, sense: DaySense, read: WhenReader): Above | null {
+  if (looks === "note" && alone === undefined) return null
   const onlyDay = Object.entries(cells).every(([key, cell]) => isBlank(cell) || key === "day" || key === "period")
   const text = alone ?? (onlyDay ? textOf(cells.day) : undefined)
   if (text === undefined) return null
@@ -116,22 +118,17 @@ function readSheet(
       above = start
     }
     const place = placeOf(record, sheet.index)
-    const filled = Object.entries(record.cells).flatMap(([key, cell]) =>
-      isBlank(cell) ? [] : [[key, textOf(cell).trim()]],
-    )
     const line = dayLine(record, above, sense, read)
     if (line && !line.unreadable) {
       above = line
       continue
     }
     const aside = line ? "day_unreadable" : asideOf(record)
-    const cells = filled.length > 0 ? Object.fromEntries(filled) : { title: record.alone ?? "" }
-    const row: Row = { cells, skipped: aside !== null && !line, times: [], ...place }
-    rows.push(row)
+    // The day of a meeting that is cancelled or left out holds for the rows below it.
+    if (aside === "cancelled_line" || (record.looks === "leftOut" && !line))
+      above = readScheduleRow(record, sheet.index, { ...context, asks: undefined }, sense, above, read, []).above
+    if (record.looks === "leftOut" && !line) continue
     if (aside) {
-      // The day of a cancelled meeting holds for the rows below it.
-      if (aside === "cancelled_line")
-        above = readScheduleRow(record, sheet.index, context, sense, above, read, []).above
       above = line ?? above
       const severity = line ? "error" : "note"
       problems.push({
@@ -139,13 +136,21 @@ function readSheet(
         field: null,
         severity,
         code: aside,
-        data: { value: (record.alone ?? Object.values(cells).join(" ")).slice(0, 60) },
+        data: {
+          value: (
+            record.alone ??
+            Object.values(record.cells)
+              .map((cell) => textOf(cell).trim())
+              .filter(Boolean)
+              .join(" ")
+          ).slice(0, 60),
+        },
       })
       continue
     }
     const result = readScheduleRow(record, sheet.index, context, sense, above, read, problems)
     above = result.above
-    row.times = result.times
+    rows.push({ times: result.times, ...place })
     for (const draft of result.drafts) {
       if (!sheet.fields.has("parent")) draft.parentText = dottedParent(textOf(record.cells.code).trim())
       drafts.push(draft)
@@ -215,14 +220,15 @@ export function readSchedule(sheets: readonly ScheduleSheet[], context: Schedule
   )
   const titled = sheets.flatMap(titleDays).map((day) => ({ day }))
   const titles = [...sheets.flatMap(({ titles, name }) => [...titles, name]), context.fileName ?? ""].join(" ")
-  const { sense, notes } = senseOf([...cells, ...titled], titles, context, read)
+  const { sense, notes } = senseOf([...cells, ...titled], titles, context, read, context.asks?.order)
   const parts = sheets.map((sheet) => readSheet(sheet, context, sense, read, problems, notes))
   const drafts = withoutOrdinals(
     parts.flatMap((part) => part.drafts),
     sheets,
   )
   const assumed = problems.filter(({ code }) => code === "end_assumed").length
-  if (assumed > 0) notes.push({ code: "end_assumed", data: { count: assumed, minutes: context.minutes ?? 0 } })
+  if (assumed > 0 && context.minutes)
+    notes.push({ code: "end_assumed", data: { count: assumed, minutes: context.minutes } })
   const entries = placedIn(drafts, context.knownCodes, problems)
   return {
     entries: addHeadings(entries, context.roster),

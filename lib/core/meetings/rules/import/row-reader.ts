@@ -13,7 +13,13 @@ import type { ScheduleField } from "./fields"
 import type { ScheduleProblem, ScheduleProblemCode } from "./schema"
 
 /** `minutes`: how long a meeting without an end is taken to last; null: it is refused. */
-export type TimeContext = { zone: Zone; startsOn: string | null; endsOn: string | null; minutes?: number | null }
+export type TimeContext = {
+  zone: Zone
+  startsOn: string | null
+  endsOn: string | null
+  minutes?: number | null
+  askMinutes?: () => number | null
+}
 export type Tell = (
   code: ScheduleProblemCode,
   field: ScheduleField,
@@ -116,7 +122,7 @@ export class RowReader {
     const from = minutesAt(day, clock.from, zone, span.from.offset)
     const length = isBlank(this.cells.length) ? null : minutesIn(textOf(this.cells.length))
     if (length && from !== null) return { from, to: from + length }
-    const { minutes } = this.context
+    const minutes = this.bad ? null : (this.context.askMinutes?.() ?? this.context.minutes)
     if (!minutes || from === null || this.bad)
       return this.bad ? null : this.tell("time_missing", field === "time" ? "time" : "to")
     this.tell("end_assumed", field, { minutes }, "note")

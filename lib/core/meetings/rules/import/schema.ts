@@ -1,6 +1,7 @@
 import type { FileNote } from "@/lib/kernel/file-note"
 import type { Interval } from "@/lib/kernel/interval"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
+import type { Cell } from "@/lib/kernel/sheets/sheet"
 import type { ScopeItem } from "../../schema"
 import type { ScheduleField } from "./fields"
 
@@ -54,11 +55,24 @@ export type ScheduleProblemCode =
  */
 export type Place = { sheet: number; row: number; block?: number; part?: number; cell?: string }
 
+/**
+ * The cells of one meeting by field. `alone`: the text of a row that has nothing else, such as a day above its meetings. `looks`: what is
+ * known of the row already.
+ */
+export type SheetRecord = Omit<Place, "sheet"> & {
+  cells: Readonly<Record<string, Cell>>
+  alone?: string
+  looks?: "leftOut" | "note" | "meeting"
+}
+
 export type ScheduleProblem = CellProblem &
   Place & {
     field: ScheduleField | null
     code: ScheduleProblemCode
   }
+
+/** A part of a meeting that an import changes, as text. */
+export type FieldChange = { field: string; from: string; to: string }
 
 /** A meeting as read from the file, before it is compared with the plan. Minutes since the epoch. */
 export type ScheduleEntry = Place & {
@@ -82,8 +96,8 @@ export type ScheduleEntry = Place & {
 export type ScheduleRead = {
   entries: ScheduleEntry[]
   problems: ScheduleProblem[]
-  /** All rows with content, as text by field. */
-  rows: (Place & { cells: Record<string, string>; skipped: boolean; times: readonly Interval[] })[]
+  /** The times of each record, also when something else of it is wrong. */
+  rows: (Place & { times: readonly Interval[] })[]
   /** The fields for which each sheet has a column. Other fields keep their value in the plan. */
   columns: ReadonlyMap<number, ReadonlySet<string>>
   /** What was assumed about the whole file. */

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
-import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
 import { planImport } from "@/lib/core/people/rules/import/plan"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
@@ -10,6 +9,7 @@ import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
 import { calendar, entry } from "@/tests/support/calendar"
 import { growsTooFast } from "@/tests/support/growth"
+import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 import { randomOf } from "@/tests/support/random"
 
 const context = {
@@ -37,7 +37,7 @@ const people = (tables: Table[]) =>
     },
   )
 const rooms = (tables: Table[]) => planRoomsImport(readRoomsFile(tables), { venues: [], rooms: [], travel: {} })
-const schedule = (tables: Table[]) => readScheduleTables(tables, scheduleSheets(tables, null), context)
+const schedule = (tables: Table[]) => readScheduleTables(tables, context)
 const hall = (tables: Table[]) => readSketch(tables, "大会议室")
 
 type File = readonly [name: string, read: (tables: Table[]) => unknown, rows: readonly string[]]

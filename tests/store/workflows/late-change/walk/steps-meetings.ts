@@ -3,12 +3,11 @@
 import * as schedule from "@/app/(office)/events/[eventId]/schedule/actions"
 import { confirmScheduleAction } from "@/app/(office)/events/[eventId]/schedule/import/actions"
 import { correctMeetingAction } from "@/app/(office)/meetings/actions"
-import { previewAny } from "@/lib/core/meetings/store/import-any"
 import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { smallMeetingFor } from "@/lib/workflows/small-meetings/queries/meeting"
 import { formOfMeeting } from "@/lib/workflows/small-meetings/queries/start"
-import { accepted } from "../../publishing/flow"
+import { seenSchedule } from "@/tests/support/imports/schedule"
 import { inHistory } from "./publishing"
 import type { Meeting } from "./reading"
 import { csv } from "./session"
@@ -73,11 +72,11 @@ async function importRow({ organiser, eventId }: Scene, is: Meeting): Promise<vo
     ["编号", "日期", "开始", "结束", "会议名称", "地点"],
     [is.code, day, from, to, is.title, is.room],
   ])
-  const { digest } = accepted(await previewAny(organiser, eventId, { name: "schedule.csv", bytes }, null))
+  const { digest } = await seenSchedule(organiser, eventId, { name: "schedule.csv", bytes })
   await press(organiser, confirmScheduleAction, {
     eventId,
     file: new File([new Uint8Array(bytes)], "schedule.csv"),
-    choices: null,
+    answers: {},
     digest,
   })
 }

@@ -1,12 +1,12 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { LinkButton } from "@/components/ui/button"
-import { PageHead } from "@/components/ui/page-head"
+import { Importer } from "@/components/core/imports/importer"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { SCHEDULE } from "@/lib/core/meetings/rules/import/list"
 import { requireActor } from "@/lib/platform/auth"
+import { PastImports } from "../../../../history/past-imports"
 import { confirmScheduleAction, previewScheduleAction } from "./actions"
-import { ScheduleImport } from "./schedule-import"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("schedule"))("import") }
@@ -19,12 +19,16 @@ export default async function ScheduleImportPage({ params }: { params: Promise<{
   if (!access || !mayEditArea(actor, access.membership, "meetings")) notFound()
   const t = await getTranslations("schedule")
   return (
-    <>
-      <PageHead
-        title={t("import")}
-        actions={<LinkButton href={`/events/${eventId}/schedule`}>{t("importing.back")}</LinkButton>}
-      />
-      <ScheduleImport eventId={eventId} preview={previewScheduleAction} confirm={confirmScheduleAction} />
-    </>
+    <Importer
+      title={t("import")}
+      lead={(await getTranslations("exchange"))("lead")}
+      back={{ href: `/events/${eventId}/schedule`, label: t("importing.back") }}
+      accept=".xml,.json,.ics"
+      preview={previewScheduleAction}
+      confirm={confirmScheduleAction}
+      to={{ eventId }}
+    >
+      <PastImports area="meetings" action={SCHEDULE.action} eventId={eventId} />
+    </Importer>
   )
 }

@@ -1,6 +1,8 @@
-import { type Cell, detectTable, isBlank, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { firstHeader } from "@/lib/core/imports/rules/header"
+import { Vocabulary } from "@/lib/core/imports/rules/headings"
+import { type Cell, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
-import { SCHEDULE_FIELDS } from "../fields"
+import { SCHEDULE_COLUMNS } from "../fields"
 import { kindOfLabels, type Label, type LabelKind, together } from "./labels"
 import { LOOKED_AT, SheetView } from "./sheet-view"
 
@@ -24,13 +26,9 @@ export const withoutSize = (room: string): string => room.replace(SIZE, "").trim
 const SEARCHED_ROWS = 15
 const MOST_HEADS = 3
 
+const HEADINGS = new Vocabulary({ columns: SCHEDULE_COLUMNS, main: "title" })
 /** 内容 may be a title and a note: the first field counts. */
-const FIELD_OF = new Map(
-  [...SCHEDULE_FIELDS]
-    .reverse()
-    .flatMap(({ key, synonyms }) => synonyms.map((synonym) => [normaliseHeader(synonym), key])),
-)
-const fieldNamed = (cell: Cell | undefined): string | undefined => FIELD_OF.get(normaliseHeader(textOf(cell)))
+const fieldNamed = (cell: Cell | undefined): string | undefined => HEADINGS.fieldsOf(textOf(cell))[0]
 const ASIDE = new Set(["note", "dress", "state", "code", "weekday", "chair"])
 
 /** The cells of the first row that has any, and whether they are days or times. */
@@ -71,7 +69,8 @@ function besideTimes(view: SheetView, head: number): Grid | null {
   }
   const isWhen = (column: number): boolean => view.below(column, head + 1).when > 0
   while (left.length > 0 && !isWhen(left.at(-1) ?? 0)) left.pop()
-  if (left.length === 0) return null
+  // A row that begins with its time is a meeting.
+  if (left.length === 0 || left.some((column) => view.when(head, column)?.clock)) return null
   const named = view.columnsWith((column) => !left.includes(column) && view.text(head, column) !== "")
   const others = named.filter((column) => ASIDE.has(fieldNamed(view.at(head, column).cell) ?? ""))
   const axis = named.filter((column) => !others.includes(column))
@@ -157,15 +156,16 @@ export const gridAt = (view: SheetView, head: number): Grid | null => underTimes
  */
 export function findGrid(table: Table, read: WhenReader): Grid | null {
   const view = new SheetView(table, read)
-  const list = detectTable(table.rows, SCHEDULE_FIELDS)
-  const title = list.mapping.title
-  const named = title !== undefined && fieldNamed(table.rows[list.headerRow]?.[title]) !== undefined
-  const last = named ? list.headerRow : Math.min(SEARCHED_ROWS, table.rows.length) - 1
+  const list = firstHeader(table.rows, HEADINGS)
+  const title = list.headings.find(({ lower }) => fieldNamed(lower) === "title")?.column
+  const named = title !== undefined
+  const titleRow = table.rows.findIndex((row, at) => at >= list.first && named && fieldNamed(row[title]) === "title")
+  const last = named ? titleRow : Math.min(SEARCHED_ROWS, table.rows.length) - 1
   for (let head = 0; head <= last; head++) {
     const grid = gridAt(view, head)
     if (!grid) continue
     // 会议 where rows and columns meet is no column of titles; below 上午 and 下午 it is one.
-    const isList = named && (list.headerRow > grid.head || grid.columns.has(title))
+    const isList = named && (titleRow > grid.head || grid.columns.has(title))
     return isList ? null : grid
   }
   return null

@@ -1,10 +1,10 @@
 import { enumerated } from "@/lib/kernel/listed"
-import type { SheetRecord } from "@/lib/kernel/sheets/records"
 import { textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { dayAfter, daysOf, weekdayOf } from "@/lib/kernel/when/days"
 import { daysInText, plainWhen } from "@/lib/kernel/when/plain"
 import type { DaySense, GivenDays } from "../day-sense"
+import type { SheetRecord } from "../schema"
 
 const WEEK = 7
 

@@ -2,6 +2,7 @@ import { getLocale, getTranslations } from "next-intl/server"
 import { z } from "zod"
 import { recordHandOut } from "@/lib/core/audit/store"
 import { kindLabels } from "@/lib/core/meetings/queries/kind-labels"
+import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { disposition } from "@/lib/kernel/download-name"
 import type { Locale } from "@/lib/kernel/locale"
 import { aside } from "@/lib/platform/aside"
@@ -58,7 +59,13 @@ export const GET = route({}, async (request: Request, { params }: Params) => {
       ? new Uint8Array(
           await aside(
             "writeWorkbook",
-            [scheduleSheet(outgoingOf(snapshot, version, { uuidOnly: false, kinds }), { ...words, title: edition })],
+            [
+              scheduleSheet(
+                outgoingOf(snapshot, version, { uuidOnly: false, kinds }),
+                { ...words, title: edition },
+                await meetingPlansOf(eventId),
+              ),
+            ],
             { title: `${title} ${edition}`, author: actor.name },
           ),
         )

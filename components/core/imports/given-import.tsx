@@ -1,0 +1,30 @@
+"use client"
+
+import { type ReactNode, useEffect } from "react"
+import type { Answers, Counts } from "@/lib/core/imports/schema/preview"
+import { Reading } from "../import-wizard/reading"
+import { ConfirmButton, Previewed, useCounted } from "./previewed"
+import { type ImportActions, useImporter } from "./use-importer"
+
+type Props<To> = ImportActions<To> & { file: File; answers: Answers; onDone: (counts: Counts) => void }
+
+/** The preview and the confirmation of a file that the page has already. */
+export function GivenImport<To>({ file, answers, onDone, ...actions }: Props<To>): ReactNode {
+  const counted = useCounted()
+  const run = useImporter(actions, onDone)
+  const { preview } = run
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the file is given once
+  useEffect(() => run.take(file, answers), [])
+  return (
+    <div className="flex flex-col gap-4">
+      {preview ? (
+        <div className="flex flex-wrap items-center justify-between gap-3">
+          <span role="status">{counted(preview.counts)}</span>
+          <ConfirmButton run={run} preview={preview} />
+        </div>
+      ) : null}
+      {run.busy && !preview ? <Reading /> : null}
+      <Previewed run={run} />
+    </div>
+  )
+}

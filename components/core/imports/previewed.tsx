@@ -1,0 +1,76 @@
+"use client"
+
+import { useLocale, useTranslations } from "next-intl"
+import type { ReactNode } from "react"
+import { Arrival } from "@/components/ui/arrival"
+import { Button } from "@/components/ui/button"
+import { Callout } from "@/components/ui/panel"
+import { useRefusalWords } from "@/components/ui/refusal-words"
+import { type Counts, openQuestions, type Preview, ROW_STATUSES, writtenBy } from "@/lib/core/imports/schema/preview"
+import { phrases } from "@/lib/kernel/listed"
+import { Questions } from "./questions"
+import { Rows } from "./rows"
+import { Sheets } from "./sheets"
+import type { ImportRun } from "./use-importer"
+
+/** The sentence that counts the rows of a file. */
+export function useCounted(): (counts: Counts) => string {
+  const t = useTranslations("importer")
+  const locale = useLocale()
+  return (counts) =>
+    t("counts", {
+      count: ROW_STATUSES.reduce((sum, status) => sum + counts[status], 0),
+      parts: phrases(
+        ROW_STATUSES.map((status) => (counts[status] > 0 ? `${t(`status.${status}`)} ${counts[status]}` : "")),
+        locale,
+      ),
+    })
+}
+
+export function ConfirmButton({ run, preview }: { run: ImportRun; preview: Preview }): ReactNode {
+  const t = useTranslations("importer")
+  const shared = useTranslations("import")
+  const open = openQuestions(preview).length
+  const written = writtenBy(preview)
+  const words = written > 0 ? shared("confirm", { count: written }) : shared("nothing")
+  const isReady = open === 0 && written > 0
+  return (
+    <Button tone={isReady ? "primary" : "plain"} busy={run.busy} disabled={!isReady} onClick={run.confirm}>
+      {open > 0 ? t("answerFirst", { count: open }) : words}
+    </Button>
+  )
+}
+
+/** What has become of a file: its refusal, or its questions, rows and sheets. */
+export function Previewed({ run }: { run: ImportRun }): ReactNode {
+  const shared = useTranslations("import")
+  const refusalWords = useRefusalWords()
+  const preview = run.done ? null : run.preview
+  return (
+    <>
+      {run.isWriting ? <Callout>{shared("writing")}</Callout> : null}
+      {run.refusal ? (
+        <Callout
+          tone="seal"
+          title={refusalWords(run.refusal)}
+          action={
+            preview && (
+              <Button size="sm" onClick={run.readAgain}>
+                {shared("again")}
+              </Button>
+            )
+          }
+        >
+          {shared("nothingWritten")}
+        </Callout>
+      ) : null}
+      {preview ? (
+        <Arrival className="flex flex-col gap-4">
+          <Questions preview={preview} answering={run} />
+          <Rows preview={preview} answering={run} />
+          <Sheets sheets={preview.sheets} answering={run} />
+        </Arrival>
+      ) : null}
+    </>
+  )
+}

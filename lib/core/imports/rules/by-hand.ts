@@ -1,0 +1,29 @@
+import type { Change } from "../schema/preview"
+import { plainOptions } from "./doubts"
+import type { ImportRow } from "./row"
+
+/** The answer that has a file's values replace all that was entered by hand. */
+export const FILE_COUNTS = { by_hand: "fromFile" } as const
+
+/**
+ * Whether the file's value replaces one that was entered by hand since the last import. It does not, unless the user says so for all such
+ * values or for this one. `name` names the record.
+ */
+export function takesFile<Values>(
+  row: ImportRow<Values>,
+  part: string,
+  name: string,
+  { label, from, to }: Change & { from: string; to: string },
+): boolean {
+  const field = part as keyof Values & string
+  const options = plainOptions("byHand", "fromFile")
+  const all = { key: "by_hand", code: "by_hand", options: [...options, ...plainOptions("oneByOne")], lasting: [] }
+  let answer = row.ask(field, { ...all, assumed: "byHand" })
+  if (answer === "oneByOne") {
+    const { sheet, row: number, block } = row.line.place
+    const doubt = { key: `by_hand:${sheet}:${number}:${block}:${part}`, code: "by_hand_value", options, lasting: [] }
+    answer = row.ask(field, { ...doubt, data: { name, field: label, from, to } })
+  }
+  if (answer === "byHand") row.note(field, "by_hand_stays", "warning", { from, to })
+  return answer === "fromFile"
+}

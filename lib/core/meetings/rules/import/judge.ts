@@ -1,0 +1,157 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import type { Ask, Judged } from "@/lib/core/imports/rules/judge"
+import { DATE_ORDER, withLostZero } from "@/lib/core/imports/rules/kinds/day"
+import type { Doubt } from "@/lib/core/imports/schema/preview"
+import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { textOf } from "@/lib/kernel/sheets/sheet"
+import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import type { MeetingPlan } from "../../schema"
+import { readRoomChoice, type UnknownRoom } from "../exchange/match-rooms"
+import { askRoom, type House } from "./ask-room"
+import type { ImportedMeeting } from "./by-hand"
+import { planImport, type ScheduleImport } from "./plan-import"
+import type { Asks, ScheduleContext } from "./read-row"
+import { readSchedule } from "./read-schedule"
+import type { ScheduleProblem } from "./schema"
+import { type ScheduleRow, type ScheduleSheets, scheduleSheets } from "./sheets"
+import { changeOf, showTimes, takesChange, titlesNote } from "./verdicts"
+
+/** The plan with which a file is compared. `imported`: what earlier files said, by meeting id. */
+export type Situation = House & {
+  readonly existing: readonly MeetingPlan[]
+  readonly imported: ReadonlyMap<string, ImportedMeeting>
+}
+
+/** The id of a room that is still to be made is its key. */
+export type ScheduleWrites = { readonly items: ScheduleImport["items"]; readonly newRooms: readonly UnknownRoom[] }
+
+const WITHOUT_END: Doubt = {
+  key: "without_end",
+  code: "without_end",
+  options: plainOptions("minutes30", "minutes60", "minutes90", "minutes120", "minutes180", "skip"),
+  lasting: [],
+}
+
+/** The sheets of these rows. A day such as 3.1 is first asked about, unless the days of the event leave one reading. */
+export function sheetsOfRows(
+  rows: readonly ScheduleRow[],
+  when: WhenReader,
+  { startsOn, endsOn }: Pick<ScheduleContext, "startsOn" | "endsOn">,
+): ScheduleSheets {
+  const isInEvent = (text: string): boolean => {
+    const day = text
+      .split(".")
+      .map((part) => part.padStart(2, "0"))
+      .join("-")
+    return (
+      startsOn !== null &&
+      endsOn !== null &&
+      [startsOn, endsOn].some((end) => startsOn <= end.slice(0, 5) + day && end.slice(0, 5) + day <= endsOn)
+    )
+  }
+  for (const row of rows) {
+    const { day: cell = null } = row.values
+    const text = textOf(cell).trim()
+    if (row.status !== undefined || !/^\d{1,2}\.\d$/.test(text)) continue
+    const ask: Ask = (doubt) =>
+      isInEvent(text) === isInEvent(`${text}0`)
+        ? row.ask("day", doubt, text)
+        : isInEvent(text)
+          ? "withoutZero"
+          : "withZero"
+    row.values.day = withLostZero(text, { cell, field: "day", ask }) ?? text
+  }
+  return scheduleSheets(rows, when)
+}
+
+function asksOf({ rowAt }: ScheduleSheets, house: House, ask: Ask, newRooms: Map<string, UnknownRoom>): Asks {
+  return {
+    minutes(place) {
+      const row = rowAt(place)
+      const answer =
+        row?.ask(row.hasColumn("from") ? "from" : "time", WITHOUT_END, textOf(row.values.title)) ?? "minutes60"
+      return Number(answer.replace("minutes", "")) || null
+    },
+    room(place, name, nearest) {
+      const answer = askRoom((doubt) => rowAt(place)?.ask("room", doubt), { name, nearest }, house)
+      const choice = readRoomChoice(answer, house.rooms)
+      if (choice?.kind !== "new") return choice?.kind === "room" ? choice.roomId : null
+      const key = `new:${name}`
+      newRooms.set(key, { key, name, nearest, count: 1, choice })
+      return key
+    },
+    order: () => (ask(DATE_ORDER) === "dateFirst" ? "date" : "month"),
+  }
+}
+
+/** A remark and a cancelled meeting are left out, and the user may have them read. */
+function noteProblem(row: ScheduleRow, { field, code, severity, data }: ScheduleProblem): void {
+  if (code === "remark_line" || code === "cancelled_line")
+    row.leaveOut(code, code === "remark_line" ? "note" : "warning", data)
+  else if (code !== "end_assumed" && !row.problems.some((other) => other.code === code && other.field === field))
+    row.note(field, code, severity, data)
+}
+
+/** Settles each row of a schedule against the plan. A row with several meetings is imported whole or not at all. */
+export function judgeSchedule(
+  rows: readonly ScheduleRow[],
+  ask: Ask,
+  context: ScheduleContext & { readonly when: WhenReader },
+  { existing, imported, ...house }: Situation,
+): Judged<ScheduleWrites> {
+  const found = sheetsOfRows(rows, context.when, context)
+  const { rowAt } = found
+  const newRooms = new Map<string, UnknownRoom>()
+  const read = readSchedule(found.sheets, { ...context, asks: asksOf(found, house, ask, newRooms) })
+  const rooms = [...house.rooms, ...[...newRooms].map(([id, { name }]) => ({ id, name, venueName: "" }))]
+  const titles = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
+  const plan = planImport(read, existing, rooms, context.zone, {
+    imported,
+    takes: (entry, change) => [rowAt(entry) ?? []].flat().some((row) => takesChange(row, entry.title, change)),
+    keptAt: (place) => rowAt(place)?.kept ?? [],
+  })
+  const itemsOf = groupedBy(plan.items, ({ entry }) => rowAt(entry))
+  for (const problem of plan.problems) {
+    const row = rowAt(problem)
+    // One meeting of a row may be cancelled while the others are held.
+    if (row && problem.code === "cancelled_line" && itemsOf.has(row))
+      row.note(null, problem.code, "warning", problem.data)
+    else if (row) noteProblem(row, problem)
+  }
+  for (const [row, own] of groupedBy(read.rows, rowAt))
+    if (row)
+      showTimes(
+        row,
+        own.flatMap(({ times }) => times),
+        context.zone,
+      )
+  for (const row of rows.filter(({ status }) => status === undefined)) {
+    const own = itemsOf.get(row) ?? []
+    const action = (["create", "update", "unchanged"] as const).find((each) => own.some((item) => item.action === each))
+    if (!action && !row.isStopped) row.note(null, "row_group", "note")
+    if (!action && !row.isStopped) row.settle("skipped")
+    if (!action) continue
+    const named = own.flatMap(({ entry }) => titles.get(entry.roomId ?? "") ?? [])
+    if (row.hasColumn("room") && named.length > 0) row.show("room", [...new Set(named)])
+    row.show("title", [...new Set(own.map(({ entry }) => entry.title))])
+    const changes = own.flatMap(({ action: done, changes: all, keeps }) =>
+      done === "update" ? [...all.filter(({ field }) => field !== "people").map(changeOf), ...keeps.changes] : [],
+    )
+    row.settle(action, changes)
+  }
+  const items = plan.items.filter(({ entry }) => !rowAt(entry)?.isStopped)
+  const used = new Set(items.map(({ entry }) => entry.roomId))
+  const headings = items.filter(({ entry, action }) => entry.row === 0 && action === "create")
+  return {
+    writes: { items, newRooms: [...newRooms.values()].filter(({ key }) => used.has(key)) },
+    notes: [
+      ...read.notes,
+      ...titlesNote(
+        "schedule_headings",
+        headings.map(({ entry }) => `${entry.code} ${entry.title}`),
+      ),
+      ...titlesNote("schedule_not_in_file", plan.notInFile),
+    ],
+  }
+}

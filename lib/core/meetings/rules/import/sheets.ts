@@ -1,0 +1,73 @@
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { Section } from "@/lib/core/imports/rules/sections"
+import { KEEP, OMIT } from "@/lib/core/imports/schema/preview"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
+import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import type { ScheduleField } from "./fields"
+import type { ScheduleSheet } from "./read-schedule"
+import { meetingsOfRow } from "./row-parts"
+import type { Place, SheetRecord } from "./schema"
+
+export type ScheduleRow = ImportRow<Partial<Record<ScheduleField, Cell>>>
+
+/** The sheets of a schedule, and the row from which each of their records comes. */
+export type ScheduleSheets = {
+  readonly sheets: readonly ScheduleSheet[]
+  rowAt(place: Place): ScheduleRow | undefined
+}
+
+const PART_OF_DAY = /^(?:[上中下]午|晚上)$/u
+const keyOf = ({ sheet, row, block = 0, part = 0 }: Place): string => `${sheet}:${row}:${block}:${part}`
+const isReshaped = ({ source }: ScheduleRow): boolean => source.columns[0]?.isFixed === true
+
+function recordOf(row: ScheduleRow): SheetRecord {
+  const { line, source } = row
+  const { sheet: _, block, ...place } = line.place
+  const cells: Record<string, Cell> = {}
+  for (const { use } of source.columns)
+    if (use !== null && use !== KEEP && use !== OMIT) cells[use] = row.values[use as ScheduleField] ?? null
+  const filled = line.cells.filter((cell) => !isBlank(cell))
+  const alone = filled.length === 1 && !place.cell && !row.isWanted ? textOf(filled[0]).trim() : undefined
+  const { group } = source.section
+  if (PART_OF_DAY.test(group) && isBlank(cells.period)) cells.period = group
+  const isNote = line.kind === "total" || line.kind === "note"
+  const looks = row.status === "skipped" ? "leftOut" : isNote ? "note" : row.isWanted ? "meeting" : undefined
+  // The meetings of one line of text follow each other, as rows do.
+  const further = isReshaped(row) && !place.cell ? { part: block } : { block }
+  return { ...place, ...(block > 0 && further), cells, alone: isNote && isReshaped(row) ? undefined : alone, looks }
+}
+
+/** What stands between two lists, or above one of several side by side, may name their day. */
+function linesAbove({ source: { section } }: ScheduleRow, isFirst: boolean): SheetRecord[] {
+  const { ownTitles, group, from, block } = section
+  const texts = [...(isFirst ? [] : ownTitles), ...(group === "" || PART_OF_DAY.test(group) ? [] : [group])]
+  return texts.map((alone) => ({ row: from, ...(block > 0 && { block }), cells: {}, alone }))
+}
+
+/** The rows of a file, before anything in them is read. Lists that stand side by side follow each other. */
+export function scheduleSheets(rows: readonly ScheduleRow[], when: WhenReader): ScheduleSheets {
+  const origins = new Map<string, ScheduleRow>()
+  const sheets = [...groupedBy(rows, ({ line }) => line.place.sheet)].map(([index, own]): ScheduleSheet => {
+    const bySection = [...groupedBy(own, ({ source }) => source.section)].sort(
+      ([a], [b]) => a.block - b.block || a.from - b.from,
+    )
+    const { table, titles, from } = bySection[0]?.[0] as Section
+    const fields = new Set<string>()
+    const records = bySection.flatMap(([section, lines]) => [
+      ...linesAbove(lines[0] as ScheduleRow, section.from === from),
+      ...lines.flatMap((row) => {
+        const record = recordOf(row)
+        const parts = isReshaped(row) || record.looks === "leftOut" ? [record] : meetingsOfRow(record, when)
+        for (const part of parts) {
+          origins.set(keyOf({ ...part, sheet: index }), row)
+          for (const field of Object.keys(part.cells))
+            if (field in record.cells || !isBlank(part.cells[field])) fields.add(field)
+        }
+        return parts
+      }),
+    ])
+    return { index, name: table.sheet, records, fields, titles, grid: own.some(({ line }) => line.place.cell) }
+  })
+  return { sheets: sheets.sort((a, b) => a.index - b.index), rowAt: (place) => origins.get(keyOf(place)) }
+}

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Meeting" ADD COLUMN     "keptColumns" JSONB NOT NULL DEFAULT '[]';
