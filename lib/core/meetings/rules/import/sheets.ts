@@ -52,7 +52,7 @@ export function scheduleSheets(rows: readonly ScheduleRow[], when: WhenReader): 
     const bySection = [...groupedBy(own, ({ source }) => source.section)].sort(
       ([a], [b]) => a.block - b.block || a.from - b.from,
     )
-    const { table, titles, from } = bySection[0]?.[0] as Section
+    const [{ table, titles, from }] = bySection.map(([section]) => section) as [Section]
     const fields = new Set<string>()
     const records = bySection.flatMap(([section, lines]) => [
       ...linesAbove(lines[0] as ScheduleRow, section.from === from),
