@@ -26,12 +26,14 @@ type Props = ImportActions & {
   accept?: string
   /** Stands above the choice of a file, such as the choice of a list. */
   above?: ReactNode
+  /** Takes the place of the choice of one file. */
+  chooser?: (take: (file: File) => void, busy: boolean) => ReactNode
   /** The past imports. */
   children?: ReactNode
 }
 
 /** The whole page of an import: the file, its questions, its rows as they would be stored, and one confirmation. */
-export function Importer({ title, lead, back, accept, above, children, ...actions }: Props): ReactNode {
+export function Importer({ title, lead, back, accept, above, chooser, children, ...actions }: Props): ReactNode {
   const t = useTranslations("importer")
   const shared = useTranslations("import")
   const locale = useLocale()
@@ -88,7 +90,9 @@ export function Importer({ title, lead, back, accept, above, children, ...action
         {preview ? null : above}
         {preview ? null : (
           <Panel padded>
-            <FileDrop file={done ? null : file} busy={busy} accept={accept} onFile={run.take} />
+            {chooser?.(run.take, busy) ?? (
+              <FileDrop file={done ? null : file} busy={busy} accept={accept} onFile={run.take} />
+            )}
             {busy && !done ? <Reading /> : null}
           </Panel>
         )}

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
+import type { Table } from "@/lib/kernel/sheets/sheet"
 import { aside } from "@/lib/platform/aside"
 import type { Tx } from "@/lib/platform/db"
 import type { SpreadsheetFile } from "@/lib/platform/xlsx"
@@ -23,9 +24,11 @@ export async function planImport<Context, Declared extends Columns<Context>, Wri
   tx: Tx,
   importer: Importer<Context, Declared, Writes>,
   { file, answers }: ImportInput,
+  /** The sheets of a file that the noun has read itself. */
+  sheets?: readonly Table[],
 ): Promise<Outcome<Planned<Writes>>> {
   const { list } = importer
-  const tables = await aside("readTables", file, { passBigSheets: true })
+  const tables = sheets ? accept(sheets) : await aside("readTables", file, { passBigSheets: true })
   if (!tables.ok) return tables
   const earlier = await tx.importAnswer.findMany({ where: { list: list.name } })
   const doubts = new Doubts(answers, new Map(earlier.map(({ question, answer }) => [question, answer])))

@@ -46,9 +46,10 @@ function fits<Context>(kind: Kind<unknown, Context>, column: Sampled, context: C
   return read.length * 2 >= cells.length && doubts.size <= MOST_DOUBTS
 }
 
-const isPrivate = (column: Sampled): boolean =>
-  PRIVATE_HEADING.test(labelOf(column)) ||
-  column.sample.filter((cell) => PRIVATE_NUMBER.test(textOf(cell).replace(/\s/g, ""))).length * 2 > column.sample.length
+/** Whether a column with these filled cells holds numbers of identity cards or bank accounts. */
+export const isPrivate = (heading: string, sample: readonly Cell[]): boolean =>
+  PRIVATE_HEADING.test(heading) ||
+  sample.filter((cell) => PRIVATE_NUMBER.test(textOf(cell).replace(/\s/g, ""))).length * 2 > sample.length
 
 /** The uses that the columns under one row of headings have got so far. */
 class Assigning<Context> {
@@ -155,7 +156,7 @@ function takeKnown<Context>(work: Assigning<Context>): void {
 function omitUnwanted<Context>(work: Assigning<Context>): void {
   for (const column of work.free()) {
     if (isSerial(column) || work.reader.vocabulary.isDerived(column)) work.uses.set(column, OMIT)
-    else if (column.sample.length > 0 && isPrivate(column)) {
+    else if (column.sample.length > 0 && isPrivate(labelOf(column), column.sample)) {
       const doubt = { key: `private:${column.key}`, code: "private", data: { heading: labelOf(column) } }
       work.uses.set(
         column,

@@ -145,6 +145,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
     const { titles, table, uses } = section
     const around = [...titles.filter((text) => !isLabel(text)), table.sheet, fileName, ...titles.filter(isLabel)]
     const source: RowSource = {
+      section,
       columns: uses.columns,
       doubts: reader.doubts,
       words: reader.list.words,
@@ -158,6 +159,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       if (leaveOut(row, sorting, reader)) return row
       rows.read(row)
       if (!uses.isSettled) row.settle("waiting")
+      else if (reader.list.repeats) return row
       else if (joinAbove(row, previous, sorting, reader)) return row
       else row.need(reader.list.main)
       previous = row

@@ -5,11 +5,13 @@ import type { Change, Doubt, PreviewCell, PreviewColumn, PreviewRow, RowStatus, 
 import { SHOWN_CHARACTERS } from "../schema/preview"
 import { type Doubts, plainOptions } from "./doubts"
 import type { Line } from "./lines"
+import type { Settled } from "./read-rows"
 
 export type AnyRow = ImportRow<Record<string, unknown>>
 
 /** What the rows of one section share. `words`: as the list declares it. */
 export type RowSource = {
+  readonly section: Settled
   readonly columns: readonly PreviewColumn[]
   readonly doubts: Doubts
   readonly words: string
@@ -40,6 +42,11 @@ export class ImportRow<Values> {
   /** As the spreadsheet numbers it. */
   get number(): number {
     return this.line.place.row
+  }
+
+  /** The part of a sheet in which it stands, for a noun that reads more of that, such as a legend. */
+  get section(): Settled {
+    return this.source.section
   }
 
   /** Nothing of it can be written: it has an error, or waits for an answer. */

@@ -96,6 +96,8 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   readonly columns: Declared
   /** The field that names a record. */
   readonly main: string
+  /** That field repeats over rows and sheets. So the noun itself joins rows, and says what a row without it is. */
+  readonly repeats?: true
   /** The most rows of one file. */
   readonly most: number
   /** Headings of the list's own export that are worked out, and so not read again. */

@@ -35,6 +35,8 @@ export type StepRules = {
   readonly only?: readonly string[]
   /** Rows of these tables are records of their own, though the database deletes them with another. */
   readonly records?: readonly string[]
+  /** References, as "Table.column", to a row that stays or goes with the row that refers to it. */
+  readonly owning?: readonly string[]
   /** The step is listed, so that undo does not pass it in silence, but cannot be taken back. */
   readonly final?: true
   /** Columns by table that are neither compared nor taken back: secrets, and marks of what has been told. */

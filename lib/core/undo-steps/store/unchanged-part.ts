@@ -38,13 +38,13 @@ async function usedSince(
   return used
 }
 
-type Link = { readonly from: RowChange; readonly to: RowChange; readonly isPart: boolean }
+type Link = { readonly from: RowChange; readonly to: RowChange; readonly isPart: boolean; readonly owns: boolean }
 
 /** Which of the changed rows refer to each other. A row that is deleted with another is a part of it. */
 function linksOf(
   foreignKeys: readonly ForeignKey[],
   byTable: ReadonlyMap<string, RowChange[]>,
-  { records = [] }: StepRules,
+  { records = [], owning = [] }: StepRules,
 ): Link[] {
   return foreignKeys.flatMap(({ table, columns, target, targetColumns, onDelete }) => {
     const sources = byTable.get(table) ?? []
@@ -54,9 +54,10 @@ function linksOf(
         change,
       ]),
     )
+    const owns = owning.includes(`${table}.${columns.join()}`)
     return sources.flatMap((from) => {
       const to = targets.get(valuesOf(rowOf(from), columns))
-      return to ? [{ from, to, isPart: onDelete === "cascade" && !records.includes(table) }] : []
+      return to ? [{ from, to, owns, isPart: owns || (onDelete === "cascade" && !records.includes(table)) }] : []
     })
   })
 }
@@ -114,7 +115,7 @@ export async function unchangedPart(tx: Tx, all: readonly RowChange[], rules: St
     (outward.get(change) ?? []).flatMap(({ to }) => (to.was === null ? [to] : [])),
   )
   const servesAnother = (change: RowChange): boolean =>
-    (inward.get(change) ?? []).some(({ from, isPart }) => !isPart && records.has(from))
+    (inward.get(change) ?? []).some(({ from, isPart, owns }) => (owns || !isPart) && records.has(from))
   const named = [...records].filter(
     (change) => titleOf(change) !== "" && "id" in rowOf(change) && !servesAnother(change),
   )
