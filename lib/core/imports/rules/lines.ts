@@ -64,7 +64,12 @@ const groupName = (text: string): string => {
 }
 
 /** `main`: the position of the column that names a record, or -1. `namesGroup`: whether a text is a value that stands above rows. */
-type Telling = { readonly main: number; readonly namesGroup: (text: string) => boolean; readonly doubts: Doubts }
+type Telling = {
+  readonly main: number
+  readonly namesGroup: (text: string) => boolean
+  readonly doubts: Doubts
+  readonly repeats?: true
+}
 
 /** A row's own texts by position: without what is merged into it from above, and without its running number. */
 type Own = readonly (readonly [position: number, text: string])[]
@@ -82,6 +87,8 @@ function kindOf(own: Own, serial: string, isWide: boolean, afterNote: boolean, t
   if (/^\(?[一二三四五六七八九十]{1,3}[、).]?$/u.test(serial)) return "group"
   if (!isAlone) return "entry"
   if (afterNote) return "note"
+  // A further row of a record may hold nothing but a unit.
+  if (telling.repeats && !isWide && position > Math.max(0, telling.main)) return "entry"
   const isHeading = isWide || NUMBERING.test(first) || COUNT.test(first) || telling.namesGroup(first)
   return isHeading || (position === 0 && telling.main > 0) ? "group" : "entry"
 }

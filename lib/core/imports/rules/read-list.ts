@@ -89,7 +89,8 @@ function settle<Context>(alike: readonly Section[], reader: Reader<Context>): Se
     Object.entries(list.columns).some(
       ([key, { above, kind }]) => above && (field ?? key) === key && kind.names?.(text, context),
     )
-  const linesWith = (main: number): ReturnType<typeof withLines> => withLines(alike, { main, namesGroup, doubts })
+  const linesWith = (main: number): ReturnType<typeof withLines> =>
+    withLines(alike, { main, namesGroup, doubts, repeats: list.repeats })
   const headed = columns.findIndex((column) => vocabulary.meaningOf(column).known.includes(list.main))
   const lined = linesWith(headed)
   const entries = lined.flatMap(({ lines }) => lines.filter(({ kind }) => kind === "entry"))
