@@ -116,8 +116,10 @@ export async function unchangedPart(tx: Tx, all: readonly RowChange[], rules: St
   )
   const servesAnother = (change: RowChange): boolean =>
     (inward.get(change) ?? []).some(({ from, isPart, owns }) => (owns || !isPart) && records.has(from))
+  const isPartOfNamed = (change: RowChange): boolean =>
+    (outward.get(change) ?? []).some(({ to, isPart, owns }) => isPart && !owns && titleOf(to) !== "")
   const named = [...records].filter(
-    (change) => titleOf(change) !== "" && "id" in rowOf(change) && !servesAnother(change),
+    (change) => titleOf(change) !== "" && "id" in rowOf(change) && !servesAnother(change) && !isPartOfNamed(change),
   )
   const ofNamed = reached(named, wholeOf)
   const unnamed = [...records].filter((change) => !ofNamed.has(change) && !servesAnother(change))
