@@ -5,13 +5,14 @@ import type { Change, Doubt, PreviewCell, PreviewColumn, PreviewRow, RowStatus, 
 import { SHOWN_CHARACTERS } from "../schema/preview"
 import { type Doubts, plainOptions } from "./doubts"
 import type { Line } from "./lines"
-import type { Settled } from "./read-rows"
+import type { Section } from "./sections"
 
 export type AnyRow = ImportRow<Record<string, unknown>>
 
 /** What the rows of one section share. `words`: as the list declares it. */
 export type RowSource = {
-  readonly section: Settled
+  /** The part of a sheet in which they stand, for a noun that reads more of that, such as a legend. */
+  readonly section: Section & { readonly lines: readonly Line[]; readonly uses: Pick<RowSource, "columns"> }
   readonly columns: readonly PreviewColumn[]
   readonly doubts: Doubts
   readonly words: string
@@ -37,16 +38,12 @@ export class ImportRow<Values> {
     readonly line: Line,
     readonly above: readonly string[],
     private readonly source: RowSource,
+    readonly section = source.section,
   ) {}
 
   /** As the spreadsheet numbers it. */
   get number(): number {
     return this.line.place.row
-  }
-
-  /** The part of a sheet in which it stands, for a noun that reads more of that, such as a legend. */
-  get section(): Settled {
-    return this.source.section
   }
 
   /** Nothing of it can be written: it has an error, or waits for an answer. */
