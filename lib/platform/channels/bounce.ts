@@ -21,7 +21,7 @@ const SERVER =
 const FAILURE_SUBJECT =
   /undeliver|non[- ]?deliver|returned mail|returning message|mail (?:system )?(?:error|fail)|failure (?:notice|delivery)|delivery (?:status|fail|report|notification|problem|error|has failed)|(?:not|n't) be (?:delivered|sent)|not delivered|(?:failed|unable to) deliver|message (?:bounced|rejected)|退信|退回|投递失败|发送失败|无法(?:投递|送达|传递)|未送达|無法傳遞|配信(?:不能|エラー)|(?:送信|メール)エラー/i
 const FAILURE_WORDS =
-  /(?:not|n't|unable to|not able to|failed to) (?:be |been )?(?:deliver|reach)|undeliver|delivery.{0,60}(?:fail|error)|permanent(?:ly)? (?:fatal )?(?:error|fail)|fatal error|(?:unknown|invalid|no such) (?:user|recipient|mailbox)|user unknown|(?:mailbox|quota).{0,20}(?:full|exceeded)|(?:message|mail|address).{0,30}(?:rejected|blocked|not found)|\b5\d\d[ -]+(?:#?5\.\d|[a-z<])|退信|无法(?:发送|投递|送达|传递)|(?:投递|发送)失败|不存在|(?:送信|配信)(?:でき|に失敗)|送信できません/i
+  /(?:not|n't|unable to|(?:not|n't) able to|failed to) (?:be |been )?(?:deliver|reach)|undeliver|delivery.{0,60}(?:fail|error)|permanent(?:ly)? (?:fatal )?(?:error|fail)|fatal error|(?:unknown|invalid|no such) (?:user|recipient|mailbox)|user unknown|(?:mailbox|quota).{0,20}(?:full|exceeded)|(?:message|mail|address).{0,30}(?:rejected|blocked|not found)|\b5\d\d[ -]+(?:#?5\.\d|[a-z<])|退信|无法(?:发送|投递|送达|传递)|(?:投递|发送)失败|不存在|(?:送信|配信)(?:でき|に失敗)|送信できません/i
 const STILL_TRYING =
   /warning (?:message )?only|only a warning|(?:do not|don't|no) need to re-?send|will (?:retry|(?:continue|keep) (?:to )?(?:try|attempt))|will be retried|attempts will continue|not yet been delivered|(?:has been|is) delayed|(?:将|会)(?:继续|再次)(?:尝试|投递|重试)|无需重[新发]/i
 const DELAY_SUBJECT = /\bdelay|^warning\b|延迟|延时/i
@@ -35,6 +35,9 @@ const QUOTED_SUBJECT =
   /^[>| \t]{0,8}(?:Subject|主 ?题)[ \t]{0,8}[:：][ \t]{0,20}(.{1,500}(?:\r?\n[ \t]{1,8}=\?.{1,200}){0,10})/im
 const ADDRESS = /(?<![\w.+=-])[\w.+=-]{1,64}@[a-z\d-]{1,63}(?:\.[a-z\d-]{1,63}){1,8}/gi
 const SERVER_SAID = /(?<![\d.:])[45]\d\d[ -]+(?!\d{2})\S.{0,250}|\b[45]\.\d\.\d{1,3}\b(?!\.\d).{0,250}/
+/** qmail begins by naming itself, and gives each reason in the line below its address. */
+const QMAIL = /^\s{0,20}Hi\. This is the \S{1,40} program\b/
+const QMAIL_REASON = /^<[^\s<>]{3,250}>:\s{1,8}(.{2,250})/m
 
 const fieldsIn = (text: string, name: string): string[] =>
   [...text.matchAll(new RegExp(`^${name}[ \\t]{0,8}:\\s{0,20}(.{1,300})`, "gim"))].map(([, value = ""]) => value.trim())
@@ -61,7 +64,9 @@ function stateOfFields(text: string): Bounce["state"] | "passed" | undefined {
 function reasonIn(report: string): string {
   const lines = report.split("\n").map((line) => line.trim().slice(0, 300))
   const stated = /(?:原因|Reason)[:：\s]{1,9}(.{2,250})/.exec(report)?.[1]
-  return (SERVER_SAID.exec(report)?.[0] ?? stated ?? lines.findLast((line) => FAILURE_WORDS.test(line)) ?? "").trim()
+  const answered = SERVER_SAID.exec(report)?.[0]
+  const ofQmail = QMAIL.test(report) && !/^[45]\d\d/.test(answered ?? "") ? QMAIL_REASON.exec(report)?.[1] : undefined
+  return (ofQmail ?? answered ?? stated ?? lines.findLast((line) => FAILURE_WORDS.test(line)) ?? "").trim()
 }
 
 /**
@@ -87,7 +92,8 @@ export function readBounce(mail: Email, source: Uint8Array, decodeWords: (text: 
     SERVER.test(header("from").slice(0, 300) + mail.from?.name) ||
     /^<?\s*(?:mailer-daemon)?>?$/i.test(header("return-path") || "-") ||
     /^<?>?$/.test(header("from")) ||
-    header("x-failed-recipients") !== ""
+    header("x-failed-recipients") !== "" ||
+    QMAIL.test(text)
   const [status = ""] = parts(/delivery-status/)
   // An absence note has no sender in its envelope either, and may say that somebody cannot be reached.
   if (status === "" && !SERVER.test(header("from").slice(0, 300)) && PERSONAL_SUBJECT.test(subject)) return null

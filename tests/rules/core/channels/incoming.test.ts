@@ -71,6 +71,20 @@ test.each([
   })
 })
 
+test.each([
+  [DAEMON, "failure notice", "Sorry, no mailbox here by that name. (#5.1.1)"],
+  [DAEMON, "通知", "Sorry, no mailbox here by that name. (#5.1.1)"],
+  ["robot@mx.example", "Notice", "Sorry, I couldn't find any host named example.cn. (#5.1.2)"],
+  [DAEMON, "failure notice", "Sorry, I wasn't able to establish an SMTP connection. (#4.4.1)"],
+])("reads the words of qmail from %s under %s: %s", async (from, subject, reason) => {
+  const opening =
+    "Hi. This is the qmail-send program at mx.example.\nI'm afraid I wasn't able to deliver your message to the following addresses."
+  const body = `${opening}\n\n<wang@example.cn>:\n${reason}\n\n--- Below this line is a copy of the message.\n\n${QUOTED}`
+  expect(await mail(from, subject, body)).toEqual({
+    bounce: { state: "failed", ids: ["<7@yunxi.example>"], recipients: ["wang@example.cn"], subject: "通知", reason },
+  })
+})
+
 test("reads a bounce that is only HTML", async () => {
   expect(
     await mail(DAEMON, "退信", "<p>&lt;wang@example.cn&gt;<br>550 Mailbox not found</p>", "text/html"),
