@@ -3,6 +3,7 @@ import { history, redo, undo } from "prosemirror-history"
 import { keymap } from "prosemirror-keymap"
 import { type Command, EditorState, Selection } from "prosemirror-state"
 import { EditorView } from "prosemirror-view"
+import { pastedAsParagraphs } from "@/lib/follow-up/minutes/rules/pasted"
 import type { Block, BlockKind } from "@/lib/follow-up/minutes/schema/text"
 import { makeDecision } from "./commands"
 import { blocksOf, documentOf, kindOf, schemaWith, showing, withIds } from "./document"
@@ -60,8 +61,7 @@ export function openEditor(place: HTMLElement, { blocks, name, labels, onText, o
       "aria-label": name,
       class: "min-h-24 whitespace-pre-wrap break-words px-4 py-2 text-base leading-relaxed -outline-offset-2",
     }),
-    // The line breaks of word processors and web pages end a paragraph.
-    transformPastedHTML: (html) => html.replace(/<br\b[^<>]{0,200}>/gi, "</p><p>"),
+    transformPastedHTML: pastedAsParagraphs,
     handleDOMEvents: {
       blur: () => onLeave(),
       compositionend: () => void setTimeout(settle, AFTER_COMPOSING),
