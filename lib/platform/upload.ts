@@ -4,6 +4,7 @@ import { markInName, secretMarkOf } from "@/lib/kernel/secret-marks"
 import { storable } from "@/lib/kernel/storable"
 import { runAside } from "./aside"
 import { pdfTexts } from "./pdf/read"
+import { unpackedFiles } from "./upload/batch"
 import { markInDocument } from "./upload/texts"
 import { MAX_FILE_BYTES } from "./xlsx/limits"
 
@@ -38,6 +39,7 @@ const MOST_PAGES = 2000
 
 const readPdf = runAside("lib/platform/pdf/read", { pdfTexts })
 const readMark = runAside("lib/platform/upload/texts", { markInDocument })
+const unpack = runAside("lib/platform/upload/batch", { unpackedFiles })
 
 const RUNS_WHEN_OPENED = /\.(?:exe|com|scr|pif|msi|dll|cpl|bat|cmd|ps1|vbs|vbe|jse?|wsf|hta|lnk|reg|jar|apk|sh)$/i
 
@@ -103,4 +105,31 @@ export async function importUpload<T, R extends Refusal>(
   const isSearched = bytes.length <= MAX_FILE_BYTES
   const marked = markedName(file) ?? (isSearched ? await markedText(bytes, contentOf(bytes)) : null)
   return marked ? refuse(marked) : read({ name: storable(file.name.slice(0, LONGEST_TITLE)), bytes })
+}
+
+/**
+ * `importUpload` for many files, or for zips of them: each file passes the same check, and one that is marked as secret refuses all. It may
+ * take seconds, so call it after the check of rights. Refusals: file_too_big, batch_marked_secret, those of `unpackedFiles` and of `read`.
+ */
+export async function importUploads<T>(
+  sent: readonly File[],
+  read: (files: readonly Pick<Upload, "name" | "bytes">[]) => Promise<Outcome<T>>,
+): Promise<Outcome<T>> {
+  const size = sent.reduce((sum, file) => sum + file.size, 0)
+  if (size > MAX_FILE_BYTES) return refuse({ code: "file_too_big", limitMb: MAX_FILE_BYTES / 2 ** 20 })
+  const named = sent.map(markedName).find((marked) => marked !== null)
+  if (named) return refuse(named)
+  const packed = sent.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }))
+  const unpacked = await unpack(await Promise.all(packed))
+  if (!unpacked.ok) return unpacked
+  const files: Pick<Upload, "name" | "bytes">[] = []
+  for (const { name, bytes } of unpacked.value) {
+    const checked = await importUpload<Pick<Upload, "name" | "bytes">, never>(
+      new File([new Uint8Array(bytes)], name),
+      async (file) => accept(file),
+    )
+    if (!checked.ok) return refuse({ code: "batch_marked_secret", name: storable(name), mark: checked.refusal.mark })
+    files.push(checked.value)
+  }
+  return read(files)
 }

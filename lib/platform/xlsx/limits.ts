@@ -6,6 +6,8 @@ export const MAX_UNPACKED_BYTES = 50 * 1024 * 1024
 export const MAX_WORD_BYTES = 4 * 1024 * 1024
 /** The work for each tag of a web page grows with the tags that are open. */
 export const MAX_HTML_DEPTH = 200
+/** Files that are imported at once, by themselves or in zips. Together they keep the limits of one file. */
+export const MAX_BATCH_FILES = 200
 export const MAX_SHEETS = 20
 export const MAX_ROWS = 20_000
 export const MAX_COLUMNS = 200

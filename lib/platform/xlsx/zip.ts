@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer"
 import { inflateRawSync } from "node:zlib"
 import { MAX_UNPACKED_BYTES, unreadable } from "./limits"
 
@@ -12,7 +13,13 @@ const ELSEWHERE = 0xffffffff
 const SIZES_64 = 1
 
 type Entry = { method: number; packed: number; unpacked: number; offset: number }
-export type Zip = { readonly names: ReadonlySet<string>; read(name: string): string | null }
+export type Zip = {
+  readonly names: ReadonlySet<string>
+  /** Bytes of all its files, unpacked. */
+  readonly size: number
+  bytes(name: string): Uint8Array | null
+  read(name: string): string | null
+}
 
 const broken = (): never => unreadable({ code: "file_broken" })
 
@@ -67,7 +74,9 @@ function directoryOf(bytes: Uint8Array, view: DataView, most: number): Map<strin
     const skip = nameLength + extraLength + view.getUint16(at + 32, true)
     const extra = at + 46 + nameLength
     if (extra + extraLength > view.byteLength) broken()
-    const name = new TextDecoder().decode(bytes.subarray(at + 46, at + 46 + nameLength))
+    const written = bytes.subarray(at + 46, at + 46 + nameLength)
+    // Chinese Windows packs names in its own encoding.
+    const name = new TextDecoder(isUtf8(written) ? "utf-8" : "gb18030").decode(written)
     const entry = withLongNumbers(
       {
         method: view.getUint16(at + 10, true),
@@ -95,7 +104,7 @@ export function openZip(bytes: Uint8Array, most = MAX_UNPACKED_BYTES): Zip {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   if (view.byteLength < 22) broken()
   const entries = directoryOf(bytes, view, most)
-  const read = (name: string): string | null => {
+  const bytesOf = (name: string): Uint8Array | null => {
     const entry = entries.get(name)
     if (!entry) return null
     const { offset, packed, unpacked, method } = entry
@@ -104,10 +113,17 @@ export function openZip(bytes: Uint8Array, most = MAX_UNPACKED_BYTES): Zip {
     if (start + packed > view.byteLength) broken()
     const data = bytes.subarray(start, start + packed)
     if (method !== 0 && method !== 8) broken()
-    const text = method === 0 ? data : inflate(data, unpacked)
-    return new TextDecoder().decode(text)
+    return method === 0 ? data : inflate(data, unpacked)
   }
-  return { names: new Set(entries.keys()), read }
+  const read = (name: string): string | null => {
+    const text = bytesOf(name)
+    return text && new TextDecoder().decode(text)
+  }
+  const size = [...entries.values()].reduce(
+    (sum, { method, packed, unpacked }) => sum + (method === 0 ? packed : unpacked),
+    0,
+  )
+  return { names: new Set(entries.keys()), size, bytes: bytesOf, read }
 }
 
 function inflate(data: Uint8Array, declared: number): Uint8Array {
