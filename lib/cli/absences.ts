@@ -2,18 +2,20 @@ import { z } from "zod"
 import { calendarDay } from "@/lib/core/events/schema"
 import { countingTexts, noteText, proposalTexts, readingNotes } from "@/lib/day/absence-rules/rules/notes"
 import { proposeFor } from "@/lib/day/absence-rules/rules/propose"
+import { RECORDS, type RecordRow, recordContext } from "@/lib/day/absence-rules/rules/read/list"
 import { readAttendance } from "@/lib/day/absence-rules/rules/read-records"
 import { SHIPPED_RULE_SETS } from "@/lib/day/absence-rules/rules/shipped"
 import { absenceRuleText, knownDate, recordStandingText } from "@/lib/day/absence-rules/rules/words"
 import type { AbsenceProposal } from "@/lib/day/absence-rules/schema/record"
 import { absenceRuleSet } from "@/lib/day/absence-rules/schema/rule-set"
-import { listed } from "@/lib/kernel/listed"
+import { refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
+import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
-import { noteOf, sayAsides } from "./files/asides"
+import { noAsides, sayAsides } from "./files/asides"
 import { readJson } from "./files/json"
-import { tablesOf } from "./files/tables"
-import { flagOption, orBadInput, plainCommand } from "./plain-command"
+import { listIn } from "./files/list"
+import { flagOption, listOption, orBadInput, plainCommand } from "./plain-command"
 
 const SHIPPED = SHIPPED_RULE_SETS.map(({ id }) => id)
 
@@ -22,6 +24,7 @@ const asked = z.object({
   rules: z.string().refine((name) => SHIPPED.includes(name) || /\.json$/i.test(name)),
   on: calendarDay.optional(),
   "term-from": calendarDay.optional(),
+  answer: listOption,
   json: flagOption,
 })
 
@@ -35,17 +38,24 @@ const asJson = ({ person, ruleSet, rule, evidence }: AbsenceProposal, notes: rea
 
 /** `huiwu absences`: exit code 0 when the rules propose nothing, 1 otherwise. What was assumed or left out goes to stderr. */
 export const run = plainCommand(
-  `huiwu absences --register FILE --rules ${SHIPPED.join("|")}|FILE.json [--on DATE] [--term-from DATE] [--json]`,
+  `huiwu absences --register FILE --rules ${SHIPPED.join("|")}|FILE.json [--on DATE] [--term-from DATE] [--answer KEY=LETTER]... [--json]`,
   asked,
-  async ({ register, rules, on, "term-from": termFrom, json }, locale) => {
+  async ({ register, rules, on, "term-from": termFrom, answer, json }, locale) => {
     const t = wordsFor(locale, "absenceRules")
     const set = SHIPPED_RULE_SETS.find(({ id }) => id === rules) ?? readJson(rules, absenceRuleSet, locale)
-    const tables = await tablesOf(register)
-    const { records, skipped, notes } = orBadInput(register, readAttendance(tables))
-    sayAsides({ notes: tables.flatMap((table) => table.notes ?? []).map(noteOf), left: [] }, locale)
+    const context = recordContext(on ?? clock.now().toISOString().slice(0, 10))
+    const judge = (rows: readonly RecordRow[]) => {
+      const writes = readAttendance(rows, context)
+      for (const { row } of writes.records) row.settle("create")
+      return { writes, notes: [] }
+    }
+    const asides = noAsides()
+    const importer = { list: { ...RECORDS, most: Number.POSITIVE_INFINITY }, context, judge }
+    const { records, notes } = (await listIn(register, importer, { answers: answer, asides, locale })).writes
+    if (records.length === 0) orBadInput(register, refuse({ code: "attendance_not_found" }))
+    sayAsides(asides, locale)
     const remarks = [
       ...[...notes, ...readingNotes(records)].map((note) => noteText(note, t, locale)),
-      ...(skipped.length > 0 ? [t("import.skipped", { sheets: listed(skipped, locale) })] : []),
       ...countingTexts(records, [set], t, locale),
     ]
     for (const line of remarks) console.error(line)

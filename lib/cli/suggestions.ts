@@ -1,56 +1,30 @@
 import { z } from "zod"
 import { calendarDay } from "@/lib/core/events/schema"
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { UnitNames } from "@/lib/core/imports/rules/kinds/units"
 import { LEDGER_FINDINGS, type LedgerFindings, ledgerFindings } from "@/lib/deputies/replies/rules/ledger/findings"
-import {
-  type LedgerItem,
-  lackingColumns,
-  ledgerSheets,
-  readLedger,
-  recordsOf,
-} from "@/lib/deputies/replies/rules/ledger/read"
-import { clauses, listed } from "@/lib/kernel/listed"
+import { CHECKED_LEDGER, type LedgerRow } from "@/lib/deputies/replies/rules/ledger/list"
+import { type LedgerItem, ledgerItems } from "@/lib/deputies/replies/rules/ledger/read"
+import { clauses } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import type { SheetInfo } from "@/lib/kernel/sheets/import"
-import { notesOfSheets } from "@/lib/kernel/sheets/import-sheets"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
+import { dayAfter } from "@/lib/kernel/when/days"
 import { wordsFor } from "@/lib/platform/messages"
-import { noteOf, sayAsides } from "./files/asides"
-import { tablesOf } from "./files/tables"
-import { InputError } from "./input-error"
-import { flagOption, plainCommand } from "./plain-command"
+import { noAsides, sayAsides } from "./files/asides"
+import { listIn } from "./files/list"
+import { flagOption, listOption, plainCommand } from "./plain-command"
 
-const USAGE = "huiwu suggestions --file F --on DATE [--json] [--lang en]"
+const USAGE = "huiwu suggestions --file F --on DATE [--answer KEY=LETTER]... [--json] [--lang en]"
 
-const options = z.object({ file: z.string(), on: calendarDay, json: flagOption })
+const options = z.object({ file: z.string(), on: calendarDay, answer: listOption, json: flagOption })
 
-/** Throws InputError with the columns that the likeliest sheet lacks, unless some sheet is a ledger. */
-function needLedger(file: string, sheets: readonly SheetInfo[], locale: Locale): void {
-  if (sheets.some(({ include }) => include)) return
-  const t = wordsFor(locale, "replies")
-  const shown = sheets.filter(({ hidden }) => !hidden).map(lackingColumns)
-  const [lacking = lackingColumns({ mapping: {} })] = shown.sort((a, b) => a.length - b.length)
-  const names = lacking.map((key) => t(`fields.${key}`))
-  const values = { columns: listed(names, locale) }
-  throw new InputError("unreadable", { file }, { namespace: "refusals", key: "handling_ledger_lacks_columns", values })
-}
+/** A hand-over without a year lies within the year before the day that is asked for, and so is nearest to its middle. */
+const HALF_A_YEAR = 182
 
-/** Says what was assumed in the rows, or throws InputError for the first row that cannot be read. */
-function sayProblems(file: string, items: readonly LedgerItem[], sheets: readonly SheetInfo[], locale: Locale): void {
-  const isAlone = sheets.filter(({ include }) => include).length === 1
-  const all = items.flatMap(({ sheet, problems }) =>
-    problems.map(({ row, code, severity, data = {} }) => ({
-      sheet: sheets[sheet]?.name ?? "",
-      row,
-      isError: severity === "error",
-      reason: { namespace: "import" as const, key: `problems.${code}`, values: data },
-    })),
-  )
-  const [first, ...further] = all.filter(({ isError }) => isError)
-  if (first) {
-    const name = isAlone ? file : `${file} [${first.sheet}]`
-    throw new InputError("line", { file: name, line: first.row, more: further.length }, first.reason)
-  }
-  const notes = all.map(({ sheet, row, reason }) => ({ ...reason, line: row, where: isAlone ? "" : `[${sheet}] ` }))
-  sayAsides({ notes, left: [] }, locale)
+function judge(rows: readonly LedgerRow[]): Judged<LedgerItem[]> {
+  const items = ledgerItems(rows)
+  for (const { row } of items) row.settle("create")
+  return { writes: items, notes: [] }
 }
 
 function asText(found: LedgerFindings, day: string, locale: Locale): string {
@@ -69,19 +43,18 @@ function asText(found: LedgerFindings, day: string, locale: Locale): string {
 }
 
 /** Holds a ledger of suggestions against the period for a reply. Exit 0 nothing to say, 1 findings, 2 bad input (one sentence). */
-export const run = plainCommand(USAGE, options, async ({ file, on, json }, locale) => {
-  const tables = await tablesOf(file)
-  const sheets = ledgerSheets(tables, null)
-  needLedger(file, sheets, locale)
-  const items = readLedger(tables, sheets, on)
-  sayProblems(file, items, sheets, locale)
-  const notes = notesOfSheets(tables, sheets, (index) => (sheets[index] ? recordsOf(tables[index], sheets[index]) : []))
-  sayAsides({ notes: notes.map(noteOf), left: [] }, locale)
+export const run = plainCommand(USAGE, options, async ({ file, on, answer, json }, locale) => {
+  const near = dayAfter(on, -HALF_A_YEAR)
+  const context = { today: on, near, units: new UnitNames(new Map()), when: whenReader(), orders: new Set<string>() }
+  const asides = noAsides()
+  const importer = { list: CHECKED_LEDGER, context, judge }
+  const { writes: items } = await listIn(file, importer, { answers: answer, asides, locale })
+  sayAsides(asides, locale)
   const found = ledgerFindings(items, on)
   const t = wordsFor(locale, "replies")
   const remarks = [
     found.answeredLater > 0 && t("command.answeredLater", { count: found.answeredLater, day: on }),
-    sheets.some(({ include, mapping }) => include && !("rating" in mapping)) && t("command.noRatings"),
+    items.some(({ row }) => !row.hasColumn("rating") && !row.hasColumn("attitude")) && t("command.noRatings"),
     [...found.late, ...found.overdue].some(({ parts }) => parts.some(({ provisional }) => provisional)) &&
       t("command.provisional"),
   ]

@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs"
 import { writePretix } from "@/lib/core/venues/rules/exchange/write-pretix"
 import { parseHall } from "@/lib/core/venues/rules/hall-check"
 import { hallDescription } from "@/lib/core/venues/schema"
-import { readAttendance } from "@/lib/day/absence-rules/rules/read-records"
 import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import { readIncoming } from "@/lib/platform/channels/incoming"
@@ -18,6 +17,7 @@ import type { UnitMember } from "@/lib/session/unit-receipts/schema"
 import { readEventFile } from "@/lib/workflows/event-file/queries/unpack"
 import { PACKED_NAME } from "@/lib/workflows/event-file/schema/file"
 import { calendar, entry } from "../support/calendar"
+import { readRecords } from "../support/imports/lists/attendance"
 import { person } from "../support/plain"
 
 const lines = (...texts: string[]): Buffer => Buffer.from(texts.join("\r\n"))
@@ -81,12 +81,22 @@ export const TEXT_READERS: Readonly<Record<string, (bytes: Uint8Array) => boolea
   "reply.eml": readsMail,
 }
 
+/** A sheet beyond the limits is refused, which the helper throws. */
+function readsRecords(tables: readonly Table[]): boolean {
+  try {
+    return readRecords([...tables]).writes.records.length > 0
+  } catch (error) {
+    if (error instanceof Error && error.message.startsWith("too_many_")) return false
+    throw error
+  }
+}
+
 /** Gives sheets to the importers of these files. By the name of the file: whether its importer found something. */
 export function importOthers(tables: readonly Table[]): Record<string, boolean> {
   const sheets = foundSheets(tables, null, HISTORY_SPECS, HISTORY_NEEDED, sessionOfSheet)
   const history = planHistoryImport(tables, sheets, {}, { participants, history: [], session: 3 })
   return {
-    "attendance.csv": readAttendance(tables).ok,
+    "attendance.csv": readsRecords(tables),
     "template.csv": templateRows(tables).ok,
     "replies.csv": readReplies(tables, members, [t]).lines.length > 0,
     "seat-history.csv": history.write.length > 0,

@@ -3,10 +3,13 @@
 import { refresh } from "next/cache"
 import { z } from "zod"
 import { withReplyGists } from "@/lib/deputies/replies/queries/gists"
+import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
+import { encodedDocumentsPreview, readItemFile } from "@/lib/deputies/suggestions/queries/documents"
 import { similarLines, unitProposals } from "@/lib/deputies/suggestions/queries/similar"
 import {
   deskItemInput,
   deskSettingsInput,
+  documentsInput,
   handOverInput,
   intakeInput,
   itemsInput,
@@ -36,14 +39,15 @@ import {
   withdrawItems,
 } from "@/lib/deputies/suggestions/store/check"
 import { handOver, planEachUnit, planUnits, takeBackHandOver } from "@/lib/deputies/suggestions/store/hand-over"
+import { importDocuments } from "@/lib/deputies/suggestions/store/import"
 import { deleteIntake, saveDeskSettings, saveIntake } from "@/lib/deputies/suggestions/store/intakes"
-import { deleteItems, readItemFile, saveAtDesk } from "@/lib/deputies/suggestions/store/staff-entry"
-import { accept } from "@/lib/kernel/outcome"
+import { deleteItems, saveAtDesk } from "@/lib/deputies/suggestions/store/staff-entry"
+import { accept, refuse } from "@/lib/kernel/outcome"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
-import { importUpload } from "@/lib/platform/upload"
+import { importUpload, importUploads } from "@/lib/platform/upload"
 
 export const saveIntakeAction = timedAction("suggestions.intake", intakeInput, saveIntake, refresh)
 export const deleteIntakeAction = timedAction("suggestions.intake_delete", oneIntakeInput, deleteIntake, refresh)
@@ -54,7 +58,26 @@ export const saveSuggestionSettingsAction = timedAction(
   refresh,
 )
 
-const readFile = runAside("lib/deputies/suggestions/store/staff-entry", { readItemFile })
+const readFile = runAside("lib/deputies/suggestions/queries/documents", { readItemFile })
+const preview = runAside("lib/deputies/suggestions/queries/documents", { encodedDocumentsPreview })
+const confirm = runAside("lib/deputies/suggestions/store/import", { importDocuments }, { writes: true })
+
+export const previewSuggestionFilesAction = timedAction(
+  "suggestions.preview_files",
+  documentsInput,
+  async (actor, input, now) =>
+    (await atDesk(actor))
+      ? importUploads(input.files, (files) => preview(actor, { ...input, files }, now))
+      : refuse({ code: "not_allowed" }),
+)
+export const importSuggestionFilesAction = timedAction(
+  "suggestions.import_files",
+  documentsInput.extend({ digest: z.string().length(64) }),
+  async (actor, input, now) =>
+    (await atDesk(actor))
+      ? importUploads(input.files, (files) => confirm(actor, { ...input, files }, now))
+      : refuse({ code: "not_allowed" }),
+)
 
 export const readSuggestionFileAction = formAction(
   "suggestions.read_file",

@@ -133,6 +133,7 @@ export default async function SuggestionsPage({ searchParams }: { searchParams: 
           <FileLink href={`${paper}sheets`}>{t("paper.sheets")}</FileLink>
         </>
       ) : null}
+      <LinkButton href={`/suggestions/documents?intake=${intake.id}`}>{t("documents.title")}</LinkButton>
       <LinkButton tone="primary" href={`/suggestions/new?intake=${intake.id}`}>
         {t("desk.enter")}
       </LinkButton>

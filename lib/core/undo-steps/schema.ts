@@ -20,6 +20,9 @@ export type RowArea =
   | "follow-up"
   | "leave"
   | "bookings"
+  | "absence-rules"
+  | "suggestions"
+  | "replies"
 
 /** What was done. Texts are messages `history.steps.<code>`. */
 const STEP_CODES = [

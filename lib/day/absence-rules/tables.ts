@@ -1,3 +1,4 @@
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { account, of, once, personal, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 
@@ -10,6 +11,7 @@ export const absenceRuleTables = {
       reason: personal(),
       byName: account(),
       unused: prose(),
+      keptColumns: personal(keptColumns),
     },
     {
       unique: [["personId", "date", "meeting", "eventId"]],

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { calendarDay } from "@/lib/core/events/schema"
-import { account, choice, contact, day, id, label, of, perhaps, prose } from "@/lib/kernel/tables/columns"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
+import { account, choice, contact, day, id, label, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 import { ITEM_KINDS, ITEM_STATES, SIGNER_ANSWERS, UNIT_PARTS } from "./schema/item"
 
@@ -30,6 +31,7 @@ export const suggestionTables = {
       reason: prose(),
       enteredBy: account(),
       handedOverOn: anyDay,
+      keptColumns: personal(keptColumns),
     },
     { ...office, internal: "wasMotion serial version isOpen proposal handedInAt terms titleTerms" },
   ),

@@ -82,8 +82,18 @@ export const dayInputs: Record<string, Trial> = {
     projects: [],
   }),
 
+  previewRecordsAction: {
+    input: { eventId, file: new File(["姓名,日期,会议,到会\n人员甲,2025-03-01,视察,出席"], "考勤.csv"), answers: {} },
+  },
   importRecordsAction: {
-    input: { eventId, file: new File(["姓名,日期,会议,到会\n人员甲,2025-03-01,视察,出席"], "考勤.csv") },
+    input: {
+      eventId,
+      file: new File(["姓名,日期,会议,到会\n人员甲,2025-03-01,视察,出席"], "考勤.csv"),
+      answers: {},
+      digest: "0".repeat(64),
+    },
+    // The digest is of another reading of the file.
+    mayRefuse: ["import_changed_meanwhile"],
   },
   enterRecordsAction: {
     input: {

@@ -6,7 +6,7 @@ const upload = () => ({
     ["编号,标题,主办单位,交办日期,答复日期\n1,关于修路的建议,交通局,2020-03-10,2020-04-10\n"],
     "ledger.csv",
   ),
-  choices: null,
+  answers: {},
 })
 
 /** The desk belongs to the office, and is asked before the item is looked for. What it does with one is in tests/store/deputies/replies. */

@@ -11,6 +11,7 @@ const text = {
   grounds: "过河难。",
   plan: "建桥。",
 }
+const files = { intakeId, name: "建议.txt", files: [new File(["建议"], "建议.txt")], answers: {} }
 const units = { unit: "县交通局", addsUnits: true }
 
 export const suggestionInputs: Record<string, Trial> = {
@@ -18,6 +19,9 @@ export const suggestionInputs: Record<string, Trial> = {
   deleteIntakeAction: { input: { intakeId: emptyIntakeId } },
   saveSuggestionSettingsAction: { input: { settings: { subjects: ["综合"] }, userIds: [] } },
   readSuggestionFileAction: { input: { file: new File(["建议"], "建议.txt") }, mayRefuse: ["file_not_a_document"] },
+  previewSuggestionFilesAction: { input: files },
+  // The digest is of another reading of the files.
+  importSuggestionFilesAction: { input: { ...files, digest: "0".repeat(64) }, mayRefuse: ["import_changed_meanwhile"] },
   findSimilarSuggestionsAction: { input: text },
   saveSuggestionAction: { input: { ...text, intakeId: emptyIntakeId, kind: "suggestion", lead: "王伟" } },
   deleteSuggestionsAction: { input: items },

@@ -1,7 +1,9 @@
+import { ATTENDANCE } from "./lists/attendance"
 import { FOLLOW_UP } from "./lists/follow-up"
+import { SUGGESTIONS } from "./lists/suggestions"
 
 /**
  * Every declared list, with a clean table of it: a heading and a cell for each field, and one column that no field has. `pick(n)` is a
  * seeded number below n. `stored` is what a reading would write, in a form that can be compared.
  */
-export const DECLARED = [...FOLLOW_UP]
+export const DECLARED = [...FOLLOW_UP, ...SUGGESTIONS, ...ATTENDANCE]

@@ -22,6 +22,7 @@ import { NAME_LIMIT } from "@/lib/core/people/schema"
 import { KEPT_ROWS_MB } from "@/lib/core/undo-steps/schema/removed"
 import { MAX_ROW, MAX_SEATS } from "@/lib/core/venues/rules/check/limits"
 import { MOST_WEBHOOKS } from "@/lib/core/webhooks/schema/inputs"
+import { MOST_IMPORTED_RECORDS } from "@/lib/day/absence-rules/schema/inputs"
 import { MOST_SHIFTS } from "@/lib/day/duty/store/write"
 import { LARGEST_PHOTO_MB, MOST_INCIDENTS, MOST_LINES, MOST_PHOTOS } from "@/lib/day/incidents/store/log"
 import { MOST_NOTES, MOST_PLANS } from "@/lib/day/incidents/store/plans"
@@ -255,6 +256,12 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
       input: "A reply to a suggestion",
       size: n`${REPLY_LIMITS.text} characters; ${REPLY_LIMITS.reason} for a promise or a reason`,
     },
+    {
+      input: "Word files of suggestions that are imported at once, also in zips",
+      size: n`${sheets.MAX_FILE_BYTES / 2 ** 20} MB together; ${sheets.MAX_UNPACKED_BYTES / 2 ** 20} MB unpacked`,
+      rows: n`${sheets.MAX_BATCH_FILES} files`,
+    },
+    { input: "Imported attendance, on its page", rows: n`${MOST_IMPORTED_RECORDS} rows, or marks of a grid` },
     { input: "An imported ledger of suggestions", rows: n`${REPLY_LIMITS.ledger} items` },
     { input: "A recurring booking", rows: n`${MAX_BOOKED} dates` },
   ],

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs"
 import path from "node:path"
 import { must } from "@/lib/cli/demo/must"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { previewRecords } from "@/lib/day/absence-rules/queries/import"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { NOT_BEGUN } from "@/lib/day/run-sheet/rules/run"
 import { clock } from "@/lib/platform/clock"
@@ -76,7 +77,9 @@ export async function makePreparations(session: SmallSession): Promise<void> {
   await act("confirmChange", { ...change, shown: worked?.shown, publish: false })
 
   const file = new File([readFileSync(path.join(INPUTS, "attendance.csv"))], "考勤.csv")
-  await act("importRecords", { eventId, file })
+  const sent = { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }
+  const read = await previewRecords(session.admin, { eventId, file: sent, answers: {}, locale: "zh-CN" }, clock.now())
+  await act("importRecords", { eventId, file, answers: {}, digest: must("records", read).digest })
   const [proposal] = (await absencesFor(session.admin, eventId, clock.now()))?.proposals ?? []
   const decision = { statement: "因病未能请假", outcome: "pending", decidedOn: "2026-12-01" }
   await act("decideAbsence", { eventId, participationId: idOf("王伟"), proposalKey: proposal?.key, ...decision })

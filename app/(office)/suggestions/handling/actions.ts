@@ -2,6 +2,7 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { encodedLedgerPreview } from "@/lib/deputies/replies/queries/import"
 import {
   carryInput,
@@ -20,7 +21,6 @@ import { carryPromise, removeReport, reportOnPromise } from "@/lib/deputies/repl
 import { rate, removeRating } from "@/lib/deputies/replies/store/ratings"
 import { removeReply, saveReply } from "@/lib/deputies/replies/store/replies"
 import { askOfDesk, decideRequest, removeRequest } from "@/lib/deputies/replies/store/requests"
-import { importChoices } from "@/lib/kernel/sheets/import"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
@@ -38,7 +38,7 @@ export const carryPromiseAction = timedAction("replies.carry", carryInput, carry
 export const setKeyLeaderAction = timedAction("replies.key", keyInput, setKeyLeader, refresh)
 export const closeAcceptedRepliesAction = timedAction("replies.close", yearInput, closeAccepted, refresh)
 
-const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
+const upload = z.object({ file: z.instanceof(File), answers: importAnswers })
 const preview = runAside("lib/deputies/replies/queries/import", { encodedLedgerPreview })
 const confirm = runAside("lib/deputies/replies/store/import", { importLedger }, { writes: true })
 

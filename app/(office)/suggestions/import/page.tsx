@@ -1,11 +1,11 @@
 import { getTranslations } from "next-intl/server"
-import { LinkButton } from "@/components/ui/button"
-import { PageHead } from "@/components/ui/page-head"
-import { LEDGER_COLUMNS } from "@/lib/deputies/replies/rules/ledger/fields"
+import { Importer } from "@/components/core/imports/importer"
+import { SUGGESTION_LEDGER } from "@/lib/deputies/replies/rules/ledger/list"
 import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import { requireActor } from "@/lib/platform/auth"
+import { PastImports } from "../../history/past-imports"
 import { NotAtDesk } from "../_components/not-at-desk"
-import { LedgerImport } from "./ledger-import"
+import { importSuggestionLedgerAction, previewSuggestionLedgerAction } from "../handling/actions"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("replies"))("import.title") }
@@ -15,14 +15,14 @@ export default async function LedgerImportPage() {
   if (!(await atDesk(await requireActor()))) return <NotAtDesk />
   const t = await getTranslations("replies")
   return (
-    <>
-      <PageHead
-        title={t("import.title")}
-        actions={<LinkButton href="/suggestions/handling">{t("list.back")}</LinkButton>}
-      />
-      <LedgerImport
-        fields={LEDGER_COLUMNS.map(({ key, required }) => ({ key, required, label: t(`fields.${key}`) }))}
-      />
-    </>
+    <Importer
+      title={t("import.title")}
+      lead={t("import.lead")}
+      back={{ href: "/suggestions/handling", label: t("import.toLedger") }}
+      preview={previewSuggestionLedgerAction}
+      confirm={importSuggestionLedgerAction}
+    >
+      <PastImports area="replies" action={SUGGESTION_LEDGER.action} />
+    </Importer>
   )
 }

@@ -1,4 +1,5 @@
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { db } from "@/lib/platform/db"
@@ -9,10 +10,16 @@ const word = (locale: Locale, key: string): string => messageOfData(wordsFor(loc
 export const personalCopy: PersonalCopy = {
   EnteredAttendance: async ({ personId, t, locale, joined }) => {
     const entered = await db().enteredAttendance.findMany({ where: { personId }, orderBy: { date: "asc" } })
-    return entered.map(({ date, meeting, standing, reason, unused }) => [
+    return entered.map(({ date, meeting, standing, reason, unused, keptColumns: kept }) => [
       t("sections.attendance"),
       date,
-      joined(meeting, word(locale, `standing.${standing}`), reason, ...unused),
+      joined(
+        meeting,
+        word(locale, `standing.${standing}`),
+        reason,
+        ...unused,
+        ...keptColumns.parse(kept).map(({ heading, text }) => `${heading} ${text}`),
+      ),
     ])
   },
   AbsenceDecision: async ({ personId, t, locale, joined }) => {

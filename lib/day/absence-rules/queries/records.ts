@@ -1,4 +1,5 @@
 import { eventSettings } from "@/lib/core/events/schema"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
 import { logsOfPeople } from "@/lib/day/attendance/queries/log"
 import type { DelegateActor } from "@/lib/kernel/actor"
@@ -94,6 +95,7 @@ export async function attendanceOf(
       category: category as Occasion,
       standing: standing as RecordStanding,
       assumed: ASSUMPTIONS.filter((code) => row.assumed.includes(code)),
+      keptColumns: keptColumns.parse(row.keptColumns),
       entered: { id, eventId, byName },
       origin: originOf(eventId, bodyOf.get(eventId) ?? null, category),
     }
@@ -115,5 +117,5 @@ export async function ownAttendance(
   const { personId } = await db().participation.findUniqueOrThrow({ where: { id }, select: { personId: true } })
   const from = `${dayOf(now, zone).slice(0, 4)}-01-01`
   const records = await attendanceOf([personId], from, now, { eventId, mayRead: () => true })
-  return records.filter(({ summary }) => !summary).map((record) => ({ ...record, reason: "" }))
+  return records.filter(({ summary }) => !summary).map(({ keptColumns: _, ...record }) => ({ ...record, reason: "" }))
 }

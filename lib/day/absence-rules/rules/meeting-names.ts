@@ -24,7 +24,7 @@ const SITTING = `(?:[-—:,]?(?:${TIMES}(?:全体|分组|联组)(?:会议?|审�
  * name that only contains 大会 or 常委会 is not: 大会主席团, 常委会主任会议, 县委常委会, 表彰大会.
  */
 const COMMITTEE = new RegExp(
-  `^${YEAR}${PLACE}${TERM}${CONGRESS}?${TERM}${TIMES}(?:常委会|常务委员会)议?${MEETING}${SITTING}$|^committee$`,
+  `^${YEAR}${PLACE}${TERM}${CONGRESS}?${TERM}${TIMES}(?:常委会|常务委员会)议?${MEETING}${SITTING}$|^(?:standing)?committee$`,
   "iu",
 )
 const SESSION = new RegExp(
@@ -37,10 +37,10 @@ const OTHER_BODY =
 /** The narrowest first. */
 const LESSER: readonly (readonly [Occasion, RegExp])[] = [
   ["activity", /活动|座谈|视察|调研|检查|培训|考察|走访|接待|^activity$/i],
-  ["delegation", /代表团|分团|^delegation$/i],
+  ["delegation", /代表团|分团|^delegation(?:meeting)?$/i],
   ["other", /(?<!常务)委员会|专委会|常委会/],
-  ["plenary", new RegExp(`${PLENARY_WORDS.join("|")}|[开闭]幕|次大会$`, "i")],
-  ["other", /大会|人代会|人大|人民代表|^其[他它](?:会议)?$|^other$/i],
+  ["plenary", new RegExp(`${PLENARY_WORDS.join("|")}|[开闭]幕|次大会$|^plenarymeeting$`, "i")],
+  ["other", /大会|人代会|人大|人民代表|^其[他它](?:会议)?$|^other(?:meeting)?$/i],
 ]
 
 /** True for the meetings of the presidium, the chairs, the Party and the 政协, and for those that somebody only observes. */

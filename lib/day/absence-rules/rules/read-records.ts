@@ -1,76 +1,107 @@
+import { isSerial } from "@/lib/core/imports/rules/headings"
+import type { Line } from "@/lib/core/imports/rules/lines"
+import { KEEP, OMIT } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { isRemark } from "@/lib/kernel/sheets/records"
-import { type Table, textOf } from "@/lib/kernel/sheets/sheet"
-import { whenReader } from "@/lib/kernel/sheets/time-cells"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import type { FileRecord, RegisterNote } from "../schema/record"
 import { toldApart } from "./namesakes"
-import { readGrid } from "./read/grid"
-import { listsDays, readList } from "./read/list"
-import { isLegendLine, type Legend, legendIn } from "./read/marks"
-import type { SheetRead } from "./read/sheet"
+import { titleOf } from "./read/headings"
+import { legendOf, type RecordContext, type RecordRow } from "./read/list"
+import { isLegendLine } from "./read/marks"
+import { recordsOfRow } from "./read/row"
+import { isRemarkHeading } from "./read/sheet"
 
-/** The signs that a sheet explains above or below its table. The legend may be spread over the cells of a row. */
-function legendOf({ rows }: Table): Legend {
-  const lines = rows.flatMap((row) => {
-    const texts = row.map((cell) => textOf(cell).trim()).filter((text) => text !== "")
-    const [first = ""] = texts
-    if (isRemark(first) || /^图例|^符号/.test(first)) return [texts.join(" ")]
-    return texts.length <= 3 ? texts.filter((text) => texts.length === 1 || /表示|[:：]/.test(text)) : []
-  })
-  return new Map(lines.filter((line) => isLegendLine(line)).flatMap((line) => [...legendIn(line)]))
-}
+/** A record with the row that says it. */
+export type RowRecord = FileRecord & { readonly row: RecordRow }
 
 const MOST_UNUSED = 20
 const shortened = (text: string): string => (text.length > 120 ? `${text.slice(0, 119)}…` : text)
+const textsOf = ({ cells }: Line): string[] => cells.filter((cell) => !isBlank(cell)).map((cell) => textOf(cell).trim())
 
 /** Gives each record what was not used in its sheet. A remark that names people goes only to their records. */
-function withUnused({ records, columns, remarks }: SheetRead, skipped: readonly string[]): FileRecord[] {
-  const names = [...new Set(records.map(({ person }) => nameKey(person)))]
+function withUnused(records: readonly RowRecord[], remarks: readonly string[], unused: readonly string[]): RowRecord[] {
+  const names = [...new Set(records.map(({ person }) => person))].map(nameKey)
   const lines = remarks
     .slice(0, MOST_UNUSED)
     .map((text) => ({ text, about: names.filter((name) => text.replace(/\s/g, "").toLowerCase().includes(name)) }))
     .filter(({ text, about }) => about.length > 0 || !isLegendLine(text))
-  const general = [...new Set([...columns, ...skipped])].slice(0, MOST_UNUSED)
+  const general = [...new Set(unused)].slice(0, MOST_UNUSED)
   return records.map((record) => {
     const own = lines.filter(({ about }) => about.length === 0 || about.includes(nameKey(record.person)))
     return { ...record, unused: [...record.unused, ...own.map(({ text }) => text), ...general].map(shortened) }
   })
 }
 
-/** `skipped`: sheets that are hidden or hold no attendance. `notes`: what concerns no single record. */
-type AttendanceFile = { records: FileRecord[]; skipped: string[]; notes: RegisterNote[] }
+/** The records of the rows of one sheet. `skipped`: the names of the sheets that were not read. */
+function recordsOfSheet(
+  rows: readonly RecordRow[],
+  { when, grids }: RecordContext,
+  skipped: readonly string[],
+): RowRecord[] {
+  const records: RowRecord[] = []
+  const remarks: string[] = []
+  const columns: string[] = []
+  const table = rows[0]?.section.table
+  const legend = table ? legendOf(table) : new Map()
+  const grid = table && grids.get(table)
+  for (const [section, own] of groupedBy(rows, (row) => row.section)) {
+    const title = titleOf([section.titles], section.table.sheet, when)
+    const facts = { title, legend, when, kinds: new Map() }
+    const notes = new Set(section.lines.filter(({ kind }) => kind === "note"))
+    for (const row of own) {
+      const entry = grid?.entries.get(row.line.place.cell ?? "")
+      const [text, further] = textsOf(row.line)
+      if (entry?.fault) row.note("name", entry.fault, "error")
+      else if (!entry && further === undefined && (!row.values.name || isLegendLine(text))) {
+        row.leaveOut("row_note", "note")
+        notes.add(row.line)
+      } else for (const record of recordsOfRow(row, entry, facts)) records.push({ ...record, row })
+    }
+    for (const line of notes) remarks.push(textsOf(line).join(" "))
+    for (const [at, { use, heading }] of section.uses.columns.entries()) {
+      const column = section.columns[at]
+      const isUnused = (use === KEEP || use === OMIT) && column?.lower && !isSerial(column)
+      if (isUnused && !isRemarkHeading(heading)) columns.push(heading)
+    }
+  }
+  return withUnused(records, remarks, [...(grid?.columns ?? columns), ...skipped])
+}
+
+/** Settles a row that repeats another, and stops one that contradicts it. Returns the records that stand for the first time. */
+function onceEach(records: readonly RowRecord[]): RowRecord[] {
+  const firsts = new Map<string, RowRecord>()
+  for (const record of records) {
+    const { person, date, meeting, standing, approved, category, row } = record
+    const key = [person, date, meeting].join("\n")
+    const known = firsts.get(key)
+    if (!known) firsts.set(key, record)
+    else if (known.standing !== standing || known.approved !== approved || known.category !== category)
+      row.note("standing", "attendance_rows_differ", "error", { other: known.row.number, name: person })
+    else {
+      row.note(null, "row_joined", "note", { row: known.row.number })
+      row.settle("joined")
+    }
+  }
+  return [...firsts.values()].filter(({ row }) => !row.isStopped)
+}
 
 /**
- * Reads the attendance in all sheets of a file, whole or not at all: lists and grids. A row that stands twice counts once.
- * Refusals: attendance_not_found, attendance_cell_wrong, attendance_column_wrong, attendance_mark_wrong,
- * attendance_rows_differ, attendance_person_unclear.
+ * The records that the rows of a file say, each once and with namesakes told apart. The caller settles their rows; all others are settled
+ * or stopped. `notes`: what concerns no single record.
  */
-export function readAttendance(tables: readonly Table[]): Outcome<AttendanceFile> {
-  const when = whenReader()
-  const sheets: SheetRead[] = []
-  const skipped: string[] = []
-  for (const table of tables) {
-    const legend = legendOf(table)
-    const grid = table.hidden || listsDays(table, when) ? null : readGrid(table, legend, when)
-    const read = grid ?? (table.hidden ? null : readList(table, legend, when))
-    if (read && !read.ok) return read
-    if (read) sheets.push(read.value)
-    else if (table.rows.length > 0) skipped.push(table.sheet)
-  }
-  const people = toldApart(sheets.flatMap((sheet) => withUnused(sheet, skipped)))
-  if (!people.ok) return people
-  const records = new Map<string, FileRecord>()
-  for (const record of people.value.records) {
-    const { person, date, meeting, standing, approved, sheet, row } = record
-    const key = [person, date, meeting].join("\n")
-    const known = records.get(key) ?? record
-    if (known.standing !== standing || known.approved !== approved || known.category !== record.category)
-      return refuse({ code: "attendance_rows_differ", sheet, row, other: known.row, name: person })
-    records.set(key, known)
-  }
-  if (records.size === 0) return refuse({ code: "attendance_not_found" })
-  const count = sheets.reduce((sum, { blanks }) => sum + blanks, 0)
-  const notes = [...people.value.notes, ...(count > 0 ? [{ code: "blanks", data: { count } }] : [])]
-  return accept({ records: [...records.values()], skipped, notes })
+export function readAttendance(
+  rows: readonly RecordRow[],
+  context: RecordContext,
+): { records: RowRecord[]; notes: RegisterNote[] } {
+  const sheets = groupedBy(rows, ({ section }) => section.table)
+  const unread = [...context.grids].filter(
+    ([table, grid]) => !sheets.has(table) && table.rows.length > 0 && (!grid || table.hidden),
+  )
+  const skipped = unread.map(([{ sheet }]) => sheet)
+  const people = toldApart([...sheets.values()].flatMap((own) => recordsOfSheet(own, context, skipped)))
+  for (const { row, person } of people.unclear) row.note("name", "attendance_namesakes", "error", { name: person })
+  const count = [...sheets.keys()].reduce((sum, table) => sum + (context.grids.get(table)?.blanks ?? 0), 0)
+  const notes = [...people.notes, ...(count > 0 ? [{ code: "blanks", data: { count } }] : [])]
+  return { records: onceEach(people.records), notes }
 }

@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
 import { absenceSettings } from "@/lib/core/events/schema/attendance"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { reportFormat } from "@/lib/session/documents/schema/report"
 import { RECORD_STANDINGS } from "./record"
 import { ABSENCE_ACTIONS, OCCASIONS } from "./rule-set"
@@ -20,7 +21,9 @@ export const enterRecordsInput = z.object({
   standing: z.enum(RECORD_STANDINGS),
   reason: z.string().trim().max(500).default(""),
 })
-export const importRecordsInput = z.object({ eventId: idInput, file: z.file() })
+/** Of one file, in which each mark of a grid is a record. */
+export const MOST_IMPORTED_RECORDS = 50_000
+export const importRecordsInput = z.object({ eventId: idInput, file: z.file(), answers: importAnswers })
 export const removeRecordInput = z.object({ eventId: idInput, recordId: idInput })
 
 export const absenceDecisionInput = z.object({
@@ -42,7 +45,7 @@ export const seriesInput = z.string().max(100).default("")
 
 export const absencePaperInput = z.object({
   eventId: z.string(),
-  paper: z.enum(["statement", "statistics"]),
+  paper: z.enum(["statement", "statistics", "records"]),
   /** A participation id. */
   person: z.string().default(""),
   period: periodInput.optional(),

@@ -1,3 +1,4 @@
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { ApprovalWords } from "@/lib/core/presence/rules/approval"
 import type { PlainValue } from "@/lib/kernel/sentence"
 import type { AbsenceRule, AbsenceRuleSet, OCCASIONS } from "./rule-set"
@@ -56,13 +57,13 @@ export type AttendanceRecord = {
   readonly assumed?: readonly Assumption[]
   /** Headings, sheets and remarks of its file that were not used. */
   readonly unused?: readonly string[]
+  /** The further columns of its file. No link shows them. */
+  readonly keptColumns?: KeptColumns
 }
 
 /** A record as a file has it. `person` is the name as written; `traits` are the cells that tell namesakes apart. */
 export type FileRecord = AttendanceRecord & {
   readonly traits: PersonTraits
-  readonly sheet: string
-  readonly row: number
   readonly assumed: readonly Assumption[]
   readonly unused: readonly string[]
 }

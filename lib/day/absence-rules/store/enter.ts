@@ -1,26 +1,18 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
-import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { groupedPeople } from "@/lib/core/people/queries/participants"
-import { namedPeople } from "@/lib/day/attendance/queries/page-data"
 import type { Actor } from "@/lib/kernel/actor"
-import type { FileNote } from "@/lib/kernel/file-note"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { notesOfTables } from "@/lib/kernel/sheets/import-sheets"
 import { dayOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
-import { readTables, type SpreadsheetFile } from "@/lib/platform/xlsx"
 import { readableRecords } from "../queries/readable"
-import { matchedTo } from "../rules/namesakes"
-import { readingNotes } from "../rules/notes"
-import { readAttendance } from "../rules/read-records"
 import type { enterRecordsInput, removeRecordInput } from "../schema/inputs"
-import type { AttendanceRecord, RegisterNote } from "../schema/record"
+import type { AttendanceRecord } from "../schema/record"
 
 /** Writes records by person id. They replace those that this event entered for the same day and meeting. Returns how many. */
 async function writeRecords(
@@ -46,8 +38,6 @@ async function writeRecords(
   const fresh = records.filter(({ person, date, meeting }) => !taken.has([person, date, meeting].join("\n")))
   const data = fresh.map((record) => ({
     ...pick(record, ["date", "meeting", "category", "standing", "approved", "reason", "askedOn"]),
-    assumed: [...(record.assumed ?? [])],
-    unused: [...(record.unused ?? [])],
     personId: record.person,
     eventId: event.id,
     byName: actor.name,
@@ -87,54 +77,6 @@ export const enterRecords = (
     })
     return accept(null)
   })
-
-/** `known`: rows that were entered before, in another event, and stay as they are. For the rest see `readAttendance`. */
-export type ImportedAttendance = {
-  written: number
-  known: number
-  notes: RegisterNote[]
-  skipped: string[]
-  fileNotes?: FileNote[]
-}
-
-/**
- * Takes a file of attendance, whole or not at all. Namesakes are told apart by unit or delegation. Refusals:
- * attendance_person_unclear, attendance_in_future, and those of `readTables` and `readAttendance`.
- */
-export async function importRecords(
-  actor: Actor,
-  eventId: string,
-  file: SpreadsheetFile,
-  now: Date,
-): Promise<Outcome<ImportedAttendance>> {
-  const access = await eventFor(actor, eventId)
-  if (!access || !mayRunEvent(actor, access.membership)) return refuse({ code: "no_such_event" })
-  const tables = await readTables(file)
-  const read = tables.ok ? readAttendance(tables.value) : tables
-  if (!read.ok) return read
-  const fileNotes = notesOfTables(tables.ok ? tables.value : [])
-  return inEventAs(actor, eventId, mayRunEvent, async (tx, event) => {
-    const matched = matchedTo(await namedPeople(eventId, tx), read.value.records)
-    if (!matched.ok) return matched
-    const records = matched.value
-    const written = await writeRecords(tx, actor, event, records, now)
-    if (!written.ok) return written
-    const after = { file: file.name, count: written.value }
-    await writeAudit(tx, actor, {
-      eventId,
-      action: "attendance.import",
-      subject: { kind: "event", id: eventId, title: event.title },
-      after,
-    })
-    return accept({
-      written: written.value,
-      known: records.length - written.value,
-      notes: [...read.value.notes, ...readingNotes(records)],
-      skipped: read.value.skipped,
-      ...(fileNotes.length > 0 ? { fileNotes } : {}),
-    })
-  })
-}
 
 /** Removes an entered record that the actor may read. The audit log keeps it. Refuses no_such_entry. */
 export const removeRecord = (actor: Actor, { eventId, recordId: id }: z.output<typeof removeRecordInput>) =>

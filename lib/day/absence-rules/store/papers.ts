@@ -1,6 +1,7 @@
 import type { Say } from "next-intl"
 import type { z } from "zod"
 import { assemblyOf } from "@/lib/core/events/rules/assembly"
+import { keptForExport } from "@/lib/core/imports/rules/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
@@ -14,7 +15,7 @@ import { handOutReport, type PrintMoment } from "@/lib/session/documents/store/r
 import { type AbsencePageData, absencesFor } from "../queries/page-data"
 import { proposalTexts } from "../rules/notes"
 import { chosenSeries, seriesIn, seriesName } from "../rules/series"
-import { attendanceStatistics } from "../rules/statistics"
+import { attendanceStatistics, inPeriod } from "../rules/statistics"
 import { absenceRuleText, conversionTexts, periodText, recordTable } from "../rules/words"
 import type { absencePaperInput } from "../schema/inputs"
 
@@ -64,7 +65,49 @@ function statementOfFacts(
   }
 }
 
-/** A statement of facts, or the statistics of a period. Refusals: no_such_event, nothing_to_print. */
+const EXPORTED = [
+  "name",
+  "unit",
+  "group",
+  "date",
+  "meeting",
+  "category",
+  "standing",
+  "approved",
+  "reason",
+  "askedOn",
+] as const
+
+/** What was entered in this event for a period, in the columns that the import reads. `people`: those whom it names. */
+function enteredRecords({ event, people, records }: AbsencePageData, period: string, t: Say<"absenceRules">) {
+  const persons = new Map(people.map((person) => [person.personId, person]))
+  const own = records.flatMap(({ keptColumns = [], ...record }) => {
+    const person = persons.get(record.person)
+    return person && record.entered?.eventId === event.id && inPeriod(record, period)
+      ? [{ record, person, keptColumns }]
+      : []
+  })
+  const further = keptForExport(own)
+  const rows = own.map((each) => {
+    const { date, meeting, category, standing, approved, reason, askedOn } = each.record
+    const { name, unit, groupName } = each.person
+    const approval = standing === "present" ? "" : t(approved ? "import.approved" : "import.refused")
+    const stated = [t(`category.${category}`), t(`standing.${standing}`), approval, reason, askedOn]
+    return [name, unit, groupName, date, meeting, ...stated, ...further.map(({ cell }) => cell(each))]
+  })
+  const headings = [...EXPORTED.map((field) => t(`fields.${field}`)), ...further.map(({ header }) => header)]
+  const blocks = [
+    reportTable(
+      "",
+      headings.map((heading) => [heading, 8] as const),
+      rows,
+    ),
+  ]
+  const report: ReportPaper = { title: t("import.exported"), subtitle: periodText(period, t), landscape: true, blocks }
+  return { report, people: [...new Set(own.map(({ person }) => person.id))] }
+}
+
+/** A statement of facts, or the statistics or the entered records of a period. Refusals: no_such_event, nothing_to_print. */
 export async function printAbsences(
   actor: UserActor,
   input: z.output<typeof absencePaperInput>,
@@ -85,6 +128,12 @@ export async function printAbsences(
       : refuse({ code: "nothing_to_print" })
   }
   const period = input.period ?? pageData.today.slice(0, 4)
+  if (input.paper === "records") {
+    const entered = enteredRecords(pageData, period, t)
+    return entered.people.length > 0
+      ? handOutReport(actor, pageData.event, { ...entered, format: input.format }, when)
+      : refuse({ code: "nothing_to_print" })
+  }
   const series = chosenSeries(seriesIn(pageData.records, period), input.series, pageData)
   const assembly = wantsFirstOutput() ? "congress" : assemblyOf(pageData.event)
   const { people, byGroup, byPerson } = attendanceStatistics(

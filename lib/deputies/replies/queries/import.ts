@@ -1,39 +1,31 @@
 import { matchNames } from "@/lib/core/directory/queries/match-names"
 import { officeDay } from "@/lib/core/directory/queries/today"
-import type { Candidate } from "@/lib/core/names/rules/candidates"
-import { folded } from "@/lib/core/names/rules/folded"
-import { searchableUnits, unitsByOtherName } from "@/lib/core/people/queries/unit-names"
+import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { UnitNames } from "@/lib/core/imports/rules/kinds/units"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
+import type { Preview } from "@/lib/core/imports/schema/preview"
+import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { ImportChoices, ImportPreview } from "@/lib/kernel/sheets/import"
-import { notesOfSheets } from "@/lib/kernel/sheets/import-sheets"
-import { aside } from "@/lib/platform/aside"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { db, type Tx } from "@/lib/platform/db"
-import type { SpreadsheetFile } from "@/lib/platform/xlsx"
-import { type LedgerPlan, type LedgerSituation, planLedger, signerName, type UnknownUnit } from "../rules/ledger/plan"
-import { type LedgerItem, ledgerSheets, readLedger, recordsOf } from "../rules/ledger/read"
+import { type LedgerRow, SUGGESTION_LEDGER } from "../rules/ledger/list"
+import { type LedgerSituation, type LedgerWrites, needUnits, planLedger, signersIn } from "../rules/ledger/plan"
+import { type LedgerItem, ledgerItems } from "../rules/ledger/read"
 import { REPLY_LIMITS } from "../schema/kinds"
 import { handlingsWhere } from "./handlings"
 import { unitNames } from "./pages"
-
-export type LedgerFile = { file: SpreadsheetFile; choices: ImportChoices | null }
-/** `units`: the known ones, which are offered for the unknown. */
-export type LedgerPreview = ImportPreview & { unknownUnits: readonly UnknownUnit[]; units: readonly Candidate[] }
 
 async function situationFor(
   tx: Tx,
   actor: Actor,
   items: readonly LedgerItem[],
-  today: string,
+  { today, units }: Pick<LedgerSituation, "today" | "units">,
 ): Promise<LedgerSituation> {
-  const units = new Map([
-    ...[...(await unitsByOtherName(tx))].map(([other, name]) => [folded(other), name] as const),
-    ...(await unitNames(tx)).map((name) => [folded(name), name] as const),
-  ])
-  const names = [...new Set(items.flatMap(({ signers }) => signers.map(signerName)))]
-  const matches = await matchNames(actor, names, tx)
+  const matches = await matchNames(actor, [...new Set(items.flatMap(({ row }) => signersIn(row)))], tx)
   const people = new Map(
     matches.map(({ typed, found, people: [first] }) => [typed, found === "one" && first ? first.personId : null]),
   )
@@ -42,51 +34,46 @@ async function situationFor(
     number: { not: "" },
     intake: { year: { in: [...new Set(days.map((day) => Number(day.slice(0, 4))))] } },
   }
+  const intake = { select: { year: true, kind: true } }
   const rows = await tx.suggestion.findMany({
     where: ofYears,
-    select: { id: true, kind: true, number: true, title: true, intake: { select: { year: true, kind: true } } },
+    select: { id: true, kind: true, number: true, title: true, keptColumns: true, intake },
   })
-  const known = rows.map(({ intake, ...item }) => ({
+  const known = rows.map(({ intake: { year, kind }, ...item }) => ({
     ...item,
-    year: intake.year,
-    isFromLedger: intake.kind === "ledger",
+    year,
+    isFromLedger: kind === "ledger",
+    keptColumns: keptColumns.parse(item.keptColumns),
   }))
   return { today, units, people, known, handlings: await handlingsWhere(tx, { suggestion: ofYears }) }
 }
 
-/** Compares a file with what is stored in `tx`. Refusals: not_allowed, those of the file, handling_ledger_too_long. */
+/** Compares a file with what is stored in `tx`. Refusals: not_allowed, handling_ledger_too_long, and as `planImport`. */
 export async function plannedLedger(
   tx: Tx,
   actor: Actor,
-  { file, choices }: LedgerFile,
+  input: ImportInput,
   now: Date,
-): Promise<Outcome<Pick<ImportPreview, "sheets" | "notes"> & { plan: LedgerPlan }>> {
+): Promise<Outcome<Planned<LedgerWrites>>> {
   if (!(await atDesk(actor, tx))) return refuse({ code: "not_allowed" })
-  const read = await aside("readTables", file)
-  if (!read.ok) return read
-  const tables = read.value
-  const today = await officeDay(now, tx)
-  const sheets = ledgerSheets(tables, choices?.sheets ?? null)
-  const items = readLedger(tables, sheets, today)
-  if (items.length > REPLY_LIMITS.ledger) return refuse({ code: "handling_ledger_too_long", most: REPLY_LIMITS.ledger })
-  const plan = planLedger(items, choices?.resolutions ?? {}, await situationFor(tx, actor, items, today))
-  const notes = notesOfSheets(tables, sheets, (index) => (sheets[index] ? recordsOf(tables[index], sheets[index]) : []))
-  return accept({ sheets, notes, plan })
+  const names = (await unitNames(tx)).map((name) => [name, name] as const)
+  const units = new UnitNames(new Map([...(await unitsByOtherName(tx)), ...names]))
+  const context = { today: await officeDay(now, tx), units, when: whenReader(), orders: new Set<string>() }
+  let count = 0
+  async function judge(rows: readonly LedgerRow[]): Promise<Judged<LedgerWrites>> {
+    needUnits(rows)
+    const items = ledgerItems(rows)
+    count = items.length
+    return planLedger(items, await situationFor(tx, actor, items, context))
+  }
+  const planned = await planImport(tx, { list: SUGGESTION_LEDGER, context, judge }, input)
+  return count > REPLY_LIMITS.ledger ? refuse({ code: "handling_ledger_too_long", most: REPLY_LIMITS.ledger }) : planned
 }
 
-/** What importing a ledger would do. Refusals: as `plannedLedger`. */
-export async function previewLedger(actor: Actor, input: LedgerFile, now: Date): Promise<Outcome<LedgerPreview>> {
+/** What importing a ledger would do. Refuses as `plannedLedger`. */
+export async function previewLedger(actor: Actor, input: ImportInput, now: Date): Promise<Outcome<Preview>> {
   const planned = await plannedLedger(db(), actor, input, now)
-  if (!planned.ok) return planned
-  const { plan, ...rest } = planned.value
-  const { rows, digest, unknownUnits } = plan
-  return accept({
-    ...rest,
-    rows,
-    digest,
-    unknownUnits,
-    units: unknownUnits.length > 0 ? await searchableUnits(await unitNames()) : [],
-  })
+  return planned.ok ? accept(planned.value.preview) : planned
 }
 
 /** previewLedger for the way to the browser. */

@@ -1,6 +1,7 @@
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { pageOf } from "@/lib/core/directory/rules/paging"
 import type { Paged } from "@/lib/core/directory/schema/inputs"
+import { idsKeeping } from "@/lib/core/imports/queries/kept"
 import type { Candidate } from "@/lib/core/names/rules/candidates"
 import { folded } from "@/lib/core/names/rules/folded"
 import { searchableUnits } from "@/lib/core/people/queries/unit-names"
@@ -72,10 +73,13 @@ export async function handlingList(actor: Actor, input: HandlingView, now: Date)
   const { handlings, ...context } = found
   const wanted = folded(input.q)
   const ofYear = handlings.filter(({ item }) => item.year === context.year)
-  const matching = ofYear.filter(({ item, unitName }) =>
-    [item.number, item.title, item.subject, unitName, ...item.signers.map(({ name }) => name)].some((text) =>
-      folded(text).includes(wanted),
-    ),
+  const keeping = new Set(wanted === "" ? [] : await idsKeeping(db(), "Suggestion", input.q))
+  const matching = ofYear.filter(
+    ({ item, unitName }) =>
+      keeping.has(item.id) ||
+      [item.number, item.title, item.subject, unitName, ...item.signers.map(({ name }) => name)].some((text) =>
+        folded(text).includes(wanted),
+      ),
   )
   const inView = (view: HandlingViewName): Handling[] => matching.filter((row) => IN_VIEW[view](row, context.today))
   const rows = inView(input.view)

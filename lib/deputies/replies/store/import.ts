@@ -1,24 +1,24 @@
-import { writeAudit } from "@/lib/core/audit/store"
-import { learnUnitName } from "@/lib/core/directory/store/unit-names"
+import type { Counts } from "@/lib/core/imports/schema/preview"
+import { type ConfirmInput, confirmImport } from "@/lib/core/imports/store/confirm"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
 import type { OwnDays } from "@/lib/core/office/schema"
-import { DESK_ID } from "@/lib/deputies/suggestions/schema/settings"
+import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import { type EnteredItem, enterItems, ledgerIntake } from "@/lib/deputies/suggestions/store/enter"
 import { openBooks } from "@/lib/follow-up/follow-up/store/books"
 import { unitNamed } from "@/lib/follow-up/follow-up/store/parts"
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { handlingsWhere } from "../queries/handlings"
-import { type LedgerFile, plannedLedger } from "../queries/import"
-import type { LedgerPlan, NewItem } from "../rules/ledger/plan"
-import type { LedgerPart } from "../rules/ledger/row"
+import { plannedLedger } from "../queries/import"
+import type { LedgerWrites, NewItem } from "../rules/ledger/plan"
+import type { LedgerPart } from "../rules/ledger/read"
 import { followReply } from "./follow"
 import { beginWrite, type HandlingWrite } from "./open"
+import { LEDGER_STEPS } from "./steps"
 
-export type LedgerImported = Record<"created" | "updated" | "unchanged" | "errors", number> & { year: number | null }
-type Additions = LedgerPlan["additions"]
+type Additions = LedgerWrites["additions"]
 
 const handedParts = ({ parts }: NewItem): LedgerPart[] => parts.filter(({ handedOn }) => handedOn !== null)
 
@@ -32,7 +32,7 @@ async function enterNew(
   const intakes = new Map<number, string>()
   const entered: EnteredItem[] = []
   for (const item of items) {
-    const { year, kind, number, title, subject, signers } = item
+    const { year, kind, number, title, subject, grounds, signers, keptColumns } = item
     const parts = handedParts(item)
     const assisting = parts.length > 0 ? item.assisting : []
     const part = parts.length > 1 ? "separately" : assisting.length > 0 ? "lead" : "alone"
@@ -47,7 +47,18 @@ async function enterNew(
     const handedOverOn = parts[0]?.handedOn ?? ""
     const units = named.map(([unitName, role]) => ({ unitName, unitId: unitIds.get(unitName) ?? null, part: role }))
     const handedInAt = handedOverOn ? new Date(`${handedOverOn}T00:00:00Z`) : now
-    entered.push({ intakeId, kind, number, subject, signers, handedInAt, handedOverOn, units, text: { title } })
+    entered.push({
+      intakeId,
+      kind,
+      number,
+      subject,
+      signers,
+      handedInAt,
+      handedOverOn,
+      units,
+      text: { title, grounds },
+      keptColumns,
+    })
   }
   const written = await enterItems(tx, actor.name, entered)
   const parts = items.flatMap((item, index) =>
@@ -83,8 +94,8 @@ async function enterReplies({ tx, actor }: HandlingWrite, additions: Additions, 
   })) {
     const part = parts.get(id)
     if (!part?.answeredOn) continue
-    const { answeredOn, rating, replyClass } = part
-    const rated = rating ? { result: rating, ratedOn: answeredOn, ratingBy: actor.name } : {}
+    const { answeredOn, attitude, rating, replyClass } = part
+    const rated = rating ? { attitude: attitude ?? "", result: rating, ratedOn: answeredOn, ratingBy: actor.name } : {}
     const due = (followUpId ? undefined : dueIn(part, ownDays)) ?? dueOn
     if (replies[0]) await tx.suggestionReply.update({ where: { id: replies[0].id }, data: rated })
     else
@@ -102,43 +113,34 @@ async function enterReplies({ tx, actor }: HandlingWrite, additions: Additions, 
   await tx.suggestionReply.createMany({ data: rows })
 }
 
-/**
- * Imports what the preview showed. Whatever is still owed becomes a follow-up item under the importing user. Refusals: as
- * `plannedLedger`, import_changed_meanwhile, nothing_to_import.
- */
-export const importLedger = (actor: Actor, input: LedgerFile & { digest: string }, now: Date) =>
-  inTransaction<Outcome<LedgerImported>>(async (tx) => {
+/** Whatever is still owed becomes a follow-up item under the importing user. Refuses as `followReply`. */
+async function saveLedger(write: HandlingWrite, { creates, additions, kept }: LedgerWrites): Promise<Outcome<unknown>> {
+  const { tx, actor, now } = write
+  const { ownDays } = await openBooks(tx, actor, now)
+  for (const { id, ...data } of kept) await tx.suggestion.update({ where: { id }, data, select: { id: true } })
+  const made = await enterNew(write, creates)
+  await enterReplies(write, [...made.parts, ...additions], ownDays)
+  const dues = new Map(made.parts.map(({ assignmentId, part }) => [assignmentId, dueIn(part, ownDays)]))
+  const touched = {
+    assignments: { some: { id: { in: [...made.ids, ...additions.map(({ assignmentId }) => assignmentId)] } } },
+  }
+  for (const handling of await handlingsWhere(tx, { endedOn: "", suggestion: touched })) {
+    const followed = await followReply({ ...write, handling }, dues.get(handling.id))
+    if (!followed.ok) return followed
+  }
+  return accept(null)
+}
+
+/** Imports what the preview showed. Refuses as `plannedLedger`, `confirmImport` and `followReply`. */
+export const importLedger = (actor: Actor, input: ConfirmInput, now: Date): Promise<Outcome<Counts>> =>
+  inTransaction<Outcome<Counts>>(async (tx) => {
     const write = await beginWrite(tx, actor, now)
     const planned = await plannedLedger(tx, actor, input, now)
     if (!planned.ok) return planned
-    const { rows, creates, additions, digest, unknownUnits } = planned.value.plan
-    if (digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
-    if (creates.length + additions.length === 0) return refuse({ code: "nothing_to_import" })
-    const { ownDays } = await openBooks(tx, actor, now)
-    for (const { key, name: otherName } of unknownUnits) {
-      const name = input.choices?.resolutions[key]
-      // The answer holds for this file also where it cannot be kept for later ones.
-      if (name) await learnUnitName(tx, actor, { name, otherName })
-    }
-    const made = await enterNew(write, creates)
-    await enterReplies(write, [...made.parts, ...additions], ownDays)
-    const dues = new Map(made.parts.map(({ assignmentId, part }) => [assignmentId, dueIn(part, ownDays)]))
-    const touched = {
-      assignments: { some: { id: { in: [...made.ids, ...additions.map(({ assignmentId }) => assignmentId)] } } },
-    }
-    const handlings = await handlingsWhere(tx, { endedOn: "", suggestion: touched })
-    for (const handling of handlings) {
-      const followed = await followReply({ ...write, handling }, dues.get(handling.id))
-      if (!followed.ok) return followed
-    }
-    const count = (status: string): number => rows.filter((row) => row.status === status).length
-    const done = {
-      created: count("create"),
-      updated: count("update"),
-      unchanged: count("unchanged"),
-      errors: count("error"),
-    }
-    const subject = { kind: "suggestion", id: DESK_ID, title: input.file.name }
-    await writeAudit(tx, actor, { action: "replies.import", subject, after: done })
-    return accept({ ...done, year: handlings[0]?.item.year ?? null })
+    await keepStep(tx, actor, LEDGER_STEPS)
+    let saved = accept(null) as Outcome<unknown>
+    const confirmed = await confirmImport(tx, actor, planned.value, input, async (writes) => {
+      saved = await saveLedger(write, writes)
+    })
+    return saved.ok ? confirmed : saved
   })

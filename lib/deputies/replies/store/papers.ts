@@ -2,7 +2,9 @@ import type { z } from "zod"
 import { recordHandOut, recordHandOutOnce } from "@/lib/core/audit/store"
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { openOffice } from "@/lib/core/events/store/office"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { keptOfItems } from "@/lib/deputies/suggestions/queries/items"
 import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -53,12 +55,13 @@ function yearPaper(
   found: HandlingYear,
   office: string,
   words: ReplyWords,
+  kept: ReadonlyMap<string, KeptColumns>,
 ): ReportPaper {
   const { handlings, year, today } = found
   const { t } = words
   if (paper === "promises") return promisesPaper(promisesInYear(handlings, year, today), year, today, words)
   const ofYear = handlings.filter(({ item }) => item.year === year)
-  if (paper === "ledger") return ledgerPaper(ofYear, year, today, words)
+  if (paper === "ledger") return ledgerPaper(ofYear, year, today, words, kept)
   const subtitle = [office, t("paper.asOf", { day: today })].filter(Boolean).join(" · ")
   return reportPaper(
     t("paper.report", { year: String(year) }),
@@ -77,6 +80,9 @@ export async function printYearPaper(
   if (!found) return refuse({ code: "not_allowed" })
   const { name, zone } = await officeSettingsOf()
   const words = { t: wordsFor(when.locale, "replies"), locale: when.locale, classes: found.classes }
-  const report = yearPaper(paper, found, name, words)
+  // A printed page has no room for further columns.
+  const kept =
+    format === "xlsx" ? await keptOfItems(db(), { intake: { year: found.year }, assignments: { some: {} } }) : new Map()
+  const report = yearPaper(paper, found, name, words, kept)
   return handOutReport(actor, { id: await openOffice(), zone }, { report, format, people: [] }, when)
 }

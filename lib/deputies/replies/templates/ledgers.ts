@@ -1,3 +1,5 @@
+import { keptForExport } from "@/lib/core/imports/rules/kept"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { enumerated } from "@/lib/kernel/listed"
 import { reportTable } from "@/lib/session/documents/rules/report"
@@ -26,7 +28,9 @@ export function ledgerPaper(
   year: number,
   today: string,
   { t }: ReplyWords,
+  kept: ReadonlyMap<string, KeptColumns>,
 ): ReportPaper {
+  const further = keptForExport([...kept.values()].map((keptColumns) => ({ keptColumns })))
   const assisting = groupedBy(
     handlings.filter(({ part, endedOn }) => part === "assisting" && endedOn === ""),
     ({ item }) => item.id,
@@ -48,6 +52,7 @@ export function ledgerPaper(
       last?.replyClass ?? "",
       rating ? t(`ratings.${rating}`) : "",
       t(`states.${stateOf(handling)}`),
+      ...further.map(({ cell }) => cell({ keptColumns: kept.get(item.id) ?? [] })),
     ]
   })
   const columns = LEDGER_WIDTHS.map(([field, width]) => [t(`fields.${field}`), width] as const)
@@ -55,7 +60,9 @@ export function ledgerPaper(
     title: t("paper.ledger", { year: String(year) }),
     subtitle: t("paper.asOf", { day: today }),
     landscape: true,
-    blocks: [reportTable("", [...columns, [t("state"), 6]], rows)],
+    blocks: [
+      reportTable("", [...columns, [t("state"), 6], ...further.map(({ header }) => [header, 9] as const)], rows),
+    ],
   }
 }
 

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { type KeptColumns, keptColumns } from "@/lib/core/imports/schema/kept"
 import type { Prisma, SuggestionIntake } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Tx } from "@/lib/platform/db"
@@ -68,7 +69,7 @@ type Listing = Pick<Prisma.SuggestionFindManyArgs, "orderBy" | "skip" | "take">
 export async function readItems(tx: Tx, where: Prisma.SuggestionWhereInput, listing: Listing = {}): Promise<Item[]> {
   const rows = await tx.suggestion.findMany({
     where,
-    omit: { terms: true, titleTerms: true },
+    omit: { terms: true, titleTerms: true, keptColumns: true },
     include: { intake: true, signers: { orderBy: { position: "asc" } } },
     orderBy: BY_NUMBER,
     ...listing,
@@ -92,7 +93,13 @@ export async function readItems(tx: Tx, where: Prisma.SuggestionWhereInput, list
   })
 }
 
-/** The same for a change: their writers take turns. */
+/** The kept columns of items, by their ids. They are no part of `Item`, which links show. Callers check the right. */
+export async function keptOfItems(tx: Tx, where: Prisma.SuggestionWhereInput): Promise<Map<string, KeptColumns>> {
+  const rows = await tx.suggestion.findMany({ where, select: { id: true, keptColumns: true } })
+  return new Map(rows.map((row) => [row.id, keptColumns.parse(row.keptColumns)]))
+}
+
+/** `readItems` for a change: their writers take turns. */
 export async function lockItems(
   tx: Tx,
   ids: readonly string[],

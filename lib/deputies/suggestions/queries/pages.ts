@@ -1,6 +1,7 @@
 import { shownBodies } from "@/lib/core/directory/queries/bodies"
 import { keeperChoices } from "@/lib/core/directory/queries/body-pages"
 import { visibleEvents } from "@/lib/core/events/queries/list"
+import { idsKeeping } from "@/lib/core/imports/queries/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { searchableNames } from "@/lib/core/people/queries/search-keys"
@@ -19,7 +20,7 @@ import type { Signer } from "../schema/item"
 import { deputiesOf, motionCounts } from "./deputies"
 import { atDesk, deskUserIds, suggestionSettingsOf } from "./desk"
 import { AT_DESK, titleHas } from "./filters"
-import { earlierTexts, intakeOf, NEWEST_INTAKES, readItems } from "./items"
+import { earlierTexts, intakeOf, keptOfItems, NEWEST_INTAKES, readItems } from "./items"
 
 /** A session's items fit on one page, so that one press hands all of them over. */
 const PAGE = 200
@@ -88,6 +89,7 @@ export async function deskPage(actor: Actor, view: DeskView, now: Date) {
     { number: q },
     { subject: q },
     { signers: { some: { name: q } } },
+    { id: { in: q ? await idsKeeping(db(), "Suggestion", q) : [] } },
   ]
   const where = { AND: [ofIntake, state ? { state } : {}, q ? { OR: found } : {}] }
   const total = await db().suggestion.count({ where })
@@ -127,6 +129,7 @@ export async function deskItem(actor: Actor, itemId: string, now: Date) {
     item,
     choices: await deskChoices(actor, now),
     count: (await motionCounts(db(), [item], now)).get(item.id),
+    kept: (await keptOfItems(db(), { id: item.id })).get(item.id) ?? [],
     earlier: await earlierTexts(db(), item),
     mergedWith: await readItems(db(), { id: { not: item.id }, OR: [{ id: mainId }, { mergedIntoId: mainId }] }),
   }

@@ -1,4 +1,6 @@
+import { enumerated } from "@/lib/kernel/listed"
 import { ITEM_LIMITS, type ItemKind, type ItemText } from "../schema/item"
+import { bylinesIn, namesInByline } from "./byline"
 
 /** What a document says. `rest`: its lines that belong in no field, so that the user sees that nothing was lost. */
 export type ReadItem = ItemText & {
@@ -60,6 +62,12 @@ export function itemOfLines(lines: readonly string[]): ReadItem {
   const isCauseTitle = labelled(lines[firstPart] ?? "")?.field === "cause" && likely < 0
   const plain = head.findIndex((line) => !labelled(line) && line.length <= ITEM_LIMITS.title)
   const titleAt = namesTitle || isCauseTitle ? -1 : likely >= 0 ? likely : plain === 0 ? 0 : -1
+  const namesLead = lines.some((line) => labelled(line)?.field === "lead")
+  const titleLine = namesTitle ? lines.findIndex((line) => labelled(line)?.field === "title") : titleAt
+  // A label is no name, and a title in a cell of its own follows its label.
+  const unlabelled = lines.map((line) => (labelled(line) ? "" : line))
+  const titleEnd = labelled(lines[titleLine] ?? "")?.isBare ? titleLine + 1 : titleLine
+  const bylines = namesLead ? new Map<number, string[]>() : bylinesIn(unlabelled, titleEnd)
   /** The part that plain lines go on, and the short field whose value is the next line. */
   let part: Field | null = titleAt < 0 && !namesTitle && !isCauseTitle ? "grounds" : null
   let awaited: Field | null = null
@@ -79,13 +87,19 @@ export function itemOfLines(lines: readonly string[]): ReadItem {
     } else if (awaited) {
       found[awaited].push(line)
       awaited = null
+    } else if (bylines.has(at)) {
+      const names = bylines.get(at) ?? []
+      found.lead.push(...names)
+      if (names.join("") !== line.replace(/[\s、，,]/g, "")) found.other.push(line)
     } else {
       if (part === "grounds" && found.grounds.length > 0 && leadsToPlan(line)) part = "plan"
       found[part ?? "other"].push(line)
     }
   }
   const [cause = "", grounds = "", plan = ""] = [found.cause, found.grounds, found.plan].map((some) => some.join("\n"))
-  const [lead = "", ...further] = found.lead
+  const [lead = "", ...further] = found.lead.map(
+    (text) => (text.includes("代表") && enumerated(namesInByline(text) ?? [])) || text,
+  )
   const [contact = "", ...furtherContacts] = found.contact
   const title = found.title.join(" ") || (cause.length <= ITEM_LIMITS.title ? cause.replaceAll("\n", " ") : "")
   const isMotion = title.endsWith("议案") || (cause !== "" && !title.endsWith("建议"))

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import type { LinkHolder } from "@/lib/kernel/actor"
 import { reportFormat } from "@/lib/session/documents/schema/report"
 import { ITEM_KINDS, ITEM_LIMITS, ITEM_STATES, MOTION_PROPOSALS } from "./item"
@@ -72,6 +73,14 @@ export const deskItemInput = z.object({
   wordingOnly: z.boolean().default(false),
 })
 export type DeskItemInput = z.output<typeof deskItemInput>
+
+/** Word files, or zips of them. `name`: what the page calls them together. */
+export const documentsInput = z.object({
+  intakeId: idInput,
+  name: short(200),
+  files: z.array(z.file()).min(1).max(ITEM_LIMITS.bulk),
+  answers: importAnswers,
+})
 
 export const intakeInput = z.object({
   intakeId: itemIdInput,

@@ -11,11 +11,14 @@ import type { Item, ItemState } from "../schema/item"
 /** One write, with who makes it and when. */
 export type Writing = { readonly tx: Tx; readonly actor: Actor; readonly now: Date }
 
+export const lockDesk = (tx: Tx): Promise<number> =>
+  tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('suggestions'))`
+
 /** Every write of the desk runs here: in one transaction, and in turn, so that no number is given twice. Refuses not_allowed. */
 export const onDesk = <T>(actor: Actor, now: Date, work: (writing: Writing) => Promise<Outcome<T>>) =>
   inTransaction<Outcome<T>>(async (tx) => {
     if (!(await atDesk(actor, tx))) return refuse({ code: "not_allowed" })
-    await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('suggestions'))`
+    await lockDesk(tx)
     return work({ tx, actor, now })
   })
 

@@ -1,3 +1,4 @@
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { searchTerms } from "../rules/terms"
@@ -13,6 +14,10 @@ export type EnteredItem = {
   readonly subject?: string
   readonly delegation?: string
   readonly isOpen?: boolean
+  readonly contact?: string
+  readonly keptColumns?: KeptColumns
+  /** Of one that the desk has still to complete or to check. */
+  readonly state?: "draft" | "handedIn"
   /** The first is 领衔代表. */
   readonly signers: readonly { personId: string | null; name: string; delegation?: string }[]
   readonly handedInAt: Date
@@ -56,7 +61,8 @@ export async function enterItems(
       enteredBy,
       title: text.title,
       serial: serialOf(item.number),
-      state: item.handedOverOn ? "handedOver" : "accepted",
+      state: item.state ?? (item.handedOverOn ? "handedOver" : "accepted"),
+      handedInAt: item.state === "draft" ? null : item.handedInAt,
     })),
   })
   await tx.suggestionText.createMany({

@@ -3,11 +3,9 @@ import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import { fieldOfInstant, instantOfField } from "@/lib/kernel/zoned"
-import { readDocumentLines, type SpreadsheetFile } from "@/lib/platform/xlsx"
 import { deputiesOf } from "../queries/deputies"
-import { atDesk, suggestionSettingsOf } from "../queries/desk"
+import { suggestionSettingsOf } from "../queries/desk"
 import { intakeOf, lockItems } from "../queries/items"
-import { itemOfLines, type ReadItem } from "../rules/from-document"
 import { deputyNamed, splitNames } from "../rules/names"
 import { coSignersOf, leadOf, signedBy } from "../rules/signers"
 import { lengthFault, partFault, textOf } from "../rules/text"
@@ -17,17 +15,6 @@ import { ITEM_LIMITS, ITEM_STATES, type Item } from "../schema/item"
 import { itemSubject, leaveMerges, movedOn, onDesk, onItems, type Writing } from "./desk"
 import { tellSigners } from "./tell"
 import { changesText, insertDraft, type NamedSigner, overwritesOthers, signerData, twinFault, writeText } from "./texts"
-
-/** What a Word file says, for the form. Nothing is stored. Refusals: not_allowed, and those of the reader of files. */
-export async function readItemFile(actor: Actor, file: SpreadsheetFile): Promise<Outcome<ReadItem>> {
-  if (!(await atDesk(actor))) return refuse({ code: "not_allowed" })
-  const lines = await readDocumentLines(file)
-  if (!lines.ok) return lines
-  const length = lines.value.reduce((sum, line) => sum + line.length, 0)
-  if (length > 2 * ITEM_LIMITS.text)
-    return refuse({ code: "suggestion_file_too_long", length, most: 2 * ITEM_LIMITS.text })
-  return accept(itemOfLines(lines.value))
-}
 
 /**
  * The signers on the paper, the first signer first. Those whom the item has already are not judged again, and without a list of

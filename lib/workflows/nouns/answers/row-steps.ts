@@ -4,6 +4,9 @@ import type { ByNoun } from "@/lib/core/contracts/noun"
 import { rowSteps as directory } from "@/lib/core/directory/store/steps"
 import { rowSteps as leave } from "@/lib/core/leave/store/steps"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
+import { rowSteps as absenceRules } from "@/lib/day/absence-rules/store/import"
+import { rowSteps as replies } from "@/lib/deputies/replies/store/steps"
+import { rowSteps as suggestions } from "@/lib/deputies/suggestions/store/import"
 import { rowSteps as followUp } from "@/lib/follow-up/follow-up/store/steps"
 import { rowSteps as buses } from "@/lib/logistics/buses/store/steps"
 import { rowSteps as lodging } from "@/lib/logistics/lodging/store/steps"
@@ -23,4 +26,7 @@ export const ROW_STEPS: ByNoun<RowSteps> = {
   buses,
   meals,
   "follow-up": followUp,
+  "absence-rules": absenceRules,
+  suggestions,
+  replies,
 }

@@ -204,7 +204,8 @@ test("a member's third absence without leave leads to a statement of facts", asy
   await pressButton(page, "缺席规则")
   await page.getByLabel(/南宫/).check()
   await sendDialog(page)
-  await pressButton(page, "导入考勤表")
+  await page.getByRole("link", { name: "导入考勤表" }).click()
+  await page.getByRole("heading", { name: "导入考勤表" }).waitFor()
   const headings = [1, 2, 3, 4].map((number) => `第${number}次（${2 * number}月20日）`)
   const lines = ["县人大常委会2026年考勤表", `姓名,${headings.join()},联系电话`, `${name},×,√,×,√,`]
   await page.locator("[type=file]").setInputFiles({
@@ -212,11 +213,11 @@ test("a member's third absence without leave leads to a statement of facts", asy
     mimeType: "text/csv",
     buffer: Buffer.from(lines.join("\n")),
   })
-  await sendDialog(page)
-  await seeText(page, "已导入 4 条记录")
   await seeText(page, "根据表格标题按常委会会议计")
   await lookAt(page, "absences-imported")
-  await page.keyboard.press("Escape")
+  await pressButton(page, "确认导入 4 行")
+  await seeText(page, "考勤.csv · 新增 4")
+  await page.getByRole("link", { name: "返回考勤" }).click()
   await seeText(page, "没有达到规定情形的人员")
   await page.getByRole("link", { name }).click()
   await page.getByRole("heading", { name }).waitFor()

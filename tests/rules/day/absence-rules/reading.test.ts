@@ -1,18 +1,21 @@
 import { expect, it } from "vitest"
 import { numberingOf, occasionNamed } from "@/lib/day/absence-rules/rules/meeting-names"
-import { matchedTo } from "@/lib/day/absence-rules/rules/namesakes"
-import { readAttendance } from "@/lib/day/absence-rules/rules/read-records"
 import { knownDate } from "@/lib/day/absence-rules/rules/words"
+import { readRecords } from "@/tests/support/imports/lists/attendance"
+import { sheetOf } from "@/tests/support/imports/read"
 
 /** Rows are parted by semicolons, cells by bars. */
-const read = (text: string, sheet = "Sheet1") =>
-  readAttendance([{ sheet, rows: text.split(";").map((row) => row.split("|").map((cell) => cell || null)) }])
+const read = (text: string, options = {}) => readRecords([sheetOf(text.replaceAll(";", "\n"))], options)
 
-/** Each record in a few words, with + for approved leave; or the refusal. */
-function told(text: string): string[] {
-  const file = read(text)
-  if (!file.ok) return [Object.values(file.refusal).join(" ")]
-  return file.value.records.map(
+/** Each record in a few words, with + for approved leave; or the open questions; or the errors. */
+function told(text: string, options = {}): string[] {
+  const { open, rows, writes } = read(text, options)
+  if (open.length > 0) return open.map(({ code, data = {} }) => `${code}? ${data.value ?? data.heading ?? ""}`.trim())
+  const errors = rows.flatMap(({ row, problems = [] }) =>
+    problems.filter(({ severity }) => severity === "error").map(({ code }) => `${row} ${code}`),
+  )
+  if (errors.length > 0) return errors
+  return writes.records.map(
     (record) =>
       `${record.person} ${knownDate(record)} ${record.category} ${record.standing}${record.approved ? "+" : ""}`,
   )
@@ -55,6 +58,9 @@ it.each<[columns: string, cells: string, standing: string]>([
   ["", "缺席（参加市里会议）", "absent"],
   ["", "出席（迟到）", "late"],
   ["", "出差", "leave+"],
+  ["", "已签到", "present"],
+  ["", "未签到", "absent"],
+  ["|是否请假", "未签到|是", "leave+"],
   ["|是否请假", "未到|否", "absent"],
   ["|是否请假|是否批准", "未到|是|否", "leave"],
   ["|请假情况", "未到|病假", "leave+"],
@@ -155,32 +161,60 @@ it.each<[what: string, sheet: string, records: string[]]>([
 })
 
 it.each([
-  ["姓名|常委会（2026.1.20）;丁香|△", "attendance_mark_wrong Sheet1 B2 △"],
-  ["姓名|常委会（1月20日）;丁香|×", "attendance_column_wrong Sheet1 B1 常委会（1月20日） date"],
-  ["2026年县人大考勤表;姓名|第1次（1月20日）;丁香|×", "attendance_column_wrong Sheet1 B2 第1次（1月20日） kind"],
-  ["2026年常委会考勤表;姓名|12月20日|1月20日;丁香|×|×", "attendance_column_wrong Sheet1 C2 1月20日 year"],
-  ["姓名|常委会（2026.1.20）;丁香|×;丁香|√", "attendance_person_unclear Sheet1 3 丁香 2"],
-  [`${LIST};丁香|2026-01-20|第20次会议|缺席`, "attendance_cell_wrong Sheet1 2 kind 第20次会议"],
-  [`${LIST}|是否请假;${ROW}|请假|否`, "attendance_cell_wrong Sheet1 2 leave 否"],
-])("refuses %s", (sheet, refusal) => {
-  expect(told(sheet)).toEqual([refusal])
+  ["姓名|常委会（2026.1.20）;丁香|△", ["value? △"]],
+  ["姓名|常委会（1月20日）;丁香|×", ["meeting_day? 常委会（1月20日）"]],
+  ["2026年县人大考勤表;姓名|第1次（1月20日）;丁香|×", ["value? 第1次（1月20日）"]],
+  ["2026年常委会考勤表;姓名|12月20日|1月20日;丁香|×|×", ["meeting_day? 12月20日", "meeting_day? 1月20日"]],
+  ["姓名|常委会（2026.1.20）|酒会;丁香|×|√", ["value? 酒会"]],
+  ["姓名|常委会（2026.1.20）;丁香|×;丁香|√", ["3 attendance_row_unclear"]],
+  [
+    "姓名|常委会（2026.1.20）|姓名|常委会（2026.1.20）;丁香|×|罗雪|×",
+    ["2 attendance_grids_beside", "2 attendance_grids_beside"],
+  ],
+  [`${LIST};丁香|2026-01-20|第20次会议|缺席`, ["value? 第20次会议"]],
+  [`${LIST};丁香|1月20日|常委会|缺席`, ["year?"]],
+  [`${LIST}|是否请假;${ROW}|请假|否`, ["2 attendance_standing_unclear"]],
+  [`${LIST};${ROW}|缺席;${ROW}|出席`, ["3 attendance_rows_differ"]],
+  [`单位|${LIST};城关|${ROW}|缺席;东山|${ROW}|出席;|${ROW}|出席`, ["4 attendance_namesakes"]],
+])("asks about, or stops at, %s", (sheet, doubts) => {
+  expect(told(sheet)).toEqual(doubts)
+})
+
+it("takes a sign, a kind and a day from the answers", () => {
+  const sheet = "姓名|第1次（1月20日）;丁香|△"
+  const answers: Record<string, string> = {}
+  for (const answer of ["committee", "=2026-01-20", "leave"]) answers[read(sheet, { answers }).open[0].key] = answer
+  expect(told(sheet, { answers })).toEqual(["丁香 2026-01-20 committee leave+"])
+})
+
+it("reads a sheet for each meeting without a question, and passes over a roster", () => {
+  const sheets = ["1月20日", "3月20日"].map((day, at) =>
+    sheetOf(`常委会第${at + 1}次会议签到表（2026年${day}）\n姓名|签到状态\n丁香|未签到`, { sheet: day }),
+  )
+  const { open, writes } = readRecords([sheetOf("姓名|电话\n丁香|13900001111", { sheet: "名册" }), ...sheets])
+  expect([open, writes.records]).toMatchObject([
+    [],
+    ["2026-01-20", "2026-03-20"].map((date) => ({ date, standing: "absent", unused: ["名册"] })),
+  ])
+})
+
+it("keeps the further columns of a grid, but no sums and no identity numbers", () => {
+  const { writes } = read("序号|姓名|职务|身份证号|常委会（2026.1.20）|缺席|合计;1|丁香|委员|110101199001011234|×|1|1")
+  expect(writes.creates.map(({ keptColumns }) => keptColumns)).toEqual([[{ heading: "职务", text: "委员" }]])
 })
 
 it("gives a remark that names somebody to their records alone", () => {
-  const file = read("姓名|常委会（2026.1.20）;丁香|×;罗雪|×;注：罗雪当天在外地。")
-  expect(file.ok && file.value.records.map(({ unused }) => unused)).toEqual([[], ["注：罗雪当天在外地。"]])
+  const { writes } = read("姓名|常委会（2026.1.20）;丁香|×;罗雪|×;注：罗雪当天在外地。")
+  expect(writes.records.map(({ unused }) => unused)).toEqual([[], ["注：罗雪当天在外地。"]])
 })
 
 it("never makes one person of the list out of two of the file, and says when the unit is another", () => {
-  const matched = (rows: string) => {
-    const file = read(`单位|${LIST};${rows}`)
-    const listed = [{ personId: "p", name: "丁香", plainName: "丁香", unit: "城关", groupName: "" }]
-    const found = file.ok ? matchedTo(listed, file.value.records) : file
-    return found.ok ? found.value.map(({ assumed }) => assumed.includes("unitDiffers")) : found.refusal.code
-  }
-  expect([`城关|${ROW}|出席`, `东山|${ROW}|出席`, `城关|${ROW}|出席;东山|${ROW}|缺席`].map(matched)).toEqual([
-    [false],
-    [true],
-    "attendance_person_unclear",
-  ])
+  const people = [{ id: "p", name: "丁香", label: "丁香", phone: "", belongs: ["城关"] }]
+  const matched = (rows: string) =>
+    read(`单位|${LIST};${rows}`, { people }).writes.records.map(({ assumed }) => assumed.includes("unitDiffers"))
+  expect([`城关|${ROW}|出席`, `东山|${ROW}|出席`].map(matched)).toEqual([[false], [true]])
+  const both = `单位|${LIST};城关|${ROW}|出席;东山|${ROW}|缺席`
+  const [question] = read(both, { people }).open
+  expect(question).toMatchObject({ code: "namesake", rows: [3] })
+  expect(told(both, { people, answers: { [question.key]: "p" } })).toEqual(["3 attendance_namesakes"])
 })

@@ -1,10 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import path from "node:path"
 import { afterAll, expect, it } from "vitest"
 import { run } from "@/lib/cli/suggestions"
-import { entriesOf, unitsOf } from "@/lib/deputies/replies/rules/ledger/cells"
+import { entriesOf } from "@/lib/deputies/replies/rules/ledger/cells"
+import { readTables } from "@/lib/platform/xlsx"
 import { commandOf } from "@/tests/support/command"
+import { readSuggestions } from "@/tests/support/imports/lists/suggestions"
+import { sheetOf } from "@/tests/support/imports/read"
 
 const folder = mkdtempSync(path.join(tmpdir(), "huiwu-ledger-"))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -100,21 +103,85 @@ it.each([
   [row("2026-02-30"), "第 2 行"],
   [row("2026-03-10", "已答复"), "已答复"],
   [row("2026-03-10", "2026-03-01"), "早于交办日期"],
+  [row("2026年3月"), "2026年3月"],
   [row(""), "缺少交办日期"],
-  [row("3/5/2026"), "两个日期"],
+  [row("3/5/2026"), "两种顺序"],
   [row("2026-03-10", "2026-04-01", "还行吧"), "还行吧"],
   [`${row("2026-03-10")}7,关于供水的建议,李娜,水利局,,2026-03-10,,,`, "另一件建议"],
   [`${row("2026-03-10")},关于供水的建议,李娜,水利局,,2026-03-10,,,`, "缺少编号"],
   ["编号,标题,交办日期\n1,甲,2026-03-10", "答复日期"],
-])("refuses bad input in one sentence: %#", async (ledger, words) => {
+])("refuses bad input, or names its doubt: %#", async (ledger, words) => {
   expect(await judged(ledger)).toEqual({ code: 2, found: null, err: expect.stringContaining(words) })
 })
 
 it("finds the units and people in a cell", () => {
   expect(entriesOf("王 伟（城关，女）、李娜 张敏\n刘洋/无")).toEqual(["王 伟（城关，女）", "李娜", "张敏", "刘洋"])
-  expect(unitsOf("主办：交通局；会办：财政局、水利局")).toEqual({
-    replying: ["交通局"],
-    assisting: ["财政局", "水利局"],
-  })
-  expect(unitsOf("交通局（主办） 财政局（协办）")).toEqual({ replying: ["交通局"], assisting: ["财政局"] })
+  const units = [
+    "主办：交通局；会办：财政局、水利局",
+    "交通局（主办） 财政局（协办）",
+    "交通局（分办）、水利局（分办）",
+  ]
+  const rows = units.map((cell, at) => `${at + 1}|甲${at}|${cell}|2026-03-10`)
+  const { creates } = readSuggestions([sheetOf(["编号|标题|主办单位|交办日期", ...rows].join("\n"))]).writes
+  expect(creates.map(({ parts, assisting }) => [parts.map(({ unit }) => unit), assisting])).toEqual([
+    [["交通局"], ["财政局", "水利局"]],
+    [["交通局"], ["财政局"]],
+    [["交通局", "水利局"], []],
+  ])
+})
+
+it.each([
+  ["rating-columns.xlsx", { total: 1, answered: 1, again: ["1"] }],
+  ["total-row.xlsx", { total: 1, answered: 1 }],
+  ["reply-due-words.csv", { total: 1, answered: 1, late: ["1"] }],
+  ["word-numbering.docx", { total: 2, answered: 1, overdue: ["2"] }],
+])("reads %s", async (name, expected) => {
+  const { found } = await judged(readFileSync(`tests/fixtures/ledgers/${name}`), "2026-09-01", name)
+  expect(found).toEqual({ ...NOTHING, ...expected })
+})
+
+it.each([
+  ["without titles", "编号,交办日期,答复日期\n7,2026-03-10,2026-06-11"],
+  ["with the order of day and month from another cell", `${row("10/3/2026", "25/6/2026")}`],
+  [
+    "with running numbers and near names",
+    "序号,编号,主办单位,会办单位,交办日期,答复日期\n1,7,财政局,县财政局,2026-03-10,2026-06-11",
+  ],
+])("asks nothing of a ledger %s", async (_, ledger) => {
+  expect((await judged(ledger)).found).toEqual({ ...NOTHING, total: 1, answered: 1, late: ["7"] })
+})
+
+it("takes the answer to its question from a flag", async () => {
+  const [flag] = /(?<=--answer )\w+=a/.exec((await judged(row("3/5/2026"))).err)
+  const { out } = await commandOf(run)(
+    "--file",
+    path.join(folder, "ledger.csv"),
+    "--on",
+    "2026-08-01",
+    "--answer",
+    flag,
+  )
+  expect(out).toContain("期限 2026-06-05")
+})
+
+it("asks for the day on which a catalogue was handed over", async () => {
+  const name = "suggestions-catalogue.csv"
+  const { value: tables } = await readTables({ name, bytes: readFileSync(`tests/fixtures/ledgers/${name}`) })
+  const { open } = readSuggestions(tables)
+  expect(open).toMatchObject([{ code: "needed", data: { field: { word: "replies.fields.handedOn" } } }])
+  expect(readSuggestions(tables, { answers: { [open[0].key]: "=2026-03-05" } }).writes.creates).toMatchObject([
+    { number: "001", parts: [{ unit: "县水利局", handedOn: "2026-03-05", answeredOn: null }], assisting: ["县财政局"] },
+  ])
+})
+
+it("imports no item of which one unit's row is wrong, and counts an item that another sheet repeats once", () => {
+  const head = "编号|标题|主办单位|交办日期|答复日期\n"
+  const first = sheetOf(`${head}1|甲|交通局|2026-03-10|\n||水利局||2026-03-01\n2|乙|交通局|2026-03-10|`)
+  const second = sheetOf(`${head}2|乙|交通局|2026-03-10|`, { sheet: "重点" })
+  expect(readSuggestions([first, second]).rows.map(({ status }) => status)).toEqual([
+    "error",
+    "error",
+    "create",
+    "skipped",
+  ])
 })

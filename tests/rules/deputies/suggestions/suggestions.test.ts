@@ -61,6 +61,22 @@ describe("a document", () => {
         plan: "截污。",
       },
     ],
+    [
+      "with a byline below its title",
+      [TEXT.title, "城关镇代表团", "王　伟 李龚（南坪镇）", "路面破损。"],
+      { lead: "王伟", signers: "李龚（南坪镇）", grounds: "路面破损。", rest: ["城关镇代表团"] },
+    ],
+    ["with a bare name below its title", [TEXT.title, "王伟", "路面破损。"], { lead: "王伟", grounds: "路面破损。" }],
+    [
+      "that is signed at its end",
+      [TEXT.title, "路面破损。", "县人大代表：王伟等10名代表", "2027年1月13日"],
+      { lead: "王伟", grounds: "路面破损。", rest: ["县人大代表：王伟等10名代表", "2027年1月13日"] },
+    ],
+    [
+      "with short lines that are no names",
+      [TEXT.title, "前言", "路面破损。", "修路"],
+      { lead: "", grounds: "前言\n路面破损。\n修路" },
+    ],
     ["without any structure", ["路".repeat(200)], { title: "", grounds: "路".repeat(200) }],
   ])("%s is read into its fields", (_, lines, expected) => {
     expect(itemOfLines(lines)).toMatchObject(expected)

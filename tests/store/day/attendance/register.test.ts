@@ -7,8 +7,9 @@ import { attendanceSettings } from "@/lib/core/events/schema/attendance"
 import { leaveMarks } from "@/lib/core/leave/queries/marks"
 import { decidePresence } from "@/lib/core/leave/store/decide"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
+import { previewRecords } from "@/lib/day/absence-rules/queries/import"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
-import { importRecords } from "@/lib/day/absence-rules/store/enter"
+import { importRecords } from "@/lib/day/absence-rules/store/import"
 import { bookFor, headCountsOf, registerWords } from "@/lib/day/attendance/queries/book"
 import { readLog } from "@/lib/day/attendance/queries/log"
 import { checkInCode } from "@/lib/day/attendance/rules/codes"
@@ -220,16 +221,10 @@ it("counts a closed meeting in people's records, with what arrives or is approve
   ])
   expect(codeOf(await deleteParticipants(organiser, { eventId, ids: [day.idOf("赵四")] }))).toBe("person_in_register")
 
-  const take = (rows: string) =>
-    importRecords(
-      organiser,
-      eventId,
-      { name: "a.csv", bytes: Buffer.from(`姓名,日期,会议,类别,到会\n赵四,2026-01-10,一次会议,大会,缺席\n${rows}`) },
-      later,
-    )
-  expect(codeOf(await take("无此人,2026-01-10,一次会议,大会,出席"))).toBe("attendance_person_unclear")
-  expect(await records("赵四")).toHaveLength(2)
-  for (const _ of [1, 2]) expect(accepted(await take("填表人：钱七")).written).toBe(1)
+  const bytes = Buffer.from("姓名,日期,会议,类别,到会\n赵四,2026-01-10,一次会议,大会,缺席\n填表人：钱七")
+  const input = { eventId, file: { name: "a.csv", bytes }, answers: {}, locale: "zh-CN" } as const
+  const { digest } = accepted(await previewRecords(organiser, input, later))
+  accepted(await importRecords(organiser, { ...input, digest }, later))
   expect((await absencesFor(organiser, eventId, later))?.proposals).toMatchObject([
     {
       rule: { action: "end" },

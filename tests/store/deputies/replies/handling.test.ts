@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from "vitest"
 import { mergeUnits, saveUnit } from "@/lib/core/directory/store/units"
+import { openQuestions } from "@/lib/core/imports/schema/preview"
 import { previewLedger } from "@/lib/deputies/replies/queries/import"
 import { ownHandlings, unitHandling } from "@/lib/deputies/replies/queries/own"
 import { handlingPage, yearAtDesk } from "@/lib/deputies/replies/queries/pages"
@@ -261,15 +262,12 @@ test("a ledger is imported as it is, again without harm, and comes out with the 
 4,关于供水的建议,李娜,水利局,,2025.3.10,${last},,`),
   })
   const imported = async (file: ReturnType<typeof ledgerOf>) => {
-    const { sheets, unknownUnits } = accepted(await previewLedger(desk, { file, choices: null }, now))
-    const choices = {
-      sheets: [...sheets],
-      resolutions: Object.fromEntries(unknownUnits.slice(0, 1).map(({ key }) => [key, "交通局"])),
-    }
-    const { digest } = accepted(await previewLedger(desk, { file, choices }, now))
-    return [unknownUnits.map(({ name }) => name), await importLedger(desk, { file, choices, digest }, now)]
+    const open = openQuestions(accepted(await previewLedger(desk, { file, answers: {} }, now)))
+    const answers = Object.fromEntries(open.map(({ key }) => [key, "交通局"]))
+    const { digest } = accepted(await previewLedger(desk, { file, answers }, now))
+    return [open.map(({ data }) => data.value), await importLedger(desk, { file, answers, digest }, now)]
   }
-  expect(await imported(ledgerOf(""))).toMatchObject([["县交通局", "城管局"], { value: { created: 3, errors: 1 } }])
+  expect(await imported(ledgerOf(""))).toMatchObject([["县交通局"], { value: { create: 3, error: 1 } }])
   // The answer that 县交通局 is 交通局 is remembered.
   expect(await imported(ledgerOf(""))).toMatchObject([[], { refusal: { code: "nothing_to_import" } }])
   const parts = async () => (await yearAtDesk(desk, 2025, now)).handlings
@@ -277,7 +275,7 @@ test("a ledger is imported as it is, again without harm, and comes out with the 
     ["交通局 done false", "城管局 again true", "水利局 again true", "水利局 handling true", "财政局 moot false"],
   )
   expect((await parts())[0].item.signers).toEqual([{ personId: wang.personId, name: "王伟" }])
-  expect(await imported(ledgerOf("2025.6.10"))).toMatchObject([[], { value: { updated: 1, unchanged: 2 } }])
+  expect(await imported(ledgerOf("2025.6.10"))).toMatchObject([[], { value: { update: 1, unchanged: 2 } }])
   expect(yearFigures(await parts(), 2025, "2025-08-01")).toMatchObject({
     items: { all: 3, answered: 3 },
     replies: { handed: 4, answered: 4, inTime: 3, rated: 3, satisfied: 1, again: 2, overdue: 2 },
@@ -289,8 +287,8 @@ test("a ledger is imported as it is, again without harm, and comes out with the 
     const { bytes } = accepted(
       await printYearPaper(desk, { paper: "ledger", year: 2025, format: "xlsx" }, { now, locale }),
     )
-    const { rows } = accepted(await previewLedger(desk, { file: { name: "台账.xlsx", bytes }, choices: null }, now))
-    expect(rows.map(({ status }) => status)).toEqual(["unchanged", "unchanged", "unchanged"])
+    const { counts } = accepted(await previewLedger(desk, { file: { name: "台账.xlsx", bytes }, answers: {} }, now))
+    expect(counts).toMatchObject({ unchanged: 3, joined: 1, create: 0, update: 0, error: 0, waiting: 0 })
   }
   const paper = accepted(
     await printYearPaper(desk, { paper: "report", year: 2025, format: "pdf" }, { now, locale: "zh-CN" }),

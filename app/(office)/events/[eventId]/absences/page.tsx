@@ -4,6 +4,7 @@ import { BodyRulesDialog } from "@/app/(office)/directory/bodies/[bodyId]/attend
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { ReportPanel } from "@/components/session/documents/report-panel"
 import { Badge } from "@/components/ui/badge"
+import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { namedOptions, optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
@@ -26,7 +27,6 @@ import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { wordsFor } from "@/lib/platform/messages"
 import { AbsenceRulesForm, EnterRecords } from "./forms"
-import { ImportRecords } from "./import-records"
 import { NoteList } from "./note-list"
 
 export async function generateMetadata() {
@@ -92,7 +92,7 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
           <>
             {pageData.body && keepsBody ? <BodyRulesDialog body={pageData.body} /> : null}
             <AbsenceRulesForm pageData={pageData} />
-            <ImportRecords eventId={eventId} />
+            <LinkButton href={`/events/${eventId}/absences/import`}>{t("import.title")}</LinkButton>
             <EnterRecords pageData={pageData} />
           </>
         }
@@ -131,6 +131,9 @@ export default async function AbsencesPage({ params, searchParams }: Props) {
             </FileLink>
             <FileLink href={paperAddress(eventId, "absences", { paper: "statistics", period, series, format: "xlsx" })}>
               {t("excel")}
+            </FileLink>
+            <FileLink href={paperAddress(eventId, "absences", { paper: "records", period, format: "xlsx" })}>
+              {t("import.export")}
             </FileLink>
           </PageFilters>
           {allSeries.length > 1 ? <ReportPanel table={seriesTable(allSeries, t)} /> : null}

@@ -48,7 +48,7 @@ const TextParts = ({ kind, text, words }: { kind: ItemKind; text: ItemText; word
       </div>
     ))
 
-function Facts({ found: { item, mergedWith, choices }, words }: { found: DeskItem; words: Words }) {
+function Facts({ found: { item, mergedWith, choices, kept }, words }: { found: DeskItem; words: Words }) {
   const { t } = words
   const main = mergedWith.find(({ id }) => id === item.mergedIntoId)
   const isHanded = item.state === "handedOver"
@@ -68,6 +68,7 @@ function Facts({ found: { item, mergedWith, choices }, words }: { found: DeskIte
     [t("fields.mergedWith"), merged.length > 0 && merged],
     [t(isHanded ? "columns.units" : "planned"), unitWords(isHanded ? item : (main ?? item), words)],
     [t("fields.handedOverOn"), item.handedOverOn],
+    ...kept.map(({ heading, text }) => [heading, text] as const),
   ] as const
   return <FactList rows={rows.filter(([, value]) => value)} />
 }

@@ -1,20 +1,21 @@
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { type Cell, cellName, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { isSerial } from "@/lib/core/imports/rules/headings"
+import { type Cell, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import type { Assumption, Occasion } from "../../schema/record"
 import { numberingOf } from "../meeting-names"
 import { dayIn, isBareName, kindOfMeeting, type SheetTitle, splitHeading } from "./headings"
-import { type Legend, type Mark, markOf } from "./marks"
-import { isRunningNumber } from "./person"
+import { type Legend, markOf } from "./marks"
 import { isRemarkHeading } from "./sheet"
 
 /** A meeting of a grid. It has one column, or several that are ticked and each `means` something: 出席, 请假, 缺席. */
 export type GridMeeting = {
-  readonly date: string
+  readonly heading: string
   readonly meeting: string
-  readonly category: Occasion
+  /** Day and kind are missing where heading and title do not tell them. */
+  readonly date?: string
+  readonly category?: Occasion
   readonly assumed: readonly Assumption[]
-  readonly columns: { readonly column: number; readonly means?: Mark }[]
+  readonly columns: { readonly column: number; readonly means?: string }[]
 }
 
 export type GridColumns = { meetings: GridMeeting[]; others: { column: number; heading: string }[] }
@@ -31,7 +32,7 @@ type GridHead = {
   readonly when: WhenReader
 }
 
-const SUM = /合计|总计|小计|累计|统计|汇总|次数|天数|[席勤会]率|应到|应出席|排名|得分/
+export const SUM = /合计|总计|小计|累计|统计|汇总|次数|天数|[席勤会]率|应到|应出席|排名|得分/
 /** A heading over all meetings, which names none of them. */
 const OVER_ALL =
   /^(?:会议)?(?:出席|出勤|到会|参会|考勤)(?:会议)?(?:情况|记录)?$|^会议(?:名称|时间|日期|次数)?$|^日期$|^会次$/
@@ -51,26 +52,18 @@ function headingsOf({ table: { rows }, first, last, when }: GridHead): string[][
   })
 }
 
-/** The meetings of a grid, and its other columns. Refuses attendance_column_wrong for marks that stand under no clear meeting. */
-export function gridColumns(head: GridHead): Outcome<GridColumns> {
-  const { table, first, body, taken, title, legend, when } = head
+/** The meetings of a grid, and its other columns. Beside a meeting, marks under any other heading may be one too. */
+export function gridColumns(head: GridHead): GridColumns {
+  const { body, taken, title, legend, when } = head
   const meetings: GridMeeting[] = []
   const others: { column: number; heading: string }[] = []
-  let unclear: Outcome<never> | undefined
+  const unclear: GridMeeting[] = []
   let ticksOf = ""
   for (const [column, parts] of headingsOf(head).entries()) {
     if (taken.has(column)) continue
     const lowest = parts.at(-1) ?? ""
-    const means = /^\p{Script=Han}{2,4}$/u.test(lowest) ? (markOf(lowest, new Map()) ?? undefined) : undefined
+    const means = /^\p{Script=Han}{2,4}$/u.test(lowest) && markOf(lowest, new Map()) ? lowest : undefined
     const heading = (means ? parts.slice(0, -1) : parts).join(" ").slice(0, 180)
-    const wrong = (problem: string) =>
-      refuse({
-        code: "attendance_column_wrong",
-        sheet: table.sheet,
-        cell: cellName(first, column),
-        value: heading.slice(0, 40),
-        problem,
-      })
     const cells = body.map((row) => row[column]).filter((cell) => !isBlank(cell))
     const { name, day, year } = splitHeading(heading, title.year, when)
     const kind = heading === "" ? undefined : kindOfMeeting("", name, title)
@@ -78,13 +71,13 @@ export function gridColumns(head: GridHead): Outcome<GridColumns> {
     const isOther =
       SUM.test(heading) ||
       isRemarkHeading(lowest) ||
-      isRunningNumber(lowest) ||
+      isSerial({ column, upper: "", lower: lowest }) ||
       /职务|事由|原因|名称|类[别型]|^[届场]次$/.test(lowest)
     if (isOther || !isMeeting) {
       const marked =
         !isOther && cells.some((cell) => /^[^\d是否无有]+$/.test(textOf(cell)) && markOf(textOf(cell), legend))
-      if (marked && !means) unclear ??= wrong("kind")
-      if (parts.length > 0) others.push({ column, heading: parts.join(" ").replace(/\s+/g, " ") })
+      if (marked && !means) unclear.push({ heading, meeting: name, assumed: [], columns: [{ column }] })
+      else if (parts.length > 0) others.push({ column, heading: parts.join(" ").replace(/\s+/g, " ") })
       continue
     }
     if (means && ticksOf === heading) {
@@ -94,34 +87,33 @@ export function gridColumns(head: GridHead): Outcome<GridColumns> {
     ticksOf = means ? heading : ""
     // Columns are often drawn for meetings that are still to come.
     if (cells.length === 0 && !means) continue
-    if (!kind) return wrong("kind")
-    const meeting = kind.assumed.includes("kindFromTitle") && isBareName(name) ? withTitle(title, name) : name
+    const meeting = kind?.assumed.includes("kindFromTitle") && isBareName(name) ? withTitle(title, name) : name
     const before = meetings.at(-1)
-    const known = day === undefined ? title.day : day
-    if (known === null || (!known && (year === "" || !/次/.test(meeting)))) return wrong("date")
+    let known = day === undefined ? title.day : day
     // Without a day, a meeting takes that of the one before it, which keeps their order.
-    const { date, assumed } = known ?? {
-      date: before?.date.startsWith(year) ? before.date : `${year}-01-01`,
-      assumed: ["yearOnly" as const],
-    }
+    if (known === undefined && year !== "" && /次/.test(meeting))
+      known = { date: before?.date?.startsWith(year) ? before.date : `${year}-01-01`, assumed: ["yearOnly"] }
     // December before January: the title's year is not that of both.
     if (
-      before &&
-      assumed.includes("yearFromTitle") &&
-      before.date.slice(5, 7) >= "11" &&
-      date.slice(5, 7) <= "02" &&
-      before.category === kind.category
-    )
-      return wrong("year")
+      known?.assumed.includes("yearFromTitle") &&
+      known.date.slice(5, 7) <= "02" &&
+      before?.category === kind?.category &&
+      (before?.date?.slice(5, 7) ?? "") >= "11"
+    ) {
+      known = null
+      if (before?.assumed.includes("yearFromTitle"))
+        meetings.splice(-1, 1, { ...before, date: undefined, assumed: kind?.assumed ?? [] })
+    }
     meetings.push({
-      date,
+      heading,
       meeting,
-      category: kind.category,
-      assumed: [...assumed, ...kind.assumed],
+      date: known?.date,
+      category: kind?.category,
+      assumed: [...(known?.assumed ?? []), ...(kind?.assumed ?? [])],
       columns: [{ column, means }],
     })
   }
-  return unclear && meetings.length > 0 ? unclear : accept({ meetings, others })
+  return { meetings: meetings.length > 0 ? [...meetings, ...unclear] : [], others }
 }
 
 /** 第8次 under 区人大常委会考勤表 is 区人大常委会第8次; under a title that has a number of its own it is a part of that meeting. */

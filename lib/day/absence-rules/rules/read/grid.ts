@@ -1,15 +1,26 @@
-import { nameKey } from "@/lib/core/names/rules/normalise"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { isPrivate } from "@/lib/core/imports/rules/columns"
+import { isSerial } from "@/lib/core/imports/rules/headings"
+import type { Reshaped } from "@/lib/core/imports/schema/list"
 import { isRemark } from "@/lib/kernel/sheets/records"
-import { type Cell, cellName, isBlank, mapColumns, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, cellName, isBlank, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
-import type { FileRecord } from "../../schema/record"
-import { gridColumns } from "./grid-columns"
-import { recordsOfGridRow } from "./grid-row"
+import { PERSON_TRAITS } from "../../schema/record"
+import { type GridColumns, gridColumns } from "./grid-columns"
+import { entriesOfGridRow, type GridEntry } from "./grid-row"
 import { titleOf } from "./headings"
 import { isLegendLine, type Legend } from "./marks"
-import { isRunningNumber, namesIn, PERSON_FIELDS, statedIn, traitsIn } from "./person"
-import { isRemarkHeading, type SheetRead } from "./sheet"
+import { namesIn, TRAIT_HEADINGS } from "./person"
+import { isRemarkHeading } from "./sheet"
+
+/** `fault`: the code of what keeps its whole row from being read. */
+type PlacedEntry = GridEntry & { readonly fault?: string }
+
+/** `entries`: by the names of their cells. `columns`: the headings of those that are no meetings. `blanks`: empty cells. */
+export type Grid = Reshaped & {
+  readonly entries: ReadonlyMap<string, PlacedEntry>
+  readonly columns: readonly string[]
+  readonly blanks: number
+}
 
 type Row = readonly Cell[]
 
@@ -38,8 +49,32 @@ function headingRows(rows: readonly Row[], at: number, column: number): { first:
   return { first: hasMeetings && isBlank(above?.[column]) && isBlank(above?.[0]) ? at - 1 : at, last }
 }
 
-/** A 考勤表 with people in rows and meetings in columns. Null when the sheet is none. */
-export function readGrid(table: Table, legend: Legend, when: WhenReader): Outcome<SheetRead> | null {
+const hasHeading = (headings: string, cell: Cell | undefined): boolean =>
+  headings
+    .toLowerCase()
+    .split("|")
+    .includes(normaliseHeader(textOf(cell)))
+
+/** True when days stand below one of these headings, beside names. In a grid, 会议日期 stands above the meetings instead. */
+export function listsDays({ rows }: Table, headings: string, when: WhenReader): boolean {
+  return rows.slice(0, SEARCHED_ROWS).some((header, at) => {
+    const name = header.findIndex(isNameHeading)
+    const hasDay = (row: Row, column: number): boolean =>
+      !isBlank(row[name]) && row[name] !== header[name] && (when(row[column], "day")?.days.length ?? 0) > 0
+    const below = rows.slice(at + 1, at + 6)
+    return header.some((cell, column) => hasHeading(headings, cell) && below.some((row) => hasDay(row, column)))
+  })
+}
+
+/** The headings of the columns that say nothing of any one meeting. */
+const unusedOf = ({ others }: GridColumns): string[] =>
+  others
+    .filter(({ column, heading }) => !isRemarkHeading(heading) && !isSerial({ column, upper: "", lower: heading }))
+    .map(({ heading }) => heading)
+    .filter((heading, _, all) => !/事由|原因/.test(heading) || all.indexOf(heading) === all.lastIndexOf(heading))
+
+/** A 考勤表 with people in rows and meetings in columns, as a row for each person and meeting. Null when the sheet is none. */
+export function readGrid(table: Table, legend: Legend, when: WhenReader): Grid | null {
   const { sheet, rows } = table
   const top = rows.slice(0, SEARCHED_ROWS).findIndex((row) => row.some(isNameHeading))
   if (top < 0) return null
@@ -48,9 +83,12 @@ export function readGrid(table: Table, legend: Legend, when: WhenReader): Outcom
   const nameHeading = candidates.find((text) => text.includes("姓名")) ?? candidates[0]
   const headsNames = (cell: Cell | undefined): boolean => closedUp(cell) === nameHeading
   const starts = rows.flatMap((row, at) => (at >= top && row.some(headsNames) ? [at] : []))
-  const records: FileRecord[] = []
-  const remarks: string[] = []
-  const unusedColumns: string[] = []
+  const columnOf = (header: Row, trait: (typeof PERSON_TRAITS)[number]): number =>
+    header.findIndex((cell) => hasHeading(TRAIT_HEADINGS[trait], cell))
+  const traits = PERSON_TRAITS.filter((trait) => starts.some((start) => columnOf(rows[start] ?? [], trait) >= 0))
+  const reshaped: Reshaped["rows"][number][] = []
+  const entries = new Map<string, PlacedEntry>()
+  const columns: string[] = []
   let blanks = 0
   let end = -1
   let lastPerson = -1
@@ -67,62 +105,45 @@ export function readGrid(table: Table, legend: Legend, when: WhenReader): Outcom
       ownTitle.year === "" && !ownTitle.category ? sheetTitle : { ...ownTitle, year: ownTitle.year || sheetTitle.year }
     const next = starts.find((other) => other > last) ?? rows.length
     const body = rows.slice(last + 1, next)
-    const { mapping } = mapColumns(
-      [header.map((cell) => (/[\d次]/.test(textOf(cell)) ? null : cell))],
-      0,
-      PERSON_FIELDS,
-    )
-    const taken = new Set([nameColumn, ...Object.values(mapping)])
-    const found = gridColumns({ table, first, last, body, taken, title, legend, when })
-    if (!found.ok) return found
-    const { meetings, others } = found.value
+    const ofPerson = [nameColumn, ...traits.map((trait) => columnOf(header, trait))]
+    const all = gridColumns({ table, first, last, body, taken: new Set(ofPerson), title, legend, when })
+    const { meetings } = all
     if (meetings.length === 0 && start === top) return null
-    const twice = header.findLastIndex(headsNames)
-    if (twice !== nameColumn)
-      return refuse({
-        code: "attendance_column_wrong",
-        sheet,
-        cell: cellName(start, twice),
-        value: textOf(header[twice]),
-        problem: "blocks",
-      })
-    const isBeside = (heading: string): boolean =>
-      others.filter((other) => other.heading === heading).length > 1 && /事由|原因/.test(heading)
-    unusedColumns.push(
-      ...others
-        .map(({ heading }) => heading)
-        .filter((heading) => !isRemarkHeading(heading) && !isRunningNumber(heading) && !isBeside(heading)),
-    )
+    columns.push(...unusedOf(all))
+    const others = all.others.filter(({ column, heading }) => {
+      const filled = body.map((cells) => cells[column] ?? null).filter((cell) => !isBlank(cell))
+      return !isSerial({ column, upper: "", lower: heading }) && !isPrivate(heading, filled)
+    })
+    const isBeside = header.findLastIndex(headsNames) !== nameColumn
     const seen = new Set<string>()
     for (const [offset, cells] of body.entries()) {
       const at = last + 1 + offset
-      const row = at + 1
       const filled = cells.filter((cell) => !isBlank(cell)).map((cell) => textOf(cell).trim())
       const [lead = ""] = filled
       if (filled.length === 0 || TOTAL.test(lead) || TOTAL.test(textOf(cells[nameColumn]).trim())) continue
-      const unmarked = meetings.every(({ columns }) => columns.every(({ column }) => isBlank(cells[column])))
-      const aboveNext = next < rows.length && at === next - 1 && isBlank(cells[nameColumn])
-      if (
-        isRemark(lead) ||
-        aboveNext ||
-        (unmarked && (isBlank(cells[nameColumn]) || isLegendLine(lead) || /[表:：]/.test(lead)))
-      ) {
-        if (!aboveNext && filled.join("").length > 4) remarks.push(filled.join(" "))
+      const unmarked = meetings.filter((meeting) => meeting.columns.every(({ column }) => isBlank(cells[column])))
+      const isNameless = isBlank(cells[nameColumn])
+      if (next < rows.length && at === next - 1 && isNameless) continue
+      const isText = isNameless || isLegendLine(lead) || /[表:：]/.test(lead)
+      if (isRemark(lead) || (unmarked.length === meetings.length && isText)) {
+        if (filled.join("").length > 4) reshaped.push({ row: at + 1, cells: [filled.join(" ")], isNote: true })
         continue
       }
-      const [person, another] = namesIn(cells[nameColumn])
-      if (!person || another)
-        return refuse({ code: "attendance_cell_wrong", sheet, row, field: "name", value: statedIn(cells[nameColumn]) })
       lastPerson = at
-      const traits = traitsIn(Object.fromEntries(Object.entries(mapping).map(([key, column]) => [key, cells[column]])))
-      const who = [nameKey(person), person.replace(/^[^（]*/, ""), ...Object.values(traits)].join("\n")
-      if (seen.has(who)) return refuse({ code: "attendance_person_unclear", sheet, row, name: person, count: 2 })
+      blanks += unmarked.length
+      const person = ofPerson.map((column) => cells[column] ?? null)
+      const who = person.map(closedUp).join("\n")
+      const isUnclear = seen.has(who) || namesIn(cells[nameColumn]).length > 1
+      const fault = isBeside ? "attendance_grids_beside" : isUnclear ? "attendance_row_unclear" : undefined
       seen.add(who)
-      const own = recordsOfGridRow(cells, { person, traits, sheet, row }, found.value, legend)
-      if (!own.ok) return own
-      records.push(...own.value)
-      blanks += meetings.filter(({ columns }) => columns.every(({ column }) => isBlank(cells[column]))).length
+      for (const entry of entriesOfGridRow(cells, { meetings, others }, legend)) {
+        const cell = cellName(at, entry.column)
+        const { meeting, date = null } = entry.meeting
+        entries.set(cell, { ...entry, fault })
+        reshaped.push({ row: at + 1, cell, cells: [...person, meeting, date, entry.text] })
+      }
     }
   }
-  return accept({ records, remarks, columns: unusedColumns, blanks })
+  const fields = ["name", ...traits, "meeting", "date", "standing"]
+  return { fields, rows: reshaped, isSure: true, entries, columns, blanks }
 }

@@ -5,7 +5,7 @@ import { daysOf } from "@/lib/kernel/when/days"
 import type { Assumption, Occasion } from "../../schema/record"
 import { namesOtherBody, occasionNamed } from "../meeting-names"
 
-type RecordDay = { readonly date: string; readonly assumed: readonly Assumption[] }
+export type RecordDay = { readonly date: string; readonly assumed: readonly Assumption[] }
 
 /** The first day of a cell. `year`: that of the sheet's title, for a day that has none. */
 export function dayIn(cell: Cell | undefined, year: string, when: WhenReader): RecordDay | undefined {
@@ -100,7 +100,7 @@ export function titleOf(above: readonly (readonly Cell[])[], sheet: string, when
   return { year, meeting, category: meeting === "" ? undefined : occasionNamed(meeting), day }
 }
 
-type RecordKind = { readonly category: Occasion; readonly assumed: readonly Assumption[] }
+export type RecordKind = { readonly category: Occasion; readonly assumed: readonly Assumption[] }
 
 /** A name that holds nothing but a number or a time takes its kind from the title. */
 export const isBareName = (name: string): boolean =>

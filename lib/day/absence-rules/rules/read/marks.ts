@@ -8,18 +8,21 @@ export type Mark = { readonly standing: RecordStanding; readonly approved?: bool
 const plain = (text: string): string => text.normalize("NFKC").replace(/\s|\p{Variation_Selector}/gu, "")
 
 const WORDS: readonly (readonly [RegExp, Mark])[] = [
-  [/^(?:列席|出|出勤|正常|全勤|准时|(?:视频|线上)(?:参会|出席|参加))$/, { standing: "present", reason: "" }],
+  [
+    /^(?:列席|出|出勤|正常|全勤|准时|已?签到|已签|正常签到|(?:视频|线上)(?:参会|出席|参加))$/,
+    { standing: "present", reason: "" },
+  ],
   [/^(?:迟到?(?:\d+分钟?)?|迟到[、,且并]?早退|late)$/i, { standing: "late", reason: "" }],
-  [/^(?:早退(?:\d+分钟?)?|早|中途离[场会]|early)$/i, { standing: "early", reason: "" }],
+  [/^(?:早退(?:\d+分钟?)?|早|中途离[场会]|(?:left)?early)$/i, { standing: "early", reason: "" }],
   [/^(?:病假?|因病(?:请假|缺席)?|请病假)$/, { standing: "leave", reason: "病假" }],
   [/^(?:事假?|因[事私]请假|请事假)$/, { standing: "leave", reason: "事假" }],
   [/^(?:公假?|公[出差务]|因公(?:请假|缺席)?|请公假)$/, { standing: "leave", reason: "公假" }],
-  [/^(?:(?:已经?|书面|口头|电话)?请假(?:缺席|未到会?)?|假|leave)$/i, { standing: "leave", reason: "" }],
+  [/^(?:(?:已经?|书面|口头|电话)?请假(?:缺席|未到会?)?|假|(?:on)?leave)$/i, { standing: "leave", reason: "" }],
   [
     /^(?:无故|未请假|擅自|未经批准)(?:缺席|缺勤|[未不]到会?|[未不]参加|[未不]出席)?$|^旷会?$/,
     { standing: "absent", approved: false, reason: "" },
   ],
-  [/^缺会?$/, { standing: "absent", reason: "" }],
+  [/^(?:缺会?|[未没]签到?)$/, { standing: "absent", reason: "" }],
 ]
 const NAMED_LEAVE = /^(?:[婚产丧年休]假|年休假|出差|住院)$/
 

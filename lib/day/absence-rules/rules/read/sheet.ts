@@ -1,14 +1,6 @@
 import type { Assumption, FileRecord } from "../../schema/record"
 import { cameInPart, leaveIn, type Mark } from "./marks"
 
-/** `columns`: the headings of those that were not used. `remarks`: lines that are no records. `blanks`: empty cells of a grid. */
-export type SheetRead = {
-  readonly records: readonly FileRecord[]
-  readonly columns: readonly string[]
-  readonly remarks: readonly string[]
-  readonly blanks: number
-}
-
 export const isRemarkHeading = (heading: string): boolean => /备\s*注|说明|附注|remark|note/i.test(heading)
 
 /** `decided`, `onLeave`: what the columns 批准 and 是否请假 say. `hints`: what other cells of the row say of leave. */

@@ -1,10 +1,10 @@
 import { withoutInvisible } from "@/lib/core/names/rules/characters"
 import { type Cell, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
-import { type Rating, REPLY_CLASSES, type ReplyClass } from "../../schema/kinds"
+import { RATINGS, type Rating, REPLY_CLASSES, type ReplyClass } from "../../schema/kinds"
 
 /** The text of a cell in one line; "" for 无 and a dash. */
-export function cellText(cell: Cell | undefined): string {
+function cellText(cell: Cell | undefined): string {
   const text = withoutInvisible(textOf(cell).replace(/\s+/gu, " ")).trim()
   return saysNone(text) ? "" : text
 }
@@ -15,25 +15,10 @@ const compact = (text: string): string => text.normalize("NFKC").replace(/\s/gu,
 const ENTRY = /(?:[^、，,；;/／|\n\r（(]|[（(][^（()）]{0,60}[）)]?)+/gu
 const BETWEEN_CHINESE_NAMES = /(?<=[\p{Script=Han}）)]{2}) (?=\p{Script=Han}{2})/u
 
-/** The units or people in one cell, each once. Spaces part Chinese names, but not 王 伟. */
+/** The people in one cell, each once. Spaces part Chinese names, but not 王 伟. */
 export function entriesOf(cell: Cell | undefined): string[] {
   const entries = (textOf(cell).match(ENTRY) ?? []).flatMap((entry) => cellText(entry).split(BETWEEN_CHINESE_NAMES))
   return [...new Set(entries)].filter((entry) => entry !== "")
-}
-
-const ROLE_WORD = /^(主办|承办|牵头|会办|协办)(?:单位)? ?[:：] ?|[（(](主办|承办|牵头|会办|协办|分办|分别办理)[）)]$/u
-
-/** The units in the column of those that reply, where an office also writes 会办：财政局 and 财政局（协办）. */
-export function unitsOf(cell: Cell | undefined): { replying: string[]; assisting: string[] } {
-  const found = { replying: [] as string[], assisting: [] as string[] }
-  let isAssisting = false
-  for (const entry of entriesOf(cell)) {
-    const [, before, behind] = ROLE_WORD.exec(entry) ?? []
-    if (before) isAssisting = /[会协]/u.test(before)
-    const name = entry.replace(ROLE_WORD, "").trim()
-    if (name !== "") found[(behind ? /[会协]/u.test(behind) : isAssisting) ? "assisting" : "replying"].push(name)
-  }
-  return found
 }
 
 /** What stands where a day or a rating is still to come. */
@@ -66,6 +51,10 @@ export function classOf(text: string): ReplyClass | undefined {
   const letter = /^\(?([a-d])(?![a-z])/.exec(compact(text))?.[1]?.toUpperCase()
   return REPLY_CLASSES.find((known) => known === letter) ?? CLASS_WORDS.find(([, words]) => words.test(text))?.[0]
 }
+
+/** The worst of the ratings that are given. */
+export const worstOf = (...given: readonly (Rating | null | undefined)[]): Rating | null =>
+  RATINGS.findLast((rating) => given.includes(rating)) ?? null
 
 /** What two numbers are compared by: 第012号 is 12. */
 export const numberKey = (number: string): string =>

@@ -1,7 +1,7 @@
 import { countPeriod } from "@/lib/core/office/rules/count-period"
 import { LEGAL_HARD_PERIOD, LEGAL_PERIOD } from "../../schema/kinds"
-import type { LedgerItem } from "./read"
-import type { LedgerPart } from "./row"
+import { worstOf } from "./cells"
+import type { LedgerItem, LedgerPart } from "./read"
 
 /** A unit's part of an item with its last day, as it stood on some day: a later reply and its rating are not there yet. */
 type CountedPart = Pick<LedgerPart, "unit" | "answeredOn" | "rating"> & { due: string; provisional: boolean }
@@ -23,7 +23,9 @@ function countedOn(part: LedgerPart, day: string): CountedPart[] {
       ? { due, provisional: false }
       : countPeriod(handedOn, due ?? (hard ? LEGAL_HARD_PERIOD : LEGAL_PERIOD))
   const isLater = part.answeredOn !== null && part.answeredOn > day
-  const reply = isLater ? { answeredOn: null, rating: null } : { answeredOn: part.answeredOn, rating: part.rating }
+  const reply = isLater
+    ? { answeredOn: null, rating: null }
+    : { answeredOn: part.answeredOn, rating: worstOf(part.attitude, part.rating) }
   return [{ unit, due: last.due, provisional: last.provisional, ...reply }]
 }
 

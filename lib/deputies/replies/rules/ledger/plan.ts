@@ -1,55 +1,60 @@
-import { createHash } from "node:crypto"
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { updateKept } from "@/lib/core/imports/rules/kept"
+import type { UnitNames } from "@/lib/core/imports/rules/kinds/units"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { Change } from "@/lib/core/imports/schema/preview"
 import { folded } from "@/lib/core/names/rules/folded"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { ITEM_LIMITS, type ItemKind } from "@/lib/deputies/suggestions/schema/item"
-import { fingerprint } from "@/lib/kernel/fingerprint"
+import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { enumerated } from "@/lib/kernel/listed"
-import { type CellProblem, type FieldChange, hasErrors, type PreviewRow } from "@/lib/kernel/sheets/import"
 import type { Handling } from "../../schema/handling"
 import { REPLY_LIMITS } from "../../schema/kinds"
 import { isReplying } from "../state"
-import { cellText, numberKey } from "./cells"
-import type { LedgerItem } from "./read"
-import type { LedgerPart } from "./row"
+import { numberKey, worstOf } from "./cells"
+import type { LedgerRow } from "./list"
+import { isWhole, type LedgerItem, type LedgerPart } from "./read"
 
 /** An item that the office has already. */
-type KnownItem = { id: string; year: number; kind: string; number: string; title: string; isFromLedger: boolean }
+type KnownItem = Record<"id" | "kind" | "number" | "title", string> & {
+  year: number
+  isFromLedger: boolean
+  keptColumns: KeptColumns
+}
 
 export type LedgerSituation = {
   readonly today: string
-  /** The office's name of a unit, by each folded name or short name. */
-  readonly units: ReadonlyMap<string, string>
+  readonly units: UnitNames
   /** The one person who is meant by a written name; null for a name that several bear. */
   readonly people: ReadonlyMap<string, string | null>
   readonly known: readonly KnownItem[]
   readonly handlings: readonly Handling[]
 }
 
-/** A new item. Its units have the office's names. */
-export type NewItem = Pick<LedgerItem, "number" | "title" | "subject" | "parts" | "assisting"> & {
+export type NewItem = Pick<LedgerItem, "number" | "title" | "parts" | "assisting"> & {
   readonly year: number
   readonly kind: ItemKind
+  readonly subject: string
+  readonly grounds: string
   readonly signers: readonly { personId: string | null; name: string }[]
+  readonly keptColumns: KeptColumns
 }
 
-/** A unit that the office does not know. `key` is that of the choice which names a known one for it. */
-export type UnknownUnit = { readonly key: string; readonly name: string }
-
-export type LedgerPlan = {
-  rows: PreviewRow[]
-  creates: NewItem[]
+export type LedgerWrites = {
+  readonly creates: NewItem[]
   /** Replies and ratings that known items lack. */
-  additions: { assignmentId: string; part: LedgerPart }[]
-  unknownUnits: UnknownUnit[]
-  digest: string
+  readonly additions: { assignmentId: string; part: LedgerPart }[]
+  readonly kept: { id: string; keptColumns: KeptColumns }[]
 }
-
-const unitChoice = (name: string): string => `unit:${fingerprint(folded(name))}`
 
 /** 王伟等12人 and 王伟代表 are 王伟. */
-export const signerName = (written: string): string =>
+const signerName = (written: string): string =>
   written.replace(/(?:代表)?(?:等(?:\d{1,3}[人名位]?)?(?:代表)?)?$/u, "") || written
+
+/** The first signer first. */
+export const signersIn = ({ values: { firstSigner = [], coSigners = [] } }: LedgerRow): string[] => [
+  ...new Set([...firstSigner, ...coSigners].map(signerName)),
+]
 
 const MOTION_MARK = /^(?:议案|motion)/iu
 
@@ -60,38 +65,32 @@ const itemKey = (year: number, kind: string, number: string): string =>
 const kindOf = ({ number, title }: LedgerItem): ItemKind =>
   /议案$/u.test(title) || MOTION_MARK.test(number) ? "motion" : "suggestion"
 
-const error = (field: string, code: string, data?: CellProblem["data"]): CellProblem => ({
-  field,
-  code,
-  severity: "error",
-  data,
-})
-
-/** What keeps an item out of the office's records, although a ledger may hold it. */
-function faultsOf({ number, title, subject, parts, assisting, signers }: LedgerItem, today: string): CellProblem[] {
-  const units = [...parts.map(({ unit }) => unit), ...assisting]
-  const tooLong = (field: string, texts: readonly string[], limit: number): CellProblem | false =>
-    texts.some((text) => text.length > limit) && error(field, "too_long", { limit })
-  const ahead = (field: "handedOn" | "answeredOn"): CellProblem | false =>
-    parts.some((part) => (part[field] ?? "") > today) && error(field, "handling_ledger_day_ahead")
-  return [
-    title === "" && error("title", "title_missing"),
-    parts.some(({ unit, handedOn }) => handedOn !== null && unit === "") && error("units", "handling_ledger_no_unit"),
-    tooLong("number", [number], 40),
-    tooLong("title", [title], ITEM_LIMITS.title),
-    tooLong("subject", [subject], 20),
-    tooLong("units", units, REPLY_LIMITS.line),
-    tooLong("firstSigner", signers, REPLY_LIMITS.line),
-    units.length > ITEM_LIMITS.units && error("units", "handling_ledger_many", { most: ITEM_LIMITS.units }),
-    signers.length > ITEM_LIMITS.signers && error("coSigners", "handling_ledger_many", { most: ITEM_LIMITS.signers }),
-    ahead("handedOn"),
-    ahead("answeredOn"),
-  ].filter((fault) => fault !== false)
+/** A blank unit may have been merged with the one above. It is asked about before the rows are joined. */
+export function needUnits(rows: readonly LedgerRow[]): void {
+  for (const row of rows) if (row.values.handedOn && row.values.number) row.need("units")
 }
 
-/** What a ledger adds to a known item. It never replaces anything: a difference is only said. */
+/** Notes what keeps an item out of the office's records, although a ledger may hold it. */
+function noteFaults({ row, title, parts, assisting }: LedgerItem, today: string): void {
+  const signers = signersIn(row)
+  if (title === "") row.note("title", "cell_needed", "error")
+  if (parts.some(({ unit, handedOn }) => handedOn !== null && unit === ""))
+    row.note("units", "handling_ledger_no_unit", "error")
+  if (signers.some((name) => name.length > REPLY_LIMITS.line))
+    row.note("firstSigner", "too_long", "error", { limit: REPLY_LIMITS.line })
+  if (parts.length + assisting.length > ITEM_LIMITS.units)
+    row.note("units", "handling_ledger_many", "error", { most: ITEM_LIMITS.units })
+  if (signers.length > ITEM_LIMITS.signers)
+    row.note("coSigners", "handling_ledger_many", "error", { most: ITEM_LIMITS.signers })
+  for (const field of ["handedOn", "answeredOn"] as const)
+    if (parts.some((part) => (part[field] ?? "") > today)) row.note(field, "handling_ledger_day_ahead", "error")
+}
+
+/** What a ledger adds to a known item. It never replaces a reply or a rating: a difference is only said. */
 function compared(parts: readonly LedgerPart[], handlings: readonly Handling[]) {
-  const found = { additions: [] as LedgerPlan["additions"][number][], changes: [] as FieldChange[], differs: false }
+  const found = { additions: [] as LedgerWrites["additions"], changes: [] as Change[], differs: false }
+  const add = (field: string, to: Change["to"]): number =>
+    found.changes.push({ label: { word: `replies.fields.${field}` }, from: "", to })
   for (const part of parts.filter(({ handedOn }) => handedOn !== null)) {
     const handling = handlings
       .filter(isReplying)
@@ -106,51 +105,49 @@ function compared(parts: readonly LedgerPart[], handlings: readonly Handling[]) 
       continue
     }
     if (part.answeredOn === null || second) continue
-    if (!reply) found.changes.push({ field: "answeredOn", from: "", to: part.answeredOn })
-    const isRatingNew = part.rating !== null && !reply?.result
-    if (isRatingNew) found.changes.push({ field: "rating", from: "", to: part.rating ?? "" })
-    else if (part.rating !== null && part.rating !== reply?.result) found.differs = true
+    if (!reply) add("answeredOn", { day: part.answeredOn })
+    const rating = worstOf(part.attitude, part.rating)
+    const isRatingNew = rating !== null && !reply?.result
+    if (isRatingNew) add("rating", { word: `replies.ratings.${rating}` })
+    else if (rating !== null && rating !== worstOf(reply?.attitude, reply?.result)) found.differs = true
     if (!reply || isRatingNew) found.additions.push({ assignmentId: handling.id, part })
   }
   return found
 }
 
-/** The item with the office's names for its units, each once. */
-function withOfficeNames(item: LedgerItem, nameOf: (written: string) => string): LedgerItem {
-  const named = item.parts.map((part) => ({ ...part, unit: part.unit && nameOf(part.unit) }))
-  const parts = named.filter(({ unit }, at) => named.findIndex((other) => other.unit === unit) === at)
-  const assisting = [...new Set(item.assisting.map(nameOf))].filter((unit) => parts.every((part) => part.unit !== unit))
-  return { ...item, parts, assisting }
+/** What the user should know of the new items as a whole. */
+function notesOf(items: readonly LedgerItem[], creates: readonly NewItem[], units: UnitNames): FileNote[] {
+  const handed = creates.filter(({ parts }) => parts.some(({ handedOn }) => handedOn))
+  const named = handed.flatMap(({ parts, assisting }) => [...parts.map(({ unit }) => unit), ...assisting])
+  const unknown = [...new Set(named)].filter((name) => name !== "" && !units.known.has(name))
+  const owing = handed.filter(({ parts }) => parts.some(({ answeredOn }) => !answeredOn)).length
+  const notes: (FileNote | false)[] = [
+    unknown.length > 0 && {
+      code: "handling_ledger_units_new",
+      data: { count: unknown.length, names: { list: unknown.slice(0, 20) } },
+    },
+    items.some(({ row }) => !row.hasColumn("answeredOn")) && { code: "handling_ledger_no_replies" },
+    owing > 0 && { code: "handling_ledger_owing", data: { count: owing } },
+  ]
+  return notes.filter((note) => note !== false)
 }
 
-/** What importing a ledger would do. `choices` name a known unit for one that the ledger writes in another way. */
+/** Settles the first row of each item of a ledger: a new item, or news of a known one. */
 export function planLedger(
   items: readonly LedgerItem[],
-  choices: Readonly<Record<string, string>>,
   { today, units, people, known, handlings }: LedgerSituation,
-): LedgerPlan {
-  const plan: Omit<LedgerPlan, "digest" | "unknownUnits"> = { rows: [], creates: [], additions: [] }
-  const unknown = new Map<string, string>()
+): Judged<LedgerWrites> {
+  const writes: LedgerWrites = { creates: [], additions: [], kept: [] }
   const knownByNumber = groupedBy(known, ({ year, kind, number }) => itemKey(year, kind, number))
   const byItem = groupedBy(handlings, ({ item }) => item.id)
   const taken = new Set<string>()
   let year = Number(
     (items.flatMap(({ parts }) => parts).find(({ handedOn }) => handedOn)?.handedOn ?? today).slice(0, 4),
   )
-  for (const written of items) {
-    const isRead = !hasErrors(written.problems)
-    const problems: CellProblem[] = [...written.problems, ...(isRead ? faultsOf(written, today) : [])]
-    const item = withOfficeNames(written, (name) => {
-      const own = units.get(folded(name))
-      if (own !== undefined) return own
-      const key = unitChoice(name)
-      if (!unknown.has(key)) unknown.set(key, name)
-      const chosen = units.get(folded(choices[key] ?? ""))
-      if (chosen === undefined)
-        problems.push({ field: "units", code: "handling_ledger_unit_new", severity: "warning", data: { name } })
-      return chosen ?? unknown.get(key) ?? name
-    })
-    const { sheet, row, number, title, subject, parts, assisting } = item
+  for (const item of items) {
+    const { row, number, title, parts } = item
+    const assisting = [...new Set(item.assisting)].filter((unit) => parts.every((part) => part.unit !== unit))
+    noteFaults({ ...item, assisting }, today)
     // An item that is not handed over yet belongs to the year of the one above it.
     year = Number(parts.find(({ handedOn }) => handedOn)?.handedOn?.slice(0, 4) ?? year)
     const kind = kindOf(item)
@@ -159,44 +156,40 @@ export function planLedger(
     // A motion that was turned into a suggestion keeps its title.
     const suggestions = knownByNumber.get(itemKey(year, "suggestion", number)) ?? []
     const same = [...sameNumber, ...suggestions].find((other) => folded(other.title) === folded(title))
-    if (!same && !hasErrors(problems) && (taken.has(key) || sameNumber.some(({ isFromLedger }) => isFromLedger)))
-      problems.push(error("number", "handling_ledger_number_taken", { value: number, year: String(year) }))
-    const cells = Object.fromEntries(
-      Object.entries(item.cells)
-        .map(([field, cell]) => [field, cellText(cell)])
-        .filter(([, text]) => text !== ""),
-    )
-    const readAs = {
-      units: enumerated(parts.map(({ unit }) => unit)),
-      handedOn: parts[0]?.handedOn ?? "",
-      answeredOn: enumerated([...new Set(parts.map(({ answeredOn }) => answeredOn).filter((day) => day !== null))]),
-    }
-    const differing = Object.entries(readAs).filter(([field, text]) => text !== "" && text !== cells[field])
-    const shown = { sheet, row, cells, problems, readAs: Object.fromEntries(differing), changes: [] }
-    if (hasErrors(problems)) plan.rows.push({ ...shown, status: "error" })
-    else if (same) {
+    if (!same && !row.isStopped && (taken.has(key) || sameNumber.some(({ isFromLedger }) => isFromLedger)))
+      row.note("number", "handling_ledger_number_taken", "error", { value: number, year: String(year) })
+    if (!isWhole(item)) continue
+    if (same) {
       const { additions, changes, differs } = compared(parts, byItem.get(same.id) ?? [])
-      if (differs) problems.push({ field: null, code: "handling_ledger_differs", severity: "warning" })
-      plan.additions.push(...additions)
-      plan.rows.push({ ...shown, changes, status: additions.length > 0 ? "update" : "unchanged" })
-    } else {
-      const names = [...new Set(item.signers.map(signerName))]
-      const signers = names.map((name) => ({ personId: people.get(name) ?? null, name: splitAnnotation(name).name }))
-      const unmatched = signers.filter(({ personId }) => personId === null).map(({ name }) => name)
-      if (unmatched.length > 0)
-        problems.push({
-          field: "firstSigner",
-          code: "handling_ledger_signer_unknown",
-          severity: "note",
-          data: { names: { list: unmatched } },
-        })
-      taken.add(key)
-      plan.creates.push({ year, kind, number, title, subject, parts, assisting, signers })
-      plan.rows.push({ ...shown, status: "create" })
+      const { kept: keptColumns, changes: further } = updateKept(same.keptColumns, row.kept)
+      if (differs) row.note(null, "handling_ledger_differs", "warning")
+      writes.additions.push(...additions)
+      if (further.length > 0) writes.kept.push({ id: same.id, keptColumns })
+      row.settle(changes.length + further.length > 0 ? "update" : "unchanged", [...changes, ...further])
+      continue
     }
+    const signers = signersIn(row).map((name) => ({
+      personId: people.get(name) ?? null,
+      name: splitAnnotation(name).name,
+    }))
+    const unmatched = signers.filter(({ personId }) => personId === null).map(({ name }) => name)
+    if (unmatched.length > 0)
+      row.note("firstSigner", "handling_ledger_signer_unknown", "note", { names: { list: unmatched } })
+    const { subject = "", grounds = "" } = row.values
+    taken.add(key)
+    writes.creates.push({
+      year,
+      kind,
+      number,
+      title,
+      subject,
+      grounds,
+      parts,
+      assisting,
+      signers,
+      keptColumns: row.kept,
+    })
+    row.settle("create")
   }
-  const digest = createHash("sha256")
-    .update(JSON.stringify([plan.creates, plan.additions]))
-    .digest("hex")
-  return { ...plan, digest, unknownUnits: [...unknown].map(([key, name]) => ({ key, name })) }
+  return { writes, notes: notesOf(items, writes.creates, units) }
 }

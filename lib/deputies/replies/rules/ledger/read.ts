@@ -1,134 +1,126 @@
+import { joinKept } from "@/lib/core/imports/rules/kept"
 import { folded } from "@/lib/core/names/rules/folded"
-import type { CellProblem, SheetChoice, SheetInfo } from "@/lib/kernel/sheets/import"
-import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
-import { isRemark, isTotal, readRows, type SheetRecord } from "@/lib/kernel/sheets/records"
-import { isBlank, isFormula, type Table, textOf } from "@/lib/kernel/sheets/sheet"
-import { dayAfter } from "@/lib/kernel/when/days"
-import { cellText, entriesOf, numberKey } from "./cells"
-import { dayReader } from "./days"
-import { LEDGER_COLUMNS, NEEDED_COLUMNS } from "./fields"
-import { type LedgerCells, type LedgerPart, readLedgerRow } from "./row"
+import type { DayPeriod } from "@/lib/core/office/schema/period"
+import { isSame } from "@/lib/kernel/same"
+import { isBlank } from "@/lib/kernel/sheets/sheet"
+import type { Rating, ReplyClass } from "../../schema/kinds"
+import { numberKey } from "./cells"
+import type { LedgerRow } from "./list"
 
-type LedgerProblem = CellProblem & { readonly row: number }
+/** What a ledger says of one unit that is to reply. `unit` is "" when it names none. */
+export type LedgerPart = {
+  readonly unit: string
+  /** Null: not handed over yet. */
+  readonly handedOn: string | null
+  /** The day or the period that the ledger itself gives. */
+  readonly due: string | DayPeriod | null
+  readonly hard: boolean
+  readonly answeredOn: string | null
+  readonly replyClass: ReplyClass | null
+  readonly attitude: Rating | null
+  readonly rating: Rating | null
+}
 
-/** One motion or suggestion of a ledger. It has several rows where each of its units has one. */
+/** One motion or suggestion of a ledger. It has `further` rows where each of its units has one. */
 export type LedgerItem = {
-  readonly sheet: number
-  readonly row: number
-  readonly cells: LedgerCells
+  readonly row: LedgerRow
+  readonly further: LedgerRow[]
   /** As it is written. */
   readonly number: string
   readonly title: string
-  /** The first signer first. */
-  readonly signers: readonly string[]
-  readonly subject: string
   readonly parts: LedgerPart[]
   readonly assisting: string[]
-  readonly problems: LedgerProblem[]
 }
 
-/** The columns that a sheet lacks to be a ledger. */
-export const lackingColumns = ({ mapping }: Pick<SheetChoice, "mapping">): (typeof NEEDED_COLUMNS)[number][] =>
-  NEEDED_COLUMNS.filter((key) => !(key in mapping) && !(key === "number" && "serial" in mapping))
-
-/** The sheets of a file with their columns. Those that are ledgers are chosen at first. */
-export const ledgerSheets = (tables: readonly Table[], choices: readonly SheetChoice[] | null): SheetInfo[] =>
-  foundSheets(tables, choices, LEDGER_COLUMNS, [], () => "").map((sheet) =>
-    choices ? sheet : { ...sheet, include: sheet.include && lackingColumns(sheet).length === 0 },
-  )
-
-export const recordsOf = (table: Table | undefined, { headerRow, mapping }: SheetChoice): SheetRecord[] =>
-  readRows(table?.rows ?? [], headerRow, mapping, LEDGER_COLUMNS)
-
-/** The first day that a hand-over without a year can mean: in the year of the sheet's title, else within the year before `today`. */
-function earliestDay({ sheet, rows }: Table, headerRow: number, today: string): string {
-  const above = [...rows.slice(0, Math.max(0, headerRow)).flat().map(textOf), sheet].join(" ")
-  const year = /(?<!\d)(20\d\d)(?: ?年(?! ?\d)|$)/u.exec(above.normalize("NFKC"))?.[1]
-  return year ? `${year}-01-01` : dayAfter(today, -364)
+/** What a row says of each unit that replies. */
+function partsOf(row: LedgerRow): LedgerPart[] {
+  const { units = [], handedOn = null, dueOn: due = null, answeredOn: answers = [], ...values } = row.values
+  const { hard = false, replyClass = null, attitude = null, rating = attitude } = values
+  const replying = units.filter(({ role }) => role !== "helps").map(({ name }) => name)
+  const isUnderWay = answers.length > 0 || (replying.length > 0 && row.values.handedOn === undefined)
+  if (isUnderWay && !handedOn && !row.isStopped) row.note("handedOn", "handling_ledger_not_handed", "error")
+  for (const [field, days] of [
+    ["answeredOn", answers],
+    ["dueOn", [due]],
+  ] as const) {
+    const value = days.find((day) => handedOn && typeof day === "string" && day < handedOn)
+    if (handedOn && typeof value === "string")
+      row.note(field, "handling_ledger_answer_first", "error", { value, day: handedOn })
+  }
+  if (rating && answers.length === 0 && !row.isStopped)
+    row.note("answeredOn", "handling_ledger_rated_unanswered", "warning")
+  const [firstAnswer = null] = [...answers].sort()
+  return (replying.length > 0 ? replying : [""]).map((unit, at, all) => {
+    const answeredOn = answers.length === all.length ? (answers[at] ?? null) : firstAnswer
+    return { unit, handedOn, due, hard, answeredOn, replyClass, attitude, rating }
+  })
 }
 
-/** A line that divides or closes the list: 一、城建环保类, 合计, 填表人：…. */
-function isNoItem(record: SheetRecord, number: string): boolean {
-  const { cells, alone } = record
-  const hasDays = !isBlank(cells.handedOn) && /\d{2}/.test(textOf(cells.handedOn))
-  if (isTotal(record) || (isRemark(number || cellText(cells.serial)) && !hasDays)) return true
-  return alone !== undefined && [cells.number, cells.serial].some((cell) => !isBlank(cell))
-}
-
-const sameText = (first: string, second: string): boolean => folded(first) === folded(second)
+const helpersOf = ({ values: { units = [], assisting = [] } }: LedgerRow): string[] =>
+  [...units.filter(({ role }) => role === "helps"), ...assisting].map(({ name }) => name)
 
 /** Takes a further row of an item. It may name another unit, or say again what is known. */
-function addParts(item: LedgerItem, parts: readonly LedgerPart[], row: number): void {
-  for (const part of parts) {
-    const known = item.parts.find(({ unit }) => sameText(unit, part.unit))
+function addRow(item: LedgerItem, row: LedgerRow): void {
+  const { values } = row
+  const namesOnlyHelpers = !values.number && !values.units && !values.answeredOn
+  // Saved as text, merged cells leave the further rows of an item blank.
+  if (!values.number && values.handedOn === undefined) values.handedOn = item.row.values.handedOn
+  for (const part of namesOnlyHelpers ? [] : partsOf(row)) {
+    const known = item.parts.find(({ unit }) => folded(unit) === folded(part.unit))
     if (!known) item.parts.push(part)
-    else if (JSON.stringify(known) !== JSON.stringify({ ...part, unit: known.unit })) {
-      const data = { value: item.number, other: item.row }
-      item.problems.push({ row, field: "number", code: "handling_ledger_rows_differ", severity: "error", data })
-    }
+    else if (!isSame(known, { ...part, unit: known.unit }))
+      row.note("number", "handling_ledger_rows_differ", "error", { value: item.number, other: item.row.number })
   }
-}
-
-function itemsOfSheet(table: Table, sheet: SheetChoice, today: string): LedgerItem[] {
-  const records = recordsOf(table, sheet)
-  const readDays = dayReader(records.flatMap(({ cells }) => [cells.handedOn, cells.answeredOn, cells.dueOn]))
-  const from = earliestDay(table, sheet.headerRow, today)
-  const numberField = "number" in sheet.mapping ? "number" : "serial"
-  const items: LedgerItem[] = []
-  const byNumber = new Map<string, LedgerItem>()
-  for (const record of records) {
-    const { row } = record
-    // A program that exports numbers may write 12 as 12.0.
-    const number = cellText(record.cells[numberField]).replace(/^(\d{1,9})\.0$/, "$1")
-    const title = cellText(record.cells.title)
-    if (isNoItem(record, number)) continue
-    // Saved as text, merged cells leave the further rows of an item blank.
-    const above = number === "" && title === "" ? items.at(-1) : undefined
-    const cells: LedgerCells =
-      above && isBlank(record.cells.handedOn) ? { ...record.cells, handedOn: above.cells.handedOn } : record.cells
-    const read = readLedgerRow(cells, readDays, from)
-    const problems = read.problems.map((problem) => ({ ...problem, row }))
-    const known = above ?? byNumber.get(numberKey(number))
-    if (known && (title === "" || sameText(title, known.title))) {
-      const namesOnlyHelpers = above !== undefined && isBlank(cells.units) && isBlank(cells.answeredOn)
-      if (!namesOnlyHelpers) addParts(known, read.parts, row)
-      known.assisting.push(...read.assisting.filter((unit) => !known.assisting.includes(unit)))
-      known.problems.push(...problems)
-      continue
-    }
-    const fault = isFormula(cells[numberField])
-      ? "formula_cell"
-      : known
-        ? "handling_ledger_number_twice"
-        : "handling_ledger_no_number"
-    if (known || number === "" || fault === "formula_cell") {
-      const data = { value: number, other: known?.row ?? 0 }
-      problems.push({ row, field: numberField, code: fault, severity: "error", data })
-    }
-    const signers = [...new Set([...entriesOf(cells.firstSigner), ...entriesOf(cells.coSigners)])]
-    const subject = cellText(cells.subject)
-    const item = { ...read, sheet: sheet.index, row, cells, number, title, signers, subject, problems }
-    items.push(item)
-    if (!known && number !== "") byNumber.set(numberKey(number), item)
-  }
-  return items
+  item.assisting.push(...helpersOf(row))
+  item.row.kept = joinKept(item.row.kept, row.kept)
+  item.further.push(row)
+  row.note(null, "row_joined", "note", { row: item.row.number })
+  row.settle("joined")
 }
 
 /**
- * The items of the chosen sheets, in their order. An item that a further sheet lists again under its number and title counts
- * once, as it stands first. Every sheet may begin its numbers anew.
+ * The items of a ledger in its order, without those of which a row is stopped. An item that a further sheet lists again under its number
+ * and title counts once, as it stands first. Every sheet may begin its numbers anew.
  */
-export function readLedger(tables: readonly Table[], sheets: readonly SheetChoice[], today: string): LedgerItem[] {
-  const firstSheet = new Map<string, number>()
-  return sheets
-    .filter(({ include }) => include)
-    .flatMap((sheet) => {
-      const table = tables[sheet.index]
-      return table ? itemsOfSheet(table, sheet, today) : []
-    })
-    .filter(({ sheet, number, title }) => {
-      const key = `${numberKey(number)}\n${folded(title)}`
-      if (!firstSheet.has(key)) firstSheet.set(key, sheet)
-      return firstSheet.get(key) === sheet
-    })
+export function ledgerItems(rows: readonly LedgerRow[]): LedgerItem[] {
+  const items: LedgerItem[] = []
+  const inSheet = new Map<string, LedgerItem>()
+  const inFile = new Map<string, LedgerItem>()
+  let above: LedgerItem | undefined
+  for (const row of rows) {
+    const { number = "", title = "" } = row.values
+    const { sheet } = row.line.place
+    const keyInSheet = `${sheet} ${numberKey(number)}`
+    const keyInFile = `${numberKey(number)} ${folded(title)}`
+    const goesOn = number === "" && title === "" && above?.row.line.place.sheet === sheet
+    const known = goesOn ? above : inSheet.get(keyInSheet)
+    const first = known ?? inFile.get(keyInFile)
+    if (number !== "" && row.line.cells.filter((cell) => !isBlank(cell)).length === 1) row.leaveOut("row_note", "note")
+    else if (first && first.row.line.place.sheet !== sheet) {
+      row.note(null, "row_elsewhere", "note", { sheet: first.row.section.table.sheet })
+      row.settle("skipped")
+      // Its further rows go with it.
+      above = { ...first, row, further: [], parts: [], assisting: [] }
+    } else if (known && (title === "" || folded(title) === folded(known.title))) {
+      addRow(known, row)
+      above = known
+    } else {
+      if (known) row.note("number", "handling_ledger_number_twice", "error", { value: number, other: known.row.number })
+      if (number === "" && !row.isStopped) row.note("number", "handling_ledger_no_number", "error")
+      above = { row, further: [], number, title, parts: partsOf(row), assisting: helpersOf(row) }
+      items.push(above)
+      if (known || number === "") continue
+      inSheet.set(keyInSheet, above)
+      inFile.set(keyInFile, above)
+    }
+  }
+  return items.filter(isWhole)
+}
+
+/** Whether no row of an item is stopped. Otherwise all of them are, so that no item lacks a unit in silence. */
+export function isWhole({ row, further }: LedgerItem): boolean {
+  const stopped = [row, ...further].find(({ isStopped }) => isStopped)
+  for (const other of stopped ? [row, ...further] : [])
+    if (!other.isStopped) other.note(null, "handling_ledger_with_row", "error", { row: stopped?.number ?? 0 })
+  return !stopped
 }

@@ -36,7 +36,10 @@ export default async function PersonAbsencesPage({ params }: Props) {
   const locale = await currentLocale()
   const t = wordsFor(locale, "absenceRules")
   const [person] = pageData.people
-  const records = pageData.records.toReversed()
+  const records = pageData.records.toReversed().map(({ keptColumns = [], ...record }) => {
+    const further = keptColumns.map(({ heading, text }) => `${heading} ${text}`)
+    return { ...record, reason: [record.reason, ...further].filter(Boolean).join(" · ") }
+  })
   const statement = pageData.proposals.length > 0 && (
     <FileLink href={paperAddress(eventId, "absences", { paper: "statement", person: participationId })}>
       {t("printStatement")}

@@ -1,0 +1,189 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import { joinKept } from "@/lib/core/imports/rules/kept"
+import { type Choices, whichValue } from "@/lib/core/imports/rules/kinds/choice"
+import { SKIP, TYPED } from "@/lib/core/imports/schema/preview"
+import { textOf } from "@/lib/kernel/sheets/sheet"
+import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
+import { yesOrNo } from "@/lib/kernel/yes-no"
+import { type FileRecord, RECORD_STANDINGS } from "../../schema/record"
+import { OCCASIONS } from "../../schema/rule-set"
+import { knownDate } from "../words"
+import { SUM } from "./grid-columns"
+import type { GridEntry } from "./grid-row"
+import { dayIn, isBareName, kindOfMeeting, type RecordKind, type SheetTitle } from "./headings"
+import type { RecordRow } from "./list"
+import { type Legend, leaveIn, type Mark, markOf } from "./marks"
+import { statedIn } from "./person"
+import { isRemarkHeading, leaveHintOf, settleLeave, withAsides } from "./sheet"
+
+/** What a sheet says of all its rows. `kinds`: those that were worked out, by what the cells say. */
+export type SheetFacts = {
+  readonly title: SheetTitle
+  readonly legend: Legend
+  readonly when: WhenReader
+  readonly kinds: Map<string, RecordKind | undefined>
+}
+
+/** A record without its person. */
+type Impersonal = Omit<FileRecord, "person" | "traits">
+
+const STANDINGS = { values: RECORD_STANDINGS, words: "absenceRules.standing", label: "absenceRules.fields.standing" }
+const KINDS = { values: OCCASIONS, words: "absenceRules.category", label: "absenceRules.fields.category" }
+
+/** Columns that are ticked, in place of one that says where somebody stands. */
+const TICKED = [
+  ["missed", "absent"],
+  ["leave", "leave"],
+  ["late", "late"],
+  ["early", "early"],
+] as const
+
+/** The text of a field's cell. Here 无 and a dash may say something. */
+const writtenIn = (row: RecordRow, field: string): string =>
+  textOf(row.line.cells[row.section.uses.columns.findIndex(({ use }) => use === field)]).trim()
+
+function leaveOutAsAnswered(row: RecordRow): undefined {
+  row.note(null, "row_by_user", "note")
+  row.settle("skipped")
+}
+
+/** Asks which value a text means. Undefined while the row waits, and when the user leaves such rows out. */
+function asked<Value extends string>(
+  row: RecordRow,
+  field: "standing" | "category" | "meeting",
+  choices: Choices<Value>,
+  text: string,
+): Value | undefined {
+  const doubt = whichValue(choices, text.slice(0, 80))
+  const options = [...doubt.options, ...plainOptions(SKIP)]
+  // 第1次会议 is another meeting in the next file.
+  const answer = row.ask(field, { ...doubt, options, ...(field === "meeting" && { lasting: [] }) })
+  return answer === SKIP ? leaveOutAsAnswered(row) : choices.values.find((value) => value === answer)
+}
+
+/** What a cell says, or else the user. Null: there is nothing to record. */
+function markIn(row: RecordRow, text: string, legend: Legend): ReturnType<typeof markOf> {
+  const mark = markOf(text, legend)
+  if (mark !== undefined) return mark
+  const standing = asked(row, "standing", STANDINGS, text)
+  return standing && { standing, reason: "" }
+}
+
+const isTicked = (text: string): boolean => text !== "" && yesOrNo(text) !== false && leaveIn(text) !== false
+
+/** Where somebody stands by the columns of their row. Null when they do not say, or contradict each other. */
+function markOfRow(row: RecordRow, legend: Legend): ReturnType<typeof markOf> {
+  const { standing } = row.values
+  const cells = standing?.isMissed ? { ...row.values, missed: standing.text } : row.values
+  const written = standing?.isMissed ? null : markIn(row, standing?.text ?? writtenIn(row, "standing"), legend)
+  if (written === undefined) return undefined
+  const ticked = (meant: Mark["standing"]): boolean =>
+    TICKED.some(([field, own]) => own === meant && isTicked(cells[field] ?? ""))
+  if (written && written.standing !== "present") return written
+  if (written && ticked("absent")) return null
+  const slip = (["late", "early"] as const).find(ticked)
+  if (slip) return { standing: slip, reason: "" }
+  if (written) return written
+  if (ticked("absent") || ticked("leave")) return { standing: ticked("leave") ? "leave" : "absent", reason: "" }
+  return /^(?:否|no?)$/i.test(cells.missed ?? "") ? { standing: "present", reason: "" } : null
+}
+
+function kindOfRow(row: RecordRow, stated: string, name: string, { title, kinds }: SheetFacts): RecordKind | undefined {
+  const key = `${stated}\n${name}`
+  if (!kinds.has(key)) kinds.set(key, kindOfMeeting(stated, name, title))
+  const kind = kinds.get(key)
+  const category =
+    kind?.category ?? asked(row, stated ? "category" : "meeting", KINDS, stated || name || row.section.table.sheet)
+  return category && { category, assumed: kind?.assumed ?? [] }
+}
+
+function recordOfListRow(row: RecordRow, facts: SheetFacts): Impersonal | undefined {
+  const { category = "", ordinal = "", meeting = ordinal, approved, reason, askedOn, leave } = row.values
+  const day = row.need("date")
+  const mark = markOfRow(row, facts.legend)
+  const kind = kindOfRow(row, category, meeting, facts)
+  if (mark === null) row.note("standing", "attendance_standing_unclear", "error")
+  if (!day || !mark || !kind) return undefined
+
+  const leaveCell = leave ?? writtenIn(row, "leave")
+  const leaveMark = yesOrNo(leaveCell) === null ? markOf(leaveCell, facts.legend) : undefined
+  const onLeave = leave === undefined && yesOrNo(leaveCell) === null ? undefined : isTicked(leaveCell)
+  if (onLeave === false && mark.standing === "leave" && leaveIn(leaveCell) !== false)
+    return row.note("leave", "attendance_standing_unclear", "error")
+  const asides = row.kept.filter(({ text }) => statedIn(text) !== "")
+  const hints = [
+    leaveIn(reason?.text ?? "") ?? (reason?.isOfLeave || undefined),
+    askedOn && true,
+    ...asides.map(leaveHintOf),
+  ]
+  const settled = settleLeave(mark, { decided: approved ?? (onLeave === false ? false : undefined), onLeave, hints })
+  const own = meeting || (category && kind.assumed.length === 0 ? facts.title.meeting || category : "")
+  const name = kind.assumed.includes("kindFromTitle") && isBareName(own) ? facts.title.meeting + own : own
+  const period = row.values.period ?? day.period
+  const remarks = asides.filter(({ heading }) => isRemarkHeading(heading)).map(({ text }) => text)
+  const reasons = [mark.reason, leaveMark?.reason, reason?.text, ...remarks].filter(Boolean)
+  const heading = row.section.uses.columns.find(({ use }) => use === "ordinal")?.heading
+  if (heading && ordinal !== "" && ordinal !== meeting) row.kept = joinKept(row.kept, [{ heading, text: ordinal }])
+  return {
+    ...settled,
+    date: day.date,
+    meeting: period === "" ? name : `${name}（${period.slice(0, 10)}）`,
+    category: kind.category,
+    reason: [...new Set(reasons)].join(" "),
+    askedOn: askedOn?.date ?? "",
+    assumed: [...day.assumed, ...kind.assumed, ...settled.assumed],
+    unused: [],
+  }
+}
+
+/** The day of a grid's meeting that its heading does not tell. */
+function askedDay(row: RecordRow, heading: string, when: WhenReader): string | undefined {
+  const doubt = { key: `day:${row.line.place.sheet}:${heading}`, code: "meeting_day", data: { heading }, lasting: [] }
+  const answer = row.ask("date", { ...doubt, options: plainOptions(SKIP), typed: true })
+  if (answer === undefined || answer === SKIP) return answer && leaveOutAsAnswered(row)
+  const value = answer.slice(TYPED.length)
+  return dayIn(value, "", when)?.date ?? row.note("date", "day_unreadable", "error", { value: value.slice(0, 40) })
+}
+
+function recordOfGridRow(row: RecordRow, entry: GridEntry, { legend, when }: SheetFacts): Impersonal | undefined {
+  const heading = entry.meeting.heading || (row.line.place.cell ?? "").replace(/\d+$/, "")
+  const category = entry.meeting.category ?? asked(row, "meeting", KINDS, heading)
+  const date = category && (row.values.date?.date ?? askedDay(row, heading, when))
+  const mark = date ? markIn(row, writtenIn(row, "standing"), legend) : undefined
+  if (mark === null) row.note("standing", "attendance_standing_unclear", "error")
+  if (!category || !date || !mark) return undefined
+  // Sums are worked out from the marks, and belong to no one meeting.
+  row.kept = joinKept(
+    [],
+    entry.asides.filter((aside) => !SUM.test(aside.heading) && !markOf(aside.heading, new Map())),
+  )
+  const settled = settleLeave(mark, entry)
+  const assumed = entry.meeting.assumed.filter((code) => date === entry.meeting.date || code.startsWith("kind"))
+  return {
+    ...settled,
+    date,
+    meeting: row.values.meeting ?? "",
+    category,
+    reason: `${mark.reason} ${entry.reason}`.trim(),
+    askedOn: "",
+    assumed: [...assumed, ...settled.assumed],
+    unused: entry.asides.filter((aside) => isRemarkHeading(aside.heading)).map(({ text }) => text),
+  }
+}
+
+/** The records of a row, one for each name. None when it is stopped or left out. `entry`: what a grid says of it. */
+export function recordsOfRow(row: RecordRow, entry: GridEntry | undefined, facts: SheetFacts): FileRecord[] {
+  const names = row.need("name")
+  if (names?.length === 0) row.note("name", "cell_needed", "error")
+  const read = entry ? recordOfGridRow(row, entry, facts) : recordOfListRow(row, facts)
+  if (!names || !read || row.isStopped || row.status) return []
+  const { unit = "", group = "", sex = "", number = "" } = row.values
+  const record = withAsides({ ...read, person: "", traits: { unit, group, sex, number } }, row.kept)
+  const hasLeave = record.approved ? [{ word: "absenceRules.import.approved" }] : []
+  const refused = record.standing === "leave" && !record.approved ? [{ word: "absenceRules.import.refused" }] : []
+  row.show("standing", [{ word: `${STANDINGS.words}.${record.standing}` }, ...hasLeave, ...refused])
+  row.show("category", [{ word: `${KINDS.words}.${record.category}` }])
+  row.show("date", [knownDate(record) === record.date ? { day: record.date } : knownDate(record)])
+  if (record.meeting !== row.values.meeting) row.show("meeting", [record.meeting])
+  return names.map((person) => ({ ...record, person }))
+}
