@@ -18,7 +18,7 @@ type Key = Record<"personId" | "date" | "meeting", string>
 type Written = Key & Stated & { assumed: string[]; unused: string[] }
 
 /** `isOwn`: it was entered in this event. Those of other events are the ones that the user may read. */
-export type StoredRecord = Key & Stated & { readonly id: string; readonly isOwn: boolean }
+type StoredRecord = Key & Stated & { readonly id: string; readonly isOwn: boolean }
 export type RecordWrites = { readonly creates: Written[]; readonly updates: (Written & { id: string })[] }
 
 const keyOf = ({ personId, date, meeting }: Key): string => [personId, date, meeting].join("\n")

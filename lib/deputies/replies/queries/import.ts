@@ -2,7 +2,6 @@ import { matchNames } from "@/lib/core/directory/queries/match-names"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { Judged } from "@/lib/core/imports/rules/judge"
-import { UnitNames } from "@/lib/core/imports/rules/kinds/units"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import type { Preview } from "@/lib/core/imports/schema/preview"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
@@ -12,6 +11,7 @@ import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { db, type Tx } from "@/lib/platform/db"
+import { LedgerUnits } from "../rules/ledger/kinds"
 import { type LedgerRow, SUGGESTION_LEDGER } from "../rules/ledger/list"
 import { type LedgerSituation, type LedgerWrites, needUnits, planLedger, signersIn } from "../rules/ledger/plan"
 import { type LedgerItem, ledgerItems } from "../rules/ledger/read"
@@ -57,7 +57,7 @@ export async function plannedLedger(
 ): Promise<Outcome<Planned<LedgerWrites>>> {
   if (!(await atDesk(actor, tx))) return refuse({ code: "not_allowed" })
   const names = (await unitNames(tx)).map((name) => [name, name] as const)
-  const units = new UnitNames(new Map([...(await unitsByOtherName(tx)), ...names]))
+  const units = new LedgerUnits(new Map([...(await unitsByOtherName(tx)), ...names]))
   const context = { today: await officeDay(now, tx), units, when: whenReader(), orders: new Set<string>() }
   let count = 0
   async function judge(rows: readonly LedgerRow[]): Promise<Judged<LedgerWrites>> {

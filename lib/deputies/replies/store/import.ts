@@ -1,3 +1,4 @@
+import { learnUnitName } from "@/lib/core/directory/store/unit-names"
 import type { Counts } from "@/lib/core/imports/schema/preview"
 import { type ConfirmInput, confirmImport } from "@/lib/core/imports/store/confirm"
 import { countPeriod } from "@/lib/core/office/rules/count-period"
@@ -114,9 +115,14 @@ async function enterReplies({ tx, actor }: HandlingWrite, additions: Additions, 
 }
 
 /** Whatever is still owed becomes a follow-up item under the importing user. Refuses as `followReply`. */
-async function saveLedger(write: HandlingWrite, { creates, additions, kept }: LedgerWrites): Promise<Outcome<unknown>> {
+async function saveLedger(
+  write: HandlingWrite,
+  { creates, additions, kept, otherNames }: LedgerWrites,
+): Promise<Outcome<unknown>> {
   const { tx, actor, now } = write
   const { ownDays } = await openBooks(tx, actor, now)
+  // An answer holds for this file also where the directory cannot keep it.
+  for (const named of otherNames) await learnUnitName(tx, actor, named)
   for (const { id, ...data } of kept) await tx.suggestion.update({ where: { id }, data, select: { id: true } })
   const made = await enterNew(write, creates)
   await enterReplies(write, [...made.parts, ...additions], ownDays)

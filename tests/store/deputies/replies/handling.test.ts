@@ -269,6 +269,7 @@ test("a ledger is imported as it is, again without harm, and comes out with the 
   }
   expect(await imported(ledgerOf(""))).toMatchObject([["县交通局"], { value: { create: 3, error: 1 } }])
   // The answer that 县交通局 is 交通局 is remembered.
+  expect(await db().otherUnitName.count({ where: { name: "县交通局", unit: { name: "交通局" } } })).toBe(1)
   expect(await imported(ledgerOf(""))).toMatchObject([[], { refusal: { code: "nothing_to_import" } }])
   const parts = async () => (await yearAtDesk(desk, 2025, now)).handlings
   expect((await parts()).map((part) => `${part.unitName} ${stateOf(part)} ${part.followUpId !== null}`).sort()).toEqual(

@@ -1,4 +1,4 @@
-import { UnitNames } from "@/lib/core/imports/rules/kinds/units"
+import { LedgerUnits } from "@/lib/deputies/replies/rules/ledger/kinds"
 import { SUGGESTION_LEDGER } from "@/lib/deputies/replies/rules/ledger/list"
 import { needUnits, planLedger } from "@/lib/deputies/replies/rules/ledger/plan"
 import { ledgerItems } from "@/lib/deputies/replies/rules/ledger/read"
@@ -7,7 +7,7 @@ import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { readSheets } from "../read"
 
 export function readSuggestions(tables: Table[], options = {}) {
-  const context = { today: "2026-12-27", units: new UnitNames(new Map()), when: whenReader(), orders: new Set() }
+  const context = { today: "2026-12-27", units: new LedgerUnits(new Map()), when: whenReader(), orders: new Set() }
   return readSheets(SUGGESTION_LEDGER, context, tables, {
     ...options,
     judge(rows) {

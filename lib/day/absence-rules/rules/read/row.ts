@@ -17,7 +17,7 @@ import { statedIn } from "./person"
 import { isRemarkHeading, leaveHintOf, settleLeave, withAsides } from "./sheet"
 
 /** What a sheet says of all its rows. `kinds`: those that were worked out, by what the cells say. */
-export type SheetFacts = {
+type SheetFacts = {
   readonly title: SheetTitle
   readonly legend: Legend
   readonly when: WhenReader

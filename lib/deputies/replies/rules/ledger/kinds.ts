@@ -1,6 +1,6 @@
 import { choice } from "@/lib/core/imports/rules/kinds/choice"
 import { type DayContext, readDay } from "@/lib/core/imports/rules/kinds/day"
-import { type NamedUnit, type UnitContext, unitNames } from "@/lib/core/imports/rules/kinds/units"
+import { type NamedUnit, type UnitContext, UnitNames, unitNames } from "@/lib/core/imports/rules/kinds/units"
 import type { CellAt, Kind } from "@/lib/core/imports/schema/list"
 import { readPeriod } from "@/lib/core/office/rules/count-period"
 import type { DayPeriod } from "@/lib/core/office/schema/period"
@@ -93,6 +93,21 @@ export const signers: Kind<readonly string[]> = {
   holds: "one name or several",
   read: ({ text }) => entriesOf(text),
   fits: (text) => /^\D/u.test(text),
+}
+
+/** The units of the directory, with the names that the user has said to mean one of them. */
+export class LedgerUnits extends UnitNames {
+  readonly #answered = new Map<string, string>()
+
+  override meant(written: string, ask: Parameters<UnitNames["meant"]>[1]): string | undefined {
+    const name = super.meant(written, ask)
+    if (name !== undefined && this.known.has(name) && !this.known.has(written)) this.#answered.set(written, name)
+    return name
+  }
+
+  otherNames(): { name: string; otherName: string }[] {
+    return [...this.#answered].map(([otherName, name]) => ({ name, otherName }))
+  }
 }
 
 const plainUnits = unitNames(REPLY_LIMITS.line)

@@ -1,6 +1,5 @@
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
-import type { UnitNames } from "@/lib/core/imports/rules/kinds/units"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change } from "@/lib/core/imports/schema/preview"
 import { folded } from "@/lib/core/names/rules/folded"
@@ -12,6 +11,7 @@ import type { Handling } from "../../schema/handling"
 import { REPLY_LIMITS } from "../../schema/kinds"
 import { isReplying } from "../state"
 import { numberKey, worstOf } from "./cells"
+import type { LedgerUnits } from "./kinds"
 import type { LedgerRow } from "./list"
 import { isWhole, type LedgerItem, type LedgerPart } from "./read"
 
@@ -24,7 +24,7 @@ type KnownItem = Record<"id" | "kind" | "number" | "title", string> & {
 
 export type LedgerSituation = {
   readonly today: string
-  readonly units: UnitNames
+  readonly units: LedgerUnits
   /** The one person who is meant by a written name; null for a name that several bear. */
   readonly people: ReadonlyMap<string, string | null>
   readonly known: readonly KnownItem[]
@@ -45,6 +45,8 @@ export type LedgerWrites = {
   /** Replies and ratings that known items lack. */
   readonly additions: { assignmentId: string; part: LedgerPart }[]
   readonly kept: { id: string; keptColumns: KeptColumns }[]
+  /** How the ledger writes units of the directory, by the user's answers. */
+  readonly otherNames: { name: string; otherName: string }[]
 }
 
 /** 王伟等12人 and 王伟代表 are 王伟. */
@@ -116,7 +118,7 @@ function compared(parts: readonly LedgerPart[], handlings: readonly Handling[]) 
 }
 
 /** What the user should know of the new items as a whole. */
-function notesOf(items: readonly LedgerItem[], creates: readonly NewItem[], units: UnitNames): FileNote[] {
+function notesOf(items: readonly LedgerItem[], creates: readonly NewItem[], units: LedgerUnits): FileNote[] {
   const handed = creates.filter(({ parts }) => parts.some(({ handedOn }) => handedOn))
   const named = handed.flatMap(({ parts, assisting }) => [...parts.map(({ unit }) => unit), ...assisting])
   const unknown = [...new Set(named)].filter((name) => name !== "" && !units.known.has(name))
@@ -137,7 +139,7 @@ export function planLedger(
   items: readonly LedgerItem[],
   { today, units, people, known, handlings }: LedgerSituation,
 ): Judged<LedgerWrites> {
-  const writes: LedgerWrites = { creates: [], additions: [], kept: [] }
+  const writes: LedgerWrites = { creates: [], additions: [], kept: [], otherNames: units.otherNames() }
   const knownByNumber = groupedBy(known, ({ year, kind, number }) => itemKey(year, kind, number))
   const byItem = groupedBy(handlings, ({ item }) => item.id)
   const taken = new Set<string>()
