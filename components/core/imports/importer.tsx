@@ -21,12 +21,14 @@ type Props<To> = ImportActions<To> & {
   accept?: string
   /** Stands above the choice of a file, such as the choice of a list. */
   above?: ReactNode
+  /** Takes the place of the choice of one file. */
+  chooser?: (take: (file: File) => void, busy: boolean) => ReactNode
   /** The past imports. */
   children?: ReactNode
 }
 
 /** The whole page of an import: the file, its questions, its rows as they would be stored, and one confirmation. */
-export function Importer<To>({ title, lead, back, accept, above, children, ...actions }: Props<To>): ReactNode {
+export function Importer<To>({ title, lead, back, accept, above, chooser, children, ...actions }: Props<To>): ReactNode {
   const shared = useTranslations("import")
   const counted = useCounted()
   const run = useImporter(actions)
@@ -63,7 +65,9 @@ export function Importer<To>({ title, lead, back, accept, above, children, ...ac
         {preview ? null : above}
         {preview ? null : (
           <Panel padded>
-            <FileDrop file={done ? null : file} busy={busy} accept={accept} onFile={run.take} />
+            {chooser?.(run.take, busy) ?? (
+              <FileDrop file={done ? null : file} busy={busy} accept={accept} onFile={run.take} />
+            )}
             {busy && !done ? <Reading /> : null}
           </Panel>
         )}

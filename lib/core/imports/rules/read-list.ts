@@ -90,7 +90,8 @@ function settle<Context>(alike: readonly Section[], reader: Reader<Context>): Se
     Object.entries(list.columns).some(
       ([key, { above, kind }]) => above && (field ?? key) === key && kind.names?.(text, context),
     )
-  const linesWith = (main: number): ReturnType<typeof withLines> => withLines(alike, { main, namesGroup, doubts })
+  const linesWith = (main: number): ReturnType<typeof withLines> =>
+    withLines(alike, { main, namesGroup, doubts, repeats: list.repeats })
   const headed = columns.findIndex((column) => vocabulary.meaningOf(column).known.includes(list.main))
   const lined = linesWith(headed)
   const entries = lined.flatMap(({ lines }) => lines.filter(({ kind }) => kind === "entry"))
@@ -188,7 +189,7 @@ export function readList<Context, Declared extends Columns<Context>>(
   if (sections.reduce((sum, { lines }) => sum + lines.length, 0) > list.most)
     return refuse({ code: "too_many_records", most: list.most })
   const rows = readRows(sections, reader, file.name)
-  if (!list.readsAllLines) preferSheet(rows.flat(), list.main, file.tables)
+  if (!list.repeats) preferSheet(rows.flat(), list.main, file.tables)
   const records = rows
     .flat()
     .filter(({ status }) => status === undefined || (list.readsAllLines && status === "skipped"))

@@ -161,7 +161,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       if (!isLeftOut || reader.list.readsAllLines) rows.read(row)
       if (isLeftOut) return row
       if (!uses.isSettled) row.settle("waiting")
-      else if (reader.list.readsAllLines) return row
+      else if (reader.list.repeats) return row
       else if (joinAbove(row, previous, sorting, reader)) return row
       else row.need(reader.list.main)
       previous = row

@@ -11,7 +11,8 @@ export type AnyRow = ImportRow<Record<string, unknown>>
 
 /** What the rows of one section share. `words`: as the list declares it. */
 export type RowSource = {
-  readonly section: Section
+  /** The part of a sheet in which they stand, for a noun that reads more of that, such as a legend. */
+  readonly section: Section & { readonly lines: readonly Line[]; readonly uses: Pick<RowSource, "columns"> }
   readonly columns: readonly PreviewColumn[]
   readonly doubts: Doubts
   readonly words: string
@@ -37,6 +38,7 @@ export class ImportRow<Values> {
     readonly line: Line,
     readonly above: readonly string[],
     readonly source: RowSource,
+    readonly section = source.section,
   ) {}
 
   /** As the spreadsheet numbers it. */

@@ -110,6 +110,8 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   readonly columns: Declared
   /** The field that names a record. */
   readonly main: string
+  /** That field repeats over rows and sheets. So the noun itself joins rows, and says what a row without it is. */
+  readonly repeats?: true
   /** The most rows of one file. */
   readonly most: number
   /** Headings of the list's own export that are worked out, and so not read again. */
@@ -118,7 +120,7 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   isGone?(text: string): boolean
   /** The uses of those columns that their place and their cells tell for sure. `known`: the fields that have a column's heading. */
   tell?(columns: readonly ToldColumn[], context: Context): readonly (string | undefined)[]
-  /** Its rows depend on those above them. So it judges every line, also groups, notes and what is left out, and joins none. */
+  /** Its rows depend on those above them. So it judges every line, also groups, notes and what is left out. */
   readonly readsAllLines?: true
   /** Takes apart a sheet of another shape, such as a grid or lines of names. `known`: how many fields its best headings name. */
   reshape?(

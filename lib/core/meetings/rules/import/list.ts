@@ -60,6 +60,7 @@ export const SCHEDULE: List<SheetContext, typeof SCHEDULE_COLUMNS> = {
   columns: SCHEDULE_COLUMNS,
   main: "title",
   most: MOST_ROWS,
+  repeats: true,
   readsAllLines: true,
   tell: (columns, { when }) => timeColumns(columns, when),
   reshape(table, { first, known, hasMain }, context) {
