@@ -148,6 +148,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       columns: uses.columns,
       doubts: reader.doubts,
       words: reader.list.words,
+      sheet: table.sheet,
       read: (...at) => rows.value(...at),
     }
     const sorting = sortingOf(section, uses, reader.list.main)
@@ -159,7 +160,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       rows.read(row)
       if (!uses.isSettled) row.settle("waiting")
       else if (joinAbove(row, previous, sorting, reader)) return row
-      else row.need(reader.list.main)
+      else if (!reader.list.takesUnnamed) row.need(reader.list.main)
       previous = row
       return row
     })

@@ -13,6 +13,7 @@ export type RowSource = {
   readonly columns: readonly PreviewColumn[]
   readonly doubts: Doubts
   readonly words: string
+  readonly sheet: string
   /** The value of a cell, as if it stood at this position of the row. */
   read(row: AnyRow, field: string, cell: Cell, position: number): unknown
 }
@@ -40,6 +41,11 @@ export class ImportRow<Values> {
   /** As the spreadsheet numbers it. */
   get number(): number {
     return this.line.place.row
+  }
+
+  /** The name of its sheet. */
+  get sheet(): string {
+    return this.source.sheet
   }
 
   /** Nothing of it can be written: it has an error, or waits for an answer. */
@@ -99,6 +105,20 @@ export class ImportRow<Values> {
     this.show(field, [textOf(cell)])
     this.values[field] = this.source.read(this as AnyRow, field, cell, place) as Values[Key]
     return this.values[field] ?? (this.isStopped ? undefined : this.note(field, "cell_needed", "error"))
+  }
+
+  /** A value that offices write once for several rows, such as their hotel. A blank cell is assumed to be that above it. */
+  orAbove<Key extends Field<Values>>(field: Key): Values[Key] | undefined {
+    const place = this.#placeOf(field)
+    if (typeof place !== "number" || this.values[field] !== undefined) return this.values[field]
+    const cell = this.line.cellsAbove[place] ?? null
+    if (!isBlank(this.line.cells[place]) || isBlank(cell)) return undefined
+    const data = { field: { word: `${this.source.words}.${field}` } }
+    const doubt = { key: `blank:${field}`, code: "blank", data, options: plainOptions("above", "missing") }
+    if (this.ask(field, { ...doubt, assumed: "above" }) !== "above") return undefined
+    this.show(field, [textOf(cell)])
+    this.values[field] = this.source.read(this as AnyRow, field, cell, place) as Values[Key]
+    return this.values[field]
   }
 
   /** The noun's verdict. */

@@ -60,7 +60,7 @@ export function joinAbove<Context>(
 ): boolean {
   const { columns, main } = list
   const { values, line } = row
-  const continues = line.merged.has(position) || isBlank(line.cells[position])
+  const continues = line.merged.has(position) || (!list.takesUnnamed && isBlank(line.cells[position]))
   if (!previous || !continues || row.isStopped || previous.line.group !== line.group) return false
   if (row.need(main) === undefined) return false
   const differing = Object.keys(values).filter((field) => !isSame(values[field], previous.values[field]))

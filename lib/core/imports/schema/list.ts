@@ -96,6 +96,10 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   readonly columns: Declared
   /** The field that names a record. */
   readonly main: string
+  /** A row without that field goes to the noun all the same, as a vacant room in a list of guests does. */
+  readonly takesUnnamed?: true
+  /** Each sheet has records of its own, even under the same names, as the rooms of two hotels are. */
+  readonly sheetsDiffer?: true
   /** The most rows of one file. */
   readonly most: number
   /** Headings of the list's own export that are worked out, and so not read again. */

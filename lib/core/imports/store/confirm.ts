@@ -24,7 +24,7 @@ export async function confirmImport<Writes>(
   tx: Tx,
   actor: Actor,
   planned: Planned<Writes>,
-  { file, digest }: ConfirmInput,
+  { file, digest, eventId }: ConfirmInput & { readonly eventId?: string },
   save: (writes: Writes) => Promise<void>,
 ): Promise<Outcome<Counts>> {
   const { counts } = planned.preview
@@ -35,6 +35,7 @@ export async function confirmImport<Writes>(
   await save(planned.writes)
   await remember(tx, planned)
   await writeAudit(tx, actor, {
+    eventId,
     action: planned.list.action,
     subject: { kind: IMPORTED_FILE, id: digest, title: file.name },
     after: { created: counts.create, updated: counts.update, unchanged: counts.unchanged, errors: counts.error },
