@@ -2,6 +2,7 @@
 
 import { useRouter } from "next/navigation"
 import { useState } from "react"
+import { useToCall } from "@/components/core/notices/telling"
 import { useAction } from "@/components/ui/use-action"
 import type { Answers, Counts, Preview } from "@/lib/core/imports/schema/preview"
 import { decodeOutcome, type Encoded } from "@/lib/kernel/encoded"
@@ -11,7 +12,7 @@ type Sent = { file: File; answers: Answers }
 
 export type ImportActions = {
   preview: (input: Sent) => Promise<Outcome<Encoded<Preview>>>
-  confirm: (input: Sent & { digest: string }) => Promise<Outcome<Counts>>
+  confirm: (input: Sent & { digest: string }) => Promise<Outcome<Counts & { readonly toCall?: readonly string[] }>>
 }
 
 /** An answer of null takes the one with that key away. */
@@ -36,6 +37,7 @@ export type ImportRun = Answering & {
 /** An import from choosing the file to the result. The server keeps nothing meanwhile, so each answer sends the file again. */
 export function useImporter(actions: ImportActions): ImportRun {
   const router = useRouter()
+  const sayToCall = useToCall()
   const [file, setFile] = useState<File | null>(null)
   const [read, setRead] = useState<{ answers: Answers; preview: Preview } | null>(null)
   const [done, setDone] = useState<Counts | null>(null)
@@ -51,6 +53,7 @@ export function useImporter(actions: ImportActions): ImportRun {
     quiet: true,
     onDone(counts) {
       setDone(counts)
+      sayToCall({ toCall: counts.toCall ?? [] })
       router.refresh()
     },
   })
