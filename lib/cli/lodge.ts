@@ -6,17 +6,24 @@ import { lodgingWords } from "@/lib/logistics/lodging/rules/words"
 import { wordsFor } from "@/lib/platform/messages"
 import { noAsides, sayAsides } from "./files/asides"
 import { guestsIn, roomsIn, withEarlierRooms } from "./lodge/read"
-import { flagOption, plainCommand } from "./plain-command"
+import { flagOption, listOption, plainCommand } from "./plain-command"
 
-const USAGE = "huiwu lodge --rooms F --guests F [--previous RESULT.json] [--json] [--lang en]"
+const USAGE = "huiwu lodge --rooms F --guests F [--previous RESULT.json] [--answer KEY=LETTER] [--json] [--lang en]"
 
-const options = z.object({ rooms: z.string(), guests: z.string(), previous: z.string().optional(), json: flagOption })
+const options = z.object({
+  rooms: z.string(),
+  guests: z.string(),
+  previous: z.string().optional(),
+  answer: listOption,
+  json: flagOption,
+})
 
 /** Allocates hotel rooms from two tables. Exit 0 all are lodged, 1 not all, 2 bad input (one sentence). */
 export const run = plainCommand(USAGE, options, async (asked, locale) => {
   const asides = noAsides()
-  const rooms = await roomsIn(asked.rooms, asides)
-  const listed = await guestsIn(asked.guests, asides)
+  const reading = { answers: asked.answer, asides, locale }
+  const rooms = await roomsIn(asked.rooms, reading)
+  const listed = await guestsIn(asked.guests, reading)
   const guests = asked.previous === undefined ? listed : withEarlierRooms(asked.previous, listed, rooms, locale)
   sayAsides(asides, locale)
   const t = wordsFor(locale, "lodging")

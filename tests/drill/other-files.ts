@@ -13,11 +13,11 @@ import { HISTORY_NEEDED, HISTORY_SPECS, sessionOfSheet } from "@/lib/seating/rul
 import { planHistoryImport } from "@/lib/seating/rules/rotation/import/plan"
 import { SHIPPED_TEMPLATES } from "@/lib/session/tasks/data/templates"
 import { TEMPLATE_COLUMNS, templateRows } from "@/lib/session/tasks/rules/template-table"
-import { readReplies } from "@/lib/session/unit-receipts/rules/sheet"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
 import { readEventFile } from "@/lib/workflows/event-file/queries/unpack"
 import { PACKED_NAME } from "@/lib/workflows/event-file/schema/file"
 import { calendar, entry } from "../support/calendar"
+import { readReceipts } from "../support/imports/lists/receipts"
 import { person } from "../support/plain"
 
 const lines = (...texts: string[]): Buffer => Buffer.from(texts.join("\r\n"))
@@ -88,7 +88,7 @@ export function importOthers(tables: readonly Table[]): Record<string, boolean> 
   return {
     "attendance.csv": readAttendance(tables).ok,
     "template.csv": templateRows(tables).ok,
-    "replies.csv": readReplies(tables, members, [t]).lines.length > 0,
+    "replies.csv": readReceipts(tables, { members }).writes.length > 0,
     "seat-history.csv": history.write.length > 0,
   }
 }

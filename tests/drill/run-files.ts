@@ -6,9 +6,9 @@ import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/im
 import { parseSheets } from "@/lib/core/people/rules/import/plan"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
-import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { readTables } from "@/lib/platform/xlsx"
+import { readVenues } from "../support/imports/lists/venues"
 import { randomOf } from "../support/random"
 import { importOthers, OTHER_FILES, TEXT_READERS } from "./other-files"
 
@@ -104,7 +104,7 @@ function damagedJson(bytes: Uint8Array): Uint8Array {
 function importAll(tables: readonly Table[]): void {
   parseSheets(tables, guessSheets(tables))
   readScheduleTables(tables, scheduleSheets(tables, null), { ...context, roster: { participants: [], groups: [] } })
-  readRoomsFile(tables)
+  readVenues(tables)
   readSketch(tables, "厅")
   importOthers(tables)
 }

@@ -1,8 +1,10 @@
 "use server"
 
 import { refresh } from "next/cache"
+import { z } from "zod"
 import { revokeFeedInput } from "@/lib/core/accounts/schema/feeds"
 import { createFeedLink, revokeFeedLink } from "@/lib/core/accounts/store/feed-links"
+import { encodedVenuesPreview } from "@/lib/core/venues/queries/import"
 import {
   copyRoomInput,
   roomInput,
@@ -15,7 +17,7 @@ import {
   venueInput,
 } from "@/lib/core/venues/schema"
 import { deleteHall, saveHall } from "@/lib/core/venues/store/hall"
-import { importRoomsFile, previewRoomsFile } from "@/lib/core/venues/store/import"
+import { importVenues } from "@/lib/core/venues/store/import"
 import { saveRoom } from "@/lib/core/venues/store/room"
 import { copyRoom, deleteRoom } from "@/lib/core/venues/store/room-life"
 import { readSketchFile } from "@/lib/core/venues/store/sketch"
@@ -41,20 +43,19 @@ export const saveHallAction = formAction(
 )
 
 const sketch = runAside("lib/core/venues/store/sketch", { readSketchFile })
-const previewRooms = runAside("lib/core/venues/store/import", { previewRoomsFile })
-const importRooms = runAside("lib/core/venues/store/import", { importRoomsFile }, { writes: true })
+const previewRooms = runAside("lib/core/venues/queries/import", { encodedVenuesPreview })
+const importRooms = runAside("lib/core/venues/store/import", { importVenues }, { writes: true })
 
 export const readSketchAction = formAction("hall.sketch", sketchInput, (actor, { file }) =>
   importUpload(file, ({ bytes, name }) => sketch(actor, bytes, name)),
 )
-export const previewRoomsAction = formAction("venues.preview", roomsFileInput, (actor, { file, mappings, sheets }) =>
-  importUpload(file, ({ bytes, name }) => previewRooms(actor, bytes, name, mappings, sheets)),
+export const previewRoomsAction = formAction("venues.preview", roomsFileInput, (actor, input) =>
+  importUpload(input.file, (file) => previewRooms(actor, { ...input, file })),
 )
 export const importRoomsAction = formAction(
   "venues.import",
-  roomsFileInput,
-  (actor, { file, mappings, sheets }) =>
-    importUpload(file, ({ bytes, name }) => importRooms(actor, bytes, name, mappings, sheets)),
+  roomsFileInput.extend({ digest: z.string().length(64) }),
+  (actor, input) => importUpload(input.file, (file) => importRooms(actor, { ...input, file })),
   () => refresh(),
 )
 

@@ -3,7 +3,8 @@ import { VenueDesk } from "@/components/core/venues/venue-desk"
 import { LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { canEditVenues, possibleKeepers } from "@/lib/core/venues/queries/access"
-import { travelMinutes, venuesFor } from "@/lib/core/venues/queries/rooms"
+import { keptOfRooms, travelMinutes, venuesFor } from "@/lib/core/venues/queries/rooms"
+import { roomsTable } from "@/lib/core/venues/rules/import/export"
 import { requireActor } from "@/lib/platform/auth"
 import {
   copyRoomAction,
@@ -13,6 +14,7 @@ import {
   saveVenueAction,
   setTravelAction,
 } from "./actions"
+import { ExportRooms } from "./export-rooms"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("venues"))("title") }
@@ -28,6 +30,11 @@ export default async function VenuesPage() {
     getTranslations("venues"),
   ])
   const rooms = venues.reduce((sum, venue) => sum + venue.rooms.length, 0)
+  const table = roomsTable(
+    venues.flatMap((venue) => venue.rooms),
+    await keptOfRooms(actor),
+    (field) => t(`import.fields.${field}`),
+  )
   return (
     <>
       <PageHead
@@ -35,9 +42,12 @@ export default async function VenuesPage() {
         lead={t("lead", { venues: venues.length, rooms })}
         actions={
           editable ? (
-            <LinkButton href="/venues/import" tone="primary">
-              {t("import.open")}
-            </LinkButton>
+            <>
+              {rooms > 0 ? <ExportRooms table={table} /> : null}
+              <LinkButton href="/venues/import" tone="primary">
+                {t("import.open")}
+              </LinkButton>
+            </>
           ) : null
         }
       />

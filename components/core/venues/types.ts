@@ -1,12 +1,4 @@
-import type { RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
-import type {
-  HallDescription,
-  HallSaved,
-  OpenDays,
-  RoomLayout,
-  RoomsImported,
-  SketchRead,
-} from "@/lib/core/venues/schema"
+import type { HallDescription, HallSaved, OpenDays, RoomLayout, SketchRead } from "@/lib/core/venues/schema"
 import type { Outcome } from "@/lib/kernel/outcome"
 
 type Action<I, T> = (input: I) => Promise<Outcome<T>>
@@ -50,6 +42,3 @@ export type HallActions = {
   deleteHall: Action<{ roomId: string }, null>
   readSketch: Action<{ file: File }, SketchRead>
 }
-
-type FileInput = { file: File; mappings: Record<string, Record<string, number>> }
-export type ImportActions = { preview: Action<FileInput, RoomsImportPlan>; run: Action<FileInput, RoomsImported> }

@@ -23,6 +23,8 @@ export type Options = {
   year: number | null
   /** How long meetings without an end last; null = they are left out. */
   minutes: number | null
+  /** The values of `--answer`. */
+  answers: string[]
   lang: Locale
 }
 
@@ -58,6 +60,7 @@ export function optionsOf(argv: string[]): Options {
         to: text,
         year: text,
         minutes: text,
+        answer: { type: "string", multiple: true },
       },
     })
   let given: ReturnType<typeof read>
@@ -92,6 +95,7 @@ export function optionsOf(argv: string[]): Options {
     to: to ?? null,
     year: yearOf(year),
     minutes: minutesOf(minutes),
+    answers: given.values.answer ?? [],
     lang,
   }
 }

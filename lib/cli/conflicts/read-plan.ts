@@ -39,7 +39,7 @@ export type ReadPlan = {
 /** `from`, `to`: days; endless meetings are read between them. */
 export type ReadPlanInput = Pick<
   Options,
-  "file" | "rooms" | "roster" | "zone" | "kindNames" | "from" | "to" | "year" | "minutes"
+  "file" | "rooms" | "roster" | "zone" | "kindNames" | "from" | "to" | "year" | "minutes" | "answers" | "lang"
 >
 
 /** The kinds of findings that can be judged with the lists given. Some apply only to sessions. */
@@ -130,7 +130,8 @@ export async function readPlan(asked: ReadPlanInput): Promise<ReadPlan> {
   const listed = rosterFile === null ? null : await readRoster(rosterFile, asides)
   const roster = listed?.people ?? null
   const away = listed?.away ?? new Set<string>()
-  const given = roomsFile === null ? null : await readRooms(roomsFile, asides)
+  const given =
+    roomsFile === null ? null : await readRooms(roomsFile, { answers: asked.answers, asides, locale: asked.lang })
   const lists = { rooms: given !== null, roster: roster !== null }
   const bytes = bytesOf(file, MAX_BYTES / 2 ** 20)
   const zone = askedZone ?? DEFAULT_ZONE

@@ -5,7 +5,7 @@ import { wordsFor } from "@/lib/platform/messages"
 
 /** A message chosen by data. */
 type Told = {
-  namespace: "import" | "importer" | "exchange" | "venues"
+  namespace: "import" | "importer" | "exchange"
   key: string
   values: Readonly<Record<string, PlainValue>>
   /** The line or row it is about; without one it is about the whole file. */

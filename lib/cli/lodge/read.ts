@@ -1,87 +1,34 @@
-import { basename } from "node:path"
 import { z } from "zod"
 import { normaliseName } from "@/lib/core/names/rules/normalise"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
-import { hasErrors } from "@/lib/kernel/sheets/import"
-import { foundSheets, notesOfSheets } from "@/lib/kernel/sheets/import-sheets"
-import type { FieldSpec } from "@/lib/kernel/sheets/sheet"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { hindranceOf } from "@/lib/logistics/lodging/rules/fit"
-import { complain, type Line, linesOf, textIn } from "@/lib/logistics/lodging/rules/import/cells"
-import { GUEST_FIELDS, ROOM_FIELDS } from "@/lib/logistics/lodging/rules/import/fields"
-import { readGuests } from "@/lib/logistics/lodging/rules/import/guests"
-import { readRooms, roomKey } from "@/lib/logistics/lodging/rules/import/rooms"
-import { labelKey, roomNumberOf } from "@/lib/logistics/lodging/rules/labels"
-import { MOST_GUESTS, MOST_ROOMS } from "@/lib/logistics/lodging/schema"
+import { nightsIn, type StayContext } from "@/lib/logistics/lodging/rules/import/days"
+import { BED_NEEDS, type NeedRow, singleIn } from "@/lib/logistics/lodging/rules/import/guests"
+import { HOTEL_ROOMS, type RoomRow, readRooms } from "@/lib/logistics/lodging/rules/import/rooms"
+import { labelKey, roomKey, roomNumberOf } from "@/lib/logistics/lodging/rules/labels"
+import { MOST_GUESTS } from "@/lib/logistics/lodging/schema"
 import type { Guest, GuestRoom } from "@/lib/logistics/lodging/schema/allocation"
 import { clock } from "@/lib/platform/clock"
-import { type Asides, noteOf } from "../files/asides"
 import { readJson } from "../files/json"
-import { tablesOf } from "../files/tables"
+import { listIn, type Reading } from "../files/list"
 import { InputError, reasonOf } from "../input-error"
 
 export type NamedRoom = GuestRoom & { readonly hotel: string; readonly number: string }
 export type NamedGuest = Guest & { readonly name: string }
 
-type Kind = {
-  readonly fields: readonly FieldSpec[]
-  readonly needed: string
-  readonly most: number
-  readonly empty: string
-}
-const ROOMS: Kind = { fields: ROOM_FIELDS, needed: "room", most: MOST_ROOMS, empty: "no_hotel_rooms_in_file" }
-/** The rooms that a list of guests may name are not the command's business. */
-const GUESTS: Kind = {
-  fields: GUEST_FIELDS.filter(({ key }) => !["hotel", "floor", "room", "mate", "beds"].includes(key)),
-  needed: "name",
-  most: MOST_GUESTS,
-  empty: "no_guests_in_file",
-}
-
-async function linesIn(file: string, { fields, needed, most, empty }: Kind, asides: Asides): Promise<Line[]> {
-  const tables = await tablesOf(file)
-  const sheets = foundSheets(tables, null, fields, [needed], () => "")
-  const lines = linesOf(tables, sheets, fields)
-  if (lines.length === 0 || lines.length > most)
-    throw new InputError(
-      "unreadable",
-      { file },
-      reasonOf({ code: lines.length > 0 ? "lodging_file_too_long" : empty, most }),
-    )
-  const unread = sheets.flatMap(({ include, unmapped }) => (include ? unmapped.map(({ header }) => header) : []))
-  asides.notes.push(
-    ...notesOfSheets(tables, sheets, (index) => lines.filter(({ sheet }) => sheet === index)).map(noteOf),
-  )
-  if (unread.length > 0)
-    asides.notes.push(noteOf({ code: "columns_unread", data: { columns: { list: [...new Set(unread)] } } }))
-  return lines
-}
-
-/** Throws InputError for the first row with an error, because an allocation of only some would mislead. Notes the rest. */
-function demandWhole(file: string, lines: readonly Line[], asides: Asides): void {
-  const wrong = lines.filter(({ problems }) => hasErrors(problems))
-  const [first] = wrong
-  const problem = first?.problems.find(({ severity }) => severity === "error")
-  if (first && problem) {
-    const reason = { namespace: "import", key: `problems.${problem.code}`, values: problem.data ?? {} } as const
-    throw new InputError("line", { file, line: first.row, more: wrong.length - 1 }, reason)
+/** A row with an error refuses its file, because an allocation of only some would mislead. */
+export async function roomsIn(file: string, reading: Reading): Promise<NamedRoom[]> {
+  const judge = (rows: readonly RoomRow[]) => {
+    const read = readRooms(rows, { hotels: [], usual: "", rooms: new Map() })
+    for (const row of read.keys()) row.settle("create")
+    return { writes: [...read.values()].flat(), notes: [] }
   }
-  for (const { row, problems } of lines)
-    for (const { code, data = {} } of problems.filter(({ field }) => field !== "name"))
-      asides.notes.push({
-        namespace: "import",
-        key: `problems.${code}`,
-        values: data,
-        line: row,
-        where: `${basename(file)} `,
-      })
-}
-
-export async function roomsIn(file: string, asides: Asides): Promise<NamedRoom[]> {
-  const lines = await linesIn(file, ROOMS, asides)
-  const rooms = readRooms(lines).flatMap(({ room }) => room ?? [])
-  demandWhole(file, lines, asides)
-  return rooms.map((room) => ({
+  const { writes, preview } = await listIn(file, { list: HOTEL_ROOMS, context: null, judge }, reading)
+  if (preview.tables.every(({ rows }) => rows.length === 0))
+    throw new InputError("unreadable", { file }, reasonOf({ code: "no_hotel_rooms_in_file" }))
+  return writes.map((room) => ({
     ...room,
     id: roomKey(room.hotel, room.number),
     hotelId: labelKey(room.hotel),
@@ -90,31 +37,32 @@ export async function roomsIn(file: string, asides: Asides): Promise<NamedRoom[]
 }
 
 /** Names stay as they are written, so that a remark in brackets still tells namesakes apart. */
-export async function guestsIn(file: string, asides: Asides): Promise<NamedGuest[]> {
-  const read = readGuests(await linesIn(file, GUESTS, asides), clock.now().toISOString())
-  for (const { line, name, sex, nights } of read) {
-    if (hasErrors(line.problems)) continue
-    if (sex === null) complain(line, "sex", "guest_without_sex", { name })
-    if (nights === null) complain(line, "arrives", "stay_days_missing")
+function guestOf(row: NeedRow, context: StayContext): Omit<NamedGuest, "id"> | undefined {
+  const { name: [named] = [], stays, group, unit, stepFree = false } = row.values
+  if (named && stays === false) {
+    row.note("stays", "guest_stays_not", "warning", { name: named.name })
+    return row.settle("skipped")
   }
-  demandWhole(
-    file,
-    read.map(({ line }) => line),
-    asides,
-  )
-  return read.flatMap(({ line, sex, group, nights, single, stepFree }, at) =>
-    nights
-      ? {
-          id: String(at),
-          name: textIn(line, "name"),
-          sex,
-          group,
-          ...nights,
-          single: single ?? false,
-          stepFree: stepFree ?? false,
-        }
-      : [],
-  )
+  const nights = nightsIn(row, context)
+  if (!named || row.isStopped) return undefined
+  const sex = row.values.sex ?? named.sex
+  if (!sex) return row.note("sex", "guest_without_sex", "error", { name: named.name })
+  if (!nights) return row.note("arrives", "stay_days_missing", "error")
+  row.settle("create")
+  const belongs = row.hasColumn("group") ? group : (group ?? unit)
+  return { name: named.written, sex, group: belongs ?? "", ...nights, single: singleIn(row, false) ?? false, stepFree }
+}
+
+export async function guestsIn(file: string, reading: Reading): Promise<NamedGuest[]> {
+  const context: StayContext = { today: clock.now().toISOString(), when: whenReader(), seen: {} }
+  const judge = (rows: readonly NeedRow[]) => ({
+    writes: rows.flatMap((row) => guestOf(row, context) ?? []),
+    notes: [],
+  })
+  const { writes, preview } = await listIn(file, { list: BED_NEEDS, context, judge }, reading)
+  if (preview.tables.every(({ rows }) => rows.length === 0))
+    throw new InputError("unreadable", { file }, reasonOf({ code: "no_guests_in_file" }))
+  return writes.map((guest, at) => ({ ...guest, id: String(at) }))
 }
 
 const label = z.union([z.string().max(200), z.number().transform(String)])

@@ -25,6 +25,8 @@ export type Options = {
   /** The year of days written without one; null = as the file tells. */
   year: number | null
   json: boolean
+  /** The values of `--answer`. */
+  answers: string[]
   lang: Locale
 }
 
@@ -56,9 +58,14 @@ function spanOf(day: string, from: string, to: string, zone: string): Interval {
 /** Reads the words after `rooms free`. Throws InputError for what is missing, unknown or does not go together. */
 export function optionsOf(argv: string[]): Options {
   const options = Object.fromEntries([...NAMES, ...MORE].map((name) => [name, { type: "string" as const }]))
-  let values: Partial<Record<(typeof NAMES)[number] | (typeof MORE)[number] | "json", string | boolean>>
+  let values: Partial<Record<(typeof NAMES)[number] | (typeof MORE)[number] | "json", string | boolean>> & {
+    answer?: string[]
+  }
   try {
-    values = parseArgs({ args: argv, options: { ...options, json: { type: "boolean" as const } } }).values
+    values = parseArgs({
+      args: argv,
+      options: { ...options, json: { type: "boolean" as const }, answer: { type: "string", multiple: true } },
+    }).values
   } catch (error) {
     throw new InputError("option", { problem: (error as Error).message })
   }
@@ -110,6 +117,7 @@ export function optionsOf(argv: string[]): Options {
     kindNames: kindNamesOf(option("kinds")),
     year: yearOf(option("year")),
     json: values.json === true,
+    answers: values.answer ?? [],
     lang,
   }
 }

@@ -14,6 +14,8 @@ export type RowArea =
   | "cars"
   | "car-accounts"
   | "veterans"
+  | "venues"
+  | "units"
   | "lodging"
   | "buses"
   | "meals"

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { MAX_ID_LENGTH } from "@/lib/kernel/ids"
 import {
   type DOOR_SIDES,
@@ -250,13 +251,8 @@ export type HallDto = {
   updatedAt: string
 }
 
-/** A file of rooms, with the columns the user chose for each sheet by name. */
-export const roomsFileInput = z.object({
-  file: z.file(),
-  mappings: z.record(z.string().max(100), z.record(z.string().max(40), z.number().int().min(0).max(199))).default({}),
-  /** The indices of the sheets to read, where a workbook holds other lists too. */
-  sheets: z.array(z.number().int().min(0).max(100)).max(100).optional(),
-})
+/** A file of rooms and travel times, with the user's answers. */
+export const roomsFileInput = z.object({ file: z.file(), answers: importAnswers })
 
 /** A spreadsheet with a drawing of a hall. */
 export const sketchInput = z.object({ file: z.file() })
@@ -271,6 +267,3 @@ export type SketchRead = {
 
 /** The result of saving a hall. `unseated`: people who lost their seat. */
 export type HallSaved = { hallId: string; seats: number; unseated: number }
-
-/** What an import created or changed, and the number of unusable cells. */
-export type RoomsImported = { venues: number; rooms: number; travel: number; problems: number }

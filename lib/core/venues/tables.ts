@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import {
   asStored,
   choice,
@@ -11,6 +12,7 @@ import {
   named,
   of,
   perhaps,
+  personal,
   texts,
   unmoved,
   whole,
@@ -44,6 +46,7 @@ export const venueTables = {
       bookable: flag,
       needsApproval: flag,
       freeAfterMinutes: minutes,
+      keptColumns: personal(keptColumns),
       keeperId: leftOut(perhaps("User")),
     },
     { belongsTo: "office", unique: [["venueId", "name"]], internal: "revision" },

@@ -13,8 +13,8 @@ import type { lodgingTables } from "./tables"
 type Source = Rows<typeof lodgingTables> & { UnitReply: { participationId: string; content: unknown }[] }
 const reads = {
   Hotel: "all",
-  HotelRoom: "all",
-  BedNeed: "all",
+  HotelRoom: ["id", "hotelId", "floor", "number", "beds", "stepFree", "priceFen"],
+  BedNeed: ["participationId", "arrivesOn", "leavesOn", "single", "stepFree"],
   GroupBedNeed: "all",
   SingleRoomRule: "all",
   Stay: "all",

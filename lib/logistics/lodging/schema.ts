@@ -1,3 +1,4 @@
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Category } from "@/lib/core/people/schema"
 import type { SEXES } from "@/lib/core/people/schema/fields"
 
@@ -56,7 +57,11 @@ export type EnteredNeed = {
   readonly leavesOn: string | null
   readonly single: boolean | null
   readonly stepFree: boolean
+  readonly keptColumns?: KeptColumns
 }
+
+/** The kept columns of imported lists, by the id of the room and of the participation. */
+export type KeptOfLodging = Readonly<Record<"rooms" | "needs", ReadonlyMap<string, KeptColumns>>>
 
 /** The nights of a whole delegation, or else of a whole category. */
 type GroupNeed = Nights & { readonly groupId: string | null; readonly category: Category | null }

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { CATEGORIES, SEXES } from "@/lib/core/people/schema/fields"
 import { MOST_FEN } from "@/lib/kernel/money"
 import {
@@ -31,7 +32,16 @@ export const lodgingTables = {
     { unique: [["eventId", "name"]] },
   ),
   HotelRoom: planTable(
-    { id, hotelId: of("Hotel"), floor: label(), number: label(named), beds: bedNumber, stepFree: flag, priceFen: fen },
+    {
+      id,
+      hotelId: of("Hotel"),
+      floor: label(),
+      number: label(named),
+      beds: bedNumber,
+      stepFree: flag,
+      priceFen: fen,
+      keptColumns: personal(keptColumns),
+    },
     { unique: [["hotelId", "number"]] },
   ),
   BedNeed: planTable(
@@ -41,6 +51,7 @@ export const lodgingTables = {
       leavesOn: dayOrNone,
       single: code(z.boolean().nullable().default(null)),
       stepFree: personal(flag.schema),
+      keptColumns: personal(keptColumns),
     },
     { key: ["participationId"], onlyWithPersonalData: true },
   ),

@@ -1,5 +1,7 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import { KEPT_LIMITS } from "@/lib/core/imports/schema/kept"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Standing } from "@/lib/core/presence/rules/answer"
 import { answerFields } from "@/lib/core/presence/schema"
@@ -40,7 +42,13 @@ export type UnitReply = z.output<typeof unitReply>
 export const REPLY_FIELDS = unitReply.keyof().options
 export const COUNTED_FIELDS = ["nights", "companions", "helpers", "drivers"] as const
 
-export const replyLine = unitReply.extend({ participationId: idInput })
+export const MOST_RECEIPT_LINES = 500
+
+const keptColumn = z.object({ heading: z.string().max(400), text: z.string().max(KEPT_LIMITS.text) })
+export const replyLine = unitReply.extend({
+  participationId: idInput,
+  keptColumns: z.array(keptColumn).max(KEPT_LIMITS.columns).optional(),
+})
 export type ReplyLine = z.output<typeof replyLine>
 
 /** Somebody of a unit, with where they stand to the event and what the unit said. `disputed`: the two differ, and the office has not chosen. */
@@ -62,8 +70,10 @@ export const unitAgentInput = inEvent.extend({
   role: z.enum(AGENT_ROLES),
   participationId: someId,
 })
-export const repliesInput = inEvent.extend({ lines: z.array(replyLine).min(1).max(500) })
-export const repliesFileInput = inEvent.extend({ file: z.file() })
+export const repliesInput = inEvent.extend({ lines: z.array(replyLine).min(1).max(MOST_RECEIPT_LINES) })
+export const repliesFileInput = inEvent.extend({ file: z.file(), answers: importAnswers })
+/** `seen`: the fingerprint of all receipts that were offered. */
+export const adoptRepliesInput = inEvent.extend({ seen: z.string().max(40) })
 /** `seen`: the fingerprint of the member as they were shown. */
 export const settleReplyInput = inEvent.extend({
   participationId: idInput,

@@ -1,3 +1,4 @@
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import {
   author,
   choice,
@@ -29,6 +30,7 @@ export const unitTables = {
       presenceId: code(),
       yieldsToId: code(),
       adopted: flag,
+      keptColumns: personal(keptColumns),
     },
     { key: ["participationId"] },
   ),

@@ -4,7 +4,7 @@ import { IntlMessageFormat } from "intl-messageformat"
 import { describe, expect, it } from "vitest"
 import { EVEN_RULES, STROKE_RULES, STROKE_TIES, TWO_PERSON_RULES } from "@/lib/core/events/schema"
 import { CATEGORIES, FIELD_NAMES, type FieldName, fieldOf } from "@/lib/core/people/schema/fields"
-import { ROOM_FIELDS, TRAVEL_FIELDS } from "@/lib/core/venues/rules/import/fields"
+import { VENUES } from "@/lib/core/venues/rules/import/list"
 import { LOCALES } from "@/lib/kernel/locale"
 import { messagesOf } from "@/lib/platform/messages"
 import { CARD_FORMATS, DOCUMENT_KINDS } from "@/lib/session/documents/schema"
@@ -101,7 +101,7 @@ it.each([
   ["the example of each even rule", "events", EVEN_RULES.map((rule) => `customs.evenRule.example.${rule}`)],
   ["printed papers", "documents", DOCUMENT_KINDS.map((kind) => `kind.${kind}`)],
   ["formats of name cards", "documents", CARD_FORMATS.map((format) => `cards.hint.${format}`)],
-  ["columns of a list of rooms", "venues", [...ROOM_FIELDS, ...TRAVEL_FIELDS].map(({ key }) => `import.fields.${key}`)],
+  ["columns of a list of rooms", "venues", Object.keys(VENUES.columns).map((key) => `import.fields.${key}`)],
   ["categories a meeting is for", "meetings", CATEGORIES.map((category) => `scopes.CATEGORY.${category}`)],
   ["categories of people", "seating", CATEGORIES.map((category) => `category.${category}`)],
 ] as const)("codes that come from data have words: %s", (_, namespace, keys) => {

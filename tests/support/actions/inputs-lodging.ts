@@ -7,7 +7,7 @@ const ofHotel = (more: object = {}): Trial => ({
   input: { eventId, hotelId: WORLD.venueId, ...more },
   mayRefuse: ["no_such_hotel"],
 })
-const upload = { eventId, what: "rooms", file: new File(["房号,床位\n301,2"], "客房.csv"), choices: null }
+const upload = { eventId, what: "rooms", file: new File(["房号,床位\n301,2"], "客房.csv"), answers: {} }
 
 export const lodgingInputs: Record<string, Trial> = {
   saveHotelAction: { input: { eventId, name: "云溪宾馆" } },

@@ -9,7 +9,7 @@ const layouts = [{ layout: "剧院式", capacity: 60 }]
 const VENUE_KEEPERS = ["other_organiser", "other_clerk"] as const
 const schedule = () =>
   new File(["日期,开始,结束,会议名称\n2027-01-13,15:00,16:00,主席团会议\n"], "schedule.csv", { type: "text/csv" })
-const csv = () => new File(["会场,会议室,容量\n人民会堂,一号厅,30\n"], "rooms.csv", { type: "text/csv" })
+const csv = () => new File(["场馆,会议室,容量\n人民会堂,一号厅,30\n"], "rooms.csv", { type: "text/csv" })
 
 export const meetingInputs: Record<string, Trial> = {
   createMeetingAction: { input: { eventId, title: "主席团会议", kind: "PRESIDIUM" } },
@@ -50,6 +50,10 @@ export const meetingInputs: Record<string, Trial> = {
     input: { file: new File(["主席台,,\n\n1,2,,3,4\n1,2,,3,4\n"], "大会议室.csv") },
     allowedFor: VENUE_KEEPERS,
   },
-  previewRoomsAction: { input: { file: csv() }, allowedFor: VENUE_KEEPERS },
-  importRoomsAction: { input: { file: csv() }, allowedFor: VENUE_KEEPERS },
+  previewRoomsAction: { input: { file: csv(), answers: {} }, allowedFor: VENUE_KEEPERS },
+  importRoomsAction: {
+    input: { file: csv(), answers: {}, digest: "0".repeat(64) },
+    mayRefuse: ["import_changed_meanwhile"],
+    allowedFor: VENUE_KEEPERS,
+  },
 }

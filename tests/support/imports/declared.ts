@@ -1,7 +1,10 @@
 import { FOLLOW_UP } from "./lists/follow-up"
+import { LODGING } from "./lists/lodging"
+import { UNIT_RECEIPTS } from "./lists/receipts"
+import { MEETING_ROOMS } from "./lists/venues"
 
 /**
  * Every declared list, with a clean table of it: a heading and a cell for each field, and one column that no field has. `pick(n)` is a
  * seeded number below n. `stored` is what a reading would write, in a form that can be compared.
  */
-export const DECLARED = [...FOLLOW_UP]
+export const DECLARED = [...FOLLOW_UP, ...MEETING_ROOMS, ...LODGING, ...UNIT_RECEIPTS]

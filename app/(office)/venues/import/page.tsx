@@ -1,10 +1,10 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { RoomsImport } from "@/components/core/venues/rooms-import"
-import { LinkButton } from "@/components/ui/button"
-import { PageHead } from "@/components/ui/page-head"
+import { Importer } from "@/components/core/imports/importer"
 import { canEditVenues } from "@/lib/core/venues/queries/access"
+import { VENUES } from "@/lib/core/venues/rules/import/list"
 import { requireActor } from "@/lib/platform/auth"
+import { PastImports } from "../../history/past-imports"
 import { importRoomsAction, previewRoomsAction } from "../actions"
 
 export async function generateMetadata() {
@@ -16,13 +16,14 @@ export default async function ImportRoomsPage() {
   if (!(await canEditVenues(actor))) notFound()
   const t = await getTranslations("venues")
   return (
-    <>
-      <PageHead
-        title={t("import.title")}
-        lead={t("import.lead")}
-        actions={<LinkButton href="/venues">{t("back")}</LinkButton>}
-      />
-      <RoomsImport actions={{ preview: previewRoomsAction, run: importRoomsAction }} />
-    </>
+    <Importer
+      title={t("import.title")}
+      lead={t("import.hint")}
+      back={{ href: "/venues", label: t("back") }}
+      preview={previewRoomsAction}
+      confirm={importRoomsAction}
+    >
+      <PastImports area="venues" action={VENUES.action} />
+    </Importer>
   )
 }

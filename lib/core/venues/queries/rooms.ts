@@ -1,3 +1,4 @@
+import { type KeptColumns, keptColumns } from "@/lib/core/imports/schema/kept"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
@@ -52,3 +53,10 @@ export async function roomFor(actor: Actor, roomId: string): Promise<RoomDto | n
 
 /** Travel minutes between venues by `${from}>${to}`; empty for delegates. */
 export const travelMinutes = async (actor: Actor): Promise<TravelMinutes> => (mayReadVenues(actor) ? plainTravel() : {})
+
+/** The kept columns of imported rooms, by the id of the room; empty for delegates. */
+export async function keptOfRooms(actor: Actor, tx: Tx = db()): Promise<Map<string, KeptColumns>> {
+  if (!mayReadVenues(actor)) return new Map()
+  const rooms = await tx.room.findMany({ where: { keptColumns: { not: [] } }, select: { id: true, keptColumns: true } })
+  return new Map(rooms.map((room) => [room.id, keptColumns.parse(room.keptColumns)]))
+}

@@ -31,7 +31,7 @@ export const copyRoom = (
     if (await tx.room.findUnique({ where: { venueId_name: { venueId: room.venueId, name } } }))
       return refuse({ code: "room_name_taken", name })
     const last = await tx.room.aggregate({ where: { venueId: room.venueId }, _max: { position: true } })
-    const { id: _id, revision: _revision, hall, venue, layouts, ...data } = room
+    const { id: _id, revision: _revision, keptColumns: _kept, hall, venue, layouts, ...data } = room
     const made = await tx.room.create({
       data: {
         ...data,
@@ -66,7 +66,7 @@ export const deleteRoom = (actor: Actor, input: { roomId: string }): Promise<Out
     if (count > 0 && titles.length === 0) return refuse({ code: "room_in_use_elsewhere", room: room.name, count })
     if (count > 0) return refuse({ code: "room_in_use", room: room.name, count, titles })
     await tx.room.delete({ where: { id: room.id } })
-    const { venue, layouts, id: _id, revision: _revision, ...rest } = room
+    const { venue, layouts, id: _id, revision: _revision, keptColumns: _kept, ...rest } = room
     await writeAudit(tx, actor, {
       action: "room.delete",
       subject: { kind: "room", id: room.id, title: `${venue.name} ${room.name}` },

@@ -6,7 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { hoursAreRight } from "../rules/hours"
-import { BOOKING_FACTS, roomChanges } from "../rules/import/plan"
+import { BOOKING_FACTS, roomChanges } from "../rules/room-changes"
 import { OPEN_DAYS, type RoomInput, roomLayout } from "../schema"
 import { openVenues, touchDrafts, type VenuesRefusal } from "./open"
 import { changeMargins } from "./room-margins"
@@ -88,7 +88,7 @@ export async function writeRoom(
     await lockRooms(tx, [before.id])
     if (!(await changeMargins(tx, before, input))) return refuse({ code: "margins_clash", room: name })
     await tx.room.update({ where: { id: before.id }, data })
-    const { id: _id, position: _position, revision: _revision, layouts, ...rest } = before
+    const { id: _id, position: _position, revision: _revision, keptColumns: _kept, layouts, ...rest } = before
     await writeAudit(tx, actor, {
       action: "room.update",
       subject: { kind: "room", id: before.id, title },

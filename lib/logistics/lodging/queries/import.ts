@@ -1,80 +1,54 @@
-import { createHash } from "node:crypto"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
+import type { Preview } from "@/lib/core/imports/schema/preview"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { ImportChoices, ImportPreview } from "@/lib/kernel/sheets/import"
-import { foundSheets, notesOfSheets } from "@/lib/kernel/sheets/import-sheets"
-import type { Table } from "@/lib/kernel/sheets/sheet"
-import { aside } from "@/lib/platform/aside"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
+import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import type { SpreadsheetFile } from "@/lib/platform/xlsx"
 import { mayLodge } from "../policy"
-import { linesOf } from "../rules/import/cells"
-import { GUEST_FIELDS, ROOM_FIELDS } from "../rules/import/fields"
-import { readGuests } from "../rules/import/guests"
-import { type ImportWrites, planGuests, planRooms } from "../rules/import/plan"
-import { readRooms } from "../rules/import/rooms"
-import { usualNights } from "../rules/needs"
-import { MOST_GUESTS, MOST_ROOMS } from "../schema"
+import { GUESTS } from "../rules/import/guests"
+import { type ImportWrites, planRooms } from "../rules/import/plan"
+import { planGuests } from "../rules/import/plan-guests"
+import { HOTEL_ROOMS } from "../rules/import/rooms"
 import type { LodgingImport } from "../schema/inputs"
+import { keptOfLodging } from "./kept"
 import { type LodgingState, lodgingState } from "./page-data"
 
-export type LodgingFile = {
-  readonly eventId: string
-  readonly what: LodgingImport
-  readonly file: SpreadsheetFile
-  readonly choices: ImportChoices | null
-}
+export type LodgingFile = ImportInput & { readonly eventId: string; readonly what: LodgingImport }
 
-/** Holds the sheets of a file against the event. The `kind` of a sheet is the id of its hotel, or "". Refuses lodging_file_too_long. */
-export function plannedImport(
-  event: EventHead,
-  { lodging, situation }: LodgingState,
-  tables: readonly Table[],
-  { what, choices }: LodgingFile,
-): Outcome<{ preview: ImportPreview; writes: ImportWrites }> {
-  const [fields, needed, most] =
-    what === "rooms" ? [ROOM_FIELDS, "room", MOST_ROOMS] : [GUEST_FIELDS, "name", MOST_GUESTS]
-  const sheets = foundSheets(tables, choices?.sheets ?? null, fields, [needed], () => "")
-  const { hotels } = lodging
-  const named = sheets.map((sheet) => ({ ...sheet, kind: hotels.find(({ id }) => id === sheet.kind)?.name ?? "" }))
-  const lines = linesOf(tables, named, fields)
-  if (lines.length > most) return refuse({ code: "lodging_file_too_long", most })
-  const context = {
+/** Compares a file with the event's lodging. Refuses as `planImport`. */
+export async function plannedImport(
+  tx: Tx,
+  { event, lodging, situation }: LodgingState & { readonly event: EventHead },
+  input: LodgingFile,
+): Promise<Outcome<Planned<ImportWrites>>> {
+  const absent = absentOf(lodging.presence.keys(), lodging.presence, { meetingId: "", startsAt: null })
+  const now = {
+    event,
     lodging,
     situation,
+    kept: await keptOfLodging(event.id, tx),
     participants: lodging.participants,
-    away: new Set(
-      absentOf(lodging.presence.keys(), lodging.presence, { meetingId: "", startsAt: null }).map(
-        ({ participationId }) => participationId,
-      ),
-    ),
-    days: event,
-    usual: usualNights(event),
-    hotel: hotels.length > 1 ? "" : (hotels[0]?.name ?? wordsFor(DEFAULT_LOCALE, "lodging")("hotel")),
-    resolutions: choices?.resolutions ?? {},
+    away: new Set(absent.map(({ participationId }) => participationId)),
+    unnamedHotel: wordsFor(DEFAULT_LOCALE, "lodging")("hotel"),
   }
-  const { rows, writes } =
-    what === "rooms"
-      ? planRooms(readRooms(lines), context)
-      : planGuests(readGuests(lines, situation.tonight, event.startsOn), context)
-  const notes = notesOfSheets(tables, sheets, (index) => lines.filter(({ sheet }) => sheet === index))
-  const digest = createHash("sha256").update(JSON.stringify(writes)).digest("hex")
-  return accept({ preview: { sheets, rows, notes, digest }, writes })
+  const context = { today: situation.tonight, when: whenReader(), event, seen: {} }
+  return input.what === "rooms"
+    ? planImport(tx, { list: HOTEL_ROOMS, context, judge: (rows) => planRooms(rows, now) }, input)
+    : planImport(tx, { list: GUESTS, context, judge: (rows) => planGuests(rows, context, now) }, input)
 }
 
-/** Writes and keeps nothing. Refusals: no_such_event, not_allowed, and those of the file. */
-export async function previewLodgingFile(actor: Actor, input: LodgingFile, now: Date): Promise<Outcome<ImportPreview>> {
+/** Writes and keeps nothing. Refusals: no_such_event, not_allowed, and as `planImport`. */
+export async function previewLodgingFile(actor: Actor, input: LodgingFile, now: Date): Promise<Outcome<Preview>> {
   const access = await eventFor(actor, input.eventId)
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayLodge(actor, access.membership)) return refuse({ code: "not_allowed" })
-  const tables = await aside("readTables", input.file)
-  if (!tables.ok) return tables
-  const planned = plannedImport(access.event, await lodgingState(access.event, now), tables.value, input)
+  const planned = await plannedImport(db(), { ...access, ...(await lodgingState(access.event, now)) }, input)
   return planned.ok ? accept(planned.value.preview) : planned
 }
 

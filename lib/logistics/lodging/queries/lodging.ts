@@ -6,11 +6,13 @@ import { type LodgingRows, lodgingFacts, type PeoplePart } from "../facts"
 import { bedsInOrder } from "../rules/order"
 import type { Beds, Lodging, TakenRoom } from "../schema"
 
+const omit = { keptColumns: true } as const
+
 /** Who sleeps where in an event. Callers check permissions. */
 export async function bedsOf(eventId: string, tx: Tx = db()): Promise<Beds> {
   const hotels = await tx.hotel.findMany({ where: { eventId } })
   if (hotels.length === 0) return { hotels, rooms: [], stays: [] }
-  const rooms = await tx.hotelRoom.findMany({ where: { hotel: { eventId } } })
+  const rooms = await tx.hotelRoom.findMany({ where: { hotel: { eventId } }, omit })
   return bedsInOrder(hotels, rooms, await tx.stay.findMany({ where: { room: { hotel: { eventId } } } }))
 }
 
@@ -33,8 +35,8 @@ export async function lodgingOf(event: EventHead, tx: Tx = db(), given?: PeopleP
   const ofHotels = { where: { hotel: inEvent.where } }
   const rows: LodgingRows = {
     Hotel: await tx.hotel.findMany(inEvent),
-    HotelRoom: await tx.hotelRoom.findMany(ofHotels),
-    BedNeed: await tx.bedNeed.findMany(ofPeople),
+    HotelRoom: await tx.hotelRoom.findMany({ ...ofHotels, omit }),
+    BedNeed: await tx.bedNeed.findMany({ ...ofPeople, omit }),
     GroupBedNeed: await tx.groupBedNeed.findMany(inEvent),
     SingleRoomRule: await tx.singleRoomRule.findMany(inEvent),
     Stay: await tx.stay.findMany(ofPeople),

@@ -9,8 +9,9 @@ import { mayLodge, mayReadLodging, maySeeBedNeeds } from "../policy"
 import { type Misfits, misfitsOf } from "../rules/misfits"
 import { type Proposal, proposeAllocation } from "../rules/propose"
 import { type Situation, situationOf, tonightOf } from "../rules/situation"
-import type { Lodging } from "../schema"
+import type { KeptOfLodging, Lodging } from "../schema"
 import type { AllocationScope } from "../schema/inputs"
+import { keptOfLodging } from "./kept"
 import { lodgingOf } from "./lodging"
 
 export type LodgingState = { readonly lodging: Lodging & PeoplePart; readonly situation: Situation }
@@ -21,9 +22,13 @@ export async function lodgingState(event: EventHead, now: Date, tx: Tx = db()): 
   return { lodging, situation: situationOf(lodging, lodging.participants, tonightOf(now, event.zone)) }
 }
 
-export type LodgingPageData = LodgingState & { readonly event: EventHead; readonly mayEdit: boolean }
+export type LodgingPageData = LodgingState & {
+  readonly event: EventHead
+  readonly mayEdit: boolean
+  readonly kept: KeptOfLodging
+}
 
-/** Null when the actor may not see it. Who needs a step-free room is left out for those who may not know. */
+/** Null when the actor may not see it. Kept columns, and who needs a step-free room, are left out for those who may not know. */
 export async function lodgingFor(actor: Actor, eventId: string, now: Date): Promise<LodgingPageData | null> {
   const access = await eventFor(actor, eventId)
   if (!access || !mayReadLodging(actor, access.membership)) return null
@@ -33,7 +38,8 @@ export async function lodgingFor(actor: Actor, eventId: string, now: Date): Prom
     ? whole
     : { ...whole, needs: whole.needs.map((need) => ({ ...need, stepFree: false })) }
   const situation = situationOf(lodging, lodging.participants, tonightOf(now, event.zone))
-  return { event, lodging, situation, mayEdit: mayLodge(actor, membership) }
+  const kept = maySeeBedNeeds(actor, membership) ? await keptOfLodging(eventId) : { rooms: new Map(), needs: new Map() }
+  return { event, lodging, situation, kept, mayEdit: mayLodge(actor, membership) }
 }
 
 /** Whose nights do not fit the event's days and meetings. Callers check permissions. */

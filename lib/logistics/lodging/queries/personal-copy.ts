@@ -1,4 +1,5 @@
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 
@@ -6,13 +7,14 @@ export const personalCopy: PersonalCopy = {
   BedNeed: async ({ ids, locale, joined }) => {
     const t = wordsFor(locale, "lodging")
     const needs = await db().bedNeed.findMany({ where: { participationId: { in: ids } } })
-    return needs.map(({ arrivesOn, leavesOn, single, stepFree }) => [
+    return needs.map(({ arrivesOn, leavesOn, single, stepFree, keptColumns: kept }) => [
       t("title"),
       t("tabs.needs"),
       joined(
         arrivesOn ? `${arrivesOn} – ${leavesOn}` : t("need.how.none"),
         single ? t("fields.single") : "",
         stepFree ? t("fields.stepFree") : "",
+        ...keptColumns.parse(kept).map(({ heading, text }) => `${heading} ${text}`),
       ),
     ])
   },

@@ -12,6 +12,8 @@ const plain = (text: string): string =>
 /** What a hotel's name or a room's number is compared by. The ledger's `hotel_room_key` does the same. */
 export const labelKey = (label: string): string => label.replaceAll(" ", "").toLowerCase()
 
+export const roomKey = (hotel: string, number: string): string => labelKey(`${hotel}/${number}`)
+
 /** 312房, 312室 and ３１２ are 312. */
 export const roomNumberOf = (text: string): string => plain(text).replace(/(?<=\d) ?(?:号?房间?|室|号)$/u, "")
 

@@ -1,11 +1,12 @@
 import type { Translator } from "next-intl"
+import { keptForExport } from "@/lib/core/imports/rules/kept"
 import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Locale } from "@/lib/kernel/locale"
 import { yuanText } from "@/lib/kernel/money"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock } from "@/lib/session/documents/schema/report"
-import type { Lodging } from "../schema"
+import type { KeptOfLodging, Lodging } from "../schema"
 import type { LodgingPaper } from "../schema/inputs"
 import { billRows } from "./bill"
 import { type Lodged, lodgedOf, nightCount } from "./nights"
@@ -17,6 +18,8 @@ export type PaperSource = {
   readonly title: string
   readonly lodging: Lodging
   readonly situation: Situation
+  /** Null on paper, which has no room for them. */
+  readonly kept: KeptOfLodging | null
   readonly groupOf: (person: Participant) => string
   readonly t: Translator<"lodging">
   readonly locale: Locale
@@ -52,6 +55,15 @@ const WIDTHS = {
 /** The headings are those that the import reads. */
 const columnsOf = ({ t }: PaperSource, ...fields: (keyof typeof WIDTHS)[]) =>
   fields.map((field) => [t(`fields.${field}`), WIDTHS[field]] as const)
+
+/** The kept columns of a list that can be imported again. */
+function keptOf({ kept }: PaperSource, list: keyof KeptOfLodging) {
+  const columns = keptForExport([...(kept?.[list].values() ?? [])].map((keptColumns) => ({ keptColumns })))
+  return {
+    columns: columns.map(({ header }) => [header, 9] as const),
+    cellsOf: (id: string): string[] => columns.map(({ cell }) => cell({ keptColumns: kept?.[list].get(id) ?? [] })),
+  }
+}
 
 const tick = ({ t }: PaperSource, value: boolean): string => (value ? t("yes") : "")
 const sexOf = ({ t }: PaperSource, { sex }: Participant): string => (sex ? t("sex", { sex }) : "")
@@ -116,19 +128,25 @@ function envelopes(source: PaperSource): ReportBlock[] {
   return keys.length > 0 ? [{ kind: "keys", event: source.title, keys }] : []
 }
 
-const rooms = (source: PaperSource): ReportBlock[] =>
-  source.lodging.hotels.map(({ id, name }) =>
+function rooms(source: PaperSource): ReportBlock[] {
+  const kept = keptOf(source, "rooms")
+  return source.lodging.hotels.map(({ id, name }) =>
     reportTable(
       name,
-      columnsOf(source, "hotel", "floor", "room", "beds", "stepFree", "price"),
+      [...columnsOf(source, "hotel", "floor", "room", "beds", "stepFree", "price"), ...kept.columns],
       source.lodging.rooms
         .filter(({ hotelId }) => hotelId === id)
-        .map((room) => [name, room.floor, room.number, room.beds, tick(source, room.stepFree), room.priceFen / 100]),
+        .map((room) => [
+          ...[name, room.floor, room.number, room.beds, tick(source, room.stepFree), room.priceFen / 100],
+          ...kept.cellsOf(room.id),
+        ]),
     ),
   )
+}
 
 function needs(source: PaperSource): ReportBlock[] {
   const roomOf = roomNamer(source.lodging)
+  const kept = keptOf(source, "needs")
   const rows = [...source.situation.lodgers.values()].flatMap(({ person, wanted, stay }) =>
     wanted
       ? [
@@ -141,6 +159,7 @@ function needs(source: PaperSource): ReportBlock[] {
             tick(source, wanted.single),
             tick(source, wanted.stepFree),
             roomOf(stay?.roomId),
+            ...kept.cellsOf(person.id),
           ],
         ]
       : [],
@@ -148,6 +167,7 @@ function needs(source: PaperSource): ReportBlock[] {
   const columns = [
     ...columnsOf(source, "name", "sex", "group", "arrives", "leaves", "single", "stepFree"),
     [source.t("need.lodged"), 11] as const,
+    ...kept.columns,
   ]
   return rows.length > 0 ? [reportTable("", columns, rows)] : []
 }

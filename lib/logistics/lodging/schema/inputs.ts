@@ -1,7 +1,7 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { SEXES } from "@/lib/core/people/schema/fields"
-import { importChoices } from "@/lib/kernel/sheets/import"
 import { reportFormat } from "@/lib/session/documents/schema/report"
 import { LABEL_LIMIT, MISFIT_KINDS, MOST_BEDS, MOST_GUESTS, MOST_NIGHTS, MOST_ROOMS, NAME_LIMIT } from "../schema"
 
@@ -91,7 +91,7 @@ export type LodgingImport = (typeof LODGING_IMPORTS)[number]
 export const lodgingFileInput = inEvent.extend({
   what: z.enum(LODGING_IMPORTS),
   file: z.instanceof(File),
-  choices: importChoices.nullable(),
+  answers: importAnswers,
 })
 
 export const LODGING_PAPERS = ["desk", "groups", "envelopes", "rooms", "needs", "bill"] as const

@@ -1,6 +1,5 @@
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
-import { roomKey } from "../rules/import/rooms"
-import { floorOf, roomNumberOf } from "../rules/labels"
+import { floorOf, roomKey, roomNumberOf } from "../rules/labels"
 import type { Nights } from "../schema"
 import { writeLodging } from "./import"
 import { checkNights } from "./needs"

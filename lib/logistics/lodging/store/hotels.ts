@@ -1,11 +1,12 @@
 import type { z } from "zod"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import type { Actor } from "@/lib/kernel/actor"
 import { enumerated } from "@/lib/kernel/listed"
 import { fenOf } from "@/lib/kernel/money"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { type ReadRoom, roomKey } from "../rules/import/rooms"
-import { floorOf, labelKey, roomNumberOf, roomNumbersIn } from "../rules/labels"
+import type { ReadRoom } from "../rules/import/rooms"
+import { floorOf, labelKey, roomKey, roomNumberOf, roomNumbersIn } from "../rules/labels"
 import { mostAtOnce } from "../rules/nights"
 import { type HotelRoom, LABEL_LIMIT, MOST_ROOMS } from "../schema"
 import type { hotelInput, removeRoomInput, saveHotelInput, saveRoomsInput } from "../schema/inputs"
@@ -36,6 +37,7 @@ export async function writeRooms(open: OpenLodging, rooms: readonly ReadRoom[]):
       beds,
       stepFree: more.stepFree ?? old?.stepFree ?? false,
       priceFen: more.priceFen ?? old?.priceFen ?? 0,
+      keptColumns: more.keptColumns,
     }
     if (!old) {
       added.set(roomKey(hotelId, number), { ...data, hotelId, number })
@@ -84,7 +86,7 @@ export const copyHotel = (actor: Actor, { eventId, hotelId }: z.output<typeof ho
     await auditLodging(open, "lodging.hotel", name, { after: { name, address, phone, rooms: source.rooms.length } })
     return writeRooms(
       await openLodging(open),
-      source.rooms.map((room) => ({ ...room, hotel: name })),
+      source.rooms.map((room) => ({ ...room, hotel: name, keptColumns: keptColumns.parse(room.keptColumns) })),
     )
   })
 

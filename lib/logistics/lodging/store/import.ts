@@ -1,13 +1,15 @@
+import type { Counts } from "@/lib/core/imports/schema/preview"
+import { type ConfirmInput, confirmImport } from "@/lib/core/imports/store/confirm"
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { aside } from "@/lib/platform/aside"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { type LodgingFile, plannedImport } from "../queries/import"
 import type { ImportWrites } from "../rules/import/plan"
-import { roomKey } from "../rules/import/rooms"
+import { roomKey } from "../rules/labels"
 import { placementOf } from "../rules/situation"
+import type { Placement } from "../schema/inputs"
 import { writeRooms } from "./hotels"
 import { followNeeds, writeNeeds } from "./needs"
-import { auditLodging, inLodging, type OpenLodging, openLodging } from "./open"
+import { inLodging, type OpenLodging, openLodging } from "./open"
 import { type StaysChanged, tellGuests } from "./tell"
 import { writeSexes, writeStays } from "./write"
 
@@ -25,29 +27,21 @@ export async function writeLodging(before: OpenLodging, writes: ImportWrites): P
     const stay = open.situation.lodgers.get(guest.id)?.stay
     return [guest.id, placementOf(guest, roomId, stay?.roomId === roomId && stay.pinned)] as const
   })
-  const stays = await writeStays(open, new Map(changes))
+  const released = (writes.released ?? []).map((id) => [id, null] as const)
+  const stays = await writeStays(open, new Map<string, Placement | null>([...changes, ...released]))
   return stays.ok ? followNeeds(before) : stays
 }
 
-export type LodgingImported = StaysChanged & { readonly written: number; readonly errors: number }
-
-/**
- * Imports a file as it was previewed, in one transaction, and tells those who get another room. Rows with errors are left out. Refusals: those of the file,
- * import_changed_meanwhile, nothing_to_import.
- */
-export const importLodgingFile = (actor: Actor, input: LodgingFile & { digest: string }, now: Date) =>
-  inLodging<LodgingImported>(actor, input.eventId, now, async (open) => {
-    const tables = await aside("readTables", input.file)
-    if (!tables.ok) return tables
-    const planned = plannedImport(open.event, open, tables.value, input)
+/** Imports what the preview showed, and tells those who get another room. Refuses as `plannedImport`, `confirmImport` and `writeLodging`. */
+export const importLodgingFile = (actor: Actor, input: LodgingFile & ConfirmInput, now: Date) =>
+  inLodging<Counts & StaysChanged>(actor, input.eventId, now, async (open) => {
+    const planned = await plannedImport(open.tx, open, input)
     if (!planned.ok) return planned
-    const { preview, writes } = planned.value
-    if (preview.digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
-    const count = (...states: string[]): number => preview.rows.filter(({ status }) => states.includes(status)).length
-    const done = { written: count("create", "update"), errors: count("error") }
-    if (done.written === 0) return refuse({ code: "nothing_to_import" })
-    const written = await writeLodging(open, writes)
-    if (!written.ok) return written
-    await auditLodging(open, "lodging.import", input.file.name, { after: done })
-    return accept({ ...done, ...(await tellGuests(open)) })
+    let saved = accept({ toCall: [] }) as Outcome<StaysChanged>
+    const counts = await confirmImport(open.tx, actor, planned.value, input, async (writes) => {
+      const written = await writeLodging(open, writes)
+      saved = written.ok ? accept(await tellGuests(open)) : written
+    })
+    if (!saved.ok) return saved
+    return counts.ok ? accept({ ...counts.value, ...saved.value }) : counts
   })

@@ -24,10 +24,15 @@ export function checkNights(nights: Nights, event: EventHead): Outcome<Nights> {
     : refuse({ code: "stay_far_from_event", days: DAYS_AROUND, input: "arrivesOn" })
 }
 
+/** A need without `keptColumns` keeps those that are stored. */
 export async function writeNeeds({ tx }: LodgingWriting, needs: readonly EnteredNeed[]): Promise<void> {
   if (needs.length === 0) return
-  await tx.bedNeed.deleteMany({ where: { participationId: { in: needs.map((need) => need.participationId) } } })
-  await tx.bedNeed.createMany({ data: [...needs] })
+  const where = { participationId: { in: needs.map((need) => need.participationId) } }
+  const kept = new Map((await tx.bedNeed.findMany({ where })).map((need) => [need.participationId, need.keptColumns]))
+  await tx.bedNeed.deleteMany({ where })
+  await tx.bedNeed.createMany({
+    data: needs.map((need) => ({ ...need, keptColumns: need.keptColumns ?? kept.get(need.participationId) ?? [] })),
+  })
 }
 
 /** Lets the beds follow the needs that have changed since `before`, as far as nobody has to change rooms. */

@@ -19,7 +19,7 @@ export async function openLodging({ tx, actor, event, now }: LodgingWriting): Pr
   return { tx, actor, event, now, ...(await lodgingState(event, now, tx)) }
 }
 
-export const LODGING_STEPS: StepRules = { area: "lodging", namedBy: ["lodging"] }
+export const LODGING_STEPS: StepRules = { area: "lodging", namedBy: ["lodging"], records: ["HotelRoom", "Stay"] }
 
 /** One change of an event's lodging, and one step of its history. Refusals: no_such_event, not_allowed, event_archived, and those of `work`. */
 export const inLodging = <T>(

@@ -24,6 +24,7 @@ export async function printLodging(
     title: event.shortTitle,
     lodging: { ...pageData.lodging, hotels: pageData.lodging.hotels.filter(({ id }) => hotel === "" || id === hotel) },
     situation: { ...pageData.situation, lodgers },
+    kept: format === "xlsx" ? pageData.kept : null,
     groupOf: groupNamer(when.locale),
     t,
     locale: when.locale,

@@ -1,4 +1,5 @@
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -14,10 +15,13 @@ export const personalCopy: PersonalCopy = {
   UnitReply: async ({ ids, locale, stamp }) => {
     const t = wordsFor(locale, "unitReceipts")
     const replies = await db().unitReply.findMany({ where: { participationId: { in: ids } } })
-    return replies.map(({ participationId, at, content }) => [
+    return replies.map(({ participationId, at, content, keptColumns: kept }) => [
       t("title"),
       stamp(at, participationId),
-      replyText(unitReply.parse(content), t),
+      [
+        replyText(unitReply.parse(content), t),
+        ...keptColumns.parse(kept).map(({ heading, text }) => `${heading} ${text}`),
+      ].join(" · "),
     ])
   },
   PhoneCall: async ({ ids, locale, stamp }) => {

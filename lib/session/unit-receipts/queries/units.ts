@@ -1,4 +1,5 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import { type KeptColumns, keptColumns } from "@/lib/core/imports/schema/kept"
 import { awaitingHeads } from "@/lib/core/leave/queries/marks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/core/notices/policy"
@@ -9,23 +10,13 @@ import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, DelegateActor } from "@/lib/kernel/actor"
-import { THE_PROGRAM } from "@/lib/kernel/actor"
-import type { Locale } from "@/lib/kernel/locale"
-import { LOCALES } from "@/lib/kernel/locale"
-import type { Outcome } from "@/lib/kernel/outcome"
-import { accept, refuse } from "@/lib/kernel/outcome"
-import { messageOfData, plainValues } from "@/lib/kernel/sentence"
-import { runAside } from "@/lib/platform/aside"
+import { isLinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
-import { importUpload } from "@/lib/platform/upload"
-import type { SpreadsheetFile } from "@/lib/platform/xlsx"
-import { readTables } from "@/lib/platform/xlsx"
 import { unitMembers } from "../rules/members"
-import { replyText } from "../rules/replies"
-import { problemText, readReplies } from "../rules/sheet"
-import type { ReplyLine, UnitMember } from "../schema"
+import { type WaitingReplies, waitingReplies } from "../rules/waiting"
+import type { EventHead } from "@/lib/core/events/schema"
+import type { UnitMember } from "../schema"
 /** The people of an event whom a unit can answer for, or `only` those. Callers check permissions. */
 export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: string[]): Promise<UnitMember[]> {
   const participation = { eventId, id: only && { in: only } }
@@ -59,6 +50,12 @@ export async function answerableBy(actor: Actor, eventId: string, tx: Tx = db())
   return { ...access, members, units: units ?? [] }
 }
 
+/** Which receipts of these members wait for the office. Callers check permissions. */
+export async function waitingRepliesOf(event: EventHead, members: readonly UnitMember[], tx: Tx = db()): Promise<WaitingReplies> {
+  const where = { eventId: event.id, unitReply: { adopted: false } }
+  return waitingReplies(members, await tx.participation.findMany({ where, select: { id: true, diet: true, companions: true } }), event)
+}
+
 /** Who acts for which unit. Callers check permissions. */
 export const unitAgentsOf = (eventId: string, tx: Tx = db()) => tx.unitAgent.findMany({ where: { eventId } })
 
@@ -85,47 +82,9 @@ export async function headPageData({ eventId, participationId }: DelegateActor) 
   return { event, led, requests: waiting.filter(({ approvers }) => approvers.includes(participationId)) }
 }
 
-const MOST_PROBLEMS = 20
-export const MOST_RECEIPT_LINES = 500
-
-/** What a filled receipt says, line by line, or what is wrong with it. Nothing is written. Refuses not_allowed, too_many_records, and as `readTables`. */
-export async function previewReplies(actor: Actor, eventId: string, file: SpreadsheetFile, locale: Locale) {
-  const found = await answerableBy(actor, eventId)
-  if (!found) return refuse({ code: "not_allowed" })
-  const tables = await readTables(file)
-  if (!tables.ok) return tables
-  const t = wordsFor(locale, "unitReceipts")
-  const { lines, problems, blank, notes } = readReplies(
-    tables.value,
-    found.members,
-    LOCALES.map((language) => wordsFor(language, "unitReceipts")),
-  )
-  if (lines.length > MOST_RECEIPT_LINES) return refuse({ code: "too_many_records", most: MOST_RECEIPT_LINES })
-  const names = new Map(found.members.map(({ id, name }) => [id, name]))
-  const assumed = notes.map(({ code, data = {} }) =>
-    messageOfData(wordsFor(locale, "import"), `notes.${code}`, plainValues(data, locale)),
-  )
-  return accept({
-    lines: problems.length > 0 ? [] : lines,
-    title:
-      problems.length > 0
-        ? t("refusedFile", { count: problems.length })
-        : t("readFile", { count: lines.length, blank }),
-    said:
-      problems.length > 0
-        ? problems.slice(0, MOST_PROBLEMS).map((problem) => problemText(problem, t, locale))
-        : [...assumed, ...lines.map((line) => `${names.get(line.participationId)} · ${replyText(line, t)}`)],
-  })
+/** The kept columns of imported receipts, by the id of the participation. The holder of a link gets none. */
+export async function keptOfReplies(actor: Actor, eventId: string, tx: Tx = db()): Promise<Map<string, KeptColumns>> {
+  if (isLinkHolder(actor)) return new Map()
+  const replies = await tx.unitReply.findMany({ where: { participation: { eventId }, keptColumns: { not: [] } } })
+  return new Map(replies.map((reply) => [reply.participationId, keptColumns.parse(reply.keptColumns)]))
 }
-export type RepliesPreview = { lines: ReplyLine[]; title: string; said: string[] }
-
-const previewAside = runAside("lib/session/unit-receipts/queries/units", { previewReplies })
-
-/** The same for a file from a browser, beside the web server. */
-export const previewUpload = (
-  actor: Actor,
-  eventId: string,
-  file: File,
-  locale: Locale,
-): Promise<Outcome<RepliesPreview>> =>
-  importUpload(file, (sent): Promise<Outcome<RepliesPreview>> => previewAside(actor, eventId, sent, locale))

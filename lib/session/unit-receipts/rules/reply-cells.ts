@@ -3,7 +3,7 @@ import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { ANSWERS } from "@/lib/core/presence/schema"
 import { numberOf } from "@/lib/kernel/chinese-number"
 import { yesOrNo } from "@/lib/kernel/yes-no"
-import { COUNTED_FIELDS } from "../schema"
+import { COUNTED_FIELDS, MOST_COUNTED } from "../schema"
 
 /** The words of the downloaded form in every language, in lower case → their codes. */
 type FormWords = ReadonlyMap<string, string>
@@ -49,4 +49,10 @@ export function readReplyCell(field: string, text: string, words: FormWords): Re
   }
   const value = COUNTED_FIELDS.some((counted) => counted === field) ? readCount(text) : text
   return value === null ? null : { [field]: value }
+}
+
+/** The values of the message that says what a column allows. */
+export function refusedValue(field: string, text: string): { value: string; field: string; most: number } {
+  const counted = COUNTED_FIELDS.find((name) => name === field)
+  return { value: text.slice(0, 40), field: counted ? "counted" : field, most: counted ? MOST_COUNTED[counted] : 0 }
 }

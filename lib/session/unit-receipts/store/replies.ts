@@ -1,7 +1,9 @@
 import type { z } from "zod"
-import { writeAudit } from "@/lib/core/audit/store"
+import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
 import { inEventAs } from "@/lib/core/events/store/lock"
+import { updateKept } from "@/lib/core/imports/rules/kept"
+import { KEPT_LIMITS, keptColumns } from "@/lib/core/imports/schema/kept"
 import { aboutOfNotice } from "@/lib/core/notices/store/answer"
 import { patchParticipant } from "@/lib/core/people/store/edit"
 import { decideAnswer } from "@/lib/core/presence/rules/answer"
@@ -24,13 +26,15 @@ import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { handOutReport } from "@/lib/session/documents/store/report"
 import { workerIn } from "@/lib/session/tasks/store/worker"
 import { openNoticesOf } from "../queries/open-notices"
-import { answerableBy, unitMembersOf } from "../queries/units"
+import { answerableBy, keptOfReplies, unitMembersOf, waitingRepliesOf } from "../queries/units"
 import { memberSeen, needsOfReply } from "../rules/replies"
 import { replyTable } from "../rules/sheet"
 import {
+  type adoptRepliesInput,
   type noticeReplyInput,
   type repliesInput,
   type settleReplyInput,
+  type UnitReply,
   type unitPaperInput,
   unitReply,
 } from "../schema"
@@ -51,47 +55,100 @@ async function sayForMember(
     : refuse({ code: "no_such_person" })
 }
 
+/** `takeReplies` in a transaction that has locked the event. */
+export async function writeReplies(
+  tx: Tx,
+  actor: Actor,
+  { eventId, lines }: z.output<typeof repliesInput>,
+  now: Date,
+): Promise<Outcome<number>> {
+  const found = await answerableBy(actor, eventId, tx)
+  if (!found) return refuse({ code: "not_allowed" })
+  for (const { participationId, keptColumns: further = [], ...content } of lines) {
+    const member = found.members.find(({ id }) => id === participationId)
+    if (!member) return refuse({ code: "no_such_person" })
+    const sound = decideAnswer(null, content, member.category)
+    if (!sound.ok) return sound
+    const { reply } = member
+    // The same file sent again asks for nothing again, also after a refusal.
+    const isRepeated = reply && member.presenceId !== "" && isSame(unitReply.parse(reply), content)
+    const stored = further.length > 0 ? await tx.unitReply.findUnique({ where: { participationId } }) : null
+    const { kept, changes } = updateKept(keptColumns.parse(stored?.keptColumns), further)
+    const keeps = changes.length > 0 ? { keptColumns: kept.slice(0, KEPT_LIMITS.columns) } : null
+    if (isRepeated && !keeps) continue
+    const receipt =
+      !isRepeated && (member.presenceId === "" || member.presenceId === reply?.presenceId)
+        ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: content }, now)
+        : null
+    if (receipt && !receipt.ok) return receipt
+    const adopted = isSame(reply ? needsOfReply(reply) : {}, needsOfReply(content)) && (reply?.adopted ?? true)
+    const data = {
+      content,
+      adopted,
+      authorName: actor.name,
+      at: now,
+      presenceId: receipt?.value.presenceId ?? "",
+      yieldsToId: "",
+      ...keeps,
+    }
+    await tx.unitReply.upsert({
+      where: { participationId },
+      create: { ...data, participationId },
+      update: (isRepeated && keeps) || data,
+    })
+    await writeAudit(tx, actor, {
+      eventId,
+      action: "receipt.update",
+      subject: { kind: "participation", id: participationId, title: member.name },
+      after: { answer: content.answer, _unlisted: true },
+    })
+  }
+  return accept(lines.length)
+}
+
 /**
  * Takes a unit's receipt, all lines or none. It becomes the answer of those who have given none themselves; an answer of their own
  * is never overwritten. Refusals: not_allowed, no_such_person, and those of `decideAnswer` and `lockForDay`.
  */
-export const takeReplies = (actor: Actor, { eventId, lines }: z.output<typeof repliesInput>, now: Date) =>
+export const takeReplies = (actor: Actor, input: z.output<typeof repliesInput>, now: Date) =>
   inTransaction<Outcome<number>>(async (tx) => {
-    const worker = await workerIn(tx, actor, eventId)
-    if (!worker.ok) return worker
+    const worker = await workerIn(tx, actor, input.eventId)
+    return worker.ok ? writeReplies(tx, actor, input, now) : worker
+  })
+
+/** What a receipt says of the person's own data. What it leaves empty stays as it is. */
+const patchOf = (reply: UnitReply): Partial<Pick<UnitReply, "diet" | "wheelchair" | "companions">> =>
+  pick(
+    reply,
+    (["diet", "wheelchair", "companions"] as const).filter((field) => reply[field]),
+  )
+
+/** Adopts all waiting receipts that raise no doubt, if they are those that were shown. Returns how many. Refuses changed_meanwhile. */
+export const adoptReplies = (actor: Actor, { eventId, seen }: z.output<typeof adoptRepliesInput>) =>
+  inEventAs(actor, eventId, mayRunEvent, async (tx): Promise<Outcome<number>> => {
     const found = await answerableBy(actor, eventId, tx)
     if (!found) return refuse({ code: "not_allowed" })
-    for (const { participationId, ...content } of lines) {
-      const member = found.members.find(({ id }) => id === participationId)
-      if (!member) return refuse({ code: "no_such_person" })
-      const sound = decideAnswer(null, content, member.category)
-      if (!sound.ok) return sound
-      const { reply } = member
-      // The same file sent again asks for nothing again, also after a refusal.
-      if (reply && member.presenceId !== "" && isSame(unitReply.parse(reply), content)) continue
-      const receipt =
-        member.presenceId === "" || member.presenceId === reply?.presenceId
-          ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: content }, now)
-          : null
-      if (receipt && !receipt.ok) return receipt
-      const adopted = isSame(reply ? needsOfReply(reply) : {}, needsOfReply(content)) && (reply?.adopted ?? true)
-      const data = {
-        content,
-        adopted,
-        authorName: actor.name,
-        at: now,
-        presenceId: receipt?.value.presenceId ?? "",
-        yieldsToId: "",
-      }
-      await tx.unitReply.upsert({ where: { participationId }, create: { ...data, participationId }, update: data })
-      await writeAudit(tx, actor, {
-        eventId,
-        action: "receipt.update",
-        subject: { kind: "participation", id: participationId, title: member.name },
-        after: { answer: content.answer, _unlisted: true },
-      })
+    const { clear, seen: present } = await waitingRepliesOf(found.event, found.members, tx)
+    if (present !== seen || clear.length === 0) return refuse({ code: "changed_meanwhile" })
+    for (const { id, reply } of clear) {
+      const patch = patchOf(reply)
+      const patched = Object.keys(patch).length > 0 ? await patchParticipant(tx, actor, { eventId, id, patch }) : null
+      if (patched && !patched.ok) return patched
     }
-    return accept(lines.length)
+    await tx.unitReply.updateMany({
+      where: { participationId: { in: clear.map(({ id }) => id) } },
+      data: { adopted: true },
+    })
+    await writeAudits(
+      tx,
+      actor,
+      clear.map(({ id, name }) => ({
+        eventId,
+        action: "receipt.check",
+        subject: { kind: "participation", id, title: name },
+      })),
+    )
+    return accept(clear.length)
   })
 
 /**
@@ -107,10 +164,7 @@ export const settleReply = (
     const [member] = await unitMembersOf(eventId, tx, [participationId])
     if (!member?.reply || memberSeen(member) !== seen) return refuse({ code: "changed_meanwhile" })
     const { reply } = member
-    const patch = pick(
-      reply,
-      (["diet", "wheelchair", "companions"] as const).filter((field) => reply[field]),
-    )
+    const patch = patchOf(reply)
     const patched = how === "adopt" ? await patchParticipant(tx, actor, { eventId, id: participationId, patch }) : null
     if (patched && !patched.ok) return patched
     const receipt =
@@ -145,7 +199,7 @@ export async function printReceipt(
   if (!found || members.length === 0) return refuse({ code: "nothing_to_print" })
   const t = wordsFor(when.locale, "unitReceipts")
   const blocks: ReportBlock[] = [
-    replyTable(members, t, format === "pdf"),
+    replyTable(members, t, format === "pdf", await keptOfReplies(actor, eventId)),
     { kind: "signatures", labels: [t("signedBy"), t("seal")] },
   ]
   const report = {

@@ -4,11 +4,13 @@ import type { ByNoun } from "@/lib/core/contracts/noun"
 import { rowSteps as directory } from "@/lib/core/directory/store/steps"
 import { rowSteps as leave } from "@/lib/core/leave/store/steps"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
+import { rowSteps as venues } from "@/lib/core/venues/store/steps"
 import { rowSteps as followUp } from "@/lib/follow-up/follow-up/store/steps"
 import { rowSteps as buses } from "@/lib/logistics/buses/store/steps"
 import { rowSteps as lodging } from "@/lib/logistics/lodging/store/steps"
 import { rowSteps as meals } from "@/lib/logistics/meals/store/steps"
 import { rowSteps as bookings } from "@/lib/schedule/bookings/store/steps"
+import { rowSteps as units } from "@/lib/session/unit-receipts/store/steps"
 import { rowSteps as veterans } from "@/lib/veterans/store/steps"
 
 /** The nouns whose undo steps are the rows that they changed. Steps store these names as their area. */
@@ -19,6 +21,8 @@ export const ROW_STEPS: ByNoun<RowSteps> = {
   cars,
   "car-accounts": carAccounts,
   veterans,
+  venues,
+  units,
   lodging,
   buses,
   meals,

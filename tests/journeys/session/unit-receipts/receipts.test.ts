@@ -68,10 +68,10 @@ test("a liaison answers for eleven people by Excel, and the office looks at what
     await pressButton(phone, "上传并预览")
   }
   await upload("请假")
-  await seeText(phone, `D${eleven[2]?.number} 请假 · 请假须写明事由`)
+  await seeText(phone, `第 ${eleven[2]?.number} 行 · 答复：请假须写明事由`)
   await phone.getByLabel("或在此粘贴").fill(`姓名\t答复\n${eleven[0]?.getCell(2).text}\t待定`)
   await pressButton(phone, "上传并预览")
-  await seeText(phone, "B2 待定 · 内容缺少或无法识别，可填写：出席、请假、委托出席")
+  await seeText(phone, "第 2 行 · 答复：“待定”无法识别，可填写：出席、请假、委托出席")
   await lookAt(phone, "own-pasted")
   await upload("参加")
   await seeText(phone, "已读取 11 人，22 人未填写")
@@ -98,7 +98,7 @@ test("a liaison answers for eleven people by Excel, and the office looks at what
 
   await page.goto(`/events/${eventId}/notices/units`)
   await lookInBoth(page, "units")
-  await pressButton(page, `核对并采用 · ${eleven[4]?.getCell(2).text}`)
+  await pressButton(page, "全部采用（2 份）")
   await page.getByText("饮食 素食").waitFor({ state: "detached" })
   await page.goto(`/events/${eventId}/notices/outlook`)
   await seeText(page, /至少 1[23] 人/)

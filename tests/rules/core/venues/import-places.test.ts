@@ -1,9 +1,8 @@
 import { expect, test } from "vitest"
-import { type KnownVenues, planRoomsImport } from "@/lib/core/venues/rules/import/plan"
-import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
-import type { RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
+import type { KnownVenues } from "@/lib/core/venues/rules/import/plan"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import type { Cell } from "@/lib/kernel/sheets/sheet"
+import { readVenues } from "@/tests/support/imports/lists/venues"
 
 /** An office with these rooms, each written as "venue/room". */
 function officeWith(...titles: string[]): KnownVenues {
@@ -14,13 +13,12 @@ function officeWith(...titles: string[]): KnownVenues {
     return { id, venueId, venueName: venueId, address: "", name, floor: "2", equipment: [], ...hours, ...size }
   })
   const venues = [...new Set(rooms.map(({ venueId }) => venueId))].map((id) => ({ id, name: id, address: "" }))
-  return { venues, rooms, travel: {} }
+  return { venues, rooms, travel: {}, kept: new Map() }
 }
-const planOf = (sheet: string, rows: Cell[][], known = officeWith()): RoomsImportPlan =>
-  planRoomsImport(readRoomsFile([{ sheet, rows }]), known)
+const planOf = (sheet: string, rows: Cell[][], known = officeWith()) => readVenues([{ sheet, rows }], { known })
 const listOf = (...names: string[]): Cell[][] => [["会议室", "容量"], ...names.map((name) => [name, 20])]
-const placed = ({ rooms }: RoomsImportPlan): string[] =>
-  rooms.map(({ venue, values, change }) => `${venue}/${values.name} ${change}`)
+const placed = ({ rows }: ReturnType<typeof readVenues>): string[] =>
+  rows.map(({ further, cells, status }) => `${further?.venue ?? ""}/${cells[0]} ${status}`)
 
 test.each([
   ...[
@@ -49,7 +47,10 @@ test.each([
 ])("the sheet “%s” names no venue, and the preview says where its rooms go", (sheet) => {
   const plan = planOf(sheet, listOf("一厅"))
   expect(placed(plan)).toEqual(["机关/一厅 create"])
-  expect(plan.notes).toEqual([{ code: "venue_assumed", data: { venue: "机关", rooms: { list: ["一厅"] } } }])
+  expect(plan.preview.notes).toContainEqual({
+    code: "venue_assumed",
+    data: { venue: "机关", rooms: { list: ["一厅"] } },
+  })
 })
 
 test.each([
@@ -79,7 +80,13 @@ test.each<[string, string, string[], string[], string[]]>([
     ["大院/一厅 unchanged", "大院/二厅 unchanged"],
     [],
   ],
-  ["nowhere when two venues fit", "Sheet1", ["宾馆/一厅", "大院/一厅"], ["机关/二厅 create"], ["2 venue_unclear"]],
+  [
+    "by a question when two venues fit",
+    "Sheet1",
+    ["宾馆/一厅", "大院/一厅"],
+    ["/一厅 waiting", "机关/二厅 create"],
+    ["venue"],
+  ],
   [
     "in the venue that has the whole title of its sheet",
     "宾馆会场表",
@@ -87,10 +94,10 @@ test.each<[string, string, string[], string[], string[]]>([
     ["宾馆会场表/一厅 unchanged", "宾馆会场表/二厅 unchanged"],
     [],
   ],
-])("a known room without a venue is looked for %s", (_, sheet, known, rooms, problems) => {
+])("a known room without a venue is looked for %s", (_, sheet, known, rooms, questions) => {
   const plan = planOf(sheet, listOf("一厅", "二厅"), officeWith(...known))
   expect(placed(plan)).toEqual(rooms)
-  expect(plan.problems.map(({ row, code }) => `${row} ${code}`)).toEqual(problems)
+  expect(plan.open.map(({ code }) => code)).toEqual(questions)
 })
 
 test.each<[string, Record<string, string>, string, string]>([
@@ -107,7 +114,9 @@ test.each<[string, Record<string, string>, string, string]>([
   ["Sheet1", { 位置: "主楼三楼", 场馆: "云溪宾馆" }, "云溪宾馆", "主楼三楼"],
   ["云溪宾馆", { 位置: "主楼三楼" }, "云溪宾馆", "主楼三楼"],
 ])("in the sheet %s, %o is the venue %s and the floor “%s”", (sheet, cells, venue, floor) => {
-  const { rooms } = planOf(sheet, [
+  const {
+    writes: { rooms },
+  } = planOf(sheet, [
     ["会议室", "容量", ...Object.keys(cells)],
     ["一厅", 20, ...Object.values(cells)],
   ])
@@ -121,25 +130,37 @@ test("a location that is blank or too long leaves the room and its floor", () =>
     ["二厅", 20, "进大门左转".repeat(5)],
   ]
   const plan = planOf("Sheet1", rows, officeWith("机关/一厅", "机关/二厅"))
-  expect(placed(plan)).toEqual(["机关/一厅 unchanged", "机关/二厅 unchanged"])
-  expect(plan.problems.map(({ row, code }) => [row, code])).toEqual([[3, "location_unread"]])
+  expect(placed(plan)).toEqual(["机关/一厅 unchanged", "机关/二厅 update"])
+  expect(plan.writes.rooms).toMatchObject([{ values: { floor: "2" }, keptColumns: [{ heading: "位置" }] }])
 })
 
-test("columns that are not read are named, with or without a heading", () => {
-  const { notes } = planOf("云溪宾馆", [
+test("further columns are kept, with or without a heading", () => {
+  const { writes } = planOf("云溪宾馆", [
     ["会议室", "容量", "管理员", "面积"],
     ["一厅", 20, "何立秋", 80, "朝南"],
-    ["二厅", 20, "罗小雪", 60, "朝北"],
   ])
-  expect(notes).toEqual([
-    { code: "columns_left", data: { count: 2, columns: { list: ["管理员", "面积"] } } },
-    { code: "no_heading", data: { sheet: "云溪宾馆", columns: { list: ["E"] } } },
+  expect(writes.rooms[0].keptColumns.map(Object.values).join(" ")).toBe("管理员,何立秋 面积,80 E,朝南")
+})
+
+test("a room that two sheets list is imported once, unless they are two venues", () => {
+  const inSheets = (...names: string[]) => placed(readVenues(names.map((sheet) => ({ sheet, rows: listOf("一厅") }))))
+  expect(inSheets("Sheet1", "Sheet2")).toEqual(["机关/一厅 create", "机关/一厅 joined"])
+  expect(inSheets("云溪宾馆", "人民会堂")).toEqual(["云溪宾馆/一厅 create", "人民会堂/一厅 create"])
+})
+
+test("a title names the venue where nothing else does", () => {
+  expect(placed(planOf("Sheet1", [["2027年云溪宾馆会议室一览表"], ...listOf("一厅")]))).toEqual([
+    "云溪宾馆/一厅 create",
   ])
 })
 
-test("a room that two sheets without a venue list is imported once", () => {
-  const file = readRoomsFile(["Sheet1", "Sheet2"].map((sheet) => ({ sheet, rows: listOf("一厅") })))
-  const plan = planRoomsImport(file, officeWith())
-  expect(placed(plan)).toEqual(["机关/一厅 create"])
-  expect(plan.problems.map(({ sheet, code }) => [sheet, code])).toEqual([["Sheet2", "room_twice"]])
+test("an office's list with 位置 and 桌型 is read without a question, and Sheet1 is no venue", () => {
+  const { writes, open } = planOf("Sheet1", [
+    ["序号", "会议室名称", "位置", "容纳人数", "桌型"],
+    [1, "第二会议室", "三楼", 40, "回形"],
+  ])
+  expect([open, writes.rooms]).toMatchObject([
+    [],
+    [{ venue: "机关", values: { floor: "三楼", layouts: [{ layout: "回形", capacity: 40 }] } }],
+  ])
 })

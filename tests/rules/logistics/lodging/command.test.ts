@@ -8,6 +8,8 @@ import { commandOf } from "@/tests/support/command"
 const folder = mkdtempSync(path.join(tmpdir(), "huiwu-lodge-"))
 afterAll(() => rmSync(folder, { recursive: true }))
 
+const ledger = (name: string): string => `tests/fixtures/ledgers/${name}`
+
 function file(name: string, content: string | Uint8Array): string {
   writeFileSync(path.join(folder, name), content)
   return path.join(folder, name)
@@ -93,7 +95,7 @@ test.each([
   [HEAD + row("李明", "") + row("王伟", ""), ROOMS, /第 2 行：李明未填写性别.*另有 1 处/],
   [HEAD + row("李明", "男", "2027-02-30,2027-03-02,,"), ROOMS, /“2027-02-30”无法识别/],
   [HEAD + row("李明", "男", ",,,"), ROOMS, /缺少入住日期/],
-  [HEAD + row("李明", "男", "2027-01-11,2027-01-15,看情况,"), ROOMS, /“看情况”无法识别/],
+  [HEAD + row("李明", "男", "2027-01-11,2027-01-15,看情况,"), ROOMS, /“看情况”算作是，还是否.*--answer/s],
   [HEAD, ROOMS, /未找到住宿人员/],
   [HEAD + row("李明"), `${ROOMS}云溪宾馆,3,301,2,\n`, /第 4 行：房号 301 与第 2 行重复/],
   [HEAD + row("李明"), `${ROOMS}云溪宾馆,3,303,-1,\n`, /床位“-1”无法识别/],
@@ -120,4 +122,38 @@ test("with an earlier result everybody stays who can, also namesakes whose rows 
     placed: "王芳 301, 李明 402, 王芳 402, 赵敏 301, 孙强 401",
   })
   expect(await lodge(guests, rooms, "{")).toMatchObject({ code: 2, out: "" })
+})
+
+test.each([
+  ["rooms-range.csv", "base-guests.csv", "郝守仁 301, 邵德昌 301, 苗桂芳 302"],
+  ["rooms-buildings.csv", "base-guests.csv", "郝守仁 1号楼301, 邵德昌 1号楼301, 苗桂芳 2号楼301"],
+  ["base-rooms.csv", "guests-no-stay.csv", "郝守仁 201"],
+  ["base-rooms.csv", "word-short-row.docx", "郝守仁 201, 苗桂芳 202"],
+])("%s and %s are lodged without a question", async (rooms, guests, placed) => {
+  const { code, out } = await commandOf(run)("--rooms", ledger(rooms), "--guests", ledger(guests), "--json")
+  expect([
+    code,
+    JSON.parse(out)
+      .stays.map(({ name, room }) => `${name} ${room}`)
+      .join(", "),
+  ]).toEqual([0, placed])
+})
+
+test.each([
+  ["number-date.xlsx", /3月10日.*3月13日/],
+  ["number-january.xlsx", /1月11日.*1月14日/],
+])("the numbers of %s are days", async (guests, nights) => {
+  expect((await commandOf(run)("--rooms", ledger("base-rooms.csv"), "--guests", ledger(guests))).out).toMatch(nights)
+})
+
+test("a question ends the command, and its flag settles it", async () => {
+  const flags = [
+    "--rooms",
+    ledger("base-rooms.csv"),
+    "--guests",
+    file("asks.csv", HEAD + row("李明", "男", "3.1,3.13,,")),
+  ]
+  const { code, err } = await commandOf(run)(...flags)
+  expect(code).toBe(2)
+  expect((await commandOf(run)(...flags, "--answer", /\w{6}=b/.exec(err)?.[0])).out).toMatch(/3月10日.*3月13日/)
 })

@@ -1,13 +1,11 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { wordsFor } from "@/lib/platform/messages"
-import { problemText, readReplies } from "@/lib/session/unit-receipts/rules/sheet"
 import { tablesOf } from "@/tests/rules/core/people/sample"
+import { memberNamed, readReceipts } from "@/tests/support/imports/lists/receipts"
+import { sheetOf } from "@/tests/support/imports/read"
 
-const t = wordsFor("zh-CN", "unitReceipts")
-const members = ["何立秋", "罗雪"].map((name) => ({ id: name, name, category: "DEPUTY" as const }))
 const fixture = (name: string): string => readFileSync(`tests/fixtures/sheets/${name}`, "utf8")
-const repliesOf = async (text: string) => readReplies(await tablesOf("回执.csv", Buffer.from(text)), members, [t])
+const repliesOf = async (text: string) => readReceipts(await tablesOf("回执.csv", Buffer.from(text)))
 
 test.each<[string, string, string[]]>([
   ["a number before, and a signature below", fixture("receipt-extras.csv"), ["何立秋 ATTEND", "罗雪 LEAVE 住院"]],
@@ -24,8 +22,8 @@ test.each<[string, string, string[]]>([
     ["何立秋 ATTEND", "罗雪 LEAVE 住院"],
   ],
 ])("a receipt is read with %s", async (_, text, expected) => {
-  const { lines, problems } = await repliesOf(text)
-  expect(problems).toEqual([])
+  const { writes: lines, open, preview } = await repliesOf(text)
+  expect([open, preview.counts.error]).toEqual([[], 0])
   expect(
     lines.map(({ participationId, answer, reason, nights, diet, wheelchair }) =>
       [participationId, answer, reason, nights, diet, wheelchair].filter(Boolean).join(" "),
@@ -33,16 +31,25 @@ test.each<[string, string, string[]]>([
   ).toEqual(expected)
 })
 
-test.each([
-  ["姓名,答复\n何立秋,待定", "B2 待定 · 内容缺少或无法识别，可填写：出席、请假、委托出席"],
-  ["姓名,答复,饮食\n何立秋,出席,不吃辣", "C2 不吃辣 · 内容缺少或无法识别，可填写：清真、素食"],
-  ["姓名,答复,住宿晚数\n何立秋,出席,√", "C2 √ · 内容缺少或无法识别，可填写：0 至 60 的整数"],
-  ["姓名,是否请假\n何立秋,是", "B1 是否请假 · 表头无法识别，请使用下载的回执表"],
-])("%j is refused with what is allowed", async (text, sentence) => {
-  expect((await repliesOf(text)).problems.map((problem) => problemText(problem, t, "zh-CN"))).toEqual([sentence])
+test("是 under 是否请假 is leave", async () => {
+  const { writes } = await repliesOf("姓名,是否请假,事由\n何立秋,是,出差\n罗雪,否,")
+  expect(writes.map(({ answer }) => answer)).toEqual(["LEAVE", "ATTEND"])
 })
 
-test("a column that is not read is named", async () => {
-  const { notes } = await repliesOf("序号,姓名,答复,房型\n1,何立秋,出席,单间")
-  expect(notes).toEqual([{ code: "columns_unread", data: { columns: { list: ["房型"] } } }])
+test("a column without a field is kept", async () => {
+  const { writes } = await repliesOf("序号,姓名,答复,房型\n1,何立秋,出席,单间")
+  expect(writes[0].keptColumns).toEqual([{ heading: "房型", text: "单间" }])
+})
+
+test.each([
+  ["姓名|答复|代表团\n王凯|出席|河西", "second"],
+  ["编号|姓名|答复\nRsecond|王凯|出席", "second"],
+  ["姓名|答复\n王凯|出席", "namesake"],
+])("namesakes are told apart by unit or code, or else asked about: %j", (text, expected) => {
+  const members = [
+    memberNamed("王凯", { id: "first", units: ["城关代表团"] }),
+    memberNamed("王凯", { id: "second", units: ["河西代表团"] }),
+  ]
+  const { writes, open } = readReceipts([sheetOf(text)], { members })
+  expect(open[0]?.code ?? writes[0].participationId).toBe(expected)
 })

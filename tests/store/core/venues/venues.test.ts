@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import { plainHallOfRoom } from "@/lib/core/venues/queries/halls"
+import { previewVenues } from "@/lib/core/venues/queries/import"
 import { roomsFor, travelMinutes, venuesFor } from "@/lib/core/venues/queries/rooms"
 import { roomUsage } from "@/lib/core/venues/queries/usage"
 import { changePart, withStableIds } from "@/lib/core/venues/rules/edit/parts"
@@ -10,7 +11,7 @@ import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { parseHall } from "@/lib/core/venues/rules/hall-check"
 import { type HallDescription, type RoomInput, roomInput } from "@/lib/core/venues/schema"
 import { deleteHall, saveHall } from "@/lib/core/venues/store/hall"
-import { importRoomsFile, previewRoomsFile } from "@/lib/core/venues/store/import"
+import { importRoomsFile } from "@/lib/core/venues/store/import"
 import { saveRoom } from "@/lib/core/venues/store/room"
 import { copyRoom, deleteRoom } from "@/lib/core/venues/store/room-life"
 import { setTravel } from "@/lib/core/venues/store/travel"
@@ -24,6 +25,7 @@ freshDatabase()
 const program: Actor = { kind: "system", name: "test" }
 const delegate: Actor = { kind: "delegate", participationId: "p", eventId: "e", name: "丁伟" }
 const bytes = readFileSync("prisma/sample/county-session/rooms.xlsx")
+const sample = { file: { name: "rooms.xlsx", bytes }, answers: {} }
 const parsed = parseHall(readFileSync("prisma/sample/county-session/hall.json", "utf8"))
 if (!parsed.ok) throw new Error(parsed.refusal.code)
 const hall: HallDescription = parsed.value
@@ -89,15 +91,10 @@ async function aPerson(eventId: string) {
 
 describe("importing the sample", () => {
   test("makes 13 rooms with audit rows, and nothing the second time", async () => {
-    const preview = must(await previewRoomsFile(program, bytes, "rooms.xlsx"))
+    const preview = must(await previewVenues(program, sample))
     expect(await db().room.count()).toBe(0)
-    expect(preview.rooms).toHaveLength(13)
-    expect(must(await importRoomsFile(program, bytes, "rooms.xlsx"))).toEqual({
-      venues: 2,
-      rooms: 13,
-      travel: 2,
-      problems: 0,
-    })
+    expect(preview.questions).toEqual([])
+    expect(must(await importRoomsFile(program, bytes, "rooms.xlsx"))).toMatchObject({ create: 13 + 2, error: 0 })
     const [hallVenue, hotel] = await venuesFor(program)
     expect([hallVenue?.name, hallVenue?.rooms.length, hotel?.name, hotel?.rooms.length]).toEqual([
       "人民会堂",
@@ -111,12 +108,7 @@ describe("importing the sample", () => {
     })
     const rows = await db().auditEntry.count()
     expect(rows).toBe(2 + 13 + 2 + 1)
-    expect(must(await importRoomsFile(program, bytes, "rooms.xlsx"))).toEqual({
-      venues: 0,
-      rooms: 0,
-      travel: 0,
-      problems: 0,
-    })
+    expect(must(await importRoomsFile(program, bytes, "rooms.xlsx"))).toMatchObject({ create: 0, unchanged: 13 + 2 })
     expect(await db().auditEntry.count()).toBe(rows)
   })
 
@@ -124,7 +116,9 @@ describe("importing the sample", () => {
     const before = await db().room.count()
     const roster = readFileSync("prisma/sample/county-session/hall.json")
     expect(code(await importRoomsFile(program, roster, "hall.json"))).toBe("file_not_a_spreadsheet")
-    expect(code(await importRoomsFile(program, Buffer.from("姓名,性别\n丁伟,男\n"), "a.csv"))).toBe("no_rooms_in_file")
+    expect(code(await importRoomsFile(program, Buffer.from("姓名,性别\n丁伟,男\n"), "a.csv"))).toBe(
+      "import_questions_open",
+    )
     expect(await db().room.count()).toBe(before)
   })
 })
@@ -155,7 +149,7 @@ describe("who may", () => {
     expect(code(await deleteRoom(actor, { roomId }))).toBe(expected)
     expect(code(await deleteRoom(actor, { roomId: other.roomId }))).toBe(expected)
     expect(code(await deleteVenue(actor, { venueId: other.venueId }))).toBe(expected)
-    expect(code(await previewRoomsFile(actor, bytes, "rooms.xlsx"))).toBe(expected)
+    expect(code(await previewVenues(actor, sample))).toBe(expected)
   })
 
   test("a delegate sees and changes nothing", async () => {

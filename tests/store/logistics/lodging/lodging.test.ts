@@ -69,10 +69,15 @@ async function lodged(name: string) {
     )
   }
   const upload = async (what: LodgingImport, bytes: Uint8Array, file = "表.csv") => {
-    const input = { eventId, what, file: { name: file, bytes }, choices: null }
-    const { rows, digest } = accepted(await previewLodgingFile(organiser, input, NOW))
+    const input = { eventId, what, file: { name: file, bytes }, answers: {} }
+    const { tables, digest } = accepted(await previewLodgingFile(organiser, input, NOW))
     const outcome = codeOf(await importLodgingFile(organiser, { ...input, digest }, NOW))
-    return [...rows.map(({ status, problems }) => [status, ...problems.map(({ code }) => code)].join(" ")), outcome]
+    return [
+      ...tables
+        .flatMap(({ rows }) => rows)
+        .map(({ status, problems = [] }) => [status, ...problems.map(({ code }) => code)].join(" ")),
+      outcome,
+    ]
   }
   const found = async () => {
     forgetFindings(eventId)
@@ -152,7 +157,7 @@ test("a proposal is adopted once, changed by hand and taken back, and the databa
 
 test("lists are imported as they come and read back unchanged, and another event cannot have the same rooms", async () => {
   const { eventId, event, organiser, hotelId, rooms, upload, usual, state, found } = await lodged("东湖饭店")
-  expect(await usual()).toEqual(["update", "update", "update", "update", "accepted"])
+  expect(await usual()).toEqual(["update", "update", "update", "accepted"])
   const list = "房号,姓名\n302,李龚\n301,张三\n301,赵四\n505,周海燕\n302,无此人"
   expect(await upload("guests", Buffer.from(list))).toEqual([
     "update",

@@ -12,7 +12,8 @@ import { LOCALES } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
 import { callListFor } from "@/lib/session/unit-receipts/queries/calls"
-import { previewReplies, unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
+import { previewReplies } from "@/lib/session/unit-receipts/queries/import"
+import { unitMembersOf } from "@/lib/session/unit-receipts/queries/units"
 import { memberSeen } from "@/lib/session/unit-receipts/rules/replies"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
 import { callInput, noticeReplyInput, repliesInput } from "@/lib/session/unit-receipts/schema"
@@ -106,24 +107,6 @@ describe("a unit's receipt", () => {
     expect(await stored()).toMatchObject({ companions: 0 })
     accepted(await settle("adopt", await wang()))
     expect(await stored()).toMatchObject({ diet: "vegetarian", companions: 1, wheelchair: true })
-  })
-
-  it.each([
-    ["张三,出席", "A3"],
-    ["李龚,出席", "A3"],
-    ["王伟,也许", "B3"],
-    ["王伟,请假", "B3"],
-    ["王伟,,2", "B3"],
-    ["王伟,出席,几晚", "C3"],
-    ["王伟,出席,1.5", "C3"],
-    ["王伟,出席,0x10", "C3"],
-    ["王伟,出席,1,带家属", "D3"],
-  ])("a file with the line %s is refused at %s", async (line, cell) => {
-    const bytes = Buffer.from(`姓名,答复,住宿晚数\n李龚,参加,2\n${line}`)
-    expect(accepted(await previewReplies(as("周海燕"), eventId, { name: "回执.csv", bytes }, "zh-CN"))).toMatchObject({
-      lines: [],
-      said: [expect.stringContaining(cell)],
-    })
   })
 
   it.each(LOCALES)("is read back from its own spreadsheet in %s", async (locale) => {

@@ -51,7 +51,7 @@ test("a list without heads, ranks or staff: each gap is named and settled, and i
     sheetOf("日程", ["名称", "地点", "人数"], ["预备会议", "机关", "40"]),
     sheetOf("会场", ["场馆", "会场", "容量"], ["人民会堂", "大礼堂", "712"]),
   ])
-  must("rooms", await importRoomsFile(actor, book, "all.xlsx", {}, [1]))
+  must("rooms", await importRoomsFile(actor, book, "all.xlsx", { "sheet:0": "skip" }))
   const hall = { name: "1.txt", bytes: readFileSync("prisma/sample/county-session/hall.json") }
   const { roomId, rooms } = must("hall", await previewHall(actor, hall, 0))
   expect(rooms).toEqual([{ id: roomId, title: "人民会堂·大礼堂", hasHall: false }])

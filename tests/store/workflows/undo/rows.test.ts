@@ -79,7 +79,7 @@ test("each change of beds, also an import and a deleted hotel, is one step that 
   const { eventId, organiser, hotel, hotelId, rooms, needs, move } = await logistics("云溪宾馆")
   const imported = async () => {
     const file = { name: "表.csv", bytes: Buffer.from("房号,姓名\n303,王伟\n305,张三") }
-    const input = { eventId, what: "guests", file, choices: null } as const
+    const input = { eventId, what: "guests", file, answers: {} } as const
     const { digest } = accepted(await previewLodgingFile(organiser, input, NOW))
     return importLodgingFile(organiser, { ...input, digest }, NOW)
   }

@@ -1,6 +1,7 @@
 "use server"
 
 import { refresh } from "next/cache"
+import { z } from "zod"
 import { chooseChannelsInput } from "@/lib/core/channels/schema"
 import { chooseChannels } from "@/lib/core/channels/store"
 import { decidePresence } from "@/lib/core/leave/store/decide"
@@ -22,23 +23,24 @@ import { decideInput } from "@/lib/core/presence/schema"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
-import { currentLocale } from "@/lib/platform/i18n"
+import { importUpload } from "@/lib/platform/upload"
 import { inviteEverybody } from "@/lib/session/invitations/store/send"
 import { draftLetterInput, editLetterInput, letterInput, signLetterInput } from "@/lib/session/letters/schema"
 import { draftLetter, editLetter, sendLetter, signLetter, writeLetterNotice } from "@/lib/session/letters/store/letters"
 import { templateInput } from "@/lib/session/tasks/schema"
-import { previewUpload } from "@/lib/session/unit-receipts/queries/units"
+import { encodedRepliesPreview } from "@/lib/session/unit-receipts/queries/import"
 import {
+  adoptRepliesInput,
   callInput,
   endorseInput,
   repliesFileInput,
-  repliesInput,
   settleReplyInput,
   unitAgentInput,
 } from "@/lib/session/unit-receipts/schema"
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
 import { recordCall } from "@/lib/session/unit-receipts/store/chase"
-import { settleReply, takeReplies } from "@/lib/session/unit-receipts/store/replies"
+import { importReplies } from "@/lib/session/unit-receipts/store/import"
+import { adoptReplies, settleReply } from "@/lib/session/unit-receipts/store/replies"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { tryPublishing } from "@/lib/workflows/publishing/store/publish"
 
@@ -94,10 +96,18 @@ export const inviteEverybodyAction = timedAction(
 )
 
 export const unitAgentAction = timedAction("unit.liaison", unitAgentInput, setUnitAgent, again)
-export const previewRepliesAction = timedAction("receipt.import", repliesFileInput, async (actor, { eventId, file }) =>
-  previewUpload(actor, eventId, file, await currentLocale()),
+const previewFile = runAside("lib/session/unit-receipts/queries/import", { encodedRepliesPreview })
+export const previewRepliesAction = timedAction("receipt.preview", repliesFileInput, (actor, input) =>
+  importUpload(input.file, (file) => previewFile(actor, { ...input, file })),
 )
-export const takeRepliesAction = timedAction("receipt.update", repliesInput, followingAbsences(takeReplies), again)
+export const importRepliesAction = timedAction(
+  "receipt.import",
+  repliesFileInput.extend({ digest: z.string().length(64) }),
+  (actor, input, now) =>
+    importUpload(input.file, (file) => followingAbsences(importReplies)(actor, { ...input, file }, now)),
+  again,
+)
+export const adoptRepliesAction = timedAction("receipt.check", adoptRepliesInput, adoptReplies, again)
 export const settleReplyAction = timedAction("receipt.check", settleReplyInput, followingAbsences(settleReply), again)
 export const endorseLeaveAction = timedAction("leave.check", endorseInput, followingAbsences(endorseLeave), again)
 export const recordCallAction = timedAction("receipt.call", callInput, followingAbsences(recordCall), again)

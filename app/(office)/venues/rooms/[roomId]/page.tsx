@@ -2,6 +2,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { createFeedAction, revokeFeedAction } from "@/app/(office)/feeds/actions"
 import { FeedDialog } from "@/components/core/feeds/feed-dialog"
+import { KeptLines } from "@/components/core/imports/kept-lines"
 import { HallEditor } from "@/components/core/venues/hall-editor"
 import { RoomFacts } from "@/components/core/venues/room-facts"
 import { DoorLinks } from "@/components/schedule/bookings/door-links"
@@ -12,7 +13,7 @@ import { EmptyState, Panel } from "@/components/ui/panel"
 import { feedLinksOf } from "@/lib/core/accounts/store/feed-links"
 import { canEditVenues } from "@/lib/core/venues/queries/access"
 import { hallOf } from "@/lib/core/venues/queries/halls"
-import { roomFor } from "@/lib/core/venues/queries/rooms"
+import { keptOfRooms, roomFor } from "@/lib/core/venues/queries/rooms"
 import { hallGeometry } from "@/lib/core/venues/rules/geometry"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { requireActor } from "@/lib/platform/auth"
@@ -49,7 +50,12 @@ export default async function RoomPage({ params }: Params) {
     <>
       <PageHead
         title={roomTitle(room)}
-        lead={<RoomFacts room={room} />}
+        lead={
+          <>
+            <RoomFacts room={room} />
+            <KeptLines kept={(await keptOfRooms(actor)).get(room.id)} />
+          </>
+        }
         actions={
           <>
             <LinkButton href={`/rooms?view=room&room=${room.id}`}>{t("room.week")}</LinkButton>

@@ -1,7 +1,6 @@
 import { singleGaps } from "@/lib/kernel/gaps"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import { type Cell, isFormula, textOf } from "@/lib/kernel/sheets/sheet"
-import { minutesIn } from "@/lib/kernel/when/length"
 
 /** The text of a cell with half-width characters and single spaces. */
 export const tidy = (cell: Cell | undefined): string =>
@@ -33,15 +32,9 @@ export function wholeNumber(text: string): number | null {
   return match ? Number(match[1]) : null
 }
 
-/** A length of time; a bare number is minutes. */
-export const marginIn = (text: string): number | null => wholeNumber(text) ?? minutesIn(text)
-
 const FORM = "\\p{Script=Han}{1,6}(?:式|形|型|桌)|[UVTI]\\s?[形型式]|剧院|课桌|教室|宴会|酒会|沙发围坐"
 const LAYOUT = new RegExp(`^(${FORM})\\s*[:(]?\\s*(.+?)\\)?$`, "iu")
 const LAYOUT_BEHIND = new RegExp(`^(.+?)\\s*\\(?(${FORM})\\)?$`, "iu")
-
-/** True for the name of a way to furnish a room, as hotels write it above a column of capacities. */
-export const isLayout = (text: string): boolean => new RegExp(`^(?:${FORM})$`, "iu").test(text)
 
 /** 剧院式300 课桌式150 */
 const NEXT_LAYOUT = / (?=\p{Script=Han}{1,6}[式形型])/u

@@ -1,6 +1,8 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { FileRoom, ImportProblem } from "./types"
+import { tidy } from "./cells"
 
 /** The venue of rooms in the office's own building. */
 const OWN_VENUE = "机关"
@@ -26,56 +28,88 @@ const TITLE_WORD = new RegExp(
 )
 
 /** The venue that a sheet or a file is named after: 云溪宾馆, also in 云溪宾馆会议室一览表. "" for Sheet1, 会议室一览表 or 三楼. */
-export function venueOfSheet(sheet: string): string {
+function venueOfSheet(sheet: string): string {
   const name = sheet.trim()
   const titleAt = name.search(TITLE_WORD)
   if (titleAt >= 0) return splitLocation(name.slice(0, titleAt)).building
   return /\p{L}/u.test(name.replace(FIRST_FLOOR, "")) ? name : ""
 }
 
-type KnownRoom = { name: string; venueName: string }
-type PlacedRooms = { rooms: FileRoom[]; notes: FileNote[]; problems: ImportProblem[] }
+/** Whether a text that stands by itself, as a group's row does, is a building and nothing more. */
+export const isVenueName = (text: string): boolean =>
+  text.length <= 20 && !/[\s:：]/u.test(text) && !TITLE_WORD.test(text) && splitLocation(text).building === text
+
+type Row = ImportRow<{ venue?: string; name?: string; location?: string }>
+type KnownRoom = { readonly name: string; readonly venueName: string }
+
+/** So many rooms are named in a note. */
+const NAMED = 50
+
+/** The venue that a row's cell, its sheet's name, its location or the title gives. "" for none. `venues`: those with a room of its name. */
+function venueWritten(row: Row, venues: readonly string[]): string | undefined {
+  if (row.hasColumn("venue")) return row.orAbove("venue") ?? row.need("venue")
+  if (row.values.venue !== undefined) return row.values.venue
+  const isTaken = (value: string): boolean => {
+    const doubt = {
+      key: `given:venue:${value}`,
+      code: "given",
+      data: { field: { word: "venues.import.fields.venue" }, value },
+    }
+    return (
+      value !== "" &&
+      row.ask("venue", { ...doubt, options: plainOptions("yes", "no"), assumed: "yes", lasting: [] }) === "yes"
+    )
+  }
+  const ofSheet = venueOfSheet(row.sheet).slice(0, 60)
+  // An office may have a venue with the whole name of the sheet, whose rooms must not be made again.
+  if (!venues.includes(ofSheet) && venues.includes(row.sheet.trim())) return row.sheet.trim()
+  if (isTaken(ofSheet)) return ofSheet
+  const { building } = splitLocation(row.values.location ?? "")
+  const title = row.above.find(
+    (text) => text !== row.sheet && text.length < 60 && TITLE_WORD.test(text) && !/[:：.]/u.test(text),
+  )
+  const ofTitle = venueOfSheet(title?.replace(/^20\d\d年度?/u, "") ?? "")
+  return building.slice(0, 60) || (ofTitle !== ofSheet && isTaken(ofTitle) ? ofTitle : "")
+}
 
 /**
- * Gives a venue to the rooms for which the file names none: the one that has a room of that name, or else the office's own. Among
- * several, the office's own counts, then the one with most rooms of the file. A room is left out when that does not decide.
+ * The venue of each row. Where the file names none, it is the one that has a room of that name, or else the office's own. Among several,
+ * the office's own counts, then the one with most rooms of the file. The user is asked when that does not decide.
  */
-export function placeRooms(rooms: readonly FileRoom[], known: readonly KnownRoom[]): PlacedRooms {
-  const namesakes = groupedBy(known, ({ name }) => name)
-  const venuesOf = ({ name }: FileRoom): string[] => (namesakes.get(name) ?? []).map(({ venueName }) => venueName)
-  const votes = groupedBy(rooms.filter(({ venue }) => venue === "").flatMap(venuesOf), (venue) => venue)
+export function venuesOf(
+  rows: readonly Row[],
+  known: readonly KnownRoom[],
+): { venues: Map<object, string>; notes: FileNote[] } {
+  const namesakes = groupedBy(known, ({ name }) => tidy(name))
+  const having = ({ values }: Row): string[] =>
+    (namesakes.get(values.name ?? "") ?? []).map(({ venueName }) => venueName)
+  const written = new Map(rows.map((row) => [row, venueWritten(row, having(row))]))
+  const votes = groupedBy(rows.filter((row) => written.get(row) === "").flatMap(having), (venue) => venue)
   const votesFor = (venue: string): number => votes.get(venue)?.length ?? 0
-  const likeliest = (room: FileRoom): string[] => {
-    const venues = venuesOf(room)
-    // An office may have a venue with the whole name of the sheet, whose rooms must not be made again.
-    if (room.venueInferred && !venues.includes(room.venue) && venues.includes(room.sheet.trim()))
-      return [room.sheet.trim()]
-    if (room.venue !== "") return [room.venue]
-    if (venues.length === 0 || venues.includes(OWN_VENUE)) return [OWN_VENUE]
-    const most = Math.max(...venues.map(votesFor))
-    return venues.filter((venue) => votesFor(venue) === most)
+  const likeliest = (row: Row): string | undefined => {
+    const all = having(row)
+    if (all.length === 0 || all.includes(OWN_VENUE)) return OWN_VENUE
+    const most = Math.max(...all.map(votesFor))
+    const best = all.filter((venue) => votesFor(venue) === most)
+    if (best.length === 1) return best[0]
+    const options = best.map((id) => ({ id, label: id }))
+    return row.ask(
+      "venue",
+      { key: `venue:${best.join("|")}`.slice(0, 280), code: "venue", options, lasting: [] },
+      row.values.name,
+    )
   }
-  const placed: FileRoom[] = []
-  const assumed: FileRoom[] = []
-  const problems: ImportProblem[] = []
-  for (const room of rooms) {
-    const [venue = OWN_VENUE, ...others] = likeliest(room)
-    const { sheet, row, name } = room
-    const moved = venue !== room.venue
-    const isThere = (other: FileRoom): boolean => other.venue === venue && other.name === name
-    if (others.length > 0) problems.push({ sheet, row, field: "venue", code: "venue_unclear", value: name })
-    else if (moved && (rooms.some(isThere) || assumed.some(isThere)))
-      problems.push({ sheet, row, field: "name", code: "room_twice", value: name })
-    else {
-      placed.push({ ...room, venue })
-      if (moved) assumed.push({ ...room, venue })
-    }
+  const venues = new Map<object, string>()
+  for (const [row, named] of written) {
+    const venue = named === "" ? likeliest(row) : named
+    if (venue === undefined) continue
+    venues.set(row, venue)
+    if (!row.hasColumn("venue")) row.show("venue", [venue])
   }
-  const notes = [...groupedBy(assumed, ({ venue }) => venue)].map(
-    ([venue, own]): FileNote => ({
-      code: "venue_assumed",
-      data: { venue, rooms: { list: own.map(({ name }) => name) } },
-    }),
-  )
-  return { rooms: placed, notes, problems }
+  const assumed = rows.filter((row) => written.get(row) === "" && venues.has(row))
+  const notes = [...groupedBy(assumed, (row) => venues.get(row) ?? "")].map(([venue, own]) => {
+    const list = [...new Set(own.map(({ values }) => values.name ?? ""))].slice(0, NAMED)
+    return { code: "venue_assumed", data: { venue, rooms: { list } } }
+  })
+  return { venues, notes }
 }

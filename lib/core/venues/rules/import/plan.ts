@@ -1,129 +1,111 @@
-import { clockText } from "@/lib/kernel/day-minutes"
-import { enumerated } from "@/lib/kernel/listed"
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { updateKept } from "@/lib/core/imports/rules/kept"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { Change } from "@/lib/core/imports/schema/preview"
+import { groupedBy } from "@/lib/kernel/grouped"
 import type { RoomDto, RoomInput, TravelMinutes } from "../../schema"
-import { placeRooms } from "./places"
-import type {
-  FieldChange,
-  FileRoom,
-  PlannedRoom,
-  PlannedTravel,
-  PlannedVenue,
-  RoomsFile,
-  RoomsImportPlan,
-} from "./types"
+import { roomChanges } from "../room-changes"
+import { tidy } from "./cells"
+import type { VenueRow } from "./list"
+import { type FileRoom, type FileTravel, readVenueRows } from "./read-rooms"
 
-type KnownVenue = { id: string; name: string; address: string }
-export type KnownVenues = { venues: readonly KnownVenue[]; rooms: readonly RoomDto[]; travel: TravelMinutes }
+type KnownVenue = { readonly id: string; readonly name: string; readonly address: string }
 
-/**
- * Plans the import of a file. Venues and rooms are matched by name, and nothing is deleted. Importing the same file
- * twice changes nothing. Travel times to unknown venues are problems.
- */
-export function planRoomsImport(file: RoomsFile, known: KnownVenues): RoomsImportPlan {
-  const placed = placeRooms(file.rooms, known.rooms)
-  const problems = [...file.problems, ...placed.problems]
-  const venues = planVenues(placed.rooms, known.venues)
-  const venueIds = new Map<string, string>(known.venues.map((venue) => [venue.name, venue.id]))
-  const names = new Set([...venueIds.keys(), ...venues.map((venue) => venue.name)])
-  const rooms: PlannedRoom[] = []
-  for (const room of placed.rooms) {
-    const before = known.rooms.find(
-      (candidate) => candidate.venueId === venueIds.get(room.venue) && candidate.name === room.name,
-    )
-    if (before || room.layouts) rooms.push(planRoom(room, venueIds.get(room.venue) ?? null, before))
-    else problems.push({ sheet: room.sheet, row: room.row, field: "capacity", code: "capacity_missing", value: "" })
-  }
-  const travel: PlannedTravel[] = []
-  for (const { from, to, minutes, sheet, row } of file.travel) {
-    const stranger = [from, to].find((name) => !names.has(name))
-    if (stranger !== undefined) {
-      const reported = problems.some((p) => p.code === "unknown_venue" && p.sheet === sheet && p.value === stranger)
-      if (!reported) problems.push({ sheet, row, field: "venue", code: "unknown_venue", value: stranger })
-      continue
-    }
-    const before = known.travel[`${venueIds.get(from)}>${venueIds.get(to)}`] ?? null
-    travel.push({
-      from,
-      to,
-      minutes,
-      before,
-      change: before === null ? "create" : before === minutes ? "unchanged" : "update",
+/** `kept`: by the id of the room. */
+export type KnownVenues = {
+  readonly venues: readonly KnownVenue[]
+  readonly rooms: readonly RoomDto[]
+  readonly travel: TravelMinutes
+  readonly kept: ReadonlyMap<string, KeptColumns>
+}
+
+/** What is added or changed. Venues are named, because a new one has no id yet. */
+export type VenueWrites = {
+  readonly venues: { name: string; address: string; before?: KnownVenue }[]
+  readonly rooms: { venue: string; values: Omit<RoomInput, "venueId">; keptColumns: KeptColumns }[]
+  readonly travel: { from: string; to: string; minutes: number }[]
+}
+
+const changeOf = (field: string, from: string, to: string): Change => ({
+  label: { word: `venues.import.fields.${field}` },
+  from,
+  to,
+})
+
+const valuesOf = (file: FileRoom, before: RoomDto | undefined): Omit<RoomInput, "venueId"> => ({
+  id: before?.id,
+  name: before?.name ?? file.name,
+  floor: file.floor ?? before?.floor ?? "",
+  layouts: [...(file.layouts.length > 0 ? file.layouts : (before?.layouts ?? []))],
+  equipment: [...(file.equipment.length > 0 ? file.equipment : (before?.equipment ?? []))],
+  opensAt: file.opensAt ?? before?.opensAt ?? 0,
+  closesAt: file.closesAt ?? before?.closesAt ?? 1440,
+  setUpMinutes: file.setUpMinutes ?? before?.setUpMinutes ?? 0,
+  clearAwayMinutes: file.clearAwayMinutes ?? before?.clearAwayMinutes ?? 0,
+  openDays: before?.openDays ?? "ALL",
+  bookable: before?.bookable ?? true,
+  needsApproval: before?.needsApproval ?? false,
+  keeperId: before?.keeperId ?? null,
+  freeAfterMinutes: before?.freeAfterMinutes ?? 0,
+})
+
+/** `venues`: those that there will be, by their tidy names. */
+function planTravel(
+  travel: readonly FileTravel[],
+  venues: ReadonlyMap<string, { id?: string; name: string }>,
+  known: TravelMinutes,
+): VenueWrites["travel"] {
+  return [...groupedBy(travel, ({ row }) => row)].flatMap(([row, ways]) => {
+    const planned = ways.flatMap(({ minutes, ...way }) => {
+      const from = venues.get(way.from)
+      const to = venues.get(way.to)
+      if (from && to) return { from: from.name, to: to.name, minutes, before: known[`${from.id}>${to.id}`] }
+      if (!way.isWayBack) row.note(from ? "to" : "from", "unknown_venue", "error", { value: from ? way.to : way.from })
+      return []
     })
-  }
-  return { notes: [...file.notes, ...placed.notes], sheets: file.sheets, venues, rooms, travel, problems }
-}
-
-/** True when the plan writes nothing. */
-export const changesNothing = (plan: RoomsImportPlan): boolean =>
-  [...plan.venues, ...plan.rooms, ...plan.travel].every((item) => item.change === "unchanged")
-
-/** Each venue once, with the first address in the file. */
-function planVenues(rooms: readonly FileRoom[], known: readonly KnownVenue[]): PlannedVenue[] {
-  const addresses = new Map<string, string>()
-  for (const { venue, address } of rooms) addresses.set(venue, addresses.get(venue) || address || "")
-  return [...addresses].map(([name, address]) => {
-    const before = known.find((venue) => venue.name === name)
-    if (!before) return { name, address, id: null, change: "create", changes: [] }
-    const changes =
-      address && before.address !== address ? [{ field: "address", from: before.address, to: address }] : []
-    const change = changes.length > 0 ? "update" : "unchanged"
-    return { name, address: address || before.address, id: before.id, change, changes }
+    const written = planned.filter(({ before, minutes }) => before !== minutes)
+    const changes = written.flatMap(({ from, to, before, minutes }) =>
+      before === undefined ? [] : { label: `${from} → ${to}`, from: String(before), to: String(minutes) },
+    )
+    row.settle(changes.length > 0 ? "update" : written.length > 0 ? "create" : "unchanged", changes)
+    return written.map(({ from, to, minutes }) => ({ from, to, minutes }))
   })
 }
 
-function planRoom(file: FileRoom, venueId: string | null, before: RoomDto | undefined): PlannedRoom {
-  const values: RoomInput = {
-    id: before?.id,
-    venueId: venueId ?? "",
-    name: file.name,
-    floor: file.floor ?? before?.floor ?? "",
-    layouts: file.layouts ?? [...(before?.layouts ?? [])],
-    equipment: file.equipment ?? [...(before?.equipment ?? [])],
-    opensAt: file.opensAt ?? before?.opensAt ?? 0,
-    closesAt: file.closesAt ?? before?.closesAt ?? 1440,
-    setUpMinutes: file.setUpMinutes ?? before?.setUpMinutes ?? 0,
-    clearAwayMinutes: file.clearAwayMinutes ?? before?.clearAwayMinutes ?? 0,
-    openDays: before?.openDays ?? "ALL",
-    bookable: before?.bookable ?? true,
-    needsApproval: before?.needsApproval ?? false,
-    keeperId: before?.keeperId ?? null,
-    freeAfterMinutes: before?.freeAfterMinutes ?? 0,
-  }
-  const changes = before ? roomChanges(before, values) : []
-  const change = before ? (changes.length > 0 ? "update" : "unchanged") : "create"
-  return { venue: file.venue, row: file.row, change, changes, values }
-}
-
-type Comparable = Pick<RoomInput, "floor" | "opensAt" | "closesAt" | "setUpMinutes" | "clearAwayMinutes"> &
-  Partial<Pick<RoomInput, BookingFact>> & {
-    layouts: RoomDto["layouts"]
-    equipment: readonly string[]
-  }
-
-/** Fields of a room that only concern bookings and are not part of an event's plan. */
-export const BOOKING_FACTS = ["openDays", "bookable", "needsApproval", "keeperId", "freeAfterMinutes"] as const
-type BookingFact = (typeof BOOKING_FACTS)[number]
-
-/** The differences between two states of a room, as text. */
-export function roomChanges(before: Comparable, after: Comparable): FieldChange[] {
-  const words = (room: Comparable): Record<string, string> => ({
-    floor: room.floor,
-    layouts: enumerated(room.layouts.map(({ layout, capacity }) => `${layout} ${capacity}`)),
-    equipment: enumerated(room.equipment),
-    hours: `${clockText(room.opensAt)}–${clockText(room.closesAt)}`,
-    setUpMinutes: String(room.setUpMinutes),
-    clearAwayMinutes: String(room.clearAwayMinutes),
-    openDays: room.openDays ?? "ALL",
-    bookable: String(room.bookable ?? true),
-    needsApproval: String(room.needsApproval ?? false),
-    keeperId: room.keeperId ?? "",
-    freeAfterMinutes: String(room.freeAfterMinutes ?? 0),
+/** Venues and rooms are matched by name, whatever the width of its signs, and nothing is deleted. A venue has the file's first address. */
+export function planVenues(rows: readonly VenueRow[], known: KnownVenues): Judged<VenueWrites> {
+  const read = readVenueRows(rows, known.rooms)
+  const stored = new Map(known.venues.map((venue) => [tidy(venue.name), venue]))
+  const venues = new Map<string, { id?: string; name: string }>(stored)
+  const knownRooms = new Map(known.rooms.map((room) => [`${tidy(room.venueName)}\n${tidy(room.name)}`, room]))
+  const changedVenues = new Map<string, VenueWrites["venues"][number]>()
+  const addressed = new Set<string>()
+  const rooms = read.rooms.flatMap((room) => {
+    const { row, address = "" } = room
+    const key = tidy(room.venue)
+    const before = knownRooms.get(`${key}\n${room.name}`)
+    if (!before && room.layouts.length === 0) return row.note("capacity", "capacity_missing", "error") ?? []
+    const old = stored.get(key)
+    const venue = venues.get(key) ?? { name: room.venue }
+    venues.set(key, venue)
+    const isReaddressed = address !== "" && !addressed.has(key) && address !== tidy(old?.address)
+    if (address !== "") addressed.add(key)
+    if (isReaddressed || !(old || changedVenues.has(key)))
+      changedVenues.set(key, { name: venue.name, address, before: old })
+    const values = valuesOf(room, before)
+    const { kept, changes: ofKept } = updateKept(known.kept.get(before?.id ?? "") ?? [], room.keptColumns)
+    const own = (before ? roomChanges(before, values) : []).filter(({ from, to }) => tidy(from) !== tidy(to))
+    const changes = [
+      ...(old && isReaddressed ? [changeOf("address", old.address, address)] : []),
+      ...own.map(({ field, from, to }) => changeOf(field, from, to)),
+      ...(before ? ofKept : []),
+    ]
+    row.settle(!before ? "create" : changes.length > 0 ? "update" : "unchanged", changes)
+    return !before || own.length + ofKept.length > 0 ? { venue: venue.name, values, keptColumns: kept } : []
   })
-  const was = words(before)
-  const is = words(after)
-  return Object.keys(is).flatMap((field) => {
-    const from = was[field] ?? ""
-    const to = is[field] ?? ""
-    return from === to ? [] : [{ field, from, to }]
-  })
+  const list = [...changedVenues.values()].flatMap(({ name, before }) => (before ? [] : name)).slice(0, 50)
+  return {
+    writes: { venues: [...changedVenues.values()], rooms, travel: planTravel(read.travel, venues, known.travel) },
+    notes: [...read.notes, ...(list.length > 0 ? [{ code: "venues_new", data: { venues: { list } } }] : [])],
+  }
 }

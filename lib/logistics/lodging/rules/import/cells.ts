@@ -1,43 +1,9 @@
+import { tick } from "@/lib/core/imports/rules/kinds/choice"
+import { label, words } from "@/lib/core/imports/rules/kinds/text"
+import type { Kind } from "@/lib/core/imports/schema/list"
 import { numberOf } from "@/lib/kernel/chinese-number"
-import type { CellProblem, SheetInfo } from "@/lib/kernel/sheets/import"
-import { isRemark, isTotal, readRows, type SheetRecord } from "@/lib/kernel/sheets/records"
-import { type FieldSpec, isBlank, isFormula, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
-import { yesOrNo } from "@/lib/kernel/yes-no"
 import { LABEL_LIMIT, MOST_BEDS, NAME_LIMIT } from "../../schema"
-import { floorOf, roomNumberOf } from "../labels"
-
-/** A row of a file with what is wrong with it. `hotel`: the one that its sheet is about, or "". */
-export type Line = SheetRecord & { readonly sheet: number; readonly hotel: string; readonly problems: CellProblem[] }
-
-export function complain(line: Line, field: string | null, code: string, data: CellProblem["data"] = {}): null {
-  line.problems.push({ field, code, severity: "error", data })
-  return null
-}
-
-export function remark(line: Line, field: string | null, code: string, data: CellProblem["data"] = {}): void {
-  line.problems.push({ field, code, severity: "warning", data })
-}
-
-/** The text of a cell on one line. "" for a dash or 无. */
-export function textIn(line: Line, field: string, limit = NAME_LIMIT): string {
-  const cell = line.cells[field]
-  const text = textOf(cell).replace(/\s+/gu, " ").trim()
-  if (isFormula(cell)) complain(line, field, "formula_cell")
-  else if (text.length > limit) complain(line, field, "too_long", { limit })
-  else if (!saysNone(text)) return text
-  return ""
-}
-
-/** A tick, 是, or one of the column's own words. Null for an empty cell. */
-export function tickIn(line: Line, field: string, yes: RegExp, no: RegExp): boolean | null {
-  const value = textIn(line, field)
-  if (value === "") return null
-  const ticked = yesOrNo(value, "needed") ?? (no.test(value) ? false : yes.test(value) ? true : null)
-  return ticked ?? complain(line, field, "unknown_value", { value })
-}
-
-export const stepFreeIn = (line: Line): boolean | null =>
-  tickIn(line, "stepFree", /^(?:需要?)?(?:无障碍(?:房间?|客房)?|轮椅|accessible)$/iu, /^普通(?:房间?)?$/u)
+import { roomNumberOf, roomNumbersIn } from "../labels"
 
 export function countIn(text: string, units: string): number | null {
   const [, figure] =
@@ -48,68 +14,73 @@ export function countIn(text: string, units: string): number | null {
   return number ? Number(number) : null
 }
 
-function bedsOfKind(kind: string): number | null {
-  const [, figure] = /([\d一二两三四五六七八])\s*(?:人|床)/u.exec(kind.normalize("NFKC")) ?? []
+export function bedsOfKind(kind: string): number | null {
+  const [, figure] = /([\d一二两三四五六七八])\s?(?:人|床)/u.exec(kind.normalize("NFKC")) ?? []
   if (figure) return countIn(figure, "")
   if (/单人?间|单人房|大床|套[房间]|single|suite|king|queen/iu.test(kind)) return 1
   if (/标[准间双]|双[人床]|twin|double|standard/iu.test(kind)) return 2
   return /triple/i.test(kind) ? 3 : null
 }
 
-/** The beds of a row's room by their number, or else by the kind of room. Null when the row tells neither. */
-export function bedsIn(line: Line): number | null {
-  const value = textIn(line, "beds")
-  if (value === "") return bedsOfKind(textIn(line, "kind"))
-  const beds = countIn(value, "[张个]?床位?|[张个人]|beds?") ?? bedsOfKind(value)
-  return beds !== null && beds <= MOST_BEDS
-    ? beds
-    : complain(line, "beds", "beds_unreadable", { value, most: MOST_BEDS })
+/** The hotel that a title or the name of a sheet begins with. */
+export const hotelIn = (text: string): string | undefined =>
+  /(?:^|[\s（(：:—])(?:20\d\d年度?)?([\p{L}\d]{2,12}?(?:宾馆|酒店|饭店|招待所|山庄|大厦))/u.exec(
+    text.slice(0, 200),
+  )?.[1]
+
+const beds: Kind<number> = {
+  holds: "a number of beds, or a kind of room",
+  read({ text, fail }) {
+    const value = text.slice(0, NAME_LIMIT)
+    const count = countIn(value, "[张个]?床位?|[张个人]|beds?") ?? bedsOfKind(value)
+    return count !== null && count <= MOST_BEDS ? count : fail("beds_unreadable", { value, most: MOST_BEDS })
+  },
 }
 
-export function placeIn(line: Line): { hotel: string; floor: string; number: string } {
-  const number = roomNumberOf(textIn(line, "room", LABEL_LIMIT))
-  return {
-    hotel: textIn(line, "hotel") || line.hotel,
-    number,
-    floor: floorOf(textIn(line, "floor", LABEL_LIMIT), number),
-  }
+/** 301-305 is five rooms. 3-10 and 1号楼 301 are one each, because the rooms of a range have three figures or more. */
+const roomNumbers: Kind<readonly string[]> = {
+  holds: "the number of a room, or several: 301-305、308",
+  read({ text, fail, show }) {
+    if (text.length > 2000) return fail("too_long", { limit: 2000 })
+    const several = roomNumbersIn(text)
+    if (!several && /\d{3} ?[-~～—–至到] ?\D?\d{3}/u.test(text)) return fail("room_range", { value: text.slice(0, 40) })
+    const isSeveral = several && several.length > 1 && several.every((number) => /\d{3}/.test(number))
+    const numbers = isSeveral ? several : [roomNumberOf(text)]
+    if (numbers.some(({ length }) => length > LABEL_LIMIT)) return fail("too_long", { limit: LABEL_LIMIT })
+    show(...numbers)
+    return numbers
+  },
+  fits: () => true,
 }
 
-/** The hotel that the name of a sheet or the title above its header begins with. */
-function hotelOf({ sheet, rows }: Table, headerRow: number): string {
-  const titles = rows.slice(0, Math.max(0, headerRow)).flat().map(textOf)
-  const names = [sheet, ...titles].map((text) =>
-    /(?:^|[\s（(：:—])([\p{L}\d]{2,12}?(?:宾馆|酒店|饭店|招待所|山庄|大厦))/u.exec(text.slice(0, 200)),
-  )
-  return names.find((found) => found)?.[1] ?? ""
-}
-
-/** Cells that are merged downwards hold for each of their rows. A name does not: it is one person. */
-function unmerged({ rows, merges = [] }: Table, { headerRow, mapping }: SheetInfo): Table["rows"] {
-  const filled = rows.map((cells) => [...cells])
-  for (const { row, column, rows: height } of merges) {
-    if (row <= headerRow || column === mapping.name) continue
-    for (const cells of filled.slice(row + 1, row + height))
-      if (cells.some((cell) => !isBlank(cell))) cells[column] = rows[row]?.[column] ?? null
-  }
-  return filled
-}
-
-/** The rows of the chosen sheets, without totals and remarks. A hotel holds until the next is named. */
-export function linesOf(tables: readonly Table[], sheets: readonly SheetInfo[], fields: readonly FieldSpec[]): Line[] {
-  return sheets.flatMap((sheet) => {
-    const table = tables[sheet.index]
-    if (!table || !sheet.include || sheet.headerRow < 0) return []
-    let hotel = sheet.kind || hotelOf(table, sheet.headerRow)
-    return readRows(unmerged(table, sheet), sheet.headerRow, sheet.mapping, fields)
-      .filter(
-        (record) =>
-          !isTotal({ cells: Object.fromEntries((table.rows[record.row - 1] ?? []).entries()) }) &&
-          !isRemark(record.alone ?? ""),
-      )
-      .map((record) => {
-        hotel = textOf(record.cells.hotel).trim().slice(0, NAME_LIMIT) || hotel
-        return { ...record, sheet: sheet.index, hotel, problems: [] }
-      })
-  })
-}
+/** The columns that say where a room is, and what it is like. */
+export const PLACE_COLUMNS = {
+  hotel: {
+    headings:
+      "宾馆|酒店|宾馆名称|酒店名称|住宿地点|驻地|住地|饭店|招待所|住宿宾馆|住宿酒店|入住宾馆|入住酒店|所在宾馆|所在酒店|所属宾馆|所属酒店|Hotel name|Hotel",
+    kind: { ...words(NAME_LIMIT), names: (text: string) => hotelIn(text) === text },
+    above: true,
+  },
+  building: { headings: "楼号|楼栋|楼座|楼宇|栋|幢|栋号|楼栋号|所在楼栋|Building", kind: label(LABEL_LIMIT) },
+  floor: {
+    headings: "楼层|层|层数|楼|所在楼层|Floor|Level",
+    kind: { ...label(LABEL_LIMIT), names: (text: string) => /^[\d一二三四五六七八九十]{1,3}[楼层]$/u.test(text) },
+    above: true,
+  },
+  room: {
+    headings:
+      "房号|房间号|房间号码|房间编号|客房号|客房号码|客房编号|门牌号|房间|客房|入住房号|入住房间|Room|Room number|Room no",
+    kind: roomNumbers,
+  },
+  beds: { headings: "床位|床位数|床数|床位数量|床|可住人数|容纳人数|人数|容量|Beds|Capacity", kind: beds },
+  kind: { headings: "房型|房间类型|客房类型|房间类别|类型|Room type|Type", kind: words(NAME_LIMIT) },
+  stepFree: {
+    headings:
+      "无障碍|是否无障碍|无障碍房|无障碍客房|无障碍房间|无障碍设施|无障碍需求|需要无障碍|是否需要无障碍|是否无障碍房|是否无障碍房间|是否无障碍客房|轮椅|Step-free|Accessible|Wheelchair",
+    kind: tick("needed", (text) =>
+      /^普通(?:房间?)?$/u.test(text)
+        ? false
+        : /^(?:需要?)?(?:无障碍(?:房间?|客房)?|轮椅|accessible)$/iu.test(text) || undefined,
+    ),
+  },
+} as const

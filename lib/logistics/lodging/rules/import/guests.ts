@@ -1,72 +1,18 @@
-import { type Complain, readName, readSex } from "@/lib/core/people/rules/import/cells"
-import { type Cell, isBlank, textOf } from "@/lib/kernel/sheets/sheet"
-import { type WhenReader, whenReader } from "@/lib/kernel/sheets/time-cells"
-import { type DayInput, dayAfter, openDays, realDay } from "@/lib/kernel/when/days"
-import type { Written } from "@/lib/kernel/when/written"
-import { MOST_NIGHTS, type Nights, type Sex } from "../../schema"
-import { arrivalIn, arrivalOf, isInTheNight } from "../arrival"
-import { nightCount } from "../nights"
-import { bedsIn, complain, countIn, type Line, placeIn, remark, stepFreeIn, textIn, tickIn } from "./cells"
+import { sex, tick } from "@/lib/core/imports/rules/kinds/choice"
+import { label } from "@/lib/core/imports/rules/kinds/text"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
+import { readName } from "@/lib/core/people/rules/import/cells"
+import { MOST_GUESTS, NAME_LIMIT, type Sex } from "../../schema"
+import { PLACE_COLUMNS } from "./cells"
+import { STAY_COLUMNS, type StayContext } from "./days"
 
-/** A guest as a file has them. What the file does not say is null or "". */
-export type ReadGuest = ReturnType<typeof placeIn> & {
-  readonly line: Line
+/** `written`: with its remark in brackets, which may tell namesakes apart. */
+export type GuestName = {
   readonly name: string
+  readonly annotation: string
   readonly sex: Sex | null
-  readonly group: string
-  readonly nights: Nights | null
-  readonly single: boolean | null
-  readonly stepFree: boolean | null
-  readonly beds: number | null
-}
-
-/** How days are read that lack their year or month, or are written as 3/5/2027. */
-type Calendar = { readonly when: WhenReader; readonly near: string; readonly first: DayInput["first"] }
-
-/** Without `near`, the file's first full day counts, and else `today`. Days without any month are those of one January. */
-function calendarOf(lines: readonly Line[], today: string, near?: string): Calendar {
-  const when = whenReader()
-  const parts = lines
-    .flatMap(({ cells }) => [cells.arrives, cells.arrivesAt, cells.leaves])
-    .flatMap((cell) => when(cell, "day")?.days ?? [])
-    .map(({ part }) => part)
-  const open = parts.filter((part) => part.kind === "open").map(openDays)
-  const telling = open.find(({ month, date }) => !month !== !date)
-  const full = parts.find((part) => part.kind === "full")
-  const short = parts.find((part) => part.kind === "short")
-  const year = Number(today.slice(0, 4))
-  const own = full ? realDay(full.year, full.month, full.date) : short && realDay(year, short.month, short.date)
-  return { when, near: near ?? own ?? `${year}-01-11`, first: telling ? (telling.month ? "month" : "date") : null }
-}
-
-function dayIn(line: Line, field: string, { when, near, first }: Calendar) {
-  const value = textIn(line, field)
-  const written: Written | null = when(line.cells[field], "day")
-  const day = written ? arrivalOf(written, near, first) : field === "leaves" ? null : arrivalIn(value, near)
-  const isOpen = written?.days[0]?.part.kind === "open" && first === null
-  return day ?? complain(line, field, isOpen ? "day_ambiguous" : "day_unreadable", { value })
-}
-
-function nightsIn(line: Line, calendar: Calendar): Nights | null {
-  const has = (field: string): boolean => textIn(line, field) !== ""
-  const field = has("arrives") ? "arrives" : "arrivesAt"
-  if (!has(field)) return has("leaves") ? complain(line, "arrives", "stay_days_missing") : null
-  const arrival = dayIn(line, field, calendar)
-  if (!arrival) return null
-  const clock = field === "arrives" && has("arrivesAt") ? calendar.when(line.cells.arrivesAt, "clock") : null
-  const arrivesOn = clock && isInTheNight(clock) ? dayAfter(arrival.day, -1) : arrival.firstNight
-  const count = has("leaves") ? null : countIn(textIn(line, "nights"), "[晚夜天宿]")
-  if (!has("leaves") && count === null) return complain(line, "leaves", "stay_days_missing")
-  const leavesOn =
-    count === null ? dayIn(line, "leaves", { ...calendar, near: arrival.day })?.day : dayAfter(arrival.day, count)
-  if (!leavesOn) return null
-  const days = { from: arrival.day, to: leavesOn }
-  if (leavesOn < arrival.day) return complain(line, "leaves", "stay_ends_first", days)
-  if (leavesOn === arrivesOn) return complain(line, "leaves", "stay_without_night", days)
-  if (nightCount({ arrivesOn, leavesOn }) > MOST_NIGHTS)
-    return complain(line, "leaves", "stay_too_long", { ...days, most: MOST_NIGHTS })
-  if (arrivesOn !== arrival.day) remark(line, field, "night_before", { day: arrival.day, night: arrivesOn })
-  return { arrivesOn, leavesOn }
+  readonly written: string
 }
 
 /** Names are parted by marks, and by spaces between whole Chinese names. Marks in brackets belong to a remark. */
@@ -74,49 +20,87 @@ const namesIn = (text: string): string[] =>
   text
     .slice(0, 400)
     .split(/[、，,；;/\n](?![^（(]*[）)])|(?<=\p{Script=Han}{2}|[）)])\s+(?=\p{Script=Han}{2})/u)
-    .filter((name) => name.trim() !== "")
+    .filter((name) => !/^(?:[-—/无空]|空房|备用|机动|)$/u.test(name.trim()))
 
-/** A row of a room may name all who sleep in it. Each of them gets a line. */
-function oneEach(line: Line): Line[] {
-  const { name, mate, room } = line.cells
-  if (!("room" in line.cells)) return [line]
-  const names = [name, mate].flatMap((cell = null): Cell[] =>
-    typeof cell === "string" ? namesIn(cell) : isBlank(cell) ? [] : [cell],
-  )
-  const known = names.filter((written) => !/^\s*(?:[-—/无空]|空房|备用|机动)\s*$/u.test(textOf(written)))
-  if (known.length === 0) return isBlank(room) ? [line] : []
-  return known.map((written, part) => ({
-    ...line,
-    ...(part > 0 && { part }),
-    cells: { ...line.cells, name: written, mate: null },
-    problems: [],
-  }))
+const guestNames: Kind<readonly GuestName[]> = {
+  holds: "a name; beside a room, all who sleep in it",
+  read({ text, earlier, fail, show }) {
+    const names = (earlier.room ? namesIn(text) : [text]).map((written) => {
+      const read = readName(written, (_, code, severity, data) => void (severity === "error" && fail(code, data)))
+      return { ...read, written: written.replace(/\s+/gu, " ").trim() }
+    })
+    show(...names.map(({ name }) => name))
+    return names
+  },
+  fits: (text) => /\p{L}/u.test(text),
+  join: (first, second) => [...first, ...second],
 }
 
-/** The guests of these rows, also those whose `line` has errors. `near`: a day of the event, if there is one. */
-export function readGuests(lines: readonly Line[], today: string, near?: string): ReadGuest[] {
-  const calendar = calendarOf(lines, today, near)
-  return lines.flatMap(oneEach).map((line) => {
-    const tell: Complain = (field, code, severity, data) => void line.problems.push({ field, code, severity, data })
-    const { name, sex } = readName(line.cells.name, tell)
-    const kind = "room" in line.cells ? "" : textIn(line, "kind")
-    return {
-      ...placeIn(line),
-      line,
-      name,
-      sex: readSex(textIn(line, "sex").replace(/(?<=[男女])[士生]$/u, ""), tell) ?? sex,
-      group: textIn(line, "group"),
-      nights: nightsIn(line, calendar),
-      single:
-        tickIn(
-          line,
-          "single",
-          /^(?:需要?)?(?:单[间住人]|单人间|single)$/iu,
-          /^(?:[标双]人?间|标准间|合住|拼房|twin|shared)$/iu,
-        ) ??
-        (/单[间住人]|single/iu.test(kind) || null),
-      stepFree: stepFreeIn(line),
-      beds: "room" in line.cells ? bedsIn(line) : null,
-    }
-  })
+const personColumns = {
+  name: {
+    headings:
+      "姓名|代表姓名|住宿人|入住人|住客|客人|住宿人员|入住人员|人员|名字|姓名1|姓名一|住宿人1|入住人1|客人1|人员姓名|客人姓名|住客姓名|宾客姓名|住宿人姓名|入住人姓名|Name|Guest|Full name|Guest name",
+    kind: guestNames,
+    needed: true,
+  },
+  sex: {
+    headings: "性别|男/女|Sex|Gender",
+    kind: { ...sex, read: (at) => sex.read({ ...at, text: at.text.replace(/(?<=[男女])生$/u, "") }) } as typeof sex,
+  },
+  group: {
+    headings: "代表团|所在代表团|所属代表团|代表团名称|团组|团|组别|工作组|Delegation|Group",
+    kind: { ...label(NAME_LIMIT), names: (text: string) => /^\p{sc=Han}{2,12}代表团$/u.test(text) },
+    above: true,
+  },
+  unit: { headings: "单位|工作单位|所在单位|单位名称|Unit", kind: label(200) },
+  stays: {
+    headings: "是否住宿|住宿|是否需要住宿|需要住宿|是否住会|是否入住|住宿与否|Needs a bed",
+    kind: tick("needed", (text) =>
+      /^(?:不住[宿会]?|走读|走会|自理|回家)$/u.test(text) ? false : /^(?:入?住|住[宿会])$/u.test(text) || undefined,
+    ),
+  },
+  ...STAY_COLUMNS,
+  single: {
+    headings: "单间|是否单间|单住|是否单住|单人间|需要单间|是否需要单间|单间需求|Single|Single room",
+    kind: tick("needed", (text) =>
+      /^(?:[标双]人?间|标准间|合住|拼房|twin|shared)$/iu.test(text)
+        ? false
+        : /^(?:需要?)?(?:单[间住人]|单人间|single)$/iu.test(text) || undefined,
+    ),
+  },
+  kind: PLACE_COLUMNS.kind,
+  stepFree: PLACE_COLUMNS.stepFree,
+} as const satisfies Columns<StayContext>
+
+const columns = {
+  ...PLACE_COLUMNS,
+  ...personColumns,
+  mate: {
+    headings:
+      "同住人|姓名2|住宿人2|入住人2|客人2|姓名二|同住人员|同住人姓名|姓名3|住宿人3|入住人3|客人3|姓名三|Room-mate",
+    kind: guestNames,
+    several: true,
+  },
+} as const satisfies Columns<StayContext>
+
+export type GuestRow = ImportRow<ValuesOf<typeof columns>>
+export type NeedRow = ImportRow<ValuesOf<typeof personColumns>>
+
+/** Who needs a bed on which nights. Rooms that the file names are not read. */
+export const BED_NEEDS: List<StayContext, typeof personColumns> = {
+  name: "guests",
+  words: "lodging.fields",
+  action: "lodging.import",
+  columns: personColumns,
+  main: "name",
+  most: MOST_GUESTS,
+  derived: "已安排|Lodged in",
+  isGone: (remark) => /^(?:已?取消(?:住宿)?|不住[宿会]?|无需住宿|走读)(?:$|[，,。；;（(])/u.test(remark),
 }
+
+/** The same with the rooms in which they sleep. */
+export const GUESTS: List<StayContext, typeof columns> = { ...BED_NEEDS, columns, takesUnnamed: true }
+
+/** Whether a row asks for a room alone. Beside a room's number, the kind of room describes that room. */
+export const singleIn = ({ values }: NeedRow, hasRooms: boolean): boolean | null =>
+  values.single ?? ((!hasRooms && /单[间住人]|single/iu.test(values.kind ?? "")) || null)

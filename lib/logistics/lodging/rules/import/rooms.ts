@@ -1,9 +1,14 @@
-import { fenOf } from "@/lib/kernel/money"
-import { hasErrors } from "@/lib/kernel/sheets/import"
-import { labelKey } from "../labels"
-import { bedsIn, complain, type Line, placeIn, remark, stepFreeIn, textIn } from "./cells"
+import { joinKept } from "@/lib/core/imports/rules/kept"
+import { money } from "@/lib/core/imports/rules/kinds/numbers"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
+import { MOST_FEN } from "@/lib/kernel/money"
+import { MOST_ROOMS } from "../../schema"
+import { bedsOfKind, PLACE_COLUMNS } from "./cells"
+import { type KnownHotels, placesOf } from "./places"
 
-/** A room as a file has it. What the file does not say is null. */
+/** A room as a file has it. What the file does not say is null or missing. */
 export type ReadRoom = {
   readonly hotel: string
   readonly floor: string
@@ -11,38 +16,64 @@ export type ReadRoom = {
   readonly beds: number
   readonly stepFree: boolean | null
   readonly priceFen: number | null
+  readonly keptColumns?: KeptColumns
 }
 
-export const roomKey = (hotel: string, number: string): string => labelKey(`${hotel}/${number}`)
-
-function priceIn(line: Line): number | null {
-  const value = textIn(line, "price")
-  if (value === "") return null
-  const [amount = "", ...units] = value.split("/")
-  const fen = units.every((unit) => /^[间晚天夜·]+$/u.test(unit.trim())) ? fenOf(amount) : null
-  return fen !== null && fen >= 0 ? fen : complain(line, "price", "unknown_value", { value })
+/** A price that is merged over several rooms holds for each. */
+const price: Kind<number> = {
+  holds: "yuan for the room and one night",
+  read: (at) => money(MOST_FEN).read({ ...at, text: at.text.replace(/(?:\/ ?[间晚天夜·]{1,3}){1,2}$/u, "") }),
 }
 
-/** The room of each row. Null for a row with an error, and for a room without beds. */
-export function readRooms(lines: readonly Line[]): { line: Line; room: ReadRoom | null }[] {
+const columns = {
+  ...PLACE_COLUMNS,
+  room: { ...PLACE_COLUMNS.room, needed: true },
+  price: { headings: "房价|价格|单价|协议价|会议价|每晚价格|房费|协议价格|会议价格|协议房价|Price|Rate", kind: price },
+} as const satisfies Columns<unknown>
+
+export type RoomRow = ImportRow<ValuesOf<typeof columns>>
+
+/** A hotel's list of its rooms. */
+export const HOTEL_ROOMS: List<unknown, typeof columns> = {
+  name: "hotel-rooms",
+  words: "lodging.fields",
+  action: "lodging.import",
+  columns,
+  main: "room",
+  sheetsDiffer: true,
+  most: MOST_ROOMS,
+  isGone: (remark) => /^(?:已|暂时?|正在)?(?:取消|停用|维修|装修|不可用)中?(?:$|[，,。；;（(])/u.test(remark),
+}
+
+/** The rooms of each row that is sound. A row whose room has no beds is settled here. */
+export function readRooms(rows: readonly RoomRow[], known: KnownHotels): Map<RoomRow, ReadRoom[]> {
+  const places = placesOf(rows, known)
   const seen = new Map<string, number>()
-  return lines.map((line) => {
-    const place = placeIn(line)
-    const beds = bedsIn(line)
-    const ticked = stepFreeIn(line) ?? (/无障碍|accessible/iu.test(textIn(line, "kind")) || null)
-    const stepFree = ticked ?? ("stepFree" in line.cells ? false : null)
-    const priceFen = priceIn(line)
-    const key = roomKey(place.hotel, place.number)
-    const earlier = seen.get(key)
-    if (hasErrors(line.problems)) return { line, room: null }
-    if (place.number === "") complain(line, "room", "room_number_missing")
-    else if (beds === null) complain(line, "beds", "beds_missing", { room: place.number })
-    else if (earlier !== undefined) complain(line, "room", "hotel_room_twice", { room: place.number, row: earlier })
-    else if (beds === 0) remark(line, "beds", "room_without_beds", { room: place.number })
-    else {
-      seen.set(key, line.row)
-      return { line, room: { ...place, beds, stepFree, priceFen } }
+  const read = new Map<RoomRow, ReadRoom[]>()
+  for (const row of rows) {
+    const own = places.get(row) ?? []
+    if (row.isStopped) continue
+    const { kind = "", price: priceFen = null, beds = bedsOfKind(kind) } = row.values
+    const room = own[0]?.number ?? ""
+    const twice = own.find(({ key }) => seen.has(key))
+    if (beds === null) row.note("beds", "beds_missing", "error", { room })
+    else if (twice) row.note("room", "hotel_room_twice", "error", { room: twice.number, row: seen.get(twice.key) ?? 0 })
+    else if (seen.size + own.length > MOST_ROOMS)
+      row.note("room", "too_many_hotel_rooms", "error", { most: MOST_ROOMS })
+    else if (beds === 0) {
+      row.note("beds", "room_without_beds", "warning", { room })
+      row.settle("skipped")
+    } else {
+      const stepFree =
+        row.values.stepFree ?? (/无障碍|accessible/iu.test(kind) || (row.hasColumn("stepFree") ? false : null))
+      if (row.values.beds === undefined) row.show("beds", [String(beds)])
+      const kept = joinKept(kind === "" ? [] : [{ heading: "房型", text: kind }], row.kept)
+      for (const { key } of own) seen.set(key, row.number)
+      const rooms = own.map(({ hotel, floor, number, keeps }) => {
+        return { hotel, floor, number, beds, stepFree, priceFen, keptColumns: joinKept(keeps, kept) }
+      })
+      read.set(row, rooms)
     }
-    return { line, room: null }
-  })
+  }
+  return read
 }

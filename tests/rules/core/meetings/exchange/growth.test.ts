@@ -4,12 +4,11 @@ import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/im
 import { planImport } from "@/lib/core/people/rules/import/plan"
 import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
-import { planRoomsImport } from "@/lib/core/venues/rules/import/plan"
-import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
 import { calendar, entry } from "@/tests/support/calendar"
 import { growsTooFast } from "@/tests/support/growth"
+import { readVenues } from "@/tests/support/imports/lists/venues"
 import { randomOf } from "@/tests/support/random"
 
 const context = {
@@ -36,7 +35,7 @@ const people = (tables: Table[]) =>
       missingGlyphs: () => [],
     },
   )
-const rooms = (tables: Table[]) => planRoomsImport(readRoomsFile(tables), { venues: [], rooms: [], travel: {} })
+const rooms = (tables: Table[]) => readVenues(tables)
 const schedule = (tables: Table[]) => readScheduleTables(tables, scheduleSheets(tables, null), context)
 const hall = (tables: Table[]) => readSketch(tables, "大会议室")
 

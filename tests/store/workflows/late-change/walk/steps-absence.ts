@@ -1,14 +1,19 @@
 import { clock } from "@/lib/platform/clock"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
+
 // Somebody is absent or replaced, loses the mandate, or dies.
 
+import { expect } from "vitest"
 import { endMemberAction } from "@/app/(office)/directory/actions"
 import { addMandateAction, removeMandateAction } from "@/app/(office)/events/[eventId]/attendance/actions"
-import { decideAction, enterAnswerAction, takeRepliesAction } from "@/app/(office)/events/[eventId]/notices/actions"
+import { decideAction, enterAnswerAction } from "@/app/(office)/events/[eventId]/notices/actions"
 import { createAppointmentAction, removeAppointmentAction } from "@/app/(office)/rooms/actions"
 import { settleWaitingAction } from "@/app/(office)/today/actions"
 import { recordDeathAction } from "@/app/(office)/veterans/actions"
 import { db } from "@/lib/platform/db"
+import { repliesInput } from "@/lib/session/unit-receipts/schema"
+import { takeReplies } from "@/lib/session/unit-receipts/store/replies"
+import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { inHistory } from "./publishing"
 import type { Place } from "./reading"
 import { atDesk, busiest, type Done, present, type Scene, type Step, sortsOf, step } from "./step"
@@ -101,7 +106,8 @@ export const ABSENCE_STEPS: readonly Step[] = [
   step("absent", "import", "a unit's receipt", async (scene) => {
     const who = member(scene)
     const lines = [{ participationId: who.id, answer: "LEAVE", reason: "住院" }]
-    await press(scene.organiser, takeRepliesAction, { eventId: scene.eventId, lines })
+    const input = repliesInput.parse({ eventId: scene.eventId, lines })
+    expect(await followingAbsences(takeReplies)(scene.organiser, input, clock.now())).toMatchObject({ ok: true })
     return approved(scene, who)
   }),
   step("absent", "phone", "a chair, from the meeting", (scene) => {

@@ -1,5 +1,6 @@
 import { useLocale, useTranslations } from "next-intl"
 import { getTranslations } from "next-intl/server"
+import { KeptLines } from "@/components/core/imports/kept-lines"
 import { ActionForm, FormDialog } from "@/components/ui/action-form"
 import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
@@ -55,6 +56,7 @@ function OpenedRoom({ pageData, room }: { pageData: LodgingPageData; room: Hotel
           />
         }
       >
+        <KeptLines kept={pageData.kept.rooms.get(roomId)} />
         <ActionForm
           action={saveHotelRoomsAction}
           fixed={{ eventId, roomId, hotelId: room.hotelId }}

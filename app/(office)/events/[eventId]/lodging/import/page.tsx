@@ -1,6 +1,8 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { deskOf, LodgingFrame, type LodgingPageProps } from "../_components/frame"
+import { PastImports } from "@/app/(office)/history/past-imports"
+import { GUESTS } from "@/lib/logistics/lodging/rules/import/guests"
+import { deskOf, type LodgingPageProps } from "../_components/frame"
 import { LodgingFileImport } from "./lodging-import"
 
 const whatOf = async ({ searchParams }: LodgingPageProps) =>
@@ -15,8 +17,8 @@ export default async function ImportPage(props: LodgingPageProps) {
   if (!pageData.mayEdit) notFound()
   const what = await whatOf(props)
   return (
-    <LodgingFrame pageData={pageData} tab={what === "rooms" ? "hotels" : "needs"}>
-      <LodgingFileImport key={what} eventId={pageData.event.id} what={what} hotels={pageData.lodging.hotels} />
-    </LodgingFrame>
+    <LodgingFileImport key={what} eventId={pageData.event.id} what={what}>
+      <PastImports area="lodging" action={GUESTS.action} eventId={pageData.event.id} />
+    </LodgingFileImport>
   )
 }

@@ -1,4 +1,5 @@
 import { getTranslations } from "next-intl/server"
+import { KeptLines } from "@/components/core/imports/kept-lines"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
 import { List } from "@/components/ui/list/list"
@@ -21,7 +22,7 @@ export async function generateMetadata() {
 export default async function NeedsPage(props: LodgingPageProps) {
   const pageData = await deskOf(props)
   const [t, locale, asked] = await Promise.all([getTranslations("lodging"), currentLocale(), props.searchParams])
-  const { event, lodging, situation, mayEdit } = pageData
+  const { event, lodging, situation, mayEdit, kept } = pageData
   const words = lodgingWords(t, locale)
   const roomOf = roomNamer(lodging)
   const groupOf = groupNamer(locale)
@@ -31,7 +32,9 @@ export default async function NeedsPage(props: LodgingPageProps) {
   const people = lodging.participants.filter((person) =>
     query === ""
       ? situation.lodgers.has(person.id) || entered.has(person.id)
-      : person.name.includes(query) || groupOf(person).includes(query),
+      : person.name.includes(query) ||
+        groupOf(person).includes(query) ||
+        kept.needs.get(person.id)?.some(({ text }) => text.includes(query)),
   )
   const { skip, take, total, page, pages } = pageOf(people.length, directoryView.parse({ page: asked.page }).page)
   const opened = mayEdit ? lodging.participants.find(({ id }) => id === asked.person) : undefined
@@ -72,7 +75,10 @@ export default async function NeedsPage(props: LodgingPageProps) {
         person.name,
         groupOf(person),
         nights,
-        listed(wishes, locale),
+        <>
+          {listed(wishes, locale)}
+          <KeptLines kept={kept.needs.get(person.id)} />
+        </>,
         source && t(`need.source.${source}`),
         room,
         change,

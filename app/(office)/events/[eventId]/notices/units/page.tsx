@@ -2,8 +2,8 @@ import { notFound } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { getTranslations } from "next-intl/server"
 import { Picker } from "@/components/core/directory/picker"
-import { RepliesImport } from "@/components/core/notices/replies-import"
 import { TellingDialog } from "@/components/core/notices/telling"
+import { LinkButton } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
@@ -12,21 +12,24 @@ import { PageFilters } from "@/components/ui/list/filters"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { mayRunEvent } from "@/lib/core/events/policy"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { TALLY_COLUMNS } from "@/lib/core/notices/rules/tally"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { requireActor } from "@/lib/platform/auth"
 import { staffChoices } from "@/lib/session/tasks/queries/staff"
-import { answerableBy, unitAgentsOf } from "@/lib/session/unit-receipts/queries/units"
+import { answerableBy, keptOfReplies, unitAgentsOf } from "@/lib/session/unit-receipts/queries/units"
 import { replyText, unitTotals } from "@/lib/session/unit-receipts/rules/replies"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
 import { AGENT_ROLES } from "@/lib/session/unit-receipts/schema"
-import { previewRepliesAction, takeRepliesAction, unitAgentAction } from "../actions"
+import { unitAgentAction } from "../actions"
 import type { NoticePageProps } from "../notice-tabs"
 import { NoticeTabPage, titleOfTab } from "../notice-tabs"
 import { ToSettle } from "./to-settle"
 export const generateMetadata = titleOfTab("units")
 
-function MemberTable({ unit, members }: { unit: string; members: readonly UnitMember[] }) {
+type TableProps = { unit: string; members: readonly UnitMember[]; kept: ReadonlyMap<string, KeptColumns> }
+
+function MemberTable({ unit, members, kept }: TableProps) {
   const t = useTranslations("unitReceipts")
   const notices = useTranslations("notices")
   return (
@@ -35,7 +38,13 @@ function MemberTable({ unit, members }: { unit: string; members: readonly UnitMe
       columns={[t("fields.name"), t("fields.post"), t("standing"), t("title")]}
       rows={members.map(({ id, name, post, standing, reply }) => ({
         key: id,
-        cells: [name, post, notices(`standing.${standing}`), reply && replyText(reply, t)],
+        cells: [
+          name,
+          post,
+          notices(`standing.${standing}`),
+          reply &&
+            [replyText(reply, t), ...(kept.get(id) ?? []).map(({ heading, text }) => `${heading} ${text}`)].join(" · "),
+        ],
       }))}
     />
   )
@@ -92,7 +101,9 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
       actions={
         <>
           <FileLink href={`${paper}&format=xlsx`}>{t("download")}</FileLink>
-          <RepliesImport eventId={eventId} read={previewRepliesAction} take={takeRepliesAction} />
+          <LinkButton tone="primary" href={`/events/${eventId}/notices/units/import`}>
+            {t("import")}
+          </LinkButton>
         </>
       }
     >
@@ -135,7 +146,7 @@ export default async function UnitsPage({ params, searchParams }: NoticePageProp
               </>
             }
           >
-            <MemberTable unit={unit} members={members} />
+            <MemberTable unit={unit} members={members} kept={await keptOfReplies(actor, eventId)} />
           </Panel>
         </div>
       ) : null}

@@ -5,22 +5,28 @@ import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import type { EventHead } from "@/lib/core/events/schema"
 import { awaitingHeads } from "@/lib/core/leave/queries/marks"
+import { waitingRepliesOf } from "@/lib/session/unit-receipts/queries/units"
 import { memberSeen, replyText } from "@/lib/session/unit-receipts/rules/replies"
+import type { WaitingReply } from "@/lib/session/unit-receipts/rules/waiting"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
-import { endorseLeaveAction, settleReplyAction } from "../actions"
+import { adoptRepliesAction, endorseLeaveAction, settleReplyAction } from "../actions"
 
 /** What waits for the office: answers that differ, needs to adopt, and leave that a head has yet to agree to. */
 export async function ToSettle({ event, members }: { event: EventHead; members: readonly UnitMember[] }) {
-  const [t, notices, requests] = await Promise.all([
+  const [t, notices, requests, { clear, doubtful, seen }] = await Promise.all([
     getTranslations("unitReceipts"),
     getTranslations("notices"),
     awaitingHeads(event),
+    waitingRepliesOf(event, members),
   ])
   const eventId = event.id
+  const whereOf = ({ units, post }: WaitingReply): string => [...units, post].filter(Boolean).join(" · ")
+  const saysOf = ({ reply }: WaitingReply): string =>
+    t("unitSays", { name: reply.authorName, text: replyText(reply, t) })
+  const columns = [t("fields.name"), t("unitAndPost"), t("standing")]
   const rows = [
-    ...members.flatMap((member) => {
-      const { id, name, reply, disputed, standing } = member
-      if (!reply || (reply.adopted && !disputed)) return []
+    ...doubtful.map((member) => {
+      const { id, name, doubts, disputed, standing } = member
       const buttons = (disputed ? (["own", "unit"] as const) : (["adopt"] as const)).map((how) => (
         <ActionButton
           key={how}
@@ -35,13 +41,19 @@ export async function ToSettle({ event, members }: { event: EventHead; members: 
         key: id,
         cells: [
           name,
+          whereOf(member),
           <>
             {disputed ? (
               <Badge mark tone="seal">
                 {t("ownSays", { standing: notices(`standing.${standing}`) })}
               </Badge>
             ) : null}{" "}
-            {t("unitSays", { name: reply.authorName, text: replyText(reply, t) })}
+            {doubts.map((doubt) => (
+              <Badge key={doubt} tone="amber">
+                {t(`doubts.${doubt}`)}
+              </Badge>
+            ))}{" "}
+            {saysOf(member)}
           </>,
           <span key="do" className="flex flex-wrap gap-2">
             {buttons}
@@ -53,7 +65,8 @@ export async function ToSettle({ event, members }: { event: EventHead; members: 
       key: id,
       cells: [
         name,
-        `${unit} · ${notices("awaitsHead")} · ${reason}`,
+        unit,
+        `${notices("awaitsHead")} · ${reason}`,
         <ActionButton
           key="do"
           size="sm"
@@ -66,14 +79,33 @@ export async function ToSettle({ event, members }: { event: EventHead; members: 
     })),
   ]
   return (
-    rows.length > 0 && (
-      <Panel title={t("toDo")} aside={rows.length}>
-        <List
-          label={t("toDo")}
-          columns={[t("fields.name"), t("standing"), { title: t("toDo"), actions: true }]}
-          rows={rows}
-        />
-      </Panel>
-    )
+    <>
+      {rows.length > 0 ? (
+        <Panel title={t("toDo")} aside={rows.length}>
+          <List label={t("toDo")} columns={[...columns, { title: t("toDo"), actions: true }]} rows={rows} />
+        </Panel>
+      ) : null}
+      {clear.length > 0 ? (
+        <Panel
+          title={t("toAdopt")}
+          aside={clear.length}
+          actions={
+            <ActionButton
+              size="sm"
+              label={t("adoptAll", { count: clear.length })}
+              action={adoptRepliesAction}
+              input={{ eventId, seen }}
+            />
+          }
+        >
+          <List
+            label={t("toAdopt")}
+            columns={columns}
+            rows={clear.map((member) => ({ key: member.id, cells: [member.name, whereOf(member), saysOf(member)] }))}
+          />
+        </Panel>
+      ) : null}
+      {clear.length + doubtful.length > 0 ? <p className="m-0 text-[14px] text-ink-2">{t("adoptLead")}</p> : null}
+    </>
   )
 }

@@ -1,0 +1,167 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import { type DayContext, readDay } from "@/lib/core/imports/rules/kinds/day"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { CellAt, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
+import type { Doubt } from "@/lib/core/imports/schema/preview"
+import { type DayInput, dayAfter, openDays, realDay } from "@/lib/kernel/when/days"
+import { MOST_NIGHTS, type Nights } from "../../schema"
+import { type Arrival, arrivalIn, arrivalOf, isInTheNight } from "../arrival"
+import { isNearEvent } from "../needs"
+import { nightCount } from "../nights"
+import { countIn } from "./cells"
+
+/** `seen` is filled while the file is surveyed: its first day with a year and without, and how it writes 3/5/2027. */
+export type StayContext = Omit<DayContext, "near"> & {
+  readonly event?: { readonly startsOn: string; readonly endsOn: string }
+  readonly seen: { full?: string | null; short?: string | null; first?: DayInput["first"] }
+}
+
+/** `readings`: two for 3.1, which may have been 3.10. `isText`: the cell is no number, so it has probably lost nothing. */
+type StayDay = { readonly readings: readonly Arrival[]; readonly text: string; readonly isText: boolean }
+
+/** Days without a year lie around the event, or else around the file's first day. Days without any month are those of one January. */
+const nearOf = ({ event, seen, today }: StayContext): string =>
+  event?.startsOn ?? seen.full ?? seen.short ?? `${today.slice(0, 4)}-01-11`
+
+function readStayDay(at: CellAt<StayContext>, near: string): StayDay | undefined {
+  const { cell, text, context } = at
+  const { first = null } = context.seen
+  const written = context.when(cell, "day") ?? context.when(text, "day")
+  const days = new Set<string | null | undefined>()
+  if (written?.days.length === 1 && written.spans.length === 0 && !written.half)
+    for (const zero of /^\d\d?\.\d$/.test(text) ? ["withoutZero", "withZero"] : ["withoutZero"]) {
+      const ask = (doubt: Doubt): string | undefined =>
+        doubt.code === "lost_zero" ? zero : doubt.code === "date_order" && first ? `${first}First` : at.ask(doubt)
+      // The year in a title is often that of the work which the event reviews.
+      days.add(readDay({ ...at, ask, above: [], context: { ...context, near } }, { edge: "first" }))
+    }
+  const readings: Arrival[] = [...days].flatMap((day) => (day ? [{ day, firstNight: day }] : []))
+  const worded = readings[0] ?? (written ? arrivalOf(written, near, first) : arrivalIn(text.slice(0, 200), near))
+  if (!worded) return at.fail("day_unreadable", { value: text.slice(0, 40) })
+  at.show({ day: worded.day })
+  return { readings: readings.length > 0 ? readings : [worded], text, isText: typeof cell === "string" }
+}
+
+const stayDay: Kind<StayDay, StayContext> = {
+  holds: "a day, with a time or without",
+  read(at) {
+    const [arrival] = ((at.earlier.arrives ?? at.earlier.arrivesAt) as StayDay | undefined)?.readings ?? []
+    return readStayDay(at, arrival?.day ?? nearOf(at.context))
+  },
+  fits: (text) => /\d[-./]\d|\d{5}|[\d一二三四五六七八九十] ?[月日号]/u.test(text.normalize("NFKC")),
+  survey(text, { when, seen, today }) {
+    for (const { part } of when(text, "day")?.days ?? []) {
+      if (part.kind === "full") seen.full ??= realDay(part.year, part.month, part.date)
+      if (part.kind === "short") seen.short ??= realDay(Number(today.slice(0, 4)), part.month, part.date)
+      const open = part.kind === "open" ? openDays(part) : null
+      if (open && !open.month !== !open.date) seen.first ??= open.month ? "month" : "date"
+    }
+  },
+}
+
+/** Beside a day of arrival it moves the first night, if it is in the small hours. By itself it names that day too. */
+const arrivalTime: Kind<StayDay, StayContext> = {
+  ...stayDay,
+  holds: "a time, or the day and time of the arrival",
+  read(at) {
+    const known = at.earlier.arrives as StayDay | undefined
+    if (!known) return stayDay.read(at)
+    const clock = at.context.when(at.cell, "clock")
+    if (!clock || !isInTheNight(clock)) return known
+    return { ...known, readings: known.readings.map(({ day }) => ({ day, firstNight: dayAfter(day, -1) })) }
+  },
+  fits: () => true,
+}
+
+const nightsCounted: Kind<number> = {
+  holds: "a number of nights",
+  read: ({ text, fail }) => countIn(text, "[晚夜天宿]") ?? fail("number_unreadable", { value: text.slice(0, 40) }),
+}
+
+export const STAY_COLUMNS = {
+  arrives: {
+    headings:
+      "入住|入住日期|到达日期|抵达日期|到店日期|报到日期|抵店|入住日|抵店日期|预计入住日期|计划入住日期|Check-in|Check-in date|Arrival|Arrives|Arrival date",
+    kind: stayDay,
+  },
+  arrivesAt: {
+    headings:
+      "到达时间|入住时间|抵达时间|到店时间|报到时间|到达|抵达|抵店时间|预计到达时间|预计入住时间|Arrival time|Check-in time",
+    kind: arrivalTime,
+  },
+  leaves: {
+    headings:
+      "退房|退房日期|离店日期|离开日期|离会日期|返程日期|退房时间|离店时间|离开时间|离会时间|返程时间|离店|离开|退房日|预计退房日期|计划退房日期|预计离店日期|Check-out|Check-out date|Departure|Leaves|Departure date",
+    kind: stayDay,
+  },
+  nights: { headings: "晚数|住宿晚数|住宿天数|入住天数|入住晚数|天数|Nights", kind: nightsCounted },
+} as const
+
+type Row = ImportRow<ValuesOf<typeof STAY_COLUMNS>>
+type Reading = { readonly arrival: Arrival; readonly leavesOn: string }
+
+/** So many nights are a usual stay, so that a text such as 3.1 is taken as it is written. */
+const USUAL_NIGHTS = 7
+
+const lengthOf = ({ arrival, leavesOn }: Reading): number => nightCount({ arrivesOn: arrival.firstNight, leavesOn })
+
+/** The one reading of a row's days. Where several are possible, the user says which. */
+function chosenOf(row: Row, all: readonly Reading[], from: StayDay, { event }: StayContext): Reading | undefined {
+  const [asWritten] = all
+  let possible = all.filter(
+    (each) =>
+      lengthOf(each) > 0 &&
+      lengthOf(each) <= MOST_NIGHTS &&
+      (!event || isNearEvent({ arrivesOn: each.arrival.firstNight, leavesOn: each.leavesOn }, event)),
+  )
+  const isUsual = asWritten && asWritten === possible[0] && lengthOf(asWritten) <= USUAL_NIGHTS
+  for (const [field, cell, dayOf] of [
+    ["arrives", from, (each: Reading) => each.arrival.day],
+    ["leaves", row.values.leaves, (each: Reading) => each.leavesOn],
+  ] as const) {
+    if (!cell || new Set(possible.map(dayOf)).size < 2) continue
+    const assumes = isUsual && cell.isText
+    const answer = row.ask(
+      field,
+      {
+        key: `${assumes ? "short_stay" : "lost_zero"}:${field}`,
+        code: assumes ? "short_stay" : "lost_zero",
+        data: { value: cell.text },
+        options: plainOptions("withoutZero", "withZero"),
+        lasting: [],
+        ...(assumes && { assumed: "withoutZero" }),
+      },
+      cell.text,
+    )
+    if (answer === undefined) return undefined
+    possible = possible.filter((each) => dayOf(each) === cell.readings[answer === "withZero" ? 1 : 0]?.day)
+  }
+  return possible[0] ?? asWritten
+}
+
+/** The nights of a row. Undefined when it names none, or is stopped. */
+export function nightsIn(row: Row, context: StayContext): Nights | undefined {
+  const { arrives, arrivesAt: from = arrives, leaves, nights = 0 } = row.values
+  if (row.isStopped || (!from && !leaves)) return undefined
+  if (!from || !(leaves || nights)) return row.note(from ? "leaves" : "arrives", "stay_days_missing", "error")
+  const all = from.readings.flatMap((arrival) =>
+    (leaves?.readings.map(({ day }) => day) ?? [dayAfter(arrival.day, nights)]).map((leavesOn) => ({
+      arrival,
+      leavesOn,
+    })),
+  )
+  const chosen = chosenOf(row, all, from, context)
+  if (!chosen) return undefined
+  const { arrival, leavesOn } = chosen
+  const field = arrives ? "arrives" : "arrivesAt"
+  row.show(field, [{ day: arrival.day }])
+  row.show("leaves", [{ day: leavesOn }])
+  const days = { from: arrival.day, to: leavesOn }
+  if (leavesOn < arrival.day) return row.note("leaves", "stay_ends_first", "error", days)
+  if (lengthOf(chosen) === 0) return row.note("leaves", "stay_without_night", "error", days)
+  if (lengthOf(chosen) > MOST_NIGHTS)
+    return row.note("leaves", "stay_too_long", "error", { ...days, most: MOST_NIGHTS })
+  if (arrival.firstNight !== arrival.day)
+    row.note(field, "night_before", "warning", { day: arrival.day, night: arrival.firstNight })
+  return { arrivesOn: arrival.firstNight, leavesOn }
+}

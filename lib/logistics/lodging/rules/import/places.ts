@@ -1,0 +1,93 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { ValuesOf } from "@/lib/core/imports/schema/list"
+import { TYPED } from "@/lib/core/imports/schema/preview"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { LABEL_LIMIT, NAME_LIMIT } from "../../schema"
+import { floorOf, roomKey } from "../labels"
+import { hotelIn, type PLACE_COLUMNS } from "./cells"
+
+type Row = ImportRow<ValuesOf<typeof PLACE_COLUMNS>>
+
+/** `keeps`: its building, where that is no part of its number. */
+export type Place = {
+  readonly hotel: string
+  readonly floor: string
+  readonly number: string
+  readonly key: string
+  readonly keeps: KeptColumns
+}
+
+/** `usual`: the hotel of rows that name none, unless there are several. `rooms`: by `roomKey`. */
+export type KnownHotels = {
+  readonly hotels: readonly string[]
+  readonly usual: string
+  readonly rooms: ReadonlyMap<string, { readonly keptColumns: KeptColumns }>
+}
+
+const BUILDING = "楼号"
+const FILE_NAME = /\.[a-z]{2,4}$/i
+
+/** The hotel of its cell, of the row above, of the title or the sheet's name. Otherwise the only one, or the user says which. */
+function hotelOf(row: Row, { hotels, usual }: KnownHotels): string | undefined {
+  const own = row.orAbove("hotel")
+  if (own !== undefined) return own
+  const value = [row.sheet, ...row.above]
+    .filter((text) => !FILE_NAME.test(text))
+    .map((text) => hotels.find((name) => name !== "宾馆" && text.includes(name)) ?? hotelIn(text))
+    .find(Boolean)
+  const data = { field: { word: "lodging.fields.hotel" }, value: value ?? "" }
+  const given = { key: `given:hotel:${value}`, code: "given", data, options: plainOptions("yes", "no"), lasting: [] }
+  let hotel: string | undefined = value && row.ask("hotel", { ...given, assumed: "yes" }) === "yes" ? value : undefined
+  if (hotel === undefined && hotels.length > 1) {
+    const options = hotels.map((id) => ({ id, label: id }))
+    const doubt = { key: `hotel:${row.line.place.sheet}`, code: "hotel", data: { sheet: row.sheet }, lasting: [] }
+    const answer = row.ask("hotel", { ...doubt, options, typed: true })
+    if (answer === undefined) return undefined
+    hotel = hotels.includes(answer) ? answer : answer.slice(TYPED.length, TYPED.length + NAME_LIMIT)
+  }
+  hotel ??= hotels[0] ?? usual
+  row.show("hotel", [hotel])
+  return hotel
+}
+
+const within = (building: string, label: string): string => `${building}${/\w$/.test(building) ? "-" : ""}${label}`
+
+/** The rooms that each row names. Where the buildings of a hotel repeat numbers, a room is called 2号楼301. */
+export function placesOf(rows: readonly Row[], known: KnownHotels): Map<object, Place[]> {
+  const written = rows.flatMap((row) => {
+    const hotel = row.values.room && hotelOf(row, known)
+    const building = row.orAbove("building") ?? ""
+    return hotel === undefined ? [] : (row.values.room ?? []).map((number) => ({ row, hotel, building, number }))
+  })
+  const alike = groupedBy(written, ({ hotel, number }) => roomKey(hotel, number))
+  const repeating = new Set(
+    [...alike.values()].flatMap((same) =>
+      same.some(({ building }) => building !== same[0]?.building) ? (same[0]?.hotel ?? []) : [],
+    ),
+  )
+  const places = new Map<object, Place[]>()
+  for (const { row, hotel, building, number: bare } of written) {
+    const stored = known.rooms.get(roomKey(hotel, bare))?.keptColumns.find(({ heading }) => heading === BUILDING)?.text
+    const whole = within(building, bare)
+    const isApart =
+      building !== "" &&
+      stored !== building &&
+      (repeating.has(hotel) || stored !== undefined || known.rooms.has(roomKey(hotel, whole)))
+    const number = isApart ? whole : bare
+    const storey = floorOf(row.values.floor ?? "", bare)
+    const floor = isApart ? within(building, storey).slice(0, LABEL_LIMIT) : storey
+    if (number.length > LABEL_LIMIT) row.note("room", "too_long", "error", { limit: LABEL_LIMIT })
+    const keeps = building === "" || isApart ? [] : [{ heading: BUILDING, text: building }]
+    const own = places.get(row) ?? []
+    own.push({ hotel, floor, number, key: roomKey(hotel, number), keeps })
+    places.set(row, own)
+    if (isApart)
+      row.show(
+        "room",
+        own.map((place) => place.number),
+      )
+  }
+  return places
+}

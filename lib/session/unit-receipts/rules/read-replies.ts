@@ -1,0 +1,109 @@
+import type { Say } from "next-intl"
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { updateKept } from "@/lib/core/imports/rules/kept"
+import { PersonNames } from "@/lib/core/imports/rules/persons"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { Change, Shown } from "@/lib/core/imports/schema/preview"
+import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { decideAnswer } from "@/lib/core/presence/rules/answer"
+import { ANSWERS } from "@/lib/core/presence/schema"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { phrases } from "@/lib/kernel/listed"
+import { MOST_RECEIPT_LINES, REPLY_FIELDS, type ReplyLine, type UnitMember, type UnitReply, unitReply } from "../schema"
+import type { ReceiptContext, ReceiptRow } from "./list"
+import { refusedValue } from "./reply-cells"
+import { codeOfMember } from "./sheet"
+
+/** A receipt may be filled in any of these languages. */
+export function receiptContext(
+  members: readonly UnitMember[],
+  languages: readonly Say<"unitReceipts">[],
+): ReceiptContext {
+  const codes = [...ANSWERS, "halal", "vegetarian", "yes"] as const
+  return {
+    members,
+    words: new Map(languages.flatMap((t) => codes.map((code) => [t(`values.${code}`).toLowerCase(), code]))),
+  }
+}
+
+/** Finds the member of a row by the code of the downloaded form, or else by name. Unit and post count only among namesakes. */
+function memberFinder(
+  rows: readonly ReceiptRow[],
+  members: readonly UnitMember[],
+): (row: ReceiptRow) => UnitMember | undefined {
+  const bearers = groupedBy(members, ({ name }) => nameKey(name))
+  const people = members.map((member) => {
+    const belongs = [...member.units, member.post]
+    return { ...member, phone: "", belongs, label: [member.name, ...belongs].join(" ").trim() }
+  })
+  const names = new PersonNames(
+    people,
+    rows.flatMap(({ values }) => values.name ?? []),
+  )
+  return (row) => {
+    const { name = "", code = "", unit, post } = row.values
+    const same = bearers.get(nameKey(splitAnnotation(name).name)) ?? []
+    // A unit that numbers its lines under 编号 has not written codes.
+    const found = /^R\S{6}$/.test(code)
+      ? (same.find((member) => codeOfMember(member) === code) ?? null)
+      : names.find(row, "name", { name, belongs: same.length > 1 ? [unit, post] : [] })
+    return found === null ? row.note("name", "reply_stranger", "error", { value: name }) : found
+  }
+}
+
+function textsOf({ values }: ReceiptRow): Record<string, string> {
+  const given: Record<string, string> = {}
+  for (const field of REPLY_FIELDS)
+    for (const [key, value] of Object.entries(values[field] ?? {})) given[key] = phrases([given[key], value], "zh-CN")
+  if (values.onLeave !== undefined) given.answer ??= values.onLeave ? "LEAVE" : "ATTEND"
+  return given
+}
+
+function changesOf(before: UnitReply, after: UnitReply): Change[] {
+  const shown = (reply: UnitReply, field: keyof UnitReply): Shown =>
+    reply[field] && ["answer", "diet", "wheelchair"].includes(field)
+      ? { word: `unitReceipts.values.${field === "wheelchair" ? "yes" : reply[field]}` }
+      : String(reply[field] || "")
+  return REPLY_FIELDS.filter((field) => before[field] !== after[field]).map((field) => ({
+    label: { word: `unitReceipts.fields.${field}` },
+    from: shown(before, field),
+    to: shown(after, field),
+  }))
+}
+
+/** The lines of a filled receipt, also those that say nothing new. `kept`: what is stored, by the id of the participation. */
+export function planReplies(
+  rows: readonly ReceiptRow[],
+  { members }: ReceiptContext,
+  kept: ReadonlyMap<string, KeptColumns>,
+): Judged<ReplyLine[]> {
+  const memberOf = memberFinder(rows, members)
+  const seen = new Map<string, number>()
+  const lineOf = (row: ReceiptRow): ReplyLine | undefined => {
+    const given = textsOf(row)
+    if (Object.keys(given).length === 0 && (row.hasColumn("answer") || row.hasColumn("onLeave"))) {
+      row.note(null, "reply_blank", "note")
+      return row.settle("skipped")
+    }
+    const member = memberOf(row)
+    if (!member) return undefined
+    const earlier = seen.get(member.id)
+    if (earlier !== undefined) return row.note("name", "reply_twice", "error", { row: earlier })
+    const read = unitReply.safeParse(given)
+    if (!read.success) {
+      const field = REPLY_FIELDS.find((name) => name === read.error.issues[0]?.path[0]) ?? "answer"
+      return row.note(field, "reply_value", "error", refusedValue(field, given[field] ?? ""))
+    }
+    const sound = decideAnswer(null, read.data, member.category)
+    if (!sound.ok) return row.note("answer", "reply_unsound", "error", { why: sound.refusal.code })
+    if (seen.size >= MOST_RECEIPT_LINES) return row.note(null, "reply_too_many", "error", { most: MOST_RECEIPT_LINES })
+    seen.set(member.id, row.number)
+    const { reply, presenceId } = member
+    const changes = reply
+      ? [...changesOf(reply, read.data), ...updateKept(kept.get(member.id) ?? [], row.kept).changes]
+      : []
+    row.settle(!reply ? "create" : changes.length > 0 || presenceId === "" ? "update" : "unchanged", changes)
+    return { ...read.data, participationId: member.id, ...(row.kept.length > 0 && { keptColumns: row.kept }) }
+  }
+  return { writes: rows.flatMap((row) => (row.isStopped ? [] : (lineOf(row) ?? []))), notes: [] }
+}
