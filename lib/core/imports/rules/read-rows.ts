@@ -148,14 +148,13 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       columns: uses.columns,
       doubts: reader.doubts,
       words: reader.list.words,
-      sheet: table.sheet,
       read: (...at) => rows.value(...at),
     }
     const sorting = sortingOf(section, uses, reader.list.main)
     let previous: AnyRow | undefined
     const all = section.lines.map((line) => {
       const above = line.group === "" ? around : [line.group, ...around]
-      const row: AnyRow = new ImportRow(line, above, source)
+      const row: AnyRow = new ImportRow(line, above, source, table.sheet)
       if (leaveOut(row, sorting, reader)) return row
       rows.read(row)
       if (!uses.isSettled) row.settle("waiting")

@@ -13,12 +13,19 @@ export type RowSource = {
   readonly columns: readonly PreviewColumn[]
   readonly doubts: Doubts
   readonly words: string
-  readonly sheet: string
   /** The value of a cell, as if it stood at this position of the row. */
   read(row: AnyRow, field: string, cell: Cell, position: number): unknown
 }
 
 type Field<Values> = keyof Values & string
+
+const blankDoubt = (words: string, field: string, isAssumed: boolean): Doubt => ({
+  key: `blank:${field}`,
+  code: "blank",
+  data: { field: { word: `${words}.${field}` } },
+  options: plainOptions("above", "missing"),
+  ...(isAssumed && { assumed: "above" }),
+})
 
 /** One row of a file, from its cells to the noun's verdict. A field whose cell is blank or could not be read has no value. */
 export class ImportRow<Values> {
@@ -31,21 +38,17 @@ export class ImportRow<Values> {
   #mayRead = false
   #marks: Map<number | string, { shown?: readonly Shown[]; question?: string }> | undefined
 
-  /** `above`: what stands above it, the most telling first: its group, the title, the names of sheet and file. */
+  /** `above`: what stands above it, the most telling first: its group, the title, the names of sheet and file. `sheet`: its sheet's name. */
   constructor(
     readonly line: Line,
     readonly above: readonly string[],
     private readonly source: RowSource,
+    readonly sheet: string,
   ) {}
 
   /** As the spreadsheet numbers it. */
   get number(): number {
     return this.line.place.row
-  }
-
-  /** The name of its sheet. */
-  get sheet(): string {
-    return this.source.sheet
   }
 
   /** Nothing of it can be written: it has an error, or waits for an answer. */
@@ -86,39 +89,23 @@ export class ImportRow<Values> {
     this.#mark(place, { shown })
   }
 
-  /** A value without which the row is no record. A blank cell may have been merged with the one above, so that is asked. */
-  need<Key extends Field<Values>>(field: Key): Values[Key] | undefined {
+  /**
+   * A value without which the row is no record. A blank cell may have been merged with the one above, so that is asked. With `orNone`,
+   * for a value that offices write once for several rows, it is assumed, and the row may do without.
+   */
+  need<Key extends Field<Values>>(field: Key, { orNone = false } = {}): Values[Key] | undefined {
+    const missing = (): undefined => (orNone ? undefined : this.note(field, "cell_needed", "error"))
     const place = this.#placeOf(field)
     const isUnread = this.#marks?.get(place)?.question || this.problems.some((problem) => problem.field === field)
     if (this.values[field] !== undefined || isUnread) return this.values[field]
     const cell = typeof place === "number" && isBlank(this.line.cells[place]) ? this.line.cellsAbove[place] : undefined
     if (typeof place !== "number" || cell === undefined || isBlank(cell))
       return this.note(field, "cell_needed", "error")
-    const data = { field: { word: `${this.source.words}.${field}` } }
-    const answer = this.ask(field, {
-      key: `blank:${field}`,
-      code: "blank",
-      data,
-      options: plainOptions("above", "missing"),
-    })
-    if (answer !== "above") return answer === undefined ? undefined : this.note(field, "cell_needed", "error")
+    const answer = this.ask(field, blankDoubt(this.source.words, field, orNone))
+    if (answer !== "above") return answer === undefined ? undefined : missing()
     this.show(field, [textOf(cell)])
     this.values[field] = this.source.read(this as AnyRow, field, cell, place) as Values[Key]
-    return this.values[field] ?? (this.isStopped ? undefined : this.note(field, "cell_needed", "error"))
-  }
-
-  /** A value that offices write once for several rows, such as their hotel. A blank cell is assumed to be that above it. */
-  orAbove<Key extends Field<Values>>(field: Key): Values[Key] | undefined {
-    const place = this.#placeOf(field)
-    if (typeof place !== "number" || this.values[field] !== undefined) return this.values[field]
-    const cell = this.line.cellsAbove[place] ?? null
-    if (!isBlank(this.line.cells[place]) || isBlank(cell)) return undefined
-    const data = { field: { word: `${this.source.words}.${field}` } }
-    const doubt = { key: `blank:${field}`, code: "blank", data, options: plainOptions("above", "missing") }
-    if (this.ask(field, { ...doubt, assumed: "above" }) !== "above") return undefined
-    this.show(field, [textOf(cell)])
-    this.values[field] = this.source.read(this as AnyRow, field, cell, place) as Values[Key]
-    return this.values[field]
+    return this.values[field] ?? (this.isStopped ? undefined : missing())
   }
 
   /** The noun's verdict. */
