@@ -1,4 +1,5 @@
 import { eventFor } from "@/lib/core/events/queries/access"
+import type { EventHead } from "@/lib/core/events/schema"
 import { type KeptColumns, keptColumns } from "@/lib/core/imports/schema/kept"
 import { awaitingHeads } from "@/lib/core/leave/queries/marks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
@@ -15,7 +16,6 @@ import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { unitMembers } from "../rules/members"
 import { type WaitingReplies, waitingReplies } from "../rules/waiting"
-import type { EventHead } from "@/lib/core/events/schema"
 import type { UnitMember } from "../schema"
 /** The people of an event whom a unit can answer for, or `only` those. Callers check permissions. */
 export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: string[]): Promise<UnitMember[]> {
@@ -51,9 +51,17 @@ export async function answerableBy(actor: Actor, eventId: string, tx: Tx = db())
 }
 
 /** Which receipts of these members wait for the office. Callers check permissions. */
-export async function waitingRepliesOf(event: EventHead, members: readonly UnitMember[], tx: Tx = db()): Promise<WaitingReplies> {
+export async function waitingRepliesOf(
+  event: EventHead,
+  members: readonly UnitMember[],
+  tx: Tx = db(),
+): Promise<WaitingReplies> {
   const where = { eventId: event.id, unitReply: { adopted: false } }
-  return waitingReplies(members, await tx.participation.findMany({ where, select: { id: true, diet: true, companions: true } }), event)
+  return waitingReplies(
+    members,
+    await tx.participation.findMany({ where, select: { id: true, diet: true, companions: true } }),
+    event,
+  )
 }
 
 /** Who acts for which unit. Callers check permissions. */

@@ -16,7 +16,7 @@ import { smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { newestStep, turnStep } from "@/tests/support/row-steps"
 
-freshDatabase()
+freshDatabase({ forEachTest: true })
 
 /** Four men, each in a room of this hotel. Its room 305 is empty. */
 async function lodged(hotel: string) {

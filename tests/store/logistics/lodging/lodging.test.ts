@@ -268,7 +268,7 @@ test("an import gives no bed to somebody on leave, and tells those whom it lodge
   const { eventId, people, usual } = await lodged("城南宾馆")
   const leave = { answer: "LEAVE", decision: "APPROVED", saidAt: NOW, saidById: "", saidByName: "" } as const
   await db().presence.create({ data: { participationId: people.赵四, ...leave } })
-  expect(await usual()).toEqual(["update", "update", "update", "error guest_on_leave", "accepted"])
+  expect(await usual()).toEqual(["update", "update", "error guest_on_leave", "accepted"])
   const mails = await db().outboxMessage.findMany({
     where: { kind: "lodging", payload: { path: ["eventId"], equals: eventId } },
   })

@@ -13,7 +13,7 @@ import { type SmallSession, smallSession } from "@/tests/store/workflows/publish
 import { freshDatabase } from "@/tests/support/database"
 import { expectWayBack, newestStep, turnStep } from "@/tests/support/row-steps"
 
-freshDatabase()
+freshDatabase({ forEachTest: true })
 let session: SmallSession
 let eventId: string
 let liaison: DelegateActor
@@ -53,6 +53,7 @@ test("on a unit's page an error or a question refuses the whole file, with its p
 })
 
 test("one confirmation adopts the receipts that were shown, and the doubtful ones wait", async () => {
+  await db().participation.updateMany({ where: { eventId }, data: { diet: "" } })
   await db().participation.update({ where: { id: session.people.张三 }, data: { diet: "halal" } })
   accepted(await upload("姓名,答复,饮食,住宿晚数\n王伟,出席,素食,\n李龚,出席,,2\n张三,出席,素食,\n赵四,出席,,40"))
   const waiting = async () => {
@@ -67,7 +68,12 @@ test("one confirmation adopts the receipts that were shown, and the doubtful one
   expect([await adopt(seen, session.outsider), await adopt(seen)]).toEqual(["no_such_event", "accepted"])
   const { clear, doubtful } = await waiting()
   expect([clear, doubtful.map(({ name, doubts }) => name + doubts).sort()]).toEqual([[], ["张三diet", "赵四nights"]])
-  const diets = Object.fromEntries((await db().participation.findMany({ where: { eventId }, include: { person: true } })).map(({ person, diet }) => [person.name, diet]))
+  const diets = Object.fromEntries(
+    (await db().participation.findMany({ where: { eventId }, include: { person: true } })).map(({ person, diet }) => [
+      person.name,
+      diet,
+    ]),
+  )
   expect(diets).toMatchObject({ 王伟: "vegetarian", 张三: "halal" })
 })
 
@@ -93,7 +99,7 @@ test("an import is taken back with its answers, except where leave has been appr
       (await unitMembersOf(eventId)).map(({ name, standing, reply }) => [name, `${standing} ${reply?.answer}`]),
     )
   const [{ presenceId }] = await unitMembersOf(eventId, db(), [session.people.张三])
-  accepted(await decidePresence(session.organiser, presenceId, { decision: "APPROVED", note: "" }, NOW))
+  accepted(await decidePresence(session.second, presenceId, { decision: "APPROVED", note: "" }, NOW))
   accepted(await turnStep(session.organiser, step))
   expect(await standings()).toMatchObject({ 李龚: "attends ATTEND", 张三: "onLeave LEAVE" })
 })

@@ -47,7 +47,7 @@ const NAMED = 50
 
 /** The venue that a row's cell, its sheet's name, its location or the title gives. "" for none. `venues`: those with a room of its name. */
 function venueWritten(row: Row, venues: readonly string[]): string | undefined {
-  if (row.hasColumn("venue")) return row.orAbove("venue") ?? row.need("venue")
+  if (row.hasColumn("venue")) return row.need("venue", { orNone: true }) ?? row.need("venue")
   if (row.values.venue !== undefined) return row.values.venue
   const isTaken = (value: string): boolean => {
     const doubt = {

@@ -38,15 +38,32 @@ function readStayDay(at: CellAt<StayContext>, near: string): StayDay | undefined
   const readings: Arrival[] = [...days].flatMap((day) => (day ? [{ day, firstNight: day }] : []))
   const worded = readings[0] ?? (written ? arrivalOf(written, near, first) : arrivalIn(text.slice(0, 200), near))
   if (!worded) return at.fail("day_unreadable", { value: text.slice(0, 40) })
-  at.show({ day: worded.day })
   return { readings: readings.length > 0 ? readings : [worded], text, isText: typeof cell === "string" }
+}
+
+const readBefore = new WeakMap<StayContext, Map<string, { day: StayDay; doubts: readonly Doubt[] }>>()
+
+/** Most rows have the same few days, so each is read once. Its doubts are put again for every row. */
+function readOnce(at: CellAt<StayContext>, near: string): StayDay | undefined {
+  const known = readBefore.get(at.context) ?? new Map()
+  readBefore.set(at.context, known)
+  const key = `${typeof at.cell} ${near} ${at.text}`
+  const before: { day: StayDay; doubts: readonly Doubt[] } | undefined = known.get(key)
+  for (const doubt of before?.doubts ?? []) at.ask(doubt)
+  if (before) return before.day
+  const doubts = new Map<string, Doubt>()
+  const day = readStayDay({ ...at, ask: (doubt) => at.ask(doubts.set(doubt.key, doubt) && doubt) }, near)
+  if (day) known.set(key, { day, doubts: [...doubts.values()] })
+  return day
 }
 
 const stayDay: Kind<StayDay, StayContext> = {
   holds: "a day, with a time or without",
   read(at) {
     const [arrival] = ((at.earlier.arrives ?? at.earlier.arrivesAt) as StayDay | undefined)?.readings ?? []
-    return readStayDay(at, arrival?.day ?? nearOf(at.context))
+    const day = readOnce(at, arrival?.day ?? nearOf(at.context))
+    at.show(...(day?.readings.slice(0, 1) ?? []).map((reading) => ({ day: reading.day })))
+    return day
   },
   fits: (text) => /\d[-./]\d|\d{5}|[\d一二三四五六七八九十] ?[月日号]/u.test(text.normalize("NFKC")),
   survey(text, { when, seen, today }) {
@@ -107,7 +124,8 @@ const lengthOf = ({ arrival, leavesOn }: Reading): number => nightCount({ arrive
 
 /** The one reading of a row's days. Where several are possible, the user says which. */
 function chosenOf(row: Row, all: readonly Reading[], from: StayDay, { event }: StayContext): Reading | undefined {
-  const [asWritten] = all
+  const [asWritten, other] = all
+  if (!other) return asWritten
   let possible = all.filter(
     (each) =>
       lengthOf(each) > 0 &&

@@ -31,7 +31,7 @@ const FILE_NAME = /\.[a-z]{2,4}$/i
 
 /** The hotel of its cell, of the row above, of the title or the sheet's name. Otherwise the only one, or the user says which. */
 function hotelOf(row: Row, { hotels, usual }: KnownHotels): string | undefined {
-  const own = row.orAbove("hotel")
+  const own = row.need("hotel", { orNone: true })
   if (own !== undefined) return own
   const value = [row.sheet, ...row.above]
     .filter((text) => !FILE_NAME.test(text))
@@ -58,7 +58,7 @@ const within = (building: string, label: string): string => `${building}${/\w$/.
 export function placesOf(rows: readonly Row[], known: KnownHotels): Map<object, Place[]> {
   const written = rows.flatMap((row) => {
     const hotel = row.values.room && hotelOf(row, known)
-    const building = row.orAbove("building") ?? ""
+    const building = row.need("building", { orNone: true }) ?? ""
     return hotel === undefined ? [] : (row.values.room ?? []).map((number) => ({ row, hotel, building, number }))
   })
   const alike = groupedBy(written, ({ hotel, number }) => roomKey(hotel, number))
