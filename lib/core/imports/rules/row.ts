@@ -99,8 +99,7 @@ export class ImportRow<Values> {
     const isUnread = this.#marks?.get(place)?.question || this.problems.some((problem) => problem.field === field)
     if (this.values[field] !== undefined || isUnread) return this.values[field]
     const cell = typeof place === "number" && isBlank(this.line.cells[place]) ? this.line.cellsAbove[place] : undefined
-    if (typeof place !== "number" || cell === undefined || isBlank(cell))
-      return this.note(field, "cell_needed", "error")
+    if (typeof place !== "number" || cell === undefined || isBlank(cell)) return missing()
     const answer = this.ask(field, blankDoubt(this.source.words, field, orNone))
     if (answer !== "above") return answer === undefined ? undefined : missing()
     this.show(field, [textOf(cell)])
