@@ -2,6 +2,7 @@
 
 import { useRouter } from "next/navigation"
 import { useState } from "react"
+import { useToCall } from "@/components/core/notices/telling"
 import { useAction } from "@/components/ui/use-action"
 import type { Answers, Counts, Preview } from "@/lib/core/imports/schema/preview"
 import { decodeOutcome, type Encoded } from "@/lib/kernel/encoded"
@@ -12,7 +13,7 @@ type Sent = { file: File; answers: Answers }
 /** `to`: what both actions take beside the file, such as the id of an event. */
 export type ImportActions<To = object> = {
   preview: (input: Sent & To) => Promise<Outcome<Encoded<Preview>>>
-  confirm: (input: Sent & To & { digest: string }) => Promise<Outcome<Counts>>
+  confirm: (input: Sent & To & { digest: string }) => Promise<Outcome<Counts & { readonly toCall?: readonly string[] }>>
   to?: To
 }
 
@@ -39,6 +40,7 @@ export type ImportRun = Answering & {
 export function useImporter<To>(actions: ImportActions<To>, onDone?: (counts: Counts) => void): ImportRun {
   const to = actions.to as To
   const router = useRouter()
+  const sayToCall = useToCall()
   const [file, setFile] = useState<File | null>(null)
   const [read, setRead] = useState<{ answers: Answers; preview: Preview } | null>(null)
   const [done, setDone] = useState<Counts | null>(null)
@@ -54,6 +56,7 @@ export function useImporter<To>(actions: ImportActions<To>, onDone?: (counts: Co
     quiet: true,
     onDone(counts) {
       setDone(counts)
+      sayToCall({ toCall: counts.toCall ?? [] })
       router.refresh()
       onDone?.(counts)
     },

@@ -23,7 +23,8 @@ export type Options = {
   year: number | null
   /** How long meetings without an end last; null = they are left out. */
   minutes: number | null
-  answers: readonly string[]
+  /** The values of `--answer`. */
+  answers: string[]
   lang: Locale
 }
 

@@ -9,7 +9,6 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { overlaps, toMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { DEFAULT_ZONE, instantOf } from "@/lib/kernel/zoned"
 import { CONFLICT_CHECKS } from "@/lib/schedule/conflicts/rules/severity"
 import { type ConflictPlan, FINDING_KINDS, type FindingKind } from "@/lib/schedule/conflicts/schema"
@@ -40,9 +39,8 @@ export type ReadPlan = {
 /** `from`, `to`: days; endless meetings are read between them. */
 export type ReadPlanInput = Pick<
   Options,
-  "file" | "rooms" | "roster" | "zone" | "kindNames" | "from" | "to" | "year" | "minutes"
-> &
-  Partial<Pick<Options, "answers" | "lang">>
+  "file" | "rooms" | "roster" | "zone" | "kindNames" | "from" | "to" | "year" | "minutes" | "answers" | "lang"
+>
 
 /** The kinds of findings that can be judged with the lists given. Some apply only to sessions. */
 const judgedWith = (given: { rooms: boolean; roster: boolean }, isSession: boolean): ReadonlySet<FindingKind> =>
@@ -132,7 +130,8 @@ export async function readPlan(asked: ReadPlanInput): Promise<ReadPlan> {
   const listed = rosterFile === null ? null : await readRoster(rosterFile, asides)
   const roster = listed?.people ?? null
   const away = listed?.away ?? new Set<string>()
-  const given = roomsFile === null ? null : await readRooms(roomsFile, asides)
+  const given =
+    roomsFile === null ? null : await readRooms(roomsFile, { answers: asked.answers, asides, locale: asked.lang })
   const lists = { rooms: given !== null, roster: roster !== null }
   const bytes = bytesOf(file, MAX_BYTES / 2 ** 20)
   const zone = askedZone ?? DEFAULT_ZONE
@@ -146,7 +145,7 @@ export async function readPlan(asked: ReadPlanInput): Promise<ReadPlan> {
     return { plan: expectedIn(read.plan, away), lines: read.lines, asides, window, judged: judgedWith(lists, false) }
   }
   const tables = await tablesOf(file, { passBigSheets: true })
-  const { answers = [], lang: locale = DEFAULT_LOCALE } = asked
+  const { answers, lang: locale } = asked
   const rooms = roomsFor(roomsNamed(tables, answers), given?.rooms ?? null, asides)
   if (!given) sayAlike(rooms, asides)
   const read = await readSchedule(

@@ -163,7 +163,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       if (!uses.isSettled) row.settle("waiting")
       else if (reader.list.repeats) return row
       else if (joinAbove(row, previous, sorting, reader)) return row
-      else row.need(reader.list.main)
+      else if (!reader.list.takesUnnamed) row.need(reader.list.main)
       previous = row
       return row
     })

@@ -22,6 +22,14 @@ export type RowSource = {
 
 type Field<Values> = keyof Values & string
 
+const blankDoubt = (words: string, field: string, isAssumed: boolean): Doubt => ({
+  key: `blank:${field}`,
+  code: "blank",
+  data: { field: { word: `${words}.${field}` } },
+  options: plainOptions("above", "missing"),
+  ...(isAssumed && { assumed: "above" }),
+})
+
 /** One row of a file, from its cells to the noun's verdict. A field whose cell is blank or could not be read has no value. */
 export class ImportRow<Values> {
   readonly values = {} as Values
@@ -89,25 +97,22 @@ export class ImportRow<Values> {
     this.#mark(place, { shown })
   }
 
-  /** A value without which the row is no record. A blank cell may have been merged with the one above, so that is asked. */
-  need<Key extends Field<Values>>(field: Key): Values[Key] | undefined {
+  /**
+   * A value without which the row is no record. A blank cell may have been merged with the one above, so that is asked. With `orNone`,
+   * for a value that offices write once for several rows, it is assumed, and the row may do without.
+   */
+  need<Key extends Field<Values>>(field: Key, { orNone = false } = {}): Values[Key] | undefined {
+    const missing = (): undefined => (orNone ? undefined : this.note(field, "cell_needed", "error"))
     const place = this.#placeOf(field)
     const isUnread = this.#marks?.get(place)?.question || this.problems.some((problem) => problem.field === field)
     if (this.values[field] !== undefined || isUnread) return this.values[field]
     const cell = typeof place === "number" && isBlank(this.line.cells[place]) ? this.line.cellsAbove[place] : undefined
-    if (typeof place !== "number" || cell === undefined || isBlank(cell))
-      return this.note(field, "cell_needed", "error")
-    const data = { field: { word: `${this.source.words}.${field}` } }
-    const answer = this.ask(field, {
-      key: `blank:${field}`,
-      code: "blank",
-      data,
-      options: plainOptions("above", "missing"),
-    })
-    if (answer !== "above") return answer === undefined ? undefined : this.note(field, "cell_needed", "error")
+    if (typeof place !== "number" || cell === undefined || isBlank(cell)) return missing()
+    const answer = this.ask(field, blankDoubt(this.source.words, field, orNone))
+    if (answer !== "above") return answer === undefined ? undefined : missing()
     this.show(field, [textOf(cell)])
     this.values[field] = this.source.read(this as AnyRow, field, cell, place) as Values[Key]
-    return this.values[field] ?? (this.isStopped ? undefined : this.note(field, "cell_needed", "error"))
+    return this.values[field] ?? (this.isStopped ? undefined : missing())
   }
 
   /** The noun's verdict. */

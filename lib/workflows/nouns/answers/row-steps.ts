@@ -7,11 +7,13 @@ import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
 import { rowSteps as absenceRules } from "@/lib/day/absence-rules/store/import"
 import { rowSteps as replies } from "@/lib/deputies/replies/store/steps"
 import { rowSteps as suggestions } from "@/lib/deputies/suggestions/store/import"
+import { rowSteps as venues } from "@/lib/core/venues/store/steps"
 import { rowSteps as followUp } from "@/lib/follow-up/follow-up/store/steps"
 import { rowSteps as buses } from "@/lib/logistics/buses/store/steps"
 import { rowSteps as lodging } from "@/lib/logistics/lodging/store/steps"
 import { rowSteps as meals } from "@/lib/logistics/meals/store/steps"
 import { rowSteps as bookings } from "@/lib/schedule/bookings/store/steps"
+import { rowSteps as units } from "@/lib/session/unit-receipts/store/steps"
 import { rowSteps as veterans } from "@/lib/veterans/store/steps"
 
 /** The nouns whose undo steps are the rows that they changed. Steps store these names as their area. */
@@ -22,6 +24,8 @@ export const ROW_STEPS: ByNoun<RowSteps> = {
   cars,
   "car-accounts": carAccounts,
   veterans,
+  venues,
+  units,
   lodging,
   buses,
   meals,
