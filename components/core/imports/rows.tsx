@@ -48,7 +48,7 @@ function Headings({
       {table.columns.map(({ key, heading, use, isFixed }) =>
         isFixed ? (
           <th key={key} scope="col">
-            {words.use(use ?? OMIT)}
+            {heading || words.use(use ?? OMIT)}
           </th>
         ) : (
           <th

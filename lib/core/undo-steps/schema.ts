@@ -10,6 +10,7 @@ export type PlanArea = (typeof PLAN_AREAS)[number]
 
 /** The nouns whose steps are the rows that a transaction has changed (store/keep-step.ts). */
 export type RowArea =
+  | "people"
   | "directory"
   | "cars"
   | "car-accounts"

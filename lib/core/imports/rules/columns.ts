@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto"
-import { type Cell, columnName, isFormula, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, columnName, isFormula, normaliseHeader, textOf } from "@/lib/kernel/sheets/sheet"
 import type { Kind, List } from "../schema/list"
 import { type Doubt, KEEP, KEYS, OMIT, type Option, type PreviewColumn, TYPED } from "../schema/preview"
 import { type Doubts, plainOptions } from "./doubts"
@@ -111,8 +111,11 @@ function takeChosen<Context>(work: Assigning<Context>): void {
 }
 
 /** Of columns with the same claim, the user chooses. */
-function settleRivals<Context>(work: Assigning<Context>, field: string, rivals: readonly Sampled[]): void {
+function settleRivals<Context>(work: Assigning<Context>, field: string, all: readonly Sampled[]): void {
   const declared = work.reader.list.columns[field]
+  const lesser = declared?.lesser?.split("|").map(normaliseHeader) ?? []
+  const better = all.filter(({ lower }) => !lesser.includes(normaliseHeader(lower)))
+  const rivals = better.length > 0 ? better : all.filter((column) => work.fits(field, column)).slice(0, 1)
   const fitting = rivals.filter((column) => work.fits(field, column))
   const filled = fitting.filter(({ sample }) => sample.length > 0)
   const claims = declared?.several ? fitting : filled.length > 0 ? filled : fitting.slice(0, 1)

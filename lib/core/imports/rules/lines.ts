@@ -1,3 +1,4 @@
+import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { isDitto, isRemark } from "@/lib/kernel/sheets/records"
 import { type Cell, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEYS, READ, type RowPlace } from "../schema/preview"
@@ -18,6 +19,8 @@ export type Line = {
   readonly hidden: boolean
   /** The name of the group in which it stands, or of the one that it begins. */
   readonly group: string
+  /** As a reshaped row has them. Mending a cell of the row ends them. */
+  readonly problems?: readonly CellProblem[]
 }
 
 type Marks = {

@@ -180,7 +180,7 @@ export function readList<Context, Declared extends Columns<Context>>(
   const sections = [...shapes.values()].flatMap((alike) => settle(alike, reader))
   const own = sheets.flatMap(({ read, reshaped, ...sheet }) => (read && reshaped ? [{ ...sheet, reshaped }] : []))
   for (const [fields, alike] of groupedBy(own, ({ reshaped }) => reshaped.fields.join("|"))) {
-    const uses = fixedUses(fields.split("|"))
+    const uses = fixedUses(fields.split("|"), list.columns)
     for (const { table, index, reshaped } of alike)
       sections.push({ ...reshapedSection(table, index, reshaped, doubts), uses })
   }

@@ -35,6 +35,8 @@ export function givenAbove<Context>(section: Section, field: string, reader: Rea
 class RowReader<Context> {
   readonly #positions = new Map<string, number[]>()
   readonly #given = new Map<string, string>()
+  /** The last group that has named each `outer` field. */
+  readonly #outer = new Map<string, string>()
   readonly #remarks: readonly string[]
 
   constructor(
@@ -60,6 +62,12 @@ class RowReader<Context> {
           for (const at of this.#positions.get(field) ?? []) kind.survey(textOf(cells[at]).trim(), context)
       }
     }
+  }
+
+  enter(group: string): void {
+    const { list, context } = this.reader
+    for (const [field, { outer, kind }] of Object.entries(list.columns))
+      if (outer && kind.names?.(group, context)) this.#outer.set(field, group)
   }
 
   value(row: AnyRow, field: string, cell: Cell, position?: number): unknown {
@@ -88,6 +96,7 @@ class RowReader<Context> {
     const { list, context } = this.reader
     const { group } = row.line
     if (group !== "" && list.columns[field]?.above && list.columns[field].kind.names?.(group, context)) return group
+    if (this.#outer.has(field)) return this.#outer.get(field)
     const value = this.#given.get(field)
     if (value === undefined) return this.section.uses.typed.get(field)
     const doubt = {
@@ -148,6 +157,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       columns: uses.columns,
       doubts: reader.doubts,
       words: reader.list.words,
+      isNeverRepeated: (field) => reader.list.columns[field]?.isNeverRepeated === true,
       read: (...at) => rows.value(...at),
     }
     const sorting = sortingOf(section, uses, reader.list.main)
@@ -155,6 +165,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
     const all = section.lines.map((line) => {
       const above = line.group === "" ? around : [line.group, ...around]
       const row: AnyRow = new ImportRow(line, above, source)
+      if (line.kind === "group") rows.enter(line.group)
       if (leaveOut(row, sorting, reader)) return row
       rows.read(row)
       if (!uses.isSettled) row.settle("waiting")

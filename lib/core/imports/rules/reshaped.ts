@@ -1,6 +1,6 @@
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import type { Reshaped } from "../schema/list"
-import { KEYS, READ } from "../schema/preview"
+import { KEEP, KEYS, READ } from "../schema/preview"
 import type { Uses } from "./columns"
 import type { Doubts } from "./doubts"
 import type { Line } from "./lines"
@@ -10,8 +10,12 @@ import { lineOf } from "./sections"
 const NONE: ReadonlySet<number> = new Set()
 
 /** The columns of reshaped sheets with these fields. */
-export const fixedUses = (fields: readonly string[]): Uses & { readonly isSettled: boolean } => ({
-  columns: fields.map((field) => ({ key: `@${field}`, heading: "", use: field, isFixed: true })),
+export const fixedUses = (fields: readonly string[], declared: object): Uses & { readonly isSettled: boolean } => ({
+  columns: fields.map((field) => ({
+    key: `@${field}`,
+    ...(Object.hasOwn(declared, field) ? { heading: "", use: field } : { heading: field, use: KEEP }),
+    isFixed: true,
+  })),
   typed: new Map(),
   isSettled: true,
 })
@@ -20,14 +24,15 @@ export const fixedUses = (fields: readonly string[]): Uses & { readonly isSettle
 export function reshapedSection(
   table: Table,
   sheet: number,
-  { fields, rows }: Reshaped,
+  { fields, rows, titles }: Reshaped,
   doubts: Doubts,
 ): Omit<Settled, "uses"> {
   const hidden = new Set(table.hiddenRows)
   const counts = new Map<number, number>()
-  const lines = rows.map(({ row, cell, cells, isNote }): Line => {
+  const lines = rows.map(({ row, cell, cells, isNote, problems }): Line => {
     const place = { sheet, row, block: counts.get(row) ?? 0, ...(cell && { cell }) }
     counts.set(row, place.block + 1)
+    const isMended = fields.some((_, at) => doubts.given(KEYS.cell(place, at)) !== undefined)
     return {
       place,
       kind: isNote && doubts.given(KEYS.row(place)) !== READ ? "note" : "entry",
@@ -37,6 +42,7 @@ export function reshapedSection(
       struck: NONE,
       hidden: hidden.has(row - 1),
       group: "",
+      ...(problems && { problems: isMended ? [] : problems }),
     }
   })
   const from = (rows.find(({ isNote }) => !isNote)?.row ?? 1) - 1
@@ -47,7 +53,7 @@ export function reshapedSection(
     from,
     to: table.rows.length,
     columns: fields.map((field, column) => ({ column, upper: "", lower: "", key: `@${field}`, shared: false })),
-    titles: table.rows.slice(0, Math.min(from, 4)).map(lineOf).filter(Boolean),
+    titles: titles ?? table.rows.slice(0, Math.min(from, 4)).map(lineOf).filter(Boolean),
     group: "",
     goesOn: false,
     lines,

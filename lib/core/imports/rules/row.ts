@@ -13,6 +13,7 @@ export type RowSource = {
   readonly columns: readonly PreviewColumn[]
   readonly doubts: Doubts
   readonly words: string
+  isNeverRepeated(field: string): boolean
   /** The value of a cell, as if it stood at this position of the row. */
   read(row: AnyRow, field: string, cell: Cell, position: number): unknown
 }
@@ -62,6 +63,12 @@ export class ImportRow<Values> {
     return this.#placeOf(field) !== field
   }
 
+  /** Whether it has a cell for the field, and nothing at all stands in it. */
+  leavesBlank(field: Field<Values>): boolean {
+    const place = this.#placeOf(field)
+    return typeof place === "number" && isBlank(this.line.cells[place])
+  }
+
   note(field: Field<Values> | null, code: string, severity: Severity, data?: CellProblem["data"]): undefined {
     this.problems.push({ field, code, severity, ...(data && { data }) })
   }
@@ -85,8 +92,9 @@ export class ImportRow<Values> {
     const place = this.#placeOf(field)
     const isUnread = this.#marks?.get(place)?.question || this.problems.some((problem) => problem.field === field)
     if (this.values[field] !== undefined || isUnread) return this.values[field]
+    const repeats = this.line.merged.has(Number(place)) || !this.source.isNeverRepeated(field)
     const cell = typeof place === "number" && isBlank(this.line.cells[place]) ? this.line.cellsAbove[place] : undefined
-    if (typeof place !== "number" || cell === undefined || isBlank(cell))
+    if (typeof place !== "number" || cell === undefined || isBlank(cell) || !repeats)
       return this.note(field, "cell_needed", "error")
     const data = { field: { word: `${this.source.words}.${field}` } }
     const answer = this.ask(field, {

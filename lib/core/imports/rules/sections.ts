@@ -47,7 +47,8 @@ function blocksOf(headings: readonly Heading[], vocabulary: Vocabulary, doubts: 
     Boolean(plain[first + step]) && plain[first + step] === plain[second + step]
   let lead = 0
   while (second - lead - 1 > first && repeats(-lead - 1)) lead += 1
-  const isSingle = lead === 0 && (first + 1 === second || !repeats(1))
+  const sharesColumn = plain.slice(first + 1, second).some((word) => word !== "" && plain.includes(word, second))
+  const isSingle = lead === 0 && !sharesColumn
   if (isSingle && plain.slice(first + 1, second).some(Boolean)) return whole
   const groups = anchors.map((at) => headings[at]?.upper ?? "")
   if (new Set(groups).size > 1) {
@@ -91,7 +92,9 @@ function titleStart(rows: Table["rows"], { first, headings }: Header, from: numb
     return texts.length <= 1 ? !isRemark(texts[0] ?? "") : texts.every((text) => /^\D{2,8}[:：]/.test(text))
   }
   let start = first
-  while (headings.length > 2 && start > from && first - start < 4 && isTitle(rows[start - 1] ?? [])) start -= 1
+  // In a narrow list a line of one text may be a record, unless it counts those below it.
+  const isWide = headings.length > 2 || /\d[人名项][)）]$/u.test(lineOf(rows[first - 1] ?? []))
+  while (isWide && start > from && first - start < (headings.length > 2 ? 4 : 1) && isTitle(rows[start - 1] ?? [])) start -= 1
   return start
 }
 

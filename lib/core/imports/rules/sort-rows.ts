@@ -12,14 +12,14 @@ import type { Section } from "./sections"
 
 const OF_REMARKS = /备注|说明|附注|状态|remark|note/
 
-/** `main`: the position of the column that names a record, or -1. `ofRemarks`: those of the kept columns of remarks. */
+/** `main`: the position of the column that names a record, or -1. `ofRemarks`: those of the remarks, kept or in a field `remark`. */
 type Sorting = { readonly section: Section; readonly main: number; readonly ofRemarks: readonly number[] }
 
 export const sortingOf = (section: Section, { columns }: Uses, main: string): Sorting => ({
   section,
   main: columns.findIndex(({ use }) => use === main),
   ofRemarks: section.columns.flatMap(({ lower }, at) =>
-    OF_REMARKS.test(normaliseHeader(lower)) && columns[at]?.use === KEEP ? [at] : [],
+    OF_REMARKS.test(normaliseHeader(lower)) && [KEEP, "remark"].includes(columns[at]?.use ?? "") ? [at] : [],
   ),
 })
 

@@ -49,6 +49,8 @@ export type Kind<Value, Context = unknown> = {
 type Column<Value, Context> = {
   /** Parted by bars. A heading that two columns have goes to the one that the file lacks otherwise. */
   readonly headings: string
+  /** Those of its headings that hold it only where no column has another. Otherwise their columns are kept. */
+  readonly lesser?: string
   readonly kind: Kind<Value, Context>
   /** A file without it raises a question. */
   readonly needed?: true
@@ -58,6 +60,10 @@ type Column<Value, Context> = {
   readonly otherwise?: string
   /** It may stand above its rows instead: in a group's row, behind its heading in the title, or as the sheet's name. */
   readonly above?: true
+  /** Its group's row holds for the groups below it too, until another one names this field. */
+  readonly outer?: true
+  /** A blank cell is taken for missing, without asking whether it repeats the one above. */
+  readonly isNeverRepeated?: true
 }
 export type Columns<Context> = Readonly<Record<string, Column<unknown, Context>>>
 
@@ -74,11 +80,16 @@ type ReshapedRow = {
   readonly cells: readonly Cell[]
   /** A line that is no record. It is shown and counted. */
   readonly isNote?: true
+  /** Of a record that was taken from a line of text: what was doubtful in that. The noun notes them. */
+  readonly problems?: readonly CellProblem[]
 }
 
 /** The records of a sheet that is no table with headings. Unless `isSure`, it is read only if the file has no such table. */
 export type Reshaped = {
+  /** One that the list does not declare is the heading of a kept column. */
   readonly fields: readonly string[]
+  /** What holds for all rows. Without it, the lines above the first record do. */
+  readonly titles?: readonly string[]
   readonly rows: readonly ReshapedRow[]
   readonly isSure: boolean
   readonly notes?: readonly FileNote[]

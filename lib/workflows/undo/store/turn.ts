@@ -6,7 +6,7 @@ import { lockForDay } from "@/lib/core/events/store/lock"
 import { ledgerTransaction } from "@/lib/core/holds/store/transaction"
 import { laterStep } from "@/lib/core/undo-steps/queries/later"
 import { undoableFor } from "@/lib/core/undo-steps/queries/undoable"
-import { PLAN_AREAS, type PlanArea, type StepArea } from "@/lib/core/undo-steps/schema"
+import { PLAN_AREAS, type PlanArea, type StepArea, stepWords } from "@/lib/core/undo-steps/schema"
 import { type RemovedRows, removedBy } from "@/lib/core/undo-steps/schema/removed"
 import { keepNoSteps } from "@/lib/core/undo-steps/store/record"
 import { takeRemoved } from "@/lib/core/undo-steps/store/remove-rows"
@@ -51,8 +51,9 @@ type Opened = { readonly event: EventHead; readonly area: StepArea; readonly row
 
 /** Checks the right to turn a step, and locks its event, or in the office the step. */
 async function openStep(tx: Tx, actor: UserActor, eventId: string, id: bigint): Promise<Outcome<Opened>> {
-  const known = await tx.step.findFirst({ where: { id, eventId }, select: { area: true, byId: true } })
-  const rowSteps = known ? ROW_STEPS[known.area] : undefined
+  const known = await tx.step.findFirst({ where: { id, eventId }, select: { area: true, byId: true, words: true } })
+  // A part of the plan has steps of rows too: its imports.
+  const rowSteps = known && stepWords.parse(known.words).code === "rows" ? ROW_STEPS[known.area] : undefined
   const access = await eventFor(rowSteps?.of === "office" ? THE_PROGRAM : actor, eventId, tx)
   if (!access) return refuse({ code: "no_such_event" })
   const { event } = access
