@@ -5,7 +5,7 @@ import { optionsOf } from "./rooms/options"
 
 /**
  * `huiwu rooms free --schedule F --rooms F [--roster F] --day D (--from T --to T | --within T-T --minutes N) [--people N]
- * [--layout L] [--equipment A,B] [--meeting CODE] [--json]`: rooms ranked by fit with reasons and near misses, or the next
+ * [--layout L] [--equipment A,B] [--meeting CODE] [--answer A] [--json]`: rooms ranked by fit with reasons and near misses, or the next
  * times. Exit 0 something fits, 1 nothing does, 2 bad input (one sentence).
  */
 export async function run(argv: string[]): Promise<number> {

@@ -2,7 +2,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { InputError, inputSentence, localeOf } from "./input-error"
 
 /**
- * `huiwu seat --hall F --roster F [--rules F] [--schedule F] [--meeting ID] [--json] [-o F]`: seats a meeting from files.
+ * `huiwu seat --hall F --roster F [--rules F] [--schedule F] [--meeting ID] [--answer A] [--json] [-o F]`: seats a meeting from files.
  * `seat change --plan F --change F`: what a late change comes to, in cards. `seat order`: names in the order of a rostrum row. Exit 0 everybody sits, 1 somebody has no seat, 2 bad input (one sentence).
  */
 export async function run(argv: string[]): Promise<number> {

@@ -1,8 +1,7 @@
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
-import { planImport } from "@/lib/core/people/rules/import/plan"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import { readTables, writeWorkbook } from "@/lib/platform/xlsx"
+import { NOBODY, readPeople } from "../support/imports/lists/people"
 import type { BenchLine } from "./line"
 
 const SURNAMES = "王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗高"
@@ -43,19 +42,12 @@ export async function bench(): Promise<BenchLine[]> {
   const columns = HEADS.map((header) => ({ header }))
   const bytes = await writeWorkbook([{ name: "代表", columns, rows: Array.from({ length: ROWS }, (_, n) => rowOf(n)) }])
   const coverage = printFontCoverage()
-  const situation = {
-    existing: [],
-    imported: new Map(),
-    groups: [],
-    officePeople: [],
-    kept: new Set<string>(),
-    missingGlyphs: (text: string) => missingGlyphs(text, coverage),
-  }
+  const situation = { ...NOBODY, missingGlyphs: (text: string) => missingGlyphs(text, coverage) }
   const started = performance.now()
   const tables = await readTables({ name: "5000.xlsx", bytes })
   if (!tables.ok) throw new Error(tables.refusal.code)
-  const plan = planImport(tables.value, guessSheets(tables.value), {}, situation)
+  const { create } = readPeople(tables.value, situation).preview.counts
   const value = performance.now() - started
-  if (plan.create.length !== ROWS) throw new Error(`expected ${ROWS} people, got ${plan.create.length}`)
+  if (create !== ROWS) throw new Error(`expected ${ROWS} people, got ${create}`)
   return [{ name: "import preview of 5,000 rows", value, unit: "ms", limit: 1000 }]
 }

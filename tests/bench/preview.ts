@@ -39,8 +39,9 @@ export async function bench(): Promise<BenchLine[]> {
   const { actor, file, empty, full } = await staged
   const time = async (eventId: string, list: SpreadsheetFile = file, rows = ROWS): Promise<number> => {
     const started = performance.now()
-    const preview = await previewImport(actor, eventId, list, null)
-    if (!preview.ok || preview.value.rows.length !== rows) throw new Error("no preview")
+    const preview = await previewImport(actor, { eventId, file: list, answers: {} })
+    if (!preview.ok || preview.value.tables.flatMap((table) => table.rows).length !== rows)
+      throw new Error("no preview")
     return performance.now() - started
   }
   const line = { unit: "ms", limit: 1000 }

@@ -21,7 +21,7 @@ async function importsList({ ready: { eventId, cookie }, product, ask }: Served,
       { origin: product.address, cookie },
       action,
       `/events/${eventId}/people/import`,
-      { eventId, file: "$B1", choices: null, ...more },
+      { eventId, file: "$B1", answers: {}, ...more },
       file,
     )
   const before = await listed()

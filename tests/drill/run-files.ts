@@ -3,12 +3,11 @@ import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { programmeFormat, readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
-import { parseSheets } from "@/lib/core/people/rules/import/plan"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { readTables } from "@/lib/platform/xlsx"
+import { readPeople } from "../support/imports/lists/people"
 import { randomOf } from "../support/random"
 import { importOthers, OTHER_FILES, TEXT_READERS } from "./other-files"
 
@@ -102,7 +101,8 @@ function damagedJson(bytes: Uint8Array): Uint8Array {
 }
 
 function importAll(tables: readonly Table[]): void {
-  parseSheets(tables, guessSheets(tables))
+  // The helper throws a refusal, and too many rows are one.
+  if (tables.reduce((sum, { rows }) => sum + rows.length, 0) < 5000) readPeople([...tables])
   readScheduleTables(tables, scheduleSheets(tables, null), { ...context, roster: { participants: [], groups: [] } })
   readRoomsFile(tables)
   readSketch(tables, "厅")

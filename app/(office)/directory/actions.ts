@@ -34,9 +34,9 @@ import { mergePersons, splitPersons } from "@/lib/core/directory/store/merge"
 import { addPerson, updatePerson } from "@/lib/core/directory/store/people"
 import { issueLinksToMembers, issueStandingLink, revokeStandingLink } from "@/lib/core/directory/store/standing-links"
 import { deleteUnit, mergeUnits, saveUnit } from "@/lib/core/directory/store/units"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { bodyRulesInput } from "@/lib/day/absence-rules/schema/inputs"
 import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
-import { importChoices } from "@/lib/kernel/sheets/import"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
@@ -57,7 +57,7 @@ export const deleteMembershipAction = timedAction("directory.member_remove", one
 
 const upload = addMembersInput
   .pick({ bodyId: true, fromDay: true })
-  .extend({ file: z.instanceof(File), choices: importChoices.nullable() })
+  .extend({ file: z.instanceof(File), answers: importAnswers.default({}) })
 const preview = runAside("lib/core/directory/queries/import-members", { encodedMembersPreview })
 const confirm = runAside("lib/core/directory/store/import-members", { importMembers }, { writes: true })
 

@@ -9,6 +9,7 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { RoomDto } from "@/lib/core/venues/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { overlaps, toMinutes } from "@/lib/kernel/interval"
+import type { Locale } from "@/lib/kernel/locale"
 import { DEFAULT_ZONE, instantOf } from "@/lib/kernel/zoned"
 import { CONFLICT_CHECKS } from "@/lib/schedule/conflicts/rules/severity"
 import { type ConflictPlan, FINDING_KINDS, type FindingKind } from "@/lib/schedule/conflicts/schema"
@@ -40,7 +41,7 @@ export type ReadPlan = {
 export type ReadPlanInput = Pick<
   Options,
   "file" | "rooms" | "roster" | "zone" | "kindNames" | "from" | "to" | "year" | "minutes"
->
+> & { answers?: readonly string[]; lang?: Locale }
 
 /** The kinds of findings that can be judged with the lists given. Some apply only to sessions. */
 const judgedWith = (given: { rooms: boolean; roster: boolean }, isSession: boolean): ReadonlySet<FindingKind> =>
@@ -127,7 +128,8 @@ function sayAlike(rooms: readonly RoomDto[], asides: Asides): void {
 export async function readPlan(asked: ReadPlanInput): Promise<ReadPlan> {
   const { file, rooms: roomsFile, roster: rosterFile, zone: askedZone, kindNames, year, minutes } = asked
   const asides = noAsides()
-  const listed = rosterFile === null ? null : await readRoster(rosterFile, asides)
+  const listed =
+    rosterFile === null ? null : await readRoster(rosterFile, asides, { answers: asked.answers, locale: asked.lang })
   const roster = listed?.people ?? null
   const away = listed?.away ?? new Set<string>()
   const given = roomsFile === null ? null : await readRooms(roomsFile, asides)

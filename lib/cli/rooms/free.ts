@@ -58,8 +58,19 @@ function daysAround({ slot, within, zone }: Options): { from: string | null; to:
  * code is 1.
  */
 export async function findFree(asked: Options): Promise<Answer> {
-  const { schedule: file, rooms, roster, zone, kindNames, year, lang } = asked
-  const read = await readPlan({ file, rooms, roster, zone, kindNames, year, minutes: null, ...daysAround(asked) })
+  const { schedule: file, rooms, roster, zone, kindNames, year, lang, answers } = asked
+  const read = await readPlan({
+    file,
+    rooms,
+    roster,
+    zone,
+    kindNames,
+    year,
+    answers,
+    lang,
+    minutes: null,
+    ...daysAround(asked),
+  })
   sayAsides(read.asides, lang)
   const answer = answerOf(asked, read)
   const unread = read.asides.left.length

@@ -13,6 +13,8 @@ export type Options = {
   schedule: string
   rooms: string
   roster: string | null
+  /** The values of `--answer`. */
+  answers: string[]
   zone: string
   /** Code of the meeting that looks for a room; null = so many people. */
   meeting: string | null
@@ -56,9 +58,14 @@ function spanOf(day: string, from: string, to: string, zone: string): Interval {
 /** Reads the words after `rooms free`. Throws InputError for what is missing, unknown or does not go together. */
 export function optionsOf(argv: string[]): Options {
   const options = Object.fromEntries([...NAMES, ...MORE].map((name) => [name, { type: "string" as const }]))
-  let values: Partial<Record<(typeof NAMES)[number] | (typeof MORE)[number] | "json", string | boolean>>
+  let values: Partial<Record<(typeof NAMES)[number] | (typeof MORE)[number] | "json", string | boolean>> & {
+    answer?: string[]
+  }
   try {
-    values = parseArgs({ args: argv, options: { ...options, json: { type: "boolean" as const } } }).values
+    values = parseArgs({
+      args: argv,
+      options: { ...options, json: { type: "boolean" as const }, answer: { type: "string", multiple: true } },
+    }).values
   } catch (error) {
     throw new InputError("option", { problem: (error as Error).message })
   }
@@ -97,6 +104,7 @@ export function optionsOf(argv: string[]): Options {
     schedule,
     rooms,
     roster: option("roster") ?? null,
+    answers: values.answer ?? [],
     zone,
     meeting: meeting ?? null,
     slot: day && from && to ? spanOf(day, from, to, zone) : null,

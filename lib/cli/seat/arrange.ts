@@ -30,6 +30,7 @@ function options(argv: readonly string[]) {
       options: {
         hall: text,
         roster: text,
+        answer: { ...text, multiple: true },
         rules: text,
         schedule: text,
         meeting: text,
@@ -73,7 +74,7 @@ export async function arrange(argv: readonly string[], locale: Locale): Promise<
   for (const { code, values } of problems)
     console.error(t("seat.problem", { problem: messageOfData(venues, `problems.${code}`, values) }))
   const asides = noAsides()
-  const { people, away } = await readRoster(asked.roster, asides)
+  const { people, away } = await readRoster(asked.roster, asides, { answers: asked.answer, locale })
   const participants = people.filter(({ id }) => !away.has(id))
   sayAsides(asides, locale)
   const geometry = hallGeometry(hall)

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import {
   BULK_FIELDS,
   FIELDS,
@@ -85,6 +86,8 @@ export type RosterPerson = ListedPerson & {
   strokePlace: number
   /** Characters of the name that the print fonts lack. */
   missingGlyphs: string[]
+  /** Only for readers who may see personal data. */
+  keptColumns?: KeptColumns
 }
 
 /** The row with what depends on the person, for actors who may delete people. */

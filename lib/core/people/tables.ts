@@ -1,3 +1,4 @@
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import {
   anyRecord,
   cascading,
@@ -29,6 +30,7 @@ export const peopleTables = {
       post: personal(),
       phone: contact(),
       email: contact(),
+      keptColumns: personal(keptColumns),
     },
     {
       belongsTo: "office",
@@ -57,6 +59,7 @@ export const peopleTables = {
       companions: personal(whole.schema),
       remark: personal(),
       imported: personal(anyRecord),
+      keptColumns: personal(keptColumns),
       standsForId: thisTimeOnly(cascading(perhaps("Participation"))),
     },
     {

@@ -72,8 +72,9 @@ export const isBlank = (cell: Cell | undefined): boolean =>
 export const linesOf = ({ rows, lines }: Table): readonly string[] =>
   lines ?? rows.map((cells) => cells.map(textOf).join("\t"))
 
-/** True for what offices write into a cell to which nothing applies: 无, —, /. */
-export const saysNone = (text: string): boolean => /^(?:无|暂无|没有|[-—–－/／\\]+|n\/?a)$/i.test(text.trim())
+/** True for what offices write into a cell to which nothing applies: 无, —, /. Na is a name. */
+export const saysNone = (text: string): boolean =>
+  /^(?:无|暂无|没有|[-—–－/／\\]+|[Nn]\/[Aa]|NA|na)$/.test(text.trim())
 
 /** Column name as shown in a spreadsheet: 0 → "A", 27 → "AB". */
 export function columnName(index: number): string {

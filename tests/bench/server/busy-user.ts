@@ -30,7 +30,7 @@ export async function busyUser(origin: string, { eventId, seated, cookie }: Stag
   }
   const get = (address: string) => fetch(origin + address, { headers }).then(done)
   const upload = async (action: string, page: string, file: Uint8Array): Promise<string> => {
-    const input = { eventId, file: "$B1", choices: null }
+    const input = { eventId, file: "$B1", answers: {} }
     const sheet = new File([new Uint8Array(file)], "表.xlsx")
     const { status, refused } = await postAction({ origin, cookie }, action, page, input, sheet)
     return refused ? `${status} ${refused}` : `${status}`

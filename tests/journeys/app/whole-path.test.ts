@@ -53,31 +53,30 @@ async function chooseFile(page: Page, file: OfficeFile): Promise<void> {
 
 async function confirmImport(page: Page, rows: number): Promise<void> {
   await page.getByRole("button", { name: `确认导入 ${rows} 行` }).click()
-  await page.getByRole("heading", { name: "导入完成" }).waitFor()
+  await page.getByText("导入完成").waitFor()
 }
 
 async function importPeople(page: Page, event: string): Promise<void> {
   await page.goto(`${event}/people/import`)
   await chooseFile(page, await rosterFile())
-  await page.getByText("缺少姓名。").waitFor()
   await page.getByText("姓名含有 < 或 >，请核对。").waitFor()
   const duty = page.getByLabel("“分管”对应")
-  expect(await duty.inputValue()).toBe("")
+  expect(await duty.inputValue()).toBe("*keep")
   await duty.selectOption("团内职务")
-  await page.getByRole("columnheader", { name: "团内职务" }).waitFor()
-  await page.getByText(`新增 ${DEPUTIES + 2}，更新 0，不变 0，错误 2`).waitFor()
+  await duty.and(page.locator(":enabled")).waitFor()
+  await page.getByText(`新增 ${DEPUTIES + 2}，有误 2`).waitFor()
   await axe(page)
   await page.setViewportSize(PHONE)
   await fitsWidth(page)
   await page.setViewportSize({ width: 1440, height: 900 })
   await confirmImport(page, DEPUTIES + 2)
 
-  await page.getByRole("button", { name: "继续导入其他文件" }).click()
   await chooseFile(page, observersFile())
   await page.getByRole("cell", { name: OBSERVERS[0] ?? "", exact: true }).waitFor()
-  const kind = page.getByLabel("类别", { exact: true })
-  await kind.selectOption("列席")
-  await page.getByText(`新增 ${OBSERVERS.length}，更新 0，不变 0，错误 0`).waitFor()
+  const kind = page.getByRole("listitem").filter({ hasText: "类别导入" })
+  await kind.getByRole("button").click()
+  await kind.getByRole("button", { name: "列席" }).click()
+  await page.getByRole("button", { name: "列席", pressed: true }).waitFor()
   await confirmImport(page, OBSERVERS.length)
   await page.getByRole("link", { name: "查看名单" }).or(page.locator("main").getByRole("link").first()).first().click()
 }

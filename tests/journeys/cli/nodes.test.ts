@@ -60,7 +60,7 @@ async function importPerson(origin: string, cookie: string, eventId: string, nam
   const upload = async (action: string, more: object): Promise<string> => {
     const body = new FormData()
     body.set("1", new File([new Uint8Array(workbook)], "名单.xlsx"))
-    body.set("0", JSON.stringify([{ eventId, file: "$B1", choices: null, ...more }]))
+    body.set("0", JSON.stringify([{ eventId, file: "$B1", answers: {}, ...more }]))
     const headers = { cookie, origin, "next-action": actionId(action) }
     return (await fetch(`${origin}/events/${eventId}/people/import`, { method: "POST", headers, body })).text()
   }

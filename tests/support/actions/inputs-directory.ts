@@ -6,7 +6,7 @@ const { eventId, humanId } = WORLD
 const { bodyId, memberId, personId, otherPersonId, mergeId, unit, otherUnit } = DIRECTORY
 const body = { name: "主任会议", kind: "chairpersons" }
 const person = { name: "新委员", sex: "", unit: "县医院" }
-const upload = () => ({ bodyId, file: new File(["姓名\n赵新\n"], "members.csv", { type: "text/csv" }), choices: null })
+const upload = () => ({ bodyId, file: new File(["姓名\n赵新\n"], "members.csv", { type: "text/csv" }), answers: {} })
 
 export const directoryInputs: Record<string, Trial> = {
   createBodyAction: { input: body, allowedFor: ["other_organiser"] },

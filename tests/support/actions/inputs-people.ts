@@ -10,10 +10,10 @@ const file = () => new File(["姓名,类别\n赵新,出席\n"], "roster.csv", { 
 const group = { kind: "DELEGATION", shortName: "" }
 
 export const peopleInputs: Record<string, Trial> = {
-  previewImportAction: { input: { eventId, file: file(), choices: null } },
+  previewImportAction: { input: { eventId, file: file(), answers: {} } },
   // The digest is of another reading of the file: seen by those who may, before anything is imported.
   confirmImportAction: {
-    input: { eventId, file: file(), choices: null, digest: "0".repeat(64) },
+    input: { eventId, file: file(), answers: {}, digest: "0".repeat(64) },
     mayRefuse: ["import_changed_meanwhile"],
   },
   createParticipantAction: { input: { eventId, ...person } },

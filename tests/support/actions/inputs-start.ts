@@ -5,7 +5,7 @@ const { eventId, personId, staffId, otherRoomId } = WORLD
 const hall = { file: new File([JSON.stringify(HALL)], "hall.json"), sheet: 0 }
 const ofVenues = ["other_organiser", "other_clerk"] as const
 const ofDirectory = ["other_organiser", "other_clerk", "idle_clerk"] as const
-const phoneList = () => ({ file: new File(["姓名,手机\n赵新,13900000001\n"], "通讯录.csv"), choices: null })
+const phoneList = () => ({ file: new File(["姓名,手机\n赵新,13900000001\n"], "通讯录.csv"), answers: {} })
 
 export const startInputs: Record<string, Trial> = {
   recogniseFileAction: {

@@ -3,12 +3,12 @@
 import { z } from "zod"
 import { encodedPeoplePreview } from "@/lib/core/directory/queries/import-people"
 import { importPeople } from "@/lib/core/directory/store/import-people"
-import { importChoices } from "@/lib/kernel/sheets/import"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
 
-const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
+const upload = z.object({ file: z.instanceof(File), answers: importAnswers.default({}) })
 const preview = runAside("lib/core/directory/queries/import-people", { encodedPeoplePreview })
 const confirm = runAside("lib/core/directory/store/import-people", { importPeople }, { writes: true })
 

@@ -1,9 +1,9 @@
 import type { Metadata } from "next"
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { LinkButton } from "@/components/ui/button"
-import { PageHead } from "@/components/ui/page-head"
+import { PastImports } from "@/app/(office)/history/past-imports"
 import { mayOpenDirectory } from "@/lib/core/directory/policy"
+import { PHONE_LIST } from "@/lib/core/directory/rules/import-lists"
 import { requireActor } from "@/lib/platform/auth"
 import { PhoneListImport } from "./phone-list-import"
 
@@ -13,15 +13,9 @@ export async function generateMetadata(): Promise<Metadata> {
 
 export default async function PhoneListImportPage() {
   if (!mayOpenDirectory(await requireActor())) notFound()
-  const t = await getTranslations("directory")
   return (
-    <>
-      <PageHead
-        title={t("import.phoneList")}
-        lead={t("import.phoneListLead")}
-        actions={<LinkButton href="/directory">{t("back")}</LinkButton>}
-      />
-      <PhoneListImport />
-    </>
+    <PhoneListImport>
+      <PastImports area="directory" action={PHONE_LIST.action} />
+    </PhoneListImport>
   )
 }

@@ -1,7 +1,10 @@
 import { mayTakeFiles } from "@/lib/core/events/policy"
+import { keptForExport } from "@/lib/core/imports/rules/kept"
+import { keptOfPersons } from "@/lib/core/people/queries/kept-columns"
 import type { Actor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
+import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import type { SheetToWrite } from "@/lib/platform/xlsx"
 import { bodyTitle } from "../rules/words"
@@ -21,6 +24,21 @@ const sheetOf = (name: string, headers: readonly string[], rows: SheetToWrite["r
   columns: headers.map((header) => ({ header })),
   rows,
 })
+
+/** A sheet with the kept columns of its people, who are in the order of its rows. */
+async function withKept(sheet: SheetToWrite, people: readonly { personId: string }[]): Promise<SheetToWrite> {
+  const stored = await keptOfPersons(
+    db(),
+    people.map(({ personId }) => personId),
+  )
+  const records = people.map(({ personId }) => ({ keptColumns: stored.get(personId) ?? [] }))
+  const kept = keptForExport(records)
+  return {
+    ...sheet,
+    columns: [...sheet.columns, ...kept.map(({ header }) => ({ header }))],
+    rows: records.map((record, at) => [...(sheet.rows[at] ?? []), ...kept.map(({ cell }) => cell(record))]),
+  }
+}
 
 /** What a list shows on all its pages. The members are those of `view.body`. Null when the actor may not have it. */
 export async function directorySheet(
@@ -44,7 +62,7 @@ export async function directorySheet(
       phone,
       listed(bodies, locale),
     ])
-    return sheetOf(t("title"), [...ofPerson, people("fields.phone"), t("parts.bodies")], rows)
+    return withKept(sheetOf(t("title"), [...ofPerson, people("fields.phone"), t("parts.bodies")], rows), page.rows)
   }
   if (list === "units") {
     const page = await unitsPage(actor, view, ALL_ROWS)
@@ -67,5 +85,6 @@ export async function directorySheet(
     ...[member.role, member.rank ?? "", people(`category.${member.category}`), member.delegation],
     ...[member.fromDay, member.untilDay ?? ""],
   ])
-  return sheetOf(bodyTitle(page.body), [...ofPerson, ...ofPlace, t("member.from"), t("member.until")], rows)
+  const headers = [...ofPerson, ...ofPlace, t("member.from"), t("member.until")]
+  return withKept(sheetOf(bodyTitle(page.body), headers, rows), page.rows)
 }

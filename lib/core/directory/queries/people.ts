@@ -1,3 +1,4 @@
+import { idsKeeping } from "@/lib/core/imports/queries/kept"
 import { isNearName, wholeFirst } from "@/lib/core/names/rules/candidates"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { keyMatcher } from "@/lib/core/names/rules/search"
@@ -69,9 +70,12 @@ export async function foundByWords(query: string): Promise<Prisma.PersonWhereInp
   return { OR: [whole, { AND: await Promise.all(words.map(foundByWhole)) }] }
 }
 
-/** The same, or by the whole of one of their phone numbers. An empty query finds all. */
-export const foundBy = async (query: string): Promise<Prisma.PersonWhereInput> =>
-  query === "" ? {} : { OR: [await foundByWords(query), { phone: query }, { otherPhones: { some: { phone: query } } }] }
+/** The same, or by the whole of one of their phone numbers, or by a kept column. An empty query finds all. */
+export async function foundBy(query: string): Promise<Prisma.PersonWhereInput> {
+  if (query === "") return {}
+  const keeping = { id: { in: await idsKeeping(db(), "Person", query) } }
+  return { OR: [await foundByWords(query), { phone: query }, { otherPhones: { some: { phone: query } } }, keeping] }
+}
 
 const BY_NAME = [{ name: "asc" }, { id: "asc" }] satisfies Prisma.PersonOrderByWithRelationInput[]
 

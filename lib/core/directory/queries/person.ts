@@ -1,5 +1,6 @@
 import { maySeePersonalData } from "@/lib/core/events/policy"
 import { knownEvents, visibleEvents } from "@/lib/core/events/queries/list"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { joinablePersons, keptBodies, personsNamed, SHARED_PERSONS } from "@/lib/core/people/queries/joinable"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { personData } from "@/lib/core/people/store/person-data"
@@ -108,6 +109,7 @@ export async function personPage(actor: Actor, personId: string, page: number, q
   return {
     personId,
     details: personData(person),
+    keptColumns: keptColumns.parse(person.keptColumns),
     otherPhones: otherPhones.map(({ phone }) => phone).filter((phone) => phone !== person.phone),
     diedOn: (await db().death.findUnique({ where: { personId } }))?.day ?? null,
     mayEdit: !readOnly.has(personId),

@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 
 const row = z.record(z.string(), z.json())
 
@@ -14,6 +15,8 @@ export const mergeRecord = z.object({
   filled: z.array(z.string()),
   /** The other record's phone became a further number of the kept one. */
   phoneKept: z.boolean().default(false),
+  /** The kept columns that the kept record lacked and took from the other. */
+  keptColumns,
   /** For each column that refers to a person: the keys of the rows that passed over, and whole rows that both had. */
   references: z.array(z.object({ table: z.string(), column: z.string(), moved: z.array(row), doubled: z.array(row) })),
 })

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { BLANK_PERSON, PERSON_FIELDS } from "@/lib/core/people/schema/fields"
 import { personData } from "@/lib/core/people/store/person-data"
 import { type Person, Prisma } from "@/lib/generated/prisma/client"
@@ -59,6 +60,11 @@ export async function joinRecords(
   await writeDetails(tx, actor, keptId, personData(kept), pick(gone, filled))
   const staysForOther = kept.keptFor !== "" && gone.keptFor !== null
   if (staysForOther) await tx.person.update({ where: { id: keptId }, data: { keptFor: gone.keptFor } })
+  const own = keptColumns.parse(kept.keptColumns)
+  const taken = keptColumns
+    .parse(gone.keptColumns)
+    .filter((other) => own.every(({ heading }) => heading !== other.heading))
+  if (taken.length > 0) await tx.person.update({ where: { id: keptId }, data: { keptColumns: [...own, ...taken] } })
   const references = []
   for (const reference of await personReferences(tx)) references.push(await passOver(tx, reference, keptId, goneId))
   const [deleted] = await tx.$queryRaw<{ person: unknown }[]>`
@@ -70,6 +76,7 @@ export async function joinRecords(
     phoneKept: count > 0,
     person: deleted?.person,
     filled,
+    keptColumns: taken,
     keptFor: staysForOther ? kept.keptFor : undefined,
     references: touched,
   })
@@ -148,7 +155,11 @@ export const splitPersons = (actor: Actor, { mergeId }: z.output<typeof splitInp
       if (!(await answersFor(actor, [kept.id], tx))) return refuse({ code: "merge_not_whole" })
       if ((await tx.personMerge.deleteMany({ where: { id: mergeId } })).count === 0)
         return refuse({ code: "no_such_merge" })
-      const { person, filled, keptFor, phoneKept, references } = mergeRecord.parse(merge.record)
+      const { person, filled, keptFor, phoneKept, references, keptColumns: taken } = mergeRecord.parse(merge.record)
+      const own = keptColumns
+        .parse(kept.keptColumns)
+        .filter((column) => !taken.some(({ heading, text }) => heading === column.heading && text === column.text))
+      if (taken.length > 0) await tx.person.update({ where: { id: kept.id }, data: { keptColumns: own } })
       if (phoneKept) await tx.otherPhone.deleteMany({ where: { personId: kept.id, phone: person.phone } })
       if (keptFor !== undefined) await tx.person.update({ where: { id: kept.id }, data: { keptFor } })
       await insertRow(tx, "Person", person)

@@ -6,7 +6,7 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 
 export const DIRECTORY_STEPS: StepRules = {
   area: "directory",
-  namedBy: ["directory.member_import", "directory.member_end", "directory"],
+  namedBy: ["directory.member_import", "directory.people_import", "directory.member_end", "directory"],
   except: ["HealthRemark", "HealthReader"],
 }
 

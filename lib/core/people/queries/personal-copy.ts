@@ -6,15 +6,17 @@ import { wordsFor } from "@/lib/platform/messages"
 import { fieldLabel } from "../rules/field-label"
 import { fieldText } from "../rules/field-text"
 import { FIELD_NAMES, fieldOf } from "../schema/fields"
+import { keptInEvent, keptOfPersons } from "./kept-columns"
 import { listedPeople } from "./participants"
 
 /** The person's own fields once, then those of each event. */
-async function detailsOf({ participations, t, locale }: CopyContext): Promise<CopyLine[]> {
+async function detailsOf({ personId, participations, t, locale }: CopyContext): Promise<CopyLine[]> {
   const people = wordsFor(locale, "people")
   const events = await db().event.findMany({
     where: { id: { in: participations.map(({ eventId }) => eventId) } },
     select: { id: true, shortTitle: true, kind: true, settings: true },
   })
+  const ofPerson = (await keptOfPersons(db(), [personId])).get(personId) ?? []
   const lines: CopyLine[] = []
   for (const [index, { id, eventId }] of participations.entries()) {
     const [listed] = await listedPeople(eventId, db(), [id])
@@ -28,7 +30,10 @@ async function detailsOf({ participations, t, locale }: CopyContext): Promise<Co
       const section = own ? t("sections.details") : `${t("sections.events")} ${event.shortTitle}`
       lines.push([section, fieldLabel(field, assembly, people), text])
     }
+    for (const { heading, text } of (await keptInEvent(db(), eventId)).get(listed.personId) ?? [])
+      lines.push([`${t("sections.events")} ${event.shortTitle}`, heading, text])
   }
+  for (const { heading, text } of ofPerson) lines.push([t("sections.details"), heading, text])
   return lines.sort(([a], [b]) => Number(b === t("sections.details")) - Number(a === t("sections.details")))
 }
 

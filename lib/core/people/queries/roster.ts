@@ -3,6 +3,7 @@ import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import { displayNames } from "../rules/display-names"
 import { maskedPhone } from "../rules/masked-phone"
@@ -13,6 +14,7 @@ import { columnsInUse, type RosterColumn } from "../rules/roster-view"
 import type { GroupRow, RosterPerson, RosterRow } from "../schema"
 import type { RosterView } from "../schema/roster-view"
 import { withHanging } from "./hanging"
+import { keptInEvent } from "./kept-columns"
 import { groupedPeople, groupsOf } from "./participants"
 import { knownSearchKey } from "./search-keys"
 
@@ -33,6 +35,7 @@ export async function rosterFor(actor: Actor, eventId: string): Promise<Roster |
   const { event, membership } = access
   const maySeePersonal = maySeePersonalData(actor, membership)
   const [groups, listed] = await Promise.all([groupsOf(eventId), groupedPeople(eventId)])
+  const kept = maySeePersonal ? await keptInEvent(db(), eventId) : null
   const places = strokePlaces(listed, event.settings)
   const names = displayNames(listed)
   const coverage = printFontCoverage()
@@ -46,6 +49,7 @@ export async function rosterFor(actor: Actor, eventId: string): Promise<Roster |
         searchKey: knownSearchKey(person.name),
         strokePlace: places[index] ?? 0,
         missingGlyphs: missingGlyphs(person.name, coverage),
+        ...(kept?.has(person.personId) && { keptColumns: kept.get(person.personId) }),
       }),
   )
   return { event, mayEdit: mayEditArea(actor, membership, "people"), maySeePersonal, groups, rows }
@@ -65,7 +69,8 @@ export async function rosterPageFor(
   return {
     ...rest,
     ...page,
-    rows: maskPhones ? hanging.map((row) => ({ ...row, phone: maskedPhone(row.phone) })) : hanging,
+    // Kept columns may hold numbers too, and only the person's own page shows them.
+    rows: hanging.map(({ keptColumns: _, ...row }) => (maskPhones ? { ...row, phone: maskedPhone(row.phone) } : row)),
   }
 }
 

@@ -1,16 +1,21 @@
 import { z } from "zod"
+import type { EventHead } from "@/lib/core/events/schema"
+import { UnitNames } from "@/lib/core/imports/rules/kinds/units"
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import type { OfficePerson } from "../rules/import/known"
 import type { ImportSituation } from "../rules/import/plan"
+import { PERSON_FIELDS } from "../schema/fields"
 import { personsNamed } from "./joinable"
+import { keptInEvent } from "./kept-columns"
 import { keptElsewhere } from "./kept-elsewhere"
 import { ownPhoneFinder, personsNear } from "./near-persons"
-import { groupsOf, listedPeople } from "./participants"
+import { listedPeople } from "./participants"
 import { hasOwnUnits, unitsByOtherName } from "./unit-names"
 
 const saidBefore = z.record(z.string(), z.string()).catch({})
@@ -34,44 +39,45 @@ export async function officePeopleNamed(
   const people = [...named, ...near.filter(({ name }) => !known.has(nameKey(name)))].filter(({ id }) => !onList.has(id))
   const members = await tx.bodyMember.findMany({ where: { body: bodies }, select: { personId: true } })
   const memberIds = new Set(members.map(({ personId }) => personId))
-  return people.map(({ id, name, phone, unit, post, sex }) => ({
-    id,
-    name,
-    phone,
-    unit,
-    post,
-    sex,
-    member: memberIds.has(id),
-  }))
+  return people.map((person) => ({ ...pick(person, PERSON_FIELDS), id: person.id, member: memberIds.has(person.id) }))
+}
+
+/** The units of the directory by all their names. */
+export async function officeUnits(tx: Tx): Promise<UnitNames> {
+  const units = await tx.unit.findMany({ select: { name: true } })
+  return new UnitNames(new Map([...(await unitsByOtherName(tx)), ...units.map(({ name }) => [name, name] as const)]))
+}
+
+/** What every list of people asks the office. */
+export async function officeReaders(
+  tx: Tx,
+  actor: Actor,
+): Promise<Pick<ImportSituation, "ownPhoneOf" | "missingGlyphs">> {
+  const coverage = printFontCoverage()
+  return { ownPhoneOf: await ownPhoneFinder(tx, actor), missingGlyphs: (text) => missingGlyphs(text, coverage) }
 }
 
 /** The data an import into this event is compared with. `names`: the names in the file. */
 export async function situationOf(
-  actor: Actor,
-  eventId: string,
-  names: readonly string[],
   tx: Tx,
-): Promise<ImportSituation> {
-  const coverage = printFontCoverage()
+  actor: Actor,
+  event: EventHead,
+  names: readonly string[],
+): Promise<Omit<ImportSituation, "words" | "groups">> {
+  const eventId = event.id
   const existing = await listedPeople(eventId, tx)
-  const groups = await groupsOf(eventId, tx)
   const ownBody = { OR: [{ events: { some: { id: eventId } } }, { takenBy: { some: { eventId } } }] }
   const officePeople = await officePeopleNamed(tx, actor, names, existing, ownBody)
   const rows = await tx.participation.findMany({ where: { eventId }, select: { id: true, imported: true } })
-  const imported = new Map(rows.map((row) => [row.id, saidBefore.parse(row.imported)]))
   const personIds = [...existing.map(({ personId }) => personId), ...officePeople.map(({ id }) => id)]
-  const kept = await keptElsewhere(tx, actor, eventId, personIds)
-  const event = await tx.event.findUnique({ where: { id: eventId }, select: { kind: true } })
-  const units = event && hasOwnUnits(event) ? await unitsByOtherName(tx) : undefined
   return {
+    ...(await officeReaders(tx, actor)),
+    of: "event",
     existing,
-    imported,
-    groups,
+    imported: new Map(rows.map((row) => [row.id, saidBefore.parse(row.imported)])),
     officePeople,
-    units,
-    ownPhoneOf: await ownPhoneFinder(tx, actor),
-    rolesIn: "event",
-    kept,
-    missingGlyphs: (text) => missingGlyphs(text, coverage),
+    units: hasOwnUnits(event) ? await officeUnits(tx) : new UnitNames(new Map()),
+    readOnly: await keptElsewhere(tx, actor, eventId, personIds),
+    keptColumns: await keptInEvent(tx, eventId),
   }
 }

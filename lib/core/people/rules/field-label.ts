@@ -1,10 +1,9 @@
 import type { Translator } from "next-intl"
 import type { Assembly } from "@/lib/core/events/rules/assembly"
 import type { FieldName } from "../schema/fields"
-import type { ImportField } from "./import/fields"
 
-/** A field, or a column of the list or of an import. */
-type Labelled = ImportField | "needs"
+/** A field, or a column of the list. */
+type Labelled = FieldName | "needs"
 type Words = Translator<"people">
 
 const OF_PRESIDIUM: readonly string[] = ["presidiumDuty", "executiveGroup"] satisfies FieldName[]

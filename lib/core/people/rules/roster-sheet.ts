@@ -1,5 +1,6 @@
 import type { Translator } from "next-intl"
 import type { Assembly } from "@/lib/core/events/rules/assembly"
+import { keptForExport } from "@/lib/core/imports/rules/kept"
 import type { RosterPerson } from "../schema"
 import { type FieldName, fieldOf, LISTED_FIELDS } from "../schema/fields"
 import { fieldLabel, fieldsShown } from "./field-label"
@@ -25,11 +26,17 @@ export function rosterSheet(
     known.set(key, text)
     return text
   }
+  const keptOf = ({ keptColumns = [] }: RosterPerson) => ({ keptColumns })
+  const kept = personal ? keptForExport(rows.map(keptOf)) : []
   return {
     name: t("title"),
-    columns: fields.map((name) => ({ header: fieldLabel(name, assembly, t), width: fieldOf(name).width })),
-    rows: rows.map((row) =>
-      fields.map((name) => (fieldOf(name).kind === "number" ? Number(row[name]) || null : textOf(name, row[name]))),
-    ),
+    columns: [
+      ...fields.map((name) => ({ header: fieldLabel(name, assembly, t), width: fieldOf(name).width })),
+      ...kept.map(({ header }) => ({ header, width: 16 })),
+    ],
+    rows: rows.map((row) => [
+      ...fields.map((name) => (fieldOf(name).kind === "number" ? Number(row[name]) || null : textOf(name, row[name]))),
+      ...kept.map(({ cell }) => cell(keptOf(row))),
+    ]),
   }
 }

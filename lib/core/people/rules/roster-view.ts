@@ -40,11 +40,12 @@ const NEEDS: Readonly<Record<string, (row: RosterPerson) => boolean>> = {
 }
 
 /**
- * Searches by name or pinyin (from the start), by unit, post or group (anywhere), and by the last digits of the phone. Of several words, each must be found.
+ * Searches by name or pinyin (from the start), by unit, post, group or kept columns (anywhere), and by the last digits of the phone. Of several words, each must be found.
  */
 function found(row: RosterPerson, search: string): boolean {
   const text = search.trim()
   if (text === "" || matchesKey(row.searchKey, text)) return true
+  if (row.keptColumns?.some((column) => column.text.includes(text))) return true
   if (/^\d{3,}$/.test(text)) return row.phone.endsWith(text) || row.phone.startsWith(text)
   if ([row.unit, row.post, row.groupName, row.duty].some((words) => words.includes(text))) return true
   const parts = text.split(/\s+/)

@@ -33,8 +33,6 @@ type Field = {
   planned?: true
   /** Can be set for several people at once. */
   bulk?: true
-  /** Column headings recognised by the import. Without any, the field has no import column of its own. */
-  headings?: readonly string[]
   /** Column width in exported lists, in characters. */
   width: number
   keyboard?: "tel" | "email"
@@ -48,13 +46,12 @@ const choice = (choices: readonly string[]) =>
   ({ kind: "choice", choices, input: z.string().refine((value) => choices.includes(value)), blank: "" }) as const
 
 const coded = (choices: readonly string[]) => ({ kind: "choice", choices, coded: true }) as const
-const DIET_HEADINGS = ["饮食", "饮食禁忌", "忌口", "用餐需求", "用餐要求", "餐饮要求", "Diet", "Dietary requirements"]
 
 /**
- * All fields of a person, one entry each. The form, import, export, the data shown to door staff, the data for rules
+ * All fields of a person, one entry each. The form, export, the data shown to door staff, the data for rules
  * and published versions, and copying to other events all follow from this table. Every change is audited. To add a
- * field, add a column in prisma/schema/people.prisma with a migration, an entry here, and its text
- * `people.fields.<field>`.
+ * field, add a column in prisma/schema/people.prisma with a migration, an entry here, its text
+ * `people.fields.<field>`, and its column in rules/import/columns.ts.
  */
 export const FIELDS = {
   name: {
@@ -64,22 +61,6 @@ export const FIELDS = {
     planned: true,
     width: 12,
     input: z.string().trim().max(NAME_LIMIT).min(1),
-    headings: [
-      ...[
-        "姓名",
-        "代表姓名",
-        "参会人",
-        "参会人员",
-        "参会人姓名",
-        "人员姓名",
-        "名字",
-        "姓 名",
-        "名称",
-        "参会代表",
-        "代表名单",
-      ],
-      ...["Name", "Full name"],
-    ],
   },
   sex: {
     owner: "person",
@@ -89,7 +70,6 @@ export const FIELDS = {
     ...coded(SEXES),
     input: z.enum(SEXES).nullable(),
     blank: null,
-    headings: ["性别", "男/女", "Sex", "Gender"],
   },
   ethnicity: {
     ...line(20),
@@ -97,7 +77,6 @@ export const FIELDS = {
     open: true,
     planned: true,
     width: 9,
-    headings: ["民族", "族别", "Ethnicity"],
   },
   category: {
     owner: "participation",
@@ -108,18 +87,6 @@ export const FIELDS = {
     ...coded(CATEGORIES),
     input: z.enum(CATEGORIES),
     blank: "DEPUTY",
-    headings: [
-      "类别",
-      "身份",
-      "人员类型",
-      "参会人员类型",
-      "参会类型",
-      "参会类别",
-      "参会身份",
-      "人员类别",
-      "与会身份",
-      "Category",
-    ],
   },
   groupName: {
     ...line(NAME_LIMIT),
@@ -128,23 +95,6 @@ export const FIELDS = {
     planned: true,
     bulk: true,
     width: 20,
-    headings: [
-      ...[
-        "代表团",
-        "代表团/工作组",
-        "所在代表团",
-        "所属代表团",
-        "编入代表团",
-        "团",
-        "团组",
-        "选举单位",
-        "工作组",
-        "所在工作组",
-        "组别",
-        "小组",
-      ],
-      ...["Delegation", "Group"],
-    ],
   },
   unit: {
     ...line(TEXT_LIMIT),
@@ -152,10 +102,6 @@ export const FIELDS = {
     open: true,
     planned: true,
     width: 24,
-    headings: [
-      ...["工作单位", "单位", "原单位", "所在单位", "单位名称", "原工作单位", "部门", "所在部门"],
-      ...["Unit", "Organisation", "Organization", "Affiliation", "Department", "Company"],
-    ],
   },
   post: {
     ...line(TEXT_LIMIT),
@@ -163,10 +109,6 @@ export const FIELDS = {
     open: true,
     planned: true,
     width: 22,
-    headings: [
-      ...["职务", "职务职级", "现任职务", "职务/职级", "行政职务", "职称", "职位", "岗位"],
-      ...["Post", "Position", "Title", "Job title"],
-    ],
   },
   /** Digits only. */
   phone: {
@@ -174,10 +116,6 @@ export const FIELDS = {
     owner: "person",
     width: 14,
     keyboard: "tel",
-    headings: [
-      ...["手机", "手机号", "手机号码", "联系电话", "电话", "联系方式", "电话号码", "移动电话"],
-      ...["Phone", "Mobile", "Phone number", "Mobile phone"],
-    ],
   },
   email: {
     ...line(TEXT_LIMIT),
@@ -185,10 +123,6 @@ export const FIELDS = {
     width: 20,
     keyboard: "email",
     input: z.union([z.literal(""), z.email().max(TEXT_LIMIT)]),
-    headings: [
-      ...["邮箱", "电子邮箱", "电子邮件", "个人邮箱", "企业邮箱"],
-      ...["Email", "E-mail", "Email address", "E-mail address"],
-    ],
   },
   /** 团长, 副团长, 组长 … */
   duty: {
@@ -198,7 +132,6 @@ export const FIELDS = {
     planned: true,
     bulk: true,
     width: 10,
-    headings: ["团内职务", "组内职务", "会内职务", "大会职务", "代表团职务", "工作组职务", "Duty"],
   },
   /** Position in the office's own list; 0 = none. */
   listNumber: {
@@ -207,7 +140,6 @@ export const FIELDS = {
     open: true,
     planned: true,
     width: 6,
-    headings: ["序号", "编号", "序", "号", "No", "No."],
   },
   presidiumDuty: {
     ...choice(PRESIDIUM_DUTIES),
@@ -216,7 +148,6 @@ export const FIELDS = {
     planned: true,
     bulk: true,
     width: 12,
-    headings: ["主席团", "主席团职务", "主席团成员", "是否主席团成员", "Presidium"],
   },
   /** Rank on the rostrum, 1 first; null = none. */
   rank: {
@@ -227,7 +158,6 @@ export const FIELDS = {
     width: 10,
     input: z.number().int().min(1).max(9999).nullable(),
     blank: null,
-    headings: ["主席团排序", "主席团排名", "主席台排序", "排名", "排序", "位次", "Rank"],
   },
   executiveGroup: {
     ...choice(EXECUTIVE_GROUPS),
@@ -236,10 +166,9 @@ export const FIELDS = {
     planned: true,
     bulk: true,
     width: 12,
-    headings: ["执行主席分组", "执行主席组", "执行主席", "执行主席组别"],
   },
   /** A code, or free text. */
-  diet: { ...line(20), ...coded(DIETS), owner: "participation", bulk: true, width: 8, headings: DIET_HEADINGS },
+  diet: { ...line(20), ...coded(DIETS), owner: "participation", bulk: true, width: 8 },
   wheelchair: { ...tick, owner: "participation", planned: true, width: 8 },
   nearExit: { ...tick, owner: "participation", planned: true, width: 10 },
   companions: { ...number(0, 9), owner: "participation", planned: true, width: 8 },
@@ -249,7 +178,6 @@ export const FIELDS = {
     owner: "participation",
     kind: "paragraph",
     width: 30,
-    headings: ["备注", "需求", "特殊需求", "备注/需求", "说明", "其他", "Remark", "Remarks", "Notes"],
   },
 } as const satisfies Record<string, Field>
 

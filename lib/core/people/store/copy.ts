@@ -6,6 +6,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
+import { keptInEvent } from "../queries/kept-columns"
 import { listedPeople } from "../queries/participants"
 import { saidBy } from "../rules/import/changes"
 import { groupKindOf } from "../schema"
@@ -35,6 +36,7 @@ export const copyParticipants = (actor: Actor, input: { eventId: string; fromEve
       where: { eventId: input.eventId },
       select: { id: true, kind: true, name: true },
     })
+    const kept = await keptInEvent(tx, input.fromEventId)
     let listNumber = Math.max(0, ...existing.map((row) => row.listNumber))
     const rows = people
       .filter(({ personId }) => !listed.has(personId))
@@ -42,6 +44,7 @@ export const copyParticipants = (actor: Actor, input: { eventId: string; fromEve
         ...participationData(person),
         // Nobody entered it by hand: a new list may change it.
         imported: saidBy(person, new Set(FIELD_NAMES)),
+        keptColumns: kept.get(person.personId) ?? [],
         id: newId(),
         eventId: input.eventId,
         personId: person.personId,

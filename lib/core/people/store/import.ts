@@ -1,79 +1,62 @@
-import { writeAudit } from "@/lib/core/audit/store"
-import { type DraftRefusal, openDraft } from "@/lib/core/events/store/draft"
+import { openDraft } from "@/lib/core/events/store/draft"
+import type { Planned } from "@/lib/core/imports/queries/plan"
+import { type Counts, openQuestions } from "@/lib/core/imports/schema/preview"
+import { confirmImport } from "@/lib/core/imports/store/confirm"
+import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { ImportChoices } from "@/lib/kernel/sheets/import"
-import { inTransaction } from "@/lib/platform/db"
-import type { ReadRefusal, SpreadsheetFile } from "@/lib/platform/xlsx"
-import { plannedImport } from "../queries/import-preview"
-import type { ImportPlan } from "../rules/import/plan"
+import type { Outcome } from "@/lib/kernel/outcome"
+import { inTransaction, type Tx } from "@/lib/platform/db"
+import { type EventFile, plannedImport } from "../queries/import-preview"
+import type { EventWrites } from "../rules/import/event-plan"
 import { watchGroups } from "./regrouped"
+import { IMPORT_STEPS } from "./steps"
 import { writeImport } from "./write-import"
 
-export type ImportDone = {
-  created: number
-  updated: number
-  unchanged: number
-  errors: number
-  groups: number
-  renumbered: number
-  /** Fields entered by hand that stay although the file differs. */
-  handKept: number
-}
-export type ImportRefusal =
-  | ReadRefusal
-  | DraftRefusal
-  | { readonly code: "import_changed_meanwhile" }
-  | { readonly code: "nothing_to_import" }
+type Confirmed = EventFile & { readonly digest: string }
 
-export type ConfirmImport = {
-  eventId: string
-  file: SpreadsheetFile
-  choices: ImportChoices | null
-  /** The digest of the preview; null = do not compare (demo, command line). */
-  digest: string | null
-}
+const save = (tx: Tx, actor: Actor, planned: Planned<EventWrites>, input: Confirmed): Promise<Outcome<Counts>> =>
+  confirmImport(tx, actor, planned, input, async (writes) => {
+    if (writes.people.some(({ listed, changes }) => listed && changes.length > 0))
+      await watchGroups(tx, actor, input.eventId)
+    await writeImport(tx, actor, input.eventId, writes)
+  })
 
-const doneOf = (plan: ImportPlan): ImportDone => ({
-  created: plan.create.length,
-  updated: plan.update.length,
-  unchanged: plan.unchanged,
-  errors: plan.errors,
-  groups: plan.newGroups.length,
-  renumbered: plan.renumber.length,
-  handKept: plan.handKept,
-})
-
-/**
- * Imports what the preview showed. The file is read and compared again inside the transaction; refuses
- * `import_changed_meanwhile` when the result differs from the preview. Rows with errors are left out; everything else
- * is written together or not at all. Other refusals: those of the file, no_such_event, not_allowed, nothing_to_import.
- */
-export const confirmImport = (actor: Actor, input: ConfirmImport): Promise<Outcome<ImportDone, ImportRefusal>> =>
-  inTransaction<Outcome<ImportDone, ImportRefusal>>(async (tx) => {
+/** Imports what the preview showed. Refuses as `openDraft`, `plannedImport` and `confirmImport`. */
+export const importEventPeople = (actor: Actor, input: Confirmed): Promise<Outcome<Counts>> =>
+  inTransaction<Outcome<Counts>>(async (tx) => {
     const opened = await openDraft(tx, actor, input.eventId, "people")
     if (!opened.ok) return opened
-    const planned = await plannedImport(tx, actor, input.eventId, input.file, input.choices, input.digest === null)
-    if (!planned.ok) return planned
-    const { plan, digest } = planned.value
-    if (input.digest !== null && input.digest !== digest) return refuse({ code: "import_changed_meanwhile" })
-    const done = doneOf(plan)
-    if (done.created + done.updated + done.renumbered === 0) {
-      return refuse({ code: "nothing_to_import" })
-    }
-    if (done.updated > 0) await watchGroups(tx, actor, input.eventId)
-    await writeImport(tx, actor, input.eventId, plan)
-    await writeAudit(tx, actor, {
-      eventId: input.eventId,
-      action: "people.import",
-      subject: { kind: "event", id: input.eventId, title: input.file.name.slice(0, 200) },
-      after: { ...done, newGroups: plan.newGroups.map(({ name }) => name) },
-    })
-    return accept(done)
+    await keepStep(tx, actor, IMPORT_STEPS, input.eventId)
+    const planned = await plannedImport(tx, actor, opened.value.event, input)
+    return planned.ok ? save(tx, actor, planned.value, input) : planned
   })
 
 /**
- * Imports a file without a preview, for the demo and the command line: everything as detected, all rows without errors.
+ * Imports a file without a preview and without a step, for the demo and for tests. A question gets its last answer, which takes the
+ * file as it is written: another person, another unit, a new delegation.
  */
-export const importRosterFile = (actor: Actor, eventId: string, bytes: Uint8Array, name: string) =>
-  confirmImport(actor, { eventId, file: { name, bytes }, choices: null, digest: null })
+export const importRosterFile = (
+  actor: Actor,
+  eventId: string,
+  bytes: Uint8Array,
+  name: string,
+): Promise<Outcome<Counts>> =>
+  inTransaction<Outcome<Counts>>(async (tx) => {
+    const opened = await openDraft(tx, actor, eventId, "people")
+    if (!opened.ok) return opened
+    const answers: Record<string, string> = {}
+    const input = { eventId, file: { name, bytes }, answers }
+    for (;;) {
+      const planned = await plannedImport(tx, actor, opened.value.event, input)
+      if (!planned.ok) return planned
+      const open = openQuestions(planned.value.preview).filter(({ key }) => !(key in answers))
+      if (open.length === 0)
+        return save(
+          tx,
+          actor,
+          { ...planned.value, lasting: new Map() },
+          { ...input, digest: planned.value.preview.digest },
+        )
+      for (const { key, options } of open) answers[key] = options.at(-1)?.id ?? ""
+    }
+  })

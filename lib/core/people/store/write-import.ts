@@ -2,8 +2,8 @@ import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
-import { saidBy } from "../rules/import/changes"
-import type { ImportPlan, PlannedCreate } from "../rules/import/plan"
+import type { EventWrites, PlaceWrite } from "../rules/import/event-plan"
+import type { PersonWrite } from "../rules/import/plan"
 import { groupKindOf, type PersonValues } from "../schema"
 import { inParts } from "./in-parts"
 import { participationData, personData } from "./person-data"
@@ -13,7 +13,7 @@ type GroupIds = ReadonlyMap<string, string>
 const groupIdKey = (kind: string, name: string): string => `${kind}\n${name}`
 
 /** Creates the new groups after the existing ones. Returns the ids of all groups by kind and name. */
-async function writeGroups(tx: Tx, eventId: string, plan: ImportPlan): Promise<GroupIds> {
+async function writeGroups(tx: Tx, eventId: string, plan: EventWrites): Promise<GroupIds> {
   const existing = await tx.group.findMany({
     where: { eventId },
     select: { id: true, kind: true, name: true, position: true },
@@ -38,12 +38,12 @@ const groupIdOf = (groups: GroupIds, values: PersonValues): string | null =>
  * Creates the persons of these rows, and gives those who are known what the file says of them. Returns the rows with their
  * persons. `eventId`: the event whose list it is; "" = none.
  */
-export async function writePersons(
+export async function writePersons<Write extends Pick<PersonWrite, "values" | "personId" | "kept">>(
   tx: Tx,
   actor: Actor,
   eventId: string,
-  create: readonly PlannedCreate[],
-): Promise<(PlannedCreate & { personId: string })[]> {
+  create: readonly Write[],
+): Promise<(Write & { personId: string })[]> {
   // In the order of the file, which is all that a phone list says of rank.
   const ids = create.map(() => newId()).sort()
   const planned = create.map((row, at) => ({
@@ -79,31 +79,42 @@ async function writeCreates(
   tx: Tx,
   actor: Actor,
   eventId: string,
-  create: readonly PlannedCreate[],
+  create: readonly PlaceWrite[],
   groups: GroupIds,
 ): Promise<void> {
-  const participations = (await writePersons(tx, actor, eventId, create)).map(({ row, values, personId }) => ({
-    id: newId(),
-    eventId,
-    personId,
-    groupId: groupIdOf(groups, values),
-    ...participationData(values),
-    imported: saidBy(row.values, row.given),
-  }))
+  const participations = (await writePersons(tx, actor, eventId, create)).map(
+    ({ values, personId, said, listNumber, keptColumns }) => ({
+      id: newId(),
+      eventId,
+      personId,
+      groupId: groupIdOf(groups, values),
+      ...participationData(values),
+      listNumber: listNumber ?? 0,
+      imported: said,
+      keptColumns: keptColumns ?? [],
+    }),
+  )
   for (const part of inParts(participations)) await tx.participation.createMany({ data: part })
 }
 
-async function writeUpdates(tx: Tx, actor: Actor, eventId: string, plan: ImportPlan, groups: GroupIds): Promise<void> {
+async function writeUpdates(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  people: readonly PlaceWrite[],
+  groups: GroupIds,
+): Promise<void> {
   const records: AuditRecord[] = []
   const renewed: ChangedDetails[] = []
-  for (const { row, person, changes } of plan.update) {
-    const fields = new Set(changes.map(({ field }) => field))
+  for (const { listed: person, values, changes, said } of people) {
+    if (!person || changes.length === 0) continue
+    const fields = new Set<string>(changes.map(({ field }) => field))
     const changed = (data: object) => Object.fromEntries(Object.entries(data).filter(([field]) => fields.has(field)))
-    const ofPerson = changed(personData(row.values))
-    const ofParticipation = changed(participationData(row.values))
+    const ofPerson = changed(personData(values))
+    const ofParticipation = changed(participationData(values))
     // A new category may require the other kind of group with the same name.
-    const moved = fields.has("groupName") || (fields.has("category") && row.given.has("groupName"))
-    const group = moved ? { groupId: groupIdOf(groups, row.values) } : {}
+    const moved = fields.has("groupName") || (fields.has("category") && "groupName" in said)
+    const group = moved ? { groupId: groupIdOf(groups, values) } : {}
     if (Object.keys(ofPerson).length > 0) {
       await tx.person.update({ where: { id: person.personId }, data: ofPerson })
       const { personId, name } = person
@@ -122,26 +133,33 @@ async function writeUpdates(tx: Tx, actor: Actor, eventId: string, plan: ImportP
   await tellOtherEvents(tx, actor, eventId, renewed)
 }
 
-/** Keeps what the file says, so that the next import knows what was entered by hand since. */
-async function writeSaid(tx: Tx, { said }: ImportPlan): Promise<void> {
-  const ids = said.map(({ person }) => person.id)
-  const fields = said.map(({ row }) => JSON.stringify(saidBy(row.values, row.given)))
-  if (ids.length > 0)
+/** Keeps numbers and further columns, and what the file says, so that the next import knows what was entered by hand since. */
+async function writeSaid(tx: Tx, people: readonly PlaceWrite[]): Promise<void> {
+  const rows = people.map(({ listed, said, listNumber, keptColumns }) => ({
+    id: listed?.id,
+    said,
+    listNumber,
+    keptColumns,
+  }))
+  if (rows.length > 0)
     await tx.$executeRaw`
-      UPDATE "Participation" p SET imported = p.imported || v.fields::jsonb
-      FROM unnest(${ids}::text[], ${fields}::text[]) AS v(id, fields) WHERE p.id = v.id`
+      UPDATE "Participation" p SET imported = p.imported || v.said, "listNumber" = coalesce(v."listNumber", p."listNumber"),
+        "keptColumns" = coalesce(v."keptColumns", p."keptColumns")
+      FROM jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) AS v(id text, said jsonb, "listNumber" int, "keptColumns" jsonb)
+      WHERE p.id = v.id AND (NOT p.imported @> v.said OR v."listNumber" IS NOT NULL OR v."keptColumns" IS NOT NULL)`
 }
 
 /** Writes a plan in the caller's transaction. */
-export async function writeImport(tx: Tx, actor: Actor, eventId: string, plan: ImportPlan): Promise<void> {
+export async function writeImport(tx: Tx, actor: Actor, eventId: string, plan: EventWrites): Promise<void> {
   const groups = await writeGroups(tx, eventId, plan)
-  await writeCreates(tx, actor, eventId, plan.create, groups)
-  await writeUpdates(tx, actor, eventId, plan, groups)
-  await writeSaid(tx, plan)
-  const ids = plan.renumber.map(({ person }) => person.id)
-  const numbers = plan.renumber.map(({ listNumber }) => listNumber)
-  if (ids.length > 0)
-    await tx.$executeRaw`
-      UPDATE "Participation" p SET "listNumber" = v.number
-      FROM unnest(${ids}::text[], ${numbers}::int[]) AS v(id, number) WHERE p.id = v.id`
+  const onList = plan.people.filter(({ listed }) => listed !== null)
+  await writeCreates(
+    tx,
+    actor,
+    eventId,
+    plan.people.filter(({ listed }) => listed === null),
+    groups,
+  )
+  await writeUpdates(tx, actor, eventId, onList, groups)
+  await writeSaid(tx, onList)
 }

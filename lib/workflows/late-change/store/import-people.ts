@@ -1,5 +1,5 @@
-import { confirmImport } from "@/lib/core/people/store/import"
+import { importEventPeople } from "@/lib/core/people/store/import"
 import { followingAbsences } from "./absences"
 
-/** `confirmImport` with the nouns listening. It runs in another process, which a listener of the action would not reach. */
-export const importPeople = followingAbsences(confirmImport)
+/** `importEventPeople` with the nouns listening. It runs in another process, which a listener of the action would not reach. */
+export const importPeople = followingAbsences(importEventPeople)

@@ -3,6 +3,7 @@ import { rowSteps as cars } from "@/lib/cars/cars/store/steps"
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import { rowSteps as directory } from "@/lib/core/directory/store/steps"
 import { rowSteps as leave } from "@/lib/core/leave/store/steps"
+import { rowSteps as people } from "@/lib/core/people/store/steps"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
 import { rowSteps as followUp } from "@/lib/follow-up/follow-up/store/steps"
 import { rowSteps as buses } from "@/lib/logistics/buses/store/steps"
@@ -13,6 +14,7 @@ import { rowSteps as veterans } from "@/lib/veterans/store/steps"
 
 /** The nouns whose undo steps are the rows that they changed. Steps store these names as their area. */
 export const ROW_STEPS: ByNoun<RowSteps> = {
+  people,
   directory,
   leave,
   bookings,

@@ -1,34 +1,36 @@
 import { plainWord, wordMeanings } from "@/lib/core/meetings/rules/scope-words"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
-import { readNameLines } from "@/lib/core/people/rules/import/name-lines"
-import { type ParsedRow, parseRow } from "@/lib/core/people/rules/import/row"
+import type { Entry } from "@/lib/core/people/rules/import/entry"
+import { readPasted } from "@/lib/core/people/rules/import/pasted"
 import { kindOfWord } from "@/lib/core/people/rules/import/words"
+import { textOf } from "@/lib/kernel/sheets/sheet"
 import type { PastedName } from "../schema/people"
 
 const SHOWN = 60
-const LIST = { index: 0, name: "", category: "DEPUTY", mapping: {} } as const
 
 /** 全体人员 and 全体组成人员 name a group, not a person. */
 const namesGroup = (text: string): boolean => /^\s*(?:全|所有)/.test(text) && wordMeanings(plainWord(text)).length > 0
 
-function doubtOf({ problems, values }: ParsedRow): PastedName["doubt"] {
+function doubtOf({ row: { problems }, values, isAway }: Entry): PastedName["doubt"] {
   if (values.name === "" || problems.some(({ severity, field }) => severity === "error" && field === "name"))
     return "unreadable"
-  return problems.some(({ code }) => code === "marked_away") ? "away" : null
+  return isAway ? "away" : null
 }
 
 /** Reads names as offices paste them, with the reader of imported lists. Every line gives names or is listed as `unread`. */
 export function readPastedNames(text: string): { names: PastedName[]; unread: string[] } {
   const lines = text.split(/\r\n?|\n/)
-  const { people: records, remarks } = readNameLines(lines.map((line) => (namesGroup(line) ? "" : line)))
+  const { entries, unread } = readPasted(
+    lines.map((line) => (namesGroup(line) ? "" : line)),
+    "DEPUTY",
+  )
   const blank = { unit: "", post: "", phone: "", email: "", remark: "", part: "DEPUTY" } as const
   const groups = lines.filter(namesGroup).map((line) => ({ ...blank, name: line.trim(), doubt: "group" as const }))
-  const people = records.map((record, index): Omit<PastedName, "key"> => {
-    const row = parseRow({ ...LIST, records }, record, index + 1, new Set())
-    const written = (row.cells.name ?? "").slice(0, SHOWN)
-    const { name, post, phone, email, category } = row.values
+  const people = entries.map((entry): Omit<PastedName, "key"> => {
+    const written = textOf(entry.row.line.cells[0]).slice(0, SHOWN)
+    const { name, post, phone, email, category } = entry.values
     const remark = splitAnnotation(written).annotation
-    const unit = row.values.unit || (remark !== "" && kindOfWord(remark) === "unit" ? remark : "")
+    const unit = entry.values.unit || (remark !== "" && kindOfWord(remark) === "unit" ? remark : "")
     const part = category === "DEPUTY" ? "DEPUTY" : "OBSERVER"
     return {
       name: name || written,
@@ -38,7 +40,7 @@ export function readPastedNames(text: string): { names: PastedName[]; unread: st
       email,
       remark,
       part,
-      doubt: namesGroup(written) ? "group" : doubtOf(row),
+      doubt: namesGroup(written) ? "group" : doubtOf(entry),
     }
   })
   const counts = new Map<string, number>()
@@ -48,5 +50,5 @@ export function readPastedNames(text: string): { names: PastedName[]; unread: st
     counts.set(same, count)
     return { ...person, key: `${same} ${count}`, doubt: person.doubt ?? (count > 1 ? "repeated" : null) }
   })
-  return { names, unread: remarks.map(({ alone = "" }) => alone.slice(0, SHOWN)) }
+  return { names, unread: unread.map((line) => line.slice(0, SHOWN)) }
 }

@@ -23,7 +23,7 @@ test("a committee is pasted, a member replaced, the change offered, two records 
   await pressButton(page, "粘贴内容")
   await page.getByLabel("粘贴的内容").fill("姓名\t会内职务\t排名\n崔毅\t主任委员\t1\n闻人远\t委员\t2\n崔奕\t委员\t3")
   await pressButton(page, /^读取$/)
-  await page.locator("option:checked", { hasText: "崔毅 · 工人" }).waitFor({ state: "attached" })
+  await seeText(page, "沿用通讯录中的档案：崔毅 · 工人")
   await lookAt(page, "directory-import")
   await pressButton(page, "确认导入 3 行")
   await follow(page, "查看名单")

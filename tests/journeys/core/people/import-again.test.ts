@@ -28,15 +28,14 @@ test("a list imported again keeps what was entered by hand, shows it, and gives 
   await page
     .locator("main input[type=file]")
     .setInputFiles({ name: "名单.xlsx", mimeType: "", buffer: readFileSync(ROSTER) })
-  await page.getByText("2 处手工修改与文件不同，予以保留").waitFor()
+  await seeText(page, "上次导入后手工修改的 2 处均予保留")
   await page.getByRole("button", { name: "没有需要导入的内容" }).waitFor()
-  await page.getByRole("button", { name: "手工修改 2" }).click()
-  await page.getByText("团内职务：手工修改为“召集人”，文件为“团长”").first().waitFor()
+  const line = page.getByRole("listitem").filter({ hasText: "崔毅的团内职务手工修改为“召集人”，文件中为“团长”" })
+  await line.getByRole("button").click()
   await axe(page)
-  await page.getByRole("checkbox", { name: "改用文件内容：团内职务" }).first().check()
-  await page.getByText("1 处手工修改与文件不同，予以保留").waitFor()
+  await line.getByRole("button", { name: "以文件为准" }).click()
   await page.getByRole("button", { name: "确认导入 1 行" }).click()
-  await page.getByText("更新 1 人，不变 367 人，保留手工修改 1 处").waitFor()
+  await seeText(page, "导入完成")
   expect([await dutyOf("崔毅"), await dutyOf("罗海霞")]).toEqual(["团长", "召集人"])
 }, 300_000)
 
@@ -73,10 +72,11 @@ test("a .doc is refused with the advice to paste, and a chain of WeChat and a ta
   await lookAt(page, "pasted-names")
   await page.setViewportSize(PHONE)
   await lookAt(page, "pasted-names-phone")
+  await pressButton(page, "更换文件")
   const table = "<table><tr><td>姓名<td>职务<tr><td>何立秋<td><p>镇长<p>书记</table>"
   await pasteInto(page, "姓名\t职务\n何立秋\t镇长\n书记", table)
   await pressButton(page, "确认导入 1 行")
-  await seeText(page, "新增 1 人")
+  await seeText(page, "导入完成")
   expect(await rows(`select post from "Person" where name = '何立秋'`)).toEqual([{ post: "镇长 书记" }])
 }, 300_000)
 

@@ -1,10 +1,9 @@
 import { describe, expect, it } from "vitest"
 import { fieldLabel, fieldsShown } from "@/lib/core/people/rules/field-label"
-import { PEOPLE_FIELDS } from "@/lib/core/people/rules/import/fields"
 import { rosterSheet } from "@/lib/core/people/rules/roster-sheet"
 import { LOCALES } from "@/lib/kernel/locale"
-import { mapColumns } from "@/lib/kernel/sheets/sheet"
 import { wordsFor } from "@/lib/platform/messages"
+import { planOf } from "./sample"
 
 it.each([
   ["congress", "代表团/工作组 团内职务 主席团排名 姓名"],
@@ -33,7 +32,7 @@ describe.each(LOCALES)("the export of a committee in %s", (locale) => {
     expect(headers.join()).not.toMatch(/团|执行主席|delegation|presidium/i))
 
   it.each(["groupName", "duty", "rank", "post"] as const)("is imported again with its column %s", (field) => {
-    const { mapping } = mapColumns([headers], 0, PEOPLE_FIELDS)
-    expect(headers[mapping[field]]).toBe(fieldLabel(field, "committee", t))
+    const [{ columns }] = planOf([{ sheet: "Sheet1", rows: [headers, [1, "张伟"]] }]).preview.tables
+    expect(columns.find(({ use }) => use === field)?.heading).toBe(fieldLabel(field, "committee", t))
   })
 })

@@ -1,13 +1,13 @@
 import { describe, expect, it, test } from "vitest"
 import { mayEditArea, maySeePersonalData } from "@/lib/core/events/policy"
 import { AREAS, type Membership } from "@/lib/core/events/schema"
-import { readValue } from "@/lib/core/people/rules/import/cells"
-import { PEOPLE_FIELDS } from "@/lib/core/people/rules/import/fields"
+import { EVENT_PEOPLE } from "@/lib/core/people/rules/import/list"
 import { openPart } from "@/lib/core/people/rules/open-part"
 import { draftOf, sentOf } from "@/lib/core/people/rules/typed-value"
 import { bulkPatch, participantInput, type RosterRow } from "@/lib/core/people/schema"
 import { BLANK_PERSON, BULK_FIELDS, FIELD_NAMES, fieldOf } from "@/lib/core/people/schema/fields"
 import { type Actor, ROLES } from "@/lib/kernel/actor"
+import { planOf } from "./sample"
 
 /** Something said in every field, those of tomorrow among them. */
 const said = { line: "某", paragraph: "某", number: 3, tick: true, choice: "某" }
@@ -102,27 +102,23 @@ test("several people at once are given the fields marked for it, and no others",
 })
 
 describe("the import", () => {
-  it("knows every heading for one column alone", () => {
-    const headings = PEOPLE_FIELDS.flatMap(({ synonyms }) => synonyms)
+  it("knows every heading for one column alone, apart from the parts of a name", () => {
+    const { familyName: _family, givenName: _given, ...columns } = EVENT_PEOPLE.columns
+    const headings = Object.values(columns).flatMap((column) => column.headings.split("|"))
     expect(headings.length).toBeGreaterThan(80)
     expect(headings.filter((one, index) => headings.indexOf(one) !== index)).toEqual([])
   })
 
   it.each([
-    ["unit", "县医院", "县医院", 0],
-    ["wheelchair", "是", true, 0],
-    ["wheelchair", "√", true, 0],
-    ["wheelchair", "无", false, 0],
-    ["wheelchair", "", false, 0],
-    ["wheelchair", "大概", false, 1],
-    ["companions", "２", 2, 0],
-    ["companions", "12", 0, 1],
-    ["companions", "两位", 0, 1],
-    ["executiveGroup", "二", "二", 0],
-    ["executiveGroup", "九", "", 1],
-  ] as const)("reads %s “%s” by its kind", (field, text, value, problems) => {
-    const found: string[] = []
-    expect(readValue(field, text, (_, code) => found.push(code))).toBe(value)
-    expect(found).toHaveLength(problems)
+    ["wheelchair", "轮椅", "√", true],
+    ["nearExit", "靠近出入口", "否", false],
+    ["companions", "陪同人数", "２人", 2],
+    ["companions", "陪同人数", "12", undefined],
+  ] as const)("reads %s “%s” from its own column", (field, heading, text, value) => {
+    const rows = [
+      ["姓名", heading],
+      ["张伟", text],
+    ]
+    expect(planOf([{ sheet: "Sheet1", rows }]).create[0]?.values[field]).toBe(value)
   })
 })

@@ -1,24 +1,15 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { notesOfPeople } from "@/lib/core/people/rules/import/notes"
-import { parseSheets, planImport } from "@/lib/core/people/rules/import/plan"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readTables } from "@/lib/platform/xlsx"
-
-const situation = {
-  existing: [],
-  imported: new Map(),
-  groups: [],
-  officePeople: [],
-  kept: new Set<string>(),
-  missingGlyphs: () => [],
-}
+import { readPhoneList } from "@/tests/support/imports/lists/people"
+import { sheetOf } from "@/tests/support/imports/read"
+import { carriedOut, codesOf, planOf, tablesOf } from "./sample"
 
 /** Each person as "张小伟 13800001111", each row left out as "10 phone_extension". */
 async function peopleOf(name: string): Promise<{ people: string[]; left: string[] }> {
   const tables = await readTables({ name, bytes: readFileSync(`tests/fixtures/sheets/${name}`) })
   if (!tables.ok) throw new Error(tables.refusal.code)
-  const plan = planImport(tables.value, guessSheets(tables.value), {}, situation)
+  const plan = planOf(tables.value)
   return {
     people: plan.create.map(({ values: { name, phone, post } }) => [name, phone || post].join(" ")),
     left: plan.rows.flatMap(({ row, status, problems }) =>
@@ -42,10 +33,10 @@ test("phones as spreadsheet programs and people leave them", async () => {
       "吴小亮 13800001118",
       "郑小云 ",
       "冯小天 13800001120",
-      "陈小雪 ",
+      "陈小雪 13800001121",
       "褚·小卫 ",
     ],
-    left: ["14 duplicate_row"],
+    left: ["14 person_twice"],
   })
 })
 
@@ -72,7 +63,7 @@ test("a delegation that stands beside its first member only holds for the others
     [null, "戊五", "13800000005"],
   ]
   const tables = [{ sheet: "代表", rows }]
-  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  const plan = planOf(tables)
   expect(plan.create.map(({ values }) => values.groupName.slice(0, 2))).toEqual([
     "城关",
     "城关",
@@ -80,9 +71,7 @@ test("a delegation that stands beside its first member only holds for the others
     "东山",
     "东山",
   ])
-  expect(notesOfPeople(tables, guessSheets(tables))).toEqual([
-    { code: "filled_down", data: { sheet: "代表", count: 3 } },
-  ])
+  expect(plan.assumed).toMatchObject([{ code: "blank_above", answer: "above", count: 3 }])
 })
 
 test("a delegation on a line of its own stands above its members", () => {
@@ -97,13 +86,13 @@ test("a delegation on a line of its own stands above its members", () => {
     ["填表人：王小明"],
   ]
   const tables = [{ sheet: "代表", rows }]
-  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  const plan = planOf(tables)
   expect(plan.create.map(({ values }) => `${values.name} ${values.groupName}`)).toEqual([
     "甲一 城关镇代表团",
     "乙二 城关镇代表团",
     "丙三 东山镇代表团",
   ])
-  expect(plan.rows.filter(({ status }) => status === "skipped").map(({ row }) => row)).toEqual([7, 8])
+  expect(plan.rows.filter(({ status }) => status === "skipped").map(({ row }) => row)).toEqual([2, 5, 7, 8])
 })
 
 test("无 and — mean that there is nothing", () => {
@@ -112,7 +101,7 @@ test("无 and — mean that there is nothing", () => {
     ["甲一", "—", "无", "无", "/", "-"],
   ]
   const tables = [{ sheet: "代表", rows }]
-  const [made] = planImport(tables, guessSheets(tables), {}, situation).create
+  const [made] = planOf(tables).create
   expect(made?.values).toMatchObject({ sex: null, phone: "", email: "", post: "", rank: null })
 })
 
@@ -124,7 +113,7 @@ test("a name with a post, several names, and a number that is no category", () =
     ["王五、赵六", "330102198001011236", "13800000003"],
   ]
   const tables = [{ sheet: "代表", rows }]
-  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  const plan = planOf(tables)
   expect(plan.create.map(({ values: { name, post, sex } }) => [name, post, sex])).toEqual([
     ["张三", "局长", null],
     ["李小红", "", "FEMALE"],
@@ -135,7 +124,7 @@ test("a name with a post, several names, and a number that is no category", () =
 /** Each person of a sheet as name, group and phone, and each row left out with its reason. */
 function listOf(sheet: string, ...rows: (string | null)[][]): string[] {
   const tables = [{ sheet, rows }]
-  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  const plan = planOf(tables)
   const people = plan.create.map(({ values: { name, groupName, phone } }) => [name, groupName, phone].join(" ").trim())
   const left = plan.rows.filter(({ status }) => status === "error")
   return [...people, ...left.map(({ row, problems }) => `${row} ${problems[0]?.code}`)]
@@ -177,11 +166,9 @@ test("a seat that nobody has yet is nobody", () => {
 
 test("a sheet named after a delegation holds its members, and that is said", () => {
   const tables = ["城关镇代表团", "Sheet2"].map((sheet) => ({ sheet, rows: [["姓名"], [`${sheet[0]}伟`]] }))
-  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  const plan = planOf(tables)
   expect(plan.create.map(({ values }) => values.groupName)).toEqual(["城关镇代表团", ""])
-  expect(notesOfPeople(tables, guessSheets(tables))).toEqual([
-    { code: "group_from_sheet", data: { group: "城关镇代表团", count: 1 } },
-  ])
+  expect(plan.assumed).toMatchObject([{ code: "given", data: { value: "城关镇代表团" }, count: 1 }])
 })
 
 test("marks around a phone number are none of it", () => {
@@ -193,13 +180,13 @@ test("marks around a phone number are none of it", () => {
 })
 
 /** The people of a sheet as "张伟 DEPUTY halal", with what is said about them and about the file. */
-function answersIn(rows: (string | number)[][]): { people: string[]; told: string[]; notes: unknown[] } {
+function answersIn(rows: (string | number)[][]): { people: string[]; told: string[]; kept: string[] } {
   const tables = [{ sheet: "Sheet1", rows }]
-  const plan = planImport(tables, guessSheets(tables), {}, situation)
+  const plan = planOf(tables)
   return {
     people: plan.create.map(({ values: { name, category, diet } }) => [name, category, diet].filter(Boolean).join(" ")),
-    told: plan.rows.flatMap(({ row, problems }) => problems.map(({ code }) => `${row} ${code}`)),
-    notes: notesOfPeople(tables, guessSheets(tables)).map(({ code, data }) => [code, data?.count]),
+    told: codesOf(plan).map(([row, code]) => `${row} ${code}`),
+    kept: plan.create[0].keptColumns?.map(({ heading }) => heading) ?? [],
   }
 }
 
@@ -215,7 +202,7 @@ test.each<[string, (string | number)[][], ReturnType<typeof answersIn>]>([
     {
       people: ["张伟 DEPUTY halal", "李娜 DEPUTY", "王芳 DEPUTY 海鲜过敏"],
       told: ["2 diet_unread"],
-      notes: [["columns_left", 3]],
+      kept: ["提交答卷时间", "来自IP", "4、是否需要住宿"],
     },
   ],
   [
@@ -226,7 +213,7 @@ test.each<[string, (string | number)[][], ReturnType<typeof answersIn>]>([
       [1, "张伟", "301", "3月5日"],
       [2, "李娜", "302", "3月5日"],
     ],
-    { people: ["张伟 DEPUTY", "李娜 DEPUTY"], told: [], notes: [["columns_left", 1]] },
+    { people: ["张伟 DEPUTY", "李娜 DEPUTY"], told: [], kept: ["住宿安排/房号", "住宿安排/入住日期"] },
   ],
   [
     "金山表单: the kind of participant is no name",
@@ -234,7 +221,7 @@ test.each<[string, (string | number)[][], ReturnType<typeof answersIn>]>([
       ["提交时间", "填写人", "1.姓名*", "2.手机号*", "3.参会人员类型"],
       ["2026", "小王", "张伟", "13800138000", "列席人员"],
     ],
-    { people: ["张伟 OBSERVER"], told: [], notes: [["columns_left", 2]] },
+    { people: ["张伟 OBSERVER"], told: [], kept: ["提交时间", "填写人"] },
   ],
   [
     "remarks behind names, a bad phone, family names first",
@@ -247,7 +234,7 @@ test.each<[string, (string | number)[][], ReturnType<typeof answersIn>]>([
     {
       people: ["张伟 DEPUTY", "李娜 DEPUTY", "Ronald McDonald DEPUTY"],
       told: ["2 marked_away", "3 phone_short"],
-      notes: [],
+      kept: [],
     },
   ],
 ])("%s", (_, rows, expected) => expect(answersIn(rows)).toEqual(expected))
@@ -262,6 +249,70 @@ test("a phone that cannot be read does not replace the known one", () => {
       ],
     },
   ]
-  const [row] = parseSheets(tables, guessSheets(tables))
-  expect([row?.given.has("phone"), row?.given.has("name")]).toEqual([false, true])
+  const before = carriedOut(planOf([sheetOf("姓名|手机\n张伟|13800138000")]))
+  expect(planOf(tables, before)).toMatchObject({ update: [], unchanged: 1 })
+})
+
+test.each<[string, unknown[]]>([
+  [
+    "directory-unit-rows.xlsx",
+    [
+      ["郝守仁", "县水利局", "13900001111", []],
+      ["邵德昌", "县财政局", "13900003333", []],
+    ],
+  ],
+  ["directory-columns.csv", [["郝守仁", "", "13900001111", ["8800111"]]]],
+  [
+    "directory-phones.csv",
+    [
+      ["郝守仁", "县水利局", "13900001111", ["661111"]],
+      ["邵德昌", "县财政局", "13900003333", ["8800333"]],
+    ],
+  ],
+])("%s is read without a question, for the directory and for an event", async (name, people) => {
+  const tables = await tablesOf(name, readFileSync(`tests/fixtures/ledgers/${name}`))
+  const { writes, open } = readPhoneList(tables)
+  expect([open, writes.map(({ values, phones }) => [values.name, values.unit, values.phone, phones])]).toEqual([
+    [],
+    people,
+  ])
+  const ofEvent = planOf(tables).create.map(({ values, keptColumns }) => [
+    values.name,
+    values.unit,
+    values.phone,
+    (keptColumns ?? []).map(({ text }) => text),
+  ])
+  expect(ofEvent).toEqual(people)
+})
+
+test.each<[string, string, string[]]>([
+  ["a heading that only ends like one", "姓名|纳税人身份\n张伟|一般纳税人", ["张伟 DEPUTY 纳税人身份"]],
+  [
+    "lesser headings beside the usual ones",
+    "姓名|单位|部门|职务|职称\n张伟|县医院|内科|院长|主任医师",
+    ["张伟 DEPUTY 县医院 部门 职称"],
+  ],
+  ["a lesser heading alone", "姓名|部门\n张伟|内科", ["张伟 DEPUTY 内科"]],
+  ["a total, and somebody who has died", "姓名|备注\n张伟|\n李娜|已故\n合  计|2人", ["张伟 DEPUTY"]],
+  [
+    "units below a category",
+    "姓名|职务\n张伟|\n列席人员\n县财政局\n李娜|局长",
+    ["张伟 DEPUTY", "李娜 OBSERVER 县财政局"],
+  ],
+  ["an age without a heading", "张伟|男|45\n李娜|女|38", ["张伟 DEPUTY C", "李娜 DEPUTY C"]],
+])("%s", (_, text, people) => {
+  const { create, open } = planOf([sheetOf(text)])
+  const words = create.map(({ values: { name, category, unit }, keptColumns }) => [
+    name,
+    category,
+    unit,
+    ...(keptColumns ?? []).map(({ heading }) => heading),
+  ])
+  expect([open, words.map((each) => each.filter(Boolean).join(" "))]).toEqual([[], people])
+})
+
+test("the category of a sheet that names none can be chosen", () => {
+  const tables = [sheetOf("姓名\n张伟")]
+  const [{ key }] = planOf(tables).preview.questions
+  expect(planOf(tables, undefined, { [key]: "OBSERVER" }).create[0].values.category).toBe("OBSERVER")
 })

@@ -79,12 +79,16 @@ test.each<[string, string, string[]]>([
   ["three characters widened", "王 建 国\n李 秀 英\n赵　　敏", ["王建国", "李秀英", "赵敏"]],
 ])("%s", async (_, text, expected) => {
   const { create, rows } = planOf(await tablesOf("粘贴的内容.txt", Buffer.from(text)))
-  const people = create.map(({ values, row }) =>
+  const people = create.map(({ values }) =>
     [
       values.name,
       ...SHOWN.map((field) => values[field]),
       values.category === "DEPUTY" ? "" : values.category,
-      row.problems.some(({ code }) => code === "marked_away") ? "away" : "",
+      rows.some(
+        ({ cells, problems = [] }) => cells[0] === values.name && problems.some(({ code }) => code === "marked_away"),
+      )
+        ? "away"
+        : "",
     ]
       .filter(Boolean)
       .join(" "),

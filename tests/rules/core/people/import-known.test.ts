@@ -1,24 +1,32 @@
 import { expect, it } from "vitest"
 import type { OfficePerson } from "@/lib/core/people/rules/import/known"
-import { planImport } from "@/lib/core/people/rules/import/plan"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
+import { NOBODY, planOf } from "./sample"
 
 const [PHONE, OTHER_PHONE] = ["13800000001", "13800000002"]
 const wang = (id: string, more: Partial<OfficePerson> = {}): OfficePerson => {
-  return { id, name: "王伟", phone: "", unit: "", post: "", sex: null, member: false, ...more }
+  return {
+    id,
+    name: "王伟",
+    phone: "",
+    unit: "",
+    post: "",
+    ethnicity: "",
+    email: "",
+    sex: null,
+    member: false,
+    ...more,
+  }
 }
 
 /** For each row: the id of the person it is taken for, "new" or "asks". A row is unit, phone and sex. */
-function takenFor(rows: string[][], officePeople: OfficePerson[], resolutions = {}, unattended = false): string[] {
+function takenFor(rows: string[][], officePeople: OfficePerson[], answer = ""): string[] {
   const cells = rows.map(([unit = "", phone = "", sex = ""]) => ["王伟", unit, phone, sex])
   const tables = [{ sheet: "名单", rows: [["姓名", "单位", "手机", "性别"], ...cells] }]
-  const nobody = { existing: [], imported: new Map(), groups: [], kept: new Set<string>(), missingGlyphs: () => [] }
-  const plan = planImport(tables, guessSheets(tables), resolutions, { ...nobody, officePeople, unattended })
-  return plan.rows.map(({ row, problems }) =>
-    problems.some(({ code }) => code === "which_known")
-      ? "asks"
-      : (plan.create.find((created) => created.row.row === row)?.personId ?? "new"),
-  )
+  const situation = { ...NOBODY, officePeople }
+  const { open, assumed } = planOf(tables, situation)
+  const plan = planOf(tables, situation, Object.fromEntries([...open, ...assumed].map(({ key }) => [key, answer])))
+  const created = [...plan.create]
+  return plan.rows.map(({ status }) => (status === "waiting" ? "asks" : (created.shift().personId ?? "new")))
 }
 
 it.each<[string, string[][], OfficePerson[], string[]]>([
@@ -49,11 +57,16 @@ it.each<[string, string[][], OfficePerson[], string[]]>([
 
 it("the user's answer counts, but only for a person whom the row was offered", () => {
   const two = [wang("a"), wang("b")]
-  expect(takenFor([[]], two, { "0:2": "b" })).toEqual(["b"])
-  expect(takenFor([[]], [wang("a")], { "0:2": "new" })).toEqual(["new"])
-  expect(takenFor([[]], two, { "0:2": "stranger" })).toEqual(["asks"])
+  expect(takenFor([[]], two, "b")).toEqual(["b"])
+  expect(takenFor([[]], [wang("a")], "otherPerson")).toEqual(["new"])
+  expect(takenFor([[]], two, "stranger")).toEqual(["asks"])
 })
 
-it("where nobody can be asked, an unclear row is a new person and is not left out", () => {
-  expect(takenFor([[]], [wang("a"), wang("b")], {}, true)).toEqual(["new"])
+it("many people who are taken by their names share one sentence, until each is wanted", () => {
+  const names = [..."甲乙丙丁戊己庚辛壬癸子"].map((sign) => `王${sign}${sign}`)
+  const situation = { ...NOBODY, officePeople: names.map((name) => wang(name, { name })) }
+  const tables = [{ sheet: "名单", rows: [["姓名"], ...names.map((name) => [name])] }]
+  const { assumed, create } = planOf(tables, situation)
+  expect([assumed, create.map(({ personId }) => personId)]).toMatchObject([[{ code: "known_names", count: 11 }], names])
+  expect(planOf(tables, situation, { known_names: "singly" }).assumed).toHaveLength(11)
 })

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { carriedOut, codesOf, NOBODY, planOf, sheetOf, tablesOf } from "./sample"
 
 const HEAD = ["序号", "代表姓名", "男/女", "选举单位", "职务职级", "联系电话（必填）", "特殊需求"]
@@ -57,12 +56,9 @@ describe("another office's lists", () => {
     expect(existing.map(({ duty }) => duty)).toEqual(["团长", "", "", "", ""])
   })
   it("finds other headings under two title rows", () => {
-    const [sheet] = guessSheets(list(...FIVE))
-    expect(sheet).toMatchObject({
-      headerRow: 2,
-      kind: "DEPUTY",
-      mapping: { listNumber: 0, name: 1, sex: 2, groupName: 3, post: 4, phone: 5, remark: 6 },
-    })
+    const { sheets, tables } = planOf(list(...FIVE)).preview
+    expect(sheets[0].header).toBe(3)
+    expect(tables[0].columns.map(({ use }) => use).join()).toBe("listNumber,name,sex,groupName,post,phone,remark")
     expect(planOf(list(...FIVE)).create.map(({ values }) => values.name)).toEqual([
       "甲一",
       "乙二",
@@ -91,12 +87,12 @@ describe("another office's lists", () => {
     ["列席代表", "OBSERVER"],
     ["Sheet1", "DEPUTY"],
   ])("sheet %s holds %s", (sheet, kind) => {
-    expect(guessSheets([sheetOf(sheet, ["姓名", "手机"], ["甲", phone(1)])])[0]?.kind).toBe(kind)
+    expect(planOf([sheetOf(sheet, ["姓名", "手机"], ["甲", phone(1)])]).create[0]?.values.category).toBe(kind)
   })
 
   it("leaves out sheets without names, and lines under the list that are no people", () => {
     const tables = [...list(...FIVE, ["合计", null], [null, "备注：以上名单"]), sheetOf("说明", ["请在周五前填报"])]
-    expect(guessSheets(tables).map(({ include }) => include)).toEqual([true, false])
+    expect(planOf(tables).preview.sheets.map(({ read }) => read)).toEqual([true, false])
     const plan = planOf(tables)
     expect(plan.create).toHaveLength(5)
     expect(plan.errors).toBe(0)
@@ -106,7 +102,7 @@ describe("another office's lists", () => {
     const table = sheetOf("人员名单", ["姓名", "身份"], ["甲一", "列席人员"], ["乙二", "记者"], ["丙三", "路人"])
     const plan = planOf([table])
     expect(plan.create.map(({ values }) => values.category)).toEqual(["OBSERVER", "PRESS"])
-    expect(codesOf(plan)).toContainEqual([4, "unknown_category", "error"])
+    expect(plan.open).toMatchObject([{ code: "value", rows: [4] }])
   })
 })
 
@@ -116,9 +112,9 @@ describe("a file after another", () => {
   it("a correction shows exactly what changes", () => {
     const corrected = list(FIVE[0] ?? [], row(2, "乙二", phone(2), "一街道代表团", "清真"), ...FIVE.slice(2))
     const plan = planOf(corrected, before)
-    expect(plan.update.map(({ row: r, changes }) => [r.row, changes])).toEqual([
+    expect(plan.update.map(({ values, changes }) => [values.name, changes])).toEqual([
       [
-        5,
+        "乙二",
         [
           { field: "remark", from: "", to: "清真" },
           { field: "diet", from: "", to: "halal" },
@@ -156,7 +152,7 @@ describe("a file after another", () => {
   it("who is no longer in the file is reported, within its category only", () => {
     const staff = carriedOut(planOf([sheetOf("工作人员", ["姓名", "工作组"], ["己六", "会务组"])]), before)
     const plan = planOf(list(...FIVE.slice(0, 4)), staff)
-    expect(plan.missing.map(({ name }) => name)).toEqual(["戊五"])
+    expect(plan.missing).toEqual(["戊五"])
   })
 })
 
@@ -166,21 +162,22 @@ describe("nobody is merged by guess", () => {
 
   it("a third phone for one of two namesakes of a group asks who is meant", () => {
     const plan = planOf(list(row(1, "王伟", phone(77)), row(2, "王伟", phone(2)), ...FIVE.slice(2)), before)
-    const asked = plan.rows.find((r) => r.candidates)
-    expect(codesOf(plan)).toEqual([[4, "which_person", "error"]])
-    expect(asked?.candidates?.map(({ id }) => id)).toEqual(["p0"])
+    expect(plan.open).toMatchObject([
+      { code: "listed_person", rows: [4], options: [{ id: "p0" }, { id: "otherPerson" }] },
+    ])
   })
 
   it("the answer decides: one of the candidates, or somebody new", () => {
     const file = list(row(1, "王伟", phone(77)), row(2, "王伟", phone(2)), ...FIVE.slice(2))
-    expect(planOf(file, before, { "0:4": "p0" }).update.map(({ person }) => person.id)).toEqual(["p0"])
-    const plan = planOf(file, before, { "0:4": "new" })
+    const [{ key }] = planOf(file, before).open
+    expect(planOf(file, before, { [key]: "p0" }).update.map(({ listed }) => listed.id)).toEqual(["p0"])
+    const plan = planOf(file, before, { [key]: "otherPerson" })
     expect(plan.create.map(({ values }) => values.phone)).toEqual([phone(77)])
   })
 
   it("a known phone under another name asks, too", () => {
     const plan = planOf(list(row(1, "王卫", phone(1)), row(2, "王伟", phone(2)), ...FIVE.slice(2)), before)
-    expect(codesOf(plan)).toEqual([[4, "which_person", "error"]])
+    expect(plan.open).toMatchObject([{ code: "listed_person", rows: [4] }])
   })
 
   it("a namesake in another delegation with another phone is somebody new", () => {
@@ -194,7 +191,7 @@ describe("nobody is merged by guess", () => {
     const officePeople = [
       { id: "h1", name: "甲一", phone: phone(1) },
       { id: "h2", name: "乙二", phone: phone(99) },
-    ].map((person) => ({ ...person, unit: "", post: "", sex: null, member: false }))
+    ].map((person) => ({ ...person, unit: "", post: "", ethnicity: "", email: "", sex: null, member: false }))
     const plan = planOf(list(...FIVE), { ...NOBODY, officePeople })
     expect(plan.create.map(({ personId }) => personId)).toEqual(["h1", null, null, null, null])
   })
@@ -202,7 +199,8 @@ describe("nobody is merged by guess", () => {
 
 describe("cells", () => {
   const HEADS = ["姓名", "性别", "民族", "手机", "邮箱", "主席团", "主席团排名", "执行主席分组"]
-  const one = (...cells: (string | number | null)[]) => planOf([sheetOf("代表", HEADS, cells)])
+  const one = (...cells: (string | number | null)[]) =>
+    planOf([sheetOf("代表", HEADS, cells, ["丁香", "女", "汉", phone(9), "a@b.cn", "成员", 9, "一"])])
 
   it("reads the ways offices write things", () => {
     const plan = one(
@@ -254,16 +252,16 @@ describe("cells", () => {
       ],
     }
     expect(codesOf(planOf([table]))).toEqual([
-      [3, "formula_name", "error"],
-      [4, "formula_cell", "error"],
+      [3, "formula_unread", "error"],
+      [4, "formula_unread", "error"],
     ])
   })
 
   it("a shared office phone is a warning between different names", () => {
     const plan = planOf([sheetOf("列席", ["姓名", "电话"], ["甲", phone(1)], ["乙", phone(1)])])
     expect(codesOf(plan)).toEqual([
-      [2, "same_phone", "warning"],
-      [3, "same_phone", "warning"],
+      [2, "phone_twice", "warning"],
+      [3, "phone_twice", "warning"],
     ])
     expect(plan.create).toHaveLength(2)
   })
@@ -276,18 +274,18 @@ describe("delegations", () => {
   const a = "城关镇代表团"
   const b = "东山镇代表团"
 
-  it("a slip beside an established name is an error that names it", () => {
+  it("a slip beside an established name is a question that names it", () => {
     const plan = planOf(of(a, a, a, "城观镇代表团"))
-    expect(plan.rows[3]?.problems).toEqual([
-      { field: "groupName", code: "unknown_group", severity: "error", data: { value: "城观镇代表团", nearest: a } },
-    ])
+    expect(plan.open).toMatchObject([{ code: "group", rows: [5], options: [{ id: a }, { id: "newGroup" }] }])
+    const answered = planOf(of(a, a, a, "城观镇代表团"), NOBODY, { [plan.open[0].key]: a })
+    expect(answered.create.map(({ values }) => values.groupName)).toEqual([a, a, a, a])
     expect(plan.newGroups.map(({ name }) => name)).toEqual([a])
   })
 
-  it("three rows of an unknown name are a new group even beside known ones; one is an error", () => {
+  it("three rows of an unknown name are a new group even beside known ones; one is a question", () => {
     const known = carriedOut(planOf(of(a, a, a)))
-    expect(planOf(of(b, b, b), known).newGroups).toEqual([{ kind: "DELEGATION", name: b, shortName: "东山", rows: 3 }])
-    expect(codesOf(planOf(of("不存在的代表团"), known))).toEqual([[2, "unknown_group", "error"]])
+    expect(planOf(of(b, b, b), known).newGroups).toEqual([{ kind: "DELEGATION", name: b, shortName: "东山" }])
+    expect(planOf(of("不存在的代表团"), known).open).toMatchObject([{ code: "group", rows: [2] }])
   })
 
   it("spaces and shortened names mean the known group when only one can be meant", () => {

@@ -1,11 +1,9 @@
 import { expect, test } from "vitest"
-import { planImport } from "@/lib/core/people/rules/import/plan"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import type { Table } from "@/lib/kernel/sheets/sheet"
-import { NOBODY, tablesOf } from "./sample"
+import { planOf, tablesOf } from "./sample"
 
 function peopleOf(tables: Table[]): string[] {
-  const { create, errors } = planImport(tables, guessSheets(tables), {}, NOBODY)
+  const { create, errors } = planOf(tables)
   return [...create.map(({ values }) => `${values.name} ${values.phone}`.trim()), ...(errors > 0 ? ["errors"] : [])]
 }
 const BOTH = ["何立秋 13800138000", "罗小雪 13900139000"]
@@ -21,7 +19,7 @@ test.each<[string, string, string[]]>([
   ["thousands without a header", "何立秋\t13,800,138,000\n罗小雪\t13,900,139,000", BOTH],
   ["thousands in typed lines", "何立秋 13,800,138,000\n罗小雪 13,900,139,000", BOTH],
   ["thousands below a typed header", "姓名 手机\n何立秋 13,800,138,000\n罗小雪 13,900,139,000", BOTH],
-  ["two numbers, which are no thousands", "姓名\t手机\n何立秋\t13800138000,13900139000", ["何立秋"]],
+  ["two numbers, which are no thousands", "姓名\t手机\n何立秋\t13800138000,13900139000", ["何立秋 13800138000"]],
 ])("pasted text is read whole: %s", async (_, text, people) => {
   expect(peopleOf(await tablesOf("粘贴的内容.txt", Buffer.from(text)))).toEqual(people)
 })

@@ -1,7 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import { missingGlyphs } from "@/lib/core/names/rules/glyphs"
 import { displayNames } from "@/lib/core/people/rules/display-names"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import { printFontCoverage } from "@/lib/platform/fonts"
 import { carriedOut, codesOf, NOBODY, planOf, sampleFile, tablesOf } from "./sample"
@@ -13,12 +12,9 @@ beforeAll(async () => {
 
 describe("the sample roster", () => {
   it("is read as four sheets of four categories", () => {
-    expect(guessSheets(roster).map(({ kind, include, rowCount }) => [kind, include, rowCount])).toEqual([
-      ["DEPUTY", true, 233],
-      ["OBSERVER", true, 67],
-      ["INVITED", true, 26],
-      ["STAFF", true, 42],
-    ])
+    const { create, open } = planOf(roster)
+    const count = (category: string) => create.filter(({ values }) => values.category === category).length
+    expect([open, ["DEPUTY", "OBSERVER", "INVITED", "STAFF"].map(count)]).toEqual([[], [233, 67, 26, 42]])
   })
 
   it("creates everybody without one error and proposes nine delegations and seven work groups", () => {
@@ -28,7 +24,8 @@ describe("the sample roster", () => {
       update: 0,
       errors: 0,
     })
-    expect(plan.newGroups.map(({ shortName, rows }) => [shortName, rows])).toEqual([
+    const size = (name: string) => plan.create.filter(({ values }) => values.groupName === name).length
+    expect(plan.newGroups.map(({ shortName, name }) => [shortName, size(name)])).toEqual([
       ["城关", 41],
       ["东山", 33],
       ["西河", 30],
@@ -54,9 +51,9 @@ describe("the sample roster", () => {
 
   it("shows where what is stored differs from what is written", () => {
     const rows = planOf(roster).rows
-    expect(rows[0]).toMatchObject({ cells: { name: "崔　毅" }, readAs: { name: "崔毅" } })
-    expect(rows[5]).toMatchObject({ cells: { phone: "１９９００００１００５" }, readAs: { phone: "19900001005" } })
-    expect(rows[1]).not.toHaveProperty("readAs")
+    expect(rows[0].cells).toContainEqual({ written: "崔　毅", shown: ["崔毅"] })
+    expect(rows[5].cells).toContainEqual({ written: "１９９００００１００５", shown: ["19900001005"] })
+    expect(rows[1].cells[1]).toBeTypeOf("string")
   })
 
   it("keeps three 王伟 and two 刘洋 apart and says how", () => {
@@ -101,7 +98,6 @@ describe("the sample roster", () => {
     const coverage = printFontCoverage()
     const plan = planOf(roster, { ...NOBODY, missingGlyphs: (text) => missingGlyphs(text, coverage) })
     const codes = new Set(codesOf(plan).map(([, code, severity]) => `${code} ${severity}`))
-    codes.delete("new_group note")
     expect([...codes].every((code) => code === "rare_character warning")).toBe(true)
   })
 
@@ -126,16 +122,16 @@ describe("the roster with errors", () => {
     const plan = planOf(await tablesOf("e.xlsx", sampleFile("roster-with-errors.xlsx")), situation)
     const errors = codesOf(plan).filter(([, , severity]) => severity === "error")
     expect(errors.map(([row, code]) => [row, code])).toEqual([
-      [3, "empty_name"],
+      [3, "cell_needed"],
       [4, "unknown_sex"],
-      [5, "unknown_group"],
-      [5, "same_phone"],
-      [6, "duplicate_row"],
+      [5, "phone_twice"],
+      [6, "person_twice"],
       [7, "formula_name"],
       [8, "markup_name"],
-      [9, "same_phone"],
+      [9, "phone_twice"],
     ])
-    expect(plan.create.map(({ row }) => row.row)).toEqual([2])
+    expect(plan.open).toMatchObject([{ code: "group", rows: [5] }])
+    expect(plan.rows.filter(({ status }) => status === "create").map(({ row }) => row)).toEqual([2])
     expect(plan.update).toEqual([])
   })
 })

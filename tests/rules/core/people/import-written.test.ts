@@ -1,10 +1,7 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
-import { notesOfPeople } from "@/lib/core/people/rules/import/notes"
-import { type ImportPlan, planImport } from "@/lib/core/people/rules/import/plan"
-import { chosenSheets, guessSheets } from "@/lib/core/people/rules/import/sheets"
-import { fieldsShown, rowKey } from "@/lib/kernel/sheets/import"
-import { carriedOut, codesOf, NOBODY, planOf, sheetOf, tablesOf } from "./sample"
+import { KEYS } from "@/lib/core/imports/schema/preview"
+import { carriedOut, codesOf, type ImportPlan, planOf, sheetOf, tablesOf } from "./sample"
 
 const fixture = (name: string): string => readFileSync(`tests/fixtures/sheets/${name}`, "utf8")
 const pasted = (text: string) => tablesOf("粘贴的内容.txt", Buffer.from(text))
@@ -21,8 +18,9 @@ const told = (plan: ImportPlan): string[] => [
     ].join(" "),
   ),
   ...codesOf(plan)
-    .filter(([, code, severity]) => severity !== "note" && code !== "new_group")
+    .filter(([, , severity]) => severity !== "note")
     .map(([row, code]) => `${row} ${code}`),
+  ...plan.open.map(({ code }) => `asks ${code}`),
 ]
 
 describe("names without headings", () => {
@@ -83,29 +81,29 @@ describe("names without headings", () => {
       ],
     ],
     ["cells full of names", "何立秋\t罗小雪\n丁香\t马文远", ["何立秋", "罗小雪", "丁香", "马文远"]],
-    ["a text that is no list", "会议安排\n请各单位于周五前报送材料，逾期不候。\n谢谢", []],
+    ["a text that is no list", "会议安排\n请各单位于周五前报送材料，逾期不候。\n谢谢", ["asks needed"]],
   ])("%s", async (_, text, expected) => {
     expect(told(planOf(await pasted(text)))).toEqual(expected)
   })
 
   test("a heading that counts otherwise than was read is named", async () => {
     const tables = await pasted("城关镇代表团（3人）\n何立秋 丁香")
-    expect(notesOfPeople(tables, guessSheets(tables))).toEqual([
+    expect(planOf(tables).preview.notes.slice(0, 2)).toEqual([
       { code: "read_by_content", data: { sheet: "粘贴的内容", count: 2 } },
       { code: "count_differs", data: { group: "城关镇代表团", stated: 3, count: 2 } },
     ])
   })
 
-  test("the choices that the page sends back give the same plan, and each person of a line has a key", async () => {
+  test("each person of a line has a key", async () => {
     const tables = await pasted("何立秋、罗小雪")
-    const plan = planImport(tables, chosenSheets(tables, guessSheets(tables)), {}, NOBODY)
+    const plan = planOf(tables)
     expect(told(plan)).toEqual(["何立秋", "罗小雪"])
-    expect(new Set(plan.rows.map(rowKey)).size).toBe(2)
+    expect(new Set(plan.rows.map(KEYS.row)).size).toBe(2)
   })
 
   test("the preview has a column for everything that was read", async () => {
     const tables = await pasted("城关镇代表团\n何立秋 财政局 局长 13800001111\n丁香 教师")
-    const shown = fieldsShown({ sheets: guessSheets(tables), rows: planOf(tables).rows })
+    const shown = planOf(tables).preview.tables[0].columns.map(({ use }) => use)
     expect([...shown].sort()).toEqual(["groupName", "name", "phone", "post", "unit"])
   })
 
@@ -123,7 +121,7 @@ describe("names without headings", () => {
   test("new people are numbered after those who are listed", async () => {
     const before = carriedOut(planOf([sheetOf("代表", ["序号", "姓名"], [7, "何立秋"])]))
     const plan = planOf(await pasted("丁香、何立秋、罗小雪"), before)
-    expect(plan.create.map(({ values }) => values.listNumber)).toEqual([8, 9])
+    expect(plan.create.map(({ listNumber }) => listNumber)).toEqual([8, 9])
   })
 
   test("bare names clear nothing of those who are listed, and keep their numbers", async () => {
@@ -131,7 +129,7 @@ describe("names without headings", () => {
       planOf([sheetOf("代表", ["序号", "姓名", "职务"], [7, "何立秋", "镇长"], [8, "丁香", "教师"])]),
     )
     const plan = planOf(await pasted("何立秋\n丁香 校长"), before)
-    expect(plan.rows.map(({ changes }) => changes)).toEqual([[], [{ field: "post", from: "教师", to: "校长" }]])
+    expect(plan.update.map(({ changes }) => changes)).toEqual([[{ field: "post", from: "教师", to: "校长" }]])
     expect(plan.renumber).toEqual([])
   })
 })
@@ -179,9 +177,9 @@ describe("lists with headings", () => {
       [...["何立秋", "丁香", "罗小雪"].map(inTown), "马文远 groupName=东山镇", "高远 groupName=东山镇"],
     ],
     [
-      "a blank delegation that may be a merged cell is named",
+      "a blank delegation that may be a merged cell is asked about",
       "代表团,姓名\n城关镇代表团,何立秋\n,丁香\n东山镇,马文远",
-      [inTown("何立秋"), "丁香", "马文远 groupName=东山镇", "3 group_blank"],
+      [inTown("何立秋"), "马文远 groupName=东山镇", "asks blank_above"],
     ],
     [
       "observers below a merged delegation have none",
@@ -189,9 +187,9 @@ describe("lists with headings", () => {
       [...["何立秋", "丁香", "罗小雪"].map(inTown), "高远 OBSERVER"],
     ],
     [
-      "blanks below a delegation that stands in every row stay blank",
+      "blanks below a delegation that stands in every row are not filled unasked",
       "代表团,姓名\n城关镇代表团,何立秋\n城关镇代表团,丁香\n,罗小雪\n,高远",
-      [inTown("何立秋"), inTown("丁香"), "罗小雪", "高远"],
+      [inTown("何立秋"), inTown("丁香"), "asks blank_above"],
     ],
     [
       "two blocks with the same columns",
@@ -215,11 +213,11 @@ describe("the same file again, after a correction by hand", () => {
   test.each([{ unit: "财政局", post: "副局长" }, { name: "何丽秋" }])("finds the person and keeps %j", (corrected) => {
     const plan = planOf(tables, { ...imported, existing: imported.existing.map((one) => ({ ...one, ...corrected })) })
     expect(plan.rows.map(({ status }) => status)).toEqual(["unchanged"])
-    expect(plan.handKept).toBe(Object.keys(corrected).length)
+    expect(plan.assumed.filter(({ code }) => code === "by_hand")).toHaveLength(Object.keys(corrected).length)
   })
 
   test("asks when only the name and the number are the same", () => {
     const plan = planOf([sheetOf("代表", ["序号", "姓名", "单位"], [1, "何立秋", "教育局"])], imported)
-    expect(codesOf(plan)).toEqual([[2, "which_person", "error"]])
+    expect(plan.open).toMatchObject([{ code: "listed_person", rows: [2] }])
   })
 })

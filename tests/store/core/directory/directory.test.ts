@@ -25,7 +25,7 @@ import { saveUnit } from "@/lib/core/directory/store/units"
 import { currentEvents } from "@/lib/core/events/queries/current"
 import { previewImport } from "@/lib/core/people/queries/import-preview"
 import { listedPeople } from "@/lib/core/people/queries/participants"
-import { confirmImport } from "@/lib/core/people/store/import"
+import { importEventPeople, importRosterFile } from "@/lib/core/people/store/import"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { bodyAttendance, personAttendance } from "@/lib/day/absence-rules/queries/across"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
@@ -203,8 +203,8 @@ it("a list of names alone keeps a member's absences, the body's rules hold there
   const next = await makeEvent({ user: actor })
   accepted(await setEventBody(actor, { eventId: next, bodyId }))
   const file = sheetOf("姓名\n欧阳志远\n钱二\n孙三")
-  const { digest } = accepted(await previewImport(actor, next, file, null))
-  accepted(await confirmImport(actor, { eventId: next, file, choices: null, digest }))
+  const { digest } = accepted(await previewImport(actor, { eventId: next, file, answers: {} }))
+  accepted(await importEventPeople(actor, { eventId: next, file, answers: {}, digest }))
   const desk = await absencesFor(actor, next, now)
   expect(desk?.proposals).toMatchObject([{ person: member("钱二").personId, ruleSet: { id: "guizhou" } }])
   const all = seriesIn(desk?.records ?? [], "2027")
@@ -282,12 +282,12 @@ it("makes a body of an event's list, and gives a renamed unit's people its new n
   const actor = await organiser()
   const eventId = await makeEvent({ user: actor })
   accepted(
-    await confirmImport(actor, {
+    await importRosterFile(
+      actor,
       eventId,
-      file: sheetOf("姓名,代表团,单位\n周五,城关镇代表团,林场\n吴六,城关镇代表团,林场"),
-      choices: null,
-      digest: null,
-    }),
+      Buffer.from("姓名,代表团,单位\n周五,城关镇代表团,林场\n吴六,城关镇代表团,林场"),
+      "名单.csv",
+    ),
   )
   const { bodyId } = accepted(
     await bodyFromEvent(actor, {
@@ -309,7 +309,7 @@ it("makes a body of an event's list, and gives a renamed unit's people its new n
   })
   expect(
     await importInto(actor, bodyId, "姓名,代表团,排名,备注\n周五,城关镇代表团,7,素食\n吴六,城关镇代表团,,素食"),
-  ).toMatchObject({ created: 0, updated: 1, unchanged: 1 })
+  ).toMatchObject({ create: 0, update: 1, unchanged: 1 })
   accepted(await saveUnit(actor, unitInput.parse({ before: "林场", name: "国有林场", shortName: "林场" })))
   expect(await unitFor(actor, "国有林场")).toMatchObject({ people: 2, shortName: "林场" })
   expect(await unitFor(actor, "林场")).toBeNull()

@@ -10,7 +10,7 @@ export const sheetOf = (text: string) => ({ name: "名单.csv", bytes: Buffer.fr
 
 /** Imports a list into a body, as previewed. */
 export async function importInto(actor: UserActor, bodyId: string, text: string) {
-  const input = { bodyId, fromDay: "", file: sheetOf(text), choices: null }
+  const input = { bodyId, fromDay: "", file: sheetOf(text), answers: {} }
   const { digest } = accepted(await previewMembers(actor, input, NOW))
   return accepted(await importMembers(actor, { ...input, digest }, NOW))
 }

@@ -20,7 +20,6 @@ import { addUnitName } from "@/lib/core/directory/store/unit-names"
 import { mergeUnits, saveUnit } from "@/lib/core/directory/store/units"
 import { importRosterFile } from "@/lib/core/people/store/import"
 import type { UserActor } from "@/lib/kernel/actor"
-import { rowKey } from "@/lib/kernel/sheets/import"
 import { db } from "@/lib/platform/db"
 import { passwordMatches } from "@/lib/platform/password-hash"
 import { eraseUnlisted } from "@/lib/workflows/privacy/store/erase"
@@ -98,7 +97,7 @@ describe("units", () => {
     accepted(await addUnitName(organiser, { name: FINANCE, otherName: "财政局" }))
     accepted(await add({ name: "赵敏", unit: "县财政" }))
     expect(await importInto(organiser, bodyId, "姓名,单位\n王伟,财政局\n李娜,财政局")).toMatchObject({
-      created: 1,
+      create: 1,
       unchanged: 1,
     })
     expect((await unitsPage(organiser, view()))?.rows).toMatchObject([{ name: FINANCE, people: 3 }])
@@ -209,13 +208,14 @@ describe("a near name", () => {
   it("is offered in a preview, and choosing it does not rename the person", async () => {
     const { member } = await bodyWith(organiser, "常委会", KNOWN)
     const { bodyId } = await bodyWith(organiser, "主任会议", "姓名\n赵敏")
-    const input = { bodyId, fromDay: "", file: sheetOf("姓名\n欧阳明花\n王建军"), choices: null }
-    const { rows, sheets } = accepted(await previewMembers(organiser, input, NOW))
-    expect(rows).toMatchObject([
-      { status: "error", problems: [{ code: "which_near" }] },
-      { status: "create", problems: [{ code: "near_name" }], proposed: "new" },
+    const input = { bodyId, fromDay: "", file: sheetOf("姓名\n欧阳明花\n王建军"), answers: {} }
+    const { tables, questions } = accepted(await previewMembers(organiser, input, NOW))
+    expect(tables[0].rows).toMatchObject([
+      { status: "waiting" },
+      { status: "create", problems: [{ code: "near_name" }] },
     ])
-    const answered = { ...input, choices: { sheets, resolutions: { [rowKey(rows[0])]: member("欧阳明华").personId } } }
+    const { key } = questions.find(({ code }) => code === "near_name")
+    const answered = { ...input, answers: { [key]: member("欧阳明华").personId } }
     const { digest } = accepted(await previewMembers(organiser, answered, NOW))
     accepted(await importMembers(organiser, { ...answered, digest }, NOW))
     expect((await membersOn(organiser, bodyId, "2027-01-05")).map(({ name }) => name)).toEqual([
@@ -230,7 +230,7 @@ describe("a near name", () => {
     await bodyWith(organiser, "常委会", KNOWN)
     const { bodyId } = await bodyWith(organiser, "主任会议", "姓名\n赵敏")
     const paste = async (text: string) => {
-      const input = { bodyId, fromDay: "", file: { name: "粘贴.txt", bytes: Buffer.from(text) }, choices: null }
+      const input = { bodyId, fromDay: "", file: { name: "粘贴.txt", bytes: Buffer.from(text) }, answers: {} }
       const { digest } = accepted(await previewMembers(organiser, input, NOW))
       accepted(await importMembers(organiser, { ...input, digest }, NOW))
       return (await membersOn(organiser, bodyId, "2027-01-05")).slice(1).map(({ role, post }) => [role, post])

@@ -30,9 +30,9 @@ const meetingsFor = async (actor: UserActor) =>
   (await todayFor(actor, MONDAY)).meetings.map(({ title, runBy }) => [title, runBy])
 
 async function importList(actor: UserActor, text: string) {
-  const input = { file: sheetOf(text), choices: null }
-  const { digest, rows } = accepted(await previewPeople(actor, input))
-  return { rows, done: await importPeople(actor, { ...input, digest }) }
+  const input = { file: sheetOf(text), answers: {} }
+  const { digest, tables } = accepted(await previewPeople(actor, input))
+  return { rows: tables[0].rows, done: await importPeople(actor, { ...input, digest }) }
 }
 
 /** Two bodies with a meeting each on Monday, a contact and a veteran, all made by one organiser. */
@@ -114,11 +114,11 @@ it("keeps a phone list without a body, reads it again as changes, and keeps its 
   const [clerk, organiser] = [await makeUser("经办", "CLERK"), await makeUser("组织", "ORGANISER")]
   const head = "姓名,单位,职务,手机\n"
   const { done } = await importList(clerk, `${head}赵一,财政局,局长,13900000001\n钱二,教育局,局长,13900000002\n`)
-  expect([done, await db().body.count()]).toMatchObject([{ value: { created: 2 } }, 0])
+  expect([done, await db().body.count()]).toMatchObject([{ value: { create: 2 } }, 0])
   const again = await importList(organiser, `${head}赵一,财政局,,13900000001\n钱二,教育局,书记,13900000002\n孙三,,,\n`)
-  expect(again.rows.map(({ status, changes }) => [status, changes])).toEqual([
+  expect(again.rows.map(({ status, changes = [] }) => [status, changes])).toEqual([
     ["unchanged", []],
-    ["update", [{ field: "post", from: "局长", to: "书记" }]],
+    ["update", [{ label: { word: "directory.columns.post" }, from: "局长", to: "书记" }]],
     ["create", []],
   ])
   const people = await db().person.findMany({ orderBy: { id: "asc" } })

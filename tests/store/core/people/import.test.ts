@@ -7,11 +7,11 @@ import { participantInput } from "@/lib/core/people/schema"
 import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { copyParticipants } from "@/lib/core/people/store/copy"
 import { createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
-import { confirmImport, importRosterFile } from "@/lib/core/people/store/import"
+import { importEventPeople, importRosterFile } from "@/lib/core/people/store/import"
 import type { UserActor } from "@/lib/kernel/actor"
-import { FROM_FILE, importChoices, takeKey } from "@/lib/kernel/sheets/import"
 import { db } from "@/lib/platform/db"
 import { writeWorkbook } from "@/lib/platform/xlsx"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { ask } from "@/tests/support/whole-state"
 import { makeEvent, makeUser } from "./office"
@@ -28,19 +28,19 @@ beforeAll(async () => {
 })
 
 async function digestOf(file: { name: string; bytes: Uint8Array }) {
-  const preview = await previewImport(organiser, eventId, file, null)
+  const preview = await previewImport(organiser, { eventId, file, answers: {} })
   if (!preview.ok) throw new Error(preview.refusal.code)
-  return preview.value
+  return { ...preview.value, rows: preview.value.tables.flatMap(({ rows }) => rows) }
 }
 
 describe("the sample roster", () => {
   it("is imported as previewed: 233 deputies, 67 observers, 26 invited, 42 staff", async () => {
     const { digest, rows } = await digestOf(sample("roster.xlsx"))
     expect(rows.every(({ status }) => status === "create")).toBe(true)
-    const outcome = await confirmImport(organiser, { eventId, file: sample("roster.xlsx"), choices: null, digest })
-    expect(outcome).toEqual({
+    const outcome = await importEventPeople(organiser, { eventId, file: sample("roster.xlsx"), answers: {}, digest })
+    expect(outcome).toMatchObject({
       ok: true,
-      value: { created: 368, updated: 0, unchanged: 0, errors: 0, groups: 16, renumbered: 0, handKept: 0 },
+      value: { create: 368, update: 0, unchanged: 0, error: 0 },
     })
     const people = await participantsOf(eventId)
     const count = (category: string) => people.filter((p) => p.category === category).length
@@ -68,7 +68,7 @@ describe("the sample roster", () => {
     expect(rows[0]).toMatchObject({
       actorName: "organiser",
       subjectTitle: "roster.xlsx",
-      after: { created: 368, groups: 16 },
+      after: { created: 368 },
     })
   })
 
@@ -85,7 +85,7 @@ describe("the sample roster", () => {
 
   it("with errors imports the sound row only", async () => {
     const outcome = await importRosterFile(organiser, eventId, sample("roster-with-errors.xlsx").bytes, "e.xlsx")
-    expect(outcome).toMatchObject({ ok: true, value: { created: 1, updated: 0, errors: 7, groups: 0 } })
+    expect(outcome).toMatchObject({ ok: true, value: { create: 1, update: 0, error: 7 } })
     expect(await db().participation.count({ where: { eventId } })).toBe(369)
   })
 })
@@ -107,11 +107,11 @@ describe("a corrected file", () => {
     const preview = await digestOf(file)
     expect(preview.rows[0]).toMatchObject({
       status: "update",
-      changes: [{ field: "post", from: "工人", to: "县委书记" }],
+      changes: [{ label: { word: "people.fields.post" }, from: "工人", to: "县委书记" }],
     })
-    expect(preview.missing.length).toBe(233)
-    const outcome = await confirmImport(organiser, { eventId, file, choices: null, digest: preview.digest })
-    expect(outcome).toMatchObject({ ok: true, value: { created: 0, updated: 1 } })
+    expect(preview.notes).toMatchObject([{ code: "people_missing", data: { count: 233 } }])
+    const outcome = await importEventPeople(organiser, { eventId, file, answers: {}, digest: preview.digest })
+    expect(outcome).toMatchObject({ ok: true, value: { create: 0, update: 1 } })
     const people = await participantsOf(eventId)
     expect(people.find(({ name }) => name === "崔毅")).toMatchObject({ post: "县委书记", duty: "团长", rank: 1 })
     expect(people.filter((p) => p.category === "DEPUTY")).toHaveLength(234)
@@ -124,7 +124,7 @@ describe("a corrected file", () => {
     const { digest } = await digestOf(file)
     const [cui] = (await participantsOf(eventId)).filter(({ name }) => name === "崔毅")
     await updateParticipant(organiser, { eventId, id: cui?.id ?? "", patch: { post: "主任" } })
-    expect(await confirmImport(organiser, { eventId, file, choices: null, digest })).toMatchObject({
+    expect(await importEventPeople(organiser, { eventId, file, answers: {}, digest })).toMatchObject({
       ok: false,
       refusal: { code: "import_changed_meanwhile" },
     })
@@ -168,12 +168,16 @@ describe("who may", () => {
       ],
     })
     const file = sample("roster.xlsx")
-    const input = { eventId, file, choices: null, digest: null }
-    expect(await previewImport(stranger, eventId, file, null)).toMatchObject({ refusal: { code: "no_such_event" } })
-    expect(await confirmImport(stranger, input)).toMatchObject({ refusal: { code: "no_such_event" } })
+    const input = { eventId, file, answers: {}, digest: "" }
+    expect(await previewImport(stranger, { eventId, file, answers: {} })).toMatchObject({
+      refusal: { code: "no_such_event" },
+    })
+    expect(await importEventPeople(stranger, input)).toMatchObject({ refusal: { code: "no_such_event" } })
     for (const user of [clerk, door]) {
-      expect(await previewImport(user, eventId, file, null)).toMatchObject({ refusal: { code: "not_allowed" } })
-      expect(await confirmImport(user, input)).toMatchObject({ refusal: { code: "not_allowed" } })
+      expect(await previewImport(user, { eventId, file, answers: {} })).toMatchObject({
+        refusal: { code: "not_allowed" },
+      })
+      expect(await importEventPeople(user, input)).toMatchObject({ refusal: { code: "not_allowed" } })
     }
     const seen = await rosterFor(door, eventId)
     expect(seen?.rows.some((row) => row.phone !== "" || row.diet !== "" || row.wheelchair || row.remark !== "")).toBe(
@@ -198,7 +202,7 @@ it("5,000 people go in together", async () => {
   const bytes = await writeWorkbook([{ name: "代表", columns, rows }])
   expect(await importRosterFile(organiser, big, bytes, "big.xlsx")).toMatchObject({
     ok: true,
-    value: { created: 5000, groups: 20 },
+    value: { create: 5000 },
   })
   expect(await db().participation.count({ where: { eventId: big } })).toBe(5000)
 })
@@ -221,14 +225,11 @@ describe("what was entered by hand since the last import", () => {
       },
     ]),
   })
-  const take = async (own: string, file: { name: string; bytes: Uint8Array }, resolutions = {}) => {
-    const first = await previewImport(organiser, own, file, null)
-    if (!first.ok) throw new Error(first.refusal.code)
-    const choices = importChoices.parse({ sheets: first.value.sheets, resolutions })
-    const preview = await previewImport(organiser, own, file, choices)
-    if (!preview.ok) throw new Error(preview.refusal.code)
-    const { digest, rows } = preview.value
-    return { rows, done: await confirmImport(organiser, { eventId: own, file, choices, digest }) }
+  const take = async (own: string, file: { name: string; bytes: Uint8Array }, answers = {}) => {
+    const input = { eventId: own, file, answers }
+    const { digest, questions } = accepted(await previewImport(organiser, input))
+    const byHand = questions.filter(({ code, answer }) => code === "by_hand" && answer === "byHand")
+    return { byHand, done: await importEventPeople(organiser, { ...input, digest }) }
   }
   const dutiesIn = async (own: string) =>
     Object.fromEntries(
@@ -244,11 +245,8 @@ describe("what was entered by hand since the last import", () => {
     await updateParticipant(organiser, { eventId: own, id: bing?.id ?? "", patch: { wheelchair: true } })
 
     const second = await take(own, await list("成员", "县长", "素食"))
-    expect(second.done).toMatchObject({ value: { updated: 3, handKept: 3 } })
-    expect(second.rows[0]).toMatchObject({
-      status: "update",
-      byHand: [{ field: "presidiumDuty", from: "常务主席", to: "成员", taken: false }],
-    })
+    expect(second.done).toMatchObject({ value: { update: 3 } })
+    expect(second.byHand).toMatchObject([{ data: { name: "甲一", here: "常务主席", file: "成员" } }, {}, {}])
     expect(await dutiesIn(own)).toEqual({
       甲一: ["常务主席", "县长"],
       乙二: ["常务主席", "县长"],
@@ -256,14 +254,12 @@ describe("what was entered by hand since the last import", () => {
     })
     expect((await participantsOf(own)).find(({ name }) => name === "丙三")?.wheelchair).toBe(true)
 
-    const [first] = second.rows
-    if (!first) throw new Error("no rows")
-    const third = await take(own, await list("成员", "县长", "素食"), { [takeKey(first, "presidiumDuty")]: FROM_FILE })
-    expect(third.done).toMatchObject({ value: { updated: 1, handKept: 1 } })
+    const third = await take(own, await list("成员", "县长", "素食"), { [second.byHand[0].key]: "fromFile" })
+    expect(third).toMatchObject({ done: { value: { update: 1 } }, byHand: [{}] })
     expect((await dutiesIn(own)).甲一).toEqual(["成员", "县长"])
-    expect((await take(own, await list("成员", "县长", "素食"), { [takeKey()]: FROM_FILE })).done).toMatchObject({
-      value: { updated: 1, handKept: 0 },
-    })
+    await updateParticipant(organiser, { eventId: own, id: jia.id, patch: { post: "书记" } })
+    const all = await take(own, await list("成员", "县长", "素食"), { by_hand: "fromFile" })
+    expect(all).toMatchObject({ done: { value: { update: 2 } }, byHand: [] })
     expect((await dutiesIn(own)).乙二).toEqual(["成员", "县长"])
   })
 

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from "vitest"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
-import { confirmImport } from "@/lib/core/people/store/import"
+import { importRosterFile } from "@/lib/core/people/store/import"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { freshDatabase } from "@/tests/support/database"
@@ -63,7 +63,7 @@ describe("a person on the lists of two events", () => {
 
   it("keeps the details when a file says otherwise", async () => {
     const file = sheet("姓名,手机,邮箱,单位,职责", `赵一,${PHONE},thief@elsewhere.example,别处,司仪`)
-    const done = await confirmImport(colleague, { eventId: second, file, choices: null, digest: null })
+    const done = await importRosterFile(colleague, second, file.bytes, file.name)
     expect(done.ok || done.refusal.code === "nothing_to_import").toBe(true)
     expect(await detailsIn(first)).toMatchObject({ email: DETAILS.email, unit: DETAILS.unit })
   })

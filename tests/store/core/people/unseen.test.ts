@@ -4,7 +4,7 @@ import { previewImport } from "@/lib/core/people/queries/import-preview"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import { copyParticipants } from "@/lib/core/people/store/copy"
 import { createParticipant, updateParticipant } from "@/lib/core/people/store/edit"
-import { confirmImport } from "@/lib/core/people/store/import"
+import { importRosterFile } from "@/lib/core/people/store/import"
 import { putSubstitute } from "@/lib/core/people/store/substitute"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { enterRecordsInput } from "@/lib/day/absence-rules/schema/inputs"
@@ -54,7 +54,7 @@ const JOINS: Readonly<Record<string, Join | string>> = {
     return eventId
   },
   "lib/core/people/store/write-import.ts": async (actor, eventId) => {
-    accepted(await confirmImport(actor, { eventId, file: sheet, choices: null, digest: null }))
+    accepted(await importRosterFile(actor, eventId, sheet.bytes, sheet.name))
     return eventId
   },
   "lib/core/people/store/substitute.ts": async (actor, eventId) => {
@@ -117,9 +117,9 @@ describe("putting somebody on a list", () => {
   it("does not tell a stranger that the person is known, and leaves the details to their organiser", async () => {
     const stranger = await makeUser("curious", "ORGANISER")
     const eventId = await makeEvent({ user: stranger })
-    const { rows } = accepted(await previewImport(stranger, eventId, sheet, null))
-    expect(rows.flatMap(({ problems }) => problems.map(({ code }) => code))).not.toContain("details_kept")
-    accepted(await confirmImport(stranger, { eventId, file: sheet, choices: null, digest: null }))
+    const [{ rows }] = accepted(await previewImport(stranger, { eventId, file: sheet, answers: {} })).tables
+    expect(rows.flatMap(({ problems = [] }) => problems.map(({ code }) => code))).not.toContain("details_kept")
+    accepted(await importRosterFile(stranger, eventId, sheet.bytes, sheet.name))
     expect(await listedPeople(eventId)).toMatchObject([{ ...DEPUTY, email: "" }])
     accepted(await updateParticipant(host, { eventId: congress, id: deputy.id, patch: { unit: "县人大办" } }))
   })

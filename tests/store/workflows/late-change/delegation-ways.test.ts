@@ -17,6 +17,7 @@ import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { freshDatabase } from "@/tests/support/database"
+import { newestStep, turnStep } from "@/tests/support/row-steps"
 import { accepted, NOW, published } from "../publishing/flow"
 import { addPerson } from "../publishing/session"
 import { atForm } from "./busy-session"
@@ -205,17 +206,23 @@ test("of more than 20 at once, all are told and roles pass, and the form says th
   expect(await newsOf("代表19", ids[20])).toContain("您改编入城关镇代表团")
 })
 
-test("the preview of an import counts the seated who change delegation, and all follows it", async () => {
+test("the preview of an import counts the seated who change delegation, and all follows it, its undo and its redo", async () => {
   const { organiser } = late.session
   const seats = await late.seats()
   await db().person.updateMany({ where: { name: "赵四" }, data: { phone: "13900001234" } })
   const file = { name: "list.csv", bytes: Buffer.from("姓名,类别,代表团,手机\n赵四,出席,城关镇代表团,13900001234") }
   const imported = { groupName: "南坪镇代表团" }
   await db().participation.update({ where: { id: late.idOf("赵四") }, data: { imported } })
-  const { regrouped, digest } = accepted(await previewImport(organiser, eventId, file, null))
-  expect(regrouped).toEqual({ count: 1, seated: 1 })
-  accepted(await importPeople(organiser, { eventId, file, choices: null, digest }))
-  expect((await late.seats()).赵四).not.toBe(seats.赵四)
+  const { notes, digest } = accepted(await previewImport(organiser, { eventId, file, answers: {} }))
+  expect(notes).toContainEqual({ code: "people_regrouped", data: { count: 1, seated: 1 } })
+  accepted(await importPeople(organiser, { eventId, file, answers: {}, digest }))
+  const moved = await late.seats()
+  expect(moved.赵四).not.toBe(seats.赵四)
+  const step = await newestStep()
+  accepted(await followingAbsences(turnStep)(organiser, step))
+  expect(await late.seats()).toEqual(seats)
+  accepted(await followingAbsences(turnStep)(organiser, step, true))
+  expect(await late.seats()).toEqual(moved)
   await published(late.session)
   expect(await holdings()).toEqual(FOLLOWED)
 })

@@ -98,7 +98,7 @@ export default async function DirectoryPersonPage({ params, searchParams }: Prop
       <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_minmax(0,2fr)]">
         <div className="flex min-w-0 flex-col gap-4">
           <Panel padded title={t("person.details")}>
-            <FactList rows={facts} />
+            <FactList rows={[...facts, ...person.keptColumns.map(({ heading, text }) => [heading, text] as const)]} />
             <OtherPhones person={person} />
           </Panel>
           <StandingLinkPanel actor={actor} holder={{ personId }} />

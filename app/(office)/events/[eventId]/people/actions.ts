@@ -3,6 +3,7 @@
 import { refresh } from "next/cache"
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { encodedPreview } from "@/lib/core/people/queries/import-preview"
 import { bulkPatch, groupInput, participantInput, participantPatch } from "@/lib/core/people/schema"
 import { copyParticipants } from "@/lib/core/people/store/copy"
@@ -10,7 +11,6 @@ import { bulkUpdate, createParticipant, updateParticipant } from "@/lib/core/peo
 import { createGroup, deleteGroup, orderGroups, updateGroup } from "@/lib/core/people/store/groups"
 import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { revealPhone } from "@/lib/core/people/store/reveal"
-import { importChoices } from "@/lib/kernel/sheets/import"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { clock } from "@/lib/platform/clock"
@@ -20,20 +20,19 @@ import { importPeople } from "@/lib/workflows/late-change/store/import-people"
 
 const inEvent = z.object({ eventId: idInput })
 const ids = z.array(idInput).min(1).max(20_000)
-const upload = inEvent.extend({ file: z.instanceof(File), choices: importChoices.nullable() })
+const upload = inEvent.extend({ file: z.instanceof(File), answers: importAnswers.default({}) })
 
 const preview = runAside("lib/core/people/queries/import-preview", { encodedPreview })
 const confirm = runAside("lib/workflows/late-change/store/import-people", { importPeople }, { writes: true })
 
 /** Reads no stored data: checks the file sent with the request. */
-export const previewImportAction = formAction("people.import_preview", upload, (actor, { eventId, file, choices }) =>
-  importUpload(file, (sent) => preview(actor, eventId, sent, choices)),
+export const previewImportAction = formAction("people.import_preview", upload, (actor, input) =>
+  importUpload(input.file, (file) => preview(actor, { ...input, file })),
 )
 export const confirmImportAction = formAction(
   "people.import",
   upload.extend({ digest: z.string().length(64) }),
-  (actor, { eventId, file, choices, digest }) =>
-    importUpload(file, (sent) => confirm(actor, { eventId, file: sent, choices, digest })),
+  (actor, input) => importUpload(input.file, (file) => confirm(actor, { ...input, file })),
   () => refresh(),
 )
 

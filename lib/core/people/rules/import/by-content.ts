@@ -1,5 +1,5 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import { isBlank, type Mapping, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { kindOfWord, type WordKind } from "./words"
 
 const ROWS_LOOKED_AT = 200
@@ -30,7 +30,7 @@ const FIELDS: readonly WordKind[] = [
  * The columns of a list that was copied without its headings, told by their cells. Empty where the rows are not one person
  * each: a single column, typed lines, or the same columns several times side by side.
  */
-export function columnsByContent({ rows, lines }: Table): Mapping {
+export function columnsByContent({ rows, lines }: Table): Record<string, number> {
   const sample = rows.filter((row) => row.filter((cell) => !isBlank(cell)).length > 1).slice(0, ROWS_LOOKED_AT)
   if (lines || sample.length === 0) return {}
   const kinds = Array.from({ length: Math.max(...sample.map(({ length }) => length)) }, (_, column) =>

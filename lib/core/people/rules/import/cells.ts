@@ -2,33 +2,19 @@ import { POST, usualOrder } from "@/lib/core/names/rules/behind"
 import { compatibilityIdeographs, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { enumerated, phrases } from "@/lib/kernel/listed"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
-import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, isFormula, textOf } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { NAME_LIMIT, type Sex } from "../../schema"
-import { type FieldName, fieldOf } from "../../schema/fields"
+import { DIETS, type FieldName, fieldOf } from "../../schema/fields"
 import { needsFrom } from "../needs"
-import { personPhone } from "../phone"
-import type { ImportField } from "./fields"
 
 /** Collects the problems of a row by cell. */
 export type Complain = (
-  field: ImportField | null,
+  field: FieldName | null,
   code: string,
   severity: CellProblem["severity"],
   data?: CellProblem["data"],
 ) => void
-
-/** A cell as trimmed half-width text on one line. A formula is an error, except in fields where it does no harm. */
-export function plainText(field: ImportField, cell: Cell | undefined, limit: number, complain: Complain): string {
-  if (isFormula(cell)) {
-    complain(field, field === "name" ? "formula_name" : "formula_cell", "error")
-    return ""
-  }
-  const text = textOf(cell).replace(/\s+/gu, " ").trim()
-  if (saysNone(text)) return ""
-  if (text.length > limit) complain(field, "too_long", "error", { limit })
-  return text.slice(0, limit)
-}
 
 const FORMULA_START = /^[=+\-@＝＋－＠]/u
 const ODD_IN_NAME = /[\p{N}\p{S}!?;:,.，。；：！？、/\\|"“”*#%&]/u
@@ -37,18 +23,14 @@ const ODD_IN_NAME = /[\p{N}\p{S}!?;:,.，。；：！？、/\\|"“”*#%&]/u
 const POST_BEHIND = new RegExp(`^(\\p{Script=Han}{2,4})\\s+(${POST}|先生|女士|同志)$`, "u")
 const SEVERAL = /\p{Script=Han}{2,4}\s*[、,，;；/\n]\s*\p{Script=Han}{2,4}/u
 
-/**
- * The name of somebody whose family and given names stand in two columns: 张 + 伟 → 张伟, Zhang + Wei → Wei Zhang. A name
- * that already is whole stays.
- */
-export function wholeName(family: Cell | undefined, given: Cell | undefined): Cell {
-  if (isBlank(given) || isFormula(given) || isFormula(family)) return family ?? null
-  const last = textOf(family).trim()
-  const first = textOf(given).trim()
-  if (last === "") return first
-  const chinese = /\p{Script=Han}/u.test(last + first)
-  if (chinese ? last !== first && last.endsWith(first) : last.split(/\s+/).includes(first)) return last
-  return chinese ? last + first : `${first} ${last}`
+/** The name from two columns: 张 + 伟 → 张伟, Zhang + Wei → Wei Zhang. A name that already is whole stays. */
+export function wholeName(family: string, given: string): string {
+  const isChinese = /\p{Script=Han}/u.test(family + given)
+  const holds = (whole: string, part: string, at: "startsWith" | "endsWith"): boolean =>
+    isChinese ? whole !== part && whole[at](part) : part === "" || whole.split(/\s+/).includes(part)
+  if (holds(family, given, "endsWith")) return family
+  if (holds(given, family, "startsWith")) return given
+  return isChinese ? family + given : `${given} ${family}`
 }
 
 /** What stands in place of a name as long as nobody has been named. */
@@ -118,19 +100,6 @@ export const readEthnicity = (text: string): string =>
     ? `${text}族`
     : text
 
-export function readPhone(cell: Cell | undefined, complain: Complain): string {
-  if (isFormula(cell)) {
-    complain("phone", "formula_cell", "error")
-    return ""
-  }
-  if (saysNone(textOf(cell))) return ""
-  const read = personPhone(typeof cell === "boolean" ? String(cell) : (cell ?? ""))
-  if ("phone" in read) return read.phone
-  // Only the phone is left out.
-  complain("phone", read.problem, "warning", { value: textOf(cell).slice(0, 40) })
-  return ""
-}
-
 export function readEmail(written: string, complain: Complain): string {
   const text = written.normalize("NFKC").replace(/[;,]$/, "")
   if (text === "" || /^[^\s@<>]+@[^\s@<>]+\.[^\s@<>]+$/u.test(text)) return text
@@ -161,24 +130,11 @@ const NO_DIET = /^(?:没有?|无|否|正常|普通|均可|都可以?|不限|无?
 /** 清真┋不吃辣, as questionnaires join several answers → halal; 海鲜过敏 stays as written. What finds no room is named. */
 export function readDiet(text: string, complain: Complain): string {
   const parts = text.split(/[┋|,，、;；/\s]+/).filter((part) => part !== "" && !NO_DIET.test(part))
-  const { diet } = needsFrom(text)
-  const others = enumerated(parts.filter((part) => needsFrom(part).diet === ""))
+  const diet = DIETS.find((code) => code === text.toLowerCase()) ?? needsFrom(text).diet
+  const others = enumerated(parts.filter((part) => needsFrom(part).diet === "" && part.toLowerCase() !== diet))
   const fits = diet === "" && others.length <= (fieldOf("diet").limit ?? 0) && !/^\d*$/.test(others)
   if (others !== "" && !fits) complain("diet", "diet_unread", "warning", { value: others.slice(0, 60) })
   return fits ? others : diet
-}
-
-/** The value of a field without a reader of its own. Invalid values are errors. */
-export function readValue(field: FieldName, text: string, complain: Complain): string | number | boolean | null {
-  const { kind, choices, input, blank } = fieldOf(field)
-  if (text === "" || kind === "line" || kind === "paragraph") return text || blank
-  const plain = text.normalize("NFKC")
-  const ticked = kind === "tick" ? (/^[-—/]$/u.test(plain) ? false : yesOrNo(plain, "needed")) : null
-  if (ticked !== null) return ticked
-  if (kind === "number" && input.safeParse(Number(plain)).success) return Number(plain)
-  if (kind === "choice" && choices?.includes(plain)) return plain
-  complain(field, "unknown_value", "error", { value: text.slice(0, 20) })
-  return blank
 }
 
 const GROUP_NUMERALS = "一二三四五六"

@@ -1,13 +1,22 @@
-import type { FieldChange, HandChange } from "@/lib/kernel/sheets/import"
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import type { Shown } from "@/lib/core/imports/schema/preview"
 import type { ListedPerson, PersonValues } from "../../schema"
-import { BLANK_PERSON, type FieldName } from "../../schema/fields"
+import { BLANK_PERSON, type FieldName, fieldOf } from "../../schema/fields"
+import { type Entry, NEEDS } from "./entry"
 
 /** What the newest imported list said of a person, field by field as text. A field it did not have is missing. */
 export type Imported = Readonly<Record<string, string>>
 
 const asText = (value: PersonValues[FieldName]): string => (value === null ? "" : String(value))
 
-const NEEDS: readonly FieldName[] = ["diet", "wheelchair", "nearExit", "companions"]
+export type FieldChange = { readonly field: FieldName; readonly from: string; readonly to: string }
+
+/** A stored value as the office says it: ("sex", "MALE") is 男. */
+export function shownValue(field: FieldName, text: string): Shown {
+  const { kind, coded, choices } = fieldOf(field)
+  if (kind === "tick") return { word: `importer.options.${text === "true" ? "yes" : "no"}` }
+  return coded && text !== "" && choices?.includes(text) ? { word: `people.${field}.${text}` } : text
+}
 
 /** What a row says of these fields, to be compared with what stands there at the next import. */
 export const saidBy = (values: PersonValues, fields: ReadonlySet<FieldName>): Imported =>
@@ -18,28 +27,41 @@ const isByHand = (person: ListedPerson, imported: Imported, field: FieldName): b
   asText(person[field]) !== (imported[field] ?? asText(BLANK_PERSON[field]))
 
 /**
- * The fields in which a row differs from a listed person, here → file. Covers only fields in the file. Needs are read again
- * only when the remark changes, so that manual choices stay. Blank cells do not clear sex and ethnicity. The list number
- * is handled separately (see `renumbered`). `changes` are to be written. What was entered by hand since the last import is
- * in `byHand` too, and stays unless `taken` says that the file counts.
+ * The fields of the file in which an entry differs from a listed person. Needs without a column are read again only when the remark
+ * changes, so that choices by hand stay. Blank cells do not clear sex and ethnicity, and the list number is no change. What was
+ * entered by hand since the last import changes only where `isTaken` says that the file counts.
  */
 export function changesOf(
   person: ListedPerson,
-  values: PersonValues,
-  given: ReadonlySet<FieldName>,
+  { row, values, given }: Entry,
   imported: Imported,
-  taken: (field: FieldName) => boolean,
-): { changes: FieldChange[]; byHand: HandChange[] } {
-  const [changes, hand]: [FieldChange[], HandChange[]] = [[], []]
-  const compare = (field: FieldName): void => {
-    const from = asText(person[field])
-    const to = asText(values[field])
-    if (from === to || ((field === "sex" || field === "ethnicity") && to === "")) return
-    const entered = isByHand(person, imported, field)
-    if (entered) hand.push({ field, from, to, taken: taken(field) })
-    if (!entered || taken(field)) changes.push({ field, from, to })
-  }
-  for (const field of given) if (field !== "listNumber" && !NEEDS.includes(field)) compare(field)
-  if (changes.some(({ field }) => field === "remark")) for (const field of NEEDS) if (given.has(field)) compare(field)
-  return { changes, byHand: hand }
+  isTaken: (change: FieldChange) => boolean,
+): FieldChange[] {
+  const differing = (fields: readonly FieldName[]): FieldChange[] =>
+    fields
+      .map((field) => ({ field, from: asText(person[field]), to: asText(values[field]) }))
+      .filter(({ field, from, to }) => from !== to && !((field === "sex" || field === "ethnicity") && to === ""))
+      .filter((change) => !isByHand(person, imported, change.field) || isTaken(change))
+  const ofRemark = NEEDS.filter((field) => given.has(field) && !row.hasColumn(field))
+  const changes = differing([...given].filter((field) => field !== "listNumber" && !ofRemark.includes(field)))
+  return changes.some(({ field }) => field === "remark") ? [...changes, ...differing(ofRemark)] : changes
+}
+
+/** Whether the file's value replaces one that was entered by hand. Where there are `several`, one answer may stand for all. */
+export function takesFromFile(
+  { row }: Entry,
+  person: ListedPerson,
+  change: FieldChange,
+  words: string,
+  several: boolean,
+): boolean {
+  const { field, from, to } = change
+  const choice = { options: plainOptions("byHand", "fromFile"), lasting: [] }
+  const ofAll = several && row.ask(field, { ...choice, key: "by_hand", code: "by_hand_all", assumed: "byHand" })
+  const shown = (text: string): Shown => shownValue(field, text) || { word: "import.blank" }
+  const data = { name: person.name, field: { word: `${words}.${field}` }, here: shown(from), file: shown(to) }
+  const doubt = { ...choice, key: `by_hand:${person.id}:${field}`, code: "by_hand", data, assumed: ofAll || "byHand" }
+  const isTaken = row.ask(field, doubt) === "fromFile"
+  if (!isTaken) row.note(field, "kept_by_hand", "warning")
+  return isTaken
 }

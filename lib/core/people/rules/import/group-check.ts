@@ -1,21 +1,22 @@
-import { enumerated } from "@/lib/kernel/listed"
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { type GroupKind, type GroupRow, groupKindOf } from "../../schema"
 import { groupKey, isSlipOf, nearestNames, shortNameOf, shortNamesOf } from "../groups"
-import type { ParsedRow } from "./row"
+import type { Entry } from "./entry"
 
-export type NewGroup = { kind: GroupKind; name: string; shortName: string; rows: number }
+export type NewGroup = { kind: GroupKind; name: string; shortName: string }
 
 /**
- * An unknown group with this many rows is accepted as new. With fewer rows it is treated as a typing error if other
+ * An unknown group with this many rows is accepted as new. With fewer rows it may be a typing error if other
  * groups are known.
  */
 const ENOUGH_ROWS = 3
 
 /**
  * Matches the group of every row to a known one: a group of the event, or a new one with enough rows in this file.
- * Anything else is an error, with the most similar names. New groups are created only on confirmation.
+ * Anything else is asked about, with the most similar names. New groups are created only on confirmation.
  */
-export function checkGroups(rows: readonly ParsedRow[], groups: readonly GroupRow[]): NewGroup[] {
+export function checkGroups(rows: readonly Entry[], groups: readonly GroupRow[]): NewGroup[] {
   return (["DELEGATION", "WORKGROUP"] as const).flatMap((kind) =>
     checkKind(
       rows.filter((row) => groupKindOf(row.values.category) === kind && row.values.groupName !== ""),
@@ -25,47 +26,32 @@ export function checkGroups(rows: readonly ParsedRow[], groups: readonly GroupRo
   )
 }
 
-function checkKind(rows: readonly ParsedRow[], existing: readonly string[], kind: GroupKind): NewGroup[] {
-  const byKey = new Map<string, ParsedRow[]>()
-  for (const row of rows) {
-    const key = groupKey(row.values.groupName)
-    const same = byKey.get(key)
-    if (same) same.push(row)
-    else byKey.set(key, [row])
-  }
+function checkKind(entries: readonly Entry[], existing: readonly string[], kind: GroupKind): NewGroup[] {
+  const byKey = groupedBy(entries, ({ values }) => groupKey(values.groupName))
   const known = new Map(existing.map((name) => [groupKey(name), name]))
-  const added: { name: string; rows: number }[] = []
-  const plausible = [...existing, ...[...byKey].filter(([, same]) => same.length >= ENOUGH_ROWS).map(([key]) => key)]
-
+  const frequent = [...byKey].filter(([, same]) => same.length >= ENOUGH_ROWS).map(([key]) => key)
+  const plausible = [
+    ...existing,
+    ...frequent.filter((key) => !known.has(key) && !uniqueByShortName(key, existing, kind)),
+  ]
+  const added = new Set<string>()
   for (const [key, same] of byKey) {
-    const name = known.get(key) ?? uniqueByShortName(key, existing, kind)
-    if (name !== null) {
-      for (const row of same) row.values.groupName = name
-      continue
-    }
-    const slip = plausible.some((other) => isSlipOf(key, other, kind))
-    const believed = same.length >= ENOUGH_ROWS || (existing.length === 0 && !slip)
-    if (believed) added.push({ name: key, rows: same.length })
-    for (const row of same) {
-      if (believed) {
-        row.values.groupName = key
-        const severity = same.length >= ENOUGH_ROWS ? "note" : "warning"
-        row.problems.push({ field: "groupName", code: "new_group", severity, data: { name: key } })
-      } else {
-        const nearest = enumerated(
-          nearestNames(
-            key,
-            plausible.filter((other) => groupKey(other) !== key),
-            kind,
-          ),
-        )
-        const data = { value: row.values.groupName, nearest }
-        row.problems.push({ field: "groupName", code: "unknown_group", severity: "error", data })
-      }
+    const own = known.get(key) ?? uniqueByShortName(key, existing, kind)
+    const isFew = own === null && same.length < ENOUGH_ROWS
+    const isDoubted = isFew && (existing.length > 0 || plausible.some((other) => isSlipOf(key, other, kind)))
+    const nearest = isDoubted ? nearestNames(key, plausible, kind) : []
+    const options = [...nearest.map((id) => ({ id, label: id })), ...plainOptions("newGroup")]
+    const doubt = { key: `group:${kind}:${key}`, code: "group", data: { value: key }, options, lasting: nearest }
+    for (const { row, values } of same) {
+      const answer = isDoubted ? row.ask("groupName", doubt) : "newGroup"
+      const name = own ?? nearest.find((other) => other === answer) ?? key
+      if (name !== values.groupName) row.show("groupName", [name])
+      values.groupName = name
+      if (!existing.includes(name)) added.add(name)
     }
   }
-  const short = shortNamesOf([...existing, ...added.map(({ name }) => name)], kind).slice(existing.length)
-  return added.map((group, index) => ({ kind, ...group, shortName: short[index] ?? group.name }))
+  const short = shortNamesOf([...existing, ...added], kind).slice(existing.length)
+  return [...added].map((name, index) => ({ kind, name, shortName: short[index] ?? name }))
 }
 
 /** Accepts 城关镇 or 城关代表团 for 城关镇代表团 if only one known group matches. */

@@ -1,26 +1,23 @@
 import { isMisspelling, nearNameFinder } from "@/lib/core/names/rules/near-names"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { type Candidate, type FieldChange, rowKey } from "@/lib/kernel/sheets/import"
 import type { PersonValues } from "../../schema"
+import type { PERSON_FIELDS } from "../../schema/fields"
 import { maskedPhone } from "../masked-phone"
 import { differs, hasSamePhone, nothingContradicts } from "../same-person"
-import { NEW_PERSON } from "./match"
-import type { ParsedRow } from "./row"
+import type { Entry } from "./entry"
+import { askWho, isStatedSingly, NEW_PERSON } from "./who"
 
 /** A person of the directory. `member`: they belong, or belonged, to the body whose list this is. */
-export type OfficePerson = Pick<PersonValues, "name" | "phone" | "unit" | "post" | "sex"> & {
+export type OfficePerson = Pick<PersonValues, (typeof PERSON_FIELDS)[number]> & {
   id: string
   member: boolean
 }
 
-/** Whom a row is taken for. `candidates`: the user may say otherwise. `staysNew`: without an answer it is a new person. */
-type Known = { personId: string | null; candidates?: Candidate[]; staysNew?: true }
-
 /** As many namesakes as a row offers. */
 const OFFERED = 20
 
-const candidate = ({ id, name, unit, post, phone }: OfficePerson): Candidate => ({
+const candidate = ({ id, name, unit, post, phone }: OfficePerson): { id: string; label: string } => ({
   id,
   label: [name, unit, post, maskedPhone(phone)].filter(Boolean).join(" · "),
 })
@@ -38,98 +35,103 @@ function onlyOne(row: PersonValues, namesakes: readonly OfficePerson[]): OfficeP
   return person && !second && !differs(row.unit, person.unit) && !differs(row.phone, person.phone) ? person : null
 }
 
-/**
- * Matches the rows that are new to a list against the directory, so that a person keeps one record. Name and phone together are
- * certain. A single namesake whom nothing contradicts is proposed. Otherwise the row asks (`which_known`), or is a new person
- * when the import is `unattended`. Nobody is taken for two rows.
- */
-export function matchKnown(
-  rows: readonly ParsedRow[],
+/** The people whom an entry may mean. Without `assumed` its row waits for the answer. */
+type Unsure = { readonly entry: Entry; readonly people: readonly OfficePerson[]; readonly assumed?: string }
+
+/** Whom name and phone make certain, and the entries that have other namesakes. */
+function byNames(
+  entries: readonly Entry[],
   people: readonly OfficePerson[],
-  resolutions: Readonly<Record<string, string>>,
-  unattended: boolean,
-): Map<ParsedRow, Known> {
+  known: Map<Entry, OfficePerson>,
+): Unsure[] {
   const byName = groupedBy(people, ({ name }) => nameKey(name))
-  const known = new Map<ParsedRow, Known>()
-  for (const [key, sameRows] of groupedBy(rows, ({ values }) => nameKey(values.name))) {
-    const all = byName.get(key) ?? []
-    const free = new Set(all)
-    const take = (row: ParsedRow, person: OfficePerson, candidates?: Candidate[]): void => {
+  return [...groupedBy(entries, ({ values }) => nameKey(values.name))].flatMap(([key, same]) => {
+    const free = new Set(byName.get(key))
+    for (const entry of same) {
+      const person = [...free].find((other) => hasSamePhone(entry.values, other))
+      if (!person) continue
       free.delete(person)
-      known.set(row, { personId: person.id, candidates })
+      known.set(entry, person)
     }
-    for (const row of sameRows) {
-      const person = [...free].find(({ phone }) => phone !== "" && phone === row.values.phone)
-      if (person) take(row, person)
-    }
-    const unsure = sameRows.filter((row) => !known.has(row))
-    const namesakesOf = new Map(unsure.map((row) => [row, [...free].filter((person) => mayBe(row.values, person))]))
-    const offered = (row: ParsedRow): Candidate[] => (namesakesOf.get(row) ?? []).slice(0, OFFERED).map(candidate)
-    for (const [row, namesakes] of namesakesOf) {
-      const answer = resolutions[rowKey(row)]
-      const chosen = namesakes.find((person) => person.id === answer && free.has(person))
-      if (chosen) take(row, chosen, offered(row))
-      else if (namesakes.length === 0) known.set(row, { personId: null })
-      else if (answer === NEW_PERSON) known.set(row, { personId: null, candidates: offered(row) })
-    }
-    const open = [...namesakesOf].filter(([row]) => !known.has(row))
-    const proposals = open.map(([row, namesakes]) => ({ row, person: onlyOne(row.values, namesakes) }))
-    for (const { row, person } of proposals) {
-      const contested = proposals.some((other) => other.row !== row && other.person === person)
-      const candidates = offered(row)
-      if (person && free.has(person) && !contested) {
-        take(row, person, candidates)
-        row.problems.push({ field: "name", code: "known_by_name", severity: "note" })
-      } else if (!unattended) {
-        known.set(row, { personId: null, candidates })
-        const others = { list: candidates.slice(0, 3).map(({ label }) => label) }
-        row.problems.push({ field: "name", code: "which_known", severity: "error", data: { others } })
-      }
-    }
-  }
-  return known
+    const unsure = same
+      .filter((entry) => !known.has(entry))
+      .map((entry) => ({ entry, people: [...free].filter((person) => mayBe(entry.values, person)) }))
+      .filter((each) => each.people.length > 0)
+      .map((each) => ({ ...each, assumed: onlyOne(each.entry.values, each.people)?.id }))
+    const claims = groupedBy(unsure, ({ assumed }) => assumed)
+    return unsure.map((each) => (claims.get(each.assumed)?.length === 1 ? each : { ...each, assumed: undefined }))
+  })
 }
 
 /**
- * Offers near names to the rows that would become new people, unless the row contradicts that person or the file `names` them too. The
- * row waits for the answer when the phone is the same or the character is easily mistaken. Otherwise it only warns, because in long
- * lists many people differ in one character.
+ * Near names, unless the row contradicts that person or the file `names` them too. The row waits when the phone is the same or the
+ * character is easily mistaken. Otherwise it is a new person, because in long lists many people differ in one character.
  */
-export function offerNear(
-  known: Map<ParsedRow, Known>,
-  people: readonly OfficePerson[],
-  names: readonly string[],
-  resolutions: Readonly<Record<string, string>>,
-): void {
+function byNearNames(entries: readonly Entry[], people: readonly OfficePerson[], names: readonly string[]): Unsure[] {
   const inFile = new Set(names.map(nameKey))
   const nearTo = nearNameFinder(people.filter(({ name }) => !inFile.has(nameKey(name))))
-  const taken = new Set<string>()
-  for (const [row, { personId, candidates: asked }] of known) {
-    if (personId || asked) continue
-    const { values } = row
-    const near = nearTo(values.name).filter((person) => !taken.has(person.id) && nothingContradicts(values, person))
-    if (near.length === 0) continue
-    const isLikely = (person: OfficePerson): boolean =>
-      hasSamePhone(values, person) || isMisspelling(person.name, values.name)
-    const candidates = [...new Set([...near.filter(isLikely), ...near])].slice(0, OFFERED).map(candidate)
-    const answer = resolutions[rowKey(row)]
-    const chosen = near.find(({ id }) => id === answer)
-    if (chosen) taken.add(chosen.id)
-    const waits = near.some(isLikely)
-    known.set(row, { personId: chosen?.id ?? null, candidates, ...(waits ? {} : { staysNew: true }) })
-    if (chosen || answer === NEW_PERSON) continue
-    const data = { others: { list: candidates.slice(0, 3).map(({ label }) => label) } }
-    row.problems.push({
-      field: "name",
-      code: waits ? "which_near" : "near_name",
-      severity: waits ? "error" : "warning",
-      data,
+  return entries
+    .map((entry): Unsure => {
+      const { values } = entry
+      const near = nearTo(values.name).filter((person) => nothingContradicts(values, person))
+      const likely = near.filter((person) => hasSamePhone(values, person) || isMisspelling(person.name, values.name))
+      return { entry, people: [...new Set([...likely, ...near])], assumed: likely.length > 0 ? undefined : NEW_PERSON }
     })
+    .filter((each) => each.people.length > 0)
+}
+
+/** The codes of the doubt that waits, of the one that is assumed, and of the one for many that are assumed. */
+const OF_NAMESAKES = { open: "namesake", single: "known_name", many: "known_names" } as const
+const OF_NEAR_NAMES = { open: "near_name", single: "near_new", many: "near_names" } as const
+
+function askAll(
+  unsure: readonly Unsure[],
+  codes: Readonly<Record<keyof typeof OF_NAMESAKES, string>>,
+  known: Map<Entry, OfficePerson>,
+): void {
+  const taken = new Set([...known.values()].map(({ id }) => id))
+  const stated = unsure.filter(({ assumed }) => assumed !== undefined)
+  for (const { entry, people, assumed: proposed } of [
+    ...unsure.filter(({ assumed }) => assumed === undefined),
+    ...stated,
+  ]) {
+    const assumed = taken.has(proposed ?? "") ? undefined : proposed
+    const answer =
+      assumed === undefined || isStatedSingly(entry, codes.many, stated.length)
+        ? askWho(entry, assumed ? codes.single : codes.open, people.slice(0, OFFERED).map(candidate), assumed)
+        : assumed
+    const person = people.find(({ id }) => id === answer)
+    if (!person) continue
+    if (taken.has(person.id)) entry.row.note("name", "person_taken", "error")
+    taken.add(person.id)
+    known.set(entry, person)
+    entry.row.show("name", [candidate(person).label])
   }
 }
 
-/** The unit and post of a record that a row would replace, in every list that has the person. */
-export const replacedDetails = (person: OfficePerson, row: PersonValues): FieldChange[] =>
-  (["unit", "post"] as const)
-    .filter((field) => differs(person[field], row[field]))
-    .map((field) => ({ field, from: person[field], to: row[field] }))
+/**
+ * Matches the entries that are new to a list against the directory, so that a person keeps one record. Name and phone together are
+ * certain. A single namesake whom nothing contradicts is assumed, and otherwise the row asks. Nobody is taken for two rows.
+ */
+export function matchKnown(
+  entries: readonly Entry[],
+  people: readonly OfficePerson[],
+  names: readonly string[],
+): Map<Entry, OfficePerson> {
+  const known = new Map<Entry, OfficePerson>()
+  const namesakes = byNames(entries, people, known)
+  const named = new Set([...known.keys(), ...namesakes.map(({ entry }) => entry)])
+  askAll(namesakes, OF_NAMESAKES, known)
+  const near = byNearNames(
+    entries.filter((entry) => !named.has(entry)),
+    people,
+    names,
+  )
+  askAll(near, OF_NEAR_NAMES, known)
+  for (const { entry, people: others, assumed } of near)
+    if (assumed && !known.has(entry))
+      entry.row.note("name", "near_name", "warning", {
+        others: { list: others.slice(0, 3).map((other) => candidate(other).label) },
+      })
+  return known
+}

@@ -1,59 +1,41 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import { type Candidate, hasErrors, rowKey } from "@/lib/kernel/sheets/import"
 import type { ListedPerson } from "../../schema"
 import type { Imported } from "./changes"
-import type { ParsedRow } from "./row"
-
-export const NEW_PERSON = "new"
-export type Matches = {
-  matched: Map<ParsedRow, ListedPerson>
-  candidates: Map<ParsedRow, Candidate[]>
-}
+import type { Entry } from "./entry"
+import { askWho, NEW_PERSON } from "./who"
 
 const identity = (name: string, category: string, groupName: string, unit: string): string =>
   [name, category, groupName !== "" ? `g:${groupName}` : `u:${unit}`].join("\n")
 
-const candidate = (person: ListedPerson): Candidate => ({
+const candidate = (person: ListedPerson): { id: string; label: string } => ({
   id: person.id,
   label: [person.name, person.groupName || person.unit, person.post, person.phone].filter(Boolean).join(" · "),
 })
 
 /**
- * Matches rows to people on the event's list. A match is certain when the user chose it, when phone and name are equal,
- * or when name, category and group (or unit) are equal for exactly one row and one person, as they are or as the last
- * import had them before they were corrected by hand. If somebody may match
- * without proof, the row asks (`which_person`). People are never merged by guess.
+ * Matches rows to people on the list. A match is certain when phone and name are equal, or when name, category and group (or unit) are
+ * equal for exactly one row and one person, as they are or as the last import had them before they were corrected by hand. If somebody
+ * may match without proof, the row asks. People are never merged by guess.
  */
-export function matchRows(
-  rows: readonly ParsedRow[],
+export function matchListed(
+  sound: readonly Entry[],
   existing: readonly ListedPerson[],
   imported: ReadonlyMap<string, Imported>,
-  resolutions: Readonly<Record<string, string>>,
-): Matches {
-  const sound = rows.filter((row) => !hasErrors(row.problems))
+): Map<Entry, ListedPerson> {
   const free = new Map(existing.map((person) => [person.id, person]))
-  const matched = new Map<ParsedRow, ListedPerson>()
-  const candidates = new Map<ParsedRow, Candidate[]>()
+  const matched = new Map<Entry, ListedPerson>()
   const open = new Set(sound)
-  const settle = (row: ParsedRow, person: ListedPerson | null) => {
-    open.delete(row)
-    if (!person) return
-    matched.set(row, person)
+  const settle = (entry: Entry, person: ListedPerson): void => {
+    open.delete(entry)
+    matched.set(entry, person)
     free.delete(person.id)
   }
 
-  for (const row of sound) {
-    const word = resolutions[rowKey(row)]
-    const person = word === undefined ? undefined : free.get(word)
-    if (word === NEW_PERSON) settle(row, null)
-    else if (person) settle(row, person)
-  }
-
   const byPhoneAndName = groupedBy(free.values(), (p) => `${p.phone}\n${p.name}`)
-  for (const row of [...open]) {
-    if (row.values.phone === "") continue
-    const [person, second] = byPhoneAndName.get(`${row.values.phone}\n${row.values.name}`) ?? []
-    if (person && !second && free.has(person.id)) settle(row, person)
+  for (const entry of [...open]) {
+    if (entry.values.phone === "") continue
+    const [person, second] = byPhoneAndName.get(`${entry.values.phone}\n${entry.values.name}`) ?? []
+    if (person && !second && free.has(person.id)) settle(entry, person)
   }
 
   // Must be unique among all people, not only among those not matched yet.
@@ -64,43 +46,36 @@ export function matchRows(
     return name === undefined ? asTheyAre(p) : identity(name, category, groupName, unit)
   }
   for (const people of [groupedBy(existing, asTheyAre), groupedBy(existing, asImported)])
-    for (const [key, sameRows] of asked) {
+    for (const [key, sameEntries] of asked) {
       const same = people.get(key) ?? []
-      const row = sameRows[0]
+      const entry = sameEntries[0]
       const person = same[0]
-      if (!row || !person || sameRows.length > 1 || same.length > 1) continue
-      if (open.has(row) && free.has(person.id)) settle(row, person)
+      if (!entry || !person || sameEntries.length > 1 || same.length > 1) continue
+      if (open.has(entry) && free.has(person.id)) settle(entry, person)
     }
 
   const byName = groupedBy(free.values(), (p) => p.name)
   const byPhone = groupedBy(free.values(), (p) => p.phone)
-  for (const row of open) {
-    const { name, phone, groupName, unit, category } = row.values
+  for (const entry of [...open]) {
+    const { row, values, given } = entry
+    const { name, phone, groupName, unit, category } = values
     const sameName = byName.get(name) ?? []
-    const sameNumber = (p: ListedPerson): boolean =>
-      row.cells.listNumber !== undefined && p.listNumber === row.values.listNumber && p.groupName === groupName
+    const sameNumber = (p: ListedPerson): boolean => p.listNumber === row.values.listNumber && p.groupName === groupName
     // A bare name says nothing of the category either.
-    const sameCategory = (p: ListedPerson): boolean => p.category === category || !row.given.has("category")
+    const sameCategory = (p: ListedPerson): boolean => p.category === category || !given.has("category")
     const namesakes = sameName.filter((p) => sameCategory(p) && (sameGroupOrUnit(p, groupName, unit) || sameNumber(p)))
-    const samePhone = phone === "" ? [] : (byPhone.get(phone) ?? [])
-    const possible = [...new Set([...namesakes, ...samePhone])]
+    const possible = [...new Set([...namesakes, ...(phone === "" ? [] : (byPhone.get(phone) ?? []))])]
     if (possible.length === 0) {
-      const other = sameName[0]
-      if (other)
-        row.problems.push({
-          field: "name",
-          code: "namesake",
-          severity: "warning",
-          data: { other: candidate(other).label },
-        })
+      if (sameName[0]) row.note("name", "namesake", "warning", { other: candidate(sameName[0]).label })
       continue
     }
-    candidates.set(row, possible.slice(0, 8).map(candidate))
-    const field = namesakes.length > 0 ? "name" : "phone"
-    const others = { list: possible.slice(0, 3).map((p) => candidate(p).label) }
-    row.problems.push({ field, code: "which_person", severity: "error", data: { others } })
+    const answer = askWho(entry, "listed_person", possible.slice(0, 8).map(candidate))
+    if (answer === undefined || answer === NEW_PERSON) continue
+    const person = free.get(answer)
+    if (person) settle(entry, person)
+    else row.note("name", "person_taken", "error")
   }
-  return { matched, candidates }
+  return matched
 }
 
 const sameGroupOrUnit = (person: ListedPerson, groupName: string, unit: string): boolean =>

@@ -1,30 +1,31 @@
-import type { CellProblem } from "@/lib/kernel/sheets/import"
-import type { SheetRecord } from "@/lib/kernel/sheets/records"
-import { type Cell, textOf } from "@/lib/kernel/sheets/sheet"
-import { categoryIn } from "./category"
-import type { PersonRecord } from "./sheet-people"
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { PersonValues } from "../../schema"
+import { type Entry, isLine } from "./entry"
 
 /** The fields of which a merged cell may stand beside several people. */
 const MERGED = ["groupName", "unit"] as const
 type Merged = (typeof MERGED)[number]
-const textIn = ({ cells }: SheetRecord, field: string): string => textOf(cells[field]).trim()
 
-/** A group or unit, the number of rows in which it is `written`, and the people of its category who follow without one. */
-type Run = { name: string; category: string; written: number; blank: SheetRecord[] }
+/** The first person of a group or unit, the number of rows in which it is `written`, and the people who follow without one. */
+type Run = { readonly first: Entry; written: number; readonly blank: Entry[] }
 
-function runsOf(people: readonly SheetRecord[], field: Merged, ofSheet: string): Run[] {
+function runsOf(entries: readonly Entry[], field: Merged): Run[] {
   const runs: Run[] = []
-  let ended = false
-  for (const person of people) {
-    const name = textIn(person, field)
-    const category = categoryIn(textIn(person, "category"))
-    const last = runs.at(-1)
-    if (name !== "") {
-      ended = false
-      if (last && last.name === name && last.blank.length === 0) last.written += 1
-      else runs.push({ name, category: category ?? ofSheet, written: 1, blank: [] })
-    } else if (field === "groupName" && category !== null && category !== last?.category) ended = true
-    else if (!ended) last?.blank.push(person)
+  let last: Run | undefined
+  for (const entry of entries) {
+    const { row, values } = entry
+    const isAlike =
+      row.line.group === last?.first.row.line.group &&
+      (field === "unit" || values.category === last.first.values.category)
+    if (values[field] === "") {
+      if (isAlike && row.leavesBlank(field)) last?.blank.push(entry)
+      else last = undefined
+    } else if (last?.first.values[field] === values[field] && last.blank.length === 0) last.written += 1
+    else {
+      last = { first: entry, written: 1, blank: [] }
+      runs.push(last)
+    }
   }
   return runs
 }
@@ -35,35 +36,43 @@ function runsOf(people: readonly SheetRecord[], field: Merged, ofSheet: string):
  */
 function isMerged(runs: readonly Run[], field: Merged): boolean {
   const people = runs.reduce((sum, { written, blank }) => sum + written + blank.length, 0)
-  const begun = field === "groupName" && runs[0]?.category === "DEPUTY" && runs[0].blank.length > 0
+  const begun = field === "groupName" && runs[0]?.first.values.category === "DEPUTY" && runs[0].blank.length > 0
   const once = runs.every(({ written, blank }) => written === 1 || (begun && blank.length === 0))
-  return once && new Set(runs.map(({ name }) => name)).size === runs.length && people > 2 && runs.length * 2 <= people
+  const isEachOnce = new Set(runs.map(({ first }) => first.values[field])).size === runs.length
+  return once && isEachOnce && people > 2 && runs.length * 2 <= people
 }
 
-/**
- * The people with what stands above them in merged cells, and for how many of them that was needed. Where it is not clear
- * that cells were merged, deputies below the first of a delegation get a warning instead. `ofSheet`: the sheet's category.
- */
-export function withMerged(
-  people: readonly SheetRecord[],
-  ofSheet: string,
-): { people: PersonRecord[]; filledDown: number } {
-  const taken = new Map<SheetRecord, Record<string, Cell>>()
-  const doubts = new Map<SheetRecord, CellProblem>()
-  const [first] = people
+/** `asked`: the field whose blanks are a question where it is not clear. A command has them `assumed` to be missing. */
+type Filling = {
+  readonly asked: Merged
+  readonly assumed?: "missing"
+  readonly stored: readonly Partial<PersonValues>[]
+}
+
+/** Gives people what stands above them in cells that were merged. A column that says what is stored, as an export does, stays. */
+export function fillMerged(entries: readonly Entry[], { asked, assumed, stored }: Filling): void {
+  const inTables = entries.filter(({ row }) => !isLine(row))
   for (const field of MERGED) {
-    const runs = runsOf(people, field, ofSheet)
-    const merged = first !== undefined && textIn(first, field) !== "" && isMerged(runs, field)
-    for (const { name, category, written, blank } of runs)
-      for (const person of blank) {
-        if (merged) taken.set(person, { ...taken.get(person), [field]: name })
-        else if (field === "groupName" && category === "DEPUTY" && written === 1)
-          doubts.set(person, { field, code: "group_blank", severity: "warning", data: { above: name.slice(0, 60) } })
+    const known = new Set(stored.map((person) => `${person.name}\n${person[field]}`))
+    if (inTables.every(({ values }) => known.has(`${values.name}\n${values[field]}`))) continue
+    for (const column of groupedBy(inTables, ({ row }) => `${row.line.place.sheet} ${row.line.place.block}`).values()) {
+      const runs = runsOf(column, field)
+      const merged = runs[0]?.first === column[0] && isMerged(runs, field)
+      const doubt = {
+        key: `${merged ? "merged" : "blank"}:${field}`,
+        code: "blank_above",
+        data: { field: { word: `people.fields.${field}` } },
+        options: plainOptions("above", "missing"),
+        assumed: merged ? "above" : assumed,
       }
+      const isAsked = ({ first }: Run): boolean =>
+        field === asked && ["DEPUTY", "STAFF"].includes(first.values.category)
+      for (const { first, blank } of runs.filter((run) => merged || isAsked(run)))
+        for (const { row, values } of blank) {
+          if (row.ask(field, doubt, values.name) !== "above") continue
+          values[field] = first.values[field]
+          row.show(field, [values[field]])
+        }
+    }
   }
-  const filled = people.map((person): PersonRecord => {
-    const doubt = doubts.get(person)
-    return { ...person, cells: { ...person.cells, ...taken.get(person) }, ...(doubt ? { problems: [doubt] } : {}) }
-  })
-  return { people: filled, filledDown: taken.size }
 }

@@ -1,10 +1,25 @@
 import type { FileNote } from "@/lib/kernel/file-note"
+import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { isChain } from "@/lib/kernel/words"
 import { below, headingOf, type ListHeading } from "./headings"
 import { FIELD_LABEL, isNameLike, labelCells, peopleIn, type Word, wordsIn } from "./line"
-import type { PersonRecord, SheetPeople } from "./sheet-people"
 import { NUMBERING } from "./words"
+
+/** One person of a sheet without headings. `problems`: what was doubtful in their line. `labelled`: their unit stands before a colon. */
+export type PersonRecord = {
+  readonly row: number
+  readonly cells: Readonly<Record<string, string>>
+  readonly problems?: readonly CellProblem[]
+  readonly labelled?: boolean
+}
+export type SheetPeople = {
+  readonly people: readonly PersonRecord[]
+  /** The lines that only belong to the sheet: 合计, 说明, signatures. */
+  readonly remarks: readonly { readonly row: number; readonly text: string }[]
+  /** What was assumed to find them. */
+  readonly notes: readonly FileNote[]
+}
 
 const ASIDE =
   /^(?:[（(][^()（）]*[)）]$|[-—=_*~]{3,}$|[（(]?例如?[\s:：]|(?:会议)?(?:时\s*间|地\s*点|日\s*期)\s*[:：]|\d{4}\s*年[\d\s月日]*$)/u
@@ -45,7 +60,7 @@ function joined(written: readonly string[]): string[] {
 /** Reads the lines of a list from the top, and remembers the headings that it has passed. */
 class LineReader {
   readonly people: PersonRecord[] = []
-  readonly remarks: PersonRecord[] = []
+  readonly remarks: { row: number; text: string }[] = []
   readonly counted: { group: string; stated: number; count: number }[] = []
   private above: Record<string, string> = {}
   /** 副团长： on a line of its own holds for the next line only. */
@@ -54,7 +69,7 @@ class LineReader {
   constructor(private readonly onePerLine: boolean) {}
 
   remark(row: number, line: string): void {
-    this.remarks.push({ row, cells: {}, alone: line })
+    this.remarks.push({ row, text: line })
   }
 
   private head(heading: ListHeading): void {
@@ -96,10 +111,10 @@ class LineReader {
       this.people.push({ row, cells: { name: line }, problems: [problem] })
     }
     const labels = new Set(words.filter(({ label }) => label).map(({ text }) => text))
-    for (const [part, person] of found.entries()) {
+    for (const person of found) {
       const cells = { ...this.above, ...this.label, ...person.cells }
       const labelled = "unit" in this.label || labels.has(cells.unit ?? "")
-      this.people.push({ row, ...(part > 0 ? { part } : {}), cells, problems: person.problems, labelled })
+      this.people.push({ row, cells, problems: person.problems, labelled })
       const counted = this.counted.at(-1)
       if (counted && counted.group === cells.groupName) counted.count += 1
     }

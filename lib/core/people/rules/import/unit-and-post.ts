@@ -1,17 +1,17 @@
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { PersonValues } from "../../schema"
-import type { ParsedRow } from "./row"
+import type { Entry } from "./entry"
 
 /**
  * A column 工作单位及职务 is read as the post, because nothing tells where the unit ends. Where it begins with the unit of a `known`
  * person of that name, it is parted there.
  */
 export function partKnownUnits(
-  rows: readonly ParsedRow[],
+  entries: readonly Entry[],
   known: readonly Pick<PersonValues, "name" | "unit" | "post">[],
 ): void {
-  const combined = rows.filter(({ cells, values }) => cells.unitAndPost && !cells.post && values.unit === "")
+  const combined = entries.filter(({ row, values }) => row.values.unitAndPost && !row.values.post && values.unit === "")
   if (combined.length === 0) return
   const byName = groupedBy(known, ({ name }) => nameKey(name))
   for (const { values } of combined) {

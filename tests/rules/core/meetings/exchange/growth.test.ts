@@ -1,8 +1,6 @@
 import { expect, test } from "vitest"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { readScheduleTables, scheduleSheets } from "@/lib/core/meetings/rules/import/read-tables"
-import { planImport } from "@/lib/core/people/rules/import/plan"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { planRoomsImport } from "@/lib/core/venues/rules/import/plan"
 import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
@@ -10,6 +8,7 @@ import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
 import { calendar, entry } from "@/tests/support/calendar"
 import { growsTooFast } from "@/tests/support/growth"
+import { readPeople } from "@/tests/support/imports/lists/people"
 import { randomOf } from "@/tests/support/random"
 
 const context = {
@@ -22,20 +21,7 @@ const context = {
   knownCodes: [],
   kindNames: {},
 }
-const people = (tables: Table[]) =>
-  planImport(
-    tables,
-    guessSheets(tables),
-    {},
-    {
-      existing: [],
-      imported: new Map(),
-      groups: [],
-      officePeople: [],
-      kept: new Set<string>(),
-      missingGlyphs: () => [],
-    },
-  )
+const people = (tables: Table[]) => readPeople(tables)
 const rooms = (tables: Table[]) => planRoomsImport(readRoomsFile(tables), { venues: [], rooms: [], travel: {} })
 const schedule = (tables: Table[]) => readScheduleTables(tables, scheduleSheets(tables, null), context)
 const hall = (tables: Table[]) => readSketch(tables, "大会议室")

@@ -55,14 +55,16 @@ const edited = (scene: Scene, who: Place, patch: object): Promise<Done> =>
     press(scene.organiser, people.updateParticipantAction, { eventId: scene.eventId, id: who.id, patch }),
   )
 
-/** Imports a list of one person. An import leaves no step, so it is taken back by hand. */
+/** Imports a list of one person. */
 async function importPerson({ organiser, eventId }: Scene, cells: Record<string, string>): Promise<void> {
   const bytes = csv([Object.keys(cells), Object.values(cells)])
-  const { digest } = accepted(await previewImport(organiser, eventId, { name: "list.csv", bytes }, null))
+  const { digest } = accepted(
+    await previewImport(organiser, { eventId, file: { name: "list.csv", bytes }, answers: {} }),
+  )
   await press(organiser, people.confirmImportAction, {
     eventId,
     file: new File([new Uint8Array(bytes)], "list.csv"),
-    choices: null,
+    answers: {},
     digest,
   })
 }

@@ -3,6 +3,7 @@ import { getTranslations } from "next-intl/server"
 import { createFeedAction, revokeFeedAction } from "@/app/(office)/feeds/actions"
 import { FeedDialog } from "@/components/core/feeds/feed-dialog"
 import { LinkButton } from "@/components/ui/button"
+import { FactList } from "@/components/ui/fact-list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { feedLinksOf } from "@/lib/core/accounts/store/feed-links"
@@ -78,6 +79,11 @@ export default async function PersonPage({ params }: { params: Params }) {
       ) : (
         <ReadOnly person={person} assembly={assemblyOf(found.event)} back={`/events/${eventId}/people`} />
       )}
+      {person.keptColumns ? (
+        <Panel padded className="mt-4" title={t("import.keptColumns")}>
+          <FactList rows={person.keptColumns.map(({ heading, text }) => [heading, text] as const)} />
+        </Panel>
+      ) : null}
       {mayEdit ? <PersonalLink eventId={eventId} participationId={person.id} name={person.name} /> : null}
       {whole.ok ? <PersonalData person={whole.value} target={{ eventId, participationId: person.id }} /> : null}
     </>

@@ -1,11 +1,10 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
-import { LinkButton } from "@/components/ui/button"
-import { PageHead } from "@/components/ui/page-head"
+import { PastImports } from "@/app/(office)/history/past-imports"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { EVENT_PEOPLE } from "@/lib/core/people/rules/import/list"
 import { requireActor } from "@/lib/platform/auth"
-import { confirmImportAction, previewImportAction } from "../actions"
 import { PeopleImport } from "./people-import"
 
 export async function generateMetadata() {
@@ -17,14 +16,9 @@ export default async function PeopleImportPage({ params }: { params: Promise<{ e
   const { eventId } = await params
   const access = await eventFor(actor, eventId)
   if (!access || !mayEditArea(actor, access.membership, "people")) notFound()
-  const t = await getTranslations("people")
   return (
-    <>
-      <PageHead
-        title={t("import.title")}
-        actions={<LinkButton href={`/events/${eventId}/people`}>{t("form.back")}</LinkButton>}
-      />
-      <PeopleImport eventId={eventId} preview={previewImportAction} confirm={confirmImportAction} />
-    </>
+    <PeopleImport eventId={eventId}>
+      <PastImports area="people" action={EVENT_PEOPLE.action} eventId={eventId} />
+    </PeopleImport>
   )
 }

@@ -1,0 +1,24 @@
+import { ROLE_HEADINGS } from "@/lib/core/people/rules/import/columns"
+import { type PeopleList, peopleList } from "@/lib/core/people/rules/import/list"
+
+const OF_EVENTS = ["presidiumDuty", "executiveGroup", "diet", "wheelchair", "nearExit", "companions", "remark"] as const
+const words = "directory.columns"
+
+/** The members of a body. */
+export const MEMBERS: PeopleList = peopleList({
+  name: "members",
+  words,
+  action: "directory.member_import",
+  without: OF_EVENTS,
+  further: { duty: { headings: `${ROLE_HEADINGS}|Role in the body` } },
+  derived: "任职起始日期|任职截止日期|First day|Last day",
+})
+
+/** The office's phone list: people's own details, without a body. */
+export const PHONE_LIST: PeopleList = peopleList({
+  name: "phone-list",
+  words,
+  action: "directory.people_import",
+  without: [...OF_EVENTS, "category", "groupName", "duty", "rank"],
+  derived: "机构|Bodies",
+})

@@ -1,0 +1,142 @@
+import { sex, tick } from "@/lib/core/imports/rules/kinds/choice"
+import { count } from "@/lib/core/imports/rules/kinds/numbers"
+import { label, words } from "@/lib/core/imports/rules/kinds/text"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { Columns, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
+import { FIELDS, type FieldName } from "../../schema/fields"
+import { readDiet, readEmail, readExecutiveGroup, readPresidiumDuty, readRank } from "./cells"
+import {
+  category,
+  group,
+  listNumber,
+  names,
+  namesUnit,
+  officePhones,
+  ownPhones,
+  type PeopleContext,
+  perName,
+  readBy,
+} from "./kinds"
+
+/** `lesser` headings count only where the file has none of the others. */
+const headed = (headings: string, lesser: string): { headings: string; lesser: string } => ({
+  headings: `${headings}|${lesser}`,
+  lesser,
+})
+const text = (limit: number): Kind<readonly (string | undefined)[], PeopleContext> => perName(words(limit), true)
+/** Two lines of a post or a remark are two things, so a space stays between them. */
+const spaced = (kind: Kind<string>): Kind<string> => ({
+  ...kind,
+  read: (at) => kind.read({ ...at, text: at.text.replace(/\s+/g, " ") }),
+})
+const posts = perName(spaced(words(FIELDS.post.limit)), true)
+
+export const OFFICE_PHONE_HEADINGS =
+  "办公电话|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|Office phone|Landline"
+/** What somebody is in a body. */
+export const ROLE_HEADINGS =
+  "常委会职务|常委会内职务|常委会任职|在常委会担任职务|人大常委会职务|人大职务|人大任职|委员会职务|委员会内职务|专委会职务|专门委员会职务|工委职务|主任会议职务|机构内职务|机构职务|本会职务"
+const GIVEN_NAME = "名字|名|Given name|First name|Forename"
+const FAMILY_NAME = "姓|姓氏|Family name|Last name|Surname"
+
+/** The columns of all lists of people. Each list takes those that it has fields for. */
+export const PEOPLE_COLUMNS = {
+  name: {
+    ...headed(
+      `姓名|代表姓名|人员姓名|参会人姓名|参会人员姓名|委员姓名|成员姓名|领导姓名|嘉宾姓名|列席人员姓名|工作人员姓名|真实姓名|全名|显示名称|Name|Full name|Display name|${GIVEN_NAME}|${FAMILY_NAME}`,
+      "参会人|参会人员|参加人员|与会人员|参会代表|代表名单|名称",
+    ),
+    kind: names,
+    needed: true,
+    isNeverRepeated: true,
+  },
+  familyName: { headings: FAMILY_NAME, kind: words(FIELDS.name.limit) },
+  givenName: { headings: GIVEN_NAME, kind: words(FIELDS.name.limit) },
+  listNumber: { ...headed("序号|序|顺序号|No.", "编号|总序号|号"), kind: listNumber },
+  sex: { headings: "性别|男/女|Sex|Gender", kind: perName(sex) },
+  ethnicity: { headings: "民族|族别|Ethnicity", kind: text(FIELDS.ethnicity.limit) },
+  groupName: {
+    ...headed(
+      "代表团|所在代表团|所属代表团|编入代表团|代表团/工作组|代表团名称|工作组|所在工作组|Delegation|Group|Delegation or work group",
+      "团|团组|选举单位|组别|小组|代表小组|分组",
+    ),
+    kind: group,
+    above: true,
+  },
+  category: {
+    ...headed("类别|人员类别|人员类型|参会人员类型|参会类型|参会类别|参会身份|与会身份|Category", "身份"),
+    kind: category,
+    above: true,
+    outer: true,
+  },
+  unit: {
+    ...headed(
+      "工作单位|单位|所在单位|单位名称|现工作单位|所属单位|参会单位|Unit|Organisation|Organization|Affiliation|Company",
+      "原单位|原工作单位|部门|所在部门|科室|处室|Department",
+    ),
+    kind: { ...text(FIELDS.unit.limit), names: namesUnit },
+    above: true,
+  },
+  post: {
+    ...headed(
+      "职务|现任职务|职务职级|行政职务|现职务|工作职务|职务职称|Post|Position|Job title",
+      "原职务|职位|岗位|职称|Title",
+    ),
+    kind: posts,
+  },
+  unitAndPost: {
+    headings:
+      "工作单位及职务|单位及职务|单位职务|工作单位和职务|单位和职务|工作单位、职务|现工作单位及职务|原单位及职务|原工作单位及职务|Organisation and post",
+    kind: posts,
+  },
+  phone: {
+    headings:
+      "手机|手机号|手机号码|联系电话|电话|联系方式|电话号码|移动电话|联系手机|本人手机|个人手机|Phone|Mobile|Phone number|Mobile phone",
+    kind: perName(ownPhones),
+    several: true,
+  },
+  officePhone: {
+    headings: `${OFFICE_PHONE_HEADINGS}|内线|内线电话|内线号码|分机|分机号|短号|Extension`,
+    kind: officePhones,
+    several: true,
+  },
+  email: {
+    ...headed("邮箱|电子邮箱|电子邮件|邮箱地址|Email|Email address", "个人邮箱|企业邮箱"),
+    kind: perName({ ...readBy("an e-mail address", readEmail), fits: (cell) => cell.length <= FIELDS.email.limit }),
+  },
+  duty: {
+    ...headed("团内职务|组内职务|会内职务|代表团职务|工作组职务|Duty|Duty in the group", "大会职务"),
+    kind: text(FIELDS.duty.limit),
+  },
+  presidiumDuty: {
+    headings: "主席团职务|主席团|主席团成员|是否主席团成员|Presidium|Duty in the presidium",
+    kind: readBy("常务主席, 成员, 秘书长, or a tick", readPresidiumDuty),
+  },
+  rank: {
+    ...headed("主席团排名|主席团排序|主席台排序|排名|Rank", "排序|位次"),
+    kind: perName(readBy("a whole number", readRank)),
+  },
+  executiveGroup: {
+    headings: "执行主席分组|执行主席组|执行主席|执行主席组别|Group of executive chairpersons",
+    kind: readBy("一 to 六", readExecutiveGroup),
+  },
+  diet: {
+    headings: "饮食|饮食禁忌|忌口|用餐需求|用餐要求|餐饮要求|Diet|Dietary requirements",
+    kind: readBy("清真, 素食, or a few words", readDiet),
+  },
+  wheelchair: { headings: "轮椅|是否需要轮椅|Wheelchair", kind: tick("needed") },
+  nearExit: { headings: "靠近出入口|Near an exit", kind: tick("needed") },
+  companions: { headings: "陪同人数|Companions", kind: count("人|名|位", 0, 9) },
+  remark: {
+    ...headed("备注|需求|特殊需求|备注/需求|Remark|Remarks|Notes", "说明|其他"),
+    kind: {
+      ...spaced(label(FIELDS.remark.limit)),
+      holds: "any text, in which needs are found",
+      join: (first: string, second: string) => `${first}；${second}`,
+    },
+    several: true,
+  },
+} as const satisfies Columns<PeopleContext> & Record<FieldName, unknown>
+
+export type PeopleColumn = keyof typeof PEOPLE_COLUMNS
+export type PersonRow = ImportRow<ValuesOf<typeof PEOPLE_COLUMNS>>

@@ -1,0 +1,163 @@
+import { saysAway } from "@/lib/core/names/rules/behind"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { textOf } from "@/lib/kernel/sheets/sheet"
+import { CATEGORIES, type Category, type PersonValues } from "../../schema"
+import { FIELD_NAMES, type FieldName } from "../../schema/fields"
+import { needsFrom } from "../needs"
+import { categoryIn } from "./category"
+import { type Complain, NO_NAME, type ReadName, readEthnicity, readName, readPresidiumDuty, wholeName } from "./cells"
+import type { PersonRow } from "./columns"
+import { dutyBehind, dutyNamed } from "./duty"
+import { headingOf } from "./headings"
+import { kindOfWord } from "./words"
+
+/** One person of a file. A row that names several has an entry for each. */
+export type Entry = {
+  readonly row: PersonRow
+  readonly values: PersonValues
+  /** The fields of which the file speaks. Other fields are never changed. */
+  readonly given: Set<FieldName>
+  /** Their numbers beside the one in `values`. */
+  readonly furtherPhones: readonly string[]
+  /** The file says that they do not come. */
+  readonly isAway: boolean
+}
+
+/** The category of those for whom the file names none. With `isStated` the preview says so, and offers the others. */
+type Usual = { readonly category: Category; readonly isStated?: true }
+
+/** The needs that are found in a remark. */
+export const NEEDS: readonly FieldName[] = ["diet", "wheelchair", "nearExit", "companions"]
+
+/** A line of text says only what stands in it: it clears nothing, and its place is nobody's number. */
+export const isLine = ({ line }: PersonRow): boolean => line.problems !== undefined
+
+function givenBy(row: PersonRow): Set<FieldName> {
+  const isLeftOut = (field: string): boolean => row.problems.some((problem) => problem.field === field)
+  // A number that cannot be read does not replace the one that is known.
+  const speaksOf = (field: FieldName | "unitAndPost"): boolean =>
+    row.values[field] !== undefined || (!isLine(row) && row.hasColumn(field) && !isLeftOut(field))
+  const given = new Set(FIELD_NAMES.filter(speaksOf))
+  if (speaksOf("unitAndPost")) given.add("post")
+  if (given.has("remark")) for (const field of NEEDS) if (!isLeftOut(field)) given.add(field)
+  if (!isLine(row)) given.add("category").add("listNumber")
+  if (row.hasColumn("listNumber") && row.values.listNumber === undefined) given.delete("listNumber")
+  return given
+}
+
+/** Where nothing names the category, a heading may: 列席人员姓名, or 工作组. */
+function categoryOf(row: PersonRow, usual: Usual): Category {
+  const { values, above } = row
+  const isOfStaff = values.groupName?.isOfStaff && !above.some((text) => /代表(?!大会)/u.test(text))
+  const ofHeading = isOfStaff ? "STAFF" : categoryIn(values.name?.heading ?? "")
+  const assumed = values.category ?? (ofHeading === "DEPUTY" ? null : ofHeading) ?? usual.category
+  if (values.category || !usual.isStated) return assumed
+  const options = CATEGORIES.map((id) => ({ id, label: { word: `people.category.${id}` } }))
+  const key = `category:${row.line.place.sheet}:${assumed}`
+  const answer = row.ask("category", { key, code: "category", options, assumed, lasting: [] }, values.name?.text)
+  return CATEGORIES.find((category) => category === answer) ?? assumed
+}
+
+function nameOf(row: PersonRow, at: number, complain: Complain): ReadName {
+  const { name: named, familyName, givenName } = row.values
+  const written = named?.names[at]
+  if (!named || written === undefined || row.problems.some(({ code }) => code === "line_without_name")) return NO_NAME
+  const isGuessed = named.names.length > 1 || (named.heading === "" && !isLine(row))
+  if (isGuessed && kindOfWord(written) !== "name")
+    complain("name", "unsure_name", "warning", { value: written.slice(0, 60) })
+  // Beside both parts of a name, the third column is the whole.
+  const isWhole = (familyName === undefined) === (givenName === undefined)
+  return readName(isWhole ? written : wholeName(familyName ?? written, givenName ?? written), complain)
+}
+
+/** The post, and the duties that stand in their own column, behind the post or the name, or in the remark. */
+function dutiesOf(row: PersonRow, at: number, named: ReadName, category: Category, complain: Complain) {
+  const { post: posts, unitAndPost, duty: duties, remark = "", presidiumDuty } = row.values
+  const { post, duty: behindPost } = dutyBehind(posts?.[at] ?? unitAndPost?.[at] ?? named.post, category)
+  const marked = behindPost || dutyNamed(named.annotation, category) || dutyNamed(remark, category)
+  // A column such as 大会职务 may hold duties in the presidium beside those in a delegation.
+  const parts = (duties?.[at] ?? "").split(/[、，,；;/兼]/u)
+  const inPresidium = row.hasColumn("presidiumDuty") ? [] : parts.filter((part) => /主席团|常务主席/u.test(part))
+  const inGroup = inPresidium.length > 0 ? parts.filter((part) => !inPresidium.includes(part)).join(" ") : duties?.[at]
+  // Without a column of duties, 职务 may hold nothing but the duty. A deputy gets it only when they are new.
+  const duty = inGroup || marked || (row.hasColumn("duty") && !isLine(row) ? "" : dutyNamed(post, category))
+  return { post, duty, marked, presidiumDuty: presidiumDuty ?? readPresidiumDuty(inPresidium.join(), complain) }
+}
+
+/** `position`: among the people of its sheet. `awayAbove`: the word of a line above it, such as 请假. */
+function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awayAbove: string): Entry {
+  const cells = row.values
+  const complain: Complain = (...problem) => row.note(...problem)
+  const named = nameOf(row, at, complain)
+  const category = categoryOf(row, usual)
+  const groupName = cells.groupName?.name ?? ""
+  const { marked, ...duties } = dutiesOf(row, at, named, category, complain)
+  const { annotation } = named
+  const isMarked = annotation !== "" && dutyNamed(annotation, category) === "" && !groupName.includes(annotation)
+  const away = isMarked && saysAway(annotation) ? annotation : awayAbove
+  if (isMarked && away !== annotation) complain("name", "annotation_dropped", "warning", { annotation })
+  if (away !== "") complain("name", "marked_away", "warning", { annotation: away })
+  const numbers = cells.phone?.[at] ?? []
+  const phone = numbers.find(({ length }) => length > 6) ?? ""
+  const remark = cells.remark ?? ""
+  const needs = needsFrom(remark)
+  const values: PersonValues = {
+    ...duties,
+    name: named.name,
+    sex: cells.sex?.[at] ?? named.sex,
+    ethnicity: readEthnicity(cells.ethnicity?.[at] ?? "") || named.ethnicity,
+    category,
+    groupName,
+    unit: cells.unit?.[at] ?? "",
+    phone,
+    email: cells.email?.[at] ?? "",
+    listNumber: (cells.name?.names.length === 1 ? cells.listNumber : undefined) ?? position,
+    rank: cells.rank?.[at] ?? null,
+    executiveGroup: cells.executiveGroup ?? "",
+    diet: cells.diet || needs.diet,
+    wheelchair: cells.wheelchair ?? (!row.hasColumn("wheelchair") && needs.wheelchair),
+    nearExit: cells.nearExit ?? (!row.hasColumn("nearExit") && needs.nearExit),
+    companions: cells.companions ?? (row.hasColumn("companions") ? 0 : needs.companions),
+    remark,
+  }
+  const given = givenBy(row)
+  if (marked !== "" || (category === "STAFF" && given.has("post") && !isLine(row))) given.add("duty")
+  const furtherPhones = [...new Set([...numbers, ...(cells.officePhone ?? [])])].filter((other) => other !== phone)
+  const isAway = away !== "" || row.line.problems?.some(({ code }) => code === "marked_away") === true
+  return { row, values, given, furtherPhones, isAway }
+}
+
+function awayIn(text: string): string {
+  const heading = text === "" ? null : headingOf(text)
+  return heading?.field === "away" ? heading.value : ""
+}
+
+/** The people of a file in its order, also those of rows with errors. */
+export function entriesOf(rows: readonly PersonRow[], usual: Usual): Entry[] {
+  const sheets = [...groupedBy(rows, ({ line }) => line.place.sheet)].sort(([a], [b]) => a - b)
+  return sheets.flatMap(([, own]) => {
+    const entries: Entry[] = []
+    let above = { group: "", away: "" }
+    for (const row of own) {
+      const { group, cells, problems = [] } = row.line
+      if (group !== above.group) above = { group, away: awayIn(group) }
+      const texts = cells.map(textOf).filter((text) => text.trim() !== "")
+      const away = texts.length === 1 ? awayIn(texts.join()) : ""
+      if (away !== "") above = { group, away }
+      if (away !== "" || texts.every((text) => /^\s*:?-{3,}:?\s*$/.test(text))) {
+        row.note(null, away === "" ? "row_note" : "row_group", "note")
+        row.settle("skipped")
+        continue
+      }
+      // A running number never stops its row, also when it is a formula without a result.
+      const others = row.problems.filter(({ field }) => field !== "listNumber")
+      row.problems.splice(0, row.problems.length, ...problems, ...others)
+      const first = entries.length
+      for (let at = 0; at < (row.values.name?.names.length ?? 1); at++)
+        entries.push(entryOf(row, at, entries.length + 1, usual, above.away))
+      const names = entries.slice(first).map(({ values }) => values.name)
+      if (!row.isStopped && names.join() !== row.values.name?.text) row.show("name", names)
+    }
+    return entries
+  })
+}

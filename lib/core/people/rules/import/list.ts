@@ -1,0 +1,53 @@
+import type { List } from "@/lib/core/imports/schema/list"
+import { OFFICE_PHONE_HEADINGS, PEOPLE_COLUMNS, type PeopleColumn, ROLE_HEADINGS } from "./columns"
+import type { PeopleContext } from "./kinds"
+import { reshapePeople } from "./reshape"
+
+export type PeopleList = List<PeopleContext, typeof PEOPLE_COLUMNS>
+type Headings = { readonly headings: string; readonly lesser?: string }
+
+/** `without`: the columns that it has no field for, and so keeps. `further`: headings that only this list knows. */
+type Declaration = Pick<PeopleList, "name" | "words" | "action" | "derived"> & {
+  readonly without: readonly PeopleColumn[]
+  readonly further?: Partial<Record<PeopleColumn, Headings>>
+}
+
+const joined = (...lists: (string | undefined)[]): string => lists.filter(Boolean).join("|")
+
+/** A list of people with some of the shared columns. */
+export function peopleList({ without, further = {}, ...declared }: Declaration): PeopleList {
+  const fields = (Object.keys(PEOPLE_COLUMNS) as PeopleColumn[]).filter((field) => !without.includes(field))
+  const columns = fields.map((field) => {
+    const column: Headings = PEOPLE_COLUMNS[field]
+    const { headings, lesser } = further[field] ?? {}
+    return [
+      field,
+      { ...column, headings: joined(column.headings, headings), lesser: joined(column.lesser, lesser) || undefined },
+    ]
+  })
+  return {
+    ...declared,
+    // No row has a value for a column that is left out.
+    columns: Object.fromEntries(columns) as typeof PEOPLE_COLUMNS,
+    main: "name",
+    most: 20_000,
+    isGone: (text) =>
+      /^(?:已故|已?去世|已?逝世|已?病故|已?取消(?:参会)?)(?:人员|名单|人员名单)?(?:$|[，,。；;（(])/u.test(text),
+    reshape: (table, headings, context) => reshapePeople(table, headings, context, fields),
+  }
+}
+
+/** An event knows one number and one post of each person. These are taken where the file has no better. */
+export const IN_EVENTS = {
+  phone: { headings: OFFICE_PHONE_HEADINGS, lesser: OFFICE_PHONE_HEADINGS },
+  post: { headings: ROLE_HEADINGS, lesser: ROLE_HEADINGS },
+} as const
+
+/** The people of an event. */
+export const EVENT_PEOPLE: PeopleList = peopleList({
+  name: "people",
+  words: "people.fields",
+  action: "people.import",
+  without: ["officePhone"],
+  further: IN_EVENTS,
+})

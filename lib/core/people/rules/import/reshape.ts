@@ -1,0 +1,123 @@
+import type { Reshaped } from "@/lib/core/imports/schema/list"
+import { isRemark, isTotal } from "@/lib/kernel/sheets/records"
+import { columnName, isBlank, linesOf, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { isChain, wordsOf } from "@/lib/kernel/words"
+import { groupKey } from "../groups"
+import { columnsByContent } from "./by-content"
+import { categoryIn } from "./category"
+import { PEOPLE_COLUMNS } from "./columns"
+import { below, headingOf } from "./headings"
+import { namesUnit, type PeopleContext } from "./kinds"
+import { isNameList, type PersonRecord, readNameLines, type SheetPeople } from "./name-lines"
+import { kindOfWord, NUMBERING } from "./words"
+
+const NAME_HEADINGS: ReadonlySet<string> = new Set(PEOPLE_COLUMNS.name.headings.split("|").map(normaliseHeader))
+
+/** True for typed lines in which something looks like a heading, and what stands below it is not in its columns. */
+function isOnlyLines({ rows, lines, notes = [] }: Table): boolean {
+  if (!lines) return false
+  if (isChain(lines) || notes.some(({ code }) => code === "uneven_lines")) return true
+  const header = rows
+    .slice(0, 30)
+    .findIndex((row) => row.some((cell) => NAME_HEADINGS.has(normaliseHeader(textOf(cell)))))
+  const isMoreThanName = (line: string, index: number): boolean =>
+    NUMBERING.test(line) ||
+    /[:：]|\p{Script=Han}[\s,，]*\d{7}/u.test(line) ||
+    (/\p{Script=Han}/u.test(line) && (rows[index]?.length ?? 0) > 1) ||
+    wordsOf(line)
+      .slice(1)
+      .some((word) => ["unit", "groupName", "sex"].includes(kindOfWord(word)))
+  return (
+    rows[header]?.length === 1 && lines.some((line, at) => at > header && !isRemark(line) && isMoreThanName(line, at))
+  )
+}
+
+/** The people of columns that were copied without their headings. A column that is not told by its cells goes by its letter. */
+function inColumns({ rows }: Table, mapping: Readonly<Record<string, number>>, context: PeopleContext): SheetPeople {
+  const fields = new Map(Object.entries(mapping).map(([field, column]) => [column, field]))
+  const people: PersonRecord[] = []
+  const remarks: { row: number; text: string }[] = []
+  let above: Record<string, string> = {}
+  for (const [index, row] of rows.entries()) {
+    const filled = row.flatMap((cell, column) =>
+      isBlank(cell) ? [] : [[fields.get(column) ?? columnName(column), textOf(cell).trim()] as const],
+    )
+    const cells = Object.fromEntries(filled)
+    const text = Object.values(cells).join(" ")
+    const isAlone = filled.length === 1
+    const heading = isAlone ? headingOf(text) : null
+    if (heading) above = below(above, heading)
+    else if (isAlone && namesUnit(text, context)) above = { ...above, unit: text }
+    else if (isTotal({ cells }) || (isAlone && (isRemark(text) || kindOfWord(text) === "other")))
+      remarks.push({ row: index + 1, text })
+    else if (filled.length > 0) people.push({ row: index + 1, cells: { ...above, ...cells } })
+  }
+  return { people, remarks, notes: [] }
+}
+
+/** 城关镇：何立秋 is a deputy of 城关镇代表团 where the event has that delegation. A list without groups has units instead. */
+function placed({ cells, labelled }: PersonRecord, sheet: string, context: PeopleContext): PersonRecord["cells"] {
+  const { unit = "", groupName, ...others } = cells
+  if (groupName !== undefined)
+    return unit === "" && !context.hasGroups && namesUnit(groupName, context) ? { ...others, unit: groupName } : cells
+  if (!labelled || (categoryIn(cells.category ?? sheet) ?? "DEPUTY") !== "DEPUTY") return cells
+  const label = groupKey(unit)
+  const group = context.groups.find(
+    ({ kind, name, shortName }) =>
+      kind === "DELEGATION" && (shortName === label || groupKey(name).replace(/代表团$/u, "") === label),
+  )
+  return group ? { ...others, groupName: group.name } : cells
+}
+
+const FIRST_HEADINGS: ReadonlyMap<string, string> = new Map(
+  Object.entries(PEOPLE_COLUMNS).map(([field, { headings }]) => [field, headings.split("|")[0] ?? field]),
+)
+
+/** People as rows of the `declared` fields. What the list has no field for is kept under its usual heading. */
+export function asRows(
+  read: SheetPeople,
+  sheet: string,
+  context: PeopleContext,
+  declared: readonly string[],
+): Reshaped {
+  const people = read.people.map((person) => {
+    const { away, ...own } = placed(person, sheet, context)
+    const marked = away
+      ? [{ field: "name", code: "marked_away", severity: "warning", data: { annotation: away } } as const]
+      : []
+    const problems = person.problems || away ? [...(person.problems ?? []), ...marked] : undefined
+    return { row: person.row, own, problems }
+  })
+  const used = new Set(["name", ...people.flatMap(({ own }) => Object.keys(own))])
+  const keys = [...new Set([...declared.filter((field) => used.has(field)), ...used])]
+  const rows = [
+    ...people.map(({ row, own, problems }) => ({ row, cells: keys.map((key) => own[key] ?? null), problems })),
+    ...read.remarks.map(({ row, text }) => ({ row, cells: [text], isNote: true as const })),
+  ]
+  return {
+    fields: keys.map((key) => (declared.includes(key) ? key : (FIRST_HEADINGS.get(key) ?? key))),
+    rows: rows.sort((a, b) => a.row - b.row),
+    // The lines above the first person have been read as headings already.
+    titles: [],
+    isSure: false,
+    notes: [{ code: "read_by_content", data: { sheet, count: people.length } }, ...read.notes],
+  }
+}
+
+/** The people of a sheet without headings: lines of names, or columns that are told by their cells. Null for any other sheet. */
+export function reshapePeople(
+  table: Table,
+  { known, hasMain }: { readonly known: number; readonly hasMain: boolean },
+  context: PeopleContext,
+  declared: readonly string[],
+): Reshaped | null {
+  if ((hasMain || known > 1) && !isOnlyLines(table)) return null
+  const mapping = columnsByContent(table)
+  if ("name" in mapping) {
+    const first = table.rows.map((row) => row.filter((cell) => !isBlank(cell))).find((row) => row.length > 1) ?? []
+    const areHeadings = first.every((cell) => ["other", "perhaps"].includes(kindOfWord(textOf(cell).trim())))
+    return areHeadings ? null : asRows(inColumns(table, mapping, context), table.sheet, context, declared)
+  }
+  const read = readNameLines(linesOf(table))
+  return isNameList(read) ? asRows(read, table.sheet, context, declared) : null
+}
