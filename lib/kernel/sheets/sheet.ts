@@ -73,8 +73,7 @@ export const linesOf = ({ rows, lines }: Table): readonly string[] =>
   lines ?? rows.map((cells) => cells.map(textOf).join("\t"))
 
 /** True for what offices write into a cell to which nothing applies: 无, —, /. Na is a name. */
-export const saysNone = (text: string): boolean =>
-  /^(?:无|暂无|没有|[-—–－/／\\]+|[Nn]\/[Aa]|NA|na)$/.test(text.trim())
+export const saysNone = (text: string): boolean => /^(?:无|暂无|没有|[-—–－/／\\]+|[Nn]\/[Aa]|NA|na)$/.test(text.trim())
 
 /** Column name as shown in a spreadsheet: 0 → "A", 27 → "AB". */
 export function columnName(index: number): string {

@@ -94,7 +94,8 @@ function titleStart(rows: Table["rows"], { first, headings }: Header, from: numb
   let start = first
   // In a narrow list a line of one text may be a record, unless it counts those below it.
   const isWide = headings.length > 2 || /\d[人名项][)）]$/u.test(lineOf(rows[first - 1] ?? []))
-  while (isWide && start > from && first - start < (headings.length > 2 ? 4 : 1) && isTitle(rows[start - 1] ?? [])) start -= 1
+  while (isWide && start > from && first - start < (headings.length > 2 ? 4 : 1) && isTitle(rows[start - 1] ?? []))
+    start -= 1
   return start
 }
 

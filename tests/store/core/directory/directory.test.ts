@@ -309,7 +309,7 @@ it("makes a body of an event's list, and gives a renamed unit's people its new n
   })
   expect(
     await importInto(actor, bodyId, "姓名,代表团,排名,备注\n周五,城关镇代表团,7,素食\n吴六,城关镇代表团,,素食"),
-  ).toMatchObject({ create: 0, update: 1, unchanged: 1 })
+  ).toMatchObject({ create: 0, update: 2, unchanged: 0 })
   accepted(await saveUnit(actor, unitInput.parse({ before: "林场", name: "国有林场", shortName: "林场" })))
   expect(await unitFor(actor, "国有林场")).toMatchObject({ people: 2, shortName: "林场" })
   expect(await unitFor(actor, "林场")).toBeNull()

@@ -3,15 +3,19 @@ import { previewMembers } from "@/lib/core/directory/queries/import-members"
 import { createBodyInput } from "@/lib/core/directory/schema/inputs"
 import { createBody } from "@/lib/core/directory/store/bodies"
 import { importMembers } from "@/lib/core/directory/store/import-members"
+import { openQuestions } from "@/lib/core/imports/schema/preview"
 import type { UserActor } from "@/lib/kernel/actor"
 import { accepted, NOW } from "@/tests/store/workflows/publishing/flow"
 
 export const sheetOf = (text: string) => ({ name: "名单.csv", bytes: Buffer.from(text) })
 
-/** Imports a list into a body, as previewed. */
+/** Imports a list into a body, as previewed. A question gets its last answer, which takes the list as it is written. */
 export async function importInto(actor: UserActor, bodyId: string, text: string) {
   const input = { bodyId, fromDay: "", file: sheetOf(text), answers: {} }
-  const { digest } = accepted(await previewMembers(actor, input, NOW))
+  let preview = accepted(await previewMembers(actor, input, NOW))
+  for (const { key, options } of openQuestions(preview)) input.answers[key] = options.at(-1)?.id
+  if (openQuestions(preview).length > 0) preview = accepted(await previewMembers(actor, input, NOW))
+  const { digest } = preview
   return accepted(await importMembers(actor, { ...input, digest }, NOW))
 }
 

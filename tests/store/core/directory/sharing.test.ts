@@ -115,7 +115,10 @@ it("keeps a phone list without a body, reads it again as changes, and keeps its 
   const head = "姓名,单位,职务,手机\n"
   const { done } = await importList(clerk, `${head}赵一,财政局,局长,13900000001\n钱二,教育局,局长,13900000002\n`)
   expect([done, await db().body.count()]).toMatchObject([{ value: { create: 2 } }, 0])
-  const again = await importList(organiser, `${head}赵一,财政局,,13900000001\n钱二,教育局,书记,13900000002\n孙三,,,\n`)
+  const again = await importList(
+    organiser,
+    `${head}赵一,财政局,,13900000001\n钱二,教育局,书记,13900000002\n孙三,无,,\n`,
+  )
   expect(again.rows.map(({ status, changes = [] }) => [status, changes])).toEqual([
     ["unchanged", []],
     ["update", [{ label: { word: "directory.columns.post" }, from: "局长", to: "书记" }]],

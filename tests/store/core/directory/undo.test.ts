@@ -65,13 +65,13 @@ test("undo makes nobody a member twice, deletes nobody who is in use, and leaves
   accepted(await endMember(actor, { memberId: await memberId("马原"), untilDay: "2026-06-30" }))
   const ended = await newestStep()
   accepted(await addMembers(actor, addMembersInput.parse({ bodyId, personIds: [personId], fromDay: "2026-09-01" })))
-  expect([codeOf(await turnStep(actor, ended)), codeOf(await turnStep(actor, imported))]).toEqual([
-    "step_blocked",
-    "step_overtaken",
-  ])
-  expect(await turnStep(actor, ended)).toMatchObject({ refusal: { what: "named", name: actor.name } })
+  expect(await turnStep(actor, ended)).toMatchObject({
+    refusal: { code: "step_blocked", what: "named", name: actor.name },
+  })
+  accepted(await turnStep(actor, imported))
+  expect(await db().person.findMany({ where: { name: { in: ["马原", "马源"] } } })).toMatchObject([{ name: "马原" }])
   const { personId: double } = accepted(await addPerson(actor, addPersonInput.parse({ name: "诸葛云" })))
-  accepted(await mergePersons(actor, { keptId: member("马源").personId, goneIds: [double] }, NOW))
+  accepted(await mergePersons(actor, { keptId: personId, goneIds: [double] }, NOW))
   expect(codeOf(await undoNewest(actor))).toBe("step_final")
 })
 

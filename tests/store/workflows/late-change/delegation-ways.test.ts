@@ -17,7 +17,7 @@ import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { freshDatabase } from "@/tests/support/database"
-import { newestStep, turnStep } from "@/tests/support/row-steps"
+import { turnStep } from "@/tests/support/row-steps"
 import { accepted, NOW, published } from "../publishing/flow"
 import { addPerson } from "../publishing/session"
 import { atForm } from "./busy-session"
@@ -218,7 +218,7 @@ test("the preview of an import counts the seated who change delegation, and all 
   accepted(await importPeople(organiser, { eventId, file, answers: {}, digest }))
   const moved = await late.seats()
   expect(moved.赵四).not.toBe(seats.赵四)
-  const step = await newestStep()
+  const step = await db().step.findFirstOrThrow({ where: { eventId, area: "people" }, orderBy: { id: "desc" } })
   accepted(await followingAbsences(turnStep)(organiser, step))
   expect(await late.seats()).toEqual(seats)
   accepted(await followingAbsences(turnStep)(organiser, step, true))

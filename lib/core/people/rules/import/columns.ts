@@ -29,7 +29,7 @@ const spaced = (kind: Kind<string>): Kind<string> => ({
   ...kind,
   read: (at) => kind.read({ ...at, text: at.text.replace(/\s+/g, " ") }),
 })
-const posts = perName(spaced(words(FIELDS.post.limit)), true)
+const posts = perName(spaced({ ...words(FIELDS.post.limit), fits: (cell) => !/^[\d.-]+$/.test(cell) }), true)
 
 export const OFFICE_PHONE_HEADINGS =
   "办公电话|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|Office phone|Landline"
