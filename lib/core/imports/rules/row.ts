@@ -63,10 +63,8 @@ export class ImportRow<Values> {
     return this.#placeOf(field) !== field
   }
 
-  /** Whether it has a cell for the field, and nothing at all stands in it. */
   leavesBlank(field: Field<Values>): boolean {
-    const place = this.#placeOf(field)
-    return typeof place === "number" && isBlank(this.line.cells[place])
+    return this.hasColumn(field) && isBlank(this.line.cells[Number(this.#placeOf(field))])
   }
 
   note(field: Field<Values> | null, code: string, severity: Severity, data?: CellProblem["data"]): undefined {
@@ -92,9 +90,8 @@ export class ImportRow<Values> {
     const place = this.#placeOf(field)
     const isUnread = this.#marks?.get(place)?.question || this.problems.some((problem) => problem.field === field)
     if (this.values[field] !== undefined || isUnread) return this.values[field]
-    const repeats = this.line.merged.has(Number(place)) || !this.source.isNeverRepeated(field)
     const cell = typeof place === "number" && isBlank(this.line.cells[place]) ? this.line.cellsAbove[place] : undefined
-    if (typeof place !== "number" || cell === undefined || isBlank(cell) || !repeats)
+    if (typeof place !== "number" || cell === undefined || isBlank(cell) || this.source.isNeverRepeated(field))
       return this.note(field, "cell_needed", "error")
     const data = { field: { word: `${this.source.words}.${field}` } }
     const answer = this.ask(field, {
