@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { noAsides, sayAsides } from "@/lib/cli/files/asides"
+import { noAsides } from "@/lib/cli/files/asides"
 import { readRoster } from "@/lib/cli/files/roster"
 import { inputSentence } from "@/lib/cli/input-error"
 
@@ -28,7 +28,7 @@ test("a wrong sex, an odd phone and a blank delegation stop nobody, and a row wi
     "丁香",
     "罗小雪东山镇代表团",
   ])
-  expect([[...away], sayAsides(asides, "zh-CN").left]).toMatchObject([["p2"], [{ line: 5, where: "名单.csv " }]])
+  expect([[...away], asides.left]).toMatchObject([["p2"], [{ line: 5, where: "名单.csv " }]])
 })
 
 test("two columns of names end a command with the flag that settles them", async () => {

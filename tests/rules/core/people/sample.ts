@@ -30,7 +30,7 @@ export function planOf(tables: Table[], situation: ImportSituation = NOBODY, ans
     renumber: listed.filter(({ listNumber }) => listNumber !== null),
     unchanged: preview.counts.unchanged,
     errors: preview.counts.error,
-    missing: preview.notes.find(({ code }) => code === "people_missing")?.data.names["list"] ?? [],
+    missing: preview.notes.find(({ code }) => code === "people_missing")?.data.names.list ?? [],
     /** What was assumed, apart from the category. */
     assumed: preview.questions.filter(({ by, key }) => by === "assumption" && !key.includes("category")),
   }

@@ -35,7 +35,7 @@ const shown = ({ tables }: Preview): string[] =>
   tables[0].rows.map(({ status, changes = [] }) =>
     [
       status,
-      ...changes.map(({ label, from, to }) => `${(label["word"] ?? label).split(".").at(-1)} ${from}>${to}`),
+      ...changes.map(({ label, from, to }) => `${(label.word ?? label).split(".").at(-1)} ${from}>${to}`),
     ].join(),
   )
 
