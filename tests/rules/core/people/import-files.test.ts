@@ -292,6 +292,7 @@ test.each<[string, string, string[]]>([
     "姓名|单位|部门|职务|职称\n张伟|县医院|内科|院长|主任医师",
     ["张伟 DEPUTY 县医院 部门 职称"],
   ],
+  ["work groups beside delegations", "姓名|代表团|工作组\n张伟|城关镇代表团|会务组", ["张伟 DEPUTY 工作组"]],
   ["a lesser heading alone", "姓名|部门\n张伟|内科", ["张伟 DEPUTY 内科"]],
   ["a total, and somebody who has died", "姓名|备注\n张伟|\n李娜|已故\n合  计|2人", ["张伟 DEPUTY"]],
   [

@@ -57,8 +57,8 @@ export const PEOPLE_COLUMNS = {
   ethnicity: { headings: "民族|族别|Ethnicity", kind: text(FIELDS.ethnicity.limit) },
   groupName: {
     ...headed(
-      "代表团|所在代表团|所属代表团|编入代表团|代表团/工作组|代表团名称|工作组|所在工作组|Delegation|Group|Delegation or work group",
-      "团|团组|选举单位|组别|小组|代表小组|分组",
+      "代表团|所在代表团|所属代表团|编入代表团|代表团/工作组|代表团名称|Delegation|Group|Delegation or work group",
+      "工作组|所在工作组|团|团组|选举单位|组别|小组|代表小组|分组",
     ),
     kind: group,
     above: true,
