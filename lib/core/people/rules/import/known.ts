@@ -119,6 +119,7 @@ export function matchKnown(
   names: readonly string[],
 ): Map<Entry, OfficePerson> {
   const known = new Map<Entry, OfficePerson>()
+  if (people.length === 0) return known
   const namesakes = byNames(entries, people, known)
   const named = new Set([...known.keys(), ...namesakes.map(({ entry }) => entry)])
   askAll(namesakes, OF_NAMESAKES, known)

@@ -24,6 +24,7 @@ export function matchListed(
 ): Map<Entry, ListedPerson> {
   const free = new Map(existing.map((person) => [person.id, person]))
   const matched = new Map<Entry, ListedPerson>()
+  if (existing.length === 0) return matched
   const open = new Set(sound)
   const settle = (entry: Entry, person: ListedPerson): void => {
     open.delete(entry)
