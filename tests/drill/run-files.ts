@@ -2,13 +2,12 @@
 import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { programmeFormat, readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
-import { parseSheets } from "@/lib/core/people/rules/import/plan"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { readTables } from "@/lib/platform/xlsx"
 import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 import { readVenues } from "../support/imports/lists/venues"
+import { readPeople } from "../support/imports/lists/people"
 import { randomOf } from "../support/random"
 import { importOthers, OTHER_FILES, TEXT_READERS } from "./other-files"
 
@@ -102,7 +101,8 @@ function damagedJson(bytes: Uint8Array): Uint8Array {
 }
 
 function importAll(tables: readonly Table[]): void {
-  parseSheets(tables, guessSheets(tables))
+  // The helper throws a refusal, and too many rows are one.
+  if (tables.reduce((sum, { rows }) => sum + rows.length, 0) < 5000) readPeople([...tables])
   readScheduleTables(tables, { ...context, roster: { participants: [], groups: [] } })
   readVenues(tables)
   readSketch(tables, "厅")

@@ -3,7 +3,7 @@ import { type Cell, columnName, isFormula, normaliseHeader, textOf } from "@/lib
 import type { Kind, List } from "../schema/list"
 import { type Doubt, KEEP, KEYS, OMIT, type Option, type PreviewColumn, TYPED } from "../schema/preview"
 import { type Doubts, plainOptions } from "./doubts"
-import { headingText, isSerial, remarkOf, type Vocabulary } from "./headings"
+import { headingText, isQualified, isSerial, remarkOf, type Vocabulary } from "./headings"
 import type { FileColumn } from "./sections"
 
 /** A column with some of its cells that hold anything. */
@@ -138,7 +138,7 @@ function takeFallbacks<Context>(work: Assigning<Context>): void {
       fallback &&
       !work.isTaken(field) &&
       firstOf(
-        work.free().filter((each) => work.fits(field, each)),
+        work.free().filter((each) => !isQualified(each) && work.fits(field, each)),
         fallback,
       )
     if (column) work.uses.set(column, field)

@@ -32,6 +32,14 @@ export const headingText = ({ upper, lower }: Heading): string =>
 
 export const isSerial = ({ lower }: Heading): boolean => SERIAL.test(normaliseHeader(lower))
 
+/** Whether a general word may be about something else, by what stands above or behind it. */
+export function isQualified(heading: Heading): boolean {
+  const upper = isDayHeading(heading.upper) ? "" : normaliseHeader(heading.upper)
+  const remark = remarkOf(heading)
+  const isNarrowed = (upper !== "" && !NEUTRAL.test(upper)) || (remark !== "" && !INSTRUCTION.test(remark))
+  return isNarrowed && GENERAL.test(normaliseHeader(heading.lower))
+}
+
 /** The headings that a list knows. */
 export class Vocabulary {
   readonly #fields: ReadonlyMap<string, readonly string[]>
@@ -85,7 +93,6 @@ export class Vocabulary {
     const fields = this.#fields.get(lower)
     if (!fields && this.#fallbacks.has(lower)) return { known: [], similar: [] }
     if (!fields) return { known: [], similar: [...this.#similar(heading.lower), ...(this.#fields.get(upper) ?? [])] }
-    const isQualified = (upper !== "" && !NEUTRAL.test(upper)) || (remark !== "" && !INSTRUCTION.test(remark))
-    return isQualified && GENERAL.test(lower) ? { known: [], similar: fields } : { known: fields, similar: [] }
+    return isQualified(heading) ? { known: [], similar: fields } : { known: fields, similar: [] }
   }
 }

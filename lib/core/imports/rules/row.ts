@@ -16,6 +16,7 @@ export type RowSource = {
   readonly columns: readonly PreviewColumn[]
   readonly doubts: Doubts
   readonly words: string
+  isNeverRepeated(field: string): boolean
   /** The value of a cell, as if it stood at this position of the row. */
   read(row: AnyRow, field: string, cell: Cell, position: number): unknown
 }
@@ -79,6 +80,10 @@ export class ImportRow<Values> {
     return this.#placeOf(field) !== field
   }
 
+  leavesBlank(field: Field<Values>): boolean {
+    return this.hasColumn(field) && isBlank(this.line.cells[Number(this.#placeOf(field))])
+  }
+
   note(field: Field<Values> | null, code: string, severity: Severity, data?: CellProblem["data"]): undefined {
     this.problems.push({ field, code, severity, ...(data && { data }) })
   }
@@ -107,7 +112,7 @@ export class ImportRow<Values> {
     const isUnread = this.#marks?.get(place)?.question || this.problems.some((problem) => problem.field === field)
     if (this.values[field] !== undefined || isUnread) return this.values[field]
     const cell = typeof place === "number" && isBlank(this.line.cells[place]) ? this.line.cellsAbove[place] : undefined
-    if (typeof place !== "number" || cell === undefined || isBlank(cell)) return missing()
+    if (typeof place !== "number" || cell === undefined || isBlank(cell) || this.source.isNeverRepeated(field)) return missing()
     const answer = this.ask(field, blankDoubt(this.source.words, field, orNone))
     if (answer !== "above") return answer === undefined ? undefined : missing()
     this.show(field, [textOf(cell)])

@@ -64,6 +64,10 @@ type Column<Value, Context> = {
   readonly otherwise?: string
   /** It may stand above its rows instead: in a group's row, behind its heading in the title, or as the sheet's name. */
   readonly above?: true
+  /** Its group's row holds for the groups below it too, until another one names this field. */
+  readonly outer?: true
+  /** A blank cell is taken for missing, without asking whether it repeats the one above. */
+  readonly isNeverRepeated?: true
 }
 export type Columns<Context> = Readonly<Record<string, Column<unknown, Context>>>
 
@@ -80,10 +84,13 @@ type ReshapedRow = {
   readonly cells: readonly Cell[]
   /** A line that is no record. It is shown and counted. */
   readonly isNote?: true
+  /** Of a record that was taken from a line of text: what was doubtful in that. The noun notes them. */
+  readonly problems?: readonly CellProblem[]
 }
 
 /** The records of a sheet that is no table with headings. Unless `isSure`, it is read only if the file has no such table. */
 export type Reshaped = {
+  /** One that the list does not declare is the heading of a kept column. */
   readonly fields: readonly string[]
   readonly rows: readonly ReshapedRow[]
   readonly isSure: boolean

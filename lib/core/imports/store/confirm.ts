@@ -6,7 +6,7 @@ import type { Tx } from "@/lib/platform/db"
 import type { ImportInput, Planned } from "../queries/plan"
 import { type Counts, openQuestions, writtenBy } from "../schema/preview"
 
-/** `eventId`: of a list that belongs to an event. */
+/** `eventId`: the event whose list it is, and whose log names the import. */
 export type ConfirmInput = ImportInput & { readonly digest: string; readonly eventId?: string }
 
 async function remember(tx: Tx, { list: { name: list }, lasting }: Planned<unknown>): Promise<void> {

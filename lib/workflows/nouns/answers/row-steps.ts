@@ -3,6 +3,7 @@ import { rowSteps as cars } from "@/lib/cars/cars/store/steps"
 import type { ByNoun } from "@/lib/core/contracts/noun"
 import { rowSteps as directory } from "@/lib/core/directory/store/steps"
 import { rowSteps as leave } from "@/lib/core/leave/store/steps"
+import { rowSteps as people } from "@/lib/core/people/store/steps"
 import type { RowSteps } from "@/lib/core/undo-steps/store/turn"
 import { rowSteps as absenceRules } from "@/lib/day/absence-rules/store/import"
 import { rowSteps as replies } from "@/lib/deputies/replies/store/steps"
@@ -18,6 +19,7 @@ import { rowSteps as veterans } from "@/lib/veterans/store/steps"
 
 /** The nouns whose undo steps are the rows that they changed. Steps store these names as their area. */
 export const ROW_STEPS: ByNoun<RowSteps> = {
+  people,
   directory,
   leave,
   bookings,

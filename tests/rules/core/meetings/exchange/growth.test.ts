@@ -1,7 +1,5 @@
 import { expect, test } from "vitest"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
-import { planImport } from "@/lib/core/people/rules/import/plan"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
@@ -9,6 +7,7 @@ import { calendar, entry } from "@/tests/support/calendar"
 import { growsTooFast } from "@/tests/support/growth"
 import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 import { readVenues } from "@/tests/support/imports/lists/venues"
+import { readPeople } from "@/tests/support/imports/lists/people"
 import { randomOf } from "@/tests/support/random"
 
 const context = {
@@ -21,20 +20,7 @@ const context = {
   knownCodes: [],
   kindNames: {},
 }
-const people = (tables: Table[]) =>
-  planImport(
-    tables,
-    guessSheets(tables),
-    {},
-    {
-      existing: [],
-      imported: new Map(),
-      groups: [],
-      officePeople: [],
-      kept: new Set<string>(),
-      missingGlyphs: () => [],
-    },
-  )
+const people = (tables: Table[]) => readPeople(tables)
 const rooms = (tables: Table[]) => readVenues(tables)
 const schedule = (tables: Table[]) => readScheduleTables(tables, context)
 const hall = (tables: Table[]) => readSketch(tables, "大会议室")
