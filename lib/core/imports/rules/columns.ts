@@ -148,6 +148,8 @@ function takeKnown<Context>(work: Assigning<Context>): void {
     const [field, other] = needed.length === 1 ? needed : open
     if (other) work.askUse([column], "either", open)
     else if (field) work.uses.set(column, field)
+    const claiming = Object.entries(list.columns).find(([, { claims }]) => claims?.test(labelOf(column)))
+    if (claiming && all.length === 0) work.uses.set(column, claiming[0])
   }
 }
 
@@ -202,6 +204,7 @@ function askNeeded<Context>(work: Assigning<Context>, isGiven: (field: string) =
     .slice(0, 16)
   for (const [field, { needed }] of Object.entries(list.columns)) {
     if (!needed || work.isTaken(field) || isGiven(field)) continue
+    if (field === list.main && list.otherMains?.some(work.isTaken)) continue
     const offered = work.free().filter((column) => column.sample.length > 0 && work.fits(field, column))
     const options = offered.map((column): Option => {
       const example = textOf(column.sample[0]).replace(/\s+/g, " ").slice(0, 12)

@@ -73,8 +73,8 @@ export function headerAt(rows: Rows, first: number, vocabulary: Vocabulary): Hea
         ? ["#"]
         : [vocabulary.meaningOf(heading).known, vocabulary.fieldsOf(heading.lower)].flatMap((all) => all.slice(0, 1)),
   )
-  const hasMain = headings.some(({ lower }) => vocabulary.fieldsOf(lower).includes(vocabulary.main))
-  return { first, last, headings, known: new Set(meant).size, hasMain: hasMain || meant.includes(vocabulary.main) }
+  const hasMain = headings.some(({ lower }) => vocabulary.hasMain(vocabulary.fieldsOf(lower)))
+  return { first, last, headings, known: new Set(meant).size, hasMain: hasMain || vocabulary.hasMain(meant) }
 }
 
 const filledIn = (row: readonly Cell[] | undefined): Cell[] => (row ?? []).filter((cell) => !isBlank(cell))
@@ -102,7 +102,7 @@ export function nextHeader(rows: Rows, from: number, before: Header, vocabulary:
   const namesMain = new Map<string, boolean>()
   const isMain = (cell: Cell): boolean => {
     if (typeof cell !== "string" || cell.length > 12 || /\d/.test(cell)) return false
-    if (!namesMain.has(cell)) namesMain.set(cell, vocabulary.fieldsOf(cell).includes(vocabulary.main))
+    if (!namesMain.has(cell)) namesMain.set(cell, vocabulary.hasMain(vocabulary.fieldsOf(cell)))
     return namesMain.get(cell) === true
   }
   const opening = filledIn(rows[before.first])[0]

@@ -36,9 +36,14 @@ export const isSerial = ({ lower }: Heading): boolean => SERIAL.test(normaliseHe
 export class Vocabulary {
   readonly #fields: ReadonlyMap<string, readonly string[]>
   readonly #derived: ReadonlySet<string>
-  readonly main: string
+  readonly #mains: readonly string[]
 
-  constructor({ columns, derived = "", main }: Pick<List<never>, "columns" | "derived" | "main">) {
+  constructor({
+    columns,
+    derived = "",
+    main,
+    otherMains = [],
+  }: Pick<List<never>, "columns" | "derived" | "main" | "otherMains">) {
     const pairs = Object.entries(columns).flatMap(([field, { headings }]) =>
       headings.split("|").map((heading) => ({ field, word: normaliseHeader(heading) })),
     )
@@ -46,7 +51,17 @@ export class Vocabulary {
       [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [word, same.map(({ field }) => field)]),
     )
     this.#derived = new Set(derived.split("|").filter(Boolean).map(normaliseHeader))
-    this.main = main
+    this.#mains = [main, ...otherMains]
+  }
+
+  /** Whether one of these fields names a record. */
+  hasMain(fields: readonly string[]): boolean {
+    return fields.some((field) => this.#mains.includes(field))
+  }
+
+  /** The position of the column that names a record, or -1. */
+  mainAmong(columns: readonly { readonly use: string | null }[]): number {
+    return this.#mains.map((main) => columns.findIndex(({ use }) => use === main)).find((at) => at >= 0) ?? -1
   }
 
   fieldsOf(text: string): readonly string[] {

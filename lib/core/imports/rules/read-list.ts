@@ -104,7 +104,7 @@ function settle<Context>(alike: readonly Section[], reader: Reader<Context>): Se
         section.lines.some(({ group }) => group !== "" && namesGroup(group, field)),
     )
   const uses = usesOf(sampled, reader, isGiven)
-  const main = uses.columns.findIndex(({ use }) => use === list.main)
+  const main = vocabulary.mainAmong(uses.columns)
   return (main === headed ? lined : linesWith(main)).map((section) => ({ ...section, uses }))
 }
 
@@ -187,7 +187,7 @@ export function readList<Context, Declared extends Columns<Context>>(
   if (sections.reduce((sum, { lines }) => sum + lines.length, 0) > list.most)
     return refuse({ code: "too_many_records", most: list.most })
   const rows = readRows(sections, reader, file.name)
-  preferSheet(rows.flat(), list.main, file.tables)
+  if (!list.mainRepeats) preferSheet(rows.flat(), list.main, file.tables)
   const records = rows.flat().filter(({ status }) => status === undefined)
 
   function preview(notes: readonly FileNote[]): Omit<Preview, "digest" | "others"> {

@@ -150,16 +150,19 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       words: reader.list.words,
       read: (...at) => rows.value(...at),
     }
-    const sorting = sortingOf(section, uses, reader.list.main)
+    const sorting = sortingOf(section, uses, reader.vocabulary.mainAmong(uses.columns))
     let previous: AnyRow | undefined
     const all = section.lines.map((line) => {
       const above = line.group === "" ? around : [line.group, ...around]
       const row: AnyRow = new ImportRow(line, above, source)
       if (leaveOut(row, sorting, reader)) return row
       rows.read(row)
+      const { main, otherMains = [] } = reader.list
       if (!uses.isSettled) row.settle("waiting")
-      else if (joinAbove(row, previous, sorting, reader)) return row
-      else row.need(reader.list.main)
+      else if (row.values[main] !== undefined || otherMains.every((field) => row.values[field] === undefined)) {
+        if (joinAbove(row, previous, sorting, reader)) return row
+        row.need(main)
+      }
       previous = row
       return row
     })

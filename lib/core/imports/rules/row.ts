@@ -62,6 +62,11 @@ export class ImportRow<Values> {
     return this.#placeOf(field) !== field
   }
 
+  /** Its cell is merged with the one above. */
+  isMerged(field: Field<Values>): boolean {
+    return [...this.line.merged].some((at) => this.source.columns[at]?.use === field)
+  }
+
   note(field: Field<Values> | null, code: string, severity: Severity, data?: CellProblem["data"]): undefined {
     this.problems.push({ field, code, severity, ...(data && { data }) })
   }

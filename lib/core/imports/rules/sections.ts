@@ -39,7 +39,7 @@ function blocksOf(headings: readonly Heading[], vocabulary: Vocabulary, doubts: 
     const isOwnField = heading.upper !== "" && vocabulary.fieldsOf(heading.upper).length > 0
     return normaliseHeader(isOwnField ? heading.upper + heading.lower : heading.lower)
   })
-  const first = headings.findIndex(({ lower }) => vocabulary.fieldsOf(lower).includes(vocabulary.main))
+  const first = headings.findIndex(({ lower }) => vocabulary.hasMain(vocabulary.fieldsOf(lower)))
   const anchors = plain.flatMap((word, at) => (first >= 0 && word === plain[first] ? [at] : []))
   const [, second] = anchors
   if (second === undefined) return whole

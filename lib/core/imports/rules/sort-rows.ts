@@ -15,9 +15,9 @@ const OF_REMARKS = /备注|说明|附注|状态|remark|note/
 /** `main`: the position of the column that names a record, or -1. `ofRemarks`: those of the kept columns of remarks. */
 type Sorting = { readonly section: Section; readonly main: number; readonly ofRemarks: readonly number[] }
 
-export const sortingOf = (section: Section, { columns }: Uses, main: string): Sorting => ({
+export const sortingOf = (section: Section, { columns }: Uses, main: number): Sorting => ({
   section,
-  main: columns.findIndex(({ use }) => use === main),
+  main,
   ofRemarks: section.columns.flatMap(({ lower }, at) =>
     OF_REMARKS.test(normaliseHeader(lower)) && columns[at]?.use === KEEP ? [at] : [],
   ),

@@ -58,6 +58,8 @@ type Column<Value, Context> = {
   readonly otherwise?: string
   /** It may stand above its rows instead: in a group's row, behind its heading in the title, or as the sheet's name. */
   readonly above?: true
+  /** Unknown headings that it takes all the same, because what they hold must not be kept for every reader. */
+  readonly claims?: RegExp
 }
 export type Columns<Context> = Readonly<Record<string, Column<unknown, Context>>>
 
@@ -96,6 +98,10 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   readonly columns: Declared
   /** The field that names a record. */
   readonly main: string
+  /** Fields that name a record which lacks the main one, as a plate names a car. */
+  readonly otherMains?: readonly string[]
+  /** Different records share the main value, as trips share a destination. So sheets that repeat it are no copies of each other. */
+  readonly mainRepeats?: true
   /** The most rows of one file. */
   readonly most: number
   /** Headings of the list's own export that are worked out, and so not read again. */

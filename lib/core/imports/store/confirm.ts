@@ -6,7 +6,8 @@ import type { Tx } from "@/lib/platform/db"
 import type { ImportInput, Planned } from "../queries/plan"
 import { type Counts, openQuestions, writtenBy } from "../schema/preview"
 
-export type ConfirmInput = ImportInput & { readonly digest: string }
+/** `eventId`: the event whose list it is. */
+export type ConfirmInput = ImportInput & { readonly digest: string; readonly eventId?: string }
 
 async function remember(tx: Tx, { list: { name: list }, lasting }: Planned<unknown>): Promise<void> {
   for (const [question, answer] of lasting) {
@@ -24,7 +25,7 @@ export async function confirmImport<Writes>(
   tx: Tx,
   actor: Actor,
   planned: Planned<Writes>,
-  { file, digest }: ConfirmInput,
+  { file, digest, eventId }: ConfirmInput,
   save: (writes: Writes) => Promise<void>,
 ): Promise<Outcome<Counts>> {
   const { counts } = planned.preview
@@ -35,6 +36,7 @@ export async function confirmImport<Writes>(
   await save(planned.writes)
   await remember(tx, planned)
   await writeAudit(tx, actor, {
+    eventId,
     action: planned.list.action,
     subject: { kind: IMPORTED_FILE, id: digest, title: file.name },
     after: { created: counts.create, updated: counts.update, unchanged: counts.unchanged, errors: counts.error },
