@@ -11,7 +11,7 @@ import { rowSteps as meals } from "@/lib/logistics/meals/store/steps"
 import { rowSteps as bookings } from "@/lib/schedule/bookings/store/steps"
 import { rowSteps as veterans } from "@/lib/veterans/store/steps"
 
-/** The nouns whose undo steps are the rows that they changed. Steps store these names as their area. */
+/** The nouns whose undo steps are the rows that they changed. Steps store the area of their rules. */
 export const ROW_STEPS: ByNoun<RowSteps> = {
   directory,
   leave,

@@ -13,6 +13,7 @@ import { lastApplied } from "@/lib/schedule/arrangement/queries/last-applied"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { headingOf } from "@/lib/workflows/late-change/rules/record"
 import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
+import { rowStepsOf } from "./row-steps"
 
 type Made = { at: Date; byName: string; undoneByName: string | null }
 /** `can`: what may be done with it. "later": a later change must be taken back first. */
@@ -127,7 +128,7 @@ export async function officeHistoryFor(actor: UserActor, page: number): Promise<
 /** Whose steps of an area of rows the actor may see and turn. */
 export async function reachIn(actor: UserActor, area: RowArea, eventId: string): Promise<Reach> {
   const access = eventId === OFFICE_ID ? { membership: null } : await eventFor(actor, eventId)
-  return (access && (await ROW_STEPS[area]?.reach(actor, access.membership, db()))) ?? "none"
+  return (access && (await rowStepsOf(area)?.reach(actor, access.membership, db()))) ?? "none"
 }
 
 /** What a page of an area of rows offers the actor. Null: they may turn nothing there. */

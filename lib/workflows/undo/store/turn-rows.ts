@@ -22,8 +22,8 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, type Refusal, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
-import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
 import { attempt } from "@/lib/workflows/publishing/store/carry-out"
+import { rowStepsOf } from "../queries/row-steps"
 import { type Asking, type Blocker, entryAbout, isInTheWay, stepFoundByTrial, touchingStep } from "./blocker"
 
 /** The log gets each edit of the step again, the other way round for an undo. So a form that was open meanwhile notices it. */
@@ -63,7 +63,7 @@ async function partToUndo(tx: Tx, all: readonly RowChange[], rules: StepRules): 
 /** Has the step's noun turn it. `changed` gets the rows that are no longer as the step left them. */
 async function turnByNoun(turning: Writing<UserActor>, step: Step, changed: KeptRow[] = []): Promise<Outcome<unknown>> {
   const { rows, subject, entries } = rowsFormat.open(step.data)
-  const rowSteps = ROW_STEPS[step.area]
+  const rowSteps = rowStepsOf(step.area)
   if (!rows || !rowSteps) return refuse({ code: "step_final" })
   const isUndoOfImport = step.undoneAt === null && subject.kind === IMPORTED_FILE
   const reverse: Reverse = async (given = rows) => {

@@ -19,9 +19,9 @@ import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { askAs } from "@/lib/platform/editing"
 import { AFTER_RESTORE } from "@/lib/workflows/nouns/answers/after-restore"
-import { ROW_STEPS } from "@/lib/workflows/nouns/answers/row-steps"
 import { TURNS } from "@/lib/workflows/nouns/answers/turn"
 import { turnAtOnce } from "@/lib/workflows/publishing/store/at-once"
+import { rowStepsOf } from "../queries/row-steps"
 import type { Turned, UndoOrRedoInput } from "../schema"
 import { turnRows } from "./turn-rows"
 
@@ -52,7 +52,7 @@ type Opened = { readonly event: EventHead; readonly area: StepArea; readonly row
 /** Checks the right to turn a step, and locks its event, or in the office the step. */
 async function openStep(tx: Tx, actor: UserActor, eventId: string, id: bigint): Promise<Outcome<Opened>> {
   const known = await tx.step.findFirst({ where: { id, eventId }, select: { area: true, byId: true } })
-  const rowSteps = known ? ROW_STEPS[known.area] : undefined
+  const rowSteps = known ? rowStepsOf(known.area) : undefined
   const access = await eventFor(rowSteps?.of === "office" ? THE_PROGRAM : actor, eventId, tx)
   if (!access) return refuse({ code: "no_such_event" })
   const { event } = access
