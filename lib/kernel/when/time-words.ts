@@ -16,8 +16,8 @@ export const NAME_MARK = "\ue000"
 export const WORD_END = `(?:$|[ ,;。、!?:)\\]】${NAME_MARK}])`
 
 const OFFICE_TIME = sticky("(下班)(?=[之以]?前|时)时?|(上班(?=[之以]?前|时)时?|一上班|一大?早)|午[饭餐](?=[之以]?前)")
-/** Words that begin like a part of the day. 早一点 is earlier. */
-const NO_HALF = sticky("下午茶|[早晚]1点(?![半钟\\d])|黎明")
+/** Words that begin like a part of the day. 早一点 is earlier, but 今晚1点 and 晚1点前 are times. */
+const NO_HALF = sticky("下午茶|(?<![昨今明])[早晚]1点(?![半钟\\d]|[之以]?前(?![往排台]))|黎明")
 /** 三点意见 are three points. */
 const POINTS = sticky(
   "\\d+点(?:意见|建议|要求|希望|体会|说明|措施|经验|问题|看法|想法|考虑|原因|内容|不足|启示|共识|\\d点)",
