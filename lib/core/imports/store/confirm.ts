@@ -19,21 +19,23 @@ async function remember(tx: Tx, { list: { name: list }, lasting }: Planned<unkno
 
 /**
  * Saves what was planned in this transaction, if it is what the user has seen. The noun has taken its lock and called `keepStep`, so the
- * answers are forgotten when the import is taken back. Refusals: import_questions_open, import_changed_meanwhile, nothing_to_import.
+ * answers are forgotten when the import is taken back. Refusals: import_questions_open, import_changed_meanwhile, nothing_to_import,
+ * and those of `save`.
  */
 export async function confirmImport<Writes>(
   tx: Tx,
   actor: Actor,
   planned: Planned<Writes>,
   { file, digest, eventId }: ConfirmInput,
-  save: (writes: Writes) => Promise<void>,
+  save: (writes: Writes) => Promise<Outcome<unknown>> | Promise<void>,
 ): Promise<Outcome<Counts>> {
   const { counts } = planned.preview
   const open = openQuestions(planned.preview).length
   if (open > 0) return refuse({ code: "import_questions_open", count: open })
   if (digest !== planned.preview.digest) return refuse({ code: "import_changed_meanwhile" })
   if (writtenBy(planned.preview) === 0) return refuse({ code: "nothing_to_import" })
-  await save(planned.writes)
+  const saved = await save(planned.writes)
+  if (saved && !saved.ok) return saved
   await remember(tx, planned)
   await writeAudit(tx, actor, {
     eventId,
