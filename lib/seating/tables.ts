@@ -1,4 +1,5 @@
 import { z } from "zod"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import {
   account,
   anyRecord,
@@ -92,6 +93,7 @@ export const seatingTables = {
       groupName: label(),
       fromCentre: code(z.number()),
       sourcePlanId: code(),
+      keptColumns: personal(keptColumns),
     },
     {
       belongsTo: "office",

@@ -1,4 +1,5 @@
 import { calendarDay } from "@/lib/core/events/schema"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { choice, code, contact, day, id, label, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 import { STANDINGS } from "./schema/veteran"
@@ -20,6 +21,9 @@ export const veteranTables = {
       bring: personal(),
       papers: personal(),
       remark: personal(),
+      retirement: personal(),
+      benefits: personal(),
+      keptColumns: personal(keptColumns),
     },
     { ...office, key: ["personId"], internal: "ownWay survivorMemberId revision" },
   ),

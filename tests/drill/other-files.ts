@@ -4,20 +4,19 @@ import { writePretix } from "@/lib/core/venues/rules/exchange/write-pretix"
 import { parseHall } from "@/lib/core/venues/rules/hall-check"
 import { hallDescription } from "@/lib/core/venues/schema"
 import { readAttendance } from "@/lib/day/absence-rules/rules/read-records"
-import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import { readIncoming } from "@/lib/platform/channels/incoming"
 import { wordsFor } from "@/lib/platform/messages"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
-import { HISTORY_NEEDED, HISTORY_SPECS, sessionOfSheet } from "@/lib/seating/rules/rotation/import/fields"
-import { planHistoryImport } from "@/lib/seating/rules/rotation/import/plan"
 import { SHIPPED_TEMPLATES } from "@/lib/session/tasks/data/templates"
-import { TEMPLATE_COLUMNS, templateRows } from "@/lib/session/tasks/rules/template-table"
+import { TEMPLATE_COLUMNS } from "@/lib/session/tasks/rules/template-table"
 import { readReplies } from "@/lib/session/unit-receipts/rules/sheet"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
 import { readEventFile } from "@/lib/workflows/event-file/queries/unpack"
 import { PACKED_NAME } from "@/lib/workflows/event-file/schema/file"
 import { calendar, entry } from "../support/calendar"
+import { readHistory } from "../support/imports/lists/seat-history"
+import { readTemplate } from "../support/imports/lists/task-templates"
 import { person } from "../support/plain"
 
 const lines = (...texts: string[]): Buffer => Buffer.from(texts.join("\r\n"))
@@ -81,14 +80,22 @@ export const TEXT_READERS: Readonly<Record<string, (bytes: Uint8Array) => boolea
   "reply.eml": readsMail,
 }
 
+/** A list of too many rows is refused, and that is no failure of its reader. */
+function finds(read: () => readonly unknown[]): boolean {
+  try {
+    return read().length > 0
+  } catch (error) {
+    if (error instanceof Error && error.message === "too_many_records") return false
+    throw error
+  }
+}
+
 /** Gives sheets to the importers of these files. By the name of the file: whether its importer found something. */
 export function importOthers(tables: readonly Table[]): Record<string, boolean> {
-  const sheets = foundSheets(tables, null, HISTORY_SPECS, HISTORY_NEEDED, sessionOfSheet)
-  const history = planHistoryImport(tables, sheets, {}, { participants, history: [], session: 3 })
   return {
     "attendance.csv": readAttendance(tables).ok,
-    "template.csv": templateRows(tables).ok,
+    "template.csv": finds(() => readTemplate(tables).writes.rows),
     "replies.csv": readReplies(tables, members, [t]).lines.length > 0,
-    "seat-history.csv": history.write.length > 0,
+    "seat-history.csv": finds(() => readHistory(tables, { participants }).writes),
   }
 }

@@ -2,7 +2,7 @@
 
 import { refresh } from "next/cache"
 import { z } from "zod"
-import { importChoices } from "@/lib/kernel/sheets/import"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
@@ -63,7 +63,7 @@ export const healthReadersAction = timedAction(
 export const lookAtHealthAction = timedAction("veterans.health_look", oneVeteranInput, lookAtHealth, refresh)
 export const saveHealthAction = timedAction("veterans.health_write", healthInput, saveHealth)
 
-const upload = z.object({ file: z.instanceof(File), choices: importChoices.nullable() })
+const upload = z.object({ file: z.instanceof(File), answers: importAnswers })
 const preview = runAside("lib/veterans/queries/import", { encodedRollPreview })
 const confirm = runAside("lib/veterans/store/import", { importRoll }, { writes: true })
 

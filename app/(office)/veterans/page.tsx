@@ -1,10 +1,11 @@
 import { getLocale, getTranslations } from "next-intl/server"
 import { PersonPicker } from "@/components/core/directory/person-picker"
+import { keptTerms } from "@/components/core/imports/kept-lines"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { LinkButton } from "@/components/ui/button"
-import { CheckField } from "@/components/ui/field"
-import { FieldGroup } from "@/components/ui/field-group"
+import { CheckField, SelectField } from "@/components/ui/field"
+import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
@@ -15,7 +16,7 @@ import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { rollPage } from "@/lib/veterans/queries/pages"
 import { goneWords } from "@/lib/veterans/rules/words"
-import { rollView } from "@/lib/veterans/schema/veteran"
+import { RETIREMENTS, rollView } from "@/lib/veterans/schema/veteran"
 import type { SearchParams } from "../directory/_components/frame"
 import { StepButtons } from "../history/step-buttons"
 import { NoRoll, SetUpRoll } from "./_components/no-roll"
@@ -63,13 +64,14 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
   const { counts, today, body } = roll
   const rows = roll.rows.map((veteran) => ({
     key: veteran.personId,
-    terms: `${veteran.searchKey} ${veteran.area}`,
+    terms: `${veteran.searchKey} ${veteran.area} ${keptTerms(veteran.keptColumns)}`,
     cells: [
       <div key="name">
         <VeteranLink personId={veteran.personId}>{veteran.name}</VeteranLink>{" "}
         {veteran.standing === "spouse" ? <Badge tone="blue">{t("standings.spouse")}</Badge> : null}
         <Aside>{goneWords(veteran, today, t) || veteran.post}</Aside>
       </div>,
+      [veteran.retirement && t(`retirements.${veteran.retirement}`), veteran.benefits].filter(Boolean).join(" · "),
       veteran.address || (
         <Badge key="address" mark tone="amber">
           {t("why.noAddress")}
@@ -127,10 +129,18 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
           <List
             alwaysTools
             opensAt={{ q: view.q, page: view.page }}
+            filters={
+              <SelectField name="retirement" label={t("fields.retirement")} defaultValue={view.retirement}>
+                <option value="">{t("roll.everybody")}</option>
+                {optionsFor(RETIREMENTS, (kind) => t(`retirements.${kind}`))}
+              </SelectField>
+            }
             hint={t("roll.search")}
             exportTo={view.former ? undefined : "/veterans/paper?paper=roll&format=xlsx"}
             label={t("paper.roll")}
-            columns={(["name", "address", "phone", "spouse", "wishes"] as const).map((field) => t(`fields.${field}`))}
+            columns={(["name", "benefits", "address", "phone", "spouse", "wishes"] as const).map((field) =>
+              t(`fields.${field}`),
+            )}
             rows={rows}
             empty={t("roll.nobodyFound")}
           />

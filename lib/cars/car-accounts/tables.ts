@@ -1,5 +1,6 @@
 import { z } from "zod"
-import { id, of, perhaps, prose } from "@/lib/kernel/tables/columns"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
+import { id, of, perhaps, personal, prose } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 
 const belongsTo = "office"
@@ -10,7 +11,7 @@ export const carAccountsTables = {
     { belongsTo, unique: [["validFrom", "kind", "hired"]], internal: "validFrom kind hired tripFen kmFen waitFen" },
   ),
   TripRecord: localTable(
-    { tripId: of("Trip"), answer: prose() },
+    { tripId: of("Trip"), answer: prose(), keptColumns: personal(keptColumns) },
     { belongsTo, key: ["tripId"], internal: "outAt inAt outKm inKm statedMetres statedFen extraFen answeredFor" },
   ),
   TripCorrection: localTable(

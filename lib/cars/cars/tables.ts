@@ -1,4 +1,5 @@
-import { account, contact, id, label, of, perhaps, prose, texts } from "@/lib/kernel/tables/columns"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
+import { account, contact, id, label, of, perhaps, personal, prose, texts } from "@/lib/kernel/tables/columns"
 import { localTable } from "@/lib/kernel/tables/table"
 
 const belongsTo = "office"
@@ -9,7 +10,14 @@ export const carsTables = {
     { belongsTo, internal: "settings" },
   ),
   Place: localTable(
-    { id, name: prose(), otherNames: label(texts), address: prose(), venueId: perhaps("Venue") },
+    {
+      id,
+      name: prose(),
+      otherNames: label(texts),
+      address: prose(),
+      venueId: perhaps("Venue"),
+      keptColumns: personal(keptColumns),
+    },
     { belongsTo, unique: [["name"], ["venueId"]], internal: "far home unlisted" },
   ),
   PlaceDistance: localTable(
@@ -17,15 +25,23 @@ export const carsTables = {
     { belongsTo, key: ["fromId", "toId"], internal: "minutes metres" },
   ),
   Driver: localTable(
-    { id, personId: of("Person") },
+    { id, personId: of("Person"), keptColumns: personal(keptColumns) },
     { belongsTo, unique: [["personId"]], internal: "licence licenceUntil hired retired" },
   ),
   Vehicle: localTable(
-    { id, name: label(), plate: label(), driverId: perhaps("Driver"), note: prose() },
+    {
+      id,
+      name: label(),
+      plate: label(),
+      driverId: perhaps("Driver"),
+      note: prose(),
+      keptColumns: personal(keptColumns),
+    },
     {
       belongsTo,
       unique: [["name"]],
-      internal: "kind seats licence hired onCall inspectionUntil insuranceUntil retired createdAt",
+      internal:
+        "kind seats licence hired onCall inspectionUntil insuranceUntil odometerKm odometerAt retired createdAt",
     },
   ),
   CarRequest: localTable(

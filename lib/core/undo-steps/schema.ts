@@ -20,6 +20,8 @@ export type RowArea =
   | "follow-up"
   | "leave"
   | "bookings"
+  | "seat-history"
+  | "task-templates"
 
 /** What was done. Texts are messages `history.steps.<code>`. */
 const STEP_CODES = [

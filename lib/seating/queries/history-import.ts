@@ -1,74 +1,58 @@
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
+import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
+import type { Preview } from "@/lib/core/imports/schema/preview"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { ImportChoices, ImportPreview, SheetInfo } from "@/lib/kernel/sheets/import"
-import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
-import { aside } from "@/lib/platform/aside"
 import { db, type Tx } from "@/lib/platform/db"
-import type { ReadRefusal, SpreadsheetFile } from "@/lib/platform/xlsx"
-import { HISTORY_NEEDED, HISTORY_SPECS, sessionOfSheet } from "../rules/rotation/import/fields"
-import { type HistoryImportPlan, historyDigest, planHistoryImport } from "../rules/rotation/import/plan"
-import { historyOf } from "./history"
+import { HISTORY } from "../rules/rotation/import/list"
+import { planHistory } from "../rules/rotation/import/plan"
+import type { KeptSeat } from "../schema/history"
 
-export type HistoryReadRefusal =
-  | ReadRefusal
-  | { readonly code: "term_missing" }
-  | { readonly code: "no_earlier_session" }
-export type HistoryPreviewRefusal =
-  | HistoryReadRefusal
-  | { readonly code: "no_such_event" }
-  | { readonly code: "not_allowed" }
+/** The earlier seats of an event's people, with their kept columns. Callers check the right. */
+export async function keptSeatsOf(
+  { id: eventId, settings }: EventHead,
+  tx: Tx = db(),
+): Promise<(KeptSeat & { name: string; unit: string })[]> {
+  const seats = await tx.seatHistory.findMany({
+    where: {
+      person: { participations: { some: { eventId } } },
+      term: settings.term,
+      session: { lt: settings.sessionOfTerm },
+    },
+    include: { person: { select: { name: true, unit: true } } },
+    orderBy: [{ session: "asc" }, { row: "asc" }, { personId: "asc" }],
+  })
+  return seats.map(({ person, ...seat }) => ({ ...seat, ...person, keptColumns: keptColumns.parse(seat.keptColumns) }))
+}
 
-export type PlannedHistory = { sheets: SheetInfo[]; plan: HistoryImportPlan; digest: string }
-
-/** Compares the file with the data in `tx`. Callers check permissions. */
+/** Compares a file with the seats in `tx`. Callers check the right. Refusals: term_missing, no_earlier_session, and as `planImport`. */
 export async function plannedHistory(
   tx: Tx,
   event: EventHead,
-  file: SpreadsheetFile,
-  choices: ImportChoices | null,
-): Promise<Outcome<PlannedHistory, HistoryReadRefusal>> {
-  const { term, sessionOfTerm } = event.settings
+  input: ImportInput,
+): Promise<Outcome<Planned<KeptSeat[]>>> {
+  const { term, sessionOfTerm: session } = event.settings
   if (term === "") return refuse({ code: "term_missing" })
-  if (sessionOfTerm === 1) return refuse({ code: "no_earlier_session" })
-  const read = await aside("readTables", file)
-  if (!read.ok) return read
-  const last = String(sessionOfTerm - 1)
-  const sheets = foundSheets(
-    read.value,
-    choices?.sheets ?? null,
-    HISTORY_SPECS,
-    HISTORY_NEEDED,
-    (table, headerRow) => sessionOfSheet(table, headerRow) || last,
-  )
-  const participants = await participantsOf(event.id, tx)
-  const history = await historyOf(event, { tx })
-  const situation = { participants, history, session: sessionOfTerm }
-  const plan = planHistoryImport(read.value, sheets, choices?.resolutions ?? {}, situation)
-  return accept({ sheets, plan, digest: historyDigest(plan) })
+  if (session === 1) return refuse({ code: "no_earlier_session" })
+  const situation = { participants: await participantsOf(event.id, tx), history: await keptSeatsOf(event, tx), session }
+  return planImport(tx, { list: HISTORY, context: null, judge: (rows) => planHistory(rows, situation) }, input)
 }
 
-/**
- * Previews the import of seats from earlier sessions. Writes and keeps nothing. Refusals: those of the file,
- * no_such_event, not_allowed, term_missing, no_earlier_session.
- */
+/** What importing a file would do. Refusals: no_such_event, not_allowed, and as `plannedHistory`. */
 export async function previewHistory(
   actor: Actor,
-  eventId: string,
-  file: SpreadsheetFile,
-  choices: ImportChoices | null,
-): Promise<Outcome<ImportPreview, HistoryPreviewRefusal>> {
-  const access = await eventFor(actor, eventId)
+  input: ImportInput & { eventId: string },
+): Promise<Outcome<Preview>> {
+  const access = await eventFor(actor, input.eventId)
   if (!access) return refuse({ code: "no_such_event" })
   if (!mayEditArea(actor, access.membership, "seating")) return refuse({ code: "not_allowed" })
-  const planned = await plannedHistory(db(), access.event, file, choices)
-  if (!planned.ok) return planned
-  const { sheets, plan, digest } = planned.value
-  return accept({ sheets, rows: plan.rows, digest })
+  const planned = await plannedHistory(db(), access.event, input)
+  return planned.ok ? accept(planned.value.preview) : planned
 }
 
 /** previewHistory for the way to the browser. */

@@ -1,18 +1,22 @@
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { db } from "@/lib/platform/db"
 
 export const personalCopy: PersonalCopy = {
   // This is the draft. What is published is in the person's schedule.
   SeatAssignment: null,
-  SeatHistory: async ({ personId, t }) => {
+  SeatHistory: async ({ personId, t, joined }) => {
     const history = await db().seatHistory.findMany({
       where: { personId },
       orderBy: [{ term: "asc" }, { session: "asc" }],
     })
-    return history.map(({ term, session, row, rows }) => [
+    return history.map(({ term, session, row, rows, keptColumns: kept }) => [
       t("sections.history"),
       `${term} ${session}`,
-      t("values.row", { row, rows }),
+      joined(
+        t("values.row", { row, rows }),
+        ...keptColumns.parse(kept).map(({ heading, text }) => `${heading} ${text}`),
+      ),
     ])
   },
   RostrumConfirmation: async ({ ids, t, stamp }) => {

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 
 /** A person's seat at one session of the term. Counts only the rows of the deputies, 1 = the front. */
 export type SeatPlace = {
@@ -12,6 +13,8 @@ export type SeatPlace = {
   fromCentre: number
 }
 export type PastSeat = SeatPlace & { personId: string }
+/** The same with the further columns of the file that it came from. */
+export type KeptSeat = PastSeat & { keptColumns: KeptColumns }
 
 export const keepHistoryInput = z.object({ eventId: idInput, planId: idInput })
 export type KeepHistoryInput = z.output<typeof keepHistoryInput>

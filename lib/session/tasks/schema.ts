@@ -1,6 +1,7 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { reportFormat } from "@/lib/session/documents/schema/report"
 import { MOST_LEAD_MINUTES, TASK_PROOFS, TASK_STAGES, TASK_STATUSES } from "./schema/choices"
 
@@ -120,7 +121,12 @@ export type TemplateInput = z.output<typeof templateInput>
 const templateName = z.string().trim().min(1).max(40)
 export const applyTemplateInput = templateInput.extend({ name: templateName, meetingId: someId.default(null) })
 /** Without a file the office's template of this name is removed. */
-export const saveTemplateInput = templateInput.extend({ name: templateName, file: z.file().optional() })
+export const removeTemplateInput = templateInput.extend({ name: templateName })
+export const templateFileInput = templateInput.extend({
+  name: templateName.or(z.literal("")),
+  file: z.instanceof(File),
+  answers: importAnswers,
+})
 
 const areaLead = z.object({ area: z.enum(WORK_AREAS), ownerId: someId, backupId: someId, leaderId: someId })
 export type AreaLeadRow = z.output<typeof areaLead>

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import {
   binary,
   cascading,
@@ -66,5 +67,8 @@ export const taskTables = {
   ),
   TaskFile: recordTable({ id, taskId: of("Task"), name: prose(named), bytes: code(binary) }, { internal: "sender" }),
   AreaLead: planTable({ eventId: of("Event"), area: choice(WORK_AREAS), ...leads }, { key: ["eventId", "area"] }),
-  TaskTemplate: localTable({ name: label(), rows: label() }, { belongsTo: "office", key: ["name"] }),
+  TaskTemplate: localTable(
+    { name: label(), rows: label(), keptColumns: personal(z.array(keptColumns)) },
+    { belongsTo: "office", key: ["name"] },
+  ),
 }

@@ -27,7 +27,7 @@ const placeNames = async (): Promise<string[]> =>
     ({ name }) => name,
   )
 
-export async function rollPage(actor: Actor, view: { former: string }, now: Date) {
+export async function rollPage(actor: Actor, view: { former: string; retirement: string }, now: Date) {
   const body = await rollFor(actor)
   if (!body) return null
   const today = await officeDay(now)
@@ -35,7 +35,9 @@ export async function rollPage(actor: Actor, view: { former: string }, now: Date
   const living = all.filter((veteran) => isOnRoll(veteran, today))
   const found = view.former ? all.filter((veteran) => !isOnRoll(veteran, today)) : living
   return {
-    rows: found.map((veteran) => ({ ...veteran, searchKey: searchKeyOf(veteran.name) })),
+    rows: found
+      .filter(({ retirement }) => view.retirement === "" || retirement === view.retirement)
+      .map((veteran) => ({ ...veteran, searchKey: searchKeyOf(veteran.name) })),
     today,
     body,
     counts: {

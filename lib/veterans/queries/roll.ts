@@ -1,5 +1,6 @@
 import { bodyFor } from "@/lib/core/directory/queries/bodies"
 import type { BodyHead } from "@/lib/core/directory/schema/body"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { keptBodies } from "@/lib/core/people/queries/joinable"
 import { KEEPER_ROLES } from "@/lib/core/people/schema"
 import type { Prisma } from "@/lib/generated/prisma/client"
@@ -34,10 +35,12 @@ export async function veteransOf(tx: Tx, where: Prisma.PersonWhereInput = {}): P
       survivorMemberId: __,
       standing,
       ...details
-    } = veteran ?? { ...BLANK, personId: id, survivorMemberId: "", revision: 0 }
+    } = veteran ?? { ...BLANK, personId: id, survivorMemberId: "", revision: 0, keptColumns: [] }
     return {
       ...details,
-      ...pick(person, ["name", "phone", "sex", "post"]),
+      ...pick(person, ["name", "phone", "sex", "unit", "post"]),
+      retirement: veteranDetails.shape.retirement.parse(details.retirement),
+      keptColumns: keptColumns.parse(details.keptColumns),
       standing: veteranDetails.shape.standing.parse(standing),
       personId: id,
       memberId: member?.id ?? null,

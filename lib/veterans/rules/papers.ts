@@ -1,4 +1,5 @@
 import type { Say } from "next-intl"
+import { keptForExport } from "@/lib/core/imports/rules/kept"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
@@ -124,18 +125,31 @@ export function rollPaper(veterans: readonly Veteran[], whole: boolean, { t }: P
   const fields = whole
     ? (["post", "bornOn", ...TEXT_FIELDS] as const)
     : (["post", "bornOn", "address", "spouse", "wishes"] as const)
+  const further = whole
+    ? [
+        {
+          header: t("fields.retirement"),
+          cell: ({ retirement }: Veteran) => retirement && t(`retirements.${retirement}`),
+        },
+        { header: t("fields.sex"), cell: ({ sex }: Veteran) => (sex ? t(`sexes.${sex}`) : "") },
+        { header: t("fields.unit"), cell: ({ unit }: Veteran) => unit },
+        ...keptForExport(veterans),
+      ]
+    : []
   const width = (field: string): number => (["address", "household", "wishes", "remark"].includes(field) ? 16 : 7)
   const columns: Column[] = [
     [t("fields.name"), 6],
     [t("fields.standing"), 6],
     [t("fields.phone"), 8],
     ...fields.map((field): Column => [t(`fields.${field}`), width(field)]),
+    ...further.map(({ header }): Column => [header, 7]),
   ]
   const rows = veterans.map((veteran) => [
     veteran.name,
     t(`standings.${veteran.standing}`),
     veteran.phone,
     ...fields.map((field) => veteran[field]),
+    ...further.map(({ cell }) => cell(veteran)),
   ])
   return {
     title: t("paper.roll"),

@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { calendarDay, idInput } from "@/lib/core/events/schema"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { FIELDS } from "@/lib/core/people/schema/fields"
 
 /** The id of the office's one roll. */
@@ -10,6 +11,8 @@ export const LONGEST_HEALTH = 2000
 
 /** 老干部, or 遗属: the surviving spouse of one. */
 export const STANDINGS = ["veteran", "spouse"] as const
+/** 离休, with honours for service before 1949, or 退休. */
+export const RETIREMENTS = ["honoured", "ordinary"] as const
 
 /** The texts that are kept of a veteran, each with its greatest length. Form, import and export follow this table. */
 export const TEXT_LIMITS = {
@@ -21,11 +24,13 @@ export const TEXT_LIMITS = {
   bring: 100,
   papers: 100,
   remark: 500,
+  benefits: 60,
 } as const
 const text = (most: number) => z.string().trim().max(most).default("")
 
 export const veteranDetails = z.object({
   standing: z.enum(STANDINGS).default("veteran"),
+  retirement: z.enum(["", ...RETIREMENTS]).default(""),
   /** As typed; `birthOf` reads it. */
   bornOn: text(20),
   address: text(TEXT_LIMITS.address),
@@ -36,10 +41,13 @@ export const veteranDetails = z.object({
   bring: text(TEXT_LIMITS.bring),
   papers: text(TEXT_LIMITS.papers),
   remark: text(TEXT_LIMITS.remark),
+  benefits: text(TEXT_LIMITS.benefits),
   ownWay: z.boolean().default(false),
 })
 export type VeteranDetails = z.output<typeof veteranDetails>
-export const TEXT_FIELDS = veteranDetails.omit({ standing: true, bornOn: true, ownWay: true }).keyof().options
+export const TEXT_FIELDS = veteranDetails
+  .omit({ standing: true, retirement: true, bornOn: true, ownWay: true })
+  .keyof().options
 
 /** Somebody who is or was on the roll. It never holds their health remarks. Days are ISO days. */
 export type Veteran = VeteranDetails & {
@@ -47,7 +55,9 @@ export type Veteran = VeteranDetails & {
   readonly name: string
   readonly phone: string
   readonly sex: "MALE" | "FEMALE" | null
+  readonly unit: string
   readonly post: string
+  readonly keptColumns: KeptColumns
   readonly revision: number
   /** Of their latest membership. Null: they have none any more, and are known only to a round. */
   readonly memberId: string | null
@@ -95,6 +105,7 @@ export const healthInput = oneVeteranInput.extend({ text: text(LONGEST_HEALTH), 
 /** What the address of the roll's page may say. */
 export const rollView = z.object({
   q: z.string().trim().max(60).catch(""),
+  retirement: z.enum(["", ...RETIREMENTS]).catch(""),
   former: z.string().max(1).catch(""),
   page: z.coerce.number().int().min(1).max(100_000).catch(1),
 })

@@ -34,7 +34,15 @@ export const roundSubject = ({ id, title }: Pick<Round, "id" | "title">): AuditR
 
 export const VETERAN_STEPS: StepRules = {
   area: "veterans",
-  namedBy: ["directory.death", "directory.death_undo", "round.close", "round.reopen", "veterans", "round"],
+  namedBy: [
+    "veterans.import",
+    "directory.death",
+    "directory.death_undo",
+    "round.close",
+    "round.reopen",
+    "veterans",
+    "round",
+  ],
   except: ["HealthRemark", "HealthReader"],
   // Whoever has become staff for one task may own others by now.
   spared: { RoundStop: ["asked"], RoundTeam: ["printed"], Task: ["told"], Participation: ["category"] },

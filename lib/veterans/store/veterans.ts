@@ -7,6 +7,7 @@ import { changeMember, insertMembers } from "@/lib/core/directory/store/members"
 import { insertPerson } from "@/lib/core/directory/store/new-person"
 import { writeDetails } from "@/lib/core/directory/store/people"
 import { deleteUnusedPersons } from "@/lib/core/directory/store/unused"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { cleanValues } from "@/lib/core/people/rules/clean"
 import { personData } from "@/lib/core/people/store/person-data"
@@ -31,7 +32,11 @@ import { syncRides } from "./rides"
 
 type VeteranInput = z.output<typeof veteranInput>
 
-export const writeVeteran = (tx: Tx, personId: string, details: VeteranDetails): Promise<unknown> =>
+export const writeVeteran = (
+  tx: Tx,
+  personId: string,
+  details: VeteranDetails & { keptColumns?: KeptColumns },
+): Promise<unknown> =>
   tx.veteran.upsert({
     where: { personId },
     create: { ...details, personId, revision: 1 },

@@ -12,6 +12,7 @@ import { confirmHistory } from "@/lib/seating/store/history-import"
 import { createAndArrangePlan } from "@/lib/seating/store/plan"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { expectWayBack } from "@/tests/support/row-steps"
 import { code, type Session, session, user } from "./session"
 
 freshDatabase()
@@ -125,7 +126,7 @@ describe("seats of earlier sessions from a spreadsheet", () => {
   const first = csv("姓名,代表团,第几次会议,第几排,共几排", "崔毅,,1,3,12")
   const second = csv("姓名,第几排", "不在名单,3")
   const preview = async (file = first) => {
-    const shown = await previewHistory(at.organiser, at.eventId, file, null)
+    const shown = await previewHistory(at.organiser, { eventId: at.eventId, file, answers: {} })
     if (!shown.ok) throw new Error(shown.refusal.code)
     return shown.value
   }
@@ -133,26 +134,40 @@ describe("seats of earlier sessions from a spreadsheet", () => {
   it("are shown first, written as shown, and change nothing the second time", async () => {
     await db().seatHistory.deleteMany({ where: { term: "第十九届" } })
     const shown = await preview()
-    expect(shown.rows.map(({ status }) => status)).toEqual(["create"])
-    const input = { eventId: at.eventId, file: first, choices: null, digest: shown.digest }
-    expect(await confirmHistory(at.organiser, input)).toMatchObject({ ok: true, value: { written: 1, errors: 0 } })
+    expect(shown.tables[0].rows.map(({ status }) => status)).toEqual(["create"])
+    const input = { eventId: at.eventId, file: first, answers: {}, digest: shown.digest }
+    expect(await confirmHistory(at.organiser, input)).toMatchObject({ ok: true, value: { create: 1, error: 0 } })
     expect(await db().seatHistory.findMany({ select: { row: true, rows: true, fromCentre: true } })).toEqual([
       { row: 3, rows: 12, fromCentre: -1 },
     ])
     expect(code(await confirmHistory(at.organiser, input))).toBe("import_changed_meanwhile")
     const again = await preview()
-    expect(again.rows.map(({ status }) => status)).toEqual(["unchanged"])
+    expect(again.tables[0].rows.map(({ status }) => status)).toEqual(["unchanged"])
     expect(code(await confirmHistory(at.organiser, { ...input, digest: again.digest }))).toBe("nothing_to_import")
     expect(await db().auditEntry.count({ where: { action: "seating.import_history" } })).toBe(1)
   })
 
+  it("are taken back with what they have replaced", async () => {
+    const file = csv("姓名,会次,排号,区域", "崔毅,1,7,左区")
+    const input = { eventId: at.eventId, file, answers: {}, digest: (await preview(file)).digest }
+    const seats = () => db().seatHistory.findMany({ select: { row: true, keptColumns: true } })
+    await expectWayBack(at.organiser, [() => confirmHistory(at.organiser, input)], seats)
+    expect(await seats()).toEqual([{ row: 7, keptColumns: [{ heading: "区域", text: "左区" }] }])
+  })
+
   it("are refused where they cannot belong", async () => {
     const shown = await preview(second)
-    expect(shown.rows[0]).toMatchObject({ status: "error", problems: [{ code: "not_on_list" }] })
-    expect(code(await previewHistory(stranger, at.eventId, first, null))).toBe("no_such_event")
+    expect(shown.tables[0].rows[0]).toMatchObject({ status: "error", problems: [{ code: "not_on_list" }] })
+    expect(code(await previewHistory(stranger, { eventId: at.eventId, file: first, answers: {} }))).toBe(
+      "no_such_event",
+    )
     await setTerm(at.eventId, "第十九届", 1)
-    expect(code(await previewHistory(at.organiser, at.eventId, first, null))).toBe("no_earlier_session")
+    expect(code(await previewHistory(at.organiser, { eventId: at.eventId, file: first, answers: {} }))).toBe(
+      "no_earlier_session",
+    )
     await setTerm(at.eventId, "", 2)
-    expect(code(await previewHistory(at.organiser, at.eventId, first, null))).toBe("term_missing")
+    expect(code(await previewHistory(at.organiser, { eventId: at.eventId, file: first, answers: {} }))).toBe(
+      "term_missing",
+    )
   })
 })

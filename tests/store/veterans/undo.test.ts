@@ -110,7 +110,7 @@ test("each change of the roll, a round and a wish is one step that goes back and
   const { one, team, save, lead, pick, share, arrange, mark } = roundCalled("体检", "checkUp")
   const known = await db().person.create({ data: { name: "李守信" } })
   const imported = async () => {
-    const input = { file: { name: "名册.csv", bytes: Buffer.from("姓名,住址\n赵新,文昌路2号\n") }, choices: null }
+    const input = { file: { name: "名册.csv", bytes: Buffer.from("姓名,住址\n赵新,文昌路2号\n") }, answers: {} }
     return importRoll(keeper, { ...input, digest: accepted(await previewRoll(keeper, input, NOW)).digest }, NOW)
   }
   const wish = async (text: string) =>

@@ -69,9 +69,9 @@ let keeper: UserActor
 let administrator: UserActor
 let leaderId: string
 
-const fileOf = (text: string) => ({ file: { name: "名册.csv", bytes: new TextEncoder().encode(text) }, choices: null })
+const fileOf = (text: string) => ({ file: { name: "名册.csv", bytes: new TextEncoder().encode(text) }, answers: {} })
 const statuses = async (text: string, actor = keeper) =>
-  accepted(await previewRoll(actor, fileOf(text), NOW)).rows.map(({ status }) => status)
+  accepted(await previewRoll(actor, fileOf(text), NOW)).tables[0].rows.map(({ status }) => status)
 const named = async (name: string) => (await veteransOf(db(), { name }))[0]
 const idOf = async (name: string): Promise<string> => (await named(name)).personId
 const tally = async (roundId: string, now = NOW) => tallyOf((await roundPage(keeper, roundId, now)).lines)
@@ -153,8 +153,8 @@ test("an office's list is read whole without the dead, and neither it nor the ex
   const { bytes } = accepted(
     await printVeteranPaper(keeper, veteranPaperInput.parse({ paper: "roll", format: "xlsx" }), when),
   )
-  const again = accepted(await previewRoll(keeper, { file: { name: "名册.xlsx", bytes }, choices: null }, NOW))
-  expect(again.rows.map(({ status }) => status)).toEqual(Array(4).fill("unchanged"))
+  const again = accepted(await previewRoll(keeper, { file: { name: "名册.xlsx", bytes }, answers: {} }, NOW))
+  expect(again.tables[0].rows.map(({ status }) => status)).toEqual(Array(4).fill("unchanged"))
 })
 
 test.each([
@@ -163,7 +163,7 @@ test.each([
   ["a blank cell", "姓名,住址\n李守信,", ["unchanged"]],
   ["a blank phone and a blank post", "姓名,原职务,电话\n李守信,,", ["unchanged"]],
   ["names alone", "李守信\n新同志", ["unchanged", "create"]],
-  ["somebody of the directory", "姓名,住址\n赵四,东关村1号", ["create"]],
+  ["a name of the directory, which is asked about", "姓名,住址\n赵四,东关村1号", ["waiting"]],
   ["a death that is not entered", "姓名,备注\n李守信,已故", ["error"]],
   ["a widow whose husband has died", "遗属姓名,已故老干部姓名,去世时间,备注\n新同志,某某,2020.3,丈夫已故", ["create"]],
   ["an address that is too long", `姓名,住址\n李守信,${"路".repeat(121)}`, ["error"]],
@@ -183,7 +183,7 @@ test("health remarks reach only those named for them, and each look is logged", 
   const page = await veteranPage(keeper, personId, NOW)
   expect(page.health.looks).toHaveLength(2)
   const unnamed = accepted(await previewRoll(administrator, fileOf("姓名,健康状况\n赵德厚,糖尿病"), NOW))
-  expect(unnamed.rows).toMatchObject([{ status: "unchanged", changes: [], problems: [{ code: "health_not_named" }] }])
+  expect(unnamed.tables[0].rows).toMatchObject([{ status: "unchanged", problems: [{ code: "health_not_named" }] }])
 
   const { roundId, teamId } = await makeRound("festival", "慰问")
   const shown = [

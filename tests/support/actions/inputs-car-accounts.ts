@@ -1,7 +1,7 @@
 import type { Trial } from "./inputs"
 
 const trip = { tripId: "no-trip", seen: "0" }
-const list = { list: "vehicles", file: new File(["车辆,乘客座位\n9号车,4\n"], "车辆.csv"), choices: null }
+const list = { list: "vehicles", file: new File(["车辆,乘客座位\n9号车,4\n"], "车辆.csv"), answers: {} }
 
 /** What these do with real trips is tried in tests/store/cars/car-accounts. */
 export const carAccountInputs: Record<string, Trial> = {

@@ -1,6 +1,12 @@
 import type { Trial } from "./inputs"
 import { WORLD } from "./world"
 
+const template = {
+  name: "例会",
+  file: new File(["编号,适用,板块,任务,期限\n1,活动,会场,开门,会前1个工作日"], "例会.csv"),
+  answers: {},
+}
+
 const { eventId, meetingId, taskId, staffId } = WORLD
 
 export const readinessInputs: Record<string, Trial> = {
@@ -11,13 +17,12 @@ export const readinessInputs: Record<string, Trial> = {
   },
   areaLeadsAction: { input: { eventId, leads: [{ area: "cards", ownerId: staffId, backupId: null, leaderId: null }] } },
   applyTemplateAction: { input: { eventId, name: "座谈会" } },
-  saveTemplateAction: {
-    input: {
-      eventId,
-      name: "例会",
-      file: new File(["编号,适用,板块,任务,期限\n1,活动,会场,开门,会前1个工作日"], "例会.csv"),
-    },
+  previewTemplateAction: { input: { eventId, ...template } },
+  importTemplateAction: {
+    input: { eventId, ...template, digest: "0".repeat(64) },
+    mayRefuse: ["import_changed_meanwhile"],
   },
+  removeTemplateAction: { input: { eventId, name: "例会" } },
   acceptOwnTasksAction: { input: { eventId }, mayRefuse: ["no_such_task"] },
   ownTaskPageAction: { input: { eventId }, mayRefuse: ["no_such_task"] },
   closeGateAction: { input: { eventId, meetingId, gate: "eve", seen: "" }, mayRefuse: ["gate_looks_different"] },

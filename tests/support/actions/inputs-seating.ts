@@ -22,9 +22,9 @@ export const seatingInputs: Record<string, Trial> = {
   deletePlanAction: { input: plan },
   rehallAction: { input: plan },
   keepHistoryAction: { input: plan, mayRefuse: ["term_missing"] },
-  previewHistoryAction: { input: { eventId, file: seats(), choices: null }, mayRefuse: ["term_missing"] },
+  previewHistoryAction: { input: { eventId, file: seats(), answers: {} }, mayRefuse: ["term_missing"] },
   confirmHistoryAction: {
-    input: { eventId, file: seats(), choices: null, digest: "0".repeat(64) },
+    input: { eventId, file: seats(), answers: {}, digest: "0".repeat(64) },
     mayRefuse: ["term_missing"],
   },
   submitReleaseAction: { input: { ...plan, revision: 0 } },

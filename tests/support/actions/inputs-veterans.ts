@@ -5,7 +5,7 @@ import { WORLD } from "./world"
 const { bodyId, personId, roundId, teamId } = VETERANS
 const upload = () => ({
   file: new File(["姓名,住址\n赵新,文昌路2号\n"], "roll.csv", { type: "text/csv" }),
-  choices: null,
+  answers: {},
 })
 const round = {
   kind: "festival",

@@ -12,6 +12,7 @@ import { pressSteps } from "@/lib/workflows/proceedings/store"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
 import { closeGate } from "@/lib/workflows/readiness/store/gates"
+import { saveTemplate } from "../imports/template"
 import type { SmallSession } from "./make-plan"
 import { INPUTS } from "./recorded"
 import { act, actAs, get } from "./visitor"
@@ -55,7 +56,7 @@ export async function makePreparations(session: SmallSession): Promise<void> {
   await act("finishTask", { eventId, taskId, result: "已布置", file: new File(["会标、话筒"], "清单.txt") })
   await act("areaLeads", { eventId, leads: [{ area: "cards", ownerId: staffId, backupId: null, leaderId: null }] })
   const template = new File(["编号,适用,板块,任务,期限\n1,活动,会场,开门,会前1个工作日"], "例会.csv")
-  await act("saveTemplate", { eventId, name: "例会", file: template })
+  must("template", await saveTemplate(session.admin, { eventId, name: "例会", file: template }))
   await act("saveWording", { eventId, wordingId: null, meetingId, kind: "banner", text: "第一次全体会议" })
   await act("confirmRostrum", { eventId, meetingId, participationIds: [idOf("崔毅")] })
   await act("draftRunSheet", { eventId, meetingId, template: "opening", revision: null })

@@ -5,10 +5,23 @@ import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import { DayField } from "@/components/ui/when-field"
 import { licenceFor } from "@/lib/cars/cars/rules/fitness"
-import { type Driver, LICENCES, MOST_SEATS, VEHICLE_KINDS, type Vehicle } from "@/lib/cars/cars/schema/fleet"
+import {
+  type Driver,
+  LICENCES,
+  MOST_ODOMETER,
+  MOST_SEATS,
+  VEHICLE_KINDS,
+  type Vehicle,
+} from "@/lib/cars/cars/schema/fleet"
 import { saveDriverAction, saveVehicleAction } from "../actions"
 
-export function VehicleDialog({ vehicle, drivers }: { vehicle?: Vehicle; drivers: readonly Driver[] }) {
+export function VehicleDialog({
+  vehicle,
+  drivers,
+}: {
+  vehicle?: Vehicle & { odometerKm: number | null }
+  drivers: readonly Driver[]
+}) {
   const t = useTranslations("cars")
   const licence = vehicle && vehicle.licence !== licenceFor(vehicle.seats) ? vehicle.licence : ""
   return (
@@ -46,6 +59,15 @@ export function VehicleDialog({ vehicle, drivers }: { vehicle?: Vehicle; drivers
         </SelectField>
         <DayField name="inspectionUntil" label={t("fleet.inspection")} defaultValue={vehicle?.inspectionUntil} />
         <DayField name="insuranceUntil" label={t("fleet.insurance")} defaultValue={vehicle?.insuranceUntil} />
+        <TextField
+          type="number"
+          name="odometerKm"
+          label={t("fleet.odometer")}
+          hint={t("fleet.odometerHint")}
+          defaultValue={vehicle?.odometerKm ?? ""}
+          min={0}
+          max={MOST_ODOMETER}
+        />
       </FieldGroup>
       <TextField name="note" label={t("fleet.note")} defaultValue={vehicle?.note} maxLength={200} />
       <CheckField name="hired" label={t("fleet.hiredVehicle")} defaultChecked={vehicle?.hired} />

@@ -1,10 +1,12 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
+import { KeptLines, keptTerms } from "@/components/core/imports/kept-lines"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
+import { mileagesFor } from "@/lib/cars/car-accounts/queries/access"
 import { fleetPageData } from "@/lib/cars/cars/queries/page-data"
 import { hasExpired } from "@/lib/cars/cars/rules/fitness"
 import { DAYS_OF_WARNING } from "@/lib/cars/cars/schema/fleet"
@@ -45,8 +47,9 @@ async function Until({ label, until, today }: { label: string; until: string; to
 
 async function Vehicles({ pageData: { vehicles, drivers, today, mayEdit } }: { pageData: Desk }) {
   const t = await getTranslations("cars")
-  const columns = (["name", "plate", "kind", "usualDriver", "inspection", "insurance"] as const).map((key) =>
-    t(`fleet.${key}`),
+  const mileages = await mileagesFor(await requireActor())
+  const columns = (["name", "plate", "kind", "usualDriver", "inspection", "insurance", "odometer"] as const).map(
+    (key) => t(`fleet.${key}`),
   )
   return (
     <Panel title={t("fleet.vehicles")} actions={mayEdit ? <VehicleDialog drivers={drivers} /> : null}>
@@ -56,6 +59,7 @@ async function Vehicles({ pageData: { vehicles, drivers, today, mayEdit } }: { p
         empty={t("fleet.noVehicles")}
         rows={vehicles.map((vehicle) => ({
           key: vehicle.id,
+          terms: keptTerms(vehicle.keptColumns),
           values: [undefined, undefined, undefined, undefined, vehicle.inspectionUntil, vehicle.insuranceUntil],
           cells: [
             <span key="name">
@@ -63,12 +67,14 @@ async function Vehicles({ pageData: { vehicles, drivers, today, mayEdit } }: { p
               {(["hired", "onCall", "retired"] as const).map((flag) =>
                 vehicle[flag] ? <Badge key={flag}>{t(`fleet.${flag}`)}</Badge> : null,
               )}
+              <KeptLines kept={vehicle.keptColumns} />
             </span>,
             vehicle.plate,
             `${t("kindAndSeats", { kind: t(`kinds.${vehicle.kind}`), seats: vehicle.seats })} · ${vehicle.licence}`,
             drivers.find(({ id }) => id === vehicle.driverId)?.name,
             <Until key="inspection" label={t("fleet.inspection")} until={vehicle.inspectionUntil} today={today} />,
             <Until key="insurance" label={t("fleet.insurance")} until={vehicle.insuranceUntil} today={today} />,
+            mileages.get(vehicle.id) ?? "",
             <div key="buttons" className={BUTTONS}>
               <VehicleDialog vehicle={vehicle} drivers={drivers} />
               <FormDialog
@@ -99,6 +105,7 @@ async function Drivers({ pageData: { drivers, phones, today, mayEdit } }: { page
         empty={t("fleet.noDrivers")}
         rows={drivers.map((driver) => ({
           key: driver.id,
+          terms: keptTerms(driver.keptColumns),
           values: [undefined, undefined, driver.licenceUntil],
           cells: [
             <span key="name">
@@ -106,6 +113,7 @@ async function Drivers({ pageData: { drivers, phones, today, mayEdit } }: { page
               {(["hired", "retired"] as const).map((flag) =>
                 driver[flag] ? <Badge key={flag}>{t(`fleet.${flag}`)}</Badge> : null,
               )}
+              <KeptLines kept={driver.keptColumns} />
             </span>,
             driver.licence,
             <Until key="licence" label={t("fleet.licenceUntil")} until={driver.licenceUntil} today={today} />,

@@ -1,17 +1,19 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { z } from "zod"
+import { ImporterWith } from "@/components/core/imports/importer-with"
 import { FileLink } from "@/components/ui/file-link"
-import { PageHead } from "@/components/ui/page-head"
 import { Tabs } from "@/components/ui/tabs"
 import { carAccountAccessOf } from "@/lib/cars/car-accounts/queries/access"
-import { IMPORTED_LISTS } from "@/lib/cars/car-accounts/rules/import/fields"
+import { IMPORTED_LISTS, OF_CARS } from "@/lib/cars/car-accounts/rules/import/common"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { PastImports } from "../../history/past-imports"
 import type { SearchParams } from "../_components/account-parts"
-import { ListImport } from "./list-import"
+import { importCarListAction, previewCarListAction } from "../register/actions"
 
 const listIn = z.enum(IMPORTED_LISTS).catch("vehicles")
+const PAGES = { vehicles: "/cars/fleet", places: "/cars/places", trips: "/cars/register" } as const
 
 export async function generateMetadata() {
   return { title: (await getTranslations("carAccounts"))("import.title") }
@@ -26,14 +28,25 @@ export default async function CarImportPage({ searchParams }: { searchParams: Se
     label: t(`lists.${other}`),
     here: other === list,
   }))
-  const sample = (
-    <FileLink href={`/cars/export?list=${list === "trips" ? "register" : list}`}>{t("import.sample")}</FileLink>
+  const above = (
+    <div>
+      <Tabs label={t("import.title")} tabs={tabs} />
+      <p className="m-0 mb-2 text-ink-2">{t(`import.${list}`)}</p>
+      <FileLink href={`/cars/export?list=${list === "trips" ? "register" : list}`}>{t("import.sample")}</FileLink>
+    </div>
   )
   return (
-    <>
-      <PageHead title={t("import.title")} lead={t("import.lead")} actions={sample} />
-      <Tabs label={t("import.title")} tabs={tabs} />
-      <ListImport key={list} list={list} />
-    </>
+    <ImporterWith
+      key={list}
+      title={t("import.title")}
+      lead={t("import.lead")}
+      back={{ href: PAGES[list], label: t("import.toList") }}
+      above={above}
+      fixed={{ list }}
+      preview={previewCarListAction}
+      confirm={importCarListAction}
+    >
+      <PastImports area={list === "trips" ? "car-accounts" : "cars"} action={OF_CARS.action} />
+    </ImporterWith>
   )
 }

@@ -1,5 +1,6 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
+import { KeptLines, keptTerms } from "@/components/core/imports/kept-lines"
 import { ActionButton, FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { List } from "@/components/ui/list/list"
@@ -66,12 +67,14 @@ async function Places({ pageData }: { pageData: Desk }) {
           const isLost = place.id !== rule.baseId && !distances.some(({ toId }) => toId === place.id)
           return {
             key: place.id,
+            terms: keptTerms(place.keptColumns),
             cells: [
               <span key="name">
                 <b>{place.name}</b> {place.id === rule.baseId ? <Badge tone="blue">{t("rule.baseId")}</Badge> : null}
                 {place.far ? <Badge>{t("places.far")}</Badge> : null}
                 {place.unlisted ? <Badge>{t("places.unlisted")}</Badge> : null}
                 {place.home ? <Badge>{t("places.home")}</Badge> : null}
+                <KeptLines kept={place.keptColumns} />
               </span>,
               isLost ? (
                 <Badge key="drive" mark tone="amber">

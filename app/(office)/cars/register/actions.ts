@@ -3,7 +3,7 @@
 import { refresh } from "next/cache"
 import { z } from "zod"
 import { encodedListPreview } from "@/lib/cars/car-accounts/queries/import"
-import { IMPORTED_LISTS } from "@/lib/cars/car-accounts/rules/import/fields"
+import { IMPORTED_LISTS } from "@/lib/cars/car-accounts/rules/import/common"
 import { driverLinkInput } from "@/lib/cars/car-accounts/schema/driver"
 import {
   allowanceInput,
@@ -30,7 +30,7 @@ import { importList } from "@/lib/cars/car-accounts/store/import"
 import { enterPastTrip } from "@/lib/cars/car-accounts/store/past-trips"
 import { deletePrice, savePrice } from "@/lib/cars/car-accounts/store/prices"
 import { answerDoubts, recordTrip, withdrawRecord } from "@/lib/cars/car-accounts/store/register"
-import { importChoices } from "@/lib/kernel/sheets/import"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { timedAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
@@ -52,7 +52,7 @@ export const repeatAllowancesAction = timedAction("car_account.repeat", ofYearIn
 export const addCarEntryAction = timedAction("car_account.entry", entryInput, addEntry, refresh)
 export const reverseCarEntryAction = timedAction("car_account.reverse", oneEntryInput, reverseEntry, refresh)
 
-const upload = z.object({ list: z.enum(IMPORTED_LISTS), file: z.instanceof(File), choices: importChoices.nullable() })
+const upload = z.object({ list: z.enum(IMPORTED_LISTS), file: z.instanceof(File), answers: importAnswers })
 const preview = runAside("lib/cars/car-accounts/queries/import", { encodedListPreview })
 const confirm = runAside("lib/cars/car-accounts/store/import", { importList }, { writes: true })
 

@@ -2,6 +2,7 @@ import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import type { ReactNode } from "react"
 import { z } from "zod"
+import { keptTerms } from "@/components/core/imports/kept-lines"
 import { LinkButton } from "@/components/ui/button"
 import { SelectField, TextField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
@@ -44,6 +45,7 @@ async function TripTable({ register: { zone, prices, trips }, filters, exportTo,
     const metres = metresDriven(trip)
     return {
       key: id,
+      terms: keptTerms(trip.keptColumns),
       values: [
         trip.from,
         ...Array<undefined>(6),

@@ -6,7 +6,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, optionsFor } from "@/components/ui/field-group"
 import { fieldOf, SEXES } from "@/lib/core/people/schema/fields"
-import { STANDINGS, TEXT_LIMITS, type Veteran } from "@/lib/veterans/schema/veteran"
+import { RETIREMENTS, STANDINGS, TEXT_LIMITS, type Veteran } from "@/lib/veterans/schema/veteran"
 import { saveVeteranAction } from "../actions"
 import { PlaceList } from "./parts"
 
@@ -50,6 +50,11 @@ export function VeteranDialog({ veteran, places }: { veteran?: Veteran; places: 
         </SelectField>
         <TextField {...own("phone")} type="tel" />
         <TextField {...own("post")} />
+        <SelectField name="retirement" label={t("fields.retirement")} defaultValue={veteran?.retirement ?? ""}>
+          <option value="">{directory("notStated")}</option>
+          {optionsFor(RETIREMENTS, (kind) => t(`retirements.${kind}`))}
+        </SelectField>
+        <TextField {...kept("benefits")} />
         <TextField
           name="bornOn"
           label={t("fields.bornOn")}

@@ -1,11 +1,11 @@
 import { getTranslations } from "next-intl/server"
-import { LinkButton } from "@/components/ui/button"
-import { PageHead } from "@/components/ui/page-head"
+import { Importer } from "@/components/core/imports/importer"
 import { requireActor } from "@/lib/platform/auth"
 import { rollFor } from "@/lib/veterans/queries/roll"
-import { VETERAN_COLUMNS } from "@/lib/veterans/rules/import/fields"
+import { ROLL } from "@/lib/veterans/rules/import/list"
+import { PastImports } from "../../history/past-imports"
 import { NoRoll } from "../_components/no-roll"
-import { RollImport } from "./roll-import"
+import { importRollAction, previewRollAction } from "../actions"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("veterans"))("import.title") }
@@ -16,9 +16,14 @@ export default async function RollImportPage() {
   if (!(await rollFor(actor))) return <NoRoll actor={actor} />
   const t = await getTranslations("veterans")
   return (
-    <>
-      <PageHead title={t("import.title")} actions={<LinkButton href="/veterans">{t("roll.back")}</LinkButton>} />
-      <RollImport fields={VETERAN_COLUMNS.map(({ key, required }) => ({ key, required, label: t(`fields.${key}`) }))} />
-    </>
+    <Importer
+      title={t("import.title")}
+      lead={t("import.lead")}
+      back={{ href: "/veterans", label: t("import.toRoll") }}
+      preview={previewRollAction}
+      confirm={importRollAction}
+    >
+      <PastImports area="veterans" action={ROLL.action} />
+    </Importer>
   )
 }

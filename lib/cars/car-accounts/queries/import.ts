@@ -1,34 +1,33 @@
-import { createHash } from "node:crypto"
 import { mayDispatch } from "@/lib/cars/cars/policy"
-import { fleetOf } from "@/lib/cars/cars/queries/fleet"
+import { fleetDetailsOf, fleetOf } from "@/lib/cars/cars/queries/fleet"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import { ticketOf } from "@/lib/cars/cars/rules/rides"
+import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
+import type { DayContext } from "@/lib/core/imports/rules/kinds/day"
+import type { KnownPerson } from "@/lib/core/imports/rules/persons"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
+import type { Preview } from "@/lib/core/imports/schema/preview"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { personsNamed } from "@/lib/core/people/queries/joinable"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import type { ImportChoices, ImportPreview, PreviewRow } from "@/lib/kernel/sheets/import"
-import { textOf } from "@/lib/kernel/sheets/sheet"
+import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { dayOf } from "@/lib/kernel/zoned"
-import { aside } from "@/lib/platform/aside"
 import { db, type Tx } from "@/lib/platform/db"
-import type { SpreadsheetFile } from "@/lib/platform/xlsx"
-import { type ImportedList, MOST_IMPORTED_ROWS } from "../rules/import/fields"
-import { type PlaceWrite, planPlaces } from "../rules/import/places"
-import type { FileRow } from "../rules/import/row"
-import { rowsOfFile } from "../rules/import/sheets"
-import { type KnownTrip, namesIn, planTrips } from "../rules/import/trips"
-import { type FleetWrite, planVehicles } from "../rules/import/vehicles"
-import type { PastTrip } from "../schema/register"
+import type { ImportedList } from "../rules/import/common"
+import { FLEET } from "../rules/import/fleet-list"
+import { PLACES, type PlaceWrite, planPlaces } from "../rules/import/places"
+import { type KnownTrip, planTrips, type TripRow, type TripWrites } from "../rules/import/trips"
+import { TRIPS, VehicleNames } from "../rules/import/trips-list"
+import { type FleetRow, type FleetWrite, planVehicles } from "../rules/import/vehicles"
 import { payersFor } from "./payers"
+import { mileagesOf } from "./readings"
 
-export type ListFile = { list: ImportedList; file: SpreadsheetFile; choices: ImportChoices | null }
-type Planned = { readonly rows: readonly PreviewRow[] } & (
-  | { readonly list: "vehicles"; readonly writes: readonly FleetWrite[] }
-  | { readonly list: "places"; readonly writes: readonly PlaceWrite[] }
-  | { readonly list: "trips"; readonly writes: readonly PastTrip[] }
-)
+// Each of these compares a file with what is stored in `tx`, and refuses as `planImport`. The caller checks the right.
+
+type Reading = { readonly tx: Tx; readonly actor: Actor; readonly now: Date }
+type Plan<Writes> = Promise<Outcome<Planned<Writes>>>
 
 async function knownTrips(tx: Tx, zone: string): Promise<KnownTrip[]> {
   const trips = await tx.trip.findMany({
@@ -36,6 +35,8 @@ async function knownTrips(tx: Tx, zone: string): Promise<KnownTrip[]> {
     include: { record: true, stops: { where: { position: 0 }, select: { request: { select: { originKey: true } } } } },
   })
   return trips.map(({ vehicleId, startsAt, record, stops, ...trip }) => ({
+    id: trip.id,
+    keptColumns: record && keptColumns.parse(record.keptColumns),
     vehicleId,
     ticket: ticketOf(trip),
     day: dayOf(startsAt, zone),
@@ -47,60 +48,76 @@ async function knownTrips(tx: Tx, zone: string): Promise<KnownTrip[]> {
   }))
 }
 
-async function planOf(tx: Tx, actor: Actor, list: ImportedList, rows: readonly FileRow[], now: Date): Promise<Planned> {
-  const named = (...fields: string[]) =>
-    personsNamed(tx, actor, [
-      ...new Set(
-        rows.flatMap(({ record }) => fields.flatMap((field) => namesIn(textOf(record.cells[field]).slice(0, 200)))),
-      ),
-    ])
-  const fleet = await fleetOf(tx)
-  if (list === "vehicles") {
-    const phones = await tx.person.findMany({ where: { driver: { isNot: null } }, select: { id: true, phone: true } })
-    const drivers = fleet.drivers.map((driver) => ({
-      ...driver,
-      phone: phones.find(({ id }) => id === driver.personId)?.phone ?? "",
-    }))
-    return { list, ...planVehicles(rows, { ...fleet, drivers, persons: await named("driver") }) }
-  }
+const personsOf = async ({ tx, actor }: Reading, names: readonly string[]): Promise<KnownPerson[]> =>
+  (await personsNamed(tx, actor, [...new Set(names)])).map(({ id, name, phone, unit, post }) => {
+    return { id, name, phone, belongs: [unit], label: [name, unit, post].filter(Boolean).join(" ") }
+  })
+
+const daysOf = async ({ tx, now }: Reading): Promise<DayContext> => ({
+  today: dayOf(now, (await officeSettingsOf(tx)).zone),
+  when: whenReader(),
+})
+
+async function placesOf(tx: Tx) {
   const { baseId } = await carRuleOf(tx)
-  const places = await tx.place.findMany()
-  const baseName = places.find(({ id }) => id === baseId)?.name ?? null
-  if (list === "places")
-    return { list, ...planPlaces(rows, { places, baseName, distances: await tx.placeDistance.findMany() }) }
-  const { zone } = await officeSettingsOf(tx)
-  const known = {
-    persons: await named("riders", "payer"),
-    payers: await payersFor(actor, tx),
-    trips: await knownTrips(tx, zone),
-  }
-  return { list, ...planTrips(rows, { ...fleet, ...known, places, baseName, zone, now }) }
+  const places = (await tx.place.findMany()).map((place) => ({
+    ...place,
+    keptColumns: keptColumns.parse(place.keptColumns),
+  }))
+  return { places, baseName: places.find(({ id }) => id === baseId)?.name ?? null }
 }
 
-/** Compares a file with what is stored in `tx`. The caller checks the right. Refusals: those of the file, car_import_too_long. */
-export async function plannedList(
-  tx: Tx,
-  actor: Actor,
-  { list, file, choices }: ListFile,
-  now: Date,
-): Promise<Outcome<{ plan: Planned; preview: ImportPreview }>> {
-  const read = await aside("readTables", file)
-  if (!read.ok) return read
-  const { sheets, notes, skipped, rows } = rowsOfFile(list, read.value, choices?.sheets ?? null)
-  if (rows.length > MOST_IMPORTED_ROWS)
-    return refuse({ code: "car_import_too_long", count: rows.length, most: MOST_IMPORTED_ROWS })
-  const plan = await planOf(tx, actor, list, rows, now)
-  const digest = createHash("sha256").update(JSON.stringify(plan.writes)).digest("hex")
-  const inOrder = [...plan.rows, ...skipped].sort(
-    (a, b) => a.sheet - b.sheet || (a.block ?? 0) - (b.block ?? 0) || a.row - b.row,
-  )
-  return accept({ plan, preview: { sheets, notes, rows: inOrder, digest } })
+export async function plannedFleet(reading: Reading, input: ImportInput): Plan<FleetWrite[]> {
+  const { tx } = reading
+  const { vehicles, drivers } = await fleetDetailsOf(tx)
+  const mileages = await mileagesOf(tx)
+  const judge = async (rows: readonly FleetRow[]) =>
+    planVehicles(rows, {
+      vehicles: vehicles.map((vehicle) => ({ ...vehicle, mileage: mileages.get(vehicle.id) ?? null })),
+      drivers,
+      persons: await personsOf(
+        reading,
+        rows.flatMap(({ values }) => values.driver ?? []),
+      ),
+    })
+  return planImport(tx, { list: FLEET, context: await daysOf(reading), judge }, input)
+}
+
+export async function plannedPlaces({ tx }: Reading, input: ImportInput): Plan<PlaceWrite[]> {
+  const situation = { ...(await placesOf(tx)), distances: await tx.placeDistance.findMany() }
+  return planImport(tx, { list: PLACES, context: null, judge: (rows) => planPlaces(rows, situation) }, input)
+}
+
+export async function plannedTrips(reading: Reading, input: ImportInput): Plan<TripWrites> {
+  const { tx, actor } = reading
+  const { vehicles, drivers } = await fleetOf(tx)
+  const { zone } = await officeSettingsOf(tx)
+  const context = { ...(await daysOf(reading)), vehicles: new VehicleNames(vehicles), recent: {} }
+  const judge = async (rows: readonly TripRow[]) =>
+    planTrips(rows, {
+      ...context,
+      ...(await placesOf(tx)),
+      zone,
+      drivers,
+      persons: await personsOf(
+        reading,
+        rows.flatMap(({ values }) => [values.riders ?? [], values.payer ?? []].flat()),
+      ),
+      payers: await payersFor(actor, tx),
+      trips: await knownTrips(tx, zone),
+    })
+  return planImport(tx, { list: TRIPS, context, judge }, input)
 }
 
 /** What importing a list would do, for the dispatcher. */
-export async function previewList(actor: Actor, input: ListFile, now: Date): Promise<Outcome<ImportPreview>> {
+export async function previewList(
+  actor: Actor,
+  input: ImportInput & { list: ImportedList },
+  now: Date,
+): Promise<Outcome<Preview>> {
   if (!mayDispatch(actor, await carRuleOf())) return refuse({ code: "not_allowed" })
-  const planned = await plannedList(db(), actor, input, now)
+  const plan = { vehicles: plannedFleet, places: plannedPlaces, trips: plannedTrips }[input.list]
+  const planned = await plan({ tx: db(), actor, now }, input)
   return planned.ok ? accept(planned.value.preview) : planned
 }
 

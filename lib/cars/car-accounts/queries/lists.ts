@@ -1,8 +1,9 @@
-import { fleetOf } from "@/lib/cars/cars/queries/fleet"
+import { fleetShown } from "@/lib/cars/cars/queries/fleet"
 import type { CarReader } from "@/lib/cars/cars/queries/reader"
 import { servedRequests } from "@/lib/cars/cars/queries/requests"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import { headsOf, whoOf } from "@/lib/cars/cars/rules/rides"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
 import { stampOf } from "@/lib/kernel/zoned"
@@ -10,9 +11,10 @@ import { db } from "@/lib/platform/db"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportTable } from "@/lib/session/documents/schema/report"
 import { PAST_ORIGIN } from "../schema/register"
-import { columnsOf } from "../templates/accounts"
+import { columnsOf, type TableWording, tableWithKept } from "../templates/accounts"
 import type { Wording } from "../templates/slips"
 import { approverText } from "../templates/words"
+import { mileagesOf } from "./readings"
 import { instantsIn } from "./register"
 
 // The lists of the fleet, under headings that the import reads back. The caller checks the right.
@@ -20,16 +22,8 @@ import { instantsIn } from "./register"
 
 const yesNo = ({ t }: Wording, value: boolean): string => t(value ? "yes" : "no")
 
-async function driversFor({ dispatches }: CarReader) {
-  const drivers = await db().driver.findMany({
-    include: { person: { select: { name: true, phone: true } }, vehicles: true },
-    orderBy: { id: "asc" },
-  })
-  return dispatches ? drivers : drivers.map((driver) => ({ ...driver, person: { ...driver.person, phone: "" } }))
-}
-
-export async function vehiclesTable(wording: Wording, reader: CarReader): Promise<ReportTable> {
-  const [{ vehicles }, drivers] = await Promise.all([fleetOf(), driversFor(reader)])
+export async function vehiclesTable(wording: TableWording, reader: CarReader): Promise<ReportTable> {
+  const [{ vehicles, drivers }, mileages] = await Promise.all([fleetShown(reader.dispatches), mileagesOf(db())])
   const rows = vehicles.map((vehicle) => {
     const driver = drivers.find(({ id }) => id === vehicle.driverId)
     return [
@@ -40,8 +34,9 @@ export async function vehiclesTable(wording: Wording, reader: CarReader): Promis
       ...[vehicle.hired, vehicle.onCall, vehicle.retired].map((value) => yesNo(wording, value)),
       vehicle.inspectionUntil,
       vehicle.insuranceUntil,
-      ...[driver?.person.name, driver?.person.phone, driver?.licence, driver?.licenceUntil].map((text) => text ?? ""),
+      ...[driver?.name, driver?.phone, driver?.licence, driver?.licenceUntil].map((text) => text ?? ""),
       vehicle.note,
+      mileages.get(vehicle.id) ?? "",
     ]
   })
   const widths = {
@@ -59,26 +54,28 @@ export async function vehiclesTable(wording: Wording, reader: CarReader): Promis
     licence: 5,
     licenceUntil: 8,
     note: 10,
+    odometer: 6,
   }
-  return reportTable("", columnsOf(wording, widths), rows)
+  return tableWithKept(wording, widths, rows, vehicles)
 }
 
-export async function driversTable(wording: Wording, reader: CarReader): Promise<ReportTable> {
-  const rows = (await driversFor(reader)).map(({ person, licence, licenceUntil, hired, retired, vehicles }) => [
-    person.name,
-    person.phone,
+export async function driversTable(wording: TableWording, reader: CarReader): Promise<ReportTable> {
+  const { vehicles, drivers } = await fleetShown(reader.dispatches)
+  const rows = drivers.map(({ id, name, phone, licence, licenceUntil, hired, retired }) => [
+    name,
+    phone,
     licence,
     licenceUntil,
     yesNo(wording, hired),
     yesNo(wording, retired),
-    enumerated(vehicles.map(({ name }) => name)),
+    enumerated(vehicles.filter(({ driverId }) => driverId === id).map((vehicle) => vehicle.name)),
   ])
   const widths = { driver: 5, phone: 7, licence: 5, licenceUntil: 8, hired: 3, retired: 3, usualVehicles: 8 }
-  return reportTable("", columnsOf(wording, widths), rows)
+  return tableWithKept(wording, widths, rows, drivers)
 }
 
 /** Each place with its drive from the base, and then the drives between other places. */
-export async function placesTable(wording: Wording, reader: CarReader): Promise<ReportTable> {
+export async function placesTable(wording: TableWording, reader: CarReader): Promise<ReportTable> {
   const [{ baseId }, places, drives] = await Promise.all([
     carRuleOf(),
     db().place.findMany({ orderBy: { id: "asc" } }),
@@ -86,7 +83,10 @@ export async function placesTable(wording: Wording, reader: CarReader): Promise<
   ])
   const fromBase = new Map(drives.filter(({ fromId }) => fromId === baseId).map((drive) => [drive.toId, drive]))
   const isListed = ({ id, unlisted }: { id: string; unlisted: boolean }): boolean => !unlisted && !reader.hidesPlace(id)
-  const own = places.filter(isListed).map(({ id, name, otherNames, address, far, home }) => {
+  const listed = places
+    .filter(isListed)
+    .map((place) => ({ ...place, keptColumns: reader.dispatches ? keptColumns.parse(place.keptColumns) : [] }))
+  const own = listed.map(({ id, name, otherNames, address, far, home }) => {
     const drive = fromBase.get(id)
     const way = drive ? [drive.from.name, drive.minutes, drive.metres / 1000] : ["", "", ""]
     return [name, enumerated(otherNames), address, yesNo(wording, far), yesNo(wording, home), ...way]
@@ -96,7 +96,7 @@ export async function placesTable(wording: Wording, reader: CarReader): Promise<
     .filter(({ fromId, toId }) => fromId < toId && fromId !== baseId && toId !== baseId)
     .map(({ from, to, minutes, metres }) => [to.name, "", "", "", "", from.name, minutes, metres / 1000])
   const widths = { place: 8, otherNames: 8, address: 14, far: 4, home: 4, from: 8, minutes: 6, km: 6 }
-  return reportTable("", columnsOf(wording, widths), [...own, ...between])
+  return tableWithKept(wording, widths, [...own, ...between], listed)
 }
 
 /** The requests of a month or a year, or all. */

@@ -22,13 +22,14 @@ export function instantsIn(period: number | string, zone: Zone): { gte: Date; lt
   return { gte: startOf(first), lt: startOf(monthsAfter(first, month ? 1 : 12)) }
 }
 
-/** A trip without the phones, places and riders that its reader does not see on the board. */
+/** A trip without the kept columns, phones, places and riders that its reader does not see on the board. */
 export function shownTo(reader: CarReader, trip: TripSheet): TripSheet {
   if (reader.dispatches) return trip
   const hidden = new Set(trip.rides.filter(reader.hidesRiders).map(({ requestId }) => requestId))
   const who = reader.hiddenRiders
   return {
     ...trip,
+    keptColumns: [],
     driver: trip.driver && { ...trip.driver, phone: "" },
     stops: trip.stops.map((stop) => ({
       ...stop,

@@ -8,8 +8,9 @@ import { VEHICLE_KINDS } from "@/lib/cars/cars/schema/fleet"
 import type { CarRequest } from "@/lib/cars/cars/schema/request"
 import type { Trip } from "@/lib/cars/cars/schema/trip"
 import type { Travel } from "@/lib/cars/dispatch/schema"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import type { Prisma } from "@/lib/generated/prisma/client"
+import type { Prisma, TripRecord } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type Interval, uncovered } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
@@ -38,6 +39,8 @@ function waitOf({ stops }: Trip, { id, shape }: CarRequest): Interval | null {
   const to = own.find(({ leg, kind }) => leg === "BACK" && kind === "PICK_UP")?.at
   return from !== undefined && to !== undefined && from < to ? { from, to } : null
 }
+
+const withoutKept = ({ keptColumns: _, ...record }: TripRecord): TripSheet["record"] => record
 
 const minutesOf = (spans: readonly Interval[]): number => spans.reduce((sum, { from, to }) => sum + to - from, 0)
 
@@ -95,6 +98,7 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
     const requests = [...new Set(trip.stops.map(({ requestId }) => requestId))].map(requestOf)
     const waits = requests.flatMap((request) => waitOf(trip, request) ?? [])
     const vehicle = vehicleOf(trip.vehicleId)
+    const [stored] = records.get(trip.id) ?? []
     const [reading] = readings.get(trip.id) ?? []
     return {
       ...pick(trip, ["id", "ticket", "state", "revision", "from", "to"]),
@@ -108,7 +112,8 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
         return { ...stop, place: name, address, home, who: whoOf(requestOf(stop.requestId)) }
       }),
       rides: requests.map((request) => rideOf(trip, request, travel, phones)),
-      record: records.get(trip.id)?.[0] ?? null,
+      record: stored ? withoutKept(stored) : null,
+      keptColumns: keptColumns.parse(stored?.keptColumns),
       lastKm: reading?.lastKm ?? null,
       doubts: reading ? openDoubts(reading) : [],
       entries: entries.get(trip.id) ?? [],

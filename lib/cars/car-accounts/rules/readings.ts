@@ -1,7 +1,7 @@
+import { MOST_ODOMETER } from "@/lib/cars/cars/schema/fleet"
 import type { Refusal } from "@/lib/kernel/outcome"
 
-/** The highest reading of an odometer, and the longest trip, in kilometres. */
-export const MOST_ODOMETER = 2_000_000
+/** The longest trip, in kilometres. */
 export const MOST_TRIP_KM = 5000
 /** So many kilometres may lie between two trips, or between plan and trip, without a question: fuel, washing, a detour. */
 const SLACK_KM = 20

@@ -1,8 +1,9 @@
 import { z } from "zod"
+import { MOST_ODOMETER } from "@/lib/cars/cars/schema/fleet"
 import type { TripState } from "@/lib/cars/cars/schema/trip"
 import { idInput } from "@/lib/core/events/schema"
 import { MOST_PRICE_FEN } from "../rules/price"
-import { MOST_ODOMETER, type ReadingsInRow } from "../rules/readings"
+import type { ReadingsInRow } from "../rules/readings"
 import { noteInput } from "./money"
 
 const km = z.int().min(0).max(MOST_ODOMETER)

@@ -3,6 +3,7 @@ import { perhapsId, type VehicleKind } from "@/lib/cars/cars/schema/fleet"
 import { MOST_RIDERS } from "@/lib/cars/cars/schema/request"
 import { MOST_STOPS, type Stop, type TripState } from "@/lib/cars/cars/schema/trip"
 import { idInput } from "@/lib/core/events/schema"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Interval } from "@/lib/kernel/interval"
 import type { Refusal } from "@/lib/kernel/outcome"
 import { MOST_PRICE_FEN } from "../rules/price"
@@ -79,6 +80,7 @@ export type TripSheet = Interval & {
   readonly stops: readonly SheetStop[]
   readonly rides: readonly SheetRide[]
   readonly record: (RecordValues & { readonly answer: string; readonly answeredFor: string }) | null
+  readonly keptColumns: KeptColumns
   /** The vehicle's reading before this trip. */
   readonly lastKm: number | null
   /** Those that are not answered. */
@@ -160,6 +162,6 @@ export type PastTrip = Readonly<{
   groupName: string
   purpose: string
   payer: Payer | "riders"
-  record: RecordValues
+  record: RecordValues & { readonly keptColumns?: KeptColumns }
   originKey: string
 }>

@@ -2,22 +2,24 @@ import { mayDispatch } from "@/lib/cars/cars/policy"
 import { saveDriver, saveVehicle } from "@/lib/cars/cars/store/fleet"
 import { withCars } from "@/lib/cars/cars/store/lock"
 import { placeNamed, saveDistance, savePlace } from "@/lib/cars/cars/store/places"
-import { writeAudit } from "@/lib/core/audit/store"
 import { writeDetails } from "@/lib/core/directory/store/people"
+import type { Planned } from "@/lib/core/imports/queries/plan"
+import type { Counts } from "@/lib/core/imports/schema/preview"
+import { type ConfirmInput, confirmImport } from "@/lib/core/imports/store/confirm"
 import { personData } from "@/lib/core/people/store/person-data"
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { type ListFile, plannedList } from "../queries/import"
+import { plannedFleet, plannedPlaces, plannedTrips } from "../queries/import"
+import type { ImportedList } from "../rules/import/common"
 import type { PlaceWrite } from "../rules/import/places"
+import type { TripWrites } from "../rules/import/trips"
 import type { FleetWrite } from "../rules/import/vehicles"
 import { withAccounts } from "./lock"
 import { insertPastTrips } from "./past-trips"
 import type { Writing } from "./post"
 
-export type ListImported = { created: number; updated: number; unchanged: number; errors: number }
-
-async function writeFleet({ tx, actor }: Writing, writes: readonly FleetWrite[]): Promise<Outcome<null>> {
+async function writeFleet({ tx, actor, now }: Writing, writes: readonly FleetWrite[]): Promise<Outcome<null>> {
   /** One new driver may stand beside several vehicles. The first row that names them counts. */
   const drivers = new Map<string, string>()
   for (const { vehicle, driver } of writes) {
@@ -32,7 +34,7 @@ async function writeFleet({ tx, actor }: Writing, writes: readonly FleetWrite[])
       drivers.set(key, saved.value.driverId)
     }
     const saved =
-      vehicle && (await saveVehicle(tx, actor, { ...vehicle, driverId: drivers.get(key) ?? vehicle.driverId }))
+      vehicle && (await saveVehicle(tx, actor, { ...vehicle, driverId: drivers.get(key) ?? vehicle.driverId }, now))
     if (saved && !saved.ok) return saved
   }
   return accept(null)
@@ -41,7 +43,10 @@ async function writeFleet({ tx, actor }: Writing, writes: readonly FleetWrite[])
 async function writePlaces({ tx, actor }: Writing, writes: readonly PlaceWrite[]): Promise<Outcome<null>> {
   for (const { place, drive } of writes) {
     const known = await tx.place.findUnique({ where: { name: place.name } })
-    const details = { ...pick(place, ["name", "address", "far", "home"]), otherNames: [...place.otherNames] }
+    const details = {
+      ...pick(place, ["name", "address", "far", "home", "keptColumns"]),
+      otherNames: [...place.otherNames],
+    }
     const saved = await savePlace(tx, actor, {
       ...details,
       unlisted: false,
@@ -52,40 +57,39 @@ async function writePlaces({ tx, actor }: Writing, writes: readonly PlaceWrite[]
     if (!drive) continue
     const from = await placeNamed(tx, actor, drive.from)
     const way = from.ok
-      ? await saveDistance(tx, actor, { ...drive, fromId: from.value.placeId, toId: saved.value.placeId })
+      ? await saveDistance(tx, actor, {
+          minutes: drive.minutes,
+          kilometres: drive.km,
+          fromId: from.value.placeId,
+          toId: saved.value.placeId,
+        })
       : from
     if (!way.ok) return way
   }
   return accept(null)
 }
 
-/** Imports what the preview showed, or nothing. Refusals: those of the file and of the fleet, import_changed_meanwhile, nothing_to_import. */
+async function writeTrips(writing: Writing, { trips, updates }: TripWrites): Promise<Outcome<unknown>> {
+  for (const { tripId, keptColumns } of updates)
+    await writing.tx.tripRecord.update({ where: { tripId }, data: { keptColumns } })
+  return insertPastTrips(writing, trips)
+}
+
+/** Imports what the preview showed, or nothing. Refusals: those of the file, of the fleet and of `confirmImport`. */
 export const importList = (
   actor: Actor,
-  input: ListFile & { digest: string },
+  input: ConfirmInput & { list: ImportedList },
   now: Date,
-): Promise<Outcome<ListImported>> =>
-  (input.list === "trips" ? withAccounts : withCars)<ListImported>(actor, mayDispatch, async (tx) => {
-    const planned = await plannedList(tx, actor, input, now)
-    if (!planned.ok) return planned
-    const { plan, preview } = planned.value
-    if (preview.digest !== input.digest) return refuse({ code: "import_changed_meanwhile" })
-    if (plan.writes.length === 0) return refuse({ code: "nothing_to_import" })
+): Promise<Outcome<Counts>> =>
+  (input.list === "trips" ? withAccounts : withCars)<Counts>(actor, mayDispatch, async (tx) => {
     const writing = { tx, actor, now }
-    const written = await (plan.list === "vehicles"
-      ? writeFleet(writing, plan.writes)
-      : plan.list === "places"
-        ? writePlaces(writing, plan.writes)
-        : insertPastTrips(writing, plan.writes))
-    if (!written.ok) return written
-    const count = (status: string): number => plan.rows.filter((row) => row.status === status).length
-    const done = {
-      created: count("create"),
-      updated: count("update"),
-      unchanged: count("unchanged"),
-      errors: count("error"),
+    async function confirm<Writes>(
+      planned: Outcome<Planned<Writes>>,
+      write: (writing: Writing, writes: Writes) => Promise<Outcome<unknown>>,
+    ): Promise<Outcome<Counts>> {
+      return planned.ok ? confirmImport(tx, actor, planned.value, input, (writes) => write(writing, writes)) : planned
     }
-    const subject = { kind: "car_register", id: input.list, title: input.file.name }
-    await writeAudit(tx, actor, { action: "car_register.import", subject, after: done })
-    return accept(done)
+    if (input.list === "vehicles") return confirm(await plannedFleet(writing, input), writeFleet)
+    if (input.list === "places") return confirm(await plannedPlaces(writing, input), writePlaces)
+    return confirm(await plannedTrips(writing, input), writeTrips)
   })

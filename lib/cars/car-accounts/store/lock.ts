@@ -4,7 +4,7 @@ import type { StepRules } from "@/lib/core/undo-steps/schema/rows"
 export const ACCOUNT_STEPS: StepRules = {
   area: "car-accounts",
   namedBy: ["car_register", "car_account"],
-  only: ["CarPrice", "CarExpense", "CarEntry", "Trip", "TripRecord", "TripCorrection", "DriverReport"],
+  only: ["CarPrice", "CarExpense", "CarEntry", "Trip", "TripRecord", "TripCorrection", "DriverReport", "ImportAnswer"],
 }
 
 /** `withCars` for the register and the accounts, which have steps of their own. */

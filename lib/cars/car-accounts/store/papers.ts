@@ -86,8 +86,11 @@ async function paperOf(
       return pricesPaper(await pricesOf(), wording)
     default: {
       if (!access.mayKeep) return null
-      const tables = { vehicles: vehiclesTable, drivers: driversTable, places: placesTable, requests: requestsTable }
-      const table: ReportTable = await tables[list](wording, await carReaderOf(actor, wording.locale), period)
+      const tables = { vehicles: vehiclesTable, drivers: driversTable, places: placesTable }
+      const reader = await carReaderOf(actor, wording.locale)
+      const table: ReportTable = await (list === "requests"
+        ? requestsTable(wording, reader, period)
+        : tables[list](wording, reader))
       return { title: wording.t(`lists.${list}`), subtitle: access.officeName, landscape: true, blocks: [table] }
     }
   }

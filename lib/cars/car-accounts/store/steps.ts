@@ -12,6 +12,7 @@ import { daysIn, entriesOf, payerColumns } from "../queries/entries"
 import { reversalOf, standingEntries } from "../rules/entries"
 import { ACCOUNT_STEPS } from "./lock"
 import { addEntries, repriceTrips, type Writing } from "./post"
+import { turnImport } from "./turn-import"
 
 /** The database lets no row of these be changed or deleted. */
 const ONLY_ADDED = ["CarEntry", "TripCorrection"]
@@ -39,7 +40,7 @@ async function counterEntries(writing: Writing, ids: readonly string[]): Promise
   return accept(null)
 }
 
-/** A finished trip changes only by a correction with a reason, so the steps that finish or correct one are final. */
+/** A finished trip changes only by a correction with a reason, so the steps that finish or correct one are final. An import is withdrawn by such corrections. */
 export const rowSteps: RowSteps = {
   rules: ACCOUNT_STEPS,
   of: "office",
@@ -49,6 +50,7 @@ export const rowSteps: RowSteps = {
     await lockCars(tx)
     if (action.startsWith("car_register.") && !mayDispatch(actor, await carRuleOf(tx)))
       return refuse({ code: "not_allowed" })
+    if (action === "car_register.import") return turnImport(turning, reverse, made)
     if (action === "car_register.correct" || valuesIn(made, "Trip", "state").includes("DONE"))
       return refuse({ code: "step_final" })
     const reversed = await reverse(made.filter(({ table }) => !ONLY_ADDED.includes(table)))

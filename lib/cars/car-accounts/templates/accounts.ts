@@ -1,10 +1,12 @@
 import type { MessageKey } from "next-intl"
+import { keptForExport } from "@/lib/core/imports/rules/kept"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { yuanText } from "@/lib/kernel/money"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { timeOf } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
-import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
+import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import type { AllowanceYear, Statements } from "../queries/allowances"
 import type { Register } from "../queries/register"
 import type { VehicleAccounts } from "../queries/vehicle-accounts"
@@ -30,6 +32,19 @@ const amountOf =
 /** Headings with their widths. */
 export const columnsOf = ({ t }: Wording, widths: Partial<Record<Column, number>>): [string, number][] =>
   Object.entries(widths).map(([name, width]) => [messageOfData(t, `columns.${name}`), width])
+
+/** A table whose first rows are these records. A spreadsheet also has their kept columns. */
+export function tableWithKept(
+  wording: TableWording,
+  widths: Partial<Record<Column, number>>,
+  rows: ReportTable["rows"],
+  records: readonly { readonly keptColumns: KeptColumns }[],
+): ReportTable {
+  const kept = wording.format === "xlsx" ? keptForExport(records) : []
+  const columns = [...columnsOf(wording, widths), ...kept.map(({ header }) => [header, 8] as const)]
+  const whole = rows.map((row, at) => [...row, ...kept.map(({ cell }) => cell(records[at] ?? { keptColumns: [] }))])
+  return reportTable("", columns, whole)
+}
 
 const sumBy = <Row>(rows: readonly Row[], value: (row: Row) => number): number =>
   rows.reduce((sum, row) => sum + value(row), 0)
@@ -97,7 +112,7 @@ export function registerPaper({ trips, period }: Register, wording: TableWording
     title: `${t("register.title")} ${period}`,
     subtitle: officeName,
     landscape: true,
-    blocks: [reportTable("", columnsOf(wording, widths), rows)],
+    blocks: [tableWithKept(wording, widths, rows, trips)],
   }
 }
 

@@ -1,3 +1,4 @@
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
@@ -7,24 +8,24 @@ import { db } from "@/lib/platform/db"
 import { mayDispatch, maySeeTrips, maySetCarRule } from "../policy"
 import { MOST_DAYS_AHEAD } from "../schema/request"
 import { OUTAGE } from "../schema/trip"
-import { fleetOf } from "./fleet"
+import { fleetShown } from "./fleet"
 import { holdsIn } from "./plan"
 import { placesShownTo } from "./reader"
 import { carRuleOf } from "./rule"
 
-/** The page of vehicles and drivers. Null for those who see no trips. Drivers' phones are for the dispatcher alone. */
+/** The page of vehicles and drivers. Null for those who see no trips. Phones and kept columns are for the dispatcher alone. */
 export async function fleetPageData(actor: Actor, now: Date) {
   if (!maySeeTrips(actor)) return null
   const mayEdit = mayDispatch(actor, await carRuleOf())
   const { zone } = await officeSettingsOf()
-  const persons = mayEdit ? await db().person.findMany({ where: { driver: { isNot: null } } }) : []
+  const fleet = await fleetShown(mayEdit)
   const holds = await holdsIn(db(), [{ from: toMinutes(now), to: toMinutes(now) + MOST_DAYS_AHEAD * DAY }])
   return {
-    ...(await fleetOf()),
+    ...fleet,
     mayEdit,
     zone,
     today: dayOf(now, zone),
-    phones: new Map(persons.map(({ id, phone }) => [id, phone])),
+    phones: new Map(mayEdit ? fleet.drivers.map(({ personId, phone }) => [personId, phone]) : []),
     outages: holds.filter(({ cause, causeId }) => cause === OUTAGE && causeId !== ""),
   }
 }
@@ -37,7 +38,10 @@ export async function placesPageData(actor: Actor) {
   const rule = await carRuleOf()
   const mayEdit = mayDispatch(actor, rule)
   const shown = placesShownTo(actor, rule)
-  const places = await db().place.findMany({ where: shown })
+  const places = (await db().place.findMany({ where: shown })).map((place) => ({
+    ...place,
+    keptColumns: mayEdit ? keptColumns.parse(place.keptColumns) : [],
+  }))
   const rankOf = ({ id, home, unlisted }: (typeof places)[number]): number =>
     id === rule.baseId ? 0 : unlisted ? 3 : home ? 2 : 1
   const users = await db().user.findMany({

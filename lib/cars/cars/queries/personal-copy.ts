@@ -1,4 +1,5 @@
 import type { CopyContext, CopyLine, PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -29,6 +30,7 @@ export const personalCopy: PersonalCopy = {
     if (!driver) return []
     return [
       [t("title"), t("fleet.licence"), joined(driver.licence, driver.licenceUntil)],
+      ...keptColumns.parse(driver.keptColumns).map(({ heading, text }): CopyLine => [t("title"), heading, text]),
       ...driver.trips.map(
         ({ startsAt, vehicle }): CopyLine => [t("title"), stamp(startsAt), joined(t("ledger.driving"), vehicle.name)],
       ),

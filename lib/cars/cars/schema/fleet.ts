@@ -10,6 +10,8 @@ export type Licence = (typeof LICENCES)[number]
 export const MOST_VEHICLES = 200
 export const MOST_PLACES = 3000
 export const MOST_SEATS = 70
+/** The highest reading of an odometer, in kilometres. */
+export const MOST_ODOMETER = 2_000_000
 /** The end of an inspection, an insurance or a licence is shown so many days ahead. */
 export const DAYS_OF_WARNING = 30
 
@@ -48,6 +50,7 @@ export const vehicleInput = z.object({
   onCall: z.boolean().default(false),
   inspectionUntil: perhapsDay,
   insuranceUntil: perhapsDay,
+  odometerKm: z.int().min(0).max(MOST_ODOMETER).optional(),
   driverId: perhapsId,
   note: z.string().trim().max(200).default(""),
   retired: z.boolean().default(false),

@@ -1,7 +1,9 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
+import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { licenceFor, mayDrive } from "../rules/fitness"
 import { type DriverInput, MOST_VEHICLES, type VehicleInput } from "../schema/fleet"
@@ -16,6 +18,7 @@ const VEHICLE_FIELDS = [
   "licence",
   "inspectionUntil",
   "insuranceUntil",
+  "odometerKm",
   "hired",
   "retired",
   "note",
@@ -26,7 +29,8 @@ const DRIVER_FIELDS = ["licence", "licenceUntil", "hired", "retired"] as const
 export async function saveVehicle(
   tx: Tx,
   actor: Actor,
-  { vehicleId, ...input }: VehicleInput,
+  { vehicleId, odometerKm: typed, ...input }: VehicleInput & { keptColumns?: KeptColumns },
+  now: Date = clock.now(),
 ): Promise<Outcome<{ vehicleId: string }>> {
   await lockCars(tx)
   const before = await tx.vehicle.findUnique({ where: { id: vehicleId } })
@@ -45,7 +49,12 @@ export async function saveVehicle(
   const licence = input.licence || needed
   if (needed !== "C1" && licence !== "A3" && !mayDrive(licence, needed))
     return refuse({ code: "vehicle_licence_too_low", seats: input.seats, needed, input: "licence" })
-  const data = { ...input, plate, licence, driverId: input.driverId || null }
+  const odometerKm = typed ?? null
+  const odometer = odometerKm !== (before?.odometerKm ?? null) && {
+    odometerKm,
+    odometerAt: odometerKm === null ? null : now,
+  }
+  const data = { ...input, ...odometer, plate, licence, driverId: input.driverId || null }
   const row = before ? await tx.vehicle.update({ where: { id: vehicleId }, data }) : await tx.vehicle.create({ data })
   await writeAudit(tx, actor, {
     action: "fleet.vehicle",
@@ -57,13 +66,18 @@ export async function saveVehicle(
 }
 
 /** Makes a person a driver, or changes the driver that they are. Refuses no_such_person. */
-export async function saveDriver(tx: Tx, actor: Actor, input: DriverInput): Promise<Outcome<{ driverId: string }>> {
+export async function saveDriver(
+  tx: Tx,
+  actor: Actor,
+  input: DriverInput & { keptColumns?: KeptColumns },
+): Promise<Outcome<{ driverId: string }>> {
   await lockCars(tx)
   const { personId } = input
   const person = await tx.person.findUnique({ where: { id: personId }, select: { name: true, driver: true } })
   if (!person) return refuse({ code: "no_such_person" })
   const details = pick(input, DRIVER_FIELDS)
-  const { id } = await tx.driver.upsert({ where: { personId }, create: { personId, ...details }, update: details })
+  const data = { ...details, keptColumns: input.keptColumns }
+  const { id } = await tx.driver.upsert({ where: { personId }, create: { personId, ...data }, update: data })
   await writeAudit(tx, actor, {
     action: "fleet.driver",
     subject: { kind: "fleet", id, title: person.name },

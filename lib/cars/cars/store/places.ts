@@ -1,4 +1,5 @@
 import { writeAudit } from "@/lib/core/audit/store"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
@@ -35,7 +36,11 @@ export async function saveDistance(
  * Adds or changes a place, and with `minutes` its drive from the base. Refusals: no_such_place, place_known, place_of_venue_known,
  * no_such_venue, place_drive_half, car_base_missing, too_many_records.
  */
-export async function savePlace(tx: Tx, actor: Actor, input: PlaceInput): Promise<Outcome<{ placeId: string }>> {
+export async function savePlace(
+  tx: Tx,
+  actor: Actor,
+  input: PlaceInput & { keptColumns?: KeptColumns },
+): Promise<Outcome<{ placeId: string }>> {
   await lockCars(tx)
   const { placeId, minutes, kilometres, venueId, ...details } = input
   const before = await tx.place.findUnique({ where: { id: placeId } })

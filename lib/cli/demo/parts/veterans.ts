@@ -61,9 +61,14 @@ function rollFile() {
     WISHES[index % WISHES.length],
     index % 3 === 0 ? "《云溪日报》" : "",
     index % 9 === 0 ? "高血压，每日服药" : "",
+    index % 22 === 0 ? "离休" : "退休",
+    index % 4 === 0 ? "县处级" : "",
   ])
-  const text = ["姓名,原职务,出生年月,电话,住址,配偶,上门须知,订阅报刊,健康情况", ...rows.map(String)].join("\n")
-  return { file: { name: "老干部名册.csv", bytes: new TextEncoder().encode(text) }, choices: null }
+  const text = [
+    "姓名,原职务,出生年月,电话,住址,配偶,上门须知,订阅报刊,健康情况,离休或退休,享受待遇",
+    ...rows.map(String),
+  ].join("\n")
+  return { file: { name: "老干部名册.csv", bytes: new TextEncoder().encode(text) }, answers: {} }
 }
 
 /** The travel times between the streets, the hospital and the cars' base. */

@@ -1,10 +1,12 @@
 import { z } from "zod"
+import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { db, type Tx } from "@/lib/platform/db"
 import { SHIPPED_TEMPLATES } from "../data/templates"
+import type { TemplateTable } from "../rules/template-import"
 
 /** The tables of all templates by name. One of the office's own takes the place of a shipped one with its name. */
-export async function taskTemplates(tx: Tx = db()): Promise<Map<string, { rows: string[][]; own: boolean }>> {
-  const all = new Map(
+export async function taskTemplates(tx: Tx = db()): Promise<Map<string, TemplateTable & { own: boolean }>> {
+  const all = new Map<string, TemplateTable & { own: boolean }>(
     Object.entries(SHIPPED_TEMPLATES).map(([name, text]) => [
       name,
       {
@@ -12,11 +14,16 @@ export async function taskTemplates(tx: Tx = db()): Promise<Map<string, { rows: 
           .trim()
           .split("\n")
           .map((line) => line.split("|")),
+        keptColumns: [],
         own: false,
       },
     ]),
   )
-  for (const { name, rows } of await tx.taskTemplate.findMany({ orderBy: { name: "asc" } }))
-    all.set(name, { rows: z.array(z.array(z.string())).parse(rows), own: true })
+  for (const { name, rows, keptColumns: kept } of await tx.taskTemplate.findMany({ orderBy: { name: "asc" } }))
+    all.set(name, {
+      rows: z.array(z.array(z.string())).parse(rows),
+      keptColumns: z.array(keptColumns).parse(kept),
+      own: true,
+    })
   return all
 }

@@ -1,9 +1,6 @@
 import { meetingAnchors } from "@/lib/core/meetings/rules/time-anchors"
 import { isMeetingKind, kindFromWords } from "@/lib/core/meetings/schema/kinds"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Sentence } from "@/lib/kernel/sentence"
-import { readRows } from "@/lib/kernel/sheets/records"
-import { detectTable, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { phraseOf } from "@/lib/kernel/when/find"
 import { minutesMeant } from "@/lib/kernel/when/meaning"
 import { yesOrNo } from "@/lib/kernel/yes-no"
@@ -68,7 +65,7 @@ const scopesOf = (cell: string): string[] =>
     })
 
 /** A deadline that is counted from a meeting and has one reading. Null for any other words: a date would not fit the next event. */
-function leadOfCell(due: string): Pick<TemplateItem, "stage" | "leadDays" | "leadMinutes"> | null {
+export function leadOfCell(due: string): Pick<TemplateItem, "stage" | "leadDays" | "leadMinutes"> | null {
   const phrase = phraseOf(due, { anchors: meetingAnchors([]) })
   if (phrase?.from.origin?.kind !== "anchor" || phrase.to || phrase.bound === "earliest") return null
   const { time } = phrase.from
@@ -84,7 +81,7 @@ const byAnswer = <T>(word: string, yes: T, no: T): T | undefined => {
 }
 
 /** An item, or the heading of the cell that cannot be read. */
-function itemOf(row: readonly string[]): TemplateItem | (typeof TEMPLATE_COLUMNS)[number] {
+export function itemOf(row: readonly string[]): TemplateItem | (typeof TEMPLATE_COLUMNS)[number] {
   const [
     id = "",
     applies = "",
@@ -158,22 +155,3 @@ export function templateItems(rows: readonly (readonly string[])[]): { items: Te
 }
 
 export const MOST_ITEMS = 500
-const ALSO_HEADED: Readonly<Record<string, readonly string[]>> = { 凭据: ["是否留痕"], 优先级: ["是否紧急"] }
-const FIELDS = TEMPLATE_COLUMNS.map((key) => ({
-  key,
-  synonyms: [key, ...(ALSO_HEADED[key] ?? [])],
-  required: key === "任务" || key === "期限",
-}))
-
-/** The rows of a template in the sheets of a file, in the order of its columns. Refuses `template_not_found`. */
-export function templateRows(tables: readonly Table[]): Outcome<string[][]> {
-  const found = tables.flatMap(({ rows }) => {
-    const { headerRow, mapping } = detectTable(rows, FIELDS)
-    return headerRow < 0
-      ? []
-      : readRows(rows, headerRow, mapping).map(({ cells }) => TEMPLATE_COLUMNS.map((key) => textOf(cells[key]).trim()))
-  })
-  return found.length > MOST_ITEMS || templateItems(found).items.length === 0
-    ? refuse({ code: "template_not_found", most: MOST_ITEMS })
-    : accept(found)
-}

@@ -1,6 +1,8 @@
 import type { z } from "zod"
+import { mayCreateEvent } from "@/lib/core/events/policy"
 import { leadContextOf } from "@/lib/core/events/queries/deadlines"
 import { provisionalYearsOf } from "@/lib/core/events/rules/lead-time"
+import { keptForExport } from "@/lib/core/imports/rules/kept"
 import type { UserActor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -27,10 +29,18 @@ export async function printTasks(
   if (paper === "template") {
     const template = (await taskTemplates()).get(of)
     if (!template) return refuse({ code: "nothing_to_print" })
+    const records = template.rows.map((cells, at) => ({ cells, keptColumns: template.keptColumns[at] ?? [] }))
+    const kept = mayCreateEvent(actor) ? keptForExport(records) : []
     const table = reportTable(
       "",
-      TEMPLATE_COLUMNS.map((name) => [name, name === "任务" || name === "标准" ? 22 : 8]),
-      template.rows,
+      [...TEMPLATE_COLUMNS, ...kept.map(({ header }) => header)].map((name) => [
+        name,
+        name === "任务" || name === "标准" ? 22 : 8,
+      ]),
+      records.map((record) => [
+        ...TEMPLATE_COLUMNS.map((_, at) => record.cells[at] ?? ""),
+        ...kept.map(({ cell }) => cell(record)),
+      ]),
     )
     return handOutReport(
       actor,

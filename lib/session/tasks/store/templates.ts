@@ -2,22 +2,24 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { mayCreateEvent, mayRunEvent } from "@/lib/core/events/policy"
 import { inEventAs } from "@/lib/core/events/store/lock"
+import type { Counts } from "@/lib/core/imports/schema/preview"
+import { confirmImport } from "@/lib/core/imports/store/confirm"
 import { meetingPlansOf } from "@/lib/core/meetings/queries/plan"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import type { Actor } from "@/lib/kernel/actor"
-import type { FileNote } from "@/lib/kernel/file-note"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Sentence } from "@/lib/kernel/sentence"
-import { notesOfTables } from "@/lib/kernel/sheets/import-sheets"
-import { aside } from "@/lib/platform/aside"
+import type { Tx } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
-import { importUpload } from "@/lib/platform/upload"
 import { areaLeadsOf } from "../queries/tasks"
+import { plannedTemplate, type TemplateFile } from "../queries/template-import"
 import { taskTemplates } from "../queries/templates"
 import { tasksOfTemplate } from "../rules/apply-template"
 import { withAreaLead } from "../rules/task"
-import { templateItems, templateRows } from "../rules/template-table"
-import type { applyTemplateInput, saveTemplateInput } from "../schema"
+import { templateItems } from "../rules/template-table"
+import type { applyTemplateInput, removeTemplateInput } from "../schema"
+import { rowSteps } from "./template-steps"
 import { planTasks } from "./write"
 
 /** Adds what a template has and the event lacks, for the people of each area. `notes`: what could not be done as written. Refuses no_such_template. */
@@ -38,33 +40,36 @@ export const applyTemplate = (actor: Actor, { eventId, name, meetingId }: z.outp
     })
   })
 
-/**
- * Keeps a workbook as a template of the whole office, or removes one. For those who run an event. Refusals: template_not_found,
- * those of `importUpload`, `readTables` and `lockForDay`.
- */
-export async function saveTemplate(
+/** Templates are the whole office's, and are changed by those who run an event. Refuses not_allowed, and as `lockForDay`. */
+async function onTemplates<T>(
   actor: Actor,
-  { eventId, name, file }: z.output<typeof saveTemplateInput>,
-): Promise<Outcome<{ tasks: number; notes: Sentence[]; fileNotes?: FileNote[] }>> {
+  eventId: string,
+  work: (tx: Tx) => Promise<Outcome<T>>,
+): Promise<Outcome<T>> {
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
-  const tables = file && (await importUpload(file, (sent) => aside("readTables", sent)))
-  const rows = tables?.ok ? templateRows(tables.value) : tables
-  if (rows && !rows.ok) return rows
   return inEventAs(actor, eventId, mayRunEvent, async (tx) => {
-    if (rows)
-      await tx.taskTemplate.upsert({
-        where: { name },
-        create: { name, rows: rows.value },
-        update: { rows: rows.value },
-      })
-    else await tx.taskTemplate.deleteMany({ where: { name } })
-    const { items, notes } = templateItems(rows?.value ?? [])
-    await writeAudit(tx, actor, {
-      action: rows ? "template.import" : "template.delete",
-      subject: { kind: "template", id: name, title: name },
-      after: { tasks: items.length },
-    })
-    const fileNotes = notesOfTables(tables?.ok ? tables.value : [])
-    return accept({ tasks: items.length, notes, ...(fileNotes.length > 0 ? { fileNotes } : {}) })
+    await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('task-templates'))`
+    await keepStep(tx, actor, rowSteps.rules)
+    return work(tx)
   })
 }
+
+/** Imports what the preview showed. It takes the place of a template with its name. Refuses as `plannedTemplate` and `confirmImport`. */
+export const importTemplate = (actor: Actor, input: TemplateFile & { digest: string }): Promise<Outcome<Counts>> =>
+  onTemplates<Counts>(actor, input.eventId, async (tx) => {
+    const planned = await plannedTemplate(tx, input)
+    if (!planned.ok) return planned
+    return confirmImport(tx, actor, planned.value, { ...input, eventId: undefined }, async (table) => {
+      await tx.taskTemplate.upsert({ where: { name: table.name }, create: table, update: table })
+    })
+  })
+
+export const removeTemplate = (
+  actor: Actor,
+  { eventId, name }: z.output<typeof removeTemplateInput>,
+): Promise<Outcome<null>> =>
+  onTemplates<null>(actor, eventId, async (tx) => {
+    await tx.taskTemplate.deleteMany({ where: { name } })
+    await writeAudit(tx, actor, { action: "template.delete", subject: { kind: "template", id: name, title: name } })
+    return accept(null)
+  })

@@ -1,149 +1,234 @@
-import { createHash } from "node:crypto"
-import { planDigest } from "@/lib/core/people/rules/import/digest"
-import { type ImportPlan, type ImportSituation, planImport } from "@/lib/core/people/rules/import/plan"
-import type { ParsedRow } from "@/lib/core/people/rules/import/row"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
-import { pick } from "@/lib/kernel/pick"
-import {
-  type CellProblem,
-  hasErrors,
-  type PreviewRow,
-  rowKey,
-  type SheetChoice,
-  type SheetInfo,
-} from "@/lib/kernel/sheets/import"
-import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
-import { readRows } from "@/lib/kernel/sheets/records"
-import { type Cell, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { updateKept } from "@/lib/core/imports/rules/kept"
+import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { Change, Shown } from "@/lib/core/imports/schema/preview"
+import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { TEXT_FIELDS, type Veteran, type VeteranDetails, veteranDetails } from "../../schema/veteran"
 import { homeKey } from "../address"
 import { areaAfterMove, isOnRoll } from "../roll"
-import { PERSON_COLUMNS, VETERAN_COLUMNS } from "./fields"
-import { readDetails, saysSpouse } from "./row"
+import { type Row, readDetails, saysDead } from "./details"
+import { retirementIn, saysSpouse } from "./list"
 
-/** `health`: the remarks by person; null when the user is not named for them. */
-type RollSituation = {
-  readonly people: ImportSituation
-  readonly veterans: readonly Veteran[]
-  readonly health: ReadonlyMap<string, string> | null
-  readonly today: string
-}
+const OF_PERSON = ["sex", "phone", "unit", "post"] as const
+type Person = Pick<Veteran, "personId" | "name" | (typeof OF_PERSON)[number]>
 
-/** What is written for one row beside its person. `personId` is null for somebody who is new. */
-type RowWrite = { row: ParsedRow; personId: string | null; details: VeteranDetails; health: string }
-export type RollPlan = {
-  readonly rows: readonly PreviewRow[]
-  readonly people: ImportPlan
-  readonly writes: readonly RowWrite[]
-  /** On the roll, and not in the file. */
-  readonly missing: readonly string[]
-  readonly digest: string
-}
+export type RollSituation = Readonly<{
+  today: string
+  veterans: readonly Veteran[]
+  /** Those of the directory whose names the file has, or nearly has. */
+  persons: readonly (Person & { readonly isDead: boolean })[]
+  /** The persons whose details the user may not change. */
+  readOnly: ReadonlySet<string>
+  /** The remarks by person; null when the user is not named for them. */
+  health: ReadonlyMap<string, string> | null
+  /** The name under which the directory knows a unit, by its other names. */
+  units: ReadonlyMap<string, string>
+  /** The person's own number, where the file gives a further one of theirs. */
+  ownPhoneOf(person: { name: string; phone: string }): string
+  missingGlyphs(text: string): readonly string[]
+}>
 
-/** The sheets of a file. One without headings is read as a list of names. */
-export function sheetsOfRoll(tables: readonly Table[], choices: readonly SheetChoice[] | null): SheetInfo[] {
-  const kindOf = ({ sheet, rows }: Table, headerRow: number): string => {
-    const title = [sheet, ...rows.slice(0, Math.max(0, headerRow)).flat().map(textOf)].join(" ")
-    const heading = (rows[headerRow] ?? []).map(textOf)
-    return (saysSpouse(title) && !/[及和与、含]遗属/u.test(title)) || heading.includes("遗属姓名")
-      ? "spouse"
-      : "veteran"
-  }
-  const sheets = foundSheets(tables, choices, VETERAN_COLUMNS, ["name"], kindOf)
-  if (choices || sheets.some(({ include }) => include)) return sheets
-  return guessSheets(tables).map((sheet) => ({ ...sheet, kind: "veteran" }))
-}
+/** What is written for one row. `personId` is null for somebody who is new, and `person` has only what is new of them. */
+export type RollWrite = Readonly<{
+  personId: string | null
+  name: string
+  joins: boolean
+  person: Partial<Pick<Person, (typeof OF_PERSON)[number]>>
+  details: VeteranDetails & { readonly keptColumns: KeptColumns }
+  health: string
+}>
 
-/** The same sheets as the import of people reads them. */
-export const personSheets = (sheets: readonly SheetChoice[]): SheetChoice[] =>
-  sheets.map((sheet) => {
-    const columns = Object.entries(sheet.mapping).filter(([key]) => PERSON_COLUMNS.some((column) => column === key))
-    return { ...sheet, kind: "DEPUTY", mapping: Object.fromEntries(columns) }
-  })
+/** So many of those who are not in the file are named. */
+const NAMED = 100
+const KNOWN = { key: "veteran_known", code: "veteran_known", options: plainOptions("yes", "otherPerson"), lasting: [] }
 
-const COMPARED = ["standing", "bornOn", ...TEXT_FIELDS] as const
-const problem = (code: string, severity: CellProblem["severity"], field = "name"): CellProblem => ({
-  field,
-  code,
-  severity,
-})
+type Candidate = KnownPerson & { readonly person: Person; readonly isMember: boolean }
 
-/**
- * Plans the import of a list. The import of people says who each row is, and this adds what the roll keeps of them. It brings back
- * nobody who has died or left, and a blank cell clears nothing.
- */
-export function planRoll(
-  tables: readonly Table[],
-  sheets: readonly SheetChoice[],
-  resolutions: Readonly<Record<string, string>>,
-  { people: situation, veterans, health: kept, today }: RollSituation,
-): RollPlan {
-  const plan = planImport(tables, personSheets(sheets), resolutions, { ...situation, blankKeeps: true })
-  const cellsAt = new Map<string, Readonly<Record<string, Cell>>>()
-  for (const { index, include, headerRow, mapping } of sheets)
-    for (const record of include ? readRows(tables[index]?.rows ?? [], headerRow, mapping, VETERAN_COLUMNS) : [])
-      cellsAt.set(rowKey({ ...record, sheet: index }), record.cells)
-  const meant = new Map<string, { row: ParsedRow; personId: string | null }>([
-    ...plan.create.map(({ row, personId }) => [rowKey(row), { row, personId }] as const),
-    ...plan.said.map(({ row, person }) => [rowKey(row), { row, personId: person.personId }] as const),
-  ])
-  const veteranOf = new Map(veterans.map((veteran) => [veteran.personId, veteran]))
-  const gone = veterans.filter((veteran) => veteran.memberId !== null && !isOnRoll(veteran, today))
-  const writes: RowWrite[] = []
-  const leftOut = new Set<ParsedRow>()
+/** Tells who each row is: somebody on the roll, of the directory, or who has died or left. */
+class Identities {
+  readonly #names: PersonNames<Candidate>
+  readonly #bearers: ReadonlyMap<string, readonly Candidate[]>
+  readonly #rows: ReadonlyMap<string, readonly Row[]>
+  readonly #gone: ReadonlyMap<string, readonly { phone: string; address: string; isDead: boolean }[]>
 
-  const rows = plan.rows.map((preview): PreviewRow => {
-    if (preview.status === "skipped") return preview
-    const written = cellsAt.get(rowKey({ ...preview, part: undefined })) ?? {}
-    const own = Object.entries(written).map(([field, cell]) => [field, textOf(cell).slice(0, 200)])
-    const shown = { ...preview, cells: { ...Object.fromEntries(own.filter(([, text]) => text)), ...preview.cells } }
-    const { row, personId = null } = meant.get(rowKey(preview)) ?? {}
-    if (!row) return shown
-    const read = readDetails(written, sheets.find(({ index }) => index === preview.sheet)?.kind === "spouse")
-    const leaveOut = (status: PreviewRow["status"], problems: readonly CellProblem[]): PreviewRow => {
-      leftOut.add(row)
-      return { ...shown, status, problems, changes: [], candidates: undefined, proposed: undefined }
+  constructor(rows: readonly Row[], { veterans, persons, today }: RollSituation) {
+    const candidate = (person: Person, belongs: string[], isMember: boolean): Candidate => {
+      const { personId: id, name, phone, unit, post } = person
+      return {
+        id,
+        name,
+        phone,
+        belongs,
+        label: [name, unit, post, ...belongs].filter(Boolean).join(" "),
+        person,
+        isMember,
+      }
     }
-    const home = homeKey(read.details.address ?? "")
-    const isSame = ({ name, address }: Veteran): boolean =>
-      name === row.values.name && (home === "" || home === homeKey(address))
-    const former = gone.find((veteran) => (personId ? veteran.personId === personId : isSame(veteran)))
-    if (former) return leaveOut("skipped", [problem(former.diedOn ? "veteran_dead" : "veteran_left", "warning")])
-    const before = veteranOf.get(personId ?? "")
-    if (read.isDead)
-      return before
-        ? leaveOut("error", [problem("death_not_entered", "error")])
-        : leaveOut("skipped", [problem("veteran_dead", "warning")])
-    const problems = [...preview.problems, ...read.problems]
-    if (hasErrors(problems)) return leaveOut("error", problems)
+    const living = veterans.filter((veteran) => isOnRoll(veteran, today))
+    const former = veterans.filter((veteran) => veteran.memberId !== null && !isOnRoll(veteran, today))
+    const taken = new Set(living.map(({ name }) => nameKey(name)))
+    const formerIds = new Set(former.map(({ personId }) => personId))
+    const others = persons.filter(({ personId, name }) => !formerIds.has(personId) && !taken.has(nameKey(name)))
+    const all = [
+      ...living.map((veteran) => candidate(veteran, [veteran.address, veteran.bornOn], true)),
+      ...others.filter(({ isDead }) => !isDead).map((person) => candidate(person, [], false)),
+    ]
+    const gone = [
+      ...former.map((veteran) => ({ ...veteran, isDead: veteran.diedOn !== null })),
+      ...others.filter(({ isDead }) => isDead).map((person) => ({ ...person, address: "" })),
+    ]
+    this.#names = new PersonNames(
+      all,
+      rows.flatMap(({ values }) => values.name ?? []),
+    )
+    this.#bearers = groupedBy(all, ({ name }) => nameKey(name))
+    this.#rows = groupedBy(rows, ({ values }) => nameKey(values.name ?? ""))
+    this.#gone = groupedBy(gone, ({ name }) => nameKey(name))
+  }
 
+  memberNamed(name: string): Candidate | undefined {
+    return this.#bearers.get(nameKey(name))?.find(({ isMember }) => isMember)
+  }
+
+  /** Somebody of this name who has died or left, unless the row gives another home or is about a member. */
+  goneOf({ values: { address = "" } }: Row, name: string, phone: string): { isDead: boolean } | undefined {
+    const member = this.memberNamed(name)
+    const isSame = (other: { phone: string; address: string }): boolean =>
+      (phone !== "" && phone === other.phone) || (address !== "" && homeKey(address) === homeKey(other.address))
+    if (member && isSame({ phone: member.phone, address: member.belongs[0] ?? "" })) return undefined
+    return this.#gone.get(nameKey(name))?.find((other) => isSame(other) || (address === "" && !member))
+  }
+
+  /** Null: somebody new. Undefined: the row waits. A name alone puts nobody of the directory on the roll. */
+  find(row: Row, name: string, phone: string): Candidate | null | undefined {
+    const bearers = this.#bearers.get(nameKey(name)) ?? []
+    // Home and birth only tell namesakes apart, because people move.
+    const hasNamesakes = bearers.length > 1 || (this.#rows.get(nameKey(name))?.length ?? 0) > 1
+    const belongs = hasNamesakes ? [row.values.address, row.values.bornOn] : []
+    const found = this.#names.find(row, "name", { name, phone, belongs })
+    if (!found || found.isMember || bearers.length !== 1 || (phone !== "" && phone === found.phone)) return found
+    const answer = row.ask("name", KNOWN, found.label)
+    return answer === undefined ? undefined : answer === "yes" ? found : null
+  }
+}
+
+function changesOf(
+  before: Readonly<Record<string, unknown>>,
+  after: Readonly<Record<string, unknown>>,
+  fields: readonly string[],
+): Change[] {
+  const WORDS: Readonly<Record<string, string>> = { standing: "standings", retirement: "retirements", sex: "sexes" }
+  const shown = (field: string, value: unknown): Shown =>
+    WORDS[field] && value ? { word: `veterans.${WORDS[field]}.${value}` } : String(value ?? "")
+  return fields
+    .filter((field) => field in after && before[field] !== after[field])
+    .map((field) => ({
+      label: { word: `veterans.fields.${field}` },
+      from: shown(field, before[field]),
+      to: shown(field, after[field]),
+    }))
+}
+
+/** What a row says anew of the person. Details that are kept elsewhere stay. */
+function personOf(
+  row: Row,
+  known: Person | undefined,
+  written: Partial<Person>,
+  situation: RollSituation,
+): RollWrite["person"] {
+  const news = Object.entries(written).filter(([field, value]) => value && value !== known?.[field as keyof Person])
+  if (news.length === 0 || !situation.readOnly.has(known?.personId ?? "")) return Object.fromEntries(news)
+  return row.note("name", "details_kept", "warning") ?? {}
+}
+
+/** The lines that the remarks lack. Who is not named for them imports none. */
+function healthOf(row: Row, lines: readonly string[], personId: string, { health }: RollSituation): string {
+  if (lines.length > 0 && !health) row.note("health", "health_not_named", "warning")
+  const added = health ? lines.filter((line) => !health.get(personId)?.includes(line.replace(/^[^：]*：/u, ""))) : []
+  if (added.length > 0) row.note("health", "health_added", "note")
+  return added.join("\n")
+}
+
+/** Settles each row of a list. It brings back nobody who has died or left, enters no death, and a blank cell clears nothing. */
+export function planRoll(rows: readonly Row[], situation: RollSituation): Judged<RollWrite[]> {
+  const identities = new Identities(rows, situation)
+  const veterans = new Map(situation.veterans.map((veteran) => [veteran.personId, veteran]))
+  const firstRows = new Map<string, number>()
+  const writes: RollWrite[] = []
+
+  function leaveOut(row: Row, isDead: boolean): undefined {
+    row.note("name", isDead ? "veteran_dead" : "veteran_left", "warning")
+    return row.settle("skipped")
+  }
+
+  function settle(row: Row): undefined {
+    if (row.values.name === undefined) return undefined
+    const { name, annotation } = splitAnnotation(row.values.name)
+    if (name === "") return row.note("name", "empty_name", "error")
+    const phone = situation.ownPhoneOf({ name, phone: row.values.phone?.[0] ?? "" })
+    const gone = identities.goneOf(row, name, phone)
+    if (gone) return leaveOut(row, gone.isDead)
+    const read = readDetails(row, annotation)
+    const member = identities.memberNamed(name)
+    const stored = veterans.get(member?.id ?? "")
+    const isDead = saysDead(row, read, stored ? [stored.remark, ...stored.keptColumns.map(({ text }) => text)] : [])
+    if (isDead && !member) return leaveOut(row, true)
+    const found = identities.find(row, name, phone)
+    if (found === undefined) return undefined
+    const key = found?.id ?? JSON.stringify([nameKey(name), phone, read.details.address, read.details.bornOn])
+    const first = firstRows.get(key)
+    firstRows.set(key, first ?? row.number)
+    if (isDead) return found?.isMember ? row.note("name", "death_not_entered", "error") : leaveOut(row, true)
+    if (first) row.note("name", "veteran_twice", "error", { row: first })
+    if (row.isStopped) return undefined
+
+    const {
+      sex = /^[男女]/u.test(annotation) ? (annotation.startsWith("男") ? "MALE" : "FEMALE") : undefined,
+      unit = "",
+      post,
+    } = row.values
+    if (annotation.length > 1 && !saysSpouse(annotation) && !retirementIn(annotation))
+      row.note("name", "annotation_dropped", "warning", { annotation })
+    for (const char of found ? [] : situation.missingGlyphs(name))
+      row.note("name", "rare_character", "warning", { char })
+    const person = personOf(
+      row,
+      found?.person,
+      { sex, phone, post, unit: situation.units.get(unit) ?? unit },
+      situation,
+    )
+    const before = veterans.get(found?.id ?? "")
     const old = veteranDetails.parse(before ?? {})
     const details = { ...old, ...read.details }
     if (read.details.area === undefined) details.area = areaAfterMove(old, details)
-    const health = kept && !kept.get(personId ?? "")?.includes(read.health) ? read.health : ""
-    if (read.health !== "" && !kept) problems.push(problem("health_not_named", "warning", "health"))
-    if (health !== "") problems.push(problem("health_added", "note", "health"))
-    const changes = COMPARED.filter((field) => before && old[field] !== details[field]).map((field) => ({
-      field,
-      from: old[field],
-      to: details[field],
-    }))
-    const differs = changes.length > 0 || health !== ""
-    if (differs || preview.status === "create") writes.push({ row, personId, details, health })
-    const status = preview.status === "unchanged" && differs ? "update" : preview.status
-    return { ...shown, status, problems, changes: [...preview.changes, ...changes] }
-  })
-
-  const isRead = ({ row }: { row: ParsedRow }): boolean => !leftOut.has(row)
-  const people = { ...plan, create: plan.create.filter(isRead), update: plan.update.filter(isRead) }
-  const whole = [planDigest(people), writes.map((write) => pick(write, ["personId", "details", "health"]))]
-  const digest = createHash("sha256").update(JSON.stringify(whole)).digest("hex")
-  const isGone = new Set(gone.map(({ personId }) => personId))
-  return {
-    rows,
-    people,
-    writes,
-    digest,
-    missing: plan.missing.filter(({ personId }) => !isGone.has(personId)).map(({ name }) => name),
+    const own = updateKept(before?.keptColumns ?? [], read.kept)
+    const health = healthOf(row, read.health, found?.id ?? "", situation)
+    const changes = [
+      ...(found ? changesOf(found.person, person, OF_PERSON) : []),
+      ...(before
+        ? [...changesOf(old, details, ["standing", "retirement", "bornOn", ...TEXT_FIELDS]), ...own.changes]
+        : []),
+    ]
+    const joins = !found?.isMember
+    if (!joins && changes.length === 0 && health === "") return row.settle("unchanged")
+    writes.push({
+      personId: found?.id ?? null,
+      name: found?.name ?? name,
+      joins,
+      person,
+      details: { ...details, keptColumns: own.kept },
+      health,
+    })
+    return row.settle(joins ? "create" : "update", changes)
   }
+
+  for (const row of rows) settle(row)
+  const missing = situation.veterans.filter(
+    (veteran) => isOnRoll(veteran, situation.today) && !firstRows.has(veteran.personId),
+  )
+  const data = { count: missing.length, names: { list: missing.slice(0, NAMED).map(({ name }) => name) } }
+  return { writes, notes: missing.length > 0 ? [{ code: "veterans_missing", data }] : [] }
 }

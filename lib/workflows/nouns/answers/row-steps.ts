@@ -9,13 +9,17 @@ import { rowSteps as buses } from "@/lib/logistics/buses/store/steps"
 import { rowSteps as lodging } from "@/lib/logistics/lodging/store/steps"
 import { rowSteps as meals } from "@/lib/logistics/meals/store/steps"
 import { rowSteps as bookings } from "@/lib/schedule/bookings/store/steps"
+import { rowSteps as seating } from "@/lib/seating/store/history-steps"
+import { rowSteps as tasks } from "@/lib/session/tasks/store/template-steps"
 import { rowSteps as veterans } from "@/lib/veterans/store/steps"
 
 /** The nouns whose undo steps are the rows that they changed. Steps store the area of their rules. */
 export const ROW_STEPS: ByNoun<RowSteps> = {
   directory,
+  seating,
   leave,
   bookings,
+  tasks,
   cars,
   "car-accounts": carAccounts,
   veterans,

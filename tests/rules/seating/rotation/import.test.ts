@@ -1,9 +1,7 @@
 import { describe, expect, it } from "vitest"
-import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
 import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
-import { HISTORY_NEEDED, HISTORY_SPECS, sessionIn, sessionOfSheet } from "@/lib/seating/rules/rotation/import/fields"
-import { historyDigest, planHistoryImport } from "@/lib/seating/rules/rotation/import/plan"
-import type { PastSeat } from "@/lib/seating/schema/history"
+import { sessionIn } from "@/lib/seating/rules/rotation/import/list"
+import { readHistory } from "@/tests/support/imports/lists/seat-history"
 import { person } from "../sample"
 
 const member = (id: string, name: string, group: string, unit = "") =>
@@ -25,16 +23,14 @@ const participants = [
 
 const HEADER = ["姓名", "代表团", "单位", "第几次会议", "第几排", "共几排", "离中心"]
 const table = (...rows: Cell[][]): Table => ({ sheet: "座次", rows: [HEADER, ...rows] })
-const planOf = (
-  tables: readonly Table[],
-  { history = [], resolutions = {} }: { history?: PastSeat[]; resolutions?: Record<string, string> } = {},
-) => {
-  const kindOf = (one: Table, headerRow: number) => sessionOfSheet(one, headerRow) || "2"
-  const sheets = foundSheets(tables, null, HISTORY_SPECS, HISTORY_NEEDED, kindOf)
-  return planHistoryImport(tables, sheets, resolutions, { participants, history, session: 3 })
+// Each column is chosen, so that a wrong cell in so short a list does not put its column in question.
+const COLUMNS = { "column:第几排": "row", "column:离中心": "fromCentre" }
+const planOf = (tables: readonly Table[], { history = [], answers = {} } = {}) => {
+  const read = readHistory(tables, { participants, history, answers: { ...COLUMNS, ...answers } })
+  return { ...read, write: read.writes }
 }
 const codes = (plan: ReturnType<typeof planOf>) =>
-  plan.rows.map(({ problems }) => problems.map(({ code }) => code).join(" "))
+  plan.rows.map(({ problems = [] }) => problems.map(({ code }) => code).join(" "))
 
 describe("which session a text names", () => {
   it.each([
@@ -65,22 +61,23 @@ describe("whom a row means", () => {
   })
 
   it.each<[string, Cell[], string, number]>([
-    ["three of the name and nothing to tell them apart", ["王伟", "", "", 1, 4, 12, ""], "which_of_list", 3],
-    ["two in the delegation", ["王伟", "东山", "", 1, 4, 12, ""], "which_of_list", 3],
-    ["one bearer, but of another delegation", ["丁一", "北塘", "", 1, 4, 12, ""], "which_of_list", 1],
-    ["nobody of that name", ["陈一", "", "", 1, 4, 12, ""], "not_on_list", 0],
+    ["three of the name and nothing to tell them apart", ["王伟", "", "", 1, 4, 12, ""], "namesake", 3],
+    ["two in the delegation", ["王伟", "东山", "", 1, 4, 12, ""], "namesake", 3],
+    ["one bearer, but of another delegation", ["丁一", "北塘", "", 1, 4, 12, ""], "namesake", 1],
+    ["nobody of that name", ["陈守仁", "", "", 1, 4, 12, ""], "not_on_list", 0],
   ])("is asked, not guessed: %s", (_, row, code, candidates) => {
     const plan = planOf([table(row)])
     expect(plan.write).toEqual([])
-    expect(plan.rows[0]).toMatchObject({ status: "error", problems: [{ field: "name", code }] })
-    expect(plan.rows[0]?.candidates?.length ?? 0).toBe(candidates)
+    expect(plan.open[0]?.code ?? plan.problems[0]).toBe(code)
+    expect(plan.open[0]?.options.filter(({ id }) => id !== "otherPerson").length ?? 0).toBe(candidates)
   })
 
   it("is taken from the answer, only of those who bear the name", () => {
-    const row: Cell[] = ["王伟", "", "", 1, 4, 12, ""]
-    expect(planOf([table(row)], { resolutions: { "0:2": "c" } }).write[0]?.personId).toBe("person-c")
-    expect(codes(planOf([table(row)], { resolutions: { "0:2": "d" } }))).toEqual(["which_of_list"])
-    expect(codes(planOf([table(row)], { resolutions: { "0:2": "new" } }))).toEqual(["which_of_list"])
+    const tables = [table(["王伟", "", "", 1, 4, 12, ""])]
+    const answered = (answer: string) => planOf(tables, { answers: { [planOf(tables).open[0].key]: answer } })
+    expect(answered("person-c").write[0]?.personId).toBe("person-c")
+    expect(answered("person-d").open).toHaveLength(1)
+    expect(codes(answered("otherPerson"))).toEqual(["not_on_list"])
   })
 })
 
@@ -95,23 +92,39 @@ describe("what is read", () => {
       ],
     }
     expect(planOf([sheet]).write).toEqual([
-      { personId: "person-d", session: 1, row: 4, rows: 11, groupName: "城关镇代表团", fromCentre: -1 },
-      { personId: "person-a", session: 1, row: 11, rows: 11, groupName: "城关镇代表团", fromCentre: -1 },
+      {
+        personId: "person-d",
+        session: 1,
+        row: 4,
+        rows: 11,
+        groupName: "城关镇代表团",
+        fromCentre: -1,
+        keptColumns: [],
+      },
+      {
+        personId: "person-a",
+        session: 1,
+        row: 11,
+        rows: 11,
+        groupName: "城关镇代表团",
+        fromCentre: -1,
+        keptColumns: [],
+      },
     ])
   })
 
   it.each<[string, Cell[], string]>([
-    ["no row", ["丁一", "", "", 1, "", 12, ""], "row_unreadable"],
-    ["a row in words", ["丁一", "", "", 1, "前排", 12, ""], "row_unreadable"],
-    ["row nought", ["丁一", "", "", 1, 0, 12, ""], "row_unreadable"],
+    ["no row", ["丁一", "", "", 1, "", 12, ""], "cell_needed"],
+    ["a row in words", ["丁一", "", "", 1, "前排", 12, ""], "number_unreadable"],
+    ["row nought", ["丁一", "", "", 1, 0, 12, ""], "number_outside"],
     ["fewer rows than the row", ["丁一", "", "", 1, 5, 4, ""], "rows_too_few"],
     ["this session", ["丁一", "", "", 3, 5, 12, ""], "session_not_before"],
-    ["a distance in words", ["丁一", "", "", 1, 5, 12, "远"], "distance_unreadable"],
-    ["no name", ["", "城关", "", 1, 5, 12, ""], "empty_name"],
+    ["a distance in words", ["丁一", "", "", 1, 5, 12, "远"], "number_unreadable"],
+    ["no name", ["", "城关", "", 1, 5, 12, ""], "cell_needed"],
   ])("leaves out a row with %s and says which cell is wrong", (_, row, code) => {
     const plan = planOf([table(row, ["丁一", "", "", 2, 5, 12, 3.5])])
     expect(codes(plan)).toEqual([code, ""])
-    expect([plan.errors, plan.write.length]).toEqual([1, 1])
+    expect([plan.preview.counts.error, plan.write.length]).toEqual([1, 1])
   })
 
   it("does not take the same person twice for one session", () => {
@@ -123,9 +136,9 @@ describe("what is read", () => {
     const tables = [table(["丁一", "城关", "", 1, 5, 12, 3.5])]
     const first = planOf(tables)
     const again = planOf(tables, { history: [...first.write] })
-    expect([again.unchanged, again.write]).toEqual([1, []])
+    expect([again.preview.counts.unchanged, again.write]).toEqual([1, []])
     const moved = planOf([table(["丁一", "城关", "", 1, 7, 12, 3.5])], { history: [...first.write] })
-    expect(moved.rows[0]).toMatchObject({ status: "update", changes: [{ field: "row", from: "5", to: "7" }] })
-    expect(historyDigest(moved)).not.toBe(historyDigest(first))
+    expect(moved.rows[0]).toMatchObject({ status: "update", changes: [{ from: "5", to: "7" }] })
+    expect(moved.write).toMatchObject([{ row: 7 }])
   })
 })

@@ -60,8 +60,9 @@ async function office() {
   const base = await db().place.create({ data: { name: "机关" } })
   await db().carRule.create({ data: { id: "office", baseId: base.id } })
   const take = async (list, bytes: string | Buffer, name = "表.csv") => {
-    const input = { list, file: { name, bytes: Buffer.from(bytes) }, choices: null }
-    const { digest, rows } = accepted(await previewList(admin, input, EVENING))
+    const input = { list, file: { name, bytes: Buffer.from(bytes) }, answers: {} }
+    const { digest, tables } = accepted(await previewList(admin, input, EVENING))
+    const rows = tables.flatMap((table) => table.rows)
     const outcome = await importList(admin, { ...input, digest }, EVENING)
     return { statuses: rows.map(({ status }) => status), code: outcome.ok ? "ok" : outcome.refusal.code }
   }

@@ -125,7 +125,7 @@ test("each change of the fleet, the places and the rule, also an import, is one 
     const input = {
       list: "vehicles",
       file: { name: "车辆.csv", bytes: Buffer.from("车辆,乘客座位\n9号车,4\n") },
-      choices: null,
+      answers: {},
     } as const
     return importList(admin, { ...input, digest: accepted(await previewList(admin, input, NOW)).digest }, NOW)
   }

@@ -3,11 +3,12 @@ import { pastedFile } from "@/lib/kernel/sheets/list-files"
 import { db } from "@/lib/platform/db"
 import { updateTaskInput } from "@/lib/session/tasks/schema"
 import { applyKeyTasks, deleteTask, updateTask } from "@/lib/session/tasks/store/plan"
-import { applyTemplate, saveTemplate } from "@/lib/session/tasks/store/templates"
+import { applyTemplate } from "@/lib/session/tasks/store/templates"
 import { finishTask, reopenTask } from "@/lib/session/tasks/store/work"
 import { undoOrRedo } from "@/lib/workflows/undo/store/turn"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { saveTemplate } from "@/tests/support/imports/template"
 import { plenaryWithStaff } from "./stage"
 
 freshDatabase()
@@ -123,7 +124,7 @@ test("a pasted template makes tasks for every row, or names the row", async () =
 3,每次会议,会场,开门,会前一天下午5点前
 4,代表团会议,会场,备茶,会前1小时
 5,活动,通知,发通知,会前5个工作日`.replaceAll(",", "\t")
-  expect(accepted(await saveTemplate(actor, { eventId, name: "粘贴", file: pastedFile(text, "模板") })).tasks).toBe(5)
+  expect(accepted(await saveTemplate(actor, { eventId, name: "粘贴", file: pastedFile(text, "模板") })).create).toBe(5)
   const { notes } = accepted(await applyTemplate(actor, { eventId, name: "粘贴", meetingId: null }))
   expect(await deadlines()).toMatchObject({ 印材料: "01-09 09:00", 开门: "01-11 17:00", 发通知: "01-05 17:30" })
   expect(await db().task.count({ where: { eventId, title: "摆桌牌", leadMinutes: 30 } })).toBe(2)

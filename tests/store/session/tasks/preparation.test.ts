@@ -10,7 +10,7 @@ import { areaLeadsOf, taskRecords } from "@/lib/session/tasks/queries/tasks"
 import { editTasksInput, taskRecord } from "@/lib/session/tasks/schema"
 import { editTasks, handOverTasks, saveAreaLeads } from "@/lib/session/tasks/store/plan"
 import { remindOfTasks } from "@/lib/session/tasks/store/remind"
-import { applyTemplate, saveTemplate } from "@/lib/session/tasks/store/templates"
+import { applyTemplate } from "@/lib/session/tasks/store/templates"
 import { finishTask } from "@/lib/session/tasks/store/work"
 import { readinessIn } from "@/lib/workflows/readiness/queries/readiness"
 import { findingStream } from "@/lib/workflows/readiness/queries/stream"
@@ -21,6 +21,7 @@ import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { saveTemplate } from "@/tests/support/imports/template"
 
 freshDatabase()
 filesAgree()

@@ -74,6 +74,7 @@ async function TripFacts({ page: { trip, zone, prices, notes } }: { page: Regist
         .map(({ kind, note, at }) => `${dayAndTime(at, zone, locale)} ${messageOfData(t, `phone.${kind}`)} ${note}`)
         .join("\n"),
     ],
+    ...trip.keptColumns.map(({ heading, text }): [string, string] => [heading, text]),
   ]
   return <FactList rows={rows.filter(([, value]) => value)} />
 }

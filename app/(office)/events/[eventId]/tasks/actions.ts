@@ -2,8 +2,11 @@
 
 import { refresh } from "next/cache"
 import { getTranslations } from "next-intl/server"
+import { z } from "zod"
 import { formAction, timedAction } from "@/lib/platform/action"
 import { clock } from "@/lib/platform/clock"
+import { importUpload } from "@/lib/platform/upload"
+import { encodedTemplatePreview } from "@/lib/session/tasks/queries/template-import"
 import {
   applyTemplateInput,
   areaLeadsInput,
@@ -13,8 +16,9 @@ import {
   finishTaskInput,
   handOverInput,
   KEY_TASK_KINDS,
-  saveTemplateInput,
+  removeTemplateInput,
   taskInput,
+  templateFileInput,
   templateInput,
   updateTaskInput,
 } from "@/lib/session/tasks/schema"
@@ -28,7 +32,7 @@ import {
   saveAreaLeads,
   updateTask,
 } from "@/lib/session/tasks/store/plan"
-import { applyTemplate, saveTemplate } from "@/lib/session/tasks/store/templates"
+import { applyTemplate, importTemplate, removeTemplate } from "@/lib/session/tasks/store/templates"
 import { acceptOwnTasks, acceptTask, finishTask, ownTaskPage, reopenTask } from "@/lib/session/tasks/store/work"
 
 export const createTaskAction = formAction("task.create", createTaskInput, createTask, () => refresh())
@@ -64,6 +68,14 @@ export const editTasksAction = timedAction("task.edit", editTasksInput, editTask
 export const handOverAction = timedAction("task.hand_over", handOverInput, handOverTasks, refresh)
 export const areaLeadsAction = timedAction("task.leads", areaLeadsInput, saveAreaLeads, refresh)
 export const applyTemplateAction = timedAction("task.apply_template", applyTemplateInput, applyTemplate, refresh)
-export const saveTemplateAction = timedAction("template.import", saveTemplateInput, saveTemplate, refresh)
+export const removeTemplateAction = timedAction("template.delete", removeTemplateInput, removeTemplate, refresh)
+export const previewTemplateAction = formAction("template.preview", templateFileInput, (actor, input) =>
+  importUpload(input.file, (file) => encodedTemplatePreview(actor, { ...input, file })),
+)
+export const importTemplateAction = formAction(
+  "template.import",
+  templateFileInput.extend({ digest: z.string().length(64) }),
+  (actor, input) => importUpload(input.file, (file) => importTemplate(actor, { ...input, file })),
+)
 export const acceptOwnTasksAction = timedAction("task.accept_own", templateInput, acceptOwnTasks, refresh)
 export const ownTaskPageAction = timedAction("task.own_page", templateInput, ownTaskPage)

@@ -105,9 +105,13 @@ export default async function VeteranPage({ params }: { params: Promise<{ person
   if (shown.masksPhones && veteran.phone) await recordLookAtPhone(actor, personId, veteran.name, clock.now())
   const t = await getTranslations("veterans")
   const isPresent = isOnRoll(veteran, today)
-  const facts = (["phone", "post", "bornOn", ...TEXT_FIELDS] as const).map(
-    (field) => [t(`fields.${field}`), veteran[field] || "—"] as const,
-  )
+  const facts = [
+    ...(["phone", "post", "bornOn", ...TEXT_FIELDS] as const).map(
+      (field) => [t(`fields.${field}`), veteran[field] || "—"] as const,
+    ),
+    [t("fields.retirement"), veteran.retirement ? t(`retirements.${veteran.retirement}`) : "—"] as const,
+    ...veteran.keptColumns.map(({ heading, text }) => [heading, text] as const),
+  ]
   const stops = shown.stops.map(({ round, day, result, note }) => ({
     key: round.id,
     cells: [

@@ -1,107 +1,164 @@
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { updateKept } from "@/lib/core/imports/rules/kept"
+import { tick } from "@/lib/core/imports/rules/kinds/choice"
+import { kilometres, minutes } from "@/lib/core/imports/rules/kinds/numbers"
+import { label, words } from "@/lib/core/imports/rules/kinds/text"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
+import type { Doubt } from "@/lib/core/imports/schema/preview"
 import { enumerated } from "@/lib/kernel/listed"
-import { minutesIn } from "@/lib/kernel/when/length"
-import { changesTo, type FileRow, given, KILOMETRES, type ListPlan, numberIn, plainKey } from "./row"
+import { yesOrNo } from "@/lib/kernel/yes-no"
+import { changesTo, FROM_HEADINGS, given, OF_CARS, plainKey } from "./common"
 
-export type KnownPlace = Readonly<{
-  name: string
-  otherNames: readonly string[]
-  address: string
-  far: boolean
-  home: boolean
-}>
-export type PlacesSituation = Readonly<{
+/** A drive is stored for one way, so what a heading or a cell calls 往返 is halved. */
+const oneWay = (kind: Kind<number>): Kind<number> => ({
+  holds: `${kind.holds}; half of it for 往返`,
+  read(at) {
+    const remark = /小时/.test(at.heading) ? "小时" : at.remark
+    const read = kind.read({ ...at, remark, text: at.text.replace(/[（(]?(?:往返|来回|单程)[）)]?/u, "") })
+    const isBoth = /往返|来回|双程|round trip/i.test(at.heading + at.text) && !/单程/.test(at.text)
+    if (read === undefined || !isBoth) return read
+    at.show(String(read / 2))
+    return read / 2
+  },
+})
+const eitherWay = (headings: string): string =>
+  headings
+    .split("|")
+    .flatMap((heading) => [heading, `单程${heading}`, `往返${heading}`, `来回${heading}`])
+    .join("|")
+
+const columns = {
+  place: {
+    headings: "地点|地点名称|目的地|到达地|终点|名称|地名|乡镇|乡镇名称|Place",
+    kind: words(60),
+    needed: true,
+  },
+  otherNames: { headings: "别名|简称|其他名称|Other names", kind: label(200) },
+  address: { headings: "地址|详细地址|具体地址|Address|住址", kind: label(200) },
+  far: { headings: "辖区外|是否辖区外|长途|县外|市外|Outside the district", kind: tick() },
+  home: { headings: "住址|Home", kind: { ...tick(), fits: (text: string) => yesOrNo(text) !== null } },
+  from: { headings: FROM_HEADINGS, kind: words(60) },
+  minutes: {
+    headings: `${eitherWay("车程|时间|行驶时间|行车时间|用时|耗时|时长|分钟|小时")}|所需时间|预计用时|Minutes`,
+    kind: oneWay(minutes(0, 1440)),
+  },
+  km: {
+    headings: `${eitherWay("里程|里程数|距离|路程|公里数|公里")}|Distance|Kilometres`,
+    kind: oneWay(kilometres(0, 3000)),
+  },
+} as const satisfies Columns<unknown>
+
+/** Places, each with its drive from the base or from another place. */
+export const PLACES: List<unknown, typeof columns> = {
+  ...OF_CARS,
+  name: "places",
+  columns,
+  main: "place",
+  isGone: (text) => /^已?(?:撤销|撤并|取消|停用|作废)(?:$|[，,。；;（(])/u.test(text),
+}
+
+type Row = ImportRow<ValuesOf<typeof columns>>
+type NamedPlace = Readonly<{ name: string; otherNames: readonly string[] }>
+type KnownPlace = NamedPlace & Readonly<{ address: string; far: boolean; home: boolean; keptColumns: KeptColumns }>
+type Drive = Readonly<{ minutes: number; km: number }>
+type PlacesSituation = Readonly<{
   places: readonly (KnownPlace & { readonly id: string })[]
   distances: readonly Readonly<{ fromId: string; toId: string; minutes: number; metres: number }>[]
   baseName: string | null
 }>
 /** Places are named, because a row may lead from one that an earlier row makes. */
-export type PlaceWrite = Readonly<{
-  place: KnownPlace
-  drive: Readonly<{ from: string; minutes: number; kilometres: number }> | null
-}>
+export type PlaceWrite = Readonly<{ place: KnownPlace; drive: (Drive & { readonly from: string }) | null }>
 
-const BLANK = { otherNames: [], address: "", far: false, home: false }
+const BLANK = { otherNames: [], address: "", far: false, home: false, keptColumns: [] }
 const pairKey = (a: string, b: string): string => [a, b].sort().join("\n")
 
 /** Places by each of their names. */
-export const placesByName = (places: readonly KnownPlace[]): Map<string, KnownPlace> =>
+export const placesByName = <Place extends NamedPlace>(places: readonly Place[]): Map<string, Place> =>
   new Map(places.flatMap((place) => [...place.otherNames, place.name].map((name) => [plainKey(name), place])))
 
-function driveOf(row: FileRow): { minutes: number; kilometres: number } | undefined {
-  const readMinutes = (text: string): number | null =>
-    [numberIn(text, /^(?:分钟?|min)$/i) ?? minutesIn(text)].find(
-      (minutes) => minutes !== null && Number.isInteger(minutes) && minutes >= 0 && minutes <= 1440,
-    ) ?? null
-  const minutes = row.read("minutes", readMinutes, "car_minutes_unreadable")
-  const kilometres = row.number("km", KILOMETRES, 0, 3000)
-  if (row.failed || (!minutes && !kilometres)) return undefined
-  if (!minutes || kilometres === undefined) return row.fail(minutes ? "km" : "minutes", "car_drive_half")
-  return { minutes, kilometres: Math.round(kilometres * 1000) / 1000 }
+const SPEED: Doubt = {
+  key: "car_speed",
+  code: "car_speed",
+  options: ["30", "40", "50", "60", "80"].map((id) => ({ id, label: `${id} km/h` })),
 }
 
-/** A list of places, each with its drive from the base or from another place. */
+/** A drive has minutes and kilometres. What the file has no column for stays as it is stored, or is worked out from a speed. */
+function driveOf(row: Row, stored: Drive | undefined): Drive | undefined {
+  const { minutes: time, km } = row.values
+  if (row.isStopped || (!time && !km)) return undefined
+  const rounded = (exact: number, distance: number): Drive => ({
+    minutes: Math.min(1440, Math.max(1, Math.round(exact))),
+    km: Math.round(distance * 1000) / 1000,
+  })
+  if (time && km !== undefined) return rounded(time, km)
+  const lacking = time ? "km" : "minutes"
+  if (row.hasColumn(lacking)) return row.note(lacking, "car_drive_half", "error")
+  if (stored) return rounded(time ?? stored.minutes, km ?? stored.km)
+  const speed = Number(row.ask(lacking, SPEED))
+  if (!speed) return undefined
+  const drive = rounded(time ?? ((km ?? 0) / speed) * 60, km ?? Math.round(((time ?? 0) / 60) * speed))
+  row.show(lacking, [String(drive[lacking])])
+  return drive
+}
+
+function otherNamesOf(row: Row, name: string, known: ReadonlyMap<string, KnownPlace>): string[] {
+  const written = (row.values.otherNames ?? "").split(/[、,，;；/]/).flatMap((other) => other.trim() || [])
+  const all = [...new Set([...(known.get(plainKey(name))?.otherNames ?? []), ...written])].filter(
+    (other) => other !== name,
+  )
+  const owner = written.map((other) => known.get(plainKey(other))).find((place) => place && place.name !== name)
+  if (owner) row.note("otherNames", "car_name_of_other", "error", { name: owner.name })
+  if (all.length > 10 || all.some(({ length }) => length > 60))
+    row.note("otherNames", "too_long", "error", { limit: 60 })
+  return all
+}
+
+/** Settles a list of places. A place is known by any of its names. */
 export function planPlaces(
-  rows: readonly FileRow[],
+  rows: readonly Row[],
   { places, distances, baseName }: PlacesSituation,
-): ListPlan<PlaceWrite> {
-  const known = placesByName(places)
+): Judged<PlaceWrite[]> {
+  const known = placesByName<KnownPlace>(places)
   const names = new Map(places.map(({ id, name }) => [id, name]))
-  const drives = new Map(
-    distances.map(({ fromId, toId, minutes, metres }) => [
+  const drives = new Map<string, Drive>(
+    distances.map(({ fromId, toId, minutes: time, metres }) => [
       pairKey(names.get(fromId) ?? "", names.get(toId) ?? ""),
-      { minutes, km: metres / 1000 },
+      { minutes: time, km: metres / 1000 },
     ]),
   )
   const firstRows = new Map<string, number>()
   const writes: PlaceWrite[] = []
-  const shown = rows.map((row) => {
-    const name = row.text("place", 60) ?? (row.failed ? undefined : row.fail("place", "car_place_missing"))
-    const before = known.get(plainKey(name ?? ""))
-    const written =
-      row
-        .text("otherNames")
-        ?.split(/[、,，;；/]/)
-        .flatMap((other) => other.trim() || []) ?? []
-    const otherNames = [...new Set([...(before?.otherNames ?? []), ...written])].filter(
-      (other) => other !== (before?.name ?? name),
-    )
-    const owner = written
-      .map((other) => known.get(plainKey(other)))
-      .find((place) => place && place.name !== before?.name)
-    if (owner) row.fail("otherNames", "car_name_of_other", { name: owner.name })
-    if (otherNames.length > 10 || otherNames.some(({ length }) => length > 60))
-      row.fail("otherNames", "text_too_long", { limit: 60 })
-    const values = given({ address: row.text("address"), far: row.yes("far"), home: row.yes("home") })
-    const start = row.text("from", 60)
+  for (const row of rows) {
+    const { place: written, address, far, home, from: start } = row.values
+    if (written === undefined) continue
+    const before = known.get(plainKey(written))
+    const old = before ?? { ...BLANK, name: written }
+    const otherNames = otherNamesOf(row, old.name, known)
     const from = start === undefined ? baseName : (known.get(plainKey(start))?.name ?? start)
-    const drive = driveOf(row)
-    if (drive && from === null) row.fail(null, "car_base_missing")
-    if (name === undefined || row.failed) return row.shown("error")
-    const place = { ...(before ?? { ...BLANK, name }), ...values, otherNames }
-    if (drive && from === place.name) row.fail("from", "car_drive_to_itself")
-    const pair = pairKey(place.name, from ?? "")
+    const pair = pairKey(old.name, from ?? "")
+    const drive = driveOf(row, drives.get(pair))
+    const driveChanges = changesTo(drives.get(pair) ?? {}, drive ?? {})
     const first = firstRows.get(pair)
-    const driveChanges = drive
-      ? changesTo(drives.get(pair) ?? {}, { minutes: drive.minutes, km: drive.kilometres })
-      : []
-    if (first && driveChanges.length > 0) row.fail(null, "car_row_twice", { row: first })
-    if (row.failed) return row.shown("error")
-    const texts = ({ address, far, home, otherNames: others }: KnownPlace) => ({
-      address,
-      far,
-      home,
-      otherNames: enumerated(others),
-    })
-    const changes = before ? [...changesTo(texts(before), texts(place)), ...driveChanges] : []
+    if (drive && from === null) row.note(null, "car_base_missing", "error")
+    if (drive && from === old.name) row.note("from", "car_drive_to_itself", "error")
+    if (first && driveChanges.length > 0) row.note(null, "car_row_twice", "error", { row: first })
+    if (row.isStopped) continue
+    const own = updateKept(old.keptColumns, row.kept)
+    const place = { ...old, ...given({ address, far, home }), otherNames, keptColumns: own.kept }
+    const changes = changesTo(
+      { address: old.address, far: old.far, home: old.home, otherNames: enumerated(old.otherNames) },
+      { address, far, home, otherNames: enumerated(otherNames) },
+    ).concat(driveChanges, own.changes)
     if (drive && from !== null) {
-      firstRows.set(pair, row.record.row)
-      drives.set(pair, { minutes: drive.minutes, km: drive.kilometres })
+      firstRows.set(pair, row.number)
+      drives.set(pair, drive)
       if (!known.has(plainKey(from))) known.set(plainKey(from), { ...BLANK, name: from })
     }
     for (const [key, named] of placesByName([place])) known.set(key, named)
-    if (before && changes.length === 0) return row.shown("unchanged")
-    writes.push({ place, drive: drive && from !== null ? { ...drive, from } : null })
-    return row.shown(before ? "update" : "create", changes)
-  })
-  return { rows: shown, writes }
+    if (!before || changes.length > 0) writes.push({ place, drive: drive && from !== null ? { ...drive, from } : null })
+    row.settle(!before ? "create" : changes.length > 0 ? "update" : "unchanged", before ? changes : [])
+  }
+  return { writes, notes: [] }
 }

@@ -1,21 +1,30 @@
 import { createHash } from "node:crypto"
-import type { Fleet } from "@/lib/cars/cars/schema/fleet"
+import type { Driver } from "@/lib/cars/cars/schema/fleet"
 import { MOST_RIDERS } from "@/lib/cars/cars/schema/request"
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { updateKept } from "@/lib/core/imports/rules/kept"
+import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { ValuesOf } from "@/lib/core/imports/schema/list"
+import { nameKey } from "@/lib/core/names/rules/normalise"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { enumerated } from "@/lib/kernel/listed"
-import { spansOf } from "@/lib/kernel/when/clock"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
+import { instantOf, type Zone } from "@/lib/kernel/zoned"
 import { type NamedPayer, THE_OFFICE } from "../../schema/money"
 import type { PastTrip, RecordValues } from "../../schema/register"
 import { MOST_PRICE_FEN } from "../price"
-import { MOST_ODOMETER, MOST_TRIP_KM } from "../readings"
-import { type KnownPlace, placesByName } from "./places"
-import { type FileRow, KILOMETRES, type ListPlan, plainKey } from "./row"
-import type { KnownPerson } from "./vehicles"
+import { MOST_TRIP_KM } from "../readings"
+import { plainKey } from "./common"
+import { placesByName } from "./places"
+import { MORNING, TRIPS, type TripColumns, type TripContext } from "./trips-list"
 
-/** A trip that is in the register already, unless it was entered afterwards and cancelled. */
+export type TripRow = ImportRow<ValuesOf<TripColumns>>
+
+/** A trip that is in the register already, unless it was entered afterwards and cancelled. Without a record it keeps no columns. */
 export type KnownTrip = Readonly<{
+  id: string
   ticket: string
   vehicleId: string
   day: string
@@ -24,200 +33,189 @@ export type KnownTrip = Readonly<{
   statedMetres: number | null
   outAt: Date | null
   originKeys: readonly string[]
+  keptColumns: KeptColumns | null
 }>
 
-export type TripsSituation = Fleet &
+type TripsSituation = Pick<TripContext, "vehicles" | "today"> &
   Readonly<{
     zone: Zone
-    now: Date
     baseName: string | null
-    places: readonly KnownPlace[]
+    drivers: readonly Pick<Driver, "id" | "name">[]
+    places: Parameters<typeof placesByName>[0]
     /** Those of the directory whom the file names. */
     persons: readonly KnownPerson[]
     payers: readonly NamedPayer[]
     trips: readonly KnownTrip[]
   }>
 
-/** A row without a time begins then. */
-const MORNING = 8 * 60
+/** A known trip changes only by a correction, so a file renews nothing but its kept columns. */
+export type TripWrites = Readonly<{ trips: PastTrip[]; updates: { tripId: string; keptColumns: KeptColumns }[] }>
+
 const THE_OFFICE_WORDS = /^(?:机关|机关经费|办公室|公务|公用|office|the office)$/i
-const NOT_DRIVEN = /^(?:已?作废|已?取消|待出车|未出车|行驶中|void|cancelled|planned|under way)$/i
 
-/** "崔毅、高远 何秀珍". A space inside a Chinese name of two characters, or in a Latin name, divides nothing. */
-export const namesIn = (text: string): string[] =>
-  text.split(/[、,，;；/+＋]|(?<=\p{Script=Han}{2})\s+(?=\p{Script=Han})/u).flatMap((name) => name.trim() || [])
-
-/** Minutes after the midnight of the row's day. */
-function timesOf(row: FileRow): { from: number; to: number } | undefined {
-  const spanIn = (field: string, role: "day" | "clock") => {
-    const value = row.text(field)
-    const written = value === undefined ? null : row.when(row.record.cells[field], role)
-    if (value === undefined || (role === "day" && !written?.spans.length)) return undefined
-    if (written?.spans.length === 0 && (written.half || written.allDay))
-      return { from: written.half === "afternoon" ? 14 * 60 : MORNING, to: null }
-    const [span, other] = written ? spansOf(written.spans, { half: written.half, wholeDay: false }) : []
-    return span && !other && !("problem" in span) ? span : row.fail(field, "time_unreadable", { value })
-  }
-  const out = spanIn("outAt", "clock") ?? spanIn("day", "day")
-  const from = out?.from ?? MORNING
-  const to = spanIn("inAt", "clock")?.from ?? out?.to ?? from
-  if (to < from) row.warn("inAt", "next_day", { value: row.text("inAt") ?? "" })
-  return row.failed ? undefined : { from, to: to < from ? to + DAY : to }
+function timesOf(row: TripRow, { zone, today }: TripsSituation): { outAt: Date; inAt: Date } | undefined {
+  const dated = row.need("day")
+  if (!dated) return undefined
+  const { outAt: out, inAt: back, inDay } = row.values
+  if ((out?.firstDay ?? dated.day) !== dated.day) return row.note("outAt", "car_days_differ", "error")
+  const from = out?.from ?? dated.from ?? MORNING
+  const to = back?.from ?? out?.to ?? dated.to ?? from
+  const named = back?.lastDay ?? inDay?.lastDay ?? (out?.lastDay === dated.day ? undefined : out?.lastDay)
+  if (to < from && !named) row.note("inAt", "next_day", "warning", { value: clockText(to) })
+  const lastDay = named ?? dayAfter(dated.day, to < from ? 1 : 0)
+  if (named && named > today) return row.note("inAt", "day_ahead", "error", { value: named })
+  const instant = (day: string, minute: number): Date | null =>
+    instantOf(dayAfter(day, Math.floor(minute / DAY)), clockText(minute % DAY), zone)
+  const outAt = instant(dated.day, from)
+  const inAt = instant(lastDay, named ? to % DAY : to)
+  if (!outAt || !inAt) return row.note(null, "time_missing", "error")
+  return inAt < outAt ? row.note("inAt", "ends_before_start", "error") : { outAt, inAt }
 }
 
-function measuresOf(row: FileRow): Omit<RecordValues, "outAt" | "inAt"> | undefined {
-  const reading = (field: string): number | undefined => {
-    const read = row.number(field, KILOMETRES, 0, MOST_ODOMETER)
-    return read === undefined ? read : Math.floor(read)
-  }
-  const outKm = reading("outKm")
-  const inKm = reading("inKm")
-  const km = row.number("km", KILOMETRES, 0, MOST_TRIP_KM)
-  const amounts = {
-    statedFen: row.fen("fare", 10 * MOST_PRICE_FEN) ?? null,
-    extraFen: row.fen("extra", MOST_PRICE_FEN) ?? 0,
-  }
-  if (row.failed) return undefined
+/** A fare or a distance that is merged with the row above has been counted there. */
+function measuresOf(row: TripRow): Omit<RecordValues, "outAt" | "inAt"> | undefined {
+  const [outKm, inKm] = [row.values.outKm, row.values.inKm].map((read) => read && Math.floor(read))
+  const { fare = row.isMerged("fare") ? 0 : null, km, extra = 0 } = row.values
+  if (extra > MOST_PRICE_FEN) row.note("extra", "amount_unreadable", "error", { value: extra / 100 })
+  if (row.isStopped) return undefined
+  const amounts = { statedFen: fare, extraFen: extra }
   if (outKm === undefined || inKm === undefined) {
-    if (km === undefined) return row.fail(null, "car_distance_missing")
-    if (outKm !== undefined || inKm !== undefined) row.warn("km", "car_one_reading")
-    return { ...amounts, outKm: null, inKm: null, statedMetres: Math.round(km * 1000) }
+    if (km === undefined && !row.isMerged("km")) return row.note(null, "car_distance_missing", "error")
+    if (outKm !== undefined || inKm !== undefined) row.note("km", "car_one_reading", "warning")
+    return { ...amounts, outKm: null, inKm: null, statedMetres: Math.round((km ?? 0) * 1000) }
   }
-  if (inKm < outKm) return row.fail("inKm", "car_in_lower", { outKm, inKm })
-  if (inKm - outKm > MOST_TRIP_KM)
-    return row.fail("inKm", "car_number_outside", { value: inKm - outKm, least: 0, most: MOST_TRIP_KM })
-  if (km !== undefined && Math.abs(inKm - outKm - km) > 1) row.warn("km", "car_distance_differs", { km: inKm - outKm })
+  const driven = inKm - outKm
+  if (driven < 0) return row.note("inKm", "car_in_lower", "error", { outKm, inKm })
+  if (driven > MOST_TRIP_KM)
+    return row.note("inKm", "number_outside", "error", { value: driven, least: 0, most: MOST_TRIP_KM })
+  if (km !== undefined && Math.abs(driven - km) > 1) row.note("km", "car_distance_differs", "warning", { km: driven })
   return { ...amounts, outKm, inKm, statedMetres: null }
 }
 
-/** Riders whom the directory does not have, or has twice, stay as words. Among namesakes, one who has an account is meant. */
-function partyOf(
-  row: FileRow,
-  { persons, payers }: TripsSituation,
-): Pick<PastTrip, "riderIds" | "groupName" | "payer"> {
-  const personNamed = (name: string): string | undefined => {
-    const named = persons.filter((person) => plainKey(person.name) === plainKey(name))
-    const [person, other] = named.length > 1 ? named.filter(({ id }) => payers.some((payer) => payer.id === id)) : named
-    return other ? undefined : person?.id
-  }
-  const names = namesIn(row.text("riders") ?? "").slice(0, MOST_RIDERS)
-  const guests = names.filter((name) => !personNamed(name))
-  if (guests.length > 0) row.warn("riders", "car_riders_as_words", { names: { list: guests } })
+type Names = Readonly<Record<"riders" | "drivers", PersonNames<KnownPerson>>>
+
+/** Among namesakes, one who has an account is meant. */
+function namesOf({ persons, payers, drivers }: TripsSituation): Names {
+  const paying = new Set(payers.map(({ id }) => id))
+  const taken = new Set(persons.filter(({ id }) => paying.has(id)).map(({ name }) => nameKey(name)))
+  const riders = persons.filter(({ id, name }) => paying.has(id) || !taken.has(nameKey(name)))
+  const driving = drivers.map(({ id, name }) => ({ id, name, phone: "", belongs: [], label: name }))
+  return { riders: new PersonNames(riders, [], true), drivers: new PersonNames(driving, [], true) }
+}
+
+function payerOf(row: TripRow, { riders }: Names, payers: readonly NamedPayer[]): PastTrip["payer"] | undefined {
+  const { payer: name } = row.values
+  if (name === undefined || /^(?:本人|个人|包干|乘车人)/.test(name)) return "riders"
+  const named = payers.find((payer) => payer.kind !== "person" && plainKey(payer.name) === plainKey(name))
+  if (named || THE_OFFICE_WORDS.test(name)) return named ?? THE_OFFICE
+  const person = riders.find(row, "payer", { name })
+  if (person === null) row.note("payer", "car_payer_unknown", "error", { value: name })
+  return person ? { kind: "person", id: person.id } : undefined
+}
+
+/** Riders whom the directory does not have stay as words. */
+function ridersOf(row: TripRow, { riders }: Names): Pick<PastTrip, "riderIds" | "groupName"> {
+  const found = (row.values.riders ?? []).map((name) => ({ name, person: riders.find(row, "riders", { name }) }))
+  const guests = found.filter(({ person }) => person === null).map(({ name }) => name)
+  const riderIds = [...new Set(found.flatMap(({ person }) => person?.id ?? []))]
+  if (guests.length > 0) row.note("riders", "car_riders_as_words", "warning", { names: { list: guests } })
   const groupName = enumerated(guests)
-  if (groupName.length > 40) row.fail("riders", "text_too_long", { limit: 40 })
-  const payer = row.read(
-    "payer",
-    (text): PastTrip["payer"] | null => {
-      const personId = personNamed(text)
-      if (personId) return { kind: "person", id: personId }
-      const named = payers.find(
-        ({ name, kind }) => kind !== "person" && name !== "" && plainKey(name) === plainKey(text),
-      )
-      return (
-        named ?? (THE_OFFICE_WORDS.test(text) ? THE_OFFICE : /^(?:本人|个人|包干|乘车人)/.test(text) ? "riders" : null)
-      )
-    },
-    "car_payer_unknown",
-  )
-  return {
-    riderIds: [...new Set(names.flatMap((name) => personNamed(name) ?? []))],
-    groupName,
-    payer: payer ?? "riders",
-  }
+  if (groupName.length > 40 || riderIds.length > MOST_RIDERS) row.note("riders", "too_long", "error", { limit: 40 })
+  return { riderIds, groupName }
 }
 
 /** Of a route such as 机关—南坪镇—机关, the first place is the start, and the others but the way home are the destination. */
-function endsOf(
-  row: FileRow,
-  places: ReadonlyMap<string, KnownPlace>,
-  baseName: string | null,
-): Pick<PastTrip, "from" | "to"> | undefined {
-  const [first, ...further] =
-    row
-      .text("route")
-      ?.split(/→|->|[—–－-]+|至(?=\S{2})/)
-      .map((place) => place.trim())
-      .filter(Boolean) ?? []
-  const written =
-    row.text("to", 60) ??
-    (further.length > 0 ? enumerated([...new Set(further)].filter((place) => place !== first)) || first : first)
-  if (written === undefined) return row.failed ? undefined : row.fail(null, "car_place_missing")
-  const start = row.text("from", 60) ?? (further.length > 0 ? first : undefined) ?? baseName ?? written
-  if (Math.max(written.length, start.length) > 60) return row.fail("route", "text_too_long", { limit: 60 })
-  const nameOf = (name: string): string => places.get(plainKey(name))?.name ?? name
-  return { from: nameOf(start), to: nameOf(written) }
+function endsOf(row: TripRow, baseName: string | null): string[] {
+  const [first, ...further] = (row.values.route ?? "")
+    .split(/→|->|[—–－-]+|至(?=\S{2})/)
+    .flatMap((place) => place.trim() || [])
+  const to = row.values.to ?? (enumerated([...new Set(further)].filter((place) => place !== first)) || first)
+  if (to === undefined) return row.isStopped ? [] : (row.note("to", "cell_needed", "error") ?? [])
+  const from = row.values.from ?? (further.length > 0 ? first : undefined) ?? baseName ?? to
+  if (Math.max(to.length, from.length) > 60) row.note("route", "too_long", "error", { limit: 60 })
+  return [from, to]
 }
 
-function carOf(row: FileRow, { vehicles, drivers }: Fleet): Pick<PastTrip, "vehicleId" | "driverId"> | undefined {
-  const written = [row.text("plate"), row.text("vehicle")].flatMap((text) => text ?? [])
-  const [vehicle] = written.flatMap((text) =>
-    vehicles.filter(({ name, plate }) => [name, plate, name + plate].map(plainKey).includes(plainKey(text))),
-  )
-  const driverId =
-    row.read(
-      "driver",
-      (text) => drivers.find(({ name }) => plainKey(name) === plainKey(text))?.id ?? null,
-      "car_driver_unknown",
-    ) ?? null
-  if (vehicle) return { vehicleId: vehicle.id, driverId }
-  return written[0]
-    ? row.fail(null, "car_vehicle_unknown", { value: written[0] })
-    : row.fail(null, "car_vehicle_missing")
+function carOf(
+  row: TripRow,
+  { drivers }: Names,
+  { vehicles }: TripsSituation,
+): Pick<PastTrip, "vehicleId" | "driverId"> | undefined {
+  const written = row.need("vehicle") ?? []
+  const [vehicle, other] = new Set(written.flatMap((text) => vehicles.named(text) ?? []))
+  const { driver: name } = row.values
+  const driver = name === undefined ? undefined : drivers.find(row, "driver", { name })
+  if (driver === null) row.note("driver", "car_driver_unknown", "error", { value: name ?? "" })
+  if (other) return row.note("vehicle", "car_plate_of_other", "error", { name: other.name })
+  if (!vehicle && written[0]) row.note("vehicle", "car_vehicle_unknown", "error", { value: written[0] })
+  return vehicle && { vehicleId: vehicle.id, driverId: driver?.id ?? null }
 }
 
 /** What tells a trip from the others of its vehicle and day: its first reading, or else its time and distance. */
 const markOf = (trip: Pick<KnownTrip, "vehicleId" | "day" | "outKm" | "statedMetres" | "outAt">): string =>
   `${trip.vehicleId} ${trip.day} ${trip.outKm ?? `${Math.floor(Number(trip.outAt) / 60_000)} ${trip.statedMetres}`}`
 
-/** A register of finished trips. A row that has been imported or recorded before is left as it is, also when it was corrected since. */
-export function planTrips(rows: readonly FileRow[], situation: TripsSituation): ListPlan<PastTrip> {
-  const { zone, now, trips } = situation
+/** Settles a register of finished trips. A row that was imported or recorded before adds nothing, also when it was corrected since. */
+export function planTrips(rows: readonly TripRow[], situation: TripsSituation): Judged<TripWrites> {
+  const { trips } = situation
   const places = placesByName(situation.places)
-  const tickets = new Set(trips.map(({ ticket, day }) => `${ticket} ${day}`))
-  const imported = new Set(trips.flatMap(({ originKeys }) => originKeys))
+  const names = namesOf(situation)
+  const tickets = new Map(trips.map((trip) => [`${trip.ticket} ${trip.day}`, trip]))
+  const imported = new Map(trips.flatMap((trip) => trip.originKeys.map((key) => [key, trip] as const)))
   const recorded = new Map(
     trips
       .filter(({ originKeys, outKm }) => outKm !== null || originKeys.every((key) => key === ""))
       .map((trip) => [markOf(trip), trip]),
   )
-  const firstRows = new Map<string, number[]>()
-  const writes: PastTrip[] = []
-  let lastDay: string | null = null
-  const shown = rows.map((row) => {
-    if (NOT_DRIVEN.test(row.text("state") ?? "")) return row.shown("skipped")
-    const day = row.day("day", lastDay) ?? (row.failed ? undefined : row.fail("day", "car_day_missing"))
-    lastDay = day ?? lastDay
-    const ticket = row.text("ticket")
-    if (ticket && tickets.has(`${ticket} ${day}`)) return row.shown("unchanged")
-    if (day && day > dayOf(now, zone)) row.fail("day", "car_day_ahead")
-    const car = carOf(row, situation)
-    const party = partyOf(row, situation)
-    const ends = endsOf(row, places, situation.baseName)
-    const purpose = row.text("purpose", 100) ?? ""
-    const measures = measuresOf(row)
-    const times = timesOf(row)
-    const instant = (minutes: number) =>
-      day && instantOf(dayAfter(day, Math.floor(minutes / DAY)), clockText(minutes % DAY), zone)
-    const outAt = times && instant(times.from)
-    const inAt = times && instant(times.to)
-    if (!day || !car || !ends || !measures || !outAt || !inAt)
-      return row.failed ? row.shown("error") : (row.fail(null, "time_missing") ?? row.shown("error"))
-    const mark = markOf({ ...car, ...measures, day, outAt })
-    // Without readings, the same drive may really have been made twice in a day.
-    const sameRows = firstRows.get(mark) ?? []
-    if (sameRows[0] && measures.outKm !== null) row.fail(null, "car_row_twice", { row: sameRows[0] })
-    if (row.failed) return row.shown("error")
-    firstRows.set(mark, [...sameRows, row.record.row])
-    const originKey = createHash("sha256").update(`${mark} ${sameRows.length}`).digest("hex").slice(0, 32)
-    const twin = recorded.get(mark)
-    if (twin && twin.inKm !== measures.inKm) row.warn("inKm", "car_recorded_otherwise", { km: twin.inKm ?? "—" })
-    if (twin || imported.has(originKey)) return row.shown("unchanged")
-    for (const name of [ends.from, ends.to].filter((place) => !places.has(plainKey(place)))) {
-      places.set(plainKey(name), { name, otherNames: [], address: "", far: false, home: false })
-      row.warn(null, "car_place_new", { name })
+  const firstRows = new Map<string, { row: number; count: number }>()
+  const writes: TripWrites = { trips: [], updates: [] }
+
+  function renew(row: TripRow, { id, keptColumns }: KnownTrip): undefined {
+    const { kept, changes } = updateKept(keptColumns ?? [], keptColumns ? row.kept : [])
+    if (changes.length > 0 && !row.isStopped) writes.updates.push({ tripId: id, keptColumns: kept })
+    return row.settle(changes.length > 0 ? "update" : "unchanged", changes)
+  }
+
+  function settle(row: TripRow): undefined {
+    const { state = "", ticket, purpose = "" } = row.values
+    if (TRIPS.isGone?.(state)) {
+      row.note(null, "row_gone", "note", { value: state })
+      return row.settle("skipped")
     }
-    writes.push({ ...car, ...party, ...ends, day, purpose, originKey, record: { ...measures, outAt, inAt } })
-    return row.shown("create")
-  })
-  return { rows: shown, writes }
+    const slip = ticket && tickets.get(`${ticket} ${row.values.day?.day}`)
+    if (slip) return renew(row, slip)
+    const times = timesOf(row, situation)
+    const car = carOf(row, names, situation)
+    const riders = ridersOf(row, names)
+    const payer = payerOf(row, names, situation.payers)
+    const ends = endsOf(row, situation.baseName)
+    const measures = measuresOf(row)
+    const { day } = row.values.day ?? {}
+    if (!day || !car || !payer || !measures || !times || row.isStopped) return undefined
+    const mark = markOf({ ...car, ...measures, ...times, day })
+    // Without readings, the same drive may really have been made twice in a day.
+    const same = firstRows.get(mark) ?? { row: row.number, count: 0 }
+    if (same.count > 0 && measures.outKm !== null) return row.note(null, "car_row_twice", "error", { row: same.row })
+    firstRows.set(mark, { ...same, count: same.count + 1 })
+    const originKey = createHash("sha256").update(`${mark} ${same.count}`).digest("hex").slice(0, 32)
+    const twin = recorded.get(mark)
+    if (twin && twin.inKm !== measures.inKm)
+      row.note("inKm", "car_recorded_otherwise", "warning", { km: twin.inKm ?? "—" })
+    // A slip of the office's own books is no number of ours, and is kept.
+    if (ticket) row.kept = [{ heading: "原派车单号", text: ticket }, ...row.kept]
+    const known = imported.get(originKey) ?? twin
+    if (known) return renew(row, known)
+    const [from = "", to = ""] = ends.map((name) => {
+      if (!places.has(plainKey(name))) row.note(null, "car_place_new", "warning", { name })
+      const place = places.get(plainKey(name)) ?? { name, otherNames: [] }
+      places.set(plainKey(name), place)
+      return place.name
+    })
+    const record = { ...measures, ...times, keptColumns: row.kept }
+    writes.trips.push({ ...car, ...riders, payer, from, to, day, purpose, originKey, record })
+    return row.settle("create")
+  }
+
+  for (const row of rows) settle(row)
+  return { writes, notes: [] }
 }

@@ -2,32 +2,41 @@ import { licenceFor, mayDrive } from "@/lib/cars/cars/rules/fitness"
 import {
   type Driver,
   type DriverInput,
-  LICENCES,
-  MOST_SEATS,
   type Vehicle,
   type VehicleInput,
   type VehicleKind,
   vehicleInput,
 } from "@/lib/cars/cars/schema/fleet"
-import { splitAnnotation } from "@/lib/core/names/rules/normalise"
-import { personPhone } from "@/lib/core/people/rules/phone"
-import type { FieldChange } from "@/lib/kernel/sheets/import"
-import { yesOrNo } from "@/lib/kernel/yes-no"
-import { changesTo, type FileRow, given, type ListPlan, plainKey } from "./row"
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
+import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import type { ValuesOf } from "@/lib/core/imports/schema/list"
+import { type Change, READ, SKIP } from "@/lib/core/imports/schema/preview"
+import { nameKey } from "@/lib/core/names/rules/normalise"
+import { enumerated } from "@/lib/kernel/listed"
+import { changesTo, given, plainKey } from "./common"
+import { type FleetColumns, isScrapped } from "./fleet-list"
 
-export type KnownPerson = Readonly<{ id: string; name: string; phone: string }>
+export type FleetRow = ImportRow<ValuesOf<FleetColumns>>
+type Kept = { readonly keptColumns: KeptColumns }
+/** `odometerKm`: as it was typed. `mileage`: the same, or a later reading of a trip. */
+type KnownVehicle = Vehicle & Kept & { readonly odometerKm: number | null; readonly mileage: number | null }
+type Candidate = KnownPerson & { readonly driver?: Driver & Kept }
+
 export type FleetSituation = Readonly<{
-  vehicles: readonly Vehicle[]
-  drivers: readonly (Driver & { readonly phone: string })[]
+  vehicles: readonly KnownVehicle[]
+  drivers: readonly (Driver & Kept & { readonly phone: string })[]
   /** People of the directory who have a name that the file gives to a driver. */
   persons: readonly KnownPerson[]
 }>
 
 /** Without `personId` the person is new. A row may have only a vehicle, or only a driver. */
-type DriverWrite = DriverInput & { readonly name: string; readonly phone: string }
-export type FleetWrite = { readonly vehicle: VehicleInput | null; readonly driver: DriverWrite | null }
+type DriverWrite = DriverInput & Kept & { readonly name: string; readonly phone: string }
+export type FleetWrite = { readonly vehicle: (VehicleInput & Kept) | null; readonly driver: DriverWrite | null }
 
-const SEATS = /^(?:座|人|个|座位)$/
 const KIND_WORDS: readonly (readonly [VehicleKind, RegExp])[] = [
   ["MINIBUS", /中巴|中型|考斯特|柯斯达|minibus/i],
   ["BUS", /大巴|大客|大型|bus|coach/i],
@@ -35,135 +44,157 @@ const KIND_WORDS: readonly (readonly [VehicleKind, RegExp])[] = [
   ["SUV", /越野|suv/i],
   ["SEDAN", /轿车|小车|sedan|saloon|^car$/i],
 ]
+/** Any other text under 车型 also names a make, which is kept. */
+const ONLY_KIND = /^(?:(?:[大中小]型)?(?:中巴|大巴|商务|面包|越野|[轿小客])?车?|sedan|suv|mpv|van|minibus|bus)$/i
 const kindBySeats = (seats: number): VehicleKind =>
   seats <= 4 ? "SEDAN" : seats < 9 ? "VAN" : seats < 23 ? "MINIBUS" : "BUS"
-const isHired = (text: string): boolean | null =>
-  /^(?:租|外租|社会)/.test(text)
-    ? true
-    : /^(?:自有|自购|在编|公务|公车|机要|应急|执法|特种|老干部)/.test(text)
-      ? false
-      : yesOrNo(text)
 
-/** The seats for passengers. A registration's 核载, and the usual 5 and 7 seats of a car, count the driver. */
-function passengersOf(row: FileRow): number | undefined {
-  const count = (field: string, least: number): number | undefined => {
-    const value = row.number(field, SEATS, least, MOST_SEATS)
-    return value === undefined || Number.isInteger(value) ? value : row.fail(field, "car_number_unreadable", { value })
-  }
-  const passengers = count("passengers", 1)
-  const capacity = count("capacity", 2)
-  const seats = count("seats", 1)
+/** The seats for passengers. A registration's 核载 counts the driver, and so do the usual 5 and 7 seats of a car. */
+function passengersOf(row: FleetRow): number | undefined {
+  const { passengers, capacity, seats } = row.values
   if (passengers !== undefined) return passengers
-  const withDriver = capacity ?? (seats === 5 || seats === 7 ? seats : undefined)
-  if (withDriver === undefined) return seats
-  row.warn(capacity ? "capacity" : "seats", "car_seats_with_driver", { seats: withDriver - 1 })
-  return withDriver - 1
+  if (capacity !== undefined) {
+    row.note("capacity", "car_seats_with_driver", "warning", { seats: capacity - 1 })
+    return capacity - 1
+  }
+  if (seats !== 5 && seats !== 7) return seats
+  const doubt = { key: "car_seats", code: "car_seats", options: plainOptions("yes", "no"), assumed: "yes" }
+  return row.ask("seats", doubt) === "yes" ? seats - 1 : seats
 }
 
-function vehicleOf(row: FileRow, vehicles: readonly Vehicle[]): { ask: VehicleInput; changes: FieldChange[] } | null {
-  const plate = row.text("plate", 20)?.normalize("NFKC").toUpperCase()
-  const name = row.text("vehicle", 30)
+type Garage = Readonly<Record<"byPlate" | "byName", ReadonlyMap<string, KnownVehicle>>>
+
+function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
+  const { vehicle: name, kind: model = "", hired, onCall, retired, inspectionUntil, insuranceUntil, note } = row.values
+  const plate = row.values.plate?.normalize("NFKC").toUpperCase()
   const label = name ?? plate
   if (label === undefined) return null
-  const byPlate = vehicles.find((known) => known.plate !== "" && plainKey(known.plate) === plainKey(plate ?? label))
-  const byName = vehicles.find((known) => plainKey(known.name) === plainKey(label))
-  if (byPlate && byName && byPlate !== byName) row.fail("plate", "car_plate_of_other", { name: byPlate.name })
+  const byPlate = garage.byPlate.get(plainKey(plate ?? label))
+  const byName = garage.byName.get(plainKey(label))
+  if (byPlate && byName && byPlate !== byName) row.note("plate", "car_plate_of_other", "error", { name: byPlate.name })
   const before = byPlate ?? byName
-  const model = row.text("kind")
-  const kind = KIND_WORDS.find(([, words]) => words.test(model ?? ""))?.[0]
-  const seats = passengersOf(row)
+  const makes = [model, ...kept.filter(({ heading }) => /品牌|型号|厂牌/.test(heading)).map(({ text }) => text)]
+  const [kind] = makes.flatMap((text) => KIND_WORDS.find(([, words]) => words.test(text))?.[0] ?? [])
+  const seats = passengersOf(row) ?? before?.seats
+  if (seats === undefined && !row.isStopped) row.note(null, "car_seats_missing", "error")
+  if (seats === undefined || row.isStopped) return null
+  if (!before && !kind) row.note(model ? "kind" : null, "car_kind_by_seats", "warning")
+
   const values = given({
     plate: byPlate ? undefined : plate,
     kind,
-    hired: row.read("hired", isHired),
-    onCall: row.yes("onCall"),
-    retired: row.yes("retired"),
-    inspectionUntil: row.until("inspectionUntil"),
-    insuranceUntil: row.until("insuranceUntil"),
-    note: row.text("note"),
+    hired,
+    onCall,
+    retired,
+    inspectionUntil,
+    insuranceUntil,
+    note,
   })
-  const passengers = seats ?? before?.seats
-  if (passengers === undefined && !row.failed) row.fail(null, "car_seats_missing")
-  if (passengers === undefined || row.failed) return null
-  if (!before && !kind) row.warn(model ? "kind" : null, "car_kind_by_seats")
-  const fresh = { name: label, kind: kindBySeats(passengers), note: kind ? "" : (model ?? "") }
-  const keepsLicence = before && (before.seats === passengers || mayDrive(before.licence, licenceFor(passengers)))
+  const read = row.values.odometer === undefined ? undefined : Math.floor(row.values.odometer)
+  const odometerKm = read === before?.odometerKm || read === before?.mileage ? undefined : read
+  const own = updateKept(
+    before?.keptColumns ?? [],
+    joinKept(kept, ONLY_KIND.test(model) ? [] : [{ heading: "品牌型号", text: model }]),
+  )
+  const keepsLicence = before && (before.seats === seats || mayDrive(before.licence, licenceFor(seats)))
   const known = before && {
     ...before,
     vehicleId: before.id,
     driverId: before.driverId ?? "",
     licence: keepsLicence ? before.licence : "",
   }
-  const changes = before
-    ? changesTo({ ...before, driverId: "", passengers: before.seats }, { ...values, passengers: seats })
-    : []
-  return { ask: vehicleInput.parse({ ...(known ?? fresh), ...values, seats: passengers }), changes }
+  const input = vehicleInput.parse({
+    ...(known ?? { name: label, kind: kindBySeats(seats) }),
+    ...values,
+    seats,
+    odometerKm: odometerKm ?? before?.odometerKm ?? undefined,
+  })
+  const { keptColumns: _, ...stored } = before ?? { keptColumns: [] }
+  const changes = changesTo(
+    { ...stored, passengers: before?.seats, odometer: before?.mileage },
+    { ...values, passengers: seats, odometer: odometerKm },
+  )
+  return { write: { ...input, keptColumns: own.kept }, changes: before ? [...changes, ...own.changes] : [] }
 }
 
-function driverOf(row: FileRow, { drivers, persons }: FleetSituation, vehicle: VehicleInput | null) {
-  const written = row.text("driver", 40)
-  if (written === undefined) return null
-  if (/[、,，/;；]/.test(written)) return row.fail("driver", "car_one_driver") ?? null
-  const { name } = splitAnnotation(written)
-  if (name === "") return row.fail("driver", "empty_name") ?? null
-  const phone = row.read(
-    "phone",
-    (text) => [personPhone(text)].map((read) => ("phone" in read ? read.phone : null))[0] ?? null,
-    "car_phone_unreadable",
-  )
-  const named = <Person extends KnownPerson>(all: readonly Person[]): Person[] =>
-    all.filter((other) => plainKey(other.name) === plainKey(name))
-  const fitting = <Person extends KnownPerson>(all: readonly Person[]): Person[] =>
-    all.filter((other) => !phone || !other.phone || other.phone === phone)
-  const namesakes = named(drivers)
-  const [driver, otherDriver] = namesakes.length > 1 ? fitting(namesakes) : namesakes
-  const [person, otherPerson] = driver ? [] : fitting(named(persons))
-  if (otherDriver || otherPerson) row.fail("driver", "car_which_person", { name })
-  // Of several classes, such as A1A2 or C1D, the one that allows most.
-  const licence = row.read(
-    "licence",
-    (text) => LICENCES.findLast((known) => text.toUpperCase().includes(known)) ?? null,
-  )
-  const own = vehicle ? {} : { hired: row.read("hired", isHired), retired: row.yes("retired") }
-  const values = given({ phone, licence, licenceUntil: row.until("licenceUntil"), ...own })
-  if (!driver && !licence) row.warn("driver", "car_licence_assumed")
-  const fresh = {
+/** `vehicle`: that of the same row. Without one, all of the row is about the driver. */
+function driverOf(row: FleetRow, names: PersonNames<Candidate>, vehicle: VehicleInput | null, kept: KeptColumns) {
+  const { driver: name, licence, licenceUntil, hired, retired, phone: [phone, ...further] = [] } = row.values
+  const person = name === undefined ? undefined : names.find(row, "driver", { name, phone })
+  if (name === undefined || person === undefined) return null
+  const before = person?.driver
+  const values = given({ phone, licence, licenceUntil, ...(!vehicle && { hired, retired }) })
+  if (!before && !licence) row.note("driver", "car_licence_assumed", "warning")
+  const numbers = further.length > 0 ? [{ heading: "其他电话", text: enumerated(further) }] : []
+  const own = updateKept(before?.keptColumns ?? [], joinKept(kept, numbers))
+  const { keptColumns: _, ...stored } = before ?? {
+    keptColumns: [],
     personId: person?.id ?? "",
     name,
-    phone: person?.phone ?? "",
     licence: "C1" as const,
     licenceUntil: "",
     hired: vehicle?.hired ?? false,
     retired: false,
   }
-  const write: DriverWrite = { ...(driver ?? fresh), ...values }
-  return { write, before: driver, changes: driver ? changesTo(driver, values) : [] }
+  const old = { ...stored, phone: person?.phone ?? "" }
+  const write: DriverWrite = { ...old, ...values, keptColumns: own.kept }
+  return { write, before, changes: before ? [...changesTo(old, values), ...own.changes] : [] }
 }
 
-/** A list of vehicles with their drivers, or of drivers alone. Vehicles are known by plate or name, and drivers by name. */
-export function planVehicles(rows: readonly FileRow[], situation: FleetSituation): ListPlan<FleetWrite> {
+/** The drivers, and those of the directory who share no driver's name and have no other number than the file gives. */
+function candidatesOf(rows: readonly FleetRow[], { drivers, persons }: FleetSituation): PersonNames<Candidate> {
+  const phones = new Map(rows.map(({ values }) => [nameKey(values.driver ?? ""), values.phone?.[0]]))
+  const driving = new Set(drivers.map(({ name }) => nameKey(name)))
+  const others = persons.filter(
+    ({ name, phone }) =>
+      !driving.has(nameKey(name)) && (phone === "" || (phones.get(nameKey(name)) ?? phone) === phone),
+  )
+  const own = drivers.map((driver) => {
+    const { personId: id, name, phone } = driver
+    return { id, name, phone, belongs: [], label: `${name} ${phone}`.trim(), driver }
+  })
+  return new PersonNames<Candidate>([...own, ...others], [], true)
+}
+
+const SCRAPPED = { key: "car_scrapped", code: "car_scrapped", options: plainOptions(READ, SKIP), assumed: SKIP }
+
+/** Settles a list of vehicles with their drivers, or of drivers alone. Vehicles are known by plate or name, and drivers by name. */
+export function planVehicles(rows: readonly FleetRow[], situation: FleetSituation): Judged<FleetWrite[]> {
+  const by = (field: "plate" | "name"): Garage["byName"] =>
+    new Map(situation.vehicles.filter((each) => each[field] !== "").map((each) => [plainKey(each[field]), each]))
+  const garage = { byPlate: by("plate"), byName: by("name") }
+  const names = candidatesOf(rows, situation)
   const writes: FleetWrite[] = []
   const firstRows = new Map<string, number>()
-  const shown = rows.map((row) => {
-    const vehicle = vehicleOf(row, situation.vehicles)
-    const driver = driverOf(row, situation, vehicle?.ask ?? null)
-    if (!vehicle && !driver && !row.failed) row.fail(null, "car_vehicle_missing")
+  for (const row of rows) {
+    const { note = "", driver: named } = row.values
+    // Beside a merged plate stands a further driver of the car above.
+    const isFurther = named !== undefined && (row.isMerged("plate") || row.isMerged("vehicle"))
+    const vehicle = isFurther ? null : vehicleOf(row, garage, row.kept)
+    if (vehicle?.write.vehicleId === "" && isScrapped(note) && row.ask("note", SCRAPPED, note) === SKIP) {
+      row.note(null, "row_gone", "warning", { value: note.slice(0, 40) })
+      row.settle("skipped")
+      continue
+    }
+    const driver = driverOf(row, names, vehicle?.write ?? null, vehicle || isFurther ? [] : row.kept)
+    if (row.isStopped) continue
     const keys = vehicle
-      ? [vehicle.ask.name, vehicle.ask.plate].filter(Boolean).map(plainKey)
+      ? [vehicle.write.name, vehicle.write.plate].filter(Boolean).map(plainKey)
       : [`driver ${driver?.write.name} ${driver?.write.phone}`]
     const first = keys.map((key) => firstRows.get(key)).find(Boolean)
-    if (first && !row.failed) row.fail(null, "car_row_twice", { row: first })
-    if (row.failed) return row.shown("error")
-    for (const key of keys) firstRows.set(key, row.record.row)
-    const isNew = vehicle ? vehicle.ask.vehicleId === "" : !driver?.before
-    const changes = [...(vehicle?.changes ?? []), ...(driver?.changes ?? [])]
-    if (vehicle && driver && !isNew && driver.before?.id !== vehicle.ask.driverId) {
-      const from = situation.drivers.find(({ id }) => id === vehicle.ask.driverId)?.name ?? ""
-      changes.push({ field: "driver", from, to: driver.write.name })
+    if (first) {
+      row.note(null, "car_row_twice", "error", { row: first })
+      continue
     }
-    if (!isNew && changes.length === 0) return row.shown("unchanged")
-    writes.push({ vehicle: vehicle?.ask ?? null, driver: driver?.write ?? null })
-    return row.shown(isNew ? "create" : "update", changes)
-  })
-  return { rows: shown, writes }
+    for (const key of keys) firstRows.set(key, row.number)
+    const isNew = vehicle ? vehicle.write.vehicleId === "" : !driver?.before
+    const changes: Change[] = [...(vehicle?.changes ?? []), ...(driver?.changes ?? [])]
+    if (vehicle && driver && !isNew && driver.before?.id !== vehicle.write.driverId) {
+      const from = situation.drivers.find(({ id }) => id === vehicle.write.driverId)?.name ?? ""
+      changes.push({ label: { word: "carAccounts.columns.driver" }, from, to: driver.write.name })
+    }
+    if (isNew || changes.length > 0) writes.push({ vehicle: vehicle?.write ?? null, driver: driver?.write ?? null })
+    row.settle(isNew ? "create" : changes.length > 0 ? "update" : "unchanged", changes)
+  }
+  return { writes, notes: [] }
 }

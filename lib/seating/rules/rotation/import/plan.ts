@@ -1,137 +1,104 @@
-import { createHash } from "node:crypto"
+import type { Judged } from "@/lib/core/imports/rules/judge"
+import { updateKept } from "@/lib/core/imports/rules/kept"
+import { PersonNames } from "@/lib/core/imports/rules/persons"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { ValuesOf } from "@/lib/core/imports/schema/list"
+import type { Change } from "@/lib/core/imports/schema/preview"
+import { nameKey } from "@/lib/core/names/rules/normalise"
 import type { Participant } from "@/lib/core/people/schema"
-import { type CellProblem, hasErrors, type PreviewRow, rowKey, type SheetInfo } from "@/lib/kernel/sheets/import"
-import { readRows, type SheetRecord } from "@/lib/kernel/sheets/records"
-import { type Table, textOf } from "@/lib/kernel/sheets/sheet"
-import type { PastSeat } from "../../../schema/history"
+import { groupedBy } from "@/lib/kernel/grouped"
+import type { KeptSeat } from "../../../schema/history"
 import { UNKNOWN_DISTANCE } from "../rows"
-import { HISTORY_SPECS, sessionIn } from "./fields"
-import { isGroup, matchRow } from "./match"
+import { HISTORY, type HistoryColumns } from "./list"
 
-export type HistorySituation = {
+type Row = ImportRow<ValuesOf<HistoryColumns>>
+type HistorySituation = {
   readonly participants: readonly Participant[]
-  readonly history: readonly PastSeat[]
+  readonly history: readonly KeptSeat[]
   /** Sessions before this one count as earlier. */
   readonly session: number
 }
-export type HistoryImportPlan = {
-  readonly rows: readonly PreviewRow[]
-  readonly write: readonly PastSeat[]
-  readonly unchanged: number
-  readonly errors: number
+
+/** True when the text is the name or short name of the person's delegation, or the beginning of either. */
+const isGroup = (person: Participant, text: string): boolean =>
+  [person.groupName, person.groupShortName].some((name) => name !== "" && name.startsWith(text))
+
+/** A row that names no session is of the last one, unless the user says otherwise. */
+function sessionOf(row: Row, current: number): number | undefined {
+  const options = Array.from({ length: current - 1 }, (_, at) => ({ id: String(at + 1), label: String(at + 1) }))
+  const doubt = {
+    key: `session:${row.line.place.sheet}`,
+    code: "past_session",
+    options,
+    assumed: String(current - 1),
+    lasting: [],
+  }
+  const session = row.values.session ?? Number(row.ask("session", doubt))
+  return session >= 1 && session < current
+    ? session
+    : row.note("session", "session_not_before", "error", { session, current })
 }
 
-type Line = { preview: Omit<PreviewRow, "status" | "changes">; seat: (PastSeat & { given: boolean }) | null }
-
-const MOST_ROWS = 300
-const wholeNumber = (text: string): number | null => {
-  const plain = text
-    .normalize("NFKC")
-    .replace(/^第|[排座]$/gu, "")
-    .trim()
-  return /^\d{1,3}$/.test(plain) ? Number(plain) : null
-}
+const changesOf = (before: KeptSeat, after: KeptSeat): Change[] =>
+  (["row", "rows", "groupName", "fromCentre"] as const)
+    .filter((field) => before[field] !== after[field])
+    .map((field) => ({
+      label: { word: `${HISTORY.words}.${field === "groupName" ? "group" : field}` },
+      from: String(before[field]),
+      to: String(after[field]),
+    }))
 
 /**
- * Plans the import of seats from earlier sessions. Each row finds its person on the event's list (never by guess), its
- * session by a column or its sheet, and its row. If the number of rows is missing, the last row of that session in the
- * file counts. Rows with errors are left out. Importing the same file twice changes nothing.
+ * Settles the seats of earlier sessions. Each row finds its person on the event's list. If the number of rows is missing, the last row of
+ * that session in the file counts.
  */
-export function planHistoryImport(
-  tables: readonly Table[],
-  sheets: readonly SheetInfo[],
-  resolutions: Readonly<Record<string, string>>,
-  situation: HistorySituation,
-): HistoryImportPlan {
-  const byName = new Map<string, Participant[]>()
-  for (const person of situation.participants) byName.set(person.name, [...(byName.get(person.name) ?? []), person])
+export function planHistory(rows: readonly Row[], situation: HistorySituation): Judged<KeptSeat[]> {
+  const people = situation.participants.map((person) => {
+    const { personId: id, name, groupName, groupShortName, unit } = person
+    return {
+      id,
+      name,
+      phone: "",
+      belongs: [groupName, groupShortName, unit],
+      label: [name, groupName, unit].filter(Boolean).join(" · "),
+      person,
+    }
+  })
+  const names = new PersonNames(people, [], true)
+  const bearers = groupedBy(people, ({ name }) => nameKey(name))
   const taken = new Set<string>()
-  const lines = sheets.flatMap(({ index, include, headerRow, mapping, kind }) => {
-    const table = tables[index]
-    if (!include || !table || headerRow < 0) return []
-    return readRows(table.rows, headerRow, mapping, HISTORY_SPECS).map((record) =>
-      readLine(record, { index, kind }, resolutions, byName, situation.session, taken),
-    )
-  })
   const furthest = new Map<number, number>()
-  for (const { seat } of lines)
-    if (seat) furthest.set(seat.session, Math.max(furthest.get(seat.session) ?? 0, seat.row))
-  const known = new Map(situation.history.map((seat) => [`${seat.personId}/${seat.session}`, seat]))
-  const write: PastSeat[] = []
-  let unchanged = 0
-  const rows = lines.map(({ preview, seat }): PreviewRow => {
-    if (!seat) return { ...preview, status: "error", changes: [] }
-    const { given, ...wanted } = seat
-    const planned = given ? wanted : { ...wanted, rows: furthest.get(seat.session) ?? seat.row }
-    const before = known.get(`${seat.personId}/${seat.session}`)
-    const changes = before ? differences(before, planned) : []
-    if (before && changes.length === 0) unchanged++
-    else write.push(planned)
-    return { ...preview, status: before ? (changes.length > 0 ? "update" : "unchanged") : "create", changes }
+  const lines = rows.flatMap((row) => {
+    const { name, group = "", unit, rows: all } = row.values
+    const place = row.need("row")
+    if (place !== undefined && (all ?? place) < place) row.note("rows", "rows_too_few", "error")
+    if (name === undefined || place === undefined || row.isStopped) return []
+    const session = sessionOf(row, situation.session)
+    // A unit may have changed since, so it only tells namesakes apart.
+    const found = names.find(row, "name", {
+      name,
+      belongs: [group, (bearers.get(nameKey(name))?.length ?? 0) > 1 ? unit : undefined],
+    })
+    if (found === null) row.note("name", "not_on_list", "error", { name })
+    if (!found || session === undefined) return []
+    const key = `${found.id}/${session}`
+    if (taken.has(key)) return row.note(null, "seat_twice", "error", { name: found.name, session }) ?? []
+    taken.add(key)
+    furthest.set(session, Math.max(furthest.get(session) ?? 0, place))
+    // The delegation's name in the file, if it is more than another spelling of the present one.
+    const groupName = group === "" || isGroup(found.person, group) ? found.person.groupName : group
+    return [{ row, key, seat: { personId: found.id, session, row: place, groupName } }]
   })
-  return { rows, write, unchanged, errors: rows.filter(({ status }) => status === "error").length }
-}
-
-function readLine(
-  record: SheetRecord,
-  sheet: { index: number; kind: string },
-  resolutions: Readonly<Record<string, string>>,
-  byName: ReadonlyMap<string, readonly Participant[]>,
-  current: number,
-  taken: Set<string>,
-): Line {
-  const text = (key: string): string => textOf(record.cells[key]).trim()
-  const problems: CellProblem[] = []
-  const wrong = (field: string | null, code: string, data?: CellProblem["data"]): void => {
-    problems.push({ field, code, severity: "error", ...(data ? { data } : {}) })
+  const known = new Map(situation.history.map((seat) => [`${seat.personId}/${seat.session}`, seat]))
+  const writes: KeptSeat[] = []
+  for (const { row, key, seat } of lines) {
+    const before = known.get(key)
+    const { rows: all = furthest.get(seat.session) ?? seat.row, fromCentre = UNKNOWN_DISTANCE } = row.values
+    const own = updateKept(before?.keptColumns ?? [], row.kept)
+    const after = { ...seat, rows: all, fromCentre, keptColumns: own.kept }
+    const changes = before ? [...changesOf(before, after), ...own.changes] : []
+    if (!before || changes.length > 0) writes.push(after)
+    row.settle(!before ? "create" : changes.length > 0 ? "update" : "unchanged", changes)
   }
-  const at = { sheet: sheet.index, row: record.row, ...(record.block ? { block: record.block } : {}) }
-  const match = matchRow(
-    { name: text("name"), group: text("group"), unit: text("unit") },
-    byName,
-    resolutions[rowKey(at)],
-  )
-  if (text("name") === "") wrong("name", "empty_name")
-  else if (!match.person) wrong("name", match.code, { name: text("name") })
-  const session = sessionIn(text("session") || sheet.kind)
-  if (session === null) wrong("session", "session_missing")
-  else if (session < 1 || session >= current) wrong("session", "session_not_before", { session, current })
-  const row = wholeNumber(text("row"))
-  if (row === null || row < 1 || row > MOST_ROWS) wrong("row", "row_unreadable", { value: text("row").slice(0, 20) })
-  const rows = text("rows") === "" ? null : wholeNumber(text("rows"))
-  if (text("rows") !== "" && (rows === null || rows > MOST_ROWS || rows < (row ?? 1))) wrong("rows", "rows_too_few")
-  const distance = text("fromCentre") === "" ? UNKNOWN_DISTANCE : Number(text("fromCentre").normalize("NFKC"))
-  if (Number.isNaN(distance) || distance > MOST_ROWS) wrong("fromCentre", "distance_unreadable")
-  const key = `${match.person?.personId}/${session}`
-  if (match.person && session !== null && taken.has(key))
-    wrong(null, "seat_twice", { name: match.person.name, session })
-  const cells = Object.fromEntries(
-    Object.entries(record.cells).flatMap(([field, cell]) =>
-      textOf(cell).trim() ? [[field, textOf(cell).slice(0, 200)]] : [],
-    ),
-  )
-  const asked = match.person === null && match.candidates.length > 0 ? { candidates: match.candidates } : {}
-  const preview = { ...at, cells, problems, ...asked }
-  if (hasErrors(problems) || !match.person || session === null || row === null) return { preview, seat: null }
-  taken.add(key)
-  const { personId } = match.person
-  // The delegation's name in the list, if it is more than another spelling of the current one.
-  const groupName =
-    text("group") === "" || isGroup(match.person, text("group")) ? match.person.groupName : text("group")
-  const place = { session, row, rows: rows ?? row, fromCentre: distance < 0 ? UNKNOWN_DISTANCE : distance }
-  return { preview, seat: { personId, groupName, ...place, given: rows !== null } }
+  return { writes, notes: [] }
 }
-
-function differences(before: PastSeat, after: PastSeat): { field: string; from: string; to: string }[] {
-  const fields = [
-    { field: "row", from: before.row, to: after.row },
-    { field: "rows", from: before.rows, to: after.rows },
-    { field: "group", from: before.groupName, to: after.groupName },
-    { field: "fromCentre", from: before.fromCentre, to: after.fromCentre },
-  ]
-  return fields.flatMap(({ field, from, to }) => (from === to ? [] : [{ field, from: String(from), to: String(to) }]))
-}
-
-/** A digest of everything a plan would write. Importing is refused when it no longer matches the preview. */
-export const historyDigest = (plan: HistoryImportPlan): string =>
-  createHash("sha256").update(JSON.stringify(plan.write)).digest("hex")

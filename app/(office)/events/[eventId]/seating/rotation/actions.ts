@@ -3,7 +3,7 @@
 import { refresh } from "next/cache"
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import { importChoices } from "@/lib/kernel/sheets/import"
+import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { formAction } from "@/lib/platform/action"
 import { runAside } from "@/lib/platform/aside"
 import { importUpload } from "@/lib/platform/upload"
@@ -12,15 +12,14 @@ import { keepHistoryInput } from "@/lib/seating/schema/history"
 import { keepHistory } from "@/lib/seating/store/history"
 import { confirmHistory } from "@/lib/seating/store/history-import"
 
-const upload = z.object({ eventId: idInput, file: z.instanceof(File), choices: importChoices.nullable() })
+const upload = z.object({ eventId: idInput, file: z.instanceof(File), answers: importAnswers })
 const preview = runAside("lib/seating/queries/history-import", { encodedPreview })
 const confirm = runAside("lib/seating/store/history-import", { confirmHistory }, { writes: true })
 
 export const keepHistoryAction = formAction("seating.keep_history", keepHistoryInput, keepHistory, () => refresh())
 
-/** Reads no stored data: checks the file sent with the request. */
-export const previewHistoryAction = formAction("seating.history_preview", upload, (actor, { eventId, file, choices }) =>
-  importUpload(file, (sent) => preview(actor, eventId, sent, choices)),
+export const previewHistoryAction = formAction("seating.history_preview", upload, (actor, { file, ...input }) =>
+  importUpload(file, (sent) => preview(actor, { ...input, file: sent })),
 )
 export const confirmHistoryAction = formAction(
   "seating.import_history",

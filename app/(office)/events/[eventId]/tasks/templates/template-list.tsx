@@ -2,17 +2,15 @@
 
 import { useLocale, useTranslations } from "next-intl"
 import { useState } from "react"
-import { FileNotes } from "@/components/core/import-wizard/file-notes"
-import { ListField } from "@/components/core/import-wizard/list-field"
 import { paperAddress } from "@/components/session/documents/paper-address"
 import { FormDialog } from "@/components/ui/action-form"
-import { SelectField, TextField } from "@/components/ui/field"
+import { LinkButton } from "@/components/ui/button"
+import { SelectField } from "@/components/ui/field"
 import { namedOptions } from "@/components/ui/field-group"
 import { FileLink } from "@/components/ui/file-link"
 import { Callout, Panel } from "@/components/ui/panel"
-import type { FileNote } from "@/lib/kernel/file-note"
 import { type Sentence, sentenceText } from "@/lib/kernel/sentence"
-import { applyTemplateAction, saveTemplateAction } from "../actions"
+import { applyTemplateAction, removeTemplateAction } from "../actions"
 
 type Props = {
   eventId: string
@@ -26,34 +24,10 @@ export function TemplateList({ eventId, mayEdit, templates, meetings }: Props) {
   const t = useTranslations("tasks")
   const locale = useLocale()
   const [applied, setTold] = useState<{ title: string; notes: readonly Sentence[] } | null>(null)
-  const [assumed, setAssumed] = useState<readonly FileNote[]>([])
-  const tell =
-    (key: "applied" | "saved") =>
-    ({
-      tasks,
-      notes,
-      fileNotes = [],
-    }: {
-      tasks: number
-      notes: readonly Sentence[]
-      fileNotes?: readonly FileNote[]
-    }) => {
-      setTold({ title: t(`template.${key}`, { count: tasks }), notes })
-      setAssumed(fileNotes)
-    }
   const upload = mayEdit && (
-    <FormDialog
-      size="sm"
-      label={t("template.upload")}
-      lead={t("template.uploadLead")}
-      submit={t("save")}
-      action={saveTemplateAction}
-      fixed={{ eventId }}
-      onDone={tell("saved")}
-    >
-      <TextField name="name" label={t("template.name")} required maxLength={40} />
-      <ListField label={t("template.file")} />
-    </FormDialog>
+    <LinkButton size="sm" href={`/events/${eventId}/tasks/templates/import`}>
+      {t("template.upload")}
+    </LinkButton>
   )
   return (
     <>
@@ -75,7 +49,7 @@ export function TemplateList({ eventId, mayEdit, templates, meetings }: Props) {
                   about={name}
                   lead={t("template.removeLead")}
                   submit={t("remove")}
-                  action={saveTemplateAction}
+                  action={removeTemplateAction}
                   fixed={{ eventId, name }}
                 />
               ) : null}
@@ -90,7 +64,7 @@ export function TemplateList({ eventId, mayEdit, templates, meetings }: Props) {
                 submit={t("template.apply")}
                 action={applyTemplateAction}
                 fixed={{ eventId, name }}
-                onDone={tell("applied")}
+                onDone={({ tasks, notes }) => setTold({ title: t("template.applied", { count: tasks }), notes })}
               >
                 <SelectField name="meetingId" label={t("template.for")}>
                   <option value="">{t("wholeEvent")}</option>
@@ -101,7 +75,6 @@ export function TemplateList({ eventId, mayEdit, templates, meetings }: Props) {
           ))}
         </ul>
       </Panel>
-      <FileNotes notes={assumed} />
       {applied ? (
         <Callout tone={applied.notes.length > 0 ? "amber" : "pine"} title={applied.title}>
           {[...new Set(applied.notes.map((note) => sentenceText(t, note, { locale, zone: "UTC" })))].map((text) => (

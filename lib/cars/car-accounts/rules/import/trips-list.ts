@@ -1,0 +1,168 @@
+import { MOST_ODOMETER, type Vehicle } from "@/lib/cars/cars/schema/fleet"
+import { type DayContext, pastDay } from "@/lib/core/imports/rules/kinds/day"
+import { kilometres, money } from "@/lib/core/imports/rules/kinds/numbers"
+import { label, words } from "@/lib/core/imports/rules/kinds/text"
+import type { CellAt, Columns, Kind, List } from "@/lib/core/imports/schema/list"
+import { spansOf } from "@/lib/kernel/when/clock"
+import { daysOf } from "@/lib/kernel/when/days"
+import { MOST_PRICE_FEN } from "../price"
+import { MOST_TRIP_KM } from "../readings"
+import { DRIVER_HEADINGS, driverName, FROM_HEADINGS, namesIn, OF_CARS, PLATE_HEADINGS, plainKey } from "./common"
+
+type NamedVehicle = Pick<Vehicle, "id" | "name" | "plate">
+
+/** The vehicles by name and by plate. */
+export class VehicleNames {
+  readonly #byKey: ReadonlyMap<string, NamedVehicle>
+
+  constructor(vehicles: readonly NamedVehicle[]) {
+    const keysOf = ({ name, plate }: NamedVehicle): string[] =>
+      [name, plate, name + plate].filter(Boolean).map(plainKey)
+    this.#byKey = new Map(vehicles.flatMap((vehicle) => keysOf(vehicle).map((key) => [key, vehicle])))
+  }
+
+  named(text: string): NamedVehicle | undefined {
+    return this.#byKey.get(plainKey(text.replace(/[（()）]/gu, ""))) ?? this.#byKey.get(plainKey(text))
+  }
+
+  /** The only vehicle that a title mentions. 11号车 does not mention 1号车. */
+  mentioned(title: string): NamedVehicle | undefined {
+    const text = plainKey(title)
+    const isIn = (key: string): boolean =>
+      key.length > 2 && text.includes(key) && !/\d/.test(text.charAt(text.indexOf(key) - 1) || " ")
+    const [only, other] = new Set([...this.#byKey].filter(([key]) => isIn(key)).map(([, vehicle]) => vehicle))
+    return this.named(title) ?? (other ? undefined : only)
+  }
+}
+
+/** `recent.day`: that of the row above, for 6日. */
+export type TripContext = DayContext & { readonly vehicles: VehicleNames; readonly recent: { day?: string } }
+
+/** Minutes after midnight, and the days that a cell names beside them. */
+type Times = Readonly<{ from?: number; to?: number; firstDay?: string; lastDay?: string }>
+/** A row without a time begins then. */
+export const MORNING = 8 * 60
+
+function timesIn(at: CellAt<TripContext>, role: "day" | "clock", near: string): Times | undefined {
+  const written = at.context.when(at.cell, role)
+  const unreadable = (): undefined => at.fail("time_unreadable", { value: at.text.slice(0, 40) })
+  const read = written && daysOf(written.days, { near, last: near, first: null })
+  if (!written || !read || "problem" in read) return unreadable()
+  const days = { firstDay: read.days[0], lastDay: read.days.at(-1) }
+  if (written.spans.length === 0 && (written.half || written.allDay))
+    return { ...days, from: written.half === "afternoon" ? 14 * 60 : MORNING }
+  if (written.spans.length === 0) return days.firstDay ? days : unreadable()
+  const [span, other] = spansOf(written.spans, { half: written.half, wholeDay: false })
+  if (!span || other || "problem" in span) return unreadable()
+  const part = written.spans[0]?.to?.day
+  const end = part && daysOf([{ part, join: null, weekday: null }], { near, last: near, first: null })
+  if (end && "problem" in end) return unreadable()
+  return { ...days, ...(end && { lastDay: end.days[0] }), from: span.from, to: span.to ?? undefined }
+}
+
+/** A date without its month has that of the title, or of the row above. */
+function monthOf({ above, context }: CellAt<TripContext>): string | undefined {
+  const titled = above.map((text) => /20\d\d ?年 ?\d{1,2} ?月(?! ?\d{1,2} ?日)/u.exec(text)?.[0]).find(Boolean)
+  const { day: last } = context.recent
+  return titled ?? (last && `${last.slice(0, 4)}年${Number(last.slice(5, 7))}月`)
+}
+
+const day: Kind<Times & { readonly day: string }, TripContext> = {
+  holds: "a day that has come, perhaps with a time",
+  read(at) {
+    const month = /^\d{1,2} ?[日号]$/u.test(at.text) ? (at.isTrial ? "2024年1月" : monthOf(at)) : undefined
+    const text = (month ?? "") + at.text
+    const read = pastDay({ edge: "first" }).read(month ? { ...at, text, cell: text } : at)
+    if (read === undefined) return undefined
+    const written = at.context.when(at.cell, "day")
+    // A month alone is no day of a trip.
+    if (!month && written?.days.length !== 1) return at.fail("day_unreadable", { value: at.text.slice(0, 40) })
+    if (!at.isTrial) at.context.recent.day = read
+    const { from, to } = (written?.spans.length || written?.half ? timesIn(at, "day", read) : undefined) ?? {}
+    return { day: read, from, to }
+  },
+}
+
+const times = (role: "day" | "clock"): Kind<Times, TripContext> => ({
+  holds: role === "day" ? "a day" : "a time or a span, perhaps with its day",
+  read: (at) => timesIn(at, role, (at.earlier.day as { day: string } | undefined)?.day ?? at.context.today),
+})
+
+const vehicle: Kind<readonly string[], TripContext> = {
+  holds: "the name or the plate of a vehicle",
+  read({ text, heading, context, show }) {
+    const name = heading === "" ? (context.vehicles.mentioned(text)?.name ?? text) : text.slice(0, 60)
+    if (name !== text) show(name)
+    return [name]
+  },
+  join: (first, second) => [...new Set([...first, ...second])],
+  names: (text, { vehicles }) => vehicles.mentioned(text) !== undefined,
+}
+
+const riders: Kind<readonly string[]> = {
+  holds: "names",
+  read: ({ text, fail }) => (text.length > 200 ? fail("too_long", { limit: 200 }) : namesIn(text)),
+  fits: (text) => /\p{L}/u.test(text),
+  join: (first, second) => [...new Set([...first, ...second])],
+}
+
+const reading = kilometres(0, MOST_ODOMETER)
+const OUT_AT = "出车时间|出发时间|用车时间|起止时间|时间"
+
+const columns = {
+  day: { headings: `日期|用车日期|出车日期|出发日期|行车日期|Day|Date|${OUT_AT}`, kind: day, needed: true },
+  ticket: { headings: "派车单号|单号|派车单|Slip", kind: label(40) },
+  vehicle: {
+    headings: `车辆|车辆名称|车辆编号|车号|${PLATE_HEADINGS}|Vehicle|Car`,
+    kind: vehicle,
+    needed: true,
+    several: true,
+    above: true,
+  },
+  driver: { headings: DRIVER_HEADINGS, kind: driverName },
+  riders: { headings: "乘车人|用车人|用车领导|乘车人员|用车人员|使用人|领导|Riders", kind: riders, several: true },
+  purpose: { headings: "事由|用车事由|出车事由|用途|Purpose", kind: label(100) },
+  from: { headings: FROM_HEADINGS, kind: words(60) },
+  to: { headings: "目的地|到达地点|去向|前往地点|到达地|地点|终点|To", kind: words(60), needed: true },
+  route: { headings: "行程|行车路线|行驶路线|起止地点|起讫地点|路线|Route", kind: words(200) },
+  outAt: { headings: `${OUT_AT}|Time out`, kind: times("clock") },
+  inDay: { headings: "收车日期|返回日期|回场日期|归队日期|结束日期|Day in", kind: times("day") },
+  inAt: { headings: "收车时间|返回时间|回场时间|归队时间|结束时间|Time in", kind: times("clock") },
+  outKm: {
+    headings: "出车里程|出车公里数|起始里程|起始公里数|出车读数|出车前里程|起码|起点里程|出发里程|Odometer out",
+    kind: reading,
+  },
+  inKm: {
+    headings: "收车里程|收车公里数|结束里程|终止里程|返回里程|回场里程|结束公里数|收车读数|止码|终点里程|Odometer in",
+    kind: reading,
+  },
+  km: {
+    headings: "里程|行驶里程|行驶公里数|行驶公里|实际里程|本次里程|往返里程|公里数|公里|Distance|Kilometres",
+    kind: { ...kilometres(0, MOST_TRIP_KM), once: true },
+  },
+  fare: { headings: "车费|用车费用|用车费|租车费|费用|金额|Fare", kind: money(10 * MOST_PRICE_FEN) },
+  extra: {
+    headings:
+      "路桥停车费|过路过桥费|路桥费|过路费|过桥费|停车费|通行费|高速费|高速通行费|过路停车费|ETC费用|Tolls and parking|Tolls|Parking",
+    kind: money(MOST_PRICE_FEN),
+    several: true,
+  },
+  payer: { headings: "费用承担|承担方|付费方|Payer", kind: words(200) },
+  state: { headings: "状态|State", kind: label(200) },
+} as const satisfies Columns<TripContext>
+export type TripColumns = typeof columns
+
+/** A register of finished trips. */
+export const TRIPS: List<TripContext, TripColumns> = {
+  ...OF_CARS,
+  name: "trips",
+  columns,
+  main: "to",
+  otherMains: ["route"],
+  mainRepeats: true,
+  derived: "费用分摊|Shares",
+  isGone: (text) =>
+    /^(?:(?:行程)?已?(?:作废|取消)|待出车|未出车|未成行|行驶中|void|cancelled|planned|under way)(?:$|[，,。；;（(])/i.test(
+      text,
+    ),
+}
