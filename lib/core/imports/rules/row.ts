@@ -106,6 +106,14 @@ export class ImportRow<Values> {
     return this.values[field] ?? (this.isStopped ? undefined : this.note(field, "cell_needed", "error"))
   }
 
+  /** The same for a value that may be missing, and that offices write once for several rows. */
+  inherit<Key extends Field<Values>>(field: Key): Values[Key] | undefined {
+    const known = this.problems.length
+    const value = this.need(field)
+    if (this.problems[known]?.code === "cell_needed") this.problems.length = known
+    return value
+  }
+
   /** The noun's verdict. */
   settle(status: RowStatus, changes: readonly Change[] = []): undefined {
     this.status = status
