@@ -39,6 +39,8 @@ const SMALL_HOURS = 5
 export function minutesMeant({ part, clock }: TimeWords): number[] {
   if (!clock) return []
   const { hour, minute, figures } = clock
+  // 今晚1点 is in the night that follows the day.
+  if (part === "evening" && hour >= 1 && hour <= 3) return [DAY + hour * 60 + minute]
   const named = part === null || part === "opening" || part === "closing" ? undefined : hourOf(hour, part)
   const open = hour >= 1 && hour <= 5 ? [hour + 12] : !figures && hour >= 6 && hour <= 10 ? [hour, hour + 12] : [hour]
   const hours = named === undefined ? open : named === null ? [] : [named]
