@@ -1,4 +1,6 @@
 import { beforeEach, expect, test } from "vitest"
+import { openOffice } from "@/lib/core/events/store/office"
+import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { previewRoll } from "@/lib/veterans/queries/import"
 import { rollPage } from "@/lib/veterans/queries/pages"
@@ -19,7 +21,7 @@ freshDatabase({ forEachTest: true })
 const NOW = new Date("2027-01-05T09:00+08:00")
 const LIST =
   "姓名,性别,类别,享受待遇,住址,党支部\n赵德厚,男,离休,副厅级,和平街12号,第一支部\n钱秀英,女,退休,,文昌路8号,"
-let admin
+let admin: UserActor
 
 async function take(text: string, answers = {}) {
   const input = { file: { name: "名册.csv", bytes: Buffer.from(text) }, answers }
@@ -28,6 +30,7 @@ async function take(text: string, answers = {}) {
 
 beforeEach(async () => {
   admin = await makeUser("guanli", "ADMINISTRATOR")
+  await openOffice()
   accepted(await setUpRoll(admin, { bodyId: "", keeperIds: [] }))
 })
 

@@ -66,6 +66,7 @@ const AREA_NAMES = new Map(Object.entries(AREA_WORDS).map(([word, area]) => [are
 
 /** A row without them is for the whole event, and has the area that its words suggest. */
 function cellsOf(row: Row, id: string): string[] {
+  for (const field of ["applies", "area"] as const) row.inherit(field)
   const { applies = "活动", title = "", area = areaOfTitle(title) } = row.values
   if (!row.values.applies) row.show("applies", [applies])
   row.show("area", [{ word: `tasks.areas.${area}` }])

@@ -147,7 +147,11 @@ function personOf(
 /** The lines that the remarks lack. Who is not named for them imports none. */
 function healthOf(row: Row, lines: readonly string[], personId: string, { health }: RollSituation): string {
   if (lines.length > 0 && !health) row.note("health", "health_not_named", "warning")
-  const added = health ? lines.filter((line) => !health.get(personId)?.includes(line.replace(/^[^：]*：/u, ""))) : []
+  const stored = health?.get(personId) ?? ""
+  // A line may be stored without its heading.
+  const isStored = (line: string): boolean =>
+    stored.includes(line) || stored.split("\n").includes(line.replace(/^[^：]*：/u, ""))
+  const added = health ? lines.filter((line) => !isStored(line)) : []
   if (added.length > 0) row.note("health", "health_added", "note")
   return added.join("\n")
 }
@@ -171,8 +175,10 @@ export function planRoll(rows: readonly Row[], situation: RollSituation): Judged
     const phone = situation.ownPhoneOf({ name, phone: row.values.phone?.[0] ?? "" })
     const gone = identities.goneOf(row, name, phone)
     if (gone) return leaveOut(row, gone.isDead)
-    const read = readDetails(row, annotation)
     const member = identities.memberNamed(name)
+    // A blank cell says nothing of a member, and a surviving spouse has not retired from here.
+    if (!member && !saysSpouse(`${row.values.standing} ${annotation}`)) row.inherit("retirement")
+    const read = readDetails(row, annotation)
     const stored = veterans.get(member?.id ?? "")
     const isDead = saysDead(row, read, stored ? [stored.remark, ...stored.keptColumns.map(({ text }) => text)] : [])
     if (isDead && !member) return leaveOut(row, true)

@@ -14,6 +14,7 @@ import { exportList } from "@/lib/cars/car-accounts/store/papers"
 import { savePrice } from "@/lib/cars/car-accounts/store/prices"
 import { recordTrip } from "@/lib/cars/car-accounts/store/register"
 import { fleetPageData, placesPageData } from "@/lib/cars/cars/queries/page-data"
+import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -26,7 +27,7 @@ freshDatabase({ forEachTest: true })
 const NOW = new Date("2026-11-30T20:00+08:00")
 const TRIPS =
   "日期,车牌号,目的地,出车里程,收车里程,天气\n2026-11-04,浙Z·T9001,南坪镇,1100,1200,小雨\n2026-11-05,浙Z·T9001,北塘乡,1200,1210,"
-let admin
+let admin: UserActor
 
 async function take(list, bytes: string | Uint8Array, { name = "表.csv", now = NOW } = {}) {
   const input = { list, file: { name, bytes: Buffer.from(bytes) }, answers: {} }

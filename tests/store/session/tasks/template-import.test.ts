@@ -1,18 +1,20 @@
 import { expect, test } from "vitest"
+import { openOffice } from "@/lib/core/events/store/office"
 import { db } from "@/lib/platform/db"
 import { previewTemplate } from "@/lib/session/tasks/queries/template-import"
 import { printTasks } from "@/lib/session/tasks/store/papers"
 import { removeTemplate } from "@/lib/session/tasks/store/templates"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
+import { smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { saveTemplate } from "@/tests/support/imports/template"
 import { expectWayBack } from "@/tests/support/row-steps"
-import { smallSession } from "../workflows/publishing/session"
 
 freshDatabase()
 
 test("a template is imported, replaced and removed in steps that go back, and its export changes nothing", async () => {
   const { eventId, organiser, outsider } = await smallSession()
+  await openOffice()
   const save = (rows: string, actor = organiser) =>
     saveTemplate(actor, {
       eventId,

@@ -24,10 +24,7 @@ const oneWay = (kind: Kind<number>): Kind<number> => ({
   },
 })
 const eitherWay = (headings: string): string =>
-  headings
-    .split("|")
-    .flatMap((heading) => [heading, `单程${heading}`, `往返${heading}`, `来回${heading}`])
-    .join("|")
+  ["", "单程", "往返", "来回"].flatMap((way) => headings.split("|").map((heading) => way + heading)).join("|")
 
 const columns = {
   place: {

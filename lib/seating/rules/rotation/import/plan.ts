@@ -33,7 +33,9 @@ function sessionOf(row: Row, current: number): number | undefined {
     assumed: String(current - 1),
     lasting: [],
   }
-  const session = row.values.session ?? Number(row.ask("session", doubt))
+  const written = row.inherit("session")
+  if (row.isStopped) return undefined
+  const session = written ?? Number(row.ask("session", doubt))
   return session >= 1 && session < current
     ? session
     : row.note("session", "session_not_before", "error", { session, current })
