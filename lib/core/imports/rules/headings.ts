@@ -48,7 +48,10 @@ export class Vocabulary {
       headings.split("|").map((heading) => ({ field, word: normaliseHeader(heading) })),
     )
     this.#fields = new Map(
-      [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [word, same.map(({ field }) => field)]),
+      [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [
+        word,
+        [...new Set(same.map(({ field }) => field))],
+      ]),
     )
     this.#derived = new Set(derived.split("|").filter(Boolean).map(normaliseHeader))
     this.#mains = [main, ...otherMains]

@@ -62,8 +62,7 @@ export class ImportRow<Values> {
     return this.#placeOf(field) !== field
   }
 
-  /** Its cell is merged with the one above. */
-  isMerged(field: Field<Values>): boolean {
+  isMergedWithAbove(field: Field<Values>): boolean {
     return [...this.line.merged].some((at) => this.source.columns[at]?.use === field)
   }
 
@@ -106,14 +105,6 @@ export class ImportRow<Values> {
     return this.values[field] ?? (this.isStopped ? undefined : this.note(field, "cell_needed", "error"))
   }
 
-  /** The same for a value that may be missing, and that offices write once for several rows. */
-  inherit<Key extends Field<Values>>(field: Key): Values[Key] | undefined {
-    const known = this.problems.length
-    const value = this.need(field)
-    if (this.problems[known]?.code === "cell_needed") this.problems.length = known
-    return value
-  }
-
   /** The noun's verdict. */
   settle(status: RowStatus, changes: readonly Change[] = []): undefined {
     this.status = status
@@ -148,4 +139,15 @@ export class ImportRow<Values> {
       ...(this.#mayRead && { mayRead: true }),
     }
   }
+}
+
+/** As `need`, for a value that may be missing, and that offices write once for several rows. */
+export function inherited<Values, Key extends Field<Values>>(
+  row: ImportRow<Values>,
+  field: Key,
+): Values[Key] | undefined {
+  const known = row.problems.length
+  const value = row.need(field)
+  if (row.problems[known]?.code === "cell_needed") row.problems.length = known
+  return value
 }
