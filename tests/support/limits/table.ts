@@ -54,6 +54,7 @@ import * as sheets from "@/lib/platform/xlsx/limits"
 import { MAX_CELLS as MAX_POSTED_CELLS, POSTED_LIMITS } from "@/lib/platform/xlsx/posted-table"
 import { MAX_OCCURRENCES as MAX_BOOKED } from "@/lib/schedule/bookings/schema"
 import { MOST_AT_ONCE } from "@/lib/schedule/conflicts/rules/crowds"
+import { MOST_PAST_SEATS } from "@/lib/seating/rules/rotation/import/list"
 import { LARGEST_FILE_MB as LARGEST_ANNEX_MB, MOST_FILES, MOST_LETTERS } from "@/lib/session/letters/store/letters"
 import { MOST as MOST_WORDING } from "@/lib/session/proofreading/store"
 import { MOST_ITEMS } from "@/lib/session/tasks/rules/template-table"
@@ -135,6 +136,7 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     { input: "A unit's receipt", rows: n`${MOST_RECEIPT_LINES} people` },
     { input: "A pasted notice of holidays", size: n`${LONGEST_NOTICE} characters` },
+    { input: "A list of seats at earlier sessions", rows: n`${MOST_PAST_SEATS} rows in a file` },
     { input: "A template of tasks", rows: n`${MOST_ITEMS} tasks` },
     {
       input: "A calendar or programme: .ics, frab XML or JSON",

@@ -2,7 +2,7 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { choice } from "@/lib/core/imports/rules/kinds/choice"
 import { label, prose, words } from "@/lib/core/imports/rules/kinds/text"
-import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { type ImportRow, inherited } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Columns, List, ValuesOf } from "@/lib/core/imports/schema/list"
 import type { FileNote } from "@/lib/kernel/file-note"
@@ -66,7 +66,7 @@ const AREA_NAMES = new Map(Object.entries(AREA_WORDS).map(([word, area]) => [are
 
 /** A row without them is for the whole event, and has the area that its words suggest. */
 function cellsOf(row: Row, id: string): string[] {
-  for (const field of ["applies", "area"] as const) row.inherit(field)
+  for (const field of ["applies", "area"] as const) inherited(row, field)
   const { applies = "活动", title = "", area = areaOfTitle(title) } = row.values
   if (!row.values.applies) row.show("applies", [applies])
   row.show("area", [{ word: `tasks.areas.${area}` }])

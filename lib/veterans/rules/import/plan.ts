@@ -2,6 +2,7 @@ import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
+import { inherited } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
@@ -177,7 +178,7 @@ export function planRoll(rows: readonly Row[], situation: RollSituation): Judged
     if (gone) return leaveOut(row, gone.isDead)
     const member = identities.memberNamed(name)
     // A blank cell says nothing of a member, and a surviving spouse has not retired from here.
-    if (!member && !saysSpouse(`${row.values.standing} ${annotation}`)) row.inherit("retirement")
+    if (!member && !saysSpouse(`${row.values.standing} ${annotation}`)) inherited(row, "retirement")
     const read = readDetails(row, annotation)
     const stored = veterans.get(member?.id ?? "")
     const isDead = saysDead(row, read, stored ? [stored.remark, ...stored.keptColumns.map(({ text }) => text)] : [])

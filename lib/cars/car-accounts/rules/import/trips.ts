@@ -75,12 +75,12 @@ function timesOf(row: TripRow, { zone, today }: TripsSituation): { outAt: Date; 
 /** A fare or a distance that is merged with the row above has been counted there. */
 function measuresOf(row: TripRow): Omit<RecordValues, "outAt" | "inAt"> | undefined {
   const [outKm, inKm] = [row.values.outKm, row.values.inKm].map((read) => read && Math.floor(read))
-  const { fare = row.isMerged("fare") ? 0 : null, km, extra = 0 } = row.values
+  const { fare = row.isMergedWithAbove("fare") ? 0 : null, km, extra = 0 } = row.values
   if (extra > MOST_PRICE_FEN) row.note("extra", "amount_unreadable", "error", { value: extra / 100 })
   if (row.isStopped) return undefined
   const amounts = { statedFen: fare, extraFen: extra }
   if (outKm === undefined || inKm === undefined) {
-    if (km === undefined && !row.isMerged("km")) return row.note(null, "car_distance_missing", "error")
+    if (km === undefined && !row.isMergedWithAbove("km")) return row.note(null, "car_distance_missing", "error")
     if (outKm !== undefined || inKm !== undefined) row.note("km", "car_one_reading", "warning")
     return { ...amounts, outKm: null, inKm: null, statedMetres: Math.round((km ?? 0) * 1000) }
   }

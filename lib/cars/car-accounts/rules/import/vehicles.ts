@@ -169,7 +169,7 @@ export function planVehicles(rows: readonly FleetRow[], situation: FleetSituatio
   for (const row of rows) {
     const { note = "", driver: named } = row.values
     // Beside a merged plate stands a further driver of the car above.
-    const isFurther = named !== undefined && (row.isMerged("plate") || row.isMerged("vehicle"))
+    const isFurther = named !== undefined && (row.isMergedWithAbove("plate") || row.isMergedWithAbove("vehicle"))
     const vehicle = isFurther ? null : vehicleOf(row, garage, row.kept)
     if (vehicle?.write.vehicleId === "" && isScrapped(note) && row.ask("note", SCRAPPED, note) === SKIP) {
       row.note(null, "row_gone", "warning", { value: note.slice(0, 40) })

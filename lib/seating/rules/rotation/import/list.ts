@@ -2,7 +2,6 @@ import { count, quantity } from "@/lib/core/imports/rules/kinds/numbers"
 import { label, personName } from "@/lib/core/imports/rules/kinds/text"
 import type { Columns, Kind, List } from "@/lib/core/imports/schema/list"
 import { NAME_LIMIT } from "@/lib/core/people/schema/fields"
-import { MAX_ROWS } from "@/lib/platform/xlsx/limits"
 import { UNKNOWN_DISTANCE } from "../rows"
 
 const NUMERALS = "〇一二三四五六七八九十"
@@ -23,6 +22,7 @@ export function sessionIn(text: string): number | null {
 
 /** The most rows of a hall. */
 const MOST_ROWS = 300
+export const MOST_PAST_SEATS = 20_000
 
 const session: Kind<number> = {
   holds: "the number of a session",
@@ -70,6 +70,6 @@ export const HISTORY: List<unknown, HistoryColumns> = {
   columns,
   main: "name",
   mainRepeats: true,
-  most: MAX_ROWS,
+  most: MOST_PAST_SEATS,
   isGone: (text) => /^已?(?:取消|作废)(?:$|[，,。；;（(])/u.test(text),
 }

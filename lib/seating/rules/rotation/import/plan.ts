@@ -1,7 +1,7 @@
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
-import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { type ImportRow, inherited } from "@/lib/core/imports/rules/row"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import type { Change } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
@@ -33,7 +33,7 @@ function sessionOf(row: Row, current: number): number | undefined {
     assumed: String(current - 1),
     lasting: [],
   }
-  const written = row.inherit("session")
+  const written = inherited(row, "session")
   if (row.isStopped) return undefined
   const session = written ?? Number(row.ask("session", doubt))
   return session >= 1 && session < current
