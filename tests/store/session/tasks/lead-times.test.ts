@@ -24,6 +24,7 @@ const TEMPLATE = `编号,适用,板块,任务,期限
 async function withTemplate() {
   const stage = await plenaryWithStaff()
   const { eventId, actor, owner } = stage
+  await db().taskTemplate.deleteMany()
   accepted(await saveTemplate(actor, { eventId, name: "例会", file: new File([TEMPLATE], "例会.csv") }))
   accepted(await applyTemplate(actor, { eventId, name: "例会", meetingId: null }))
   await db().task.updateMany({ where: { eventId }, data: { ownerId: owner.id } })
