@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import type { Locator, Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
-import { lookAt, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { lookAt, pressButton, seeText } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { PHONE, useBrowser } from "@/tests/support/browser"
@@ -87,10 +87,12 @@ test("a schedule and a form with a file take pasted text too", async () => {
   await page.getByRole("button", { name: "确认导入 1 行" }).waitFor()
   await lookAt(page, "pasted-schedule")
   await page.goto(`/events/${eventId}/tasks/templates`)
-  await pressButton(page, "导入模板")
-  await paste(page.getByRole("dialog").getByLabel("或在此粘贴"), TEMPLATE)
-  await lookAt(page, "pasted-template")
-  await sendDialog(page, { name: "粘贴的模板" })
-  await seeText(page, "粘贴的模板")
+  await page.getByRole("link", { name: "导入模板" }).click()
+  await page.getByLabel("模板名称").fill("粘贴的模板")
+  await pasteInto(page, TEMPLATE)
+  await seeText(page, "保存的模板名称：粘贴的模板")
   await seeText(page, "有 1 行的项数与表头不一致")
+  await lookAt(page, "pasted-template")
+  await pressButton(page, /^确认导入/)
+  await seeText(page, "以往的导入")
 }, 300_000)
