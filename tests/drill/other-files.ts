@@ -3,21 +3,20 @@ import { readFileSync } from "node:fs"
 import { writePretix } from "@/lib/core/venues/rules/exchange/write-pretix"
 import { parseHall } from "@/lib/core/venues/rules/hall-check"
 import { hallDescription } from "@/lib/core/venues/schema"
-import { foundSheets } from "@/lib/kernel/sheets/import-sheets"
 import type { Table } from "@/lib/kernel/sheets/sheet"
 import { readIncoming } from "@/lib/platform/channels/incoming"
 import { wordsFor } from "@/lib/platform/messages"
 import { writeZip } from "@/lib/platform/xlsx/zip-write"
-import { HISTORY_NEEDED, HISTORY_SPECS, sessionOfSheet } from "@/lib/seating/rules/rotation/import/fields"
-import { planHistoryImport } from "@/lib/seating/rules/rotation/import/plan"
 import { SHIPPED_TEMPLATES } from "@/lib/session/tasks/data/templates"
-import { TEMPLATE_COLUMNS, templateRows } from "@/lib/session/tasks/rules/template-table"
+import { TEMPLATE_COLUMNS } from "@/lib/session/tasks/rules/template-table"
 import type { UnitMember } from "@/lib/session/unit-receipts/schema"
 import { readEventFile } from "@/lib/workflows/event-file/queries/unpack"
 import { PACKED_NAME } from "@/lib/workflows/event-file/schema/file"
 import { calendar, entry } from "../support/calendar"
 import { readRecords } from "../support/imports/lists/attendance"
 import { readReceipts } from "../support/imports/lists/receipts"
+import { readHistory } from "../support/imports/lists/seat-history"
+import { readTemplate } from "../support/imports/lists/task-templates"
 import { person } from "../support/plain"
 
 const lines = (...texts: string[]): Buffer => Buffer.from(texts.join("\r\n"))
@@ -81,10 +80,10 @@ export const TEXT_READERS: Readonly<Record<string, (bytes: Uint8Array) => boolea
   "reply.eml": readsMail,
 }
 
-/** A sheet beyond the limits is refused, which the helper throws. */
-function readsRecords(tables: readonly Table[]): boolean {
+/** A list of too many rows is refused, and that is no failure of its reader. */
+function finds(read: () => readonly unknown[]): boolean {
   try {
-    return readRecords([...tables]).writes.records.length > 0
+    return read().length > 0
   } catch (error) {
     if (error instanceof Error && error.message.startsWith("too_many_")) return false
     throw error
@@ -93,12 +92,10 @@ function readsRecords(tables: readonly Table[]): boolean {
 
 /** Gives sheets to the importers of these files. By the name of the file: whether its importer found something. */
 export function importOthers(tables: readonly Table[]): Record<string, boolean> {
-  const sheets = foundSheets(tables, null, HISTORY_SPECS, HISTORY_NEEDED, sessionOfSheet)
-  const history = planHistoryImport(tables, sheets, {}, { participants, history: [], session: 3 })
   return {
-    "attendance.csv": readsRecords(tables),
-    "template.csv": templateRows(tables).ok,
-    "replies.csv": readReceipts(tables, { members }).writes.length > 0,
-    "seat-history.csv": history.write.length > 0,
+    "attendance.csv": finds(() => readRecords([...tables]).writes.records),
+    "template.csv": finds(() => readTemplate(tables).writes.rows),
+    "replies.csv": finds(() => readReceipts(tables, { members }).writes),
+    "seat-history.csv": finds(() => readHistory(tables, { participants }).writes),
   }
 }

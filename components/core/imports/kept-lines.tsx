@@ -8,3 +8,6 @@ export const KeptLines = ({ kept = [] }: { kept?: KeptColumns }): ReactNode =>
       <span className="text-ink-2">{heading}</span> {text}
     </span>
   ))
+
+/** What the search of a list finds in them. */
+export const keptTerms = (kept: KeptColumns): string => kept.map(({ text }) => text).join("\n")

@@ -20,8 +20,6 @@ export type Reading = {
   readonly asides: Asides
   readonly locale: Locale
   readonly leavesOut?: true
-  /** A doubt with a likely answer is stated instead of asked. */
-  readonly assumesLikely?: true
   /** The file's sheets, if they have been read already. */
   readonly tables?: readonly Table[]
   /** Thrown instead of any question when no column is one of the list's telling fields. */
@@ -39,8 +37,8 @@ function answerIn(flags: readonly string[], { key, options }: Doubt): string | u
   return given && (options.find((_, at) => letterOf(at) === given)?.id ?? TYPED + given)
 }
 
-export const doubtsOf = ({ answers, assumesLikely }: Pick<Reading, "answers" | "assumesLikely">): Doubts =>
-  new Doubts({}, new Map(), (doubt) => answerIn(answers, doubt), assumesLikely)
+export const doubtsOf = (answers: readonly string[]): Doubts =>
+  new Doubts({}, new Map(), (doubt) => answerIn(answers, doubt), true)
 
 /** A question with the flag for each of its answers. */
 function linesOf(question: Question, words: ImporterWords): string[] {
@@ -84,7 +82,7 @@ function noteAsides(file: string, preview: Omit<Preview, "digest">, words: Impor
     }))
     const error = status === "error" && found.find(({ severity }) => severity === "error")
     if (error) wrong.push(error.aside)
-    else asides.notes.push(...found.filter(({ severity }) => severity === "warning").map(({ aside }) => aside))
+    else asides.notes.push(...found.filter(({ severity }) => severity !== "note").map(({ aside }) => aside))
   }
   const [first] = wrong
   if (first && !leavesOut)
@@ -103,7 +101,7 @@ export async function listIn<Context, Declared extends Columns<Context>, Writes>
   reading: Reading,
 ): Promise<{ writes: Writes; preview: Omit<Preview, "digest"> }> {
   const { locale } = reading
-  const doubts = doubtsOf(reading)
+  const doubts = doubtsOf(reading.answers)
   const tables = reading.tables ?? (await tablesOf(file, { passBigSheets: true }))
   const judged = orBadInput(file, await judgeFile(importer, { name: basename(file), tables }, doubts))
   const message = (key: string, values = {}): string => {

@@ -99,7 +99,7 @@ export async function readSchedule(
   const { writes: read, preview } = await listIn(
     file,
     { list: ANY_LENGTH, context, judge },
-    { ...reading, asides, assumesLikely: true, leavesOut: true, wrongFile },
+    { ...reading, asides, leavesOut: true, wrongFile },
   )
   const sheets = preview.sheets.filter((sheet) => sheet.read)
   const errors = read.problems.filter(({ severity }) => severity === "error")
@@ -136,7 +136,7 @@ export async function readSchedule(
 /** The room names in the tables of a schedule, as written and in order. */
 export function roomsNamed(tables: readonly Table[], answers: readonly string[]): string[] {
   const context = sheetContext(null)
-  const read = readList(ANY_LENGTH, { name: "", tables }, context, doubtsOf({ answers, assumesLikely: true }))
+  const read = readList(ANY_LENGTH, { name: "", tables }, context, doubtsOf(answers))
   const included = read.ok ? scheduleSheets(read.value.records, context.when).sheets : []
   const places = new Map<string, { venueName: string; place: string }>()
   for (const { cells, alone, looks } of included.flatMap(({ records }) => records)) {

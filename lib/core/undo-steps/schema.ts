@@ -26,6 +26,8 @@ export type RowArea =
   | "absence-rules"
   | "suggestions"
   | "replies"
+  | "seat-history"
+  | "task-templates"
 
 /** What was done. Texts are messages `history.steps.<code>`. */
 const STEP_CODES = [

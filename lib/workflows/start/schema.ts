@@ -5,7 +5,6 @@ import { eventSettings, idInput, oneEventInput } from "@/lib/core/events/schema"
 import { WORK_AREAS } from "@/lib/core/findings/schema/areas"
 import { officeSettings } from "@/lib/core/office/schema"
 import { participantInput } from "@/lib/core/people/schema"
-import type { SheetChoice } from "@/lib/kernel/sheets/import"
 
 /** What a file or a sheet can hold, in the order of importing: halls need their rooms, and a schedule names rooms and people. */
 export const LIST_KINDS = ["rooms", "hall", "people", "schedule"] as const
@@ -29,8 +28,6 @@ export type FilePart = {
   kind: ListKind | null
   /** Its first rows as text, so that the user knows it again. */
   glimpse: string
-  /** How the importers of people and of schedules read it, whichever it is. Null for a file without sheets. */
-  readAs: (Record<"people" | "schedule", SheetChoice> & Partial<Record<"phoneList" | "members", SheetChoice>>) | null
   /** The body that its heading names, for a list that goes into the directory. */
   body?: ListedBody | null
 }

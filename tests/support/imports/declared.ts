@@ -6,9 +6,13 @@ import { LODGING } from "./lists/lodging"
 import { UNIT_RECEIPTS } from "./lists/receipts"
 import { MEETING_ROOMS } from "./lists/venues"
 import { PEOPLE } from "./lists/people"
+import { CARS } from "./lists/cars"
+import { SEAT_HISTORY } from "./lists/seat-history"
+import { TASK_TEMPLATES } from "./lists/task-templates"
+import { VETERANS } from "./lists/veterans"
 
 /**
  * Every declared list, with a clean table of it: a heading and a cell for each field, and one column that no field has. `pick(n)` is a
  * seeded number below n. `stored` is what a reading would write, in a form that can be compared.
  */
-export const DECLARED = [...PEOPLE, ...FOLLOW_UP, ...SUGGESTIONS, ...ATTENDANCE, ...SCHEDULES, ...MEETING_ROOMS, ...LODGING, ...UNIT_RECEIPTS]
+export const DECLARED = [...PEOPLE, ...SCHEDULES, ...MEETING_ROOMS, ...SEAT_HISTORY, ...TASK_TEMPLATES, ...UNIT_RECEIPTS, ...ATTENDANCE, ...LODGING, ...CARS, ...VETERANS, ...SUGGESTIONS, ...FOLLOW_UP]

@@ -1,8 +1,8 @@
 import { UPLOAD_MB } from "@/components/ui/upload-limit"
-import { MOST_IMPORTED_ROWS } from "@/lib/cars/car-accounts/rules/import/fields"
-import { MOST_ODOMETER, MOST_TRIP_KM } from "@/lib/cars/car-accounts/rules/readings"
+import { MOST_IMPORTED_ROWS } from "@/lib/cars/car-accounts/rules/import/common"
+import { MOST_TRIP_KM } from "@/lib/cars/car-accounts/rules/readings"
 import { MOST_AMOUNT_FEN, MOST_PRICES } from "@/lib/cars/car-accounts/schema/money"
-import { MOST_PLACES, MOST_SEATS, MOST_VEHICLES } from "@/lib/cars/cars/schema/fleet"
+import { MOST_ODOMETER, MOST_PLACES, MOST_SEATS, MOST_VEHICLES } from "@/lib/cars/cars/schema/fleet"
 import { MOST_DAYS_AHEAD, MOST_DAYS_AWAY, MOST_OWN_REQUESTS, MOST_RIDERS } from "@/lib/cars/cars/schema/request"
 import { MOST_STOPS, MOST_TRIPS_AT_ONCE } from "@/lib/cars/cars/schema/trip"
 import { PROBLEM_LIMITS as PROBLEM } from "@/lib/cli/arrange/limits"
@@ -55,6 +55,7 @@ import * as sheets from "@/lib/platform/xlsx/limits"
 import { MAX_CELLS as MAX_POSTED_CELLS, POSTED_LIMITS } from "@/lib/platform/xlsx/posted-table"
 import { MAX_OCCURRENCES as MAX_BOOKED } from "@/lib/schedule/bookings/schema"
 import { MOST_AT_ONCE } from "@/lib/schedule/conflicts/rules/crowds"
+import { MOST_PAST_SEATS } from "@/lib/seating/rules/rotation/import/list"
 import { LARGEST_FILE_MB as LARGEST_ANNEX_MB, MOST_FILES, MOST_LETTERS } from "@/lib/session/letters/store/letters"
 import { MOST as MOST_WORDING } from "@/lib/session/proofreading/store"
 import { MOST_ITEMS } from "@/lib/session/tasks/rules/template-table"
@@ -136,6 +137,7 @@ export const LIMIT_TABLES: Record<string, InputLimit[]> = {
     },
     { input: "A unit's receipt", rows: n`${MOST_RECEIPT_LINES} people` },
     { input: "A pasted notice of holidays", size: n`${LONGEST_NOTICE} characters` },
+    { input: "A list of seats at earlier sessions", rows: n`${MOST_PAST_SEATS} rows in a file` },
     { input: "A template of tasks", rows: n`${MOST_ITEMS} tasks` },
     {
       input: "A calendar or programme: .ics, frab XML or JSON",

@@ -1,44 +1,44 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import type { ReactNode } from "react"
-import { GivenFileContext } from "@/components/core/import-wizard/given-file"
+import { Fragment, type ReactNode } from "react"
+import { GivenImport } from "@/components/core/imports/given-import"
+import type { Answers, Counts } from "@/lib/core/imports/schema/preview"
+import { importRoomsAction, previewRoomsAction } from "../../venues/actions"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
 import type { ImportResult, Imports, Job } from "./use-imports"
-import { HallQuestion, RoomsQuestion } from "./venue-questions"
+import { HallQuestion } from "./hall-question"
 
-/** `children`: the wizard of a list of people or of a schedule, which opens on the job's file. */
-type Props = { imports: Imports; job: Job; children: ReactNode }
+/** What `GivenImport` takes of the list at hand. */
+export type Given = { file: File; answers: Answers; onDone: (counts: Counts) => void }
 
-/** The list that is being imported, with the preview of its own importer when that needs the user. */
-export function Importing({ imports: { asks, waiting, results, settle }, job, children }: Props) {
+/** `children`: the import of a list of people or of a schedule. */
+type Props = { imports: Imports; job: Job; children: (given: Given) => ReactNode }
+
+/** The list that is being imported, with its preview. */
+export function Importing({ imports: { waiting, results, settle }, job, children }: Props) {
   const t = useTranslations("start")
   const about = { name: job.file.name, kind: t(`kinds.${job.kind}`), waiting }
+  const given: Given = { file: job.file, answers: job.answers, onDone: ({ error }) => settle(error) }
   return (
     <div className="flex flex-col gap-4">
       <Results results={results} />
-      <Callout
-        tone={asks ? "amber" : "blue"}
-        title={t(asks ? "importing.asks" : "importing.running", about)}
-        action={asks ? <Button onClick={() => settle(null)}>{t("importing.skip")}</Button> : null}
-      >
+      <Callout title={t("importing.asks", about)} action={<Button onClick={() => settle(null)}>{t("importing.skip")}</Button>}>
         {t("importing.stay", about)}
       </Callout>
-      {asks ? (
-        <Question key={waiting} job={job} onDone={settle}>
-          {children}
-        </Question>
-      ) : null}
+      <Fragment key={waiting}>
+        {job.kind === "hall" ? (
+          <HallQuestion job={job} onDone={settle} />
+        ) : job.kind === "rooms" ? (
+          <GivenImport {...given} preview={previewRoomsAction} confirm={importRoomsAction} />
+        ) : (
+          children(given)
+        )}
+      </Fragment>
     </div>
   )
-}
-
-function Question({ job, onDone, children }: { job: Job; onDone: (leftOut: number) => void; children: ReactNode }) {
-  if (job.kind === "rooms") return <RoomsQuestion job={job} onDone={onDone} />
-  if (job.kind === "hall") return <HallQuestion job={job} onDone={onDone} />
-  return <GivenFileContext value={{ file: job.file, choices: job.choices, onDone }}>{children}</GivenFileContext>
 }
 
 export function Results({ results }: { results: readonly ImportResult[] }) {

@@ -1,44 +1,38 @@
 "use client"
 
+import { GivenImport } from "@/components/core/imports/given-import"
+import { useAction } from "@/components/ui/use-action"
+import type { ListedBody } from "@/lib/workflows/start/schema"
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
-import { useEffect, useState } from "react"
+import { type ReactNode, useEffect, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { FilesDrop } from "@/components/workflows/start/files-drop"
 import { useDroppedFiles } from "@/components/workflows/start/use-dropped-files"
-import { decodeOutcome } from "@/lib/kernel/encoded"
-import { isPlainList, officeJobs } from "@/lib/workflows/start/rules/imports"
+import { officeJobs } from "@/lib/workflows/start/rules/imports"
 import { importMembersAction, previewMembersAction } from "../../directory/actions"
-import { MembersImport } from "../../directory/bodies/[bodyId]/import/members-import"
 import { importPhoneListAction, previewPhoneListAction } from "../../directory/import/actions"
-import { PhoneListImport } from "../../directory/import/phone-list-import"
-import { Importing, Results } from "../../start/_imports/importing"
-import { type Job, useImports } from "../../start/_imports/use-imports"
+import { type Given, Importing, Results } from "../../start/_imports/importing"
+import { useImports } from "../../start/_imports/use-imports"
 import { recogniseFileAction } from "../../start/actions"
 import { bodyForListAction } from "../actions"
 
-/** Takes the office's phone list, its bodies' lists and its rooms in one go, and shows a preview only where one has a question. */
+/** The import of a body's members. The body is made first, unless the office has it. */
+function Members({ given, body }: { given: Given; body: ListedBody }): ReactNode {
+  const [bodyId, setBodyId] = useState("")
+  const making = useAction(bodyForListAction, { onDone: (made) => setBodyId(made.bodyId) })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the body is made once
+  useEffect(() => void making.run(body), [])
+  if (bodyId === "") return null
+  return <GivenImport {...given} to={{ bodyId, fromDay: "" }} preview={previewMembersAction} confirm={importMembersAction} />
+}
+
+/** Takes the office's phone list, its bodies' lists and its rooms in one go, and shows the preview of each. */
 export function OfficeFiles({ first }: { first: boolean }) {
   const t = useTranslations("start")
   const router = useRouter()
   const dropped = useDroppedFiles(recogniseFileAction)
-  const [bodyId, setBodyId] = useState("")
-  const importList = async ({ file, choices, body }: Job): Promise<boolean> => {
-    setBodyId("")
-    if (!body) {
-      const people = decodeOutcome(await previewPhoneListAction({ file, choices }))
-      if (!people.ok || !isPlainList(people.value)) return false
-      return (await importPhoneListAction({ file, choices, digest: people.value.digest })).ok
-    }
-    const made = await bodyForListAction(body)
-    if (!made.ok) return false
-    setBodyId(made.value.bodyId)
-    const input = { ...made.value, fromDay: "", file, choices }
-    const members = decodeOutcome(await previewMembersAction(input))
-    if (!members.ok || !isPlainList(members.value)) return false
-    return (await importMembersAction({ ...input, digest: members.value.digest })).ok
-  }
-  const imports = useImports(importList)
+  const imports = useImports()
   const { job, results } = imports
   const hasEnded = !job && results.length > 0
   useEffect(() => {
@@ -56,7 +50,7 @@ export function OfficeFiles({ first }: { first: boolean }) {
   if (job)
     return (
       <Importing imports={imports} job={job}>
-        {job.body ? bodyId && <MembersImport bodyId={bodyId} proposedDay="" /> : <PhoneListImport />}
+        {(given) => job.body ? <Members given={given} body={job.body} /> : <GivenImport {...given} preview={previewPhoneListAction} confirm={importPhoneListAction} />}
       </Importing>
     )
   return (

@@ -59,9 +59,5 @@ export const importMembers = (
     if (!body.ok) return body
     const planned = await plannedMembers(tx, actor, body.value, input, now)
     if (!planned.ok) return planned
-    let saved = accept(null) as Outcome<null>
-    const done = await confirmImport(tx, actor, planned.value, input, async (writes) => {
-      saved = await writeMembers(tx, actor, body.value, writes, input.fromDay)
-    })
-    return saved.ok ? done : saved
+    return confirmImport(tx, actor, planned.value, input, (writes) => writeMembers(tx, actor, body.value, writes, input.fromDay))
   })

@@ -1,4 +1,4 @@
-import type { Change } from "../schema/preview"
+import type { Change, Shown } from "../schema/preview"
 import { plainOptions } from "./doubts"
 import type { ImportRow } from "./row"
 
@@ -13,17 +13,21 @@ export function takesFile<Values>(
   row: ImportRow<Values>,
   part: string,
   name: string,
-  { label, from, to }: Change & { from: string; to: string },
+  { label, from, to }: Change,
 ): boolean {
   const field = part as keyof Values & string
+  const filled = (value: Shown): Shown => value || { word: "import.blank" }
   const options = plainOptions("byHand", "fromFile")
   const all = { key: "by_hand", code: "by_hand", options: [...options, ...plainOptions("oneByOne")], lasting: [] }
   let answer = row.ask(field, { ...all, assumed: "byHand" })
   if (answer === "oneByOne") {
     const { sheet, row: number, block } = row.line.place
     const doubt = { key: `by_hand:${sheet}:${number}:${block}:${part}`, code: "by_hand_value", options, lasting: [] }
-    answer = row.ask(field, { ...doubt, data: { name, field: label, from, to } })
+    answer = row.ask(field, { ...doubt, data: { name, field: label, from: filled(from), to: filled(to) } })
   }
-  if (answer === "byHand") row.note(field, "by_hand_stays", "warning", { from, to })
+  if (answer === "byHand") {
+    row.note(field, "by_hand_stays", "warning")
+    row.show(field, [filled(from)])
+  }
   return answer === "fromFile"
 }

@@ -89,7 +89,7 @@ class Assigning<Context> {
   askUse(columns: readonly Sampled[], code: string, fields: readonly string[]): void {
     const options = [...fields.map((id) => ({ id, label: this.word(id) })), ...plainOptions(KEEP, OMIT)]
     const data = { heading: { list: columns.map(labelOf) }, field: this.word(fields[0] ?? "") }
-    const answer = this.ask({ key: `use:${columns[0]?.key}`, code, data, options, likely: fields[0] }, columns, fields)
+    const answer = this.ask({ key: `use:${columns[0]?.key}`, code, data, options, likely: code === "similar" && fields.length === 1 ? fields[0] : undefined }, columns, fields)
     if (answer !== undefined) for (const column of columns) this.uses.set(column, answer)
   }
 
@@ -159,7 +159,7 @@ function settleRivals<Context>(work: Assigning<Context>, field: string, rivals: 
     const key = `rivals:${field}:${claims.map((column) => column.key).join("|")}`.slice(0, 280)
     const other = declared?.otherwise ? work.word(declared.otherwise) : { word: "importer.options.keep" }
     const data = { field: work.word(field), headings: { list: claims.map(labelOf) }, other }
-    const likely = firstOf(claims, declared?.headings)?.key
+    const likely = declared?.isRanked ? firstOf(claims, declared.headings)?.key : undefined
     const answer = work.ask({ key, code: "rivals", data, options: claims.map(optionOf), likely }, claims, [field])
     if (answer === undefined) return
     winners = claims.filter((column) => column.key === answer)
@@ -184,6 +184,8 @@ function takeKnown<Context>(work: Assigning<Context>): void {
     const [field, other] = needed.length === 1 ? needed : open
     if (other) work.askUse([column], "either", open)
     else if (field) work.uses.set(column, field)
+    const claiming = Object.entries(list.columns).find(([, { claims }]) => claims?.test(labelOf(column)))
+    if (claiming && all.length === 0) work.uses.set(column, claiming[0])
   }
 }
 
@@ -238,6 +240,7 @@ function askNeeded<Context>(work: Assigning<Context>, isGiven: (field: string) =
     .slice(0, 16)
   for (const [field, { needed }] of Object.entries(list.columns)) {
     if (!needed || work.isTaken(field) || isGiven(field)) continue
+    if (field === list.main && list.otherMains?.some(work.isTaken)) continue
     const offered = work.free().filter((column) => column.sample.length > 0 && work.fits(field, column))
     const options = offered.map((column): Option => {
       const example = textOf(column.sample[0]).replace(/\s+/g, " ").slice(0, 12)

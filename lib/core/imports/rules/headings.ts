@@ -45,21 +45,36 @@ export class Vocabulary {
   readonly #fields: ReadonlyMap<string, readonly string[]>
   readonly #fallbacks: ReadonlyMap<string, readonly string[]>
   readonly #derived: ReadonlySet<string>
-  readonly main: string
+  readonly #mains: readonly string[]
 
-  constructor({ columns, derived = "", main }: Pick<List<never>, "columns" | "derived" | "main">) {
+  constructor({
+    columns,
+    derived = "",
+    main,
+    otherMains = [],
+  }: Pick<List<never>, "columns" | "derived" | "main" | "otherMains">) {
     const fieldsBy = (words: "headings" | "fallback"): Map<string, string[]> => {
       const pairs = Object.entries(columns).flatMap(([field, column]) =>
         (column[words]?.split("|") ?? []).map((heading) => ({ field, word: normaliseHeader(heading) })),
       )
       return new Map(
-        [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [word, same.map(({ field }) => field)]),
+        [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [word, [...new Set(same.map(({ field }) => field))]]),
       )
     }
     this.#fields = fieldsBy("headings")
     this.#fallbacks = fieldsBy("fallback")
     this.#derived = new Set(derived.split("|").filter(Boolean).map(normaliseHeader))
-    this.main = main
+    this.#mains = [main, ...otherMains]
+  }
+
+  /** Whether one of these fields names a record. */
+  hasMain(fields: readonly string[]): boolean {
+    return fields.some((field) => this.#mains.includes(field))
+  }
+
+  /** The position of the column that names a record, or -1. */
+  mainAmong(columns: readonly { readonly use: string | null }[]): number {
+    return this.#mains.map((main) => columns.findIndex(({ use }) => use === main)).find((at) => at >= 0) ?? -1
   }
 
   fieldsOf(text: string): readonly string[] {

@@ -106,7 +106,7 @@ function settle<Context>(alike: readonly Section[], reader: Reader<Context>): Se
         section.lines.some(({ group }) => group !== "" && namesGroup(group, field)),
     )
   const uses = usesOf(sampled, reader, isGiven)
-  const main = uses.columns.findIndex(({ use }) => use === list.main)
+  const main = vocabulary.mainAmong(uses.columns)
   return (main === headed ? lined : linesWith(main)).map((section) => ({ ...section, uses }))
 }
 

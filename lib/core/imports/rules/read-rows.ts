@@ -162,7 +162,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       isNeverRepeated: (field) => reader.list.columns[field]?.isNeverRepeated === true,
       read: (...at) => rows.value(...at),
     }
-    const sorting = sortingOf(section, uses, reader.list.main)
+    const sorting = sortingOf(section, uses, reader.vocabulary.mainAmong(uses.columns))
     let previous: AnyRow | undefined
     const all = section.lines.map((line) => {
       const above = line.group === "" ? around : [line.group, ...around]
@@ -171,10 +171,11 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       const isLeftOut = leaveOut(row, sorting, reader)
       if (!isLeftOut || reader.list.readsAllLines) rows.read(row)
       if (isLeftOut) return row
+      const { main, otherMains = [], repeats, takesUnnamed } = reader.list
+      const isNamedOtherwise = row.values[main] === undefined && otherMains.some((field) => row.values[field] !== undefined)
       if (!uses.isSettled) row.settle("waiting")
-      else if (reader.list.repeats) return row
-      else if (joinAbove(row, previous, sorting, reader)) return row
-      else if (!reader.list.takesUnnamed) row.need(reader.list.main)
+      else if (repeats || (!isNamedOtherwise && joinAbove(row, previous, sorting, reader))) return row
+      else if (!isNamedOtherwise && !takesUnnamed) row.need(main)
       previous = row
       return row
     })

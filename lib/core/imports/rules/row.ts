@@ -55,11 +55,6 @@ export class ImportRow<Values> {
     return this.line.place.row
   }
 
-  /** The user has said that it is a record, whatever it looks like. */
-  get isWanted(): boolean {
-    return this.source.doubts.given(KEYS.row(this.line.place)) === READ
-  }
-
   /** Nothing of it can be written: it has an error, or waits for an answer. */
   get isStopped(): boolean {
     return this.#isWaiting || hasErrors(this.problems)
@@ -78,10 +73,6 @@ export class ImportRow<Values> {
 
   hasColumn(field: Field<Values>): boolean {
     return this.#placeOf(field) !== field
-  }
-
-  leavesBlank(field: Field<Values>): boolean {
-    return this.hasColumn(field) && isBlank(this.line.cells[Number(this.#placeOf(field))])
   }
 
   note(field: Field<Values> | null, code: string, severity: Severity, data?: CellProblem["data"]): undefined {
@@ -103,17 +94,17 @@ export class ImportRow<Values> {
   }
 
   /**
-   * A value without which the row is no record. A blank cell may have been merged with the one above, so that is asked. With `orNone`,
-   * for a value that offices write once for several rows, it is assumed, and the row may do without.
+   * A value without which the row is no record. A blank cell may have been merged with the one above, so that is asked. With `orNone`
+   * the row may do without it, and with `isAssumed` the cell above counts unless the user says otherwise.
    */
-  need<Key extends Field<Values>>(field: Key, { orNone = false } = {}): Values[Key] | undefined {
+  need<Key extends Field<Values>>(field: Key, { orNone = false, isAssumed = false } = {}): Values[Key] | undefined {
     const missing = (): undefined => (orNone ? undefined : this.note(field, "cell_needed", "error"))
     const place = this.#placeOf(field)
     const isUnread = this.#marks?.get(place)?.question || this.problems.some((problem) => problem.field === field)
     if (this.values[field] !== undefined || isUnread) return this.values[field]
     const cell = typeof place === "number" && isBlank(this.line.cells[place]) ? this.line.cellsAbove[place] : undefined
     if (typeof place !== "number" || cell === undefined || isBlank(cell) || this.source.isNeverRepeated(field)) return missing()
-    const answer = this.ask(field, blankDoubt(this.source.words, field, orNone))
+    const answer = this.ask(field, blankDoubt(this.source.words, field, isAssumed))
     if (answer !== "above") return answer === undefined ? undefined : missing()
     this.show(field, [textOf(cell)])
     this.values[field] = this.source.read(this as AnyRow, field, cell, place) as Values[Key]
@@ -155,3 +146,15 @@ export class ImportRow<Values> {
     }
   }
 }
+
+/** Whether the row has a column for the field, and nothing in it. */
+export const leavesBlank = <Values>({ source, line }: ImportRow<Values>, field: Field<Values>): boolean => {
+  const at = source.columns.findIndex(({ use }) => use === field)
+  return at >= 0 && isBlank(line.cells[at])
+}
+
+export const isMergedWithAbove = <Values>({ source, line }: ImportRow<Values>, field: Field<Values>): boolean =>
+  [...line.merged].some((at) => source.columns[at]?.use === field)
+
+/** The user has said that the row is a record, whatever it looks like. */
+export const isWanted = <Values>({ source, line }: ImportRow<Values>): boolean => source.doubts.given(KEYS.row(line.place)) === READ

@@ -54,6 +54,8 @@ type Column<Value, Context> = {
   /** Headings that are this field only in a file that has no other column for it, the likeliest first. */
   readonly fallback?: string
   readonly kind: Kind<Value, Context>
+  /** Of two columns for it, a command takes the one with the earlier heading, and says so. */
+  readonly isRanked?: true
   /** A sheet with one of these fields goes before a sheet with none. */
   readonly telling?: true
   /** A file without it raises a question. */
@@ -68,6 +70,8 @@ type Column<Value, Context> = {
   readonly outer?: true
   /** A blank cell is taken for missing, without asking whether it repeats the one above. */
   readonly isNeverRepeated?: true
+  /** Unknown headings that it takes all the same, because what they hold must not be kept for every reader. */
+  readonly claims?: RegExp
 }
 export type Columns<Context> = Readonly<Record<string, Column<unknown, Context>>>
 
@@ -123,6 +127,8 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   readonly takesUnnamed?: true
   /** Each sheet has records of its own, even under the same names, as the rooms of two hotels are. */
   readonly sheetsDiffer?: true
+  /** Fields that name a record which lacks the main one, as a plate names a car. */
+  readonly otherMains?: readonly string[]
   /** The most rows of one file. */
   readonly most: number
   /** Headings of the list's own export that are worked out, and so not read again. */

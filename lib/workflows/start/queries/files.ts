@@ -20,7 +20,7 @@ import type { RecognisedFile } from "../schema"
 export async function recogniseFile(actor: Actor, file: SpreadsheetFile, now: Date): Promise<Outcome<RecognisedFile>> {
   if (!mayCreateEvent(actor)) return refuse({ code: "not_allowed" })
   if (isProgramme({ name: "", bytes: file.bytes })) return accept(recogniseDocument(file.bytes))
-  const tables = await aside("readTables", file)
+  const tables = await aside("readTables", file, { passBigSheets: true })
   return tables.ok ? accept(recogniseTables(tables.value, dayOf(now, DEFAULT_ZONE), file.name)) : tables
 }
 

@@ -1,20 +1,18 @@
-import { directoryColumns } from "@/lib/core/directory/rules/columns"
+import { firstHeader, type Header } from "@/lib/core/imports/rules/header"
+import { Vocabulary } from "@/lib/core/imports/rules/headings"
+import { EVENT_PEOPLE } from "@/lib/core/people/rules/import/list"
+import { VENUES, venueSheetOf } from "@/lib/core/venues/rules/import/list"
 import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { readList } from "@/lib/core/imports/rules/read-list"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { SCHEDULE } from "@/lib/core/meetings/rules/import/list"
 import { readSchedule } from "@/lib/core/meetings/rules/import/read-schedule"
 import { scheduleSheets } from "@/lib/core/meetings/rules/import/sheets"
-import { PEOPLE_FIELDS } from "@/lib/core/people/rules/import/fields"
-import { guessSheets } from "@/lib/core/people/rules/import/sheets"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { parseHall } from "@/lib/core/venues/rules/hall-check"
-import { ROOM_FIELDS } from "@/lib/core/venues/rules/import/fields"
-import { readRoomsFile } from "@/lib/core/venues/rules/import/read"
 import { decoded } from "@/lib/kernel/decoded"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
-import type { SheetChoice, SheetInfo } from "@/lib/kernel/sheets/import"
-import { detectTable, type FieldSpec, isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { DEFAULT_ZONE, dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { FilePart, ListKind, RecognisedFile } from "../schema"
@@ -74,25 +72,25 @@ function isDrawing(table: Table): boolean {
  * Lists share headings (名称, 地点, 人数), so each importer says whether it finds what its list cannot lack, and the one that
  * knows most of the headings wins. A sheet without headings is told by its cells. `alone`: the file has no other sheet.
  */
-function kindOf(table: Table, people: SheetInfo, schedule: AsSchedule, alone: boolean): ListKind | null {
-  const venues = readRoomsFile([table])
+function kindOf(table: Table, schedule: AsSchedule, alone: boolean): ListKind | null {
+  const venues = venueSheetOf(table)
   const times = schedule.times.length
-  if (venues.travel.length > 0 && times === 0) return "rooms"
-  const hasTimes = times > 0 || ["day", "from", "time"].some((key) => schedule.fields.has(key))
-  const lists: [kind: ListKind, fits: boolean, fields: readonly FieldSpec[]][] = [
-    ["people", people.include && people.headerRow >= 0, PEOPLE_FIELDS],
-    ["rooms", venues.sheets[0]?.kind === "rooms", ROOM_FIELDS],
+  if (venues === "travel" && times === 0) return "rooms"
+  const headerOf = (list: ConstructorParameters<typeof Vocabulary>[0]): Header => firstHeader(table.rows, new Vocabulary(list))
+  const ofPeople = headerOf(EVENT_PEOPLE)
+  const ofMeetings = headerOf(SCHEDULE)
+  const hasTimes = times > 0 || ["day", "from", "time"].some((field) => schedule.fields.has(field))
+  const lists: [kind: ListKind, fits: boolean, header: Header][] = [
+    ["people", ofPeople.hasMain, ofPeople],
+    ["rooms", venues === "rooms", headerOf(VENUES)],
+    ["schedule", ofMeetings.hasMain && hasTimes, ofMeetings],
   ]
-  const [best] = lists
-    .filter(([, fits]) => fits)
-    .map(([kind, , fields]) => ({ kind, score: detectTable(table.rows, fields).score }))
-    .sort((a, b) => b.score - a.score)
-  if (hasTimes && schedule.fields.size * 3 > (best?.score ?? 0)) return "schedule"
-  if (best) return best.kind
+  const [best] = lists.filter(([, fits]) => fits).sort(([, , a], [, , b]) => b.known - a.known)
+  if (best) return best[0]
   // Beside other sheets, a single time is a remark: 请于8:30前入场.
   if (times > (alone ? 0 : 1)) return "schedule"
   if (isDrawing(table)) return "hall"
-  return people.include ? "people" : null
+  return EVENT_PEOPLE.reshape?.(table, ofPeople, { groups: [], hasGroups: true }) ? "people" : null
 }
 
 const glimpseOf = ({ rows }: Table): string =>
@@ -102,32 +100,15 @@ const glimpseOf = ({ rows }: Table): string =>
     .join(" ")
     .slice(0, 80)
 
-const choiceOf = ({ kind, headerRow, mapping }: SheetInfo, index: number): SheetChoice => ({
-  index,
-  include: true,
-  kind,
-  headerRow,
-  mapping,
-})
-
 /** What each sheet of a file holds. Empty sheets are left out, and hidden ones are none of the lists. `today`: an ISO day. */
 export function recogniseTables(tables: readonly Table[], today: string, fileName = ""): RecognisedFile {
-  const asPeople = guessSheets(tables)
   const alone = tables.filter(({ rows }) => rows.length > 0).length === 1
   const read = tables.flatMap((table, index) => {
-    const people = asPeople[index]
-    const schedule = table.rows.length > 0 ? asSchedule(table, today) : null
-    if (!people || !schedule) return []
-    const kind = table.hidden ? null : kindOf(table, people, schedule, alone)
+    if (table.rows.length === 0) return []
+    const schedule = asSchedule(table, today)
+    const kind = table.hidden ? null : kindOf(table, schedule, alone)
     const body = bodyOfList([...headingsOf(table), table.sheet, ...(alone ? [fileName] : [])])
-    const asList = choiceOf(people, index)
-    const readAs = {
-      people: asList,
-      phoneList: directoryColumns(asList, tables, null),
-      members: directoryColumns(asList, tables, body ?? { kind: "list" }),
-      schedule: asList,
-    }
-    const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), readAs, body }
+    const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), body }
     const times = kind === "schedule" && schedule.dated ? schedule.times : []
     return [{ part, times, title: kind === null ? "" : titleIn(headingsOf(table)) }]
   })
@@ -144,7 +125,7 @@ export function recogniseTables(tables: readonly Table[], today: string, fileNam
 /** What a file in JSON, XML or iCalendar holds: a hall, a programme, or neither. */
 export function recogniseDocument(bytes: Uint8Array): RecognisedFile {
   const whole = (kind: ListKind | null, glimpse: string): FilePart[] => [
-    { index: 0, sheet: "", kind, glimpse: glimpse.slice(0, 80), readAs: null },
+    { index: 0, sheet: "", kind, glimpse: glimpse.slice(0, 80) },
   ]
   const hall = parseHall(bytes)
   if (hall.ok) return { parts: whole("hall", hall.value.name), title: "", days: null }

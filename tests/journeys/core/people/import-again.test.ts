@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import type { Locator, Page } from "playwright-core"
 import { expect, test } from "vitest"
 import { rows, sample } from "@/tests/journeys/steps/database"
-import { lookAt, pressButton, seeText, sendDialog } from "@/tests/journeys/steps/look"
+import { lookAt, pressButton, seeText } from "@/tests/journeys/steps/look"
 import { signedIn } from "@/tests/journeys/steps/sign-in"
 import { axe } from "@/tests/support/axe"
 import { PHONE, useBrowser } from "@/tests/support/browser"
@@ -28,12 +28,13 @@ test("a list imported again keeps what was entered by hand, shows it, and gives 
   await page
     .locator("main input[type=file]")
     .setInputFiles({ name: "名单.xlsx", mimeType: "", buffer: readFileSync(ROSTER) })
-  await seeText(page, "上次导入后手工修改的 2 处均予保留")
+  await seeText(page, "2 处手工修改与文件不同，予以保留")
   await page.getByRole("button", { name: "没有需要导入的内容" }).waitFor()
-  const line = page.getByRole("listitem").filter({ hasText: "崔毅的团内职务手工修改为“召集人”，文件中为“团长”" })
-  await line.getByRole("button").click()
+  await page.getByRole("listitem").filter({ hasText: "手工修改与文件不同" }).getByRole("button").click()
+  await page.getByRole("button", { name: "逐项选择" }).click()
+  await page.getByRole("group", { name: /崔毅”的团内职务/ }).getByRole("button", { name: "改用文件内容" }).click()
   await axe(page)
-  await line.getByRole("button", { name: "以文件为准" }).click()
+  await page.getByRole("group", { name: /罗海霞”的团内职务/ }).getByRole("button", { name: "保留手工修改" }).click()
   await page.getByRole("button", { name: "确认导入 1 行" }).click()
   await seeText(page, "导入完成")
   expect([await dutyOf("崔毅"), await dutyOf("罗海霞")]).toEqual(["团长", "召集人"])
@@ -87,10 +88,12 @@ test("a schedule and a form with a file take pasted text too", async () => {
   await page.getByRole("button", { name: "确认导入 1 行" }).waitFor()
   await lookAt(page, "pasted-schedule")
   await page.goto(`/events/${eventId}/tasks/templates`)
-  await pressButton(page, "导入模板")
-  await paste(page.getByRole("dialog").getByLabel("或在此粘贴"), TEMPLATE)
-  await lookAt(page, "pasted-template")
-  await sendDialog(page, { name: "粘贴的模板" })
-  await seeText(page, "粘贴的模板")
+  await page.getByRole("link", { name: "导入模板" }).click()
+  await page.getByLabel("模板名称").fill("粘贴的模板")
+  await pasteInto(page, TEMPLATE)
+  await seeText(page, "保存的模板名称：粘贴的模板")
   await seeText(page, "有 1 行的项数与表头不一致")
+  await lookAt(page, "pasted-template")
+  await pressButton(page, /^确认导入/)
+  await seeText(page, "以往的导入")
 }, 300_000)

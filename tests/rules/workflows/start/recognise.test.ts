@@ -31,7 +31,7 @@ test("one workbook with all lists: each sheet goes to its own importer, rooms fi
     ["people", [1, 2, 3, 4]],
     ["schedule", [0]],
   ])
-  expect(jobs[1]?.choices?.sheets.filter(({ include }) => include).map(({ index }) => index)).toEqual([1, 2, 3, 4])
+  expect(Object.values(jobs[1]?.answers ?? {}).join()).toBe("skip,read,read,read,read,skip,skip,skip")
 })
 
 const SEATS = "1|2|3|4|5"

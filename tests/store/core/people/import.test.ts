@@ -228,7 +228,7 @@ describe("what was entered by hand since the last import", () => {
   const take = async (own: string, file: { name: string; bytes: Uint8Array }, answers = {}) => {
     const input = { eventId: own, file, answers }
     const { digest, questions } = accepted(await previewImport(organiser, input))
-    const byHand = questions.filter(({ code, answer }) => code === "by_hand" && answer === "byHand")
+    const byHand = questions.find(({ code, answer }) => code === "by_hand" && answer === "byHand")?.count ?? 0
     return { byHand, done: await importEventPeople(organiser, { ...input, digest }) }
   }
   const dutiesIn = async (own: string) =>
@@ -246,7 +246,7 @@ describe("what was entered by hand since the last import", () => {
 
     const second = await take(own, await list("成员", "县长", "素食"))
     expect(second.done).toMatchObject({ value: { update: 3 } })
-    expect(second.byHand).toMatchObject([{ data: { name: "甲一", here: "常务主席", file: "成员" } }, {}, {}])
+    expect(second.byHand).toBe(3)
     expect(await dutiesIn(own)).toEqual({
       甲一: ["常务主席", "县长"],
       乙二: ["常务主席", "县长"],
@@ -254,12 +254,16 @@ describe("what was entered by hand since the last import", () => {
     })
     expect((await participantsOf(own)).find(({ name }) => name === "丙三")?.wheelchair).toBe(true)
 
-    const third = await take(own, await list("成员", "县长", "素食"), { [second.byHand[0].key]: "fromFile" })
-    expect(third).toMatchObject({ done: { value: { update: 1 } }, byHand: [{}] })
+    const file = await list("成员", "县长", "素食")
+    const each = accepted(await previewImport(organiser, { eventId: own, file, answers: { by_hand: "oneByOne" } })).questions
+    const values = each.filter(({ code }) => code === "by_hand_value")
+    expect(values).toMatchObject([{ data: { name: "甲一", from: "常务主席", to: "成员" } }, {}, {}])
+    const chosen = Object.fromEntries(values.map(({ key }, at) => [key, at === 0 ? "fromFile" : "byHand"]))
+    expect((await take(own, file, { ...chosen, by_hand: "oneByOne" })).done).toMatchObject({ value: { update: 1 } })
     expect((await dutiesIn(own)).甲一).toEqual(["成员", "县长"])
     await updateParticipant(organiser, { eventId: own, id: jia.id, patch: { post: "书记" } })
     const all = await take(own, await list("成员", "县长", "素食"), { by_hand: "fromFile" })
-    expect(all).toMatchObject({ done: { value: { update: 2 } }, byHand: [] })
+    expect(all).toMatchObject({ done: { value: { update: 2 } }, byHand: 0 })
     expect((await dutiesIn(own)).乙二).toEqual(["成员", "县长"])
   })
 

@@ -77,7 +77,7 @@ export function programmeImporter(
     for (const [at, { said, action, values, changes, problems }] of plan.items.entries()) {
       const row = rows[at] as ScheduleRow
       row.problems.push(...problems)
-      showTimes(row, [said], context.event.zone)
+      showTimes(row, [values], context.event.zone)
       if (values.room.kind !== "undecided") row.show("room", [matchedRoomTitle(values.room, context.rooms)])
       if (said.people?.length) row.show("scope", [enumerated(said.people.map(({ name }) => name))])
       if (action === "skip") row.note(null, "cancelled_line", "note", { value: said.title.slice(0, 60) })

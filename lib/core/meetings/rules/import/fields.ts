@@ -40,6 +40,7 @@ export const SCHEDULE_COLUMNS = {
       "名称|事项|会议议题|主题|标题|日程|活动内容|会议事项|安排|工作安排|预定事由|内容|会议内容|主要内容|工作内容|议题|事由|议程|会议议程|主要议程|环节|流程|项目|组别|Summary|Brief description|Event",
     kind: text,
     needed: true,
+    isRanked: true,
   },
   kind: { headings: "类型|会议类型|类别|会议类别|Kind", fallback: "Type|Session type|Categories", kind: text },
   day: {
@@ -77,6 +78,7 @@ export const SCHEDULE_COLUMNS = {
     headings:
       "会场|地点|会议地点|会议室|场地|召开地点|开会地点|会议室名称|会场名称|日程地点|活动地点|地点安排|Room|Place|Location|Where",
     kind: written("one room or several"),
+    isRanked: true,
   },
   layout: { headings: "布局|摆台|台型|Layout", kind: text },
   scope: {

@@ -106,6 +106,13 @@ export function judgeSchedule(
   const read = readSchedule(found.sheets, { ...context, asks: asksOf(found, house, ask, newRooms) })
   const rooms = [...house.rooms, ...[...newRooms].map(([id, { name }]) => ({ id, name, venueName: "" }))]
   const titles = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
+  for (const [row, own] of groupedBy(read.rows, rowAt))
+    if (row)
+      showTimes(
+        row,
+        own.flatMap(({ times }) => times),
+        context.zone,
+      )
   const plan = planImport(read, existing, rooms, context.zone, {
     imported,
     takes: (entry, change) => [rowAt(entry) ?? []].flat().some((row) => takesChange(row, entry.title, change)),
@@ -119,13 +126,6 @@ export function judgeSchedule(
       row.note(null, problem.code, "warning", problem.data)
     else if (row) noteProblem(row, problem)
   }
-  for (const [row, own] of groupedBy(read.rows, rowAt))
-    if (row)
-      showTimes(
-        row,
-        own.flatMap(({ times }) => times),
-        context.zone,
-      )
   for (const row of rows.filter(({ status }) => status === undefined)) {
     const own = itemsOf.get(row) ?? []
     const action = (["create", "update", "unchanged"] as const).find((each) => own.some((item) => item.action === each))

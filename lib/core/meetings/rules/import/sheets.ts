@@ -1,3 +1,4 @@
+import { isWanted } from "@/lib/core/imports/rules/row"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Section } from "@/lib/core/imports/rules/sections"
 import { KEEP, OMIT } from "@/lib/core/imports/schema/preview"
@@ -28,11 +29,11 @@ function recordOf(row: ScheduleRow): SheetRecord {
   for (const { use } of source.columns)
     if (use !== null && use !== KEEP && use !== OMIT) cells[use] = row.values[use as ScheduleField] ?? null
   const filled = line.cells.filter((cell) => !isBlank(cell))
-  const alone = filled.length === 1 && !place.cell && !row.isWanted ? textOf(filled[0]).trim() : undefined
+  const alone = filled.length === 1 && !place.cell && !isWanted(row) ? textOf(filled[0]).trim() : undefined
   const { group } = source.section
   if (PART_OF_DAY.test(group) && isBlank(cells.period)) cells.period = group
   const isNote = line.kind === "total" || line.kind === "note"
-  const looks = row.status === "skipped" ? "leftOut" : isNote ? "note" : row.isWanted ? "meeting" : undefined
+  const looks = row.status === "skipped" ? "leftOut" : isNote ? "note" : isWanted(row) ? "meeting" : undefined
   // The meetings of one line of text follow each other, as rows do.
   const further = isReshaped(row) && !place.cell ? { part: block } : { block }
   return { ...place, ...(block > 0 && further), cells, alone: isNote && isReshaped(row) ? undefined : alone, looks }

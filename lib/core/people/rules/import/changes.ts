@@ -1,4 +1,4 @@
-import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import { takesFile } from "@/lib/core/imports/rules/by-hand"
 import type { Shown } from "@/lib/core/imports/schema/preview"
 import type { ListedPerson, PersonValues } from "../../schema"
 import { BLANK_PERSON, type FieldName, fieldOf } from "../../schema/fields"
@@ -47,21 +47,6 @@ export function changesOf(
   return changes.some(({ field }) => field === "remark") ? [...changes, ...differing(ofRemark)] : changes
 }
 
-/** Whether the file's value replaces one that was entered by hand. Where there are `several`, one answer may stand for all. */
-export function takesFromFile(
-  { row }: Entry,
-  person: ListedPerson,
-  change: FieldChange,
-  words: string,
-  several: boolean,
-): boolean {
-  const { field, from, to } = change
-  const choice = { options: plainOptions("byHand", "fromFile"), lasting: [] }
-  const ofAll = several && row.ask(field, { ...choice, key: "by_hand", code: "by_hand_all", assumed: "byHand" })
-  const shown = (text: string): Shown => shownValue(field, text) || { word: "import.blank" }
-  const data = { name: person.name, field: { word: `${words}.${field}` }, here: shown(from), file: shown(to) }
-  const doubt = { ...choice, key: `by_hand:${person.id}:${field}`, code: "by_hand", data, assumed: ofAll || "byHand" }
-  const isTaken = row.ask(field, doubt) === "fromFile"
-  if (!isTaken) row.note(field, "kept_by_hand", "warning")
-  return isTaken
-}
+/** Whether the file's value replaces one that was entered by hand. `words`: as the list declares it. */
+export const takesFromFile = ({ row }: Entry, person: ListedPerson, { field, from, to }: FieldChange, words: string): boolean =>
+  takesFile(row, field, person.name, { label: { word: `${words}.${field}` }, from: shownValue(field, from), to: shownValue(field, to) })

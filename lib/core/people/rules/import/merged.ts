@@ -1,3 +1,4 @@
+import { leavesBlank } from "@/lib/core/imports/rules/row"
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { PersonValues } from "../../schema"
@@ -19,7 +20,7 @@ function runsOf(entries: readonly Entry[], field: Merged): Run[] {
       row.line.group === last?.first.row.line.group &&
       (field === "unit" || values.category === last.first.values.category)
     if (values[field] === "") {
-      if (isAlike && row.leavesBlank(field)) last?.blank.push(entry)
+      if (isAlike && leavesBlank(row, field)) last?.blank.push(entry)
       else last = undefined
     } else if (last?.first.values[field] === values[field] && last.blank.length === 0) last.written += 1
     else {

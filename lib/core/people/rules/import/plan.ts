@@ -88,7 +88,6 @@ type Found = { readonly entry: Entry; readonly listed?: ListedPerson; readonly k
 function planPerson(
   { entry, listed, known }: Found,
   situation: ImportSituation,
-  severalByHand: boolean,
 ): PlannedPerson {
   const { of, words, imported, readOnly } = situation
   const personId = listed?.personId ?? known?.id ?? null
@@ -102,7 +101,7 @@ function planPerson(
         listed,
         entry,
         imported.get(listed.id) ?? {},
-        (change) => mayWrite(change) && takesFromFile(entry, listed, change, words, severalByHand),
+        (change) => mayWrite(change) && takesFromFile(entry, listed, change, words),
       )
     : known
       ? renewed(known, values)
@@ -149,12 +148,10 @@ export function planPeople(entries: readonly Entry[], situation: ImportSituation
     names,
   )
   const found = sound().map((entry): Found => ({ entry, listed: matched.get(entry), known: records.get(entry) }))
-  let byHand = 0
   for (const { entry, listed, known } of found) {
     if (of !== "directory") keepPost(entry, postToKeep(situation, listed, known), of === "body")
-    if (listed) changesOf(listed, entry, imported.get(listed.id) ?? {}, () => ++byHand > 0)
   }
-  const people = found.map((each) => planPerson(each, situation, byHand > 1))
+  const people = found.map((each) => planPerson(each, situation))
   const moving = people.filter(({ write }) => !write.listed || write.changes.length > 0)
   const used = new Set(moving.map(({ write }) => write.values.groupName))
   const spoken = new Set(entries.map(({ values }) => values.category))

@@ -2,60 +2,17 @@
 
 import { useTranslations } from "next-intl"
 import { useEffect, useState } from "react"
-import { ImportPlan } from "@/components/core/venues/import-plan"
-import { MappingFields } from "@/components/core/venues/mapping-fields"
 import { ActionForm } from "@/components/ui/action-form"
-import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { Callout, Panel } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
-import type { RoomsImportPlan } from "@/lib/core/venues/rules/import/types"
 import type { HallPreview } from "@/lib/workflows/start/queries/files"
 import { placeHallFileAction, previewHallFileAction } from "../../events/[eventId]/start/actions"
-import { importRoomsAction, previewRoomsAction } from "../../venues/actions"
 import type { Job } from "./use-imports"
 
 type Props = { job: Job; onDone: (leftOut: number) => void }
-
-/** The preview of a list of rooms, whose columns can be corrected. */
-export function RoomsQuestion({ job: { file, sheets }, onDone }: Props) {
-  const t = useTranslations("venues")
-  const words = useRefusalWords()
-  const [plan, setPlan] = useState<RoomsImportPlan | null>(null)
-  const [mappings, setMappings] = useState<Record<string, Record<string, number>>>({})
-  const preview = useAction(previewRoomsAction, { onDone: setPlan, quiet: true, previews: true })
-  const importing = useAction(importRoomsAction, { onDone: ({ problems }) => onDone(problems), quiet: true })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the file is read again when the user corrects a column
-  useEffect(() => void preview.run({ file, sheets, mappings }), [mappings])
-  const refusal = preview.refusal ?? importing.refusal
-  return (
-    <>
-      {plan ? (
-        <>
-          <MappingFields
-            sheets={plan.sheets}
-            onChange={(sheet, mapping) => setMappings({ ...mappings, [sheet]: mapping })}
-          />
-          <ImportPlan plan={plan} />
-        </>
-      ) : null}
-      {refusal ? <Callout tone="seal" title={words(refusal)} /> : null}
-      {plan ? (
-        <div>
-          <Button
-            tone="primary"
-            busy={preview.busy || importing.busy}
-            onClick={() => importing.run({ file, sheets, mappings })}
-          >
-            {t("import.run")}
-          </Button>
-        </div>
-      ) : null}
-    </>
-  )
-}
 
 /** Asks to which room a hall belongs, and says what of its file was not read. */
 export function HallQuestion({ job: { file, sheets }, onDone }: Props) {
