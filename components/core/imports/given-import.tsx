@@ -2,8 +2,8 @@
 
 import { type ReactNode, useEffect } from "react"
 import type { Answers, Counts } from "@/lib/core/imports/schema/preview"
-import { Reading } from "../import-wizard/reading"
 import { ConfirmButton, Previewed, useCounted } from "./previewed"
+import { Reading } from "./reading"
 import { type ImportActions, useImporter } from "./use-importer"
 
 type Props<To> = ImportActions<To> & { file: File; answers: Answers; onDone: (counts: Counts) => void }

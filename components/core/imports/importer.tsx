@@ -6,9 +6,9 @@ import { Arrival } from "@/components/ui/arrival"
 import { Button, LinkButton } from "@/components/ui/button"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
-import { FileDrop } from "../import-wizard/file-drop"
-import { Reading } from "../import-wizard/reading"
+import { FileDrop } from "./file-drop"
 import { ConfirmButton, Previewed, useCounted } from "./previewed"
+import { Reading } from "./reading"
 import { type ImportActions, useImporter } from "./use-importer"
 
 type Props<To> = ImportActions<To> & {
@@ -28,7 +28,16 @@ type Props<To> = ImportActions<To> & {
 }
 
 /** The whole page of an import: the file, its questions, its rows as they would be stored, and one confirmation. */
-export function Importer<To>({ title, lead, back, accept, above, chooser, children, ...actions }: Props<To>): ReactNode {
+export function Importer<To>({
+  title,
+  lead,
+  back,
+  accept,
+  above,
+  chooser,
+  children,
+  ...actions
+}: Props<To>): ReactNode {
   const shared = useTranslations("import")
   const counted = useCounted()
   const run = useImporter(actions)

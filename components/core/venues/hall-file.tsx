@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { useRef, useTransition } from "react"
-import { PasteButton } from "@/components/core/import-wizard/paste-button"
+import { PasteButton } from "@/components/core/imports/paste-button"
 import { Button } from "@/components/ui/button"
 import { Menu } from "@/components/ui/menu"
 import { useRefusalWords } from "@/components/ui/refusal-words"

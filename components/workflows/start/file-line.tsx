@@ -6,7 +6,6 @@ import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { SelectField } from "@/components/ui/field"
 import { useRefusalWords } from "@/components/ui/refusal-words"
-import { CATEGORIES } from "@/lib/core/people/schema"
 import { USUAL_BODY_NAMES } from "@/lib/workflows/start/rules/body-of-list"
 import { type FilePart, LIST_KINDS, type ListedBody } from "@/lib/workflows/start/schema"
 import type { DroppedFile, DroppedFiles } from "./use-dropped-files"
@@ -90,10 +89,9 @@ function BodyChoice({ label, part, onChange }: { label: string } & Pick<PartProp
 
 function PartLine({ name, part, forOffice, onChange }: PartProps) {
   const t = useTranslations("start")
-  const people = useTranslations("people")
-  const { sheet, kind, glimpse, readAs } = part
+  const { sheet, kind, glimpse, isSheet } = part
   const place = [name, sheet].filter(Boolean).join(" · ")
-  const kinds = LIST_KINDS.filter((offered) => (offered === "schedule" ? !forOffice : readAs || offered === "hall"))
+  const kinds = LIST_KINDS.filter((offered) => (offered === "schedule" ? !forOffice : isSheet || offered === "hall"))
   return (
     <div className="mt-1.5 flex flex-wrap items-center gap-2">
       <p className="m-0 min-w-0 flex-1 basis-60 truncate text-sm">
@@ -101,23 +99,6 @@ function PartLine({ name, part, forOffice, onChange }: PartProps) {
       </p>
       {kind === "people" && forOffice ? (
         <BodyChoice label={t("files.bodyOf", { place })} part={part} onChange={onChange} />
-      ) : null}
-      {kind === "people" && readAs && !forOffice ? (
-        <SelectField
-          hideLabel
-          className="w-36"
-          label={t("files.categoryOf", { place })}
-          value={readAs.people.kind}
-          onChange={({ target }) =>
-            onChange({ ...part, readAs: { ...readAs, people: { ...readAs.people, kind: target.value } } })
-          }
-        >
-          {CATEGORIES.map((category) => (
-            <option key={category} value={category}>
-              {people(`category.${category}`)}
-            </option>
-          ))}
-        </SelectField>
       ) : null}
       <SelectField
         hideLabel

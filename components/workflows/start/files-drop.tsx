@@ -2,7 +2,7 @@
 
 import { useTranslations } from "next-intl"
 import { type DragEvent, useId, useState } from "react"
-import { PasteButton } from "@/components/core/import-wizard/paste-button"
+import { PasteButton } from "@/components/core/imports/paste-button"
 import { buttonClass } from "@/components/ui/button"
 import { classNames } from "@/components/ui/class-names"
 import { Callout } from "@/components/ui/panel"

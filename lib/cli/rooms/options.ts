@@ -13,8 +13,6 @@ export type Options = {
   schedule: string
   rooms: string
   roster: string | null
-  /** The values of `--answer`. */
-  answers: string[]
   zone: string
   /** Code of the meeting that looks for a room; null = so many people. */
   meeting: string | null
@@ -106,7 +104,6 @@ export function optionsOf(argv: string[]): Options {
     schedule,
     rooms,
     roster: option("roster") ?? null,
-    answers: values.answer ?? [],
     zone,
     meeting: meeting ?? null,
     slot: day && from && to ? spanOf(day, from, to, zone) : null,

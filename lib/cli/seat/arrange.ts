@@ -74,7 +74,8 @@ export async function arrange(argv: readonly string[], locale: Locale): Promise<
   for (const { code, values } of problems)
     console.error(t("seat.problem", { problem: messageOfData(venues, `problems.${code}`, values) }))
   const asides = noAsides()
-  const { people, away } = await readRoster(asked.roster, asides, { answers: asked.answer, locale })
+  const reading = { answers: asked.answer ?? [], locale }
+  const { people, away } = await readRoster(asked.roster, asides, reading)
   const participants = people.filter(({ id }) => !away.has(id))
   sayAsides(asides, locale)
   const geometry = hallGeometry(hall)
@@ -82,7 +83,7 @@ export async function arrange(argv: readonly string[], locale: Locale): Promise<
   const rules = readRules(asked.rules, participants, geometry, locale)
   const kindNames = kindNamesOf(asked.kinds)
   const { meeting: named, schedule } = asked
-  const meeting = await chosenMeeting({ meeting: named, schedule, kindNames, participants })
+  const meeting = await chosenMeeting({ meeting: named, schedule, kindNames, participants, reading })
   const locks = rules.locked.map(({ seatId, participationId }) => ({
     seatId,
     locked: true,

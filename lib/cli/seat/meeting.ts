@@ -4,8 +4,8 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { type KindNames, kindFromWords, type MeetingKind, usualWord } from "@/lib/core/meetings/schema/kinds"
 import { EXECUTIVE_GROUPS, type Participant } from "@/lib/core/people/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
+import type { Reading } from "../files/list"
 import { readSchedule } from "../files/schedule"
 import { InputError } from "../input-error"
 import type { SeatedMeeting } from "./plan-file"
@@ -24,6 +24,7 @@ type Input = {
   schedule: string | undefined
   kindNames: KindNames
   participants: readonly Participant[]
+  reading: Pick<Reading, "answers" | "locale">
 }
 
 /**
@@ -56,11 +57,14 @@ function plainMeeting({ meeting = USUAL, kindNames, participants }: Input): Seat
   }
 }
 
-async function scheduledMeeting({ meeting, kindNames, participants }: Input, schedule: string): Promise<SeatedMeeting> {
+async function scheduledMeeting(
+  { meeting, kindNames, participants, reading }: Input,
+  schedule: string,
+): Promise<SeatedMeeting> {
   const { meetings, left } = await readSchedule(
     schedule,
     { participants, rooms: null, zone: DEFAULT_ZONE, kindNames },
-    { answers: [], locale: DEFAULT_LOCALE },
+    reading,
   )
   const found =
     meeting === undefined

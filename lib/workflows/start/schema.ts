@@ -28,6 +28,8 @@ export type FilePart = {
   kind: ListKind | null
   /** Its first rows as text, so that the user knows it again. */
   glimpse: string
+  /** False for a file without sheets, which can only be a hall or a schedule. */
+  isSheet: boolean
   /** The body that its heading names, for a list that goes into the directory. */
   body?: ListedBody | null
 }

@@ -56,7 +56,7 @@ it.each([
 })
 
 /** An import is held to the digest of its preview instead. */
-const IMPORT = "components/core/import-wizard/use-import.ts"
+const IMPORT = "components/core/imports/use-importer.ts"
 
 it("every function around a server action passes on its second argument", () => {
   const sources = [...readSources(path.resolve(import.meta.dirname, "../../.."), ["app", "components"])]

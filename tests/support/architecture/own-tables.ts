@@ -13,8 +13,6 @@ export const OWN_TABLES: Readonly<Record<string, string>> = {
     "the editor of banquet tables, with a heading for each",
   "components/core/findings/readiness-matrix.tsx": "a matrix of meetings and checks",
   "components/core/imports/rows.tsx": "the rows of a file under its own headings, each of which is a choice",
-  "components/core/import-wizard/preview-table.tsx":
-    "a form in which a row of the file takes several lines and asks questions",
   "components/core/people-table/people-grid.tsx": "an editable grid",
   "components/core/venues/travel-matrix.tsx": "an editable matrix of venues",
   "components/schedule/board/week-grid.tsx": "a calendar",

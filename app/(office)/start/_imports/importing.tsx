@@ -3,13 +3,13 @@
 import { useTranslations } from "next-intl"
 import { Fragment, type ReactNode } from "react"
 import { GivenImport } from "@/components/core/imports/given-import"
-import type { Answers, Counts } from "@/lib/core/imports/schema/preview"
-import { importRoomsAction, previewRoomsAction } from "../../venues/actions"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
-import type { ImportResult, Imports, Job } from "./use-imports"
+import type { Answers, Counts } from "@/lib/core/imports/schema/preview"
+import { importRoomsAction, previewRoomsAction } from "../../venues/actions"
 import { HallQuestion } from "./hall-question"
+import type { ImportResult, Imports, Job } from "./use-imports"
 
 /** What `GivenImport` takes of the list at hand. */
 export type Given = { file: File; answers: Answers; onDone: (counts: Counts) => void }
@@ -25,7 +25,10 @@ export function Importing({ imports: { waiting, results, settle }, job, children
   return (
     <div className="flex flex-col gap-4">
       <Results results={results} />
-      <Callout title={t("importing.asks", about)} action={<Button onClick={() => settle(null)}>{t("importing.skip")}</Button>}>
+      <Callout
+        title={t("importing.asks", about)}
+        action={<Button onClick={() => settle(null)}>{t("importing.skip")}</Button>}
+      >
         {t("importing.stay", about)}
       </Callout>
       <Fragment key={waiting}>

@@ -1,15 +1,15 @@
 "use client"
 
-import { GivenImport } from "@/components/core/imports/given-import"
-import { useAction } from "@/components/ui/use-action"
-import type { ListedBody } from "@/lib/workflows/start/schema"
 import { useRouter } from "next/navigation"
 import { useTranslations } from "next-intl"
 import { type ReactNode, useEffect, useState } from "react"
+import { GivenImport } from "@/components/core/imports/given-import"
 import { Button } from "@/components/ui/button"
+import { useAction } from "@/components/ui/use-action"
 import { FilesDrop } from "@/components/workflows/start/files-drop"
 import { useDroppedFiles } from "@/components/workflows/start/use-dropped-files"
 import { officeJobs } from "@/lib/workflows/start/rules/imports"
+import type { ListedBody } from "@/lib/workflows/start/schema"
 import { importMembersAction, previewMembersAction } from "../../directory/actions"
 import { importPhoneListAction, previewPhoneListAction } from "../../directory/import/actions"
 import { type Given, Importing, Results } from "../../start/_imports/importing"
@@ -24,7 +24,9 @@ function Members({ given, body }: { given: Given; body: ListedBody }): ReactNode
   // biome-ignore lint/correctness/useExhaustiveDependencies: the body is made once
   useEffect(() => void making.run(body), [])
   if (bodyId === "") return null
-  return <GivenImport {...given} to={{ bodyId, fromDay: "" }} preview={previewMembersAction} confirm={importMembersAction} />
+  return (
+    <GivenImport {...given} to={{ bodyId, fromDay: "" }} preview={previewMembersAction} confirm={importMembersAction} />
+  )
 }
 
 /** Takes the office's phone list, its bodies' lists and its rooms in one go, and shows the preview of each. */
@@ -50,7 +52,13 @@ export function OfficeFiles({ first }: { first: boolean }) {
   if (job)
     return (
       <Importing imports={imports} job={job}>
-        {(given) => job.body ? <Members given={given} body={job.body} /> : <GivenImport {...given} preview={previewPhoneListAction} confirm={importPhoneListAction} />}
+        {(given) =>
+          job.body ? (
+            <Members given={given} body={job.body} />
+          ) : (
+            <GivenImport {...given} preview={previewPhoneListAction} confirm={importPhoneListAction} />
+          )
+        }
       </Importing>
     )
   return (

@@ -59,5 +59,7 @@ export const importMembers = (
     if (!body.ok) return body
     const planned = await plannedMembers(tx, actor, body.value, input, now)
     if (!planned.ok) return planned
-    return confirmImport(tx, actor, planned.value, input, (writes) => writeMembers(tx, actor, body.value, writes, input.fromDay))
+    return confirmImport(tx, actor, planned.value, input, (writes) =>
+      writeMembers(tx, actor, body.value, writes, input.fromDay),
+    )
   })

@@ -89,7 +89,17 @@ class Assigning<Context> {
   askUse(columns: readonly Sampled[], code: string, fields: readonly string[]): void {
     const options = [...fields.map((id) => ({ id, label: this.word(id) })), ...plainOptions(KEEP, OMIT)]
     const data = { heading: { list: columns.map(labelOf) }, field: this.word(fields[0] ?? "") }
-    const answer = this.ask({ key: `use:${columns[0]?.key}`, code, data, options, likely: code === "similar" && fields.length === 1 ? fields[0] : undefined }, columns, fields)
+    const answer = this.ask(
+      {
+        key: `use:${columns[0]?.key}`,
+        code,
+        data,
+        options,
+        likely: code === "similar" && fields.length === 1 ? fields[0] : undefined,
+      },
+      columns,
+      fields,
+    )
     if (answer !== undefined) for (const column of columns) this.uses.set(column, answer)
   }
 

@@ -58,7 +58,10 @@ export class Vocabulary {
         (column[words]?.split("|") ?? []).map((heading) => ({ field, word: normaliseHeader(heading) })),
       )
       return new Map(
-        [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [word, [...new Set(same.map(({ field }) => field))]]),
+        [...groupedBy(pairs, ({ word }) => word)].map(([word, same]) => [
+          word,
+          [...new Set(same.map(({ field }) => field))],
+        ]),
       )
     }
     this.#fields = fieldsBy("headings")

@@ -172,7 +172,8 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       if (!isLeftOut || reader.list.readsAllLines) rows.read(row)
       if (isLeftOut) return row
       const { main, otherMains = [], repeats, takesUnnamed } = reader.list
-      const isNamedOtherwise = row.values[main] === undefined && otherMains.some((field) => row.values[field] !== undefined)
+      const isNamedOtherwise =
+        row.values[main] === undefined && otherMains.some((field) => row.values[field] !== undefined)
       if (!uses.isSettled) row.settle("waiting")
       else if (repeats || (!isNamedOtherwise && joinAbove(row, previous, sorting, reader))) return row
       else if (!isNamedOtherwise && !takesUnnamed) row.need(main)

@@ -103,7 +103,8 @@ export class ImportRow<Values> {
     const isUnread = this.#marks?.get(place)?.question || this.problems.some((problem) => problem.field === field)
     if (this.values[field] !== undefined || isUnread) return this.values[field]
     const cell = typeof place === "number" && isBlank(this.line.cells[place]) ? this.line.cellsAbove[place] : undefined
-    if (typeof place !== "number" || cell === undefined || isBlank(cell) || this.source.isNeverRepeated(field)) return missing()
+    if (typeof place !== "number" || cell === undefined || isBlank(cell) || this.source.isNeverRepeated(field))
+      return missing()
     const answer = this.ask(field, blankDoubt(this.source.words, field, isAssumed))
     if (answer !== "above") return answer === undefined ? undefined : missing()
     this.show(field, [textOf(cell)])
@@ -157,4 +158,5 @@ export const isMergedWithAbove = <Values>({ source, line }: ImportRow<Values>, f
   [...line.merged].some((at) => source.columns[at]?.use === field)
 
 /** The user has said that the row is a record, whatever it looks like. */
-export const isWanted = <Values>({ source, line }: ImportRow<Values>): boolean => source.doubts.given(KEYS.row(line.place)) === READ
+export const isWanted = <Values>({ source, line }: ImportRow<Values>): boolean =>
+  source.doubts.given(KEYS.row(line.place)) === READ

@@ -3,6 +3,7 @@ import { choice, sex, tick } from "@/lib/core/imports/rules/kinds/choice"
 import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, personName, prose, words } from "@/lib/core/imports/rules/kinds/text"
 import type { Columns, Kind, List, Reshaped } from "@/lib/core/imports/schema/list"
+import { PEOPLE_COLUMNS } from "@/lib/core/people/rules/import/columns"
 import { isNameList, readNameLines } from "@/lib/core/people/rules/import/name-lines"
 import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { isBlank, linesOf, type Table } from "@/lib/kernel/sheets/sheet"
@@ -75,9 +76,9 @@ const either = (whose: string, what: string): string =>
 
 const columns = {
   name: { headings: "姓名|老干部姓名|人员姓名|名字|老干部|干部姓名|遗属姓名|Name|Full name", kind: name, needed: true },
-  sex: { headings: FIELDS.sex.headings.join("|"), kind: sex },
+  sex: { headings: PEOPLE_COLUMNS.sex.headings, kind: sex },
   phone: {
-    headings: `${FIELDS.phone.headings.join("|")}|本人电话|本人手机|住宅电话|家庭电话|固定电话|座机|宅电`,
+    headings: `${PEOPLE_COLUMNS.phone.headings}|本人电话|本人手机|住宅电话|家庭电话|固定电话|座机|宅电`,
     kind: phones,
     several: true,
   },

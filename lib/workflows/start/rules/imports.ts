@@ -15,7 +15,9 @@ export const importJobs = <File>(files: readonly { file: File; parts: readonly F
   LIST_KINDS.flatMap((kind) =>
     files.flatMap(({ file, parts }) => {
       const indices = parts.filter((part) => part.kind === kind).map(({ index }) => index)
-      const answers = Object.fromEntries(parts.map((part) => [KEYS.sheet(part.index), part.kind === kind ? READ : SKIP]))
+      const answers = Object.fromEntries(
+        parts.map((part) => [KEYS.sheet(part.index), part.kind === kind ? READ : SKIP]),
+      )
       const runs = kind === "hall" ? indices.map((index) => [index]) : [indices]
       return runs.filter((sheets) => sheets.length > 0).map((sheets) => ({ file, kind, sheets, answers }))
     }),

@@ -1,15 +1,15 @@
+import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { firstHeader, type Header } from "@/lib/core/imports/rules/header"
 import { Vocabulary } from "@/lib/core/imports/rules/headings"
-import { EVENT_PEOPLE } from "@/lib/core/people/rules/import/list"
-import { VENUES, venueSheetOf } from "@/lib/core/venues/rules/import/list"
-import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { readList } from "@/lib/core/imports/rules/read-list"
 import { readProgramme } from "@/lib/core/meetings/rules/exchange/read-programme"
 import { SCHEDULE } from "@/lib/core/meetings/rules/import/list"
 import { readSchedule } from "@/lib/core/meetings/rules/import/read-schedule"
 import { scheduleSheets } from "@/lib/core/meetings/rules/import/sheets"
+import { EVENT_PEOPLE } from "@/lib/core/people/rules/import/list"
 import { readSketch } from "@/lib/core/venues/rules/exchange/sketch"
 import { parseHall } from "@/lib/core/venues/rules/hall-check"
+import { VENUES, venueSheetOf } from "@/lib/core/venues/rules/import/list"
 import { decoded } from "@/lib/kernel/decoded"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
 import { isBlank, type Table, textOf } from "@/lib/kernel/sheets/sheet"
@@ -76,7 +76,8 @@ function kindOf(table: Table, schedule: AsSchedule, alone: boolean): ListKind | 
   const venues = venueSheetOf(table)
   const times = schedule.times.length
   if (venues === "travel" && times === 0) return "rooms"
-  const headerOf = (list: ConstructorParameters<typeof Vocabulary>[0]): Header => firstHeader(table.rows, new Vocabulary(list))
+  const headerOf = (list: ConstructorParameters<typeof Vocabulary>[0]): Header =>
+    firstHeader(table.rows, new Vocabulary(list))
   const ofPeople = headerOf(EVENT_PEOPLE)
   const ofMeetings = headerOf(SCHEDULE)
   const hasTimes = times > 0 || ["day", "from", "time"].some((field) => schedule.fields.has(field))
@@ -108,7 +109,7 @@ export function recogniseTables(tables: readonly Table[], today: string, fileNam
     const schedule = asSchedule(table, today)
     const kind = table.hidden ? null : kindOf(table, schedule, alone)
     const body = bodyOfList([...headingsOf(table), table.sheet, ...(alone ? [fileName] : [])])
-    const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), body }
+    const part: FilePart = { index, sheet: table.sheet, kind, glimpse: glimpseOf(table), isSheet: true, body }
     const times = kind === "schedule" && schedule.dated ? schedule.times : []
     return [{ part, times, title: kind === null ? "" : titleIn(headingsOf(table)) }]
   })
@@ -125,7 +126,7 @@ export function recogniseTables(tables: readonly Table[], today: string, fileNam
 /** What a file in JSON, XML or iCalendar holds: a hall, a programme, or neither. */
 export function recogniseDocument(bytes: Uint8Array): RecognisedFile {
   const whole = (kind: ListKind | null, glimpse: string): FilePart[] => [
-    { index: 0, sheet: "", kind, glimpse: glimpse.slice(0, 80) },
+    { index: 0, sheet: "", kind, glimpse: glimpse.slice(0, 80), isSheet: false },
   ]
   const hall = parseHall(bytes)
   if (hall.ok) return { parts: whole("hall", hall.value.name), title: "", days: null }

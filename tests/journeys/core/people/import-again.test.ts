@@ -32,9 +32,15 @@ test("a list imported again keeps what was entered by hand, shows it, and gives 
   await page.getByRole("button", { name: "没有需要导入的内容" }).waitFor()
   await page.getByRole("listitem").filter({ hasText: "手工修改与文件不同" }).getByRole("button").click()
   await page.getByRole("button", { name: "逐项选择" }).click()
-  await page.getByRole("group", { name: /崔毅”的团内职务/ }).getByRole("button", { name: "改用文件内容" }).click()
+  await page
+    .getByRole("group", { name: /崔毅”的团内职务/ })
+    .getByRole("button", { name: "改用文件内容" })
+    .click()
   await axe(page)
-  await page.getByRole("group", { name: /罗海霞”的团内职务/ }).getByRole("button", { name: "保留手工修改" }).click()
+  await page
+    .getByRole("group", { name: /罗海霞”的团内职务/ })
+    .getByRole("button", { name: "保留手工修改" })
+    .click()
   await page.getByRole("button", { name: "确认导入 1 行" }).click()
   await seeText(page, "导入完成")
   expect([await dutyOf("崔毅"), await dutyOf("罗海霞")]).toEqual(["团长", "召集人"])

@@ -43,7 +43,7 @@ async function dropFiles(page: Page): Promise<void> {
   expect(await page.getByLabel("结束日期").inputValue()).toBe("2027-01-15")
   await lookAt(page, "start-files")
   await pressButton(page, "新建并导入")
-  const confirm = page.getByRole("button", { name: /^确认导入/, disabled: false })
+  const confirm = page.getByRole("button", { name: /^确认导入|^导入座位图$/, disabled: false })
   const imported = page.getByText(/^会议日程\s*\d+ 场会议/)
   for (let asked = 1; ; asked++) {
     await confirm.or(imported).waitFor()

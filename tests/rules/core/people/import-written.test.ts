@@ -213,7 +213,9 @@ describe("the same file again, after a correction by hand", () => {
   test.each([{ unit: "财政局", post: "副局长" }, { name: "何丽秋" }])("finds the person and keeps %j", (corrected) => {
     const plan = planOf(tables, { ...imported, existing: imported.existing.map((one) => ({ ...one, ...corrected })) })
     expect(plan.rows.map(({ status }) => status)).toEqual(["unchanged"])
-    expect(plan.assumed.filter(({ code }) => code === "by_hand")).toMatchObject([{ count: Object.keys(corrected).length }])
+    expect(plan.assumed.filter(({ code }) => code === "by_hand")).toMatchObject([
+      { count: Object.keys(corrected).length },
+    ])
   })
 
   test("asks when only the name and the number are the same", () => {

@@ -255,7 +255,9 @@ describe("what was entered by hand since the last import", () => {
     expect((await participantsOf(own)).find(({ name }) => name === "丙三")?.wheelchair).toBe(true)
 
     const file = await list("成员", "县长", "素食")
-    const each = accepted(await previewImport(organiser, { eventId: own, file, answers: { by_hand: "oneByOne" } })).questions
+    const each = accepted(
+      await previewImport(organiser, { eventId: own, file, answers: { by_hand: "oneByOne" } }),
+    ).questions
     const values = each.filter(({ code }) => code === "by_hand_value")
     expect(values).toMatchObject([{ data: { name: "甲一", from: "常务主席", to: "成员" } }, {}, {}])
     const chosen = Object.fromEntries(values.map(({ key }, at) => [key, at === 0 ? "fromFile" : "byHand"]))

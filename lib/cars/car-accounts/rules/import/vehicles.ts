@@ -1,4 +1,3 @@
-import { isMergedWithAbove } from "@/lib/core/imports/rules/row"
 import { licenceFor, mayDrive } from "@/lib/cars/cars/rules/fitness"
 import {
   type Driver,
@@ -13,6 +12,7 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { isMergedWithAbove } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import { type Change, READ, SKIP } from "@/lib/core/imports/schema/preview"

@@ -1,5 +1,5 @@
-import { isWanted } from "@/lib/core/imports/rules/row"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { isWanted } from "@/lib/core/imports/rules/row"
 import type { Section } from "@/lib/core/imports/rules/sections"
 import { KEEP, OMIT } from "@/lib/core/imports/schema/preview"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -53,7 +53,7 @@ export function scheduleSheets(rows: readonly ScheduleRow[], when: WhenReader): 
     const bySection = [...groupedBy(own, ({ source }) => source.section)].sort(
       ([a], [b]) => a.block - b.block || a.from - b.from,
     )
-    const [{ table, titles, from }] = bySection.map(([section]) => section) as [Section]
+    const { table, titles, from } = bySection.map(([section]) => section)[0] as Section
     const fields = new Set<string>()
     const records = bySection.flatMap(([section, lines]) => [
       ...linesAbove(lines[0] as ScheduleRow, section.from === from),

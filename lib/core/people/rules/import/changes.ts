@@ -48,5 +48,14 @@ export function changesOf(
 }
 
 /** Whether the file's value replaces one that was entered by hand. `words`: as the list declares it. */
-export const takesFromFile = ({ row }: Entry, person: ListedPerson, { field, from, to }: FieldChange, words: string): boolean =>
-  takesFile(row, field, person.name, { label: { word: `${words}.${field}` }, from: shownValue(field, from), to: shownValue(field, to) })
+export const takesFromFile = (
+  { row }: Entry,
+  person: ListedPerson,
+  { field, from, to }: FieldChange,
+  words: string,
+): boolean =>
+  takesFile(row, field, person.name, {
+    label: { word: `${words}.${field}` },
+    from: shownValue(field, from),
+    to: shownValue(field, to),
+  })

@@ -37,7 +37,8 @@ const FAMILY_NAME = "姓|姓氏|Family name|Last name|Surname"
 /** The columns of all lists of people. Each list takes those that it has fields for. */
 export const PEOPLE_COLUMNS = {
   name: {
-    headings: `姓名|代表姓名|人员姓名|参会人姓名|参会人员姓名|委员姓名|成员姓名|领导姓名|嘉宾姓名|列席人员姓名|工作人员姓名|真实姓名|全名|显示名称|Name|Full name|Display name|${GIVEN_NAME}|${FAMILY_NAME}`, fallback: "参会人|参会人员|参加人员|与会人员|参会代表|代表名单|名称",
+    headings: `姓名|代表姓名|人员姓名|参会人姓名|参会人员姓名|委员姓名|成员姓名|领导姓名|嘉宾姓名|列席人员姓名|工作人员姓名|真实姓名|全名|显示名称|Name|Full name|Display name|${GIVEN_NAME}|${FAMILY_NAME}`,
+    fallback: "参会人|参会人员|参加人员|与会人员|参会代表|代表名单|名称",
     kind: names,
     needed: true,
     isNeverRepeated: true,
@@ -48,23 +49,29 @@ export const PEOPLE_COLUMNS = {
   sex: { headings: "性别|男/女|Sex|Gender", kind: perName(sex) },
   ethnicity: { headings: "民族|族别|Ethnicity", kind: text(FIELDS.ethnicity.limit) },
   groupName: {
-    headings: "代表团|所在代表团|所属代表团|编入代表团|代表团/工作组|代表团名称|Delegation|Group|Delegation or work group", fallback: "工作组|所在工作组|团|团组|选举单位|组别|小组|代表小组|分组",
+    headings:
+      "代表团|所在代表团|所属代表团|编入代表团|代表团/工作组|代表团名称|Delegation|Group|Delegation or work group",
+    fallback: "工作组|所在工作组|团|团组|选举单位|组别|小组|代表小组|分组",
     kind: group,
     above: true,
   },
   category: {
-    headings: "类别|人员类别|人员类型|参会人员类型|参会类型|参会类别|参会身份|与会身份|Category", fallback: "身份",
+    headings: "类别|人员类别|人员类型|参会人员类型|参会类型|参会类别|参会身份|与会身份|Category",
+    fallback: "身份",
     kind: category,
     above: true,
     outer: true,
   },
   unit: {
-    headings: "工作单位|单位|所在单位|单位名称|现工作单位|所属单位|参会单位|Unit|Organisation|Organization|Affiliation|Company", fallback: "原单位|原工作单位|部门|所在部门|科室|处室|Department",
+    headings:
+      "工作单位|单位|所在单位|单位名称|现工作单位|所属单位|参会单位|Unit|Organisation|Organization|Affiliation|Company",
+    fallback: "原单位|原工作单位|部门|所在部门|科室|处室|Department",
     kind: { ...text(FIELDS.unit.limit), names: namesUnit },
     above: true,
   },
   post: {
-    headings: "职务|现任职务|职务职级|行政职务|现职务|工作职务|职务职称|Post|Position|Job title", fallback: "原职务|职位|岗位|职称|Title",
+    headings: "职务|现任职务|职务职级|行政职务|现职务|工作职务|职务职称|Post|Position|Job title",
+    fallback: "原职务|职位|岗位|职称|Title",
     kind: posts,
   },
   unitAndPost: {
@@ -84,11 +91,13 @@ export const PEOPLE_COLUMNS = {
     several: true,
   },
   email: {
-    headings: "邮箱|电子邮箱|电子邮件|邮箱地址|Email|Email address", fallback: "个人邮箱|企业邮箱",
+    headings: "邮箱|电子邮箱|电子邮件|邮箱地址|Email|Email address",
+    fallback: "个人邮箱|企业邮箱",
     kind: perName({ ...readBy("an e-mail address", readEmail), fits: (cell) => cell.length <= FIELDS.email.limit }),
   },
   duty: {
-    headings: "团内职务|组内职务|会内职务|代表团职务|工作组职务|Duty|Duty in the group", fallback: "大会职务",
+    headings: "团内职务|组内职务|会内职务|代表团职务|工作组职务|Duty|Duty in the group",
+    fallback: "大会职务",
     kind: text(FIELDS.duty.limit),
   },
   presidiumDuty: {
@@ -96,7 +105,8 @@ export const PEOPLE_COLUMNS = {
     kind: readBy("常务主席, 成员, 秘书长, or a tick", readPresidiumDuty),
   },
   rank: {
-    headings: "主席团排名|主席团排序|主席台排序|排名|Rank", fallback: "排序|位次",
+    headings: "主席团排名|主席团排序|主席台排序|排名|Rank",
+    fallback: "排序|位次",
     kind: perName(readBy("a whole number", readRank)),
   },
   executiveGroup: {
@@ -111,7 +121,8 @@ export const PEOPLE_COLUMNS = {
   nearExit: { headings: "靠近出入口|Near an exit", kind: tick("needed") },
   companions: { headings: "陪同人数|Companions", kind: count("人|名|位", 0, 9) },
   remark: {
-    headings: "备注|需求|特殊需求|备注/需求|Remark|Remarks|Notes", fallback: "说明|其他",
+    headings: "备注|需求|特殊需求|备注/需求|Remark|Remarks|Notes",
+    fallback: "说明|其他",
     kind: {
       ...spaced(label(FIELDS.remark.limit)),
       holds: "any text, in which needs are found",

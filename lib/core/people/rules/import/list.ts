@@ -22,7 +22,11 @@ export function peopleList({ without, further = {}, ...declared }: Declaration):
     const { headings, fallback } = further[field] ?? {}
     return [
       field,
-      { ...column, headings: joined(column.headings, headings), fallback: joined(column.fallback, fallback) || undefined },
+      {
+        ...column,
+        headings: joined(column.headings, headings),
+        fallback: joined(column.fallback, fallback) || undefined,
+      },
     ]
   })
   return {

@@ -1,5 +1,5 @@
-import { leavesBlank } from "@/lib/core/imports/rules/row"
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import { leavesBlank } from "@/lib/core/imports/rules/row"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { PersonValues } from "../../schema"
 import { type Entry, isLine } from "./entry"

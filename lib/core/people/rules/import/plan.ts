@@ -85,10 +85,7 @@ const renewed = (person: OfficePerson, values: PersonValues): FieldChange[] =>
 
 type Found = { readonly entry: Entry; readonly listed?: ListedPerson; readonly known?: OfficePerson }
 
-function planPerson(
-  { entry, listed, known }: Found,
-  situation: ImportSituation,
-): PlannedPerson {
+function planPerson({ entry, listed, known }: Found, situation: ImportSituation): PlannedPerson {
   const { of, words, imported, readOnly } = situation
   const personId = listed?.personId ?? known?.id ?? null
   const kept = readOnly.has(personId ?? "")

@@ -62,7 +62,8 @@ function venueWritten(row: Row, venues: readonly string[]): string | undefined {
   }
   const ofSheet = venueOfSheet(row.section.table.sheet).slice(0, 60)
   // An office may have a venue with the whole name of the sheet, whose rooms must not be made again.
-  if (!venues.includes(ofSheet) && venues.includes(row.section.table.sheet.trim())) return row.section.table.sheet.trim()
+  if (!venues.includes(ofSheet) && venues.includes(row.section.table.sheet.trim()))
+    return row.section.table.sheet.trim()
   if (isTaken(ofSheet)) return ofSheet
   const { building } = splitLocation(row.values.location ?? "")
   const title = row.above.find(

@@ -42,7 +42,12 @@ function hotelOf(row: Row, { hotels, usual }: KnownHotels): string | undefined {
   let hotel: string | undefined = value && row.ask("hotel", { ...given, assumed: "yes" }) === "yes" ? value : undefined
   if (hotel === undefined && hotels.length > 1) {
     const options = hotels.map((id) => ({ id, label: id }))
-    const doubt = { key: `hotel:${row.line.place.sheet}`, code: "hotel", data: { sheet: row.section.table.sheet }, lasting: [] }
+    const doubt = {
+      key: `hotel:${row.line.place.sheet}`,
+      code: "hotel",
+      data: { sheet: row.section.table.sheet },
+      lasting: [],
+    }
     const answer = row.ask("hotel", { ...doubt, options, typed: true })
     if (answer === undefined) return undefined
     hotel = hotels.includes(answer) ? answer : answer.slice(TYPED.length, TYPED.length + NAME_LIMIT)

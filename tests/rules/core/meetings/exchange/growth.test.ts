@@ -5,9 +5,9 @@ import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { room } from "@/tests/rules/schedule/conflicts/plans"
 import { calendar, entry } from "@/tests/support/calendar"
 import { growsTooFast } from "@/tests/support/growth"
+import { readPeople } from "@/tests/support/imports/lists/people"
 import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 import { readVenues } from "@/tests/support/imports/lists/venues"
-import { readPeople } from "@/tests/support/imports/lists/people"
 import { randomOf } from "@/tests/support/random"
 
 const context = {

@@ -1,8 +1,8 @@
 "use client"
 
-import { GivenImport } from "@/components/core/imports/given-import"
 import { useTranslations } from "next-intl"
 import { type ReactNode, useEffect } from "react"
+import { GivenImport } from "@/components/core/imports/given-import"
 import { Button } from "@/components/ui/button"
 import { Panel } from "@/components/ui/panel"
 import { FilesDrop } from "@/components/workflows/start/files-drop"
