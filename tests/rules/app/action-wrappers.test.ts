@@ -20,8 +20,8 @@ function droppingIn(file: string, source: string): number[] {
       if (textOf(callee) === "useAction" && action && !previews) handed.push(action)
     },
     JSXOpeningElement({ name: element, attributes }) {
-      // The `action` of a plain form is React's own, and a wizard hands `preview` and `confirm` a file.
-      if (["form", "ImportWizard"].includes(textOf(element))) return
+      // The `action` of a plain form is React's own, and the importer hands `preview` and `confirm` a file.
+      if (["form", "Importer"].includes(textOf(element))) return
       for (const attribute of attributes) {
         if (attribute.type !== "JSXAttribute" || attribute.value?.type !== "JSXExpressionContainer") continue
         const { expression } = attribute.value

@@ -1,13 +1,11 @@
 import { createHash } from "node:crypto"
-import { type Cell, columnName, isFormula, normaliseHeader, textOf } from "@/lib/kernel/sheets/sheet"
-import type { Kind, List } from "../schema/list"
+import { columnName, normaliseHeader, textOf } from "@/lib/kernel/sheets/sheet"
+import type { List } from "../schema/list"
 import { type Doubt, KEEP, KEYS, OMIT, type Option, type PreviewColumn, TYPED } from "../schema/preview"
 import { type Doubts, plainOptions } from "./doubts"
-import { headingText, isQualified, isSerial, remarkOf, type Vocabulary } from "./headings"
+import { isQualified, isSerial, type Vocabulary } from "./headings"
+import { fits, isPrivate, labelOf, type Sampled } from "./samples"
 import type { FileColumn } from "./sections"
-
-/** A column with some of its cells that hold anything. */
-export type Sampled = FileColumn & { readonly sample: readonly Cell[] }
 
 /** `typed`: the texts that the user has given for all rows, by field. */
 export type Uses = { readonly columns: readonly PreviewColumn[]; readonly typed: ReadonlyMap<string, string> }
@@ -18,38 +16,6 @@ export type Reader<Context> = {
   readonly vocabulary: Vocabulary
   readonly doubts: Doubts
 }
-
-/** A column with more questions than this is probably another thing. */
-const MOST_DOUBTS = 8
-const PRIVATE_HEADING = /身份证|证件号|银行卡|卡号|[账帐]号|社保号/
-const PRIVATE_NUMBER = /^(?:\d{17}[\dx]|\d{16,19})$/i
-
-const labelOf = (column: FileColumn): string => headingText(column) || columnName(column.column)
-
-/** Whether at least half of the cells can be read as this kind. Nothing is asked or said meanwhile. */
-function fits<Context>(kind: Kind<unknown, Context>, column: Sampled, context: Context): boolean {
-  const doubts = new Set<string>()
-  const cells = column.sample.filter((cell) => !isFormula(cell))
-  const read = cells.filter((cell) => {
-    const text = textOf(cell).trim()
-    if (kind.fits) return kind.fits(text)
-    let failed = false
-    const fail = (): undefined => {
-      failed = true
-    }
-    const ask = ({ key, options }: Doubt): string | undefined => doubts.add(key) && options[0]?.id
-    const quiet = { warn: () => {}, show: () => {}, fail, ask }
-    const alone = { isTrial: true, field: "", earlier: {}, above: [] } as const
-    kind.read({ ...quiet, ...alone, cell, text, context, heading: labelOf(column), remark: remarkOf(column) })
-    return !failed
-  })
-  return read.length * 2 >= cells.length && doubts.size <= MOST_DOUBTS
-}
-
-/** Whether a column with these filled cells holds numbers of identity cards or bank accounts. */
-export const isPrivate = (heading: string, sample: readonly Cell[]): boolean =>
-  PRIVATE_HEADING.test(heading) ||
-  sample.filter((cell) => PRIVATE_NUMBER.test(textOf(cell).replace(/\s/g, ""))).length * 2 > sample.length
 
 /** The uses that the columns under one row of headings have got so far. */
 class Assigning<Context> {

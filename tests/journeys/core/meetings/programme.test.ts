@@ -87,7 +87,7 @@ test("a calendar with a recurring meeting in another zone: previewed, the unknow
     .getByRole("button", { pressed: true })
     .waitFor()
   await page
-    .getByRole("group", { name: /有多少座位/ })
+    .getByRole("group", { name: /的座位数/ })
     .getByRole("textbox")
     .focus()
   await page.keyboard.type("40")

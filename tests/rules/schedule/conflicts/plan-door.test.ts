@@ -9,9 +9,8 @@ const IMPORTS = /import \{([^}]*)\} from "@\/lib\/(?:core\/meetings|schedule\/ar
 const NOT_JUDGED: Record<string, string> = {
   cancelMeeting: "takes something out of the plan",
   deleteMeeting: "takes something out of the plan",
-  importAny: "takes a file in as it is, clashes and all",
+  importSchedule: "takes a file in as it is, clashes and all",
   undoArrangement: "restores what was, whatever it was",
-  encodedPreview: "writes nothing",
 }
 
 /** Every store function that changes meetings, by the action file that calls it. */

@@ -39,7 +39,7 @@ export const driverName: Kind<string> = {
     if (text.length > 40) return fail("too_long", { limit: 40 })
     const { name } = splitAnnotation(text)
     if (NO_DRIVER.test(name)) return void show({ word: "carAccounts.import.noDriver" })
-    if (namesIn(name).length > 1 || namesIn(text.replace(/[（(][^）)]*[）)]/gu, "")).length > 1)
+    if (namesIn(name).length > 1 || namesIn(text.replace(/[（(][^（(）)]*[）)]/gu, "")).length > 1)
       return fail("car_one_driver")
     if (name !== text) show(name)
     return name || fail("empty_name")

@@ -16,7 +16,7 @@ const written = (holds: string, more: Partial<Kind<Cell>> = {}): Kind<Cell> => (
 })
 const hasWords = (text: string): boolean => /\p{L}/u.test(text)
 const speaksOfTime = (text: string): boolean =>
-  /\p{N}|[一二三四五六七八九十两午晚早天日后待]/u.test(text.normalize("NFKC"))
+  !/^\d{1,2}$/.test(text) && /\p{N}|[一二三四五六七八九十两午晚早天日后待]/u.test(text.normalize("NFKC"))
 const text = written("any text")
 const day = written("a day, or several", { fits: speaksOfTime })
 const clock = written("a time, with or without its day", { fits: speaksOfTime })

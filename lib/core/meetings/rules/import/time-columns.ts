@@ -6,7 +6,7 @@ import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 type Holds = "clock" | "day" | "period" | "weekday"
 
 /** Programs also export when they remind of an entry, and when it was made. */
-const OTHER_TIMES = /提醒|创建|更新|修改|提交|申请|显示|reminder|created|updated|show/
+const OTHER_TIMES = /提醒|创建|更新|修改|提交|申请|显示|开放|reminder|created|updated|show/
 /** At most a day, a weekday, a part of the day, a start and an end stand under one heading. */
 const WIDEST = 5
 

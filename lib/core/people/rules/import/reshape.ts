@@ -11,7 +11,9 @@ import { namesUnit, type PeopleContext } from "./kinds"
 import { isNameList, type PersonRecord, readNameLines, type SheetPeople } from "./name-lines"
 import { kindOfWord, NUMBERING } from "./words"
 
-const NAME_HEADINGS: ReadonlySet<string> = new Set(PEOPLE_COLUMNS.name.headings.split("|").map(normaliseHeader))
+const NAME_HEADINGS: ReadonlySet<string> = new Set(
+  `${PEOPLE_COLUMNS.name.headings}|${PEOPLE_COLUMNS.name.fallback}`.split("|").map(normaliseHeader),
+)
 
 /** True for typed lines in which something looks like a heading, and what stands below it is not in its columns. */
 function isOnlyLines({ rows, lines, notes = [] }: Table): boolean {

@@ -1,5 +1,5 @@
-import { isPrivate } from "@/lib/core/imports/rules/columns"
 import { isSerial } from "@/lib/core/imports/rules/headings"
+import { isPrivate } from "@/lib/core/imports/rules/samples"
 import type { Reshaped } from "@/lib/core/imports/schema/list"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { type Cell, cellName, isBlank, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"

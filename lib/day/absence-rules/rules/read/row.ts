@@ -146,7 +146,7 @@ function askedDay(row: RecordRow, heading: string, when: WhenReader): string | u
 }
 
 function recordOfGridRow(row: RecordRow, entry: GridEntry, { legend, when }: SheetFacts): Impersonal | undefined {
-  const heading = entry.meeting.heading || (row.line.place.cell ?? "").replace(/\d+$/, "")
+  const heading = entry.meeting.heading || (row.line.place.cell ?? "").replace(/\d/g, "")
   const category = entry.meeting.category ?? asked(row, "meeting", KINDS, heading)
   const date = category && (row.values.date?.date ?? askedDay(row, heading, when))
   const mark = date ? markIn(row, writtenIn(row, "standing"), legend) : undefined

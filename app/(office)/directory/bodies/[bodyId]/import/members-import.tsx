@@ -27,8 +27,9 @@ export function MembersImport({ bodyId, bodyName, proposedDay, children }: Props
           onChange={(value) => setFromDay(value)}
         />
       }
-      preview={(sent) => previewMembersAction({ ...sent, bodyId })}
-      confirm={(sent) => importMembersAction({ ...sent, bodyId, fromDay })}
+      preview={previewMembersAction}
+      confirm={importMembersAction}
+      to={{ bodyId, fromDay }}
     >
       {children}
     </Importer>

@@ -13,8 +13,9 @@ export function RecordsImport({ eventId, children }: { eventId: string; children
       title={t("title")}
       lead={t("lead")}
       back={{ href: `/events/${eventId}/absences`, label: t("back") }}
-      preview={(sent) => previewRecordsAction({ ...sent, eventId })}
-      confirm={(sent) => importRecordsAction({ ...sent, eventId })}
+      preview={previewRecordsAction}
+      confirm={importRecordsAction}
+      to={{ eventId }}
     >
       {children}
     </Importer>

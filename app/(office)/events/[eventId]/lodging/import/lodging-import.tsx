@@ -15,8 +15,9 @@ export function LodgingFileImport({ eventId, what, children }: Props): ReactNode
       title={t(`import.${what}`)}
       lead={t(`import.lead.${what}`)}
       back={{ href: `/events/${eventId}/lodging`, label: t("import.toPlan") }}
-      preview={(sent) => previewLodgingFileAction({ ...sent, eventId, what })}
-      confirm={(sent) => importLodgingFileAction({ ...sent, eventId, what })}
+      preview={previewLodgingFileAction}
+      confirm={importLodgingFileAction}
+      to={{ eventId, what }}
     >
       {children}
     </Importer>

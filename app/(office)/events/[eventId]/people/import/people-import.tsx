@@ -14,8 +14,9 @@ export function PeopleImport({ eventId, children }: { eventId: string; children?
       title={t("import.title")}
       lead={t("import.lead", { assembly: useAssembly() })}
       back={{ href: `/events/${eventId}/people`, label: t("import.toList") }}
-      preview={(sent) => previewImportAction({ ...sent, eventId })}
-      confirm={(sent) => confirmImportAction({ ...sent, eventId })}
+      preview={previewImportAction}
+      confirm={confirmImportAction}
+      to={{ eventId }}
     >
       {children}
     </Importer>

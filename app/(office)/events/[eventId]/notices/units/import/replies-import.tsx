@@ -12,8 +12,9 @@ export function RepliesImport({ eventId, children }: { eventId: string; children
       title={t("import")}
       lead={t("importLead")}
       back={{ href: `/events/${eventId}/notices/units`, label: t("title") }}
-      preview={(sent) => previewRepliesAction({ ...sent, eventId })}
-      confirm={(sent) => importRepliesAction({ ...sent, eventId })}
+      preview={previewRepliesAction}
+      confirm={importRepliesAction}
+      to={{ eventId }}
     >
       {children}
     </Importer>
