@@ -68,8 +68,10 @@ test("three files and 30 clicks and fields lead to a seated committee meeting, a
   await page.getByLabel(/电话表.*所属的机构/).waitFor()
   await lookAt(page, "set-up-files")
   await pressButton(page, "导入以上文件")
-  // The committee's list has no phones, so its preview says whom it takes its names for.
-  await page.getByRole("button", { name: /^确认导入/, disabled: false }).click()
+  for (const name of ["会议室.csv", "电话表.csv", "名单.csv"]) {
+    await seeText(page, `请核对“${name}”`)
+    await page.getByRole("button", { name: /^确认导入/, disabled: false }).click()
+  }
   await seeText(page, /10 人（2 个单位）.常委会 8 人.1 间会议室/)
   const order = page.getByRole("list", { name: "领导排序" })
   expect(await order.innerText()).toMatch(/郑怀远.*欧阳明华.*林素芬.*秦思远/s)
