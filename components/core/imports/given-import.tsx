@@ -24,7 +24,7 @@ export function GivenImport<To>({ file, answers, onDone, ...actions }: Props<To>
         </div>
       ) : null}
       {run.busy && !preview ? <Reading /> : null}
-      <Previewed run={run} />
+      <Previewed run={run} staysPut />
     </div>
   )
 }

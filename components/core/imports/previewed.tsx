@@ -41,11 +41,12 @@ export function ConfirmButton({ run, preview }: { run: ImportRun; preview: Previ
   )
 }
 
-/** What has become of a file: its refusal, or its questions, rows and sheets. */
-export function Previewed({ run }: { run: ImportRun }): ReactNode {
+/** What has become of a file: its refusal, or its questions, rows and sheets. With `staysPut`, the page does not scroll to them. */
+export function Previewed({ run, staysPut }: { run: ImportRun; staysPut?: true }): ReactNode {
   const shared = useTranslations("import")
   const refusalWords = useRefusalWords()
   const preview = run.done ? null : run.preview
+  const Frame = staysPut ? "div" : Arrival
   return (
     <>
       {run.isWriting ? <Callout>{shared("writing")}</Callout> : null}
@@ -65,11 +66,11 @@ export function Previewed({ run }: { run: ImportRun }): ReactNode {
         </Callout>
       ) : null}
       {preview ? (
-        <Arrival className="flex flex-col gap-4">
+        <Frame className="flex flex-col gap-4">
           <Questions preview={preview} answering={run} />
           <Rows preview={preview} answering={run} />
           <Sheets sheets={preview.sheets} answering={run} />
-        </Arrival>
+        </Frame>
       ) : null}
     </>
   )

@@ -159,7 +159,7 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
         <td className="whitespace-nowrap text-ink-2">
           {sheet} {row.cell ?? row.row}
         </td>
-        <td className="whitespace-nowrap">
+        <td className="whitespace-nowrap max-sm:[&>button]:flex">
           <Badge tone={TONES[row.status]}>{t(`status.${row.status}`)}</Badge>
           {row.mayRead ? (
             <Button

@@ -66,9 +66,11 @@ function Headings({
             <select
               aria-label={shared("sheet.meaning", { column: heading })}
               className={classNames(
-                "-ml-1 min-h-6 max-w-40 border-0 bg-transparent p-0 font-semibold text-[14px]",
+                "-ml-1 min-h-6 w-full max-w-40 border-0 bg-transparent p-0 font-semibold text-[14px]",
                 use === KEEP || use === OMIT ? "text-ink-2" : "text-ink",
               )}
+              // A select is as wide as its longest option, which would push most columns out of sight.
+              style={{ minWidth: `${Math.min(8, use === null ? 4 : words.use(use).length) + 1.5}em` }}
               value={use ?? ""}
               disabled={answering.busy}
               onChange={({ target }) => answering.answer(KEYS.column(key), target.value)}
@@ -85,7 +87,7 @@ function Headings({
       )}
       {further.map((field) => (
         <th key={field} scope="col" className="align-top">
-          <span className="block font-normal">{t("noColumn")}</span>
+          {table.columns[0]?.isFixed ? null : <span className="block font-normal">{t("noColumn")}</span>}
           <span className="font-semibold text-[14px] text-ink">{words.use(field)}</span>
         </th>
       ))}

@@ -73,10 +73,7 @@ async function importPeople(page: Page, event: string): Promise<void> {
 
   await chooseFile(page, observersFile())
   await page.getByRole("cell", { name: OBSERVERS[0] ?? "", exact: true }).waitFor()
-  const kind = page.getByRole("listitem").filter({ hasText: "类别导入" })
-  await kind.getByRole("button").click()
-  await kind.getByRole("button", { name: "列席" }).click()
-  await page.getByRole("button", { name: "列席", pressed: true }).waitFor()
+  expect(await page.getByRole("cell", { name: "列席", exact: true }).count()).toBe(OBSERVERS.length)
   await confirmImport(page, OBSERVERS.length)
   await page.getByRole("link", { name: "查看名单" }).or(page.locator("main").getByRole("link").first()).first().click()
 }

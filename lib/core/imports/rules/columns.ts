@@ -1,78 +1,14 @@
 import { createHash } from "node:crypto"
 import { columnName, normaliseHeader, textOf } from "@/lib/kernel/sheets/sheet"
-import type { List } from "../schema/list"
 import { type Doubt, KEEP, KEYS, OMIT, type Option, type PreviewColumn, TYPED } from "../schema/preview"
-import { type Doubts, plainOptions } from "./doubts"
-import { isQualified, isSerial, type Vocabulary } from "./headings"
-import { fits, isPrivate, labelOf, type Sampled } from "./samples"
+import { Assigning, type Reader } from "./assigning"
+import { plainOptions } from "./doubts"
+import { isQualified, isSerial } from "./headings"
+import { isPrivate, labelOf, type Sampled } from "./samples"
 import type { FileColumn } from "./sections"
 
 /** `typed`: the texts that the user has given for all rows, by field. */
 export type Uses = { readonly columns: readonly PreviewColumn[]; readonly typed: ReadonlyMap<string, string> }
-
-export type Reader<Context> = {
-  readonly list: List<Context>
-  readonly context: Context
-  readonly vocabulary: Vocabulary
-  readonly doubts: Doubts
-}
-
-/** The uses that the columns under one row of headings have got so far. */
-class Assigning<Context> {
-  readonly uses = new Map<Sampled, string | null>()
-  readonly waits = new Map<Sampled, string>()
-  readonly typed = new Map<string, string>()
-  /** Fields that an open question may still give a column. */
-  readonly pending = new Set<string>()
-
-  constructor(
-    readonly all: readonly Sampled[],
-    readonly reader: Reader<Context>,
-  ) {}
-
-  readonly free = (): Sampled[] => this.all.filter((column) => !this.uses.has(column))
-  readonly isTaken = (field: string): boolean => this.pending.has(field) || [...this.uses.values()].includes(field)
-  readonly word = (field: string): { word: string } => ({ word: `${this.reader.list.words}.${field}` })
-  readonly fits = (field: string, column: Sampled): boolean => {
-    const declared = this.reader.list.columns[field]
-    return declared !== undefined && fits(declared.kind, column, this.reader.context)
-  }
-
-  ask(doubt: Doubt, columns: readonly Sampled[], fields: readonly string[]): string | undefined {
-    const [only, other] = columns
-    for (const cell of other ? [] : (only?.sample.slice(0, 3) ?? []))
-      this.reader.doubts.ask(doubt, undefined, textOf(cell))
-    const answer = this.reader.doubts.ask(doubt)
-    if (answer !== undefined) return answer
-    for (const field of fields) this.pending.add(field)
-    for (const column of columns) {
-      this.uses.set(column, null)
-      this.waits.set(column, doubt.key)
-    }
-    return undefined
-  }
-
-  askUse(columns: readonly Sampled[], code: string, fields: readonly string[]): void {
-    const options = [...fields.map((id) => ({ id, label: this.word(id) })), ...plainOptions(KEEP, OMIT)]
-    const data = { heading: { list: columns.map(labelOf) }, field: this.word(fields[0] ?? "") }
-    const answer = this.ask(
-      {
-        key: `use:${columns[0]?.key}`,
-        code,
-        data,
-        options,
-        likely: code === "similar" && fields.length === 1 ? fields[0] : undefined,
-      },
-      columns,
-      fields,
-    )
-    if (answer !== undefined) for (const column of columns) this.uses.set(column, answer)
-  }
-
-  get isSettled(): boolean {
-    return this.pending.size === 0
-  }
-}
 
 /** What the user has chosen in the preview, now or for an earlier file. */
 function takeChosen<Context>(work: Assigning<Context>): void {
@@ -108,11 +44,17 @@ function takeTold<Context>(work: Assigning<Context>): void {
   }
 }
 
+/** A field for which a column has the very heading, under that of a group, waits for the question about that. */
 function takeFallbacks<Context>(work: Assigning<Context>): void {
+  const doubted = work
+    .free()
+    .filter(isQualified)
+    .flatMap((column) => work.reader.vocabulary.meaningOf(column).similar)
   for (const [field, { fallback }] of Object.entries(work.reader.list.columns)) {
     const column =
       fallback &&
       !work.isTaken(field) &&
+      !doubted.includes(field) &&
       firstOf(
         work.free().filter((each) => !isQualified(each) && work.fits(field, each)),
         fallback,
@@ -179,6 +121,21 @@ function omitUnwanted<Context>(work: Assigning<Context>): void {
   }
 }
 
+function askWhich<Context>(work: Assigning<Context>, field: string, alike: readonly Sampled[]): void {
+  const key = `alike:${field}:${alike.map((column) => column.key).join("|")}`.slice(0, 280)
+  const data = {
+    field: work.word(field),
+    headings: { list: alike.map(labelOf) },
+    other: { word: "importer.options.keep" },
+  }
+  const answer = work.ask(
+    { key, code: "rivals", data, options: [...alike.map(optionOf), ...plainOptions(KEEP)] },
+    alike,
+    [field],
+  )
+  if (answer !== undefined) for (const column of alike) work.uses.set(column, column.key === answer ? field : KEEP)
+}
+
 /** A column is asked about if its heading resembles that of a field without a column, or its cells betray that field. */
 function askSimilar<Context>(work: Assigning<Context>): void {
   const { list, vocabulary } = work.reader
@@ -200,6 +157,11 @@ function askSimilar<Context>(work: Assigning<Context>): void {
     const open = work.uses.has(column) ? [] : fieldsOf(column)
     const [field] = open
     if (field === undefined) continue
+    const alike = work.free().filter((other) => resembles(other) && fieldsOf(other).join() === field)
+    if (alike.length > 1 && alike.includes(column) && !list.columns[field]?.several) {
+      askWhich(work, field, alike)
+      continue
+    }
     // 10月进展 and 11月进展 are one question.
     const stem = (each: Sampled): string => labelOf(each).replace(/[\d一二三四五六七八九十]/gu, "")
     const series = list.columns[field]?.several ? work.free().filter((other) => stem(other) === stem(column)) : [column]

@@ -106,11 +106,14 @@ export class Vocabulary {
     const upper = isDayHeading(heading.upper) ? "" : normaliseHeader(heading.upper)
     const remark = remarkOf(heading)
     const qualified = [remark, upper].filter(Boolean).flatMap((word) => [word + lower, lower + word])
+    // 办公 under 联系电话 is 办公电话, and 出车 under 里程表读数 is 出车里程.
+    if (upper.length > 2 && !this.#fields.has(lower)) qualified.push(lower + upper.slice(-2), lower + upper.slice(0, 2))
     const exact = [...qualified, ITSELF.test(lower) ? upper : ""].map((word) => this.#fields.get(word)).find(Boolean)
     if (exact) return { known: exact, similar: [] }
     const fields = this.#fields.get(lower)
     if (!fields && this.#fallbacks.has(lower)) return { known: [], similar: [] }
     if (!fields) return { known: [], similar: [...this.#similar(heading.lower), ...(this.#fields.get(upper) ?? [])] }
-    return isQualified(heading) ? { known: [], similar: fields } : { known: fields, similar: [] }
+    const isOwnGroup = remark === "" && this.#fields.get(upper)?.some((field) => fields.includes(field))
+    return isQualified(heading) && !isOwnGroup ? { known: [], similar: fields } : { known: fields, similar: [] }
   }
 }

@@ -4,12 +4,13 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isBlank, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { Columns, List, Reshaped, ValuesOf } from "../schema/list"
 import { type Counts, KEEP, KEYS, type Preview, type PreviewSheet, READ, ROW_STATUSES } from "../schema/preview"
-import { type Reader, usesOf } from "./columns"
+import type { Reader } from "./assigning"
+import { usesOf } from "./columns"
 import type { Doubts } from "./doubts"
 import { firstHeader, HEADER_ROWS, type Header, headerAt, NO_HEADER } from "./header"
 import { Vocabulary } from "./headings"
 import { withLines } from "./lines"
-import { givenAbove, readRows, type Settled } from "./read-rows"
+import { givenAbove, labelsAbove, readRows, type Settled } from "./read-rows"
 import { fixedUses, reshapedSection } from "./reshaped"
 import type { ImportRow } from "./row"
 import { type Section, sectionsOf } from "./sections"
@@ -110,7 +111,16 @@ function settle<Context>(alike: readonly Section[], reader: Reader<Context>): Se
   return (main === headed ? lined : linesWith(main)).map((section) => ({ ...section, uses }))
 }
 
-function notesOf(sheets: readonly Sheet[], sections: readonly Settled[]): FileNote[] {
+/** The labels above a section that name a field for which it has no column, and that are not read for its rows. */
+const labelsUnread = <Context>(section: Settled, { list, vocabulary }: Reader<Context>): string[] =>
+  labelsAbove(section).flatMap(([whole, label = ""]) => {
+    const fields = list.readsAllLines ? [] : vocabulary.fieldsOf(label)
+    const isRead = (field: string): boolean =>
+      list.columns[field]?.above || section.uses.columns.some(({ use }) => use === field)
+    return fields.length > 0 && !fields.some(isRead) ? [whole] : []
+  })
+
+function notesOf<Context>(sheets: readonly Sheet[], sections: readonly Settled[], reader: Reader<Context>): FileNote[] {
   const named = (code: string, key: string, names: readonly string[]): FileNote[] =>
     names.length > 0 ? [{ code, data: { [key]: { list: [...new Set(names)] } } }] : []
   const unread = sheets.filter(({ read, table }) => !read && table.rows.length > 0).map(({ table }) => table)
@@ -139,6 +149,11 @@ function notesOf(sheets: readonly Sheet[], sections: readonly Settled[]): FileNo
       namesOf(sections.map(({ table }) => table).filter(({ hasComments }) => hasComments)),
     ),
     ...named("colours_unread", "sheets", namesOf(sections.filter(speaksOfColours).map(({ table }) => table))),
+    ...named(
+      "labels_unread",
+      "labels",
+      sections.flatMap((section) => labelsUnread(section, reader)),
+    ),
     ...named("sheets_left", "sheets", namesOf(unread.filter(({ hidden }) => !hidden))),
     ...named("hidden_sheets", "sheets", namesOf(unread.filter(({ hidden }) => hidden))),
     ...named("sheets_too_big", "sheets", namesOf(sheets.map(({ table }) => table).filter(({ refusal }) => refusal))),
@@ -209,7 +224,7 @@ export function readList<Context, Declared extends Columns<Context>>(
       fields: Object.keys(list.columns),
       sheets: sheets.filter(({ table }) => table.rows.length > 0).map(previewSheet),
       questions: doubts.questions(),
-      notes: [...notesOf(sheets, sections), ...notes],
+      notes: [...notesOf(sheets, sections, reader), ...notes],
       tables,
       counts: Object.fromEntries(ROW_STATUSES.map((status) => [status, statuses.get(status)?.length ?? 0])) as Counts,
     }

@@ -1,7 +1,8 @@
 import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEPT_LIMITS } from "../schema/kept"
 import { KEEP } from "../schema/preview"
-import type { Reader, Uses } from "./columns"
+import type { Reader } from "./assigning"
+import type { Uses } from "./columns"
 import { plainOptions } from "./doubts"
 import { remarkOf } from "./headings"
 import { joinKept } from "./kept"
@@ -19,15 +20,19 @@ export type Settled = Section & {
 /** Under this heading a record keeps the name of its group, where no field takes it. */
 const GROUP_HEADING = "分组"
 
+/** A kept column of these adds up, so a merged cell of it counts once. */
+const OF_AMOUNTS = /金额|费|元|款|数量|合计|小计|里程|公里/u
+
+/** Each 承办单位：县水利局 above a section: the whole, its label and its value. */
+export const labelsAbove = ({ titles }: Section): RegExpExecArray[] =>
+  titles.flatMap((title) => [...title.matchAll(/([^\s:：]{2,16})[:：]\s*([^\s:：]+)(?=\s|$)/gu)])
+
 /** The value of a field that the title or the sheet's name gives for all rows: 承办单位：县水利局. */
 export function givenAbove<Context>(section: Section, field: string, reader: Reader<Context>): string | undefined {
   const { list, vocabulary, context } = reader
   const declared = list.columns[field]
   if (!declared?.above) return undefined
-  const labelled = section.titles.flatMap((title) => [
-    ...title.matchAll(/([^\s:：]{2,16})[:：]\s*([^\s:：]+)(?=\s|$)/gu),
-  ])
-  const value = labelled.find(([, label = ""]) => vocabulary.fieldsOf(label).includes(field))?.[2]
+  const value = labelsAbove(section).find(([, label = ""]) => vocabulary.fieldsOf(label).includes(field))?.[2]
   return value ?? [...section.titles, section.table.sheet].find((text) => declared.kind.names?.(text, context))
 }
 
@@ -133,7 +138,9 @@ class RowReader<Context> {
     }
     const kept = (this.#positions.get(KEEP) ?? []).flatMap((at) => {
       const heading = this.section.uses.columns[at]?.heading ?? ""
-      return isBlank(cells[at]) ? [] : [{ heading, text: textOf(cells[at]).trim() }]
+      const isCounted = merged.has(at) && OF_AMOUNTS.test(heading) && /^\D?[\d.,]+\D{0,2}$/.test(textOf(cells[at]))
+      if (isCounted) row.show(KEEP, [{ word: "importer.countedAbove" }], at)
+      return isBlank(cells[at]) || isCounted ? [] : [{ heading, text: textOf(cells[at]).trim() }]
     })
     row.kept = joinKept(group === "" || isGroupRead ? [] : [{ heading: GROUP_HEADING, text: group }], kept)
   }

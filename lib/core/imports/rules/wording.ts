@@ -1,7 +1,7 @@
 import type { FileNote } from "@/lib/kernel/file-note"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import { plainValues } from "@/lib/kernel/sentence"
+import { type PlainValue, plainValues } from "@/lib/kernel/sentence"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { KEEP, OMIT, type Question, type Shown, TYPED } from "../schema/preview"
 
@@ -23,6 +23,12 @@ type Message = (key: string, values?: Readonly<Record<string, string | number>>)
 /** A code with a dot is a whole key. */
 const keyOf = (group: "problems" | "notes", code: string): string =>
   code.includes(".") ? code : `import.${group}.${code}`
+
+/** A note names so many things. */
+const NAMED = 40
+
+const shortened = (value: PlainValue): PlainValue =>
+  typeof value === "object" && value.list.length > NAMED ? { list: [...value.list.slice(0, NAMED), "…"] } : value
 
 /** The words for a preview. `fields`: each field's label is the message `<fields>.<field>`. */
 export function importerWords(message: Message, locale: Locale, fields: string): ImporterWords {
@@ -61,7 +67,11 @@ export function importerWords(message: Message, locale: Locale, fields: string):
         .filter(Boolean)
         .join(" ")
     },
-    note: ({ code, data = {} }) => message(keyOf("notes", code), plainValues(data, locale)),
+    note: ({ code, data = {} }) =>
+      message(
+        keyOf("notes", code),
+        plainValues(Object.fromEntries(Object.entries(data).map(([name, value]) => [name, shortened(value)])), locale),
+      ),
     problem({ field, code, data = {} }) {
       const text = message(keyOf("problems", code), plainValues(data, locale))
       return field ? message("import.labelled", { field: use(field), text }) : text

@@ -35,7 +35,7 @@ test("a driver reports without a network, a reading is corrected, and the month'
   await seeText(page, "可坐 4 名乘客")
   await lookAt(page, "cars-import")
   await pressButton(page, /导入 1/)
-  await seeText(page, "共 1 行：新增 1")
+  await seeText(page, "导入完成")
   await rows(DISPATCHED)
 
   await page.goto("/cars/register/prices")

@@ -50,11 +50,11 @@ async function dropFiles(page: Page): Promise<void> {
     if (await imported.isVisible()) return
     await lookAt(page, `start-preview-${asked}`)
     const question = await page
-      .getByText(/^请核对|▲请核对/)
+      .getByText(/请核对“.+后导入/)
       .first()
       .innerText()
     await confirm.click()
-    await page.getByText(question.replace(/^▲/, "")).waitFor({ state: "detached" })
+    await page.getByText(question.slice(question.indexOf("请核对"))).waitFor({ state: "detached" })
   }
 }
 

@@ -104,3 +104,50 @@ describe("the person of a row", () => {
     expect(open[0]?.key ?? "").not.toMatch(/\p{sc=Han}/u)
   })
 })
+
+describe("headings of two rows", () => {
+  const list = listOf(phones, {
+    columns: {
+      name: { headings: "姓名", kind: personName(20), needed: true },
+      phone: { headings: "手机|联系方式|联系电话", fallback: "座机", kind: phones },
+      office: { headings: "办公电话", kind: phones },
+      seats: { headings: "可容纳人数", kind: count("人", 1, 999) },
+      driver: { headings: "驾驶员", kind: personName(20) },
+    },
+  })
+  const usesOf = (text: string) =>
+    readSheets(list, context, [sheetOf(text)]).preview.tables[0].columns.map(({ use }) => use)
+
+  test.each([
+    ["联系方式|\n|座机|手机", ["*keep", "phone"]],
+    ["联系电话|\n|办公|手机", ["office", "phone"]],
+    ["紧急联系人|\n|座机|手机", ["*keep", null]],
+  ])("%j", (headings, uses) => {
+    expect(usesOf(`姓名|${headings}\n郝守仁|8800111|13900001111`).slice(1)).toEqual(uses)
+  })
+
+  test("two columns that resemble one field are one question", () => {
+    const table = sheetOf("序号|姓名|可容纳人数|\n||主席台|台下\n#1|礼堂|#9|#300")
+    const [question, ...others] = readSheets(list, context, [table]).open
+    expect([question.options.map(({ id }) => id), others]).toEqual([
+      ["可容纳人数/主席台", "可容纳人数/台下", "*keep"],
+      [],
+    ])
+    expect(
+      readSheets(list, context, [table], { answers: { [question.key]: "可容纳人数/台下" } }).records,
+    ).toMatchObject([{ seats: 300 }])
+  })
+
+  test("a label above the table that nothing reads is named", () => {
+    const { preview } = readSheets(list, context, [
+      sheetOf("驾驶员：刘铁军|填表日期：1月5日\n姓名|手机\n郝守仁|13900001111"),
+    ])
+    expect(preview.notes).toEqual([{ code: "labels_unread", data: { labels: { list: ["驾驶员：刘铁军"] } } }])
+  })
+})
+
+test("a merged amount in a kept column counts once, and a merged text holds for each row", () => {
+  const merges = [1, 2].map((column) => ({ row: 1, column, rows: 2, columns: 1 }))
+  const table = sheetOf("姓名|加油金额（元）|房间号\n郝守仁|#300|#301\n邵德昌|#300|#301", { merges })
+  expect(readSheets(listOf(tick()), context, [table]).records[1]).toEqual({ name: "邵德昌", 房间号: "301" })
+})

@@ -69,3 +69,19 @@ test("a side sheet with names but no times is not read", () => {
   const read = judgedSchedule([sheetOf("名称|容量\n大礼堂|300"), sheetOf("日期|时间|会议\n3月5日|9:00-10:00|甲")])
   expect(read.preview.sheets.map((sheet) => sheet.read)).toEqual([false, true])
 })
+
+test.each([
+  ["日期|开始时间|时长（小时）|会议\n3月5日|9:00|#2.5|甲", "甲 03-05 09:00-11:30"],
+  ["日期|开始时间|时长（分钟）|会议\n3月5日|9:00|#90|甲", "甲 03-05 09:00-10:30"],
+  ["地点：大礼堂\n日期|时间|会议\n3月5日|9:00-10:00|甲", "甲 03-05 09:00-10:00 大礼堂"],
+])("what a heading or a label above it says counts: %j", (text, expected) => {
+  const read = judgedSchedule([sheetOf(text)])
+  expect([read.open, meetings(read)]).toEqual([[], [expected]])
+})
+
+test("numbered lines below a title are its note", () => {
+  const { writes } = judgedSchedule([
+    sheetOf("日期|时间|会议|备注\n3月5日|9:00-10:00|财经委会议↵1.审查计划↵2.审查预算|带材料"),
+  ])
+  expect(writes.items[0].entry).toMatchObject({ title: "财经委会议", note: "1.审查计划 2.审查预算 带材料" })
+})

@@ -78,6 +78,7 @@ export const SCHEDULE_COLUMNS = {
     headings:
       "会场|地点|会议地点|会议室|场地|召开地点|开会地点|会议室名称|会场名称|日程地点|活动地点|地点安排|Room|Place|Location|Where",
     kind: written("one room or several"),
+    above: true,
     isRanked: true,
   },
   layout: { headings: "布局|摆台|台型|Layout", kind: text },
@@ -87,6 +88,7 @@ export const SCHEDULE_COLUMNS = {
     fallback: "Speakers",
     kind: people,
     several: true,
+    above: true,
   },
   chair: {
     headings: "主持|主持人|会议主持|主持领导|Chair",

@@ -133,7 +133,7 @@ export function judgeSchedule(
     if (!action && !row.isStopped) row.settle("skipped")
     if (!action) continue
     const named = own.flatMap(({ entry }) => titles.get(entry.roomId ?? "") ?? [])
-    if (row.hasColumn("room") && named.length > 0) row.show("room", [...new Set(named)])
+    if (named.length > 0) row.show("room", [...new Set(named)])
     row.show("title", [...new Set(own.map(({ entry }) => entry.title))])
     const changes = own.flatMap(({ action: done, changes: all, keeps }) =>
       done === "update" ? [...all.filter(({ field }) => field !== "people").map(changeOf), ...keeps.changes] : [],

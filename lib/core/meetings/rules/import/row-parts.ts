@@ -4,6 +4,7 @@ import type { ScheduleField } from "./fields"
 import { cellsOf, meetingsIn } from "./grid/cell-text"
 import { cutAtLabels, labelOf } from "./labelled"
 import type { SheetRecord } from "./schema"
+import { NUMBERED } from "./text-lines"
 
 /** `uneven`: a field whose lines cannot be paired with those of the others. */
 export type MeetingRecord = SheetRecord & { uneven?: ScheduleField }
@@ -59,8 +60,17 @@ function byLabels(record: SheetRecord, read: WhenReader): MeetingRecord[] {
   })
 }
 
+/** Numbered lines below a title are its agenda, and go before its note. */
+function withoutAgenda(record: SheetRecord): SheetRecord {
+  const lines = linesIn(record.cells.title)
+  const first = lines.findIndex((line) => NUMBERED.test(line))
+  if (first < 1) return record
+  const note = [...lines.slice(first), ...linesIn(textOf(record.cells.note))].join("\n")
+  return { ...record, cells: { ...record.cells, title: lines.slice(0, first).join("\n"), note } }
+}
+
 /** A record for each meeting of a row. Line n of one cell goes with line n of the others; a cell of one line holds for all. */
 export function meetingsOfRow(record: SheetRecord, read: WhenReader): MeetingRecord[] {
   const count = meetingCount(record.cells, read)
-  return count > 1 && count <= MOST_LINES ? lineByLine(record, count, read) : byLabels(record, read)
+  return count > 1 && count <= MOST_LINES ? lineByLine(record, count, read) : byLabels(record, read).map(withoutAgenda)
 }

@@ -1,3 +1,4 @@
+import { remarkOf } from "@/lib/core/imports/rules/headings"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import { isWanted } from "@/lib/core/imports/rules/row"
 import type { Section } from "@/lib/core/imports/rules/sections"
@@ -25,9 +26,11 @@ const isReshaped = ({ source }: ScheduleRow): boolean => source.columns[0]?.isFi
 function recordOf(row: ScheduleRow): SheetRecord {
   const { line, source } = row
   const { sheet: _, block, ...place } = line.place
-  const cells: Record<string, Cell> = {}
+  const cells: Record<string, Cell> = { ...row.values }
   for (const { use } of source.columns)
     if (use !== null && use !== KEEP && use !== OMIT) cells[use] = row.values[use as ScheduleField] ?? null
+  const length = source.section.columns[source.columns.findIndex(({ use }) => use === "length")]
+  if (length && /^[\d.]+$/.test(textOf(cells.length))) cells.length = textOf(cells.length) + remarkOf(length)
   const filled = line.cells.filter((cell) => !isBlank(cell))
   const alone = filled.length === 1 && !place.cell && !isWanted(row) ? textOf(filled[0]).trim() : undefined
   const { group } = source.section
