@@ -14,6 +14,7 @@ import { fixedUses, reshapedSection } from "./reshaped"
 import type { ImportRow } from "./row"
 import { type Section, sectionsOf } from "./sections"
 import { preferSheet } from "./sort-rows"
+import { withWholeDays } from "./split-days"
 
 /** A file as one list. The noun gives each of `records` its verdict, and `preview` then shows all rows. */
 export type ReadList<Values> = {
@@ -171,7 +172,7 @@ export function readList<Context, Declared extends Columns<Context>>(
   doubts: Doubts,
 ): Outcome<ReadList<ValuesOf<Declared>>> {
   const reader: Reader<Context> = { list, context, doubts, vocabulary: new Vocabulary(list) }
-  const sheets = sheetsOf(file.tables.map(asDisplayed), reader)
+  const sheets = sheetsOf(file.tables.map(asDisplayed).map(withWholeDays), reader)
   const refusal = file.tables.find((table) => table.refusal)?.refusal
   if (refusal && !sheets.some(({ read, header, reshaped }) => read && (header.hasMain || reshaped)))
     return refuse(refusal)

@@ -145,11 +145,40 @@ export function withLostZero(
   return answer && (answer === "withZero" ? `${text}0` : text)
 }
 
+/** 12 or 12日. */
+export const isDateAlone = (text: string): boolean => /^(?:0?[1-9]|[12]\d|3[01]) ?[日号]?$/u.test(text)
+
+/** The month that the first of these texts with a month names, with its year if it has one. Several months are none. */
+export function monthAbove(texts: readonly string[]): { year: string; month: number } | null {
+  for (const written of texts.filter((text) => !/(?:填[表报]|制表|打印)(?:日期|时间)|更新/u.test(text))) {
+    const text = plainWhen(written.slice(0, 100)).replace(/\s/g, "")
+    const [found, other] = text.matchAll(/(20\d\d年)?(?<!\d)(1[0-2]|0?[1-9])月(?!\d{1,2}[日号])/gu)
+    if (found)
+      return other || /\d[至到~、-]\d{1,2}月/u.test(text) ? null : { year: found[1] ?? "", month: Number(found[2]) }
+  }
+  return null
+}
+
+/** A date alone has the month of its group, its title or its sheet. As a deadline, 15日 would be a period. */
+function withMonth(text: string, at: At, { edge, isDeadline }: DayRules): string {
+  if (edge === "last" || isDeadline || !isDateAlone(text)) return text
+  const date = `${Number.parseInt(text, 10)}日`
+  if (at.isTrial) return /[日号]|时间|da(?:te|y)/iu.test(at.heading + text) ? `2024年1月${date}` : text
+  const titled = monthAbove(at.above)
+  if (!titled) return text
+  const { year, month } = titled
+  const options = [month - 1, month, month + 1]
+    .filter((each) => each >= 1 && each <= 12)
+    .map((each) => ({ id: String(each), label: String(each) }))
+  const doubt = { key: `month:${year}${month}`, code: "title_month", options, assumed: String(month), lasting: [] }
+  return `${year}${at.ask(doubt)}月${date}`
+}
+
 /** The ISO day of a cell. Null when it holds none. Undefined while a question is open. */
 export function readDay(at: At, rules: DayRules): string | null | undefined {
   let written = typeof at.cell === "number" ? at.text : plainWhen(at.text)
   if (rules.isDeadline) written = written.replace(AS_DEADLINE, "")
-  const text = withLostZero(written, at)
+  const text = withLostZero(withMonth(written, at, rules), at)
   if (text === undefined) return undefined
   const isNextYear = /^[明次]年/u.test(text)
   const parts = partsOf(isNextYear ? text.replace(/^[明次]年(?=[\d上下第])|^[明次]/u, "") : text, at, rules)

@@ -4,6 +4,7 @@ import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
 import type { CellAt, Kind } from "../../schema/list"
 import type { Doubt } from "../../schema/preview"
 import { plainOptions } from "../doubts"
+import { choice } from "./choice"
 
 /** `role`: where the cell says so, as in 牵头：甲 or 乙（配合）. */
 export type NamedUnit = { readonly name: string; readonly role?: "leads" | "helps" }
@@ -179,3 +180,16 @@ export const unitNames = (longest: number): Kind<readonly NamedUnit[], UnitConte
   },
   names: (text, { units }) => units.isUnit(text) && (units.known.has(text) || !/[会部组行区县市村]$/u.test(text)),
 })
+
+const ROLE_ALONE = new RegExp(`^${ROLE}$`, "u")
+
+/** The column beside a unit that says whether it leads or helps, in a list with a row for each unit. */
+export const UNIT_ROLE = {
+  headings: "主办/协办|主办/会办|牵头/配合|主办或协办|主协办|主会办|承办角色|单位角色|Role of the unit",
+  kind: {
+    ...choice({ values: ["leads", "helps"], words: "importer.roles", label: "importer.roles.label" }, (text) =>
+      /^(?:分办|独办|单办)$/u.test(text) ? "leads" : roleOf(ROLE_ALONE.exec(text)?.[1]),
+    ),
+    betrays: (text: string): boolean => ROLE_ALONE.test(text),
+  },
+} as const
