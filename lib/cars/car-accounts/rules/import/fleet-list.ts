@@ -35,7 +35,11 @@ const columns = {
     headings: PLATE_HEADINGS,
     kind: { ...label(20), betrays: (text: string) => /^\p{sc=Han}[A-Z][ ·•.-]?[A-Z\d]{5,6}$/u.test(text) },
   },
-  kind: { headings: "车型|车辆类型|类型|车辆种类|车辆类别|Kind|Type", kind: words(200) },
+  kind: {
+    headings: "车型|车辆类型|类型|车辆种类|车辆类别|Kind|Type",
+    fallback: "厂牌型号|品牌型号|车辆品牌型号|车辆型号|车辆品牌|厂牌|品牌|型号",
+    kind: words(200),
+  },
   passengers: { headings: "乘客座位|可乘人数|可坐人数|乘客数|Passenger seats", kind: seats(1) },
   seats: { headings: "座位数|座位|座数|Seats", kind: seats(1) },
   capacity: {
@@ -44,7 +48,7 @@ const columns = {
   },
   odometer: {
     headings:
-      "当前里程|现有里程|目前里程|现里程|当前里程数|当前公里数|当前读数|里程表读数|表显里程|累计里程|累计行驶里程|已行驶里程|总里程|Present mileage|Mileage",
+      "当前里程|现有里程|目前里程|现里程|当前里程数|当前公里数|当前读数|里程表读数|表显里程|累计里程|累计行驶里程|已行驶里程|已行驶|已行驶公里|已行驶公里数|累计行驶|行驶总里程|总里程|Present mileage|Mileage",
     kind: kilometres(0, MOST_ODOMETER),
   },
   hired: { headings: "租用|是否租用|是否租赁|车辆来源|车辆性质|Hired", kind: tick(undefined, isHired) },

@@ -1,3 +1,4 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { tick } from "@/lib/core/imports/rules/kinds/choice"
@@ -19,6 +20,13 @@ const oneWay = (kind: Kind<number>): Kind<number> => ({
     const read = kind.read({ ...at, remark, text: at.text.replace(/[（(]?(?:往返|来回|单程)[）)]?/u, "") })
     const isBoth = /往返|来回|双程|round trip/i.test(at.heading + at.text) && !/单程/.test(at.text)
     if (read === undefined || !isBoth) return read
+    const doubt = {
+      key: `car_round_trip:${at.field}`,
+      code: "car_round_trip",
+      data: { heading: at.heading },
+      lasting: [],
+    }
+    if (at.ask({ ...doubt, options: plainOptions("yes", "no"), assumed: "yes" }) === "no") return read
     at.show(String(read / 2))
     return read / 2
   },
@@ -36,7 +44,7 @@ const columns = {
   address: { headings: "地址|详细地址|具体地址|Address|住址", kind: label(200) },
   far: { headings: "辖区外|是否辖区外|长途|县外|市外|Outside the district", kind: tick() },
   home: { headings: "住址|Home", kind: { ...tick(), fits: (text: string) => yesOrNo(text) !== null } },
-  from: { headings: FROM_HEADINGS, kind: words(60) },
+  from: { headings: FROM_HEADINGS, kind: words(60), above: true },
   minutes: {
     headings: `${eitherWay("车程|时间|行驶时间|行车时间|用时|耗时|时长|分钟|小时")}|所需时间|预计用时|Minutes`,
     kind: oneWay(minutes(0, 1440)),

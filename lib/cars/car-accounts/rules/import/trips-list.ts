@@ -1,5 +1,5 @@
 import { MOST_ODOMETER, type Vehicle } from "@/lib/cars/cars/schema/fleet"
-import { type DayContext, pastDay } from "@/lib/core/imports/rules/kinds/day"
+import { type DayContext, isDateAlone, monthAbove, pastDay } from "@/lib/core/imports/rules/kinds/day"
 import { kilometres, money } from "@/lib/core/imports/rules/kinds/numbers"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
 import type { CellAt, Columns, Kind, List } from "@/lib/core/imports/schema/list"
@@ -38,10 +38,19 @@ export class VehicleNames {
 /** `recent.day`: that of the row above, for 6日. */
 export type TripContext = DayContext & { readonly vehicles: VehicleNames; readonly recent: { day?: string } }
 
-/** Minutes after midnight, and the days that a cell names beside them. */
-type Times = Readonly<{ from?: number; to?: number; firstDay?: string; lastDay?: string }>
+/** Minutes after midnight, and the days that a cell names beside them. `until`: the end of a part of the day, such as 上午. */
+type Times = Readonly<{ from?: number; to?: number; until?: number; firstDay?: string; lastDay?: string }>
 /** A row without a time begins then. */
 export const MORNING = 8 * 60
+const HOURS: Readonly<Record<string, readonly [from: number, until: number]>> = {
+  morning: [8, 12],
+  am: [8, 12],
+  pm: [14, 18],
+  night: [0, 6],
+  noon: [12, 14],
+  afternoon: [14, 18],
+  evening: [18, 21],
+}
 
 function timesIn(at: CellAt<TripContext>, role: "day" | "clock", near: string): Times | undefined {
   const written = at.context.when(at.cell, role)
@@ -49,8 +58,10 @@ function timesIn(at: CellAt<TripContext>, role: "day" | "clock", near: string): 
   const read = written && daysOf(written.days, { near, last: near, first: null })
   if (!written || !read || "problem" in read) return unreadable()
   const days = { firstDay: read.days[0], lastDay: read.days.at(-1) }
-  if (written.spans.length === 0 && (written.half || written.allDay))
-    return { ...days, from: written.half === "afternoon" ? 14 * 60 : MORNING }
+  if (written.spans.length === 0 && (written.half || written.allDay)) {
+    const [from, until] = HOURS[written.half ?? ""] ?? [8, 18]
+    return { ...days, from: from * 60, until: until * 60 }
+  }
   if (written.spans.length === 0) return days.firstDay ? days : unreadable()
   const [span, other] = spansOf(written.spans, { half: written.half, wholeDay: false })
   if (!span || other || "problem" in span) return unreadable()
@@ -60,26 +71,27 @@ function timesIn(at: CellAt<TripContext>, role: "day" | "clock", near: string): 
   return { ...days, ...(end && { lastDay: end.days[0] }), from: span.from, to: span.to ?? undefined }
 }
 
-/** A date without its month has that of the title, or of the row above. */
-function monthOf({ above, context }: CellAt<TripContext>): string | undefined {
-  const titled = above.map((text) => /20\d\d ?年 ?\d{1,2} ?月(?! ?\d{1,2} ?日)/u.exec(text)?.[0]).find(Boolean)
-  const { day: last } = context.recent
-  return titled ?? (last && `${last.slice(0, 4)}年${Number(last.slice(5, 7))}月`)
+/** A date alone has the month of the row above, unless a title names one. */
+function withRecentMonth(at: CellAt<TripContext>): CellAt<TripContext> {
+  const { day: last } = at.context.recent
+  if (!last || at.isTrial || monthAbove(at.above)) return at
+  const text = `${last.slice(0, 4)}年${Number(last.slice(5, 7))}月${Number.parseInt(at.text, 10)}日`
+  return { ...at, text, cell: text }
 }
 
 const day: Kind<Times & { readonly day: string }, TripContext> = {
   holds: "a day that has come, perhaps with a time",
   read(at) {
-    const month = /^\d{1,2} ?[日号]$/u.test(at.text) ? (at.isTrial ? "2024年1月" : monthOf(at)) : undefined
-    const text = (month ?? "") + at.text
-    const read = pastDay({ edge: "first" }).read(month ? { ...at, text, cell: text } : at)
+    const isAlone = isDateAlone(at.text)
+    const read = pastDay({ edge: "first" }).read(isAlone ? withRecentMonth(at) : at)
     if (read === undefined) return undefined
-    const written = at.context.when(at.cell, "day")
+    const written = isAlone ? null : at.context.when(at.cell, "day")
     // A month alone is no day of a trip.
-    if (!month && written?.days.length !== 1) return at.fail("day_unreadable", { value: at.text.slice(0, 40) })
+    if (!isAlone && written?.days.length !== 1) return at.fail("day_unreadable", { value: at.text.slice(0, 40) })
     if (!at.isTrial) at.context.recent.day = read
-    const { from, to } = (written?.spans.length || written?.half ? timesIn(at, "day", read) : undefined) ?? {}
-    return { day: read, from, to }
+    const { from, to, until } =
+      (written?.spans.length || written?.half || written?.allDay ? timesIn(at, "day", read) : undefined) ?? {}
+    return { day: read, from, to, until }
   },
 }
 
@@ -110,7 +122,7 @@ const reading = kilometres(0, MOST_ODOMETER)
 const OUT_AT = "出车时间|出发时间|用车时间|起止时间|时间"
 
 const columns = {
-  day: { headings: `日期|用车日期|出车日期|出发日期|行车日期|Day|Date|${OUT_AT}`, kind: day, needed: true },
+  day: { headings: `日期|用车日期|出车日期|出发日期|行车日期|日|Day|Date|${OUT_AT}`, kind: day, needed: true },
   ticket: { headings: "派车单号|单号|派车单|Slip", kind: label(40) },
   vehicle: {
     headings: `车辆|车辆名称|车辆编号|车号|${PLATE_HEADINGS}|Vehicle|Car`,
@@ -119,10 +131,15 @@ const columns = {
     several: true,
     above: true,
   },
-  driver: { headings: DRIVER_HEADINGS, kind: driverName },
-  riders: { headings: "乘车人|用车人|用车领导|乘车人员|用车人员|使用人|领导|Riders", kind: riders, several: true },
+  driver: { headings: DRIVER_HEADINGS, kind: driverName, above: true },
+  riders: {
+    headings: "乘车人|用车人|用车领导|乘车人员|用车人员|使用人|领导|Riders",
+    kind: riders,
+    several: true,
+    above: true,
+  },
   purpose: { headings: "事由|用车事由|出车事由|用途|Purpose", kind: label(100) },
-  from: { headings: FROM_HEADINGS, kind: words(60) },
+  from: { headings: FROM_HEADINGS, kind: words(60), above: true },
   to: { headings: "目的地|到达地点|去向|前往地点|到达地|地点|终点|To", kind: words(60), needed: true },
   route: { headings: "行程|行车路线|行驶路线|起止地点|起讫地点|路线|Route", kind: words(200) },
   outAt: { headings: `${OUT_AT}|Time out`, kind: times("clock") },

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto"
 import type { Driver } from "@/lib/cars/cars/schema/fleet"
 import { MOST_RIDERS } from "@/lib/cars/cars/schema/request"
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
@@ -54,13 +55,35 @@ export type TripWrites = Readonly<{ trips: PastTrip[]; updates: { tripId: string
 
 const THE_OFFICE_WORDS = /^(?:机关|机关经费|办公室|公务|公用|office|the office)$/i
 
-function timesOf(row: TripRow, { zone, today }: TripsSituation): { outAt: Date; inAt: Date } | undefined {
+const DAY_PARTS = {
+  key: "car_day_parts",
+  code: "car_day_parts",
+  options: plainOptions("wholePart", "startOnly"),
+  assumed: "wholePart",
+}
+
+/** The minutes at which a trip begins and ends. What the row does not say by the clock is stated and shown. */
+function clockOf(row: TripRow): { from: number; to: number; lacks: "car_no_time" | "car_no_return" | null } {
+  const { day: dated, outAt: out, inAt: back } = row.values
+  const start = out?.from === undefined ? dated : out
+  const from = start?.from ?? MORNING
+  const until = back?.from === undefined ? start?.until : back.until
+  const isWhole = (start?.until ?? back?.until) !== undefined && row.ask("outAt", DAY_PARTS) === "wholePart"
+  const to = (isWhole ? until : undefined) ?? back?.from ?? out?.to ?? dated?.to
+  const lacks = start?.from === undefined ? "car_no_time" : to === undefined ? "car_no_return" : null
+  if (lacks || isWhole) row.show("outAt", [`${clockText(from)}–${clockText((to ?? from) % DAY)}`])
+  return { from, to: to ?? from, lacks }
+}
+
+function timesOf(
+  row: TripRow,
+  { from, to }: ReturnType<typeof clockOf>,
+  { zone, today }: TripsSituation,
+): { outAt: Date; inAt: Date } | undefined {
   const dated = row.need("day")
   if (!dated) return undefined
   const { outAt: out, inAt: back, inDay } = row.values
   if ((out?.firstDay ?? dated.day) !== dated.day) return row.note("outAt", "car_days_differ", "error")
-  const from = out?.from ?? dated.from ?? MORNING
-  const to = back?.from ?? out?.to ?? dated.to ?? from
   const named = back?.lastDay ?? inDay?.lastDay ?? (out?.lastDay === dated.day ? undefined : out?.lastDay)
   if (to < from && !named) row.note("inAt", "next_day", "warning", { value: clockText(to) })
   const lastDay = named ?? dayAfter(dated.day, to < from ? 1 : 0)
@@ -170,6 +193,7 @@ export function planTrips(rows: readonly TripRow[], situation: TripsSituation): 
   )
   const firstRows = new Map<string, { row: number; count: number }>()
   const writes: TripWrites = { trips: [], updates: [] }
+  const lacking = new Map<string, number>()
 
   function renew(row: TripRow, { id, keptColumns }: KnownTrip): undefined {
     const { kept, changes } = updateKept(keptColumns ?? [], keptColumns ? row.kept : [])
@@ -185,7 +209,8 @@ export function planTrips(rows: readonly TripRow[], situation: TripsSituation): 
     }
     const slip = ticket && tickets.get(`${ticket} ${row.values.day?.day}`)
     if (slip) return renew(row, slip)
-    const times = timesOf(row, situation)
+    const clock = clockOf(row)
+    const times = timesOf(row, clock, situation)
     const car = carOf(row, names, situation)
     const riders = ridersOf(row, names)
     const payer = payerOf(row, names, situation.payers)
@@ -214,9 +239,10 @@ export function planTrips(rows: readonly TripRow[], situation: TripsSituation): 
     })
     const record = { ...measures, ...times, keptColumns: row.kept }
     writes.trips.push({ ...car, ...riders, payer, from, to, day, purpose, originKey, record })
+    if (clock.lacks) lacking.set(clock.lacks, (lacking.get(clock.lacks) ?? 0) + 1)
     return row.settle("create")
   }
 
   for (const row of rows) settle(row)
-  return { writes, notes: [] }
+  return { writes, notes: [...lacking].map(([code, count]) => ({ code, data: { count } })) }
 }

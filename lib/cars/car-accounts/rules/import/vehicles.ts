@@ -47,6 +47,7 @@ const KIND_WORDS: readonly (readonly [VehicleKind, RegExp])[] = [
 ]
 /** Any other text under 车型 also names a make, which is kept. */
 const ONLY_KIND = /^(?:(?:[大中小]型)?(?:中巴|大巴|商务|面包|越野|[轿小客])?车?|sedan|suv|mpv|van|minibus|bus)$/i
+const OF_MAKE = /品牌|型号|厂牌/
 const kindBySeats = (seats: number): VehicleKind =>
   seats <= 4 ? "SEDAN" : seats < 9 ? "VAN" : seats < 23 ? "MINIBUS" : "BUS"
 
@@ -58,9 +59,13 @@ function passengersOf(row: FleetRow): number | undefined {
     row.note("capacity", "car_seats_with_driver", "warning", { seats: capacity - 1 })
     return capacity - 1
   }
-  if (seats !== 5 && seats !== 7) return seats
-  const doubt = { key: "car_seats", code: "car_seats", options: plainOptions("yes", "no"), assumed: "yes" }
-  return row.ask("seats", doubt) === "yes" ? seats - 1 : seats
+  if (seats === undefined || seats === 1) return seats
+  const isCar = seats === 5 || seats === 7
+  const code = isCar ? "car_seats" : "car_other_seats"
+  const doubt = { key: code, code, options: plainOptions("yes", "no"), assumed: isCar ? "yes" : "no" }
+  const free = row.ask("seats", doubt, String(seats)) === "yes" ? seats - 1 : seats
+  row.show("passengers", [String(free)])
+  return free
 }
 
 type Garage = Readonly<Record<"byPlate" | "byName", ReadonlyMap<string, KnownVehicle>>>
@@ -74,7 +79,7 @@ function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
   const byName = garage.byName.get(plainKey(label))
   if (byPlate && byName && byPlate !== byName) row.note("plate", "car_plate_of_other", "error", { name: byPlate.name })
   const before = byPlate ?? byName
-  const makes = [model, ...kept.filter(({ heading }) => /品牌|型号|厂牌/.test(heading)).map(({ text }) => text)]
+  const makes = [model, ...kept.filter(({ heading }) => OF_MAKE.test(heading)).map(({ text }) => text)]
   const [kind] = makes.flatMap((text) => KIND_WORDS.find(([, words]) => words.test(text))?.[0] ?? [])
   const seats = passengersOf(row) ?? before?.seats
   if (seats === undefined && !row.isStopped) row.note(null, "car_seats_missing", "error")
@@ -93,9 +98,10 @@ function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
   })
   const read = row.values.odometer === undefined ? undefined : Math.floor(row.values.odometer)
   const odometerKm = read === before?.odometerKm || read === before?.mileage ? undefined : read
+  const column = row.source.columns.find(({ use, heading }) => use === "kind" && OF_MAKE.test(heading))
   const own = updateKept(
     before?.keptColumns ?? [],
-    joinKept(kept, ONLY_KIND.test(model) ? [] : [{ heading: "品牌型号", text: model }]),
+    joinKept(kept, ONLY_KIND.test(model) ? [] : [{ heading: column?.heading ?? "品牌型号", text: model }]),
   )
   const keepsLicence = before && (before.seats === seats || mayDrive(before.licence, licenceFor(seats)))
   const known = before && {
