@@ -1,10 +1,11 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
-import type { KeptColumns } from "@/lib/core/imports/schema/kept"
+import { KEPT_LIMITS, type KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import { KEYS } from "@/lib/core/imports/schema/preview"
 import { enumerated } from "@/lib/kernel/listed"
+import { textOf } from "@/lib/kernel/sheets/sheet"
 import { LONGEST_HEALTH, TEXT_FIELDS, TEXT_LIMITS, type VeteranDetails } from "../../schema/veteran"
 import { deathIn, OF_RELATIVE } from "./death"
 import { healthLine, OF_HEALTH, type RollColumns, retirementIn, saysSpouse } from "./list"
@@ -13,6 +14,18 @@ export type Row = ImportRow<ValuesOf<RollColumns>>
 
 /** What a row says of a veteran beside who they are. A blank cell says nothing. `health`: its lines. */
 type ReadDetails = Readonly<{ details: Partial<VeteranDetails>; kept: KeptColumns; health: readonly string[] }>
+
+/** A birthday that is no date, such as one of the lunar calendar, as it is written. */
+function unreadBirth({ problems, source, line }: Row): KeptColumns {
+  if (!problems.some(({ code }) => code === "birth_unread")) return []
+  const at = source.columns.findIndex(({ use }) => use === "bornOn")
+  return [
+    {
+      heading: `${source.columns[at]?.heading}（原文）`,
+      text: textOf(line.cells[at]).trim().slice(0, KEPT_LIMITS.text),
+    },
+  ]
+}
 
 /** `annotation`: what stands in brackets behind the name. */
 export function readDetails(row: Row, annotation: string): ReadDetails {
@@ -33,6 +46,7 @@ export function readDetails(row: Row, annotation: string): ReadDetails {
 
   const isPlain = isVeteran || saysSpouse(standing) || /^(?:离休|退休|离退休)?(?:干部|人员)?$/u.test(standing)
   const further = [
+    ...unreadBirth(row),
     { heading: "原类别", text: isPlain ? "" : standing },
     { heading: "其他电话", text: enumerated(numbers) },
     { heading: "老干部去世于", text: (isSpouse && died) || "" },

@@ -42,6 +42,9 @@ const name: Kind<string> = {
   },
 }
 
+/** 49.12.3 is in 1949. 12.3 may be a birthday without its year, and 85 an age. */
+const withCentury = (text: string): string => (/^(?:1[3-9]|[2-9]\d)[-./年．]/u.test(text) ? `19${text}` : text)
+
 const birth: Kind<string> = {
   holds: "a year, a month or a day",
   read({ cell, text, ask, warn, show }) {
@@ -53,9 +56,9 @@ const birth: Kind<string> = {
       options: plainOptions("january", "october"),
       lasting: [],
     }
-    const month = typeof cell === "number" && /^\d{4}\.1$/.test(text) ? ask(doubt) : "january"
+    const month = typeof cell === "number" && /^(?:\d\d){1,2}\.1$/.test(text) ? ask(doubt) : "january"
     if (month === undefined) return undefined
-    const bornOn = birthOf(month === "october" ? `${text}0` : text)
+    const bornOn = birthOf(withCentury(month === "october" ? `${text}0` : text))
     if (bornOn) show(bornOn)
     else warn("birth_unread", { value: text.slice(0, 20) })
     return bornOn ?? undefined
