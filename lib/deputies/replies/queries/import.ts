@@ -5,7 +5,7 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import type { Preview } from "@/lib/core/imports/schema/preview"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
-import { atDesk } from "@/lib/deputies/suggestions/queries/desk"
+import { atDesk, suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -45,7 +45,8 @@ async function situationFor(
     isFromLedger: kind === "ledger",
     keptColumns: keptColumns.parse(item.keptColumns),
   }))
-  return { today, units, people, known, handlings: await handlingsWhere(tx, { suggestion: ofYears }) }
+  const { periods } = await suggestionSettingsOf(tx)
+  return { today, units, periods, people, known, handlings: await handlingsWhere(tx, { suggestion: ofYears }) }
 }
 
 /** Compares a file with what is stored in `tx`. Refusals: not_allowed, handling_ledger_too_long, and as `planImport`. */

@@ -55,7 +55,7 @@ function yearPaper(
   found: HandlingYear,
   office: string,
   words: ReplyWords,
-  kept: ReadonlyMap<string, KeptColumns>,
+  kept: ReadonlyMap<string, KeptColumns> | null,
 ): ReportPaper {
   const { handlings, year, today } = found
   const { t } = words
@@ -82,7 +82,7 @@ export async function printYearPaper(
   const words = { t: wordsFor(when.locale, "replies"), locale: when.locale, classes: found.classes }
   // A printed page has no room for further columns.
   const kept =
-    format === "xlsx" ? await keptOfItems(db(), { intake: { year: found.year }, assignments: { some: {} } }) : new Map()
+    format === "xlsx" ? await keptOfItems(db(), { intake: { year: found.year }, assignments: { some: {} } }) : null
   const report = yearPaper(paper, found, name, words, kept)
   return handOutReport(actor, { id: await openOffice(), zone }, { report, format, people: [] }, when)
 }

@@ -22,15 +22,15 @@ const LEDGER_WIDTHS = [
   ["rating", 5],
 ] as const
 
-/** 办理台账, in the columns that the import reads: the first reply with its deadline, and the latest class and rating. */
+/** 办理台账, in the columns that the import reads: the first reply with its deadline, and the latest class and rating. `kept` is null for a printed page, which has no room for co-signers and further columns. */
 export function ledgerPaper(
   handlings: readonly Handling[],
   year: number,
   today: string,
   { t }: ReplyWords,
-  kept: ReadonlyMap<string, KeptColumns>,
+  kept: ReadonlyMap<string, KeptColumns> | null,
 ): ReportPaper {
-  const further = keptForExport([...kept.values()].map((keptColumns) => ({ keptColumns })))
+  const further = keptForExport([...(kept?.values() ?? [])].map((keptColumns) => ({ keptColumns })))
   const assisting = groupedBy(
     handlings.filter(({ part, endedOn }) => part === "assisting" && endedOn === ""),
     ({ item }) => item.id,
@@ -52,17 +52,17 @@ export function ledgerPaper(
       last?.replyClass ?? "",
       rating ? t(`ratings.${rating}`) : "",
       t(`states.${stateOf(handling)}`),
-      ...further.map(({ cell }) => cell({ keptColumns: kept.get(item.id) ?? [] })),
+      ...(kept ? [enumerated(item.signers.slice(1).map(({ name }) => name))] : []),
+      ...further.map(({ cell }) => cell({ keptColumns: kept?.get(item.id) ?? [] })),
     ]
   })
   const columns = LEDGER_WIDTHS.map(([field, width]) => [t(`fields.${field}`), width] as const)
+  const headers = [...(kept ? [t("fields.coSigners")] : []), ...further.map(({ header }) => header)]
   return {
     title: t("paper.ledger", { year: String(year) }),
     subtitle: t("paper.asOf", { day: today }),
     landscape: true,
-    blocks: [
-      reportTable("", [...columns, [t("state"), 6], ...further.map(({ header }) => [header, 9] as const)], rows),
-    ],
+    blocks: [reportTable("", [...columns, [t("state"), 6], ...headers.map((header) => [header, 9] as const)], rows)],
   }
 }
 

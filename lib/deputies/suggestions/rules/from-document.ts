@@ -43,8 +43,34 @@ const leadsToPlan = (line: string): boolean =>
 const looksLikeTitle = (line: string): boolean =>
   line.length <= ITEM_LIMITS.title && /^关于.*(?:建议|议案|意见)$/.test(line)
 
+/** A title that runs over two or three lines, as one line. Only the first line that begins like a title is looked at. */
+function withWholeTitle(lines: readonly string[]): readonly string[] {
+  const textAt = (line: string): string => (labelled(line)?.field === "title" ? (labelled(line)?.value ?? "") : line)
+  const first = lines.findIndex((line) => textAt(line).startsWith("关于"))
+  const opening = textAt(lines[first] ?? "")
+  if (
+    first < 0 ||
+    /的(?:建议|议案)$/.test(opening) ||
+    lines.slice(0, first).some((line) => isPart(labelled(line)?.field ?? null))
+  )
+    return lines
+  for (const end of [first + 2, first + 3]) {
+    const rest = lines.slice(first + 1, end).join("")
+    const title = opening + rest
+    if (/[。：:；！？]/.test(title) || /^(?:关于|[（(]?[一二三四五\d][、.．）)])/.test(rest)) break
+    if (
+      looksLikeTitle(title) &&
+      /的.{0,4}(?:建议|议案|意见)$/.test(title) &&
+      !(looksLikeTitle(opening) && labelled(rest))
+    )
+      return [...lines.slice(0, first), lines[first] + rest, ...lines.slice(end)]
+  }
+  return lines
+}
+
 /** Reads a motion or a suggestion from the paragraphs and cells of a document, in their order. Every line lands somewhere. */
-export function itemOfLines(lines: readonly string[]): ReadItem {
+export function itemOfLines(written: readonly string[]): ReadItem {
+  const lines = withWholeTitle(written)
   const found: Record<Field, string[]> = {
     title: [],
     cause: [],

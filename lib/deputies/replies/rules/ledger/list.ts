@@ -1,7 +1,9 @@
 import { tick } from "@/lib/core/imports/rules/kinds/choice"
 import { label, prose, words } from "@/lib/core/imports/rules/kinds/text"
+import { UNIT_ROLE } from "@/lib/core/imports/rules/kinds/units"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
-import type { Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
+import type { Columns, Kind, List, ToldColumn, ValuesOf } from "@/lib/core/imports/schema/list"
+import { OMIT } from "@/lib/core/imports/schema/preview"
 import { ITEM_LIMITS } from "@/lib/deputies/suggestions/schema/item"
 import { REPLY_LIMITS } from "../../schema/kinds"
 import { deadline, handOverDay, type LedgerContext, rating, replyClass, replyDays, signers, units } from "./kinds"
@@ -42,6 +44,7 @@ const columns = {
     otherwise: "assisting",
     above: true,
   },
+  role: UNIT_ROLE,
   assisting: {
     headings: "会办单位|协办单位|会办部门|协办部门|配合单位|会办|协办|Assisting units",
     kind: units,
@@ -87,6 +90,13 @@ const columns = {
 
 export type LedgerRow = ImportRow<ValuesOf<typeof columns>>
 
+const BEFORE_STATE = ["units", "assisting", "handedOn", "dueOn", "answeredOn", "replyClass", "rating"]
+
+/** The state in our own export is worked out. It is told by the columns before it, because an office's own 状态 is kept. */
+const isExportedState = (all: readonly ToldColumn[], at: number): boolean =>
+  /^(?:状态|State)$/u.test(all[at]?.heading ?? "") &&
+  BEFORE_STATE.every((field, place) => all[at - BEFORE_STATE.length + place]?.known.includes(field))
+
 /** An office's own ledger of motions and suggestions. */
 export const SUGGESTION_LEDGER: List<LedgerContext, typeof columns> = {
   name: "suggestion-ledger",
@@ -96,7 +106,7 @@ export const SUGGESTION_LEDGER: List<LedgerContext, typeof columns> = {
   main: "number",
   repeats: true,
   most: REPLY_LIMITS.ledger * ITEM_LIMITS.units,
-  derived: "状态|State",
+  tell: (all) => all.map((_, at) => (isExportedState(all, at) ? OMIT : undefined)),
   isGone: (remark) => /^(?:代表)?已?(?:撤回|撤案|取消|作废)(?:$|[，,。；;（(])/u.test(remark),
 }
 

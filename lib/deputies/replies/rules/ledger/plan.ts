@@ -4,6 +4,7 @@ import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change } from "@/lib/core/imports/schema/preview"
 import { folded } from "@/lib/core/names/rules/folded"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import type { DayPeriod } from "@/lib/core/office/schema/period"
 import { ITEM_LIMITS, type ItemKind } from "@/lib/deputies/suggestions/schema/item"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -25,6 +26,8 @@ type KnownItem = Record<"id" | "kind" | "number" | "title", string> & {
 export type LedgerSituation = {
   readonly today: string
   readonly units: LedgerUnits
+  /** The office's periods, which count where a ledger gives no deadline. */
+  readonly periods: Readonly<Record<"reply" | "hardReply", DayPeriod>>
   /** The one person who is meant by a written name; null for a name that several bear. */
   readonly people: ReadonlyMap<string, string | null>
   readonly known: readonly KnownItem[]
@@ -76,7 +79,7 @@ export function needUnits(rows: readonly LedgerRow[]): void {
 function noteFaults({ row, title, parts, assisting }: LedgerItem, today: string): void {
   const signers = signersIn(row)
   if (title === "") row.note("title", "cell_needed", "error")
-  if (parts.some(({ unit, handedOn }) => handedOn !== null && unit === ""))
+  if (parts.length === 0 || parts.some(({ unit, handedOn }) => handedOn !== null && unit === ""))
     row.note("units", "handling_ledger_no_unit", "error")
   if (signers.some((name) => name.length > REPLY_LIMITS.line))
     row.note("firstSigner", "too_long", "error", { limit: REPLY_LIMITS.line })
@@ -118,7 +121,11 @@ function compared(parts: readonly LedgerPart[], handlings: readonly Handling[]) 
 }
 
 /** What the user should know of the new items as a whole. */
-function notesOf(items: readonly LedgerItem[], creates: readonly NewItem[], units: LedgerUnits): FileNote[] {
+function notesOf(
+  items: readonly LedgerItem[],
+  creates: readonly NewItem[],
+  { units, periods }: Pick<LedgerSituation, "units" | "periods">,
+): FileNote[] {
   const handed = creates.filter(({ parts }) => parts.some(({ handedOn }) => handedOn))
   const named = handed.flatMap(({ parts, assisting }) => [...parts.map(({ unit }) => unit), ...assisting])
   const unknown = [...new Set(named)].filter((name) => name !== "" && !units.known.has(name))
@@ -129,6 +136,12 @@ function notesOf(items: readonly LedgerItem[], creates: readonly NewItem[], unit
       data: { count: unknown.length, names: { list: unknown.slice(0, 20) } },
     },
     items.some(({ row }) => !row.hasColumn("answeredOn")) && { code: "handling_ledger_no_replies" },
+    ...[false, true].map((isHard) => {
+      const count = handed.filter(({ parts }) => parts.some(({ due, hard }) => due === null && hard === isHard)).length
+      return (
+        count > 0 && { code: "handling_ledger_no_due", data: { count, ...periods[isHard ? "hardReply" : "reply"] } }
+      )
+    }),
     owing > 0 && { code: "handling_ledger_owing", data: { count: owing } },
   ]
   return notes.filter((note) => note !== false)
@@ -137,7 +150,7 @@ function notesOf(items: readonly LedgerItem[], creates: readonly NewItem[], unit
 /** Settles the first row of each item of a ledger: a new item, or news of a known one. */
 export function planLedger(
   items: readonly LedgerItem[],
-  { today, units, people, known, handlings }: LedgerSituation,
+  { today, units, periods, people, known, handlings }: LedgerSituation,
 ): Judged<LedgerWrites> {
   const writes: LedgerWrites = { creates: [], additions: [], kept: [], otherNames: units.otherNames() }
   const knownByNumber = groupedBy(known, ({ year, kind, number }) => itemKey(year, kind, number))
@@ -193,5 +206,5 @@ export function planLedger(
     })
     row.settle("create")
   }
-  return { writes, notes: notesOf(items, writes.creates, units) }
+  return { writes, notes: notesOf(items, writes.creates, { units, periods }) }
 }

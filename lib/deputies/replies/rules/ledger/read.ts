@@ -1,8 +1,10 @@
 import { joinKept } from "@/lib/core/imports/rules/kept"
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { folded } from "@/lib/core/names/rules/folded"
 import type { DayPeriod } from "@/lib/core/office/schema/period"
+import { enumerated } from "@/lib/kernel/listed"
 import { isSame } from "@/lib/kernel/same"
-import { isBlank } from "@/lib/kernel/sheets/sheet"
+import { isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import type { Rating, ReplyClass } from "../../schema/kinds"
 import { numberKey } from "./cells"
 import type { LedgerRow } from "./list"
@@ -34,6 +36,7 @@ export type LedgerItem = {
 
 /** What a row says of each unit that replies. */
 function partsOf(row: LedgerRow): LedgerPart[] {
+  if (row.values.role === "helps") return []
   const { units = [], handedOn = null, dueOn: due = null, answeredOn: answers = [], ...values } = row.values
   const { hard = false, replyClass = null, attitude = null, rating = attitude } = values
   const replying = units.filter(({ role }) => role !== "helps").map(({ name }) => name)
@@ -56,8 +59,20 @@ function partsOf(row: LedgerRow): LedgerPart[] {
   })
 }
 
-const helpersOf = ({ values: { units = [], assisting = [] } }: LedgerRow): string[] =>
-  [...units.filter(({ role }) => role === "helps"), ...assisting].map(({ name }) => name)
+const helpersOf = ({ values: { units = [], assisting = [], role: ofRow } }: LedgerRow): string[] =>
+  [...units.filter(({ role }) => [role, ofRow].includes("helps")), ...assisting].map(({ name }) => name)
+
+/** What a row says that no field of its item holds: how many have signed, and the reply of an assisting unit. */
+function unstored({ values, source, line }: LedgerRow): KeptColumns {
+  const ofReply = ["dueOn", "answeredOn", "replyClass", "attitude", "rating"]
+  const unit = enumerated((values.units ?? []).map(({ name }) => name))
+  return source.columns.flatMap(({ use, heading }, at) => {
+    const text = textOf(line.cells[at]).trim()
+    if (use === "firstSigner" && /等\d/u.test(text)) return [{ heading: "署名原文", text }]
+    const isOwn = values.role === "helps" && ofReply.includes(use ?? "") && text !== "" && !line.merged.has(at)
+    return isOwn ? [{ heading: "会办情况", text: `${unit} ${heading}：${text}` }] : []
+  })
+}
 
 /** Takes a further row of an item. It may name another unit, or say again what is known. */
 function addRow(item: LedgerItem, row: LedgerRow): void {
@@ -90,6 +105,7 @@ export function ledgerItems(rows: readonly LedgerRow[]): LedgerItem[] {
   for (const row of rows) {
     const { number = "", title = "" } = row.values
     const { sheet } = row.line.place
+    row.kept = joinKept(row.kept, unstored(row))
     const keyInSheet = `${sheet} ${numberKey(number)}`
     const keyInFile = `${numberKey(number)} ${folded(title)}`
     const goesOn = number === "" && title === "" && above?.row.line.place.sheet === sheet
