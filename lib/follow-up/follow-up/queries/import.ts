@@ -14,14 +14,15 @@ import { db, type Tx } from "@/lib/platform/db"
 import { mayRunFollowUp } from "../policy"
 import type { KnownItem } from "../rules/import/known"
 import { LEDGER } from "../rules/import/list"
+import { titleKey, titlesLeftOut } from "../rules/import/other-rows"
 import { type LedgerWrites, planLedger } from "../rules/import/plan"
 import type { Row } from "../rules/import/row"
 import { unitNamesFor } from "./item-page"
 import { CAN_SUPERVISE, itemsWhere, whoIs } from "./items"
 
-/** The items that have the title of one of these rows, or are open with the deadline of one. */
+/** The items that have the title of one of these rows or of one that is left out, or are open with the deadline of one. */
 async function knownItems(tx: Tx, rows: readonly Row[]): Promise<KnownItem[]> {
-  const titles = [...new Set(rows.flatMap(({ values }) => values.title?.replace(/\s/g, "") ?? []))]
+  const titles = [...new Set([...rows.map(({ values }) => titleKey(values.title)), ...titlesLeftOut(rows)])]
   const days = [...new Set(rows.flatMap(({ values }) => values.due?.due ?? []))]
   const found = await tx.$queryRaw<{ id: string; isFiled: boolean; reports: string[] }[]>`
     SELECT item.id, bool_and(step.imported) AS "isFiled", array_agg(step.text) AS reports

@@ -85,7 +85,6 @@ test.each<[Record<string, string>, string]>([
   [{ due: "2月30日" }, "day_unreadable"],
   [{ due: "2025-03-01" }, "ledger_days_disordered"],
   [{ doneOn: "2025-05-01" }, "day_ahead"],
-  [{ handedOn: "", due: "10个工作日" }, "ledger_period_without_start"],
   [{ title: "长".repeat(201) }, "too_long"],
 ])("a row with %j is refused", (cells, code) => {
   const { items, problems } = readRow(cells)

@@ -7,10 +7,10 @@ import { readSheets } from "../read"
 
 const TODAY = "2026-12-27"
 
-export function readLedger(tables: Table[], { known = [] as string[], today = TODAY, ...options } = {}) {
+export function readLedger(tables: Table[], { known = [] as string[], today = TODAY, items = [], ...options } = {}) {
   const units = new UnitNames(new Map(known.map((name) => [name, name])))
   const context = { today, ownDays: {}, units, when: whenReader() }
-  const office = { importer: { id: "me", name: "周海燕", personId: null }, supervisors: [], people: [], items: [] }
+  const office = { importer: { id: "me", name: "周海燕", personId: null }, supervisors: [], people: [], items }
   const read = readSheets(LEDGER, context, tables, {
     ...options,
     judge: (rows) => planLedger(rows, { ...context, ...office }),

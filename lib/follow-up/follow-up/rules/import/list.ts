@@ -1,34 +1,13 @@
 import { choice } from "@/lib/core/imports/rules/kinds/choice"
-import { type DayContext, pastDay, readDay } from "@/lib/core/imports/rules/kinds/day"
+import { pastDay } from "@/lib/core/imports/rules/kinds/day"
 import { personName, prose, words } from "@/lib/core/imports/rules/kinds/text"
-import { type UnitContext, unitNames } from "@/lib/core/imports/rules/kinds/units"
-import type { Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
-import type { OwnDays } from "@/lib/core/office/schema"
+import { UNIT_ROLE, type UnitContext, unitNames } from "@/lib/core/imports/rules/kinds/units"
+import type { Columns, List, ValuesOf } from "@/lib/core/imports/schema/list"
 import { ITEM_LIMITS } from "../../schema/inputs"
-import { NO_DEADLINE } from "../../schema/item"
-import { type Due, readDue, saysStanding } from "../deadline"
+import { type DeadlineContext, deadline } from "./due"
 import { STATE_CHOICES, stateIn } from "./state"
 
-export type LedgerContext = DayContext & UnitContext & { readonly ownDays: OwnDays }
-
-const deadline: Kind<Due, LedgerContext> = {
-  holds: "a day, a month, a quarter, a period such as 15个工作日, or 长期坚持",
-  read(at) {
-    const { text, earlier, context } = at
-    if (saysStanding(text)) {
-      at.show({ word: "followUp.import.standing" })
-      return { due: NO_DEADLINE, counting: null }
-    }
-    const day = readDay(at, { after: "handedOn", edge: "last", isDeadline: true })
-    if (day !== null) return day === undefined ? day : { due: day, counting: null }
-    const handedOn = typeof earlier.handedOn === "string" ? earlier.handedOn : null
-    const read = readDue(text, { saidOn: handedOn ?? context.today, ownDays: context.ownDays })
-    if (!read.ok) return at.fail("day_unreadable", { value: text.slice(0, 40) })
-    if (!handedOn && !at.isTrial) return at.fail("ledger_period_without_start", { value: text })
-    at.show({ day: read.value.due })
-    return read.value
-  },
-}
+export type LedgerContext = DeadlineContext & UnitContext
 
 const { title, text, short, name } = ITEM_LIMITS
 const units = unitNames(name)
@@ -52,7 +31,11 @@ const columns = {
     several: true,
   },
   kind: { headings: "来源类别|类别|事项类别|类型|Kind of source", kind: words(short) },
-  source: { headings: "来源|事项来源|任务来源|督办依据|依据|会议名称|Source", kind: words(short) },
+  source: {
+    headings:
+      "来源|事项来源|任务来源|督办依据|依据|会议名称|会议及时间|会议名称及时间|来源及时间|交办会议|来源会议|Source",
+    kind: words(short),
+  },
   asker: { headings: "交办人|交办领导|批示领导|批示人|分管领导|责任领导|牵头领导|Asked by", kind: personName(name) },
   supervisor: { headings: "督办人|督办责任人|督查人|督办人员|Supervisor", kind: personName(name) },
   unit: {
@@ -63,6 +46,7 @@ const columns = {
     otherwise: "helpers",
     above: true,
   },
+  role: UNIT_ROLE,
   owner: { headings: "责任人|承办人|负责人|经办人|联系人|Responsible person", kind: personName(name) },
   helpers: {
     headings: "协办|协办单位|配合|配合单位|会办单位|参与单位|协办部门|配合部门|Helpers",

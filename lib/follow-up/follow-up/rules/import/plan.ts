@@ -4,10 +4,11 @@ import { nameKey } from "@/lib/core/names/rules/normalise"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { ITEM_LIMITS } from "../../schema/inputs"
-import { isAtWork } from "../../schema/item"
+import { isAtWork, isStillOpen } from "../../schema/item"
 import { isSamePerson } from "../doers"
 import { type ItemUpdate, itemKey, type KnownItem, knownItemsOf, updateOf } from "./known"
 import type { LedgerContext, LedgerValues } from "./list"
+import { titleKey, titlesLeftOut, withoutHelpers } from "./other-rows"
 import { type LedgerRow, type Row, readLedgerRow } from "./row"
 
 type Account = { readonly id: string; readonly name: string; readonly personId: string | null }
@@ -36,8 +37,12 @@ export type LedgerWrites = { readonly items: readonly PlannedItem[]; readonly up
 const textsOf = (values: LedgerValues): PlannedItem["texts"] =>
   Object.fromEntries(TEXTS.map((field) => [field, values[field] ?? ""])) as PlannedItem["texts"]
 
-/** What the user should know of the new items as a whole. */
-function notesOf(added: ReadonlyMap<Row, PlannedItem>, { today, units }: LedgerSituation): FileNote[] {
+/** What the user should know of the new items as a whole, and of open items whose rows are left out. */
+function notesOf(
+  added: ReadonlyMap<Row, PlannedItem>,
+  leftOut: ReadonlySet<string>,
+  { today, units, items: known }: LedgerSituation,
+): FileNote[] {
   const counted = (code: string, counts: (item: PlannedItem, row: Row) => boolean): FileNote[] => {
     const count = [...added].filter(([row, item]) => counts(item, row)).length
     return count > 0 ? [{ code, data: { count } }] : []
@@ -56,7 +61,11 @@ function notesOf(added: ReadonlyMap<Row, PlannedItem>, { today, units }: LedgerS
       "ledger_no_account",
       items.map(({ keptSupervisor }) => keptSupervisor),
     ),
-    ...counted("ledger_no_start", (_, { values }) => values.handedOn === undefined),
+    ...listing(
+      "ledger_left_stay",
+      known.filter(({ title, state }) => isStillOpen(state) && leftOut.has(titleKey(title))).map(({ title }) => title),
+    ),
+    ...counted("ledger_no_start", ({ lacksStart }) => lacksStart),
     ...counted("ledger_no_end", ({ doneOn }, { values }) => doneOn !== null && !values.doneOn && !values.endedOn),
     ...counted("ledger_overdue", ({ state, due }) => isAtWork(state) && due < today),
   ]
@@ -93,7 +102,7 @@ export function planLedger(
 
   /** Rows that differ only in their helpers and in kept columns are one item, as merged cells are once they are filled. */
   const firsts = new Map<string, { row: Row; read: LedgerRow }>()
-  for (const row of rows) {
+  for (const row of withoutHelpers(rows)) {
     const read = readLedgerRow(row, situation.today)
     if (!read) continue
     const { demand, progress, owner } = row.values
@@ -127,5 +136,8 @@ export function planLedger(
     if (each.row.isStopped) return []
     return (item ? updateOf(each, item) : add(each.row, each.read)) ?? []
   })
-  return { writes: { items: [...added.values()], updates }, notes: notesOf(added, situation) }
+  return {
+    writes: { items: [...added.values()], updates },
+    notes: notesOf(added, new Set(titlesLeftOut(rows)), situation),
+  }
 }

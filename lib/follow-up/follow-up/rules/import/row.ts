@@ -2,6 +2,7 @@ import { whichValue } from "@/lib/core/imports/rules/kinds/choice"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import { ITEM_LIMITS } from "../../schema/inputs"
 import type { Counting, ItemState, SourceKind } from "../../schema/item"
+import { startNamed } from "./due"
 import type { LedgerValues } from "./list"
 import { doubtIn, STATE_CHOICES, stateAbove, stateIn } from "./state"
 
@@ -14,6 +15,8 @@ export type LedgerRow = {
   readonly sourceKind: SourceKind
   readonly state: ItemState
   readonly handedOn: string
+  /** Neither the file nor the user has named the day of the hand-over. */
+  readonly lacksStart: boolean
   readonly firstDue: string
   readonly due: string
   readonly counting: Counting | null
@@ -72,9 +75,9 @@ function stateOf(row: Row): ItemState | undefined {
 
 /** What a row says, with the days that it leaves out filled in. Null when it is stopped. */
 export function readLedgerRow(row: Row, today: string): LedgerRow | null {
-  const { title, handedOn: given, doneOn: finishedOn, endedOn: closedOn, kind, source } = row.values
+  const { title, doneOn: finishedOn, endedOn: closedOn, kind, source } = row.values
   const units = unitsOf(row)
-  const first = row.values.firstDue ?? row.need("due")
+  const first = row.values.firstDue ?? row.values.due?.first ?? row.need("due")
   const state = stateOf(row)
   if (!title || !first || !state || row.isStopped) return null
 
@@ -82,7 +85,14 @@ export function readLedgerRow(row: Row, today: string): LedgerRow | null {
   const due = [first.due, last].sort()[1] ?? last
   const isDone = state === "done" || state === "closed"
   const doneOn = isDone ? (finishedOn ?? closedOn ?? (due < today ? due : today)) : null
-  const handedOn = given ?? [today, first.due, doneOn ?? today, closedOn ?? today].sort()[0] ?? today
+  const latest = [today, first.due, doneOn ?? today, closedOn ?? today].sort()[0] ?? today
+  const given =
+    row.values.handedOn ??
+    row.values.firstDue?.startsOn ??
+    row.values.due?.startsOn ??
+    startNamed(source ?? "", row.above, latest, (doubt) => row.ask("handedOn", doubt))
+  const handedOn = given ?? latest
+  if (given && !row.values.handedOn) row.show("handedOn", [{ day: given }])
   if (finishedOn && !isDone) row.note("doneOn", "ledger_not_done", "warning")
   const endedOn = state === "closed" ? (closedOn ?? doneOn) : state === "withdrawn" ? (closedOn ?? today) : null
   if (first.due < handedOn) row.note("due", "ledger_days_disordered", "error")
@@ -90,5 +100,5 @@ export function readLedgerRow(row: Row, today: string): LedgerRow | null {
     row.note("doneOn", "ledger_days_disordered", "error")
   const sourceKind = sourceIn(kind) ?? sourceIn(source) ?? "other"
   const days = { handedOn, firstDue: first.due, due, counting: first.counting, doneOn, endedOn }
-  return row.isStopped ? null : { title, units, sourceKind, state, ...days }
+  return row.isStopped ? null : { title, units, sourceKind, state, lacksStart: !given, ...days }
 }
