@@ -1,6 +1,6 @@
 import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEPT_LIMITS } from "../schema/kept"
-import { KEEP } from "../schema/preview"
+import { KEEP, type Shown } from "../schema/preview"
 import type { Reader, Uses } from "./columns"
 import { plainOptions } from "./doubts"
 import { remarkOf } from "./headings"
@@ -89,7 +89,21 @@ class RowReader<Context> {
       warn: (code, data) => row.note(field, code, "warning", data),
       ask: (doubt) => row.ask(field, doubt, text, position),
       show: (...shown) => row.show(field, shown, position),
+      keep: (heading, part) => {
+        row.kept = joinKept(row.kept, [{ heading, text: part }])
+      },
     })
+  }
+
+  /** What a title is read as: of 某会议列席人员名单, the category. Nothing is asked or noted. */
+  #shownOf({ values, above }: AnyRow, field: string, text: string): Shown {
+    const { list, context } = this.reader
+    const kind = list.columns[field]?.kind
+    const shown: Shown[] = []
+    const quiet = { fail: () => undefined, warn: () => {}, ask: () => undefined }
+    const at = { ...quiet, cell: text, text, field, heading: "", remark: "", context, earlier: values, above }
+    if (!kind?.asWritten) kind?.read({ ...at, show: (...all) => shown.push(...all) })
+    return (shown.length === 1 && shown[0]) || text
   }
 
   /** What holds for a row that has no such cell: its group, the title, or what the user has typed. */
@@ -103,7 +117,7 @@ class RowReader<Context> {
     const doubt = {
       key: `given:${field}:${value}`,
       code: "given",
-      data: { field: { word: `${list.words}.${field}` }, value },
+      data: { field: { word: `${list.words}.${field}` }, value: this.#shownOf(row, field, value) },
     }
     return row.ask(field, { ...doubt, options: plainOptions("yes", "no"), assumed: "yes", lasting: [] }) === "yes"
       ? value
@@ -135,7 +149,10 @@ class RowReader<Context> {
       const heading = this.section.uses.columns[at]?.heading ?? ""
       return isBlank(cells[at]) ? [] : [{ heading, text: textOf(cells[at]).trim() }]
     })
-    row.kept = joinKept(group === "" || isGroupRead ? [] : [{ heading: GROUP_HEADING, text: group }], kept)
+    row.kept = joinKept(group === "" || isGroupRead ? [] : [{ heading: GROUP_HEADING, text: group }], [
+      ...kept,
+      ...row.kept,
+    ])
   }
 }
 

@@ -11,9 +11,21 @@ import type { Section } from "./sections"
 // Which rows of a section are no records of their own.
 
 const OF_REMARKS = /备注|说明|附注|状态|remark|note/
+const OF_STATES = /情况|变动|异动|去向|资格|在[职岗任册]|status/
+/** 例：张三 where a row begins or is named, and a remark that says so. */
+const SAMPLE = /^[(【[]?(?:填[写表报])?(?:[示样范举]例|例如?)(?:$|[\s:)】\]])/u
+const SAYS_SAMPLE = /^[(【[]?(?:[此本该]行[为是]?)?(?:填[写表报])?(?:[示样范]例(?:行|数据)?|例)(?:$|[,。;)】\]])/u
 
-/** `main`: the position of the column that names a record, or -1. `ofRemarks`: those of the remarks, kept or in a field `remark`. */
-type Sorting = { readonly section: Section; readonly main: number; readonly ofRemarks: readonly number[] }
+/**
+ * `main`: the position of the column that names a record, or -1. `ofRemarks`: those of the remarks, kept or in a field `remark`.
+ * `ofStates`: those of other columns that may speak of leaving.
+ */
+type Sorting = {
+  readonly section: Section
+  readonly main: number
+  readonly ofRemarks: readonly number[]
+  readonly ofStates: readonly number[]
+}
 
 export const sortingOf = (section: Section, { columns }: Uses, main: number): Sorting => ({
   section,
@@ -21,12 +33,15 @@ export const sortingOf = (section: Section, { columns }: Uses, main: number): So
   ofRemarks: section.columns.flatMap(({ lower }, at) =>
     OF_REMARKS.test(normaliseHeader(lower)) && [KEEP, "remark"].includes(columns[at]?.use ?? "") ? [at] : [],
   ),
+  ofStates: columns.flatMap(({ use, heading }, at) =>
+    use === "note" || (use === KEEP && OF_STATES.test(normaliseHeader(heading))) ? [at] : [],
+  ),
 })
 
 /** Leaves out what is no record, and what the file marks as gone. True when it has. */
 export function leaveOut<Context>(
   row: AnyRow,
-  { section, main, ofRemarks }: Sorting,
+  { section, main, ofRemarks, ofStates }: Sorting,
   { list, doubts }: Reader<Context>,
 ): boolean {
   const { place, kind, cells, struck, hidden, group } = row.line
@@ -39,14 +54,28 @@ export function leaveOut<Context>(
   const gone = [...remarks, group, ...section.titles.slice(0, 1), section.table.sheet].find(
     (text) => text !== "" && list.isGone?.(text.trim()),
   )
+  const leaving = [...remarks, ...ofStates.map((at) => textOf(cells[at])), group, section.table.sheet].find((text) =>
+    list.leaving?.test(text),
+  )
+  const hasLeft = (text: string): boolean => {
+    const doubt = { key: "leaving", code: "leaving", options: plainOptions(SKIP, READ), likely: READ, lasting: [] }
+    return row.ask(list.main, doubt, name === "" || name.includes(text) ? name || text : `${name}：${text}`) === SKIP
+  }
+  const plain = (text: string): string => text.slice(0, 40).normalize("NFKC").trim()
+  const isSample =
+    [name, textOf(cells.find((cell) => !isBlank(cell)))].some((text) => SAMPLE.test(plain(text))) ||
+    remarks.some((text) => SAYS_SAMPLE.test(plain(text)))
   const isSkipped = (code: string, assumed?: string): boolean =>
     row.ask(list.main, { key: code, code, options: plainOptions(READ, SKIP), assumed, likely: READ }, name) === SKIP
   if (chosen === READ) return false
   if (chosen === SKIP) row.leaveOut("row_by_user", "note")
   else if (kind !== "entry" && !list.readsAllLines) row.leaveOut(`row_${kind}`, "note")
+  else if (isSample) row.leaveOut("row_sample", "note")
   else if (gone !== undefined) row.leaveOut("row_gone", "warning", { value: gone.trim().slice(0, 40) })
   else if (struck.has(main) && isSkipped("struck", SKIP)) row.leaveOut("row_struck", "warning")
   else if (hidden && isSkipped("hidden")) row.leaveOut("row_hidden", "note")
+  else if (leaving !== undefined && hasLeft(leaving))
+    row.leaveOut("row_gone", "warning", { value: leaving.trim().slice(0, 40) })
   return row.status === "skipped"
 }
 

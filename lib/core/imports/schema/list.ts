@@ -24,6 +24,8 @@ export type CellAt<Context> = {
   ask(doubt: Doubt): string | undefined
   /** What the cell is read as, where that is not its text. */
   show(...values: Shown[]): void
+  /** Keeps a part of the cell that is no part of its value with the record. */
+  keep?(heading: string, text: string): void
 }
 
 /** A kind of value. */
@@ -135,6 +137,8 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   readonly derived?: string
   /** Whether a remark, a group's row or a sheet's name says that its records do not belong on the list. */
   isGone?(text: string): boolean
+  /** Words by which a remark or a column of state may say that a record has left. All such rows are one question. */
+  readonly leaving?: RegExp
   /** The uses of those columns that their place and their cells tell for sure. `known`: the fields that have a column's heading. */
   tell?(columns: readonly ToldColumn[], context: Context): readonly (string | undefined)[]
   /** Its rows depend on those above them. So it judges every line, also groups, notes and what is left out. */

@@ -1,5 +1,5 @@
 import { type NormalisedPhone, normalisePhone } from "@/lib/core/names/rules/phone"
-import type { Kind } from "../../schema/list"
+import type { CellAt, Kind } from "../../schema/list"
 
 const MOBILE = /^1[3-9]\d{9}$/
 /** What parts two numbers: a mark, a space between two long ones, or the label of the second. */
@@ -12,15 +12,34 @@ const isWhole = (read: NormalisedPhone): read is { phone: string } =>
 const mobileFirst = (numbers: readonly string[]): string[] =>
   [...new Set(numbers)].sort((a, b) => Number(MOBILE.test(b)) - Number(MOBILE.test(a)))
 
+/** A number as an export hides it: 139****1111. */
+const MASKED = /(?<![\d*])\d{0,4}\*{1,16}[\d转]{0,4}(?![\d*])/gu
+/** Words before a colon or in brackets behind a number. */
+const BESIDE = /^(\D{1,4})[:：]|[(（]([^\d(（]{1,20})[)）]$/gu
+const ONLY_LABEL = /^(?:手机号?码?|(?:联系|移动|办公)?电话|座机|固话|办公?|tel)$/iu
+
+/** A cell without its masked numbers, which say nothing. */
+export const withoutMasked = (text: string): string =>
+  text.includes("*") ? text.replace(MASKED, "").replace(/^[\s/、,，;；]{1,40}|[\s/、,，;；]{1,40}$/gu, "") : text
+
+export const withoutWords = (part: string): string => part.replace(BESIDE, "").trim()
+
+/** Keeps the words beside a number. They name it by its end, because kept columns are not masked. */
+export function keepWords({ keep }: Pick<CellAt<unknown>, "keep">, part: string, phone: string): void {
+  for (const [, before, behind = ""] of part.matchAll(BESIDE))
+    if (!ONLY_LABEL.test(before ?? behind)) keep?.("电话附注", `${before ?? behind}（尾号${phone.slice(-4)}）`)
+}
+
 /** The numbers of a cell, mobile ones first, and what else it holds. */
-function numbersIn(text: string): { numbers: string[]; rest: string[] } {
+function numbersIn(text: string, at: CellAt<unknown>): { numbers: string[]; rest: string[] } {
   const read = normalisePhone(text)
   if (isWhole(read)) return { numbers: [read.phone], rest: [] }
   const parts = text
     .split(BETWEEN)
     .map((part) => part.trim())
     .filter(Boolean)
-    .map((part) => ({ part, read: normalisePhone(part.replace(/^\D{1,4}[:：]|[(（]\D{1,6}[)）]$/gu, "")) }))
+    .map((part) => ({ part, read: normalisePhone(withoutWords(part)) }))
+  for (const each of parts) if (isWhole(each.read)) keepWords(at, each.part, each.read.phone)
   const numbers = parts.flatMap((each) => (isWhole(each.read) ? [each.read.phone] : []))
   return {
     numbers: mobileFirst(numbers),
@@ -31,8 +50,9 @@ function numbersIn(text: string): { numbers: string[]; rest: string[] } {
 /** Telephone numbers, mobile ones first. What is no number does not stop its row, and is named. */
 export const phones: Kind<readonly string[]> = {
   holds: "one telephone number or several",
-  read({ text, warn, show }) {
-    const { numbers, rest } = numbersIn(text.slice(0, 200))
+  read(at) {
+    const { text, warn, show } = at
+    const { numbers, rest } = numbersIn(withoutMasked(text.slice(0, 200)), at)
     for (const part of rest) {
       const read = normalisePhone(part)
       warn("problem" in read ? read.problem : "phone_short", { value: part.slice(0, 40) })
