@@ -1,8 +1,10 @@
 import { mayTakeFiles } from "@/lib/core/events/policy"
 import { keptForExport } from "@/lib/core/imports/rules/kept"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { keptOfPersons } from "@/lib/core/people/queries/kept-columns"
+import { maskedPhone } from "@/lib/core/people/rules/masked-phone"
 import type { Actor } from "@/lib/kernel/actor"
-import { listed } from "@/lib/kernel/listed"
+import { enumerated, listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -40,6 +42,17 @@ async function withKept(sheet: SheetToWrite, people: readonly { personId: string
   }
 }
 
+/** The further numbers of each of these people in one cell, masked as their own are. */
+async function furtherPhones(people: readonly { personId: string }[]): Promise<Map<string, string>> {
+  const { maskPhones } = await officeSettingsOf()
+  const others = await db().$queryRaw<{ personId: string; phones: string[] }[]>`
+    SELECT "personId", array_agg(phone ORDER BY phone) AS phones FROM "OtherPhone"
+    WHERE "personId" = ANY(${people.map(({ personId }) => personId)}::text[]) GROUP BY "personId"`
+  return new Map(
+    others.map(({ personId, phones }) => [personId, enumerated(maskPhones ? phones.map(maskedPhone) : phones)]),
+  )
+}
+
 /** What a list shows on all its pages. The members are those of `view.body`. Null when the actor may not have it. */
 export async function directorySheet(
   actor: Actor,
@@ -55,14 +68,17 @@ export async function directorySheet(
   if (list === "people") {
     const page = await peoplePage(actor, view, now, ALL_ROWS)
     if (!page) return null
-    const rows = page.rows.map(({ name, unit, post, phone, bodies }) => [
+    const further = await furtherPhones(page.rows)
+    const rows = page.rows.map(({ personId, name, unit, post, phone, bodies }) => [
       name,
       unit,
       post,
       phone,
+      further.get(personId) ?? "",
       listed(bodies, locale),
     ])
-    return withKept(sheetOf(t("title"), [...ofPerson, people("fields.phone"), t("parts.bodies")], rows), page.rows)
+    const headers = [...ofPerson, people("fields.phone"), t("columns.officePhone"), t("parts.bodies")]
+    return withKept(sheetOf(t("title"), headers, rows), page.rows)
   }
   if (list === "units") {
     const page = await unitsPage(actor, view, ALL_ROWS)

@@ -39,19 +39,25 @@ export function distance(a: string, b: string): number {
   return row.at(-1) ?? left.length
 }
 
-/** Up to three similar names, most similar first. The common part of all names (代表团) is ignored. */
-export function nearestNames(name: string, known: readonly string[], kind: GroupKind): string[] {
-  const wanted = shortNameOf(name, kind)
-  return known
-    .map((candidate) => ({ candidate, far: distance(wanted, shortNameOf(candidate, kind)) }))
-    .sort((a, b) => a.far - b.far)
-    .slice(0, 3)
-    .map(({ candidate }) => candidate)
-}
+const numeralsOf = (name: string): string => name.replace(/[^\d一二三四五六七八九十]/gu, "")
+const sorted = (text: string): string => [...text].sort().join("")
 
-/** True when the distinguishing part differs by one character, which is probably a typing error. */
-export const isSlipOf = (name: string, known: string, kind: GroupKind): boolean => {
-  const a = groupKey(name)
-  const b = groupKey(known)
-  return a !== b && distance(a, b) === 1 && [...shortNameOf(known, kind)].length >= 2
+/**
+ * Up to three names of which this one may be a slip: without the common ending (代表团, 组), one character differs, two are swapped, or
+ * one name begins the other. 第一 and 第二 are no slip.
+ */
+export function closeNames(name: string, known: readonly string[], kind: GroupKind): string[] {
+  const stemOf = (text: string): string => shortNameOf(text, kind).replace(/(?<=.)(?:工作|小)?组$/u, "")
+  const wanted = stemOf(name)
+  const isClose = (other: string): boolean => {
+    const [own, others] = [wanted, other].map(numeralsOf)
+    if (own && others && own !== others) return false
+    if (wanted.length < 2 || other.length < 2) return wanted === other
+    const begins = wanted.startsWith(other) || other.startsWith(wanted)
+    return begins || distance(wanted, other) <= 1 || sorted(wanted) === sorted(other)
+  }
+  return known
+    .filter((other) => isClose(stemOf(other)))
+    .sort((a, b) => distance(name, a) - distance(name, b))
+    .slice(0, 3)
 }

@@ -93,7 +93,14 @@ const columns = {
   },
   standing: {
     headings: "类别|人员类别|身份|类型|人员类型|Kind",
-    kind: { ...label(40), names: saysSpouse },
+    kind: {
+      ...label(40),
+      read(at) {
+        if (at.heading === "" && saysSpouse(at.text)) at.show("遗属")
+        return label(40).read(at)
+      },
+      names: saysSpouse,
+    } as Kind<string>,
     above: true,
   },
   retirement: {
@@ -187,6 +194,7 @@ export const ROLL: List<unknown, RollColumns> = {
   columns,
   main: "name",
   most: MOST_VETERANS,
+  leaving: /迁出|迁往|转出|转往|调出|调离|移交|不再(?:管理|服务|享受)|停止服务/u,
   isGone: (remark) => deathIn(remark) === "own",
   reshape: (table, { known }) => (known === 0 ? nameLines(table) : null),
 }

@@ -1,10 +1,11 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
-import { updateKept } from "@/lib/core/imports/rules/kept"
+import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { BESIDE_NAME } from "@/lib/core/people/rules/import/entry"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { TEXT_FIELDS, type Veteran, type VeteranDetails, veteranDetails } from "../../schema/veteran"
 import { homeKey } from "../address"
@@ -196,8 +197,9 @@ export function planRoll(rows: readonly Row[], situation: RollSituation): Judged
       unit = "",
       post,
     } = row.values
-    if (annotation.length > 1 && !saysSpouse(annotation) && !retirementIn(annotation))
-      row.note("name", "annotation_dropped", "warning", { annotation })
+    const isUnread = annotation.length > 1 && !saysSpouse(annotation) && !retirementIn(annotation)
+    const beside = isUnread ? [{ heading: BESIDE_NAME, text: annotation }] : []
+    for (const data of beside) row.note("name", "part_kept", "note", data)
     for (const char of found ? [] : situation.missingGlyphs(name))
       row.note("name", "rare_character", "warning", { char })
     const person = personOf(
@@ -210,7 +212,7 @@ export function planRoll(rows: readonly Row[], situation: RollSituation): Judged
     const old = veteranDetails.parse(before ?? {})
     const details = { ...old, ...read.details }
     if (read.details.area === undefined) details.area = areaAfterMove(old, details)
-    const own = updateKept(before?.keptColumns ?? [], read.kept)
+    const own = updateKept(before?.keptColumns ?? [], joinKept(read.kept, beside))
     const health = healthOf(row, read.health, found?.id ?? "", situation)
     const changes = [
       ...(found ? changesOf(found.person, person, OF_PERSON) : []),

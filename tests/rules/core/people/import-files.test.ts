@@ -233,8 +233,8 @@ test.each<[string, (string | number)[][], ReturnType<typeof answersIn>]>([
     ],
     {
       people: ["张伟 DEPUTY", "李娜 DEPUTY", "Ronald McDonald DEPUTY"],
-      told: ["2 marked_away", "3 phone_short"],
-      kept: [],
+      told: ["2 marked_away", "2 part_kept", "3 phone_short"],
+      kept: ["姓名附注"],
     },
   ],
 ])("%s", (_, rows, expected) => expect(answersIn(rows)).toEqual(expected))

@@ -282,10 +282,10 @@ describe("delegations", () => {
     expect(plan.newGroups.map(({ name }) => name)).toEqual([a])
   })
 
-  it("three rows of an unknown name are a new group even beside known ones; one is a question", () => {
+  it("three rows of an unknown name are a new group even beside known ones, and so is one that is like none", () => {
     const known = carriedOut(planOf(of(a, a, a)))
     expect(planOf(of(b, b, b), known).newGroups).toEqual([{ kind: "DELEGATION", name: b, shortName: "东山" }])
-    expect(planOf(of("不存在的代表团"), known).open).toMatchObject([{ code: "group", rows: [2] }])
+    expect(planOf(of("不存在的代表团"), known)).toMatchObject({ open: [], newGroups: [{ name: "不存在的代表团" }] })
   })
 
   it("spaces and shortened names mean the known group when only one can be meant", () => {

@@ -130,7 +130,8 @@ describe("the roster with errors", () => {
       [8, "markup_name"],
       [9, "phone_twice"],
     ])
-    expect(plan.open).toMatchObject([{ code: "group", rows: [5] }])
+    expect(plan.open).toEqual([])
+    expect(codesOf(plan)).toContainEqual([5, "group_new", "warning"])
     expect(plan.rows.filter(({ status }) => status === "create").map(({ row }) => row)).toEqual([2])
     expect(plan.update).toEqual([])
   })

@@ -171,3 +171,17 @@ test("further columns stay with the person: shown, found, exported and imported 
   accepted(await splitPersons(admin, { mergeId }))
   expect([await keptOf(keptId), await keptOf(rows[0].personId)]).toEqual([[], kept])
 })
+
+test("the export has the further numbers, masked as the first is, and reads back as unchanged", async () => {
+  await importList("姓名,单位,手机,办公电话\n路远航,县气象局,13800000031,86120031、8031")
+  const exported = async (maskPhones: boolean) => {
+    await db().officeSettings.deleteMany()
+    await db().officeSettings.create({ data: { settings: { maskPhones } } })
+    const sheet = await directorySheet(admin, "people", directoryView.parse({ q: "路远航" }), NOW, "zh-CN")
+    const file = { name: "导出.xlsx", bytes: await writeWorkbook([sheet]) }
+    const [row] = accepted(await previewPeople(admin, { file, answers: {} })).tables[0].rows
+    return [...sheet.rows[0].slice(3, 5), row.status, row.problems]
+  }
+  expect(await exported(true)).toEqual(["138****0031", "****、****0031", "unchanged", undefined])
+  expect(await exported(false)).toEqual(["13800000031", "8031、86120031", "unchanged", undefined])
+})

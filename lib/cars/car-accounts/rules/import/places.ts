@@ -53,6 +53,7 @@ export const PLACES: List<unknown, typeof columns> = {
   name: "places",
   columns,
   main: "place",
+  leaving: /撤销|撤并|并入|停用|作废/u,
   isGone: (text) => /^已?(?:撤销|撤并|取消|停用|作废)(?:$|[，,。；;（(])/u.test(text),
 }
 

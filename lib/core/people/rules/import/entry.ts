@@ -1,8 +1,11 @@
+import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { saysAway } from "@/lib/core/names/rules/behind"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { phrases } from "@/lib/kernel/listed"
 import { textOf } from "@/lib/kernel/sheets/sheet"
 import { CATEGORIES, type Category, type PersonValues } from "../../schema"
 import { FIELD_NAMES, type FieldName } from "../../schema/fields"
+import { isMasked } from "../masked-phone"
 import { needsFrom } from "../needs"
 import { categoryIn } from "./category"
 import { type Complain, NO_NAME, type ReadName, readEthnicity, readName, readPresidiumDuty, wholeName } from "./cells"
@@ -19,12 +22,19 @@ export type Entry = {
   readonly given: Set<FieldName>
   /** Their numbers beside the one in `values`. */
   readonly furtherPhones: readonly string[]
+  /** What the row says of them alone, and no field takes. It is kept beside the row's kept columns. */
+  readonly kept: KeptColumns
+  /** Their 工作单位及职务, where another column has given the post. */
+  readonly secondPost: string
   /** The file says that they do not come. */
   readonly isAway: boolean
 }
 
 /** The category of those for whom the file names none. With `isStated` the preview says so, and offers the others. */
 type Usual = { readonly category: Category; readonly isStated?: true }
+
+/** Under this heading a record keeps what stands in brackets behind its name. */
+export const BESIDE_NAME = "姓名附注"
 
 /** The needs that are found in a remark. */
 export const NEEDS: readonly FieldName[] = ["diet", "wheelchair", "nearExit", "companions"]
@@ -38,6 +48,8 @@ function givenBy(row: PersonRow): Set<FieldName> {
   const speaksOf = (field: FieldName | "unitAndPost"): boolean =>
     row.values[field] !== undefined || (!isLine(row) && row.hasColumn(field) && !isLeftOut(field))
   const given = new Set(FIELD_NAMES.filter(speaksOf))
+  const hasMasked = row.source.columns.some(({ use }, at) => use === "phone" && isMasked(textOf(row.line.cells[at])))
+  if (hasMasked && row.values.phone === undefined) given.delete("phone")
   if (speaksOf("unitAndPost")) given.add("post")
   if (given.has("remark")) for (const field of NEEDS) if (!isLeftOut(field)) given.add(field)
   if (!isLine(row)) given.add("category").add("listNumber")
@@ -124,7 +136,17 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   if (marked !== "" || (category === "STAFF" && given.has("post") && !isLine(row))) given.add("duty")
   const furtherPhones = [...new Set([...numbers, ...(cells.officePhone ?? [])])].filter((other) => other !== phone)
   const isAway = away !== "" || row.line.problems?.some(({ code }) => code === "marked_away") === true
-  return { row, values, given, furtherPhones, isAway }
+  // What stands behind the name or the post gives way to a column that says otherwise.
+  const overruled = [
+    named.post !== "" && !values.post.includes(named.post) && named.post,
+    named.ethnicity !== values.ethnicity && named.ethnicity,
+    named.sex !== null && named.sex !== values.sex && (named.sex === "MALE" ? "男" : "女"),
+    !values.duty.includes(marked) && marked,
+  ]
+  const beside = phrases([isMarked ? annotation : "", ...overruled.map((text) => text || "")], "zh-CN")
+  const kept = beside === "" ? [] : [{ heading: BESIDE_NAME, text: beside }]
+  const secondPost = cells.post?.[at] === undefined ? "" : (cells.unitAndPost?.[at] ?? "")
+  return { row, values, given, furtherPhones, kept, secondPost, isAway }
 }
 
 function awayIn(text: string): string {

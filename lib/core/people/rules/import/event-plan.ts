@@ -1,5 +1,4 @@
 import type { Judged } from "@/lib/core/imports/rules/judge"
-import { joinKept } from "@/lib/core/imports/rules/kept"
 import { enumerated } from "@/lib/kernel/listed"
 import { type Imported, saidBy } from "./changes"
 import type { Entry } from "./entry"
@@ -15,9 +14,8 @@ const FURTHER_PHONES = "其他电话"
 
 /** Settles the rows of an event's list. Another number in the list is no change of the person, and is counted apart. */
 export function planEventPeople(entries: readonly Entry[], situation: ImportSituation): Judged<EventWrites> {
-  for (const { row, furtherPhones } of entries)
-    if (furtherPhones.length > 0)
-      row.kept = joinKept(row.kept, [{ heading: FURTHER_PHONES, text: enumerated(furtherPhones) }])
+  for (const { kept, furtherPhones } of entries)
+    if (furtherPhones.length > 0) kept.push({ heading: FURTHER_PHONES, text: enumerated(furtherPhones) })
   const { people, newGroups, missing } = planPeople(entries, situation)
   let last = situation.existing.reduce((highest, { listNumber }) => Math.max(highest, listNumber), 0)
   const writes = people.map(({ entry: { values, given }, write }): PlaceWrite => {

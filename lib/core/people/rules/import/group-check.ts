@@ -1,20 +1,20 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type GroupKind, type GroupRow, groupKindOf } from "../../schema"
-import { groupKey, isSlipOf, nearestNames, shortNameOf, shortNamesOf } from "../groups"
+import { closeNames, groupKey, shortNameOf, shortNamesOf } from "../groups"
 import type { Entry } from "./entry"
 
 export type NewGroup = { kind: GroupKind; name: string; shortName: string }
 
 /**
- * An unknown group with this many rows is accepted as new. With fewer rows it may be a typing error if other
- * groups are known.
+ * An unknown group with this many rows is accepted as new. With fewer rows it may be a typing error of a
+ * close name.
  */
 const ENOUGH_ROWS = 3
 
 /**
  * Matches the group of every row to a known one: a group of the event, or a new one with enough rows in this file.
- * Anything else is asked about, with the most similar names. New groups are created only on confirmation.
+ * Any other is asked about if a known name is close to it. New groups are created only on confirmation.
  */
 export function checkGroups(rows: readonly Entry[], groups: readonly GroupRow[]): NewGroup[] {
   return (["DELEGATION", "WORKGROUP"] as const).flatMap((kind) =>
@@ -38,13 +38,14 @@ function checkKind(entries: readonly Entry[], existing: readonly string[], kind:
   for (const [key, same] of byKey) {
     const own = known.get(key) ?? uniqueByShortName(key, existing, kind)
     const isFew = own === null && same.length < ENOUGH_ROWS
-    const isDoubted = isFew && (existing.length > 0 || plausible.some((other) => isSlipOf(key, other, kind)))
-    const nearest = isDoubted ? nearestNames(key, plausible, kind) : []
+    const nearest = isFew ? closeNames(key, plausible, kind) : []
     const options = [...nearest.map((id) => ({ id, label: id })), ...plainOptions("newGroup")]
     const doubt = { key: `group:${kind}:${key}`, code: "group", data: { value: key }, options, lasting: nearest }
     for (const { row, values } of same) {
-      const answer = isDoubted ? row.ask("groupName", doubt) : "newGroup"
+      const answer = nearest.length > 0 ? row.ask("groupName", doubt) : "newGroup"
       const name = own ?? nearest.find((other) => other === answer) ?? key
+      if (isFew && nearest.length === 0 && existing.length > 0)
+        row.note("groupName", "group_new", "warning", { value: key })
       if (name !== values.groupName) row.show("groupName", [name])
       values.groupName = name
       if (!existing.includes(name)) added.add(name)

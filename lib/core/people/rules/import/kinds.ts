@@ -1,5 +1,5 @@
 import { choice } from "@/lib/core/imports/rules/kinds/choice"
-import { phones } from "@/lib/core/imports/rules/kinds/phone"
+import { keepWords, phones, withoutMasked, withoutWords } from "@/lib/core/imports/rules/kinds/phone"
 import { words } from "@/lib/core/imports/rules/kinds/text"
 import type { Kind } from "@/lib/core/imports/schema/list"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
@@ -151,13 +151,21 @@ function officeNumber(text: string): ReturnType<typeof personPhone> {
 
 export const officePhones: Kind<readonly string[]> = {
   holds: "telephone numbers or extensions",
-  read({ text: written, warn }) {
-    const text = written.slice(0, 200).normalize("NFKC")
+  read(at) {
+    const { text: written, warn } = at
+    const text = withoutMasked(written.slice(0, 200).normalize("NFKC"))
+    if (text === "") return void at.show()
     const whole = officeNumber(text)
     if ("phone" in whole) return [whole.phone]
-    const parts = /[/、,;|\n]|\d{7}\s+\d{7}/u.test(text) ? text.split(/[\s/、,;|]+/u).filter(Boolean) : []
-    const several = parts.map(officeNumber).flatMap((read) => ("phone" in read ? [read.phone] : []))
-    if (parts.length > 0 && several.length === parts.length) return several
+    const parts = /[/、,;|\n]|\d{7}\s+\d{7}/u.test(text) ? text.split(/[\s/、,;|]+/u).filter(Boolean) : [text]
+    const several = parts.flatMap((part) => {
+      const read = officeNumber(withoutWords(part))
+      return "phone" in read && read.phone !== "" ? [{ part, phone: read.phone }] : []
+    })
+    if (parts.length > 0 && several.length === parts.length) {
+      for (const { part, phone } of several) keepWords(at, part, phone)
+      return several.map(({ phone }) => phone)
+    }
     warn(whole.problem, { value: written.slice(0, 40) })
     return undefined
   },

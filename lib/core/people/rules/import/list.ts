@@ -12,6 +12,9 @@ type Declaration = Pick<PeopleList, "name" | "words" | "action" | "derived"> & {
   readonly further?: Partial<Record<PeopleColumn, Headings>>
 }
 
+const LEAVING =
+  /调[离出走往]|辞[去职任]|请辞|终止|免[去职]|罢免|撤职|退出|[离卸]任|离职|不再(?:担任|兼任|是)|不(?:能|再)?(?:参[加会]|出席|列席)|[暂停][停止]执行|[去逝]世|病[故逝]|死亡|resigned/iu
+
 const joined = (...lists: (string | undefined)[]): string => lists.filter(Boolean).join("|")
 
 /** A list of people with some of the shared columns. */
@@ -37,6 +40,7 @@ export function peopleList({ without, further = {}, ...declared }: Declaration):
     most: 20_000,
     isGone: (text) =>
       /^(?:已故|已?去世|已?逝世|已?病故|已?取消(?:参会)?)(?:人员|名单|人员名单)?(?:$|[，,。；;（(])/u.test(text),
+    leaving: LEAVING,
     reshape: (table, headings, context) => reshapePeople(table, headings, context, fields),
   }
 }

@@ -15,6 +15,7 @@ export function readPasted(lines: readonly string[], usual: Category): { entries
     most: Number.POSITIVE_INFINITY,
     reshape: () => asRows(read, "", context, Object.keys(EVENT_PEOPLE.columns)),
     isGone: () => false,
+    leaving: undefined,
   }
   const rows = readList(list, { name: "", tables: [{ sheet: "", rows: [] }] }, context, new Doubts({}, new Map()))
   if (!rows.ok) throw new Error(`Pasted lines were refused: ${rows.refusal.code}`)

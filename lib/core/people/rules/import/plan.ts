@@ -1,4 +1,4 @@
-import { updateKept } from "@/lib/core/imports/rules/kept"
+import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import type { UnitNames } from "@/lib/core/imports/rules/kinds/units"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change } from "@/lib/core/imports/schema/preview"
@@ -7,13 +7,14 @@ import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { GroupRow, ListedPerson, PersonValues } from "../../schema"
 import { type FieldName, PERSON_FIELDS } from "../../schema/fields"
+import { keepDuties, showTaken, withoutPlaces } from "./beside"
 import { changesOf, type FieldChange, type Imported, shownValue, takesFromFile } from "./changes"
-import type { Entry } from "./entry"
+import { BESIDE_NAME, type Entry } from "./entry"
 import { checkGroups, type NewGroup } from "./group-check"
 import { matchKnown, type OfficePerson } from "./known"
 import { matchListed } from "./match"
 import { fillMerged } from "./merged"
-import { keepPost } from "./role"
+import { keepPost, takeBothPosts } from "./role"
 import { partKnownUnits } from "./unit-and-post"
 import { checkWithinFile } from "./within-file"
 
@@ -104,10 +105,13 @@ function planPerson({ entry, listed, known }: Found, situation: ImportSituation)
       ? renewed(known, values)
       : []
   const changes = differing.filter(mayWrite)
-  const columns = updateKept(situation.keptColumns.get(personId ?? "") ?? [], entry.row.kept)
+  const columns = updateKept(situation.keptColumns.get(personId ?? "") ?? [], joinKept(entry.row.kept, entry.kept))
   const keepsColumns = columns.changes.length > 0 && (of === "event" || !kept)
   if (changes.length < differing.length || (columns.changes.length > 0 && !keepsColumns))
     entry.row.note("name", "details_kept", "warning")
+  else
+    for (const { heading, text } of entry.kept)
+      if (heading === BESIDE_NAME) entry.row.note("name", "part_kept", "note", { heading, text })
   if (
     known &&
     of !== "directory" &&
@@ -130,9 +134,13 @@ function planPerson({ entry, listed, known }: Found, situation: ImportSituation)
 }
 
 /** Finds the person of each entry, and what the file changes of them. Entries of rows that are stopped are left out. */
-export function planPeople(entries: readonly Entry[], situation: ImportSituation): PlannedPeople {
+export function planPeople(all: readonly Entry[], situation: ImportSituation): PlannedPeople {
+  const entries = withoutPlaces(all)
   const { of, existing, imported, officePeople } = situation
   const sound = (): Entry[] => entries.filter(({ row }) => !row.isStopped)
+  takeBothPosts(entries, of)
+  if (of !== "event") keepDuties(entries, of === "body")
+  showTaken(entries)
   readAsOffice(entries, situation)
   const newGroups = checkGroups(entries, situation.groups)
   checkWithinFile(entries)

@@ -29,11 +29,38 @@ export function keepPost({ row, values, given }: Entry, stored: string, inBody: 
 }
 
 /**
+ * Where a row has both 职务 and 工作单位及职务, the first is often a role, and the second is then the post. Whichever of them no field takes
+ * is kept under its heading.
+ */
+export function takeBothPosts(entries: readonly Entry[], of: "event" | "body" | "directory"): void {
+  for (const { row, values, given, kept, secondPost } of entries) {
+    if (secondPost === "") continue
+    const keep = (field: string, text: string): void => {
+      const heading = row.source.columns.find(({ use }) => use === field)?.heading ?? ""
+      kept.push({ heading, text })
+      row.note(null, "part_kept", "note", { heading, text })
+    }
+    const word = values.post.replace(/\s/g, "")
+    if (!isRole(word) || (values.unit !== "" && !isNoPost(word))) {
+      if (![word, values.unit + word].includes(secondPost.replace(/\s/g, ""))) keep("unitAndPost", secondPost)
+      continue
+    }
+    if (of === "body" && values.duty === "") values.duty = word
+    if (values.duty === word) given.add("duty")
+    else keep("post", word)
+    values.post = secondPost
+    row.show("post", [])
+  }
+}
+
+/**
  * A body's list often heads its roles 职务. Where that column holds nothing but roles, it is read as the role in the body, so that
  * it does not replace people's posts. Beside a column of units, 主任 alone is a post there.
  */
 export function takePostsAsRoles(entries: readonly Entry[]): void {
-  const inColumn = entries.filter(({ row }) => !isLine(row) && row.hasColumn("post") && !row.hasColumn("duty"))
+  const inColumn = entries.filter(
+    ({ row }) => !isLine(row) && row.hasColumn("post") && !row.hasColumn("duty") && !row.values.unitAndPost,
+  )
   const words = inColumn.map(({ values }) => values.post.replace(/\s/g, "")).filter(Boolean)
   const hasUnits = inColumn.some(({ row, given }) => given.has("unit") || row.hasColumn("unitAndPost"))
   if (words.length === 0 || !words.every(isRole) || (hasUnits && !words.some(isNoPost))) return

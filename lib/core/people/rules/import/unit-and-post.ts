@@ -11,7 +11,10 @@ export function partKnownUnits(
   entries: readonly Entry[],
   known: readonly Pick<PersonValues, "name" | "unit" | "post">[],
 ): void {
-  const combined = entries.filter(({ row, values }) => row.values.unitAndPost && !row.values.post && values.unit === "")
+  const combined = entries.filter(
+    ({ row, values, secondPost }) =>
+      row.values.unitAndPost && (!row.values.post || values.post === secondPost) && values.unit === "",
+  )
   if (combined.length === 0) return
   const byName = groupedBy(known, ({ name }) => nameKey(name))
   for (const { values } of combined) {

@@ -178,6 +178,7 @@ export const VENUES: List<unknown, typeof columns> = {
   takesUnnamed: true,
   sheetsDiffer: true,
   most: 20_000,
+  leaving: /拆除|改[作为]|停用|不再使用|移交|退租/u,
   isGone: (remark) =>
     /^(?:已|暂时?|正在|临时)?(?:取消|停用|[停暂][止停]使用|[维检装]修|改造|禁用|不可用|关闭|报废|disabled|out of (?:use|order|service)){1,2}中?(?:$|[\s，,。；;（(])/iu.test(
       remark,

@@ -95,6 +95,7 @@ export const BED_NEEDS: List<StayContext, typeof personColumns> = {
   main: "name",
   most: MOST_GUESTS,
   derived: "已安排|Lodged in",
+  leaving: /不(?:再|需要?)?住|取消住宿|不参会|已退房/u,
   isGone: (remark) => /^(?:已?取消(?:住宿)?|不住[宿会]?|无需住宿|走读)(?:$|[，,。；;（(])/u.test(remark),
 }
 

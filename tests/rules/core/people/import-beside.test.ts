@@ -1,0 +1,120 @@
+import { describe, expect, test } from "vitest"
+import { FLEET } from "@/lib/cars/car-accounts/rules/import/fleet-list"
+import { MEMBERS } from "@/lib/core/directory/rules/import-lists"
+import { planMembers } from "@/lib/core/directory/rules/import-plan"
+import { entriesOf } from "@/lib/core/people/rules/import/entry"
+import { takePostsAsRoles } from "@/lib/core/people/rules/import/role"
+import { ROLL } from "@/lib/veterans/rules/import/list"
+import { NOBODY, readPeople, readPhoneList } from "@/tests/support/imports/lists/people"
+import { readSheets, sheetOf } from "@/tests/support/imports/read"
+import { carriedOut, planOf } from "./sample"
+
+const people = (text: string, answers = {}) => readPeople([sheetOf(text)], NOBODY, answers)
+const members = (text: string) =>
+  readSheets(MEMBERS, { groups: [], hasGroups: true }, [sheetOf(text)], {
+    judge(rows) {
+      const entries = entriesOf(rows, { category: "DEPUTY" })
+      takePostsAsRoles(entries)
+      return planMembers(entries, { ...NOBODY, of: "body", phones: new Map() })
+    },
+  })
+const keptOf = ({ keptColumns }) => (keptColumns ?? []).map(({ heading, text }) => `${heading}=${text}`)
+const statuses = ({ rows }) => rows.map(({ status }) => status)
+
+describe("two columns of posts", () => {
+  test("in a body, one is the role and the other the post", () => {
+    const { writes } = members("职务|姓名|工作单位及职务\n主任委员|江海|县税务局副局长\n|江河|县审计局局长\n委员|丁香|")
+    expect(writes.map(({ values }) => [values.duty, values.post])).toEqual([
+      ["主任委员", "县税务局副局长"],
+      ["", "县审计局局长"],
+      ["委员", ""],
+    ])
+  })
+
+  test("elsewhere, the one that is not stored is kept", () => {
+    const { writes } = people("姓名|职务|原单位及职务\n江海|委员|县税务局副局长\n江河|会长|县审计局局长")
+    expect(writes.people.map((write) => [write.values.post, ...keptOf(write)])).toEqual([
+      ["县税务局副局长", "职务=委员"],
+      ["会长", "原单位及职务=县审计局局长"],
+    ])
+  })
+})
+
+describe("words of leaving", () => {
+  const list = "姓名|备注|变动情况\n江海|2026年9月辞去委员职务|\n江河||已调离，代表资格终止\n丁香|清真|"
+
+  test("are one question with examples, whose answer is not remembered", () => {
+    expect(people(list).open).toMatchObject([
+      { code: "leaving", rows: [2, 3], examples: ["江海：2026年9月辞去委员职务", "江河：已调离，代表资格终止"] },
+    ])
+    const left = people(list, { leaving: "skip" })
+    expect([statuses(left), left.lasting]).toEqual([["skipped", "skipped", "create"], { leaving: null }])
+    expect(statuses(people(list, { leaving: "read" }))).toEqual(["create", "create", "create"])
+  })
+
+  test("are each roll's own", () => {
+    const cars = sheetOf("车辆|备注\n1号车|拟于年底拍卖\n2号车|应急处置用车")
+    expect(readSheets(FLEET, {}, [cars]).open).toMatchObject([{ code: "leaving", rows: [2] }])
+    const roll = sheetOf("姓名|备注\n江海|关系已转出\n江河|独居")
+    expect(readSheets(ROLL, {}, [roll]).open).toMatchObject([{ code: "leaving", rows: [2] }])
+  })
+})
+
+test("a room or a line in place of a name is a question", () => {
+  const list = "姓名|手机\n值班室|86120000\n传真|86120001\n刘文科|13900001111"
+  expect(readPhoneList([sheetOf(list)]).open).toMatchObject([{ code: "no_person", rows: [2, 3] }])
+  expect(people(list, { no_person: "skip" }).writes.people.map(({ values }) => values.name)).toEqual(["刘文科"])
+})
+
+test("what stands in brackets is kept with its own person", () => {
+  const { writes } = readPhoneList([
+    sheetOf("姓名|手机|办公电话\n江海（借调）、江河||\n丁香（团长）|13705710502（女儿）|86120011（传真）"),
+  ])
+  expect(writes.map(keptOf)).toEqual([
+    ["姓名附注=借调"],
+    [],
+    ["电话附注=女儿（尾号0502）\n传真（尾号0011）", "团内职务=团长"],
+  ])
+  expect(writes[2].phones).toEqual(["86120011"])
+})
+
+test("a masked number says nothing, and clears none", () => {
+  const masked = readPhoneList([sheetOf("姓名|手机|办公电话\n江海|139****1111|****0011、****")])
+  expect([masked.problems, masked.writes[0].values.phone, masked.writes[0].phones]).toEqual([[], "", []])
+  const known = carriedOut(planOf([sheetOf("姓名|手机\n江海|13900001111")]))
+  expect(statuses(readPeople([sheetOf("姓名|手机\n江海|139****1111")], known))).toEqual(["unchanged"])
+})
+
+test("only a close name of a group is asked about, and only close ones are offered", () => {
+  const groups = ["城关镇代表团", "白石乡代表团", "第一代表团"].map((name, position) => ({
+    id: name,
+    kind: "DELEGATION" as const,
+    name,
+    shortName: name,
+    position,
+  }))
+  const sheet = sheetOf("姓名|代表团\n江海|北岭代表团\n江河|第二代表团\n丁香|城观代表团")
+  expect(readPeople([sheet], { ...NOBODY, groups }).open).toMatchObject([
+    { rows: [4], options: [{ id: "城关镇代表团" }, { id: "newGroup" }] },
+  ])
+})
+
+test("the preview shows what is taken from a name or a remark", () => {
+  expect(people("姓名|备注\n丁香（女，苗族）|团长").rows[0].further).toMatchObject({
+    sex: [{ word: "people.sex.FEMALE" }],
+    ethnicity: ["苗族"],
+    duty: ["团长"],
+  })
+})
+
+test("what a title gives is named by its value", () => {
+  const { preview } = people("县十八届人大五次会议列席人员名单\n姓名|单位\n江海|县税务局")
+  expect(preview.questions).toMatchObject([{ code: "given", data: { value: { word: "people.category.OBSERVER" } } }])
+})
+
+test("a sample row is no record", () => {
+  const read = people(
+    "序号|姓名|备注\n|例：张三|\n示例|李四|\n1|王五（示例）|\n2|赵六|此行为示例，请删除\n3|江海|例如清真",
+  )
+  expect(statuses(read)).toEqual(["skipped", "skipped", "skipped", "skipped", "create"])
+})
