@@ -31,6 +31,17 @@ export function givenAbove<Context>(section: Section, field: string, reader: Rea
   return value ?? [...section.titles, section.table.sheet].find((text) => declared.kind.names?.(text, context))
 }
 
+/** What a title is read as: of 某会议列席人员名单, the category. Nothing is asked or noted. */
+function shownOf<Context>({ values, above }: AnyRow, field: string, text: string, reader: Reader<Context>): Shown {
+  const { list, context } = reader
+  const kind = list.columns[field]?.kind
+  const shown: Shown[] = []
+  const quiet = { fail: () => undefined, warn: () => {}, ask: () => undefined }
+  const at = { ...quiet, cell: text, text, field, heading: "", remark: "", context, earlier: values, above }
+  if (!kind?.asWritten) kind?.read({ ...at, show: (...all) => shown.push(...all) })
+  return (shown.length === 1 && shown[0]) || text
+}
+
 /** Reads the rows of one section. */
 class RowReader<Context> {
   readonly #positions = new Map<string, number[]>()
@@ -95,17 +106,6 @@ class RowReader<Context> {
     })
   }
 
-  /** What a title is read as: of 某会议列席人员名单, the category. Nothing is asked or noted. */
-  #shownOf({ values, above }: AnyRow, field: string, text: string): Shown {
-    const { list, context } = this.reader
-    const kind = list.columns[field]?.kind
-    const shown: Shown[] = []
-    const quiet = { fail: () => undefined, warn: () => {}, ask: () => undefined }
-    const at = { ...quiet, cell: text, text, field, heading: "", remark: "", context, earlier: values, above }
-    if (!kind?.asWritten) kind?.read({ ...at, show: (...all) => shown.push(...all) })
-    return (shown.length === 1 && shown[0]) || text
-  }
-
   /** What holds for a row that has no such cell: its group, the title, or what the user has typed. */
   #fromAbove(row: AnyRow, field: string): string | undefined {
     const { list, context } = this.reader
@@ -117,7 +117,7 @@ class RowReader<Context> {
     const doubt = {
       key: `given:${field}:${value}`,
       code: "given",
-      data: { field: { word: `${list.words}.${field}` }, value: this.#shownOf(row, field, value) },
+      data: { field: { word: `${list.words}.${field}` }, value: shownOf(row, field, value, this.reader) },
     }
     return row.ask(field, { ...doubt, options: plainOptions("yes", "no"), assumed: "yes", lasting: [] }) === "yes"
       ? value
