@@ -1,6 +1,6 @@
 import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEPT_LIMITS } from "../schema/kept"
-import { KEEP } from "../schema/preview"
+import { KEEP, type Shown } from "../schema/preview"
 import type { Reader } from "./assigning"
 import type { Uses } from "./columns"
 import { plainOptions } from "./doubts"
@@ -34,6 +34,17 @@ export function givenAbove<Context>(section: Section, field: string, reader: Rea
   if (!declared?.above) return undefined
   const value = labelsAbove(section).find(([, label = ""]) => vocabulary.fieldsOf(label).includes(field))?.[2]
   return value ?? [...section.titles, section.table.sheet].find((text) => declared.kind.names?.(text, context))
+}
+
+/** What a title is read as: of 某会议列席人员名单, the category. Nothing is asked or noted. */
+function shownOf<Context>({ values, above }: AnyRow, field: string, text: string, reader: Reader<Context>): Shown {
+  const { list, context } = reader
+  const kind = list.columns[field]?.kind
+  const shown: Shown[] = []
+  const quiet = { fail: () => undefined, warn: () => {}, ask: () => undefined }
+  const at = { ...quiet, cell: text, text, field, heading: "", remark: "", context, earlier: values, above }
+  if (!kind?.asWritten) kind?.read({ ...at, show: (...all) => shown.push(...all) })
+  return (shown.length === 1 && shown[0]) || text
 }
 
 /** Reads the rows of one section. */
@@ -94,6 +105,9 @@ class RowReader<Context> {
       warn: (code, data) => row.note(field, code, "warning", data),
       ask: (doubt) => row.ask(field, doubt, text, position),
       show: (...shown) => row.show(field, shown, position),
+      keep: (heading, part) => {
+        row.kept = joinKept(row.kept, [{ heading, text: part }])
+      },
     })
   }
 
@@ -108,7 +122,7 @@ class RowReader<Context> {
     const doubt = {
       key: `given:${field}:${value}`,
       code: "given",
-      data: { field: { word: `${list.words}.${field}` }, value },
+      data: { field: { word: `${list.words}.${field}` }, value: shownOf(row, field, value, this.reader) },
     }
     return row.ask(field, { ...doubt, options: plainOptions("yes", "no"), assumed: "yes", lasting: [] }) === "yes"
       ? value
@@ -142,7 +156,10 @@ class RowReader<Context> {
       if (isCounted) row.show(KEEP, [{ word: "importer.countedAbove" }], at)
       return isBlank(cells[at]) || isCounted ? [] : [{ heading, text: textOf(cells[at]).trim() }]
     })
-    row.kept = joinKept(group === "" || isGroupRead ? [] : [{ heading: GROUP_HEADING, text: group }], kept)
+    row.kept = joinKept(group === "" || isGroupRead ? [] : [{ heading: GROUP_HEADING, text: group }], [
+      ...kept,
+      ...row.kept,
+    ])
   }
 }
 
