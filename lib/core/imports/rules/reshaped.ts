@@ -29,13 +29,13 @@ export function reshapedSection(
 ): Omit<Settled, "uses"> {
   const hidden = new Set(table.hiddenRows)
   const counts = new Map<number, number>()
-  const lines = rows.map(({ row, cell, cells, isNote, problems }): Line => {
+  const lines = rows.map(({ row, cell, cells, isNote, isTotal, problems }): Line => {
     const place = { sheet, row, block: counts.get(row) ?? 0, ...(cell && { cell }) }
     counts.set(row, place.block + 1)
     const isMended = fields.some((_, at) => doubts.given(KEYS.cell(place, at)) !== undefined)
     return {
       place,
-      kind: isNote && doubts.given(KEYS.row(place)) !== READ ? "note" : "entry",
+      kind: doubts.given(KEYS.row(place)) === READ ? "entry" : isTotal ? "total" : isNote ? "note" : "entry",
       cells: fields.map((_, at) => doubts.given(KEYS.cell(place, at)) ?? cells[at] ?? null),
       cellsAbove: [],
       merged: NONE,

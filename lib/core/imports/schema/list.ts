@@ -88,6 +88,8 @@ type ReshapedRow = {
   readonly cells: readonly Cell[]
   /** A line that is no record. It is shown and counted. */
   readonly isNote?: true
+  /** The same for a line of totals. */
+  readonly isTotal?: true
   /** Of a record that was taken from a line of text: what was doubtful in that. The noun notes them. */
   readonly problems?: readonly CellProblem[]
 }
