@@ -67,3 +67,53 @@ test.each([
   const { writes, open } = readGuests([sheetOf(`姓名|代表团|性别\n${line}`)], { people })
   expect(open[0]?.code ?? writes.needs[0].participationId).toBe(expected)
 })
+
+test.each(["床位1|床位2", "住客1|住客2", "入住人一|入住人二", "A床|B床", "1号床|2号床"])(
+  "%s each name a guest",
+  (beds) => {
+    const { writes, open } = readGuests([sheetOf(`房号|${beds}\n301|郝守仁|邵德昌\n302|/|岳文斌`)])
+    expect(open).toEqual([])
+    expect(writes.guests.map(({ id, roomId }) => id + roomId.slice(-3))).toEqual([
+      "郝守仁301",
+      "邵德昌301",
+      "岳文斌302",
+    ])
+  },
+)
+
+test.each([
+  ["住宿时间：3月12日—3月14日", "", "12 14", []],
+  ["住宿时间：2026年3月12日 至 14日", "", "12 14", []],
+  ["入住时间：3月12日下午 退房时间：3月14日", "", "12 14", []],
+  ["入住日期：3月12-14日", "", "12 14", []],
+  ["住宿时间：另行通知", "", "09 20", ["stay_unread", "stay_assumed"]],
+  ["住宿时间：3月12日—3月15日", "13日入住", "13 15", ["stay_from_remark"]],
+  ["住宿时间：3月12日—3月15日", "回族，14日上午退房", "12 14", ["stay_from_remark"]],
+  ["住宿安排表", "13日入住", "13 20", ["stay_from_remark", "stay_half_assumed"]],
+  ["住宿时间：3月12日—3月15日", "司机13日入住", "12 15", ["stay_unread"]],
+])("under %j, the remark %j gives the days %s", (title, remark, days, warnings) => {
+  const { writes, open, problems } = readGuests([sheetOf(`${title}\n序号|姓名|备注\n1|郝守仁|${remark}`)])
+  expect([open, problems]).toEqual([[], warnings])
+  expect(`${writes.needs[0].arrivesOn} ${writes.needs[0].leavesOn}`.replaceAll("2026-03-", "")).toBe(days)
+})
+
+test("the columns of a row go before its remark and the title, and one column may hold both days", () => {
+  const own = readGuests([sheetOf("住宿时间：3月12日—3月15日\n姓名|入住|晚数|备注\n郝守仁|3月11日|2|13日入住")])
+  expect(own.writes.needs).toMatchObject([{ arrivesOn: "2026-03-11", leavesOn: "2026-03-13" }])
+  expect(own.problems).toEqual(["stay_unread"])
+  const { writes } = readGuests([sheetOf("姓名|住宿时间\n郝守仁|3月12日-14日")])
+  expect(writes.needs).toMatchObject([{ arrivesOn: "2026-03-12", leavesOn: "2026-03-14" }])
+})
+
+test("short forms of room types are known, and any other type is asked about once", () => {
+  const sheet = sheetOf("房号|房型\n301|双标\n302|单标间\n303|豪套\n304|亲子房\n305|亲子房")
+  expect(readHotelRooms([sheet]).open).toMatchObject([{ key: "beds:亲子房", count: 2 }])
+  const { writes } = readHotelRooms([sheet], { answers: { "beds:亲子房": "3" } })
+  expect(writes.rooms.map(({ beds }) => beds)).toEqual([2, 1, 1, 3, 3])
+})
+
+test("a remark may say that a room is step-free, or that a guest needs one", () => {
+  const { writes } = readHotelRooms([sheetOf("房号|床位|备注\n301|2|朝南，无障碍\n302|2|非无障碍\n303|2|近无障碍电梯")])
+  expect(writes.rooms.map(({ stepFree }) => stepFree)).toEqual([true, null, null])
+  expect(readGuests([sheetOf("姓名|备注\n郝守仁|需无障碍房间")]).writes.needs).toMatchObject([{ stepFree: true }])
+})

@@ -1,7 +1,10 @@
 import { tick } from "@/lib/core/imports/rules/kinds/choice"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Kind } from "@/lib/core/imports/schema/list"
+import { KEEP } from "@/lib/core/imports/schema/preview"
 import { numberOf } from "@/lib/kernel/chinese-number"
+import { textOf } from "@/lib/kernel/sheets/sheet"
 import { LABEL_LIMIT, MOST_BEDS, NAME_LIMIT } from "../../schema"
 import { roomNumberOf, roomNumbersIn } from "../labels"
 
@@ -17,9 +20,29 @@ export function countIn(text: string, units: string): number | null {
 export function bedsOfKind(kind: string): number | null {
   const [, figure] = /([\d一二两三四五六七八])\s?(?:人|床)/u.exec(kind.normalize("NFKC")) ?? []
   if (figure) return countIn(figure, "")
-  if (/单人?间|单人房|大床|套[房间]|single|suite|king|queen/iu.test(kind)) return 1
-  if (/标[准间双]|双[人床]|twin|double|standard/iu.test(kind)) return 2
+  if (/单人?间|单人房|大床|套[房间]|单标|[标豪商普大]单|[豪商普行大小]套|single|suite|king|queen/iu.test(kind)) return 1
+  if (/三标|标三/u.test(kind)) return 3
+  if (/标[准间双房]|双[人床间]|[双豪商普]标|[豪商普]双|twin|double|standard/iu.test(kind)) return 2
   return /triple/i.test(kind) ? 3 : null
+}
+
+/** The parts of a row's remarks, each with the position of its column. */
+export const remarksOf = <Values>({ source, line }: ImportRow<Values>): { text: string; position: number }[] =>
+  source.columns.flatMap(({ heading, use }, position) =>
+    use === KEEP && /备注|说明|要求|需求|remark|note/iu.test(heading)
+      ? textOf(line.cells[position])
+          .split(/[，,；;。、\n]/u)
+          .map((text) => ({ text: text.trim(), position }))
+      : [],
+  )
+
+const STEP_FREE = /^(?:[有带为]|需要?(?:安排)?)?(?:无障碍(?:房间?|客房|设施|卫生间)?|(?:坐|使用)?轮椅|accessible)$/iu
+
+/** True if a remark says so and no more. 非无障碍 and 近无障碍电梯 do not. */
+export function stepFreeByRemark(row: ImportRow<{ stepFree?: boolean }>): true | undefined {
+  if (!remarksOf(row).some(({ text }) => STEP_FREE.test(text))) return undefined
+  row.show("stepFree", [{ word: "importer.options.yes" }])
+  return true
 }
 
 /** The hotel that a title or the name of a sheet begins with. */

@@ -1,6 +1,6 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { type DayContext, readDay } from "@/lib/core/imports/rules/kinds/day"
-import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { AnyRow, ImportRow } from "@/lib/core/imports/rules/row"
 import type { CellAt, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
 import type { Doubt } from "@/lib/core/imports/schema/preview"
 import { type DayInput, dayAfter, openDays, realDay } from "@/lib/kernel/when/days"
@@ -8,7 +8,8 @@ import { MOST_NIGHTS, type Nights } from "../../schema"
 import { type Arrival, arrivalIn, arrivalOf, isInTheNight } from "../arrival"
 import { isNearEvent } from "../needs"
 import { nightCount } from "../nights"
-import { countIn } from "./cells"
+import { countIn, remarksOf } from "./cells"
+import { speaksOfStay, stayWordsIn } from "./stay-words"
 
 /** `seen` is filled while the file is surveyed: its first day with a year and without, and how it writes 3/5/2027. */
 export type StayContext = Omit<DayContext, "near"> & {
@@ -90,6 +91,26 @@ const arrivalTime: Kind<StayDay, StayContext> = {
   fits: () => true,
 }
 
+type Stay = { readonly from?: StayDay; readonly to?: StayDay }
+
+const stay: Kind<Stay, StayContext> = {
+  holds: "the days of arrival and departure: 1月12日—14日",
+  read(at) {
+    const isAbove = at.heading === ""
+    // The value behind a label ends at its first space, so the whole line is read.
+    const words = stayWordsIn((isAbove && at.above.find((line) => line.includes(at.text))) || at.text)
+    const value = at.text.slice(0, 40)
+    if (!words) return isAbove ? void at.warn("stay_unread", { value }) : at.fail("day_unreadable", { value })
+    const dayOf = (text: string | undefined, before?: StayDay): StayDay | undefined =>
+      text ? readOnce({ ...at, cell: text, text }, before?.readings[0]?.day ?? nearOf(at.context)) : undefined
+    const known = (at.earlier.arrives as StayDay | undefined) ?? (at.earlier.stay as Stay | undefined)?.from
+    const from = dayOf(words.from, known)
+    return { from, to: dayOf(words.to, from ?? known) }
+  },
+  fits: (text) => stayWordsIn(text) !== null,
+  names: (text) => speaksOfStay(text) && stayWordsIn(text) !== null,
+}
+
 const nightsCounted: Kind<number> = {
   holds: "a number of nights",
   read: ({ text, fail }) => countIn(text, "[晚夜天宿]") ?? fail("number_unreadable", { value: text.slice(0, 40) }),
@@ -112,6 +133,12 @@ export const STAY_COLUMNS = {
     kind: stayDay,
   },
   nights: { headings: "晚数|住宿晚数|住宿天数|入住天数|入住晚数|天数|Nights", kind: nightsCounted },
+  stay: {
+    headings: "住宿起止日期|住宿起止时间",
+    fallback: "住宿时间|住宿日期|住宿期间|起止日期|起止时间",
+    kind: stay,
+    above: true,
+  },
 } as const
 
 type Row = ImportRow<ValuesOf<typeof STAY_COLUMNS>>
@@ -123,7 +150,7 @@ const USUAL_NIGHTS = 7
 const lengthOf = ({ arrival, leavesOn }: Reading): number => nightCount({ arrivesOn: arrival.firstNight, leavesOn })
 
 /** The one reading of a row's days. Where several are possible, the user says which. */
-function chosenOf(row: Row, all: readonly Reading[], from: StayDay, { event }: StayContext): Reading | undefined {
+function chosenOf(row: Row, all: readonly Reading[], { from, to }: Stay, { event }: StayContext): Reading | undefined {
   const [asWritten, other] = all
   if (!other) return asWritten
   let possible = all.filter(
@@ -135,7 +162,7 @@ function chosenOf(row: Row, all: readonly Reading[], from: StayDay, { event }: S
   const isUsual = asWritten && asWritten === possible[0] && lengthOf(asWritten) <= USUAL_NIGHTS
   for (const [field, cell, dayOf] of [
     ["arrives", from, (each: Reading) => each.arrival.day],
-    ["leaves", row.values.leaves, (each: Reading) => each.leavesOn],
+    ["leaves", to, (each: Reading) => each.leavesOn],
   ] as const) {
     if (!cell || new Set(possible.map(dayOf)).size < 2) continue
     const assumes = isUsual && cell.isText
@@ -157,10 +184,37 @@ function chosenOf(row: Row, all: readonly Reading[], from: StayDay, { event }: S
   return possible[0] ?? asWritten
 }
 
-/** The nights of a row. Undefined when it names none, or is stopped. */
-export function nightsIn(row: Row, context: StayContext): Nights | undefined {
-  const { arrives, arrivesAt: from = arrives, leaves, nights = 0 } = row.values
+/** The days of a row: by its own columns, else by its remarks, else by the stay as a whole. A remark that is not followed is named. */
+function stayOf(row: Row): Stay {
+  const { arrives, arrivesAt = arrives, leaves, nights, stay: whole } = row.values
+  let from = arrivesAt
+  let to = leaves
+  for (const { text, position } of remarksOf(row).filter((remark) => speaksOfStay(remark.text))) {
+    const words = stayWordsIn(text)
+    // Any further word may say that it is about somebody else.
+    const isFollowed = words?.rest === "" && !(words.from && from) && !(words.to && (to || nights))
+    const read = isFollowed ? (row.source.read(row as AnyRow, "stay", text, position) as Stay | undefined) : undefined
+    row.note(null, read ? "stay_from_remark" : "stay_unread", "warning", { value: text.slice(0, 40) })
+    from ??= read?.from
+    to ??= read?.to
+  }
+  return { from: from ?? whole?.from, to: to ?? (nights ? undefined : whole?.to) }
+}
+
+const givenDay = (day: string): StayDay => ({ readings: [{ day, firstNight: day }], text: day, isText: true })
+
+/** The nights of a row. Undefined when it names none, or is stopped. `usual` gives the day that a remark or a title leaves open. */
+export function nightsIn(row: Row, context: StayContext, usual?: Nights): Nights | undefined {
+  const { arrives, arrivesAt, nights = 0 } = row.values
+  let { from, to: leaves } = stayOf(row)
   if (row.isStopped || (!from && !leaves)) return undefined
+  if (usual && !(from && (leaves || nights)) && !(arrives || arrivesAt || row.values.leaves)) {
+    row.note(from ? "leaves" : "arrives", "stay_half_assumed", "warning", {
+      day: from ? usual.leavesOn : usual.arrivesOn,
+    })
+    from ??= givenDay(usual.arrivesOn)
+    leaves ??= givenDay(usual.leavesOn)
+  }
   if (!from || !(leaves || nights)) return row.note(from ? "leaves" : "arrives", "stay_days_missing", "error")
   const all = from.readings.flatMap((arrival) =>
     (leaves?.readings.map(({ day }) => day) ?? [dayAfter(arrival.day, nights)]).map((leavesOn) => ({
@@ -168,10 +222,10 @@ export function nightsIn(row: Row, context: StayContext): Nights | undefined {
       leavesOn,
     })),
   )
-  const chosen = chosenOf(row, all, from, context)
+  const chosen = chosenOf(row, all, { from, to: leaves }, context)
   if (!chosen) return undefined
   const { arrival, leavesOn } = chosen
-  const field = arrives ? "arrives" : "arrivesAt"
+  const field = arrivesAt && !arrives ? "arrivesAt" : "arrives"
   row.show(field, [{ day: arrival.day }])
   row.show("leaves", [{ day: leavesOn }])
   const days = { from: arrival.day, to: leavesOn }

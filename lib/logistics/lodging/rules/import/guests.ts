@@ -36,10 +36,19 @@ const guestNames: Kind<readonly GuestName[]> = {
   join: (first, second) => [...first, ...second],
 }
 
+/** The headings of a room's first bed, its second, and so on: 床位1, 入住人一, A床. Each mark is one way to count it. */
+const bedHeadings = (...marks: readonly string[]): string =>
+  marks
+    .flatMap((mark) => [
+      ...["姓名", "住宿人", "入住人", "客人", "住客", "床位", "床"].map((word) => word + mark),
+      `${mark}床`,
+      `${mark}号床`,
+    ])
+    .join("|")
+
 const personColumns = {
   name: {
-    headings:
-      "姓名|代表姓名|住宿人|入住人|住客|客人|住宿人员|入住人员|人员|名字|姓名1|姓名一|住宿人1|入住人1|客人1|人员姓名|客人姓名|住客姓名|宾客姓名|住宿人姓名|入住人姓名|Name|Guest|Full name|Guest name",
+    headings: `姓名|代表姓名|住宿人|入住人|住客|客人|住宿人员|入住人员|人员|名字|人员姓名|客人姓名|住客姓名|宾客姓名|住宿人姓名|入住人姓名|${bedHeadings(..."1一A")}|Name|Guest|Full name|Guest name`,
     kind: guestNames,
     needed: true,
   },
@@ -76,8 +85,7 @@ const columns = {
   ...PLACE_COLUMNS,
   ...personColumns,
   mate: {
-    headings:
-      "同住人|姓名2|住宿人2|入住人2|客人2|姓名二|同住人员|同住人姓名|姓名3|住宿人3|入住人3|客人3|姓名三|Room-mate",
+    headings: `同住人|同住人员|同住人姓名|${bedHeadings(..."2二B3三C4四D")}|Room-mate`,
     kind: guestNames,
     several: true,
   },

@@ -12,7 +12,7 @@ import { hasSingleByRule, isNearEvent, usualNights } from "../needs"
 import { mostAtOnce } from "../nights"
 import { heldGuests, type Lodger } from "../situation"
 import { roomNamer } from "../words"
-import { bedsOfKind } from "./cells"
+import { bedsOfKind, stepFreeByRemark } from "./cells"
 import { nightsIn, type StayContext } from "./days"
 import { type GuestName, type GuestRow, singleIn } from "./guests"
 import { type Place, placesOf } from "./places"
@@ -86,7 +86,9 @@ function wishOf(
     row.note("arrives", "outside_event", "error", { day: arrivesOn })
   const asked = singleIn(row, row.hasColumn("room"))
   const single = asked ?? known?.single ?? hasSingleByRule(person, now.lodging.wishes.rule)
-  const stepFree = person.wheelchair || (row.values.stepFree ?? known?.stepFree ?? false)
+  // Beside a room's number, a remark may describe that room.
+  const remarked = row.values.stepFree ?? (row.values.room ? undefined : stepFreeByRemark(row))
+  const stepFree = person.wheelchair || (remarked ?? known?.stepFree ?? false)
   const changes = [
     ...differences(
       known
@@ -118,7 +120,7 @@ function entriesOf(rows: readonly GuestRow[], context: StayContext, now: ImportS
     if (namesOf(row).length === 0) row.need("name")
     if (further) row.note("room", "one_room", "error")
     const stays = row.values.stays !== false
-    const nights = stays ? nightsIn(row, context) : undefined
+    const nights = stays ? nightsIn(row, context, usualNights(now.event)) : undefined
     if (row.isStopped) return []
     const wishes = namesOf(row).flatMap((named) => {
       const sex = row.values.sex ?? named.sex
@@ -182,7 +184,8 @@ export function planGuests(
   for (const { row, place, wishes } of entries.filter((entry) => !entry.row.isStopped)) {
     const named = place ? `${place.hotel} ${place.number}` : ""
     if (place && !known.has(place.key) && !added.has(place.key)) {
-      const { hotel, floor, number, key, keeps: keptColumns } = place
+      const { hotel, floor, number, key, keeps } = place
+      const keptColumns = row.values.kind ? [...keeps, { heading: "房型", text: row.values.kind }] : keeps
       const guests = inRoom.get(key) ?? []
       const beds = bedsIn(row) || Math.max(guests[0]?.single ? 1 : 2, mostAtOnce(guests))
       const stepFree = guests.some((guest) => guest.stepFree)

@@ -4,8 +4,8 @@ import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
 import { MOST_FEN } from "@/lib/kernel/money"
-import { MOST_ROOMS } from "../../schema"
-import { bedsOfKind, PLACE_COLUMNS } from "./cells"
+import { MOST_BEDS, MOST_ROOMS } from "../../schema"
+import { bedsOfKind, PLACE_COLUMNS, stepFreeByRemark } from "./cells"
 import { type KnownHotels, placesOf } from "./places"
 
 /** A room as a file has it. What the file does not say is null or missing. */
@@ -45,6 +45,14 @@ export const HOTEL_ROOMS: List<unknown, typeof columns> = {
   isGone: (remark) => /^(?:已|暂时?|正在)?(?:取消|停用|维修|装修|不可用)中?(?:$|[，,。；;（(])/u.test(remark),
 }
 
+/** The beds of a kind of room that is not known. Null without a kind, and undefined while the question is open. */
+function askedBeds(row: RoomRow, kind: string): number | null | undefined {
+  if (kind === "") return null
+  const options = Array.from({ length: MOST_BEDS }, (_, at) => ({ id: String(at + 1), label: String(at + 1) }))
+  const answer = row.ask("kind", { key: `beds:${kind}`, code: "beds_of_kind", data: { value: kind }, options })
+  return answer === undefined ? undefined : Number(answer)
+}
+
 /** The rooms of each row that is sound. A row whose room has no beds is settled here. */
 export function readRooms(rows: readonly RoomRow[], known: KnownHotels): Map<RoomRow, ReadRoom[]> {
   const places = placesOf(rows, known)
@@ -53,7 +61,8 @@ export function readRooms(rows: readonly RoomRow[], known: KnownHotels): Map<Roo
   for (const row of rows) {
     const own = places.get(row) ?? []
     if (row.isStopped) continue
-    const { kind = "", price: priceFen = null, beds = bedsOfKind(kind) } = row.values
+    const { kind = "", price: priceFen = null, beds = bedsOfKind(kind) ?? askedBeds(row, kind) } = row.values
+    if (beds === undefined) continue
     const room = own[0]?.number ?? ""
     const twice = own.find(({ key }) => seen.has(key))
     if (beds === null) row.note("beds", "beds_missing", "error", { room })
@@ -65,7 +74,9 @@ export function readRooms(rows: readonly RoomRow[], known: KnownHotels): Map<Roo
       row.settle("skipped")
     } else {
       const stepFree =
-        row.values.stepFree ?? (/无障碍|accessible/iu.test(kind) || (row.hasColumn("stepFree") ? false : null))
+        row.values.stepFree ??
+        stepFreeByRemark(row) ??
+        (/无障碍|accessible/iu.test(kind) || (row.hasColumn("stepFree") ? false : null))
       if (row.values.beds === undefined) row.show("beds", [String(beds)])
       const kept = joinKept(kind === "" ? [] : [{ heading: "房型", text: kind }], row.kept)
       for (const { key } of own) seen.set(key, row.number)
