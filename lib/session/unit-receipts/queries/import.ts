@@ -22,7 +22,7 @@ import { answerableBy, keptOfReplies } from "./units"
 export type ReceiptFile = ImportInput & { readonly eventId: string }
 
 /** The list with the people for whom the actor answers. Null when there are none. */
-async function importerFor(tx: Tx, actor: Actor, eventId: string) {
+async function importerFor(tx: Tx, actor: Actor, eventId: string, { cannotAsk = false } = {}) {
   const found = await answerableBy(actor, eventId, tx)
   if (!found) return null
   const context = receiptContext(
@@ -30,7 +30,11 @@ async function importerFor(tx: Tx, actor: Actor, eventId: string) {
     LOCALES.map((language) => wordsFor(language, "unitReceipts")),
   )
   const kept = await keptOfReplies(actor, eventId, tx)
-  return { list: RECEIPTS, context, judge: (rows: readonly ReceiptRow[]) => planReplies(rows, context, kept) }
+  return {
+    list: RECEIPTS,
+    context,
+    judge: (rows: readonly ReceiptRow[]) => planReplies(rows, context, kept, cannotAsk),
+  }
 }
 
 /** Compares a file with the receipts as stored in `tx`. Refusals: not_allowed, and as `planImport`. */
@@ -97,7 +101,7 @@ export async function previewReplies(
   file: SpreadsheetFile,
   locale: Locale,
 ): Promise<Outcome<RepliesPreview>> {
-  const importer = await importerFor(db(), actor, eventId)
+  const importer = await importerFor(db(), actor, eventId, { cannotAsk: true })
   if (!importer) return refuse({ code: "not_allowed" })
   const tables = await readTables(file, { passBigSheets: true })
   if (!tables.ok) return tables

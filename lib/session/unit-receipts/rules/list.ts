@@ -31,6 +31,21 @@ const cellOf = (field: keyof UnitReply, holds = "as the downloaded form says"): 
   fits: () => true,
 })
 
+const staying = tick("needed", (text) =>
+  /^不住宿?$/u.test(text) ? false : /^(?:住宿?|[单标]间|1)$/u.test(text) || undefined,
+)
+
+/** The days of the ticked columns, as their headings write them. */
+const tickedNights: Kind<readonly string[]> = {
+  holds: "a tick for the night that the heading names: 是否住宿/1月12日",
+  read(at) {
+    const [day] = /(?:\d{1,2}月)?\d{1,2}[日号]/u.exec(at.heading) ?? []
+    if (!day) return at.fail("day_unreadable", { value: at.heading })
+    return staying.read(at) ? [day] : undefined
+  },
+  join: (first, second) => [...first, ...second],
+}
+
 const columns = {
   code: { headings: "编号|Code", kind: label(40) },
   name: {
@@ -59,6 +74,13 @@ const columns = {
   },
   plate: { headings: "车牌号|车牌|车号|车牌号码|Plate", kind: cellOf("plate") },
   nights: { headings: "住宿晚数|晚数|住宿天数|Nights", kind: cellOf("nights") },
+  tickedNights: {
+    headings: "住宿晚次",
+    claims:
+      /^(?:是否|需要)*(?:住宿|入住)(?:情况|日期|时间|需求|安排)?[/（(]?(?:\d{1,2}月)?\d{1,2}[日号]|\d[日号]晚?\/?(?:是否)?住宿?$/u,
+    kind: tickedNights,
+    several: true,
+  },
   diet: { headings: "饮食|饮食要求|饮食习惯|用餐要求|餐饮要求|饮食禁忌|Diet", kind: cellOf("diet") },
   wheelchair: { headings: "轮椅|是否需要轮椅|需要轮椅|Wheelchair", kind: cellOf("wheelchair") },
   companions: { headings: "陪同人数|随行人数|陪同人员数|Companions", kind: cellOf("companions") },

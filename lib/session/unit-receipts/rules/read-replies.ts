@@ -2,6 +2,7 @@ import type { Say } from "next-intl"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
+import { isWanted } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
@@ -10,6 +11,7 @@ import { ANSWERS } from "@/lib/core/presence/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { phrases } from "@/lib/kernel/listed"
 import { MOST_RECEIPT_LINES, REPLY_FIELDS, type ReplyLine, type UnitMember, type UnitReply, unitReply } from "../schema"
+import { impliedAnswer, impliedNights } from "./implied"
 import type { ReceiptContext, ReceiptRow } from "./list"
 import { refusedValue } from "./reply-cells"
 import { codeOfMember } from "./sheet"
@@ -51,12 +53,13 @@ function memberFinder(
   }
 }
 
-function textsOf({ values }: ReceiptRow): Record<string, string> {
+function textsOf(row: ReceiptRow): Record<string, string> {
+  const { values } = row
   const given: Record<string, string> = {}
   for (const field of REPLY_FIELDS)
     for (const [key, value] of Object.entries(values[field] ?? {})) given[key] = phrases([given[key], value], "zh-CN")
   if (values.onLeave !== undefined) given.answer ??= values.onLeave ? "LEAVE" : "ATTEND"
-  return given
+  return { ...given, ...impliedNights(row, given) }
 }
 
 function changesOf(before: UnitReply, after: UnitReply): Change[] {
@@ -71,17 +74,24 @@ function changesOf(before: UnitReply, after: UnitReply): Change[] {
   }))
 }
 
-/** The lines of a filled receipt, also those that say nothing new. `kept`: what is stored, by the id of the participation. */
+/**
+ * The lines of a filled receipt, also those that say nothing new. `kept`: what is stored, by the id of the participation. `cannotAsk`: it is
+ * assumed that all attend whom a form without answers lists.
+ */
 export function planReplies(
   rows: readonly ReceiptRow[],
   { members }: ReceiptContext,
   kept: ReadonlyMap<string, KeptColumns>,
+  cannotAsk = false,
 ): Judged<ReplyLine[]> {
   const memberOf = memberFinder(rows, members)
   const seen = new Map<string, number>()
   const lineOf = (row: ReceiptRow): ReplyLine | undefined => {
+    if (/^[（(]?(?:[示样范]?例|例如)[:：）)]/u.test(row.values.name ?? "") && !isWanted(row))
+      return void row.leaveOut("row_note", "note")
     const given = textsOf(row)
-    if (Object.keys(given).length === 0 && (row.hasColumn("answer") || row.hasColumn("onLeave"))) {
+    const hasAnswers = row.hasColumn("answer") || row.hasColumn("onLeave")
+    if (Object.keys(given).length === 0 && hasAnswers) {
       row.note(null, "reply_blank", "note")
       return row.settle("skipped")
     }
@@ -89,6 +99,9 @@ export function planReplies(
     if (!member) return undefined
     const earlier = seen.get(member.id)
     if (earlier !== undefined) return row.note("name", "reply_twice", "error", { row: earlier })
+    if (!hasAnswers) Object.assign(given, impliedAnswer(row, given, cannotAsk))
+    if (!given.answer) return row.isStopped ? undefined : row.note(null, "reply_unanswered", "error")
+    if (!hasAnswers) row.show("answer", [{ word: `unitReceipts.values.${given.answer}` }])
     const read = unitReply.safeParse(given)
     if (!read.success) {
       const field = REPLY_FIELDS.find((name) => name === read.error.issues[0]?.path[0]) ?? "answer"

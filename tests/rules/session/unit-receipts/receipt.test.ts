@@ -53,3 +53,33 @@ test.each([
   const { writes, open } = readReceipts([sheetOf(text)], { members })
   expect(open[0]?.code ?? writes[0].participationId).toBe(expected)
 })
+
+const ALL_ATTEND = { answers: { all_attend: "yes" } }
+
+test("a form without answers asks once whether all attend, and a remark of leave is not overruled", () => {
+  const sheet = sheetOf("姓名|职务|备注\n例：张三|局长\n何立秋|局长\n罗雪|科长|司机\n王伟|科长|病假")
+  expect(readReceipts([sheet]).open).toMatchObject([{ key: "all_attend", count: 2 }])
+  const { writes, preview } = readReceipts([sheet], ALL_ATTEND)
+  expect([writes.map(({ answer }) => answer), preview.counts.error]).toEqual([["ATTEND", "ATTEND", "LEAVE"], 0])
+  expect(readReceipts([sheet], { answers: { all_attend: "no" } }).problems).toContain("reply_unanswered")
+  expect(readReceipts([sheetOf("姓名|备注\n王伟|13日下午请假")], ALL_ATTEND).open).toMatchObject([{ code: "value" }])
+})
+
+test("where nobody can be asked, it is stated that all attend", () => {
+  const { open, preview, writes } = readReceipts([sheetOf("姓名|职务\n何立秋|局长")], { cannotAsk: true })
+  expect([open, preview.questions[0].by, writes[0].answer]).toEqual([[], "assumption", "ATTEND"])
+})
+
+test.each([
+  ["√|√||1月12日14:00", "2 1月12日14:00", []],
+  ["×|√|√|", "2 1月13日", []],
+  ["|√||8:00", "1 1月13日 8:00", []],
+  ["×|×|×|", "0 ", []],
+  ["√||√|", "2 1月12日", ["reply_nights_differ"]],
+  ["|√||12日上午", "1 12日上午", ["reply_nights_differ"]],
+])("the ticks %s under the days of lodging are the nights", (cells, expected, warnings) => {
+  const { writes, problems } = readReceipts([
+    sheetOf(`姓名|答复|是否住宿|||到达时间\n||1月12日|1月13日|1月14日\n何立秋|出席|${cells}`),
+  ])
+  expect([`${writes[0].nights} ${writes[0].arrival}`, problems]).toEqual([expected, warnings])
+})

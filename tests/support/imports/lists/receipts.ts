@@ -18,9 +18,15 @@ export const memberNamed = (name: string, more = {}) => ({
   ...more,
 })
 
-export function readReceipts(tables, { members = NAMES.map((name) => memberNamed(name)), ...options } = {}) {
+export function readReceipts(
+  tables,
+  { members = NAMES.map((name) => memberNamed(name)), cannotAsk = false, ...options } = {},
+) {
   const context = receiptContext(members, [wordsFor("zh-CN", "unitReceipts")])
-  return readSheets(RECEIPTS, context, tables, { ...options, judge: (rows) => planReplies(rows, context, new Map()) })
+  return readSheets(RECEIPTS, context, tables, {
+    ...options,
+    judge: (rows) => planReplies(rows, context, new Map(), cannotAsk),
+  })
 }
 
 export const UNIT_RECEIPTS = [

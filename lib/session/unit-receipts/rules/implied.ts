@@ -1,0 +1,49 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
+import { joinKept } from "@/lib/core/imports/rules/kept"
+import { whichValue } from "@/lib/core/imports/rules/kinds/choice"
+import type { ReceiptRow } from "./list"
+import { readReplyCell } from "./reply-cells"
+
+// What a unit's own form says without a column for it.
+
+type Texts = Readonly<Record<string, string>>
+
+const AWAY = /[请病事公]假|[不未无][能法]?(?:参[加会]|出席|到会)|缺席|出差|外出|住院|委托|[代替]会/u
+const COMES_OR_NOT = { values: ["ATTEND", "LEAVE"], words: "unitReceipts.values", label: "unitReceipts.fields.answer" }
+
+/** The answer of a row in a form that only lists people. Without one, the row waits or has not answered. */
+export function impliedAnswer(row: ReceiptRow, given: Texts, cannotAsk: boolean): Texts {
+  const { reason, substituteName, remark = "" } = given
+  if (substituteName) return { answer: "SUBSTITUTE" }
+  if (reason) return { answer: "LEAVE" }
+  if (AWAY.test(remark)) {
+    const read = readReplyCell("answer", remark, new Map())
+    if (read) return read
+    const answer = row.ask("remark", { ...whichValue(COMES_OR_NOT, remark.slice(0, 80)), lasting: [] })
+    return answer === undefined ? {} : { answer, ...(answer === "LEAVE" && { reason: remark }) }
+  }
+  const doubt = { key: "all_attend", code: "all_attend", options: plainOptions("yes", "no"), lasting: [] }
+  const answer = row.ask("answer", { ...doubt, ...(cannotAsk && { assumed: "yes" }) }, row.values.name)
+  return answer === "yes" ? { answer: "ATTEND" } : {}
+}
+
+const dateIn = (text: string): number =>
+  Number(/(\d{1,2}) ?[日号]/u.exec(text)?.[1] ?? /\d[./-](\d{1,2})(?![\d./-])/.exec(text)?.[1])
+
+/** A reply holds an arrival and a number of nights. So the ticked days are kept too, and a row is marked where they say more. */
+export function impliedNights(row: ReceiptRow, given: Texts): Texts {
+  const days = row.values.tickedNights ?? []
+  const [first] = days
+  if (first === undefined) return {}
+  const { arrival: written = "", nights = String(days.length) } = given
+  const arrival = /[日号]|\d[./-]\d/u.test(written) ? written : `${first} ${written}`.trim()
+  const dates = days.map(dateIn)
+  const hasGap = dates.slice(1).some((date, at) => (date === 1 ? (dates[at] ?? 0) < 28 : date - 1 !== dates[at]))
+  const text = days.join("、")
+  if (hasGap || dateIn(arrival) !== dates[0] || Number(nights) !== days.length)
+    row.note("nights", "reply_nights_differ", "warning", { days: text, arrival, nights })
+  row.kept = joinKept(row.kept, [{ heading: "住宿日期", text }])
+  row.show("nights", [nights])
+  row.show("arrival", [arrival])
+  return { nights, arrival }
+}
