@@ -162,7 +162,11 @@ it.each<[what: string, sheet: string, records: string[]]>([
 
 it.each([
   ["姓名|常委会（2026.1.20）;丁香|△", ["value? △"]],
-  ["姓名|常委会（1月20日）;丁香|×", ["meeting_day? 常委会（1月20日）"]],
+  ["姓名|常委会（1月20日）;丁香|×", ["year?"]],
+  [
+    "姓名|常委会（12月20日）|常委会（1月20日）;丁香|×|×",
+    ["meeting_day? 常委会（12月20日）", "meeting_day? 常委会（1月20日）"],
+  ],
   ["2026年县人大考勤表;姓名|第1次（1月20日）;丁香|×", ["value? 第1次（1月20日）"]],
   ["2026年常委会考勤表;姓名|12月20日|1月20日;丁香|×|×", ["meeting_day? 12月20日", "meeting_day? 1月20日"]],
   ["姓名|常委会（2026.1.20）|酒会;丁香|×|√", ["value? 酒会"]],
@@ -181,7 +185,7 @@ it.each([
 })
 
 it("takes a sign, a kind and a day from the answers", () => {
-  const sheet = "姓名|第1次（1月20日）;丁香|△"
+  const sheet = "姓名|第1次;丁香|△"
   const answers: Record<string, string> = {}
   for (const answer of ["committee", "=2026-01-20", "leave"]) answers[read(sheet, { answers }).open[0].key] = answer
   expect(told(sheet, { answers })).toEqual(["丁香 2026-01-20 committee leave+"])
@@ -217,4 +221,20 @@ it("never makes one person of the list out of two of the file, and says when the
   const [question] = read(both, { people }).open
   expect(question).toMatchObject({ code: "namesake", rows: [3] })
   expect(told(both, { people, answers: { [question.key]: "p" } })).toEqual(["3 attendance_namesakes"])
+})
+
+it("asks once for the year of a grid, counts its total, and shows what it keeps and what it leaves", () => {
+  const grid = "姓名|12月22日|12月23日|出席次数|备注;|第一次全体会议|第二次全体会议;丁香|√|请假|1|23日公务;合计|1|0"
+  expect(told(grid)).toEqual(["year?"])
+  const { writes, preview, problems } = read(grid, { answers: { year: "-1" } })
+  const keptColumns = [{ heading: "备注", text: "23日公务" }]
+  expect(writes.creates).toMatchObject([
+    { date: "2026-12-22", keptColumns },
+    { date: "2026-12-23", keptColumns },
+  ])
+  expect([preview.counts.skipped, problems]).toEqual([1, ["row_total"]])
+  expect(preview.notes).toEqual([
+    { code: "columns_unread", data: { columns: { list: ["出席次数"] } } },
+    { code: "columns_kept", data: { columns: { list: ["备注"] } } },
+  ])
 })

@@ -13,6 +13,8 @@ export type GridMeeting = {
   readonly meeting: string
   /** Day and kind are missing where heading and title do not tell them. */
   readonly date?: string
+  /** 12-22, where only the year is missing. */
+  readonly monthAndDate?: string
   readonly category?: Occasion
   readonly assumed: readonly Assumption[]
   readonly columns: { readonly column: number; readonly means?: string }[]
@@ -65,7 +67,7 @@ export function gridColumns(head: GridHead): GridColumns {
     const means = /^\p{Script=Han}{2,4}$/u.test(lowest) && markOf(lowest, new Map()) ? lowest : undefined
     const heading = (means ? parts.slice(0, -1) : parts).join(" ").slice(0, 180)
     const cells = body.map((row) => row[column]).filter((cell) => !isBlank(cell))
-    const { name, day, year } = splitHeading(heading, title.year, when)
+    const { name, day, year, monthAndDate } = splitHeading(heading, title.year, when)
     const kind = heading === "" ? undefined : kindOfMeeting("", name, title)
     const isMeeting = kind !== undefined || day !== undefined || /次(?!数)/.test(name)
     const isOther =
@@ -108,12 +110,17 @@ export function gridColumns(head: GridHead): GridColumns {
       heading,
       meeting,
       date: known?.date,
+      monthAndDate,
       category: kind?.category,
       assumed: [...(known?.assumed ?? []), ...(kind?.assumed ?? [])],
       columns: [{ column, means }],
     })
   }
-  return { meetings: meetings.length > 0 ? [...meetings, ...unclear] : [], others }
+  // Where January follows December, no one year holds for all.
+  const months = meetings.flatMap(({ monthAndDate }) => monthAndDate?.slice(0, 2) ?? [])
+  const turnsYear = months.some((month, at) => month <= "02" && (months[at - 1] ?? "") >= "11")
+  const dated = turnsYear ? meetings.map((meeting) => ({ ...meeting, monthAndDate: undefined })) : meetings
+  return { meetings: meetings.length > 0 ? [...dated, ...unclear] : [], others }
 }
 
 /** 第8次 under 区人大常委会考勤表 is 区人大常委会第8次; under a title that has a number of its own it is a part of that meeting. */

@@ -1,14 +1,15 @@
 import { isSerial } from "@/lib/core/imports/rules/headings"
+import { joinKept } from "@/lib/core/imports/rules/kept"
 import { isPrivate } from "@/lib/core/imports/rules/samples"
 import type { Reshaped } from "@/lib/core/imports/schema/list"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { type Cell, cellName, isBlank, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { PERSON_TRAITS } from "../../schema/record"
-import { type GridColumns, gridColumns } from "./grid-columns"
+import { type GridColumns, gridColumns, SUM } from "./grid-columns"
 import { entriesOfGridRow, type GridEntry } from "./grid-row"
 import { titleOf } from "./headings"
-import { isLegendLine, type Legend } from "./marks"
+import { isLegendLine, type Legend, markOf } from "./marks"
 import { namesIn, TRAIT_HEADINGS } from "./person"
 import { isRemarkHeading } from "./sheet"
 
@@ -73,6 +74,37 @@ const unusedOf = ({ others }: GridColumns): string[] =>
     .map(({ heading }) => heading)
     .filter((heading, _, all) => !/事由|原因/.test(heading) || all.indexOf(heading) === all.lastIndexOf(heading))
 
+/** Sums are worked out from the marks, and belong to no one meeting. */
+const isSum = (heading: string): boolean => SUM.test(heading) || Boolean(markOf(heading, new Map()))
+
+/** What an entry keeps. A heading must not be taken for a field's key, or for two headings. */
+const keptOf = (entry: GridEntry | undefined): ReturnType<typeof joinKept> =>
+  joinKept(
+    [],
+    (entry?.asides ?? [])
+      .filter(({ heading }) => !isSum(heading))
+      .map(({ heading, text }) => ({
+        heading: heading.replaceAll("|", "/").replace(/^[a-z]/, (letter) => letter.toUpperCase()),
+        text,
+      })),
+  )
+
+/** Gives the rows a column for each heading under which any of them keeps a text. */
+function withKept(
+  fields: readonly string[],
+  rows: Reshaped["rows"],
+  entries: Grid["entries"],
+): Pick<Reshaped, "fields" | "rows"> {
+  const kept = rows.map(({ cell = "" }) => keptOf(entries.get(cell)))
+  const headings = [...new Set(kept.flat().map(({ heading }) => heading))]
+  const textsAt = (at: number): Cell[] =>
+    headings.map((each) => kept[at]?.find(({ heading }) => heading === each)?.text ?? null)
+  return {
+    fields: [...fields, ...headings],
+    rows: rows.map((row, at) => (row.cell ? { ...row, cells: [...row.cells, ...textsAt(at)] } : row)),
+  }
+}
+
 /** A 考勤表 with people in rows and meetings in columns, as a row for each person and meeting. Null when the sheet is none. */
 export function readGrid(table: Table, legend: Legend, when: WhenReader): Grid | null {
   const { sheet, rows } = table
@@ -89,6 +121,7 @@ export function readGrid(table: Table, legend: Legend, when: WhenReader): Grid |
   const reshaped: Reshaped["rows"][number][] = []
   const entries = new Map<string, PlacedEntry>()
   const columns: string[] = []
+  const unread = new Set<string>()
   let blanks = 0
   let end = -1
   let lastPerson = -1
@@ -114,13 +147,18 @@ export function readGrid(table: Table, legend: Legend, when: WhenReader): Grid |
       const filled = body.map((cells) => cells[column] ?? null).filter((cell) => !isBlank(cell))
       return !isSerial({ column, upper: "", lower: heading }) && !isPrivate(heading, filled)
     })
+    for (const other of all.others)
+      if (!isSerial({ ...other, upper: "", lower: other.heading }) && (isSum(other.heading) || !others.includes(other)))
+        unread.add(other.heading)
     const isBeside = header.findLastIndex(headsNames) !== nameColumn
     const seen = new Set<string>()
     for (const [offset, cells] of body.entries()) {
       const at = last + 1 + offset
       const filled = cells.filter((cell) => !isBlank(cell)).map((cell) => textOf(cell).trim())
       const [lead = ""] = filled
-      if (filled.length === 0 || TOTAL.test(lead) || TOTAL.test(textOf(cells[nameColumn]).trim())) continue
+      const isTotal = TOTAL.test(lead) || TOTAL.test(textOf(cells[nameColumn]).trim())
+      if (isTotal) reshaped.push({ row: at + 1, cells: [filled.join(" ")], isTotal })
+      if (isTotal || filled.length === 0) continue
       const unmarked = meetings.filter((meeting) => meeting.columns.every(({ column }) => isBlank(cells[column])))
       const isNameless = isBlank(cells[nameColumn])
       if (next < rows.length && at === next - 1 && isNameless) continue
@@ -138,12 +176,17 @@ export function readGrid(table: Table, legend: Legend, when: WhenReader): Grid |
       seen.add(who)
       for (const entry of entriesOfGridRow(cells, { meetings, others }, legend)) {
         const cell = cellName(at, entry.column)
-        const { meeting, date = null } = entry.meeting
+        const {
+          meeting,
+          monthAndDate,
+          date = monthAndDate?.replace(/0?(\d{1,2})-0?(\d{1,2})/, "$1月$2日") ?? null,
+        } = entry.meeting
         entries.set(cell, { ...entry, fault })
         reshaped.push({ row: at + 1, cell, cells: [...person, meeting, date, entry.text] })
       }
     }
   }
   const fields = ["name", ...traits, "meeting", "date", "standing"]
-  return { fields, rows: reshaped, isSure: true, entries, columns, blanks }
+  const notes = unread.size > 0 ? [{ code: "columns_unread", data: { columns: { list: [...unread] } } }] : []
+  return { ...withKept(fields, reshaped, entries), isSure: true, notes, entries, columns, blanks }
 }

@@ -46,7 +46,7 @@ const withoutEmptyBrackets = (text: string): string =>
 
 /**
  * A heading as the name of a meeting and its day: 常委会第20次会议（1月20日）. `day` is null when the heading has one that cannot
- * be read or lacks its year, undefined when it has none.
+ * be read or lacks its year, undefined when it has none. `monthAndDate` (01-20): of a day that only lacks its year.
  */
 export function splitHeading(heading: string, titleYear: string, when: WhenReader) {
   const text = heading.normalize("NFKC").replace(/(?<=[\d年月])\s+(?=[年月日号])|(?<=[年月])\s+(?=\d+\s*[月日号])/g, "")
@@ -62,7 +62,9 @@ export function splitHeading(heading: string, titleYear: string, when: WhenReade
     day = year !== "" && number >= 1 && number <= 12 ? { date, assumed: ["yearFromTitle", "monthOnly"] } : null
   }
   if (day && ownYear !== "") day = { ...day, assumed: day.assumed.filter((code) => code !== "yearFromTitle") }
-  return { name: withoutEmptyBrackets(text.replace((found ?? month)?.[0] ?? "", " ")), day, year }
+  // A leap year has every day that any year has.
+  const monthAndDate = found && year === "" ? dayIn(found[1], "2024", when)?.date.slice(5) : undefined
+  return { name: withoutEmptyBrackets(text.replace((found ?? month)?.[0] ?? "", " ")), day, year, monthAndDate }
 }
 
 /** What the lines above a table say of all its records. `meeting`: the title without 考勤表. */

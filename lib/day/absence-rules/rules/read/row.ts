@@ -8,7 +8,6 @@ import { yesOrNo } from "@/lib/kernel/yes-no"
 import { type FileRecord, RECORD_STANDINGS } from "../../schema/record"
 import { OCCASIONS } from "../../schema/rule-set"
 import { knownDate } from "../words"
-import { SUM } from "./grid-columns"
 import type { GridEntry } from "./grid-row"
 import { dayIn, isBareName, kindOfMeeting, type RecordKind, type SheetTitle } from "./headings"
 import type { RecordRow } from "./list"
@@ -148,15 +147,11 @@ function askedDay(row: RecordRow, heading: string, when: WhenReader): string | u
 function recordOfGridRow(row: RecordRow, entry: GridEntry, { legend, when }: SheetFacts): Impersonal | undefined {
   const heading = entry.meeting.heading || (row.line.place.cell ?? "").replace(/\d/g, "")
   const category = entry.meeting.category ?? asked(row, "meeting", KINDS, heading)
-  const date = category && (row.values.date?.date ?? askedDay(row, heading, when))
+  const date = category && (row.values.date?.date ?? (row.isStopped ? undefined : askedDay(row, heading, when)))
   const mark = date ? markIn(row, writtenIn(row, "standing"), legend) : undefined
   if (mark === null) row.note("standing", "attendance_standing_unclear", "error")
   if (!category || !date || !mark) return undefined
-  // Sums are worked out from the marks, and belong to no one meeting.
-  row.kept = joinKept(
-    [],
-    entry.asides.filter((aside) => !SUM.test(aside.heading) && !markOf(aside.heading, new Map())),
-  )
+  if (entry.reason !== "") row.show("reason", [entry.reason])
   const settled = settleLeave(mark, entry)
   const assumed = entry.meeting.assumed.filter((code) => date === entry.meeting.date || code.startsWith("kind"))
   return {
@@ -166,7 +161,7 @@ function recordOfGridRow(row: RecordRow, entry: GridEntry, { legend, when }: She
     category,
     reason: `${mark.reason} ${entry.reason}`.trim(),
     askedOn: "",
-    assumed: [...assumed, ...settled.assumed],
+    assumed: [...assumed, ...((entry.meeting.monthAndDate && row.values.date?.assumed) || []), ...settled.assumed],
     unused: entry.asides.filter((aside) => isRemarkHeading(aside.heading)).map(({ text }) => text),
   }
 }
