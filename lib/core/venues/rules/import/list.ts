@@ -22,6 +22,19 @@ const line = (limit: number): Kind<string> => ({
 
 const hasFigure = (text: string): boolean => /\d/.test(tidy(text))
 
+const RANGE = /(?<!\d)(\d{1,6}) ?[人座席位]? ?[-~—–至到]{1,2} ?(\d{1,6})(?!\d)/gu
+
+/** Reads a range of seats, such as 30-40, as its larger number. */
+const withRanges = <Value>(kind: Kind<Value>): Kind<Value> => ({
+  ...kind,
+  read(at) {
+    const text = tidy(at.text).replace(RANGE, (range, least, most) => (Number(least) < Number(most) ? most : range))
+    if (text === tidy(at.text)) return kind.read(at)
+    at.warn("capacity_range", { value: at.text.slice(0, 40) })
+    return kind.read({ ...at, text })
+  },
+})
+
 /** Several layouts in one cell: 剧院式300人，课桌式150人. Null when the cell is no such list. */
 function severalIn({ text, warn }: CellAt<unknown>): RoomLayout[] | null {
   const several = layoutsIn(tidy(text))
@@ -120,14 +133,14 @@ const columns = {
   capacity: {
     headings:
       "容量|座位数|座位|可容纳人数|容纳人数|可容纳|最大人数|人数|席位|席位数|座席数|坐席数|座位数量|最大容量|最大容纳人数|最多容纳人数|可坐人数|容纳|会场容量|会议室容量|Capacity|Seats",
-    kind: capacity,
+    kind: withRanges(capacity),
   },
   layout: {
     headings:
       "布局|摆放|摆台|形式|台型|桌型|桌形|会场布局|摆放形式|摆台形式|摆台方式|摆放方式|布置形式|布局形式|Layout|Setup style",
     kind: layout,
   },
-  byLayout: { headings: LAYOUTS.join("|"), kind: byLayout, several: true },
+  byLayout: { headings: LAYOUTS.join("|"), kind: withRanges(byLayout), several: true },
   setUpMinutes: {
     headings: "布置时间|布场时间|布置|准备时间|布场|布置时长|Set-up|Setup minutes|Set-up time",
     kind: wholeMinutes(MAX_MARGIN_MINUTES),

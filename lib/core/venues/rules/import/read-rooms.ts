@@ -48,7 +48,13 @@ function floorOf(row: VenueRow, venue: string): string | undefined {
   return whole
 }
 
-function layoutsOf({ values: { byLayout, capacity, layout = USUAL_LAYOUT } }: VenueRow): readonly RoomLayout[] {
+function layoutsOf(row: VenueRow): readonly RoomLayout[] {
+  const { byLayout, capacity, layout = USUAL_LAYOUT } = row.values
+  if (byLayout && capacity?.some((each) => byLayout.every((other) => other.capacity !== each.capacity))) {
+    const text = capacity.map((each) => `${each.layout}${each.capacity}`).join("，")
+    row.kept = joinKept(row.kept, [{ heading: "容量", text }])
+    row.note("capacity", "capacity_kept", "warning")
+  }
   if (byLayout) return byLayout
   if (typeof layout !== "string") return layout
   return (capacity ?? []).map((each) => ({ ...each, layout: each.layout || layout }))
