@@ -1,6 +1,7 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import { whichValue } from "@/lib/core/imports/rules/kinds/choice"
+import { enumerated } from "@/lib/kernel/listed"
 import type { ReceiptRow } from "./list"
 import { readReplyCell } from "./reply-cells"
 
@@ -39,7 +40,7 @@ export function impliedNights(row: ReceiptRow, given: Texts): Texts {
   const arrival = /[日号]|\d[./-]\d/u.test(written) ? written : `${first} ${written}`.trim()
   const dates = days.map(dateIn)
   const hasGap = dates.slice(1).some((date, at) => (date === 1 ? (dates[at] ?? 0) < 28 : date - 1 !== dates[at]))
-  const text = days.join("、")
+  const text = enumerated(days)
   if (hasGap || dateIn(arrival) !== dates[0] || Number(nights) !== days.length)
     row.note("nights", "reply_nights_differ", "warning", { days: text, arrival, nights })
   row.kept = joinKept(row.kept, [{ heading: "住宿日期", text }])

@@ -1,6 +1,7 @@
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { FileNote } from "@/lib/kernel/file-note"
+import { enumerated } from "@/lib/kernel/listed"
 import type { RoomDto, RoomLayout } from "../../schema"
 import { type Hours, hoursAreRight } from "../hours"
 import type { VenueRow } from "./list"
@@ -51,7 +52,7 @@ function floorOf(row: VenueRow, venue: string): string | undefined {
 function layoutsOf(row: VenueRow): readonly RoomLayout[] {
   const { byLayout, capacity, layout = USUAL_LAYOUT } = row.values
   if (byLayout && capacity?.some((each) => byLayout.every((other) => other.capacity !== each.capacity))) {
-    const text = capacity.map((each) => `${each.layout}${each.capacity}`).join("，")
+    const text = enumerated(capacity.map((each) => `${each.layout}${each.capacity}`))
     row.kept = joinKept(row.kept, [{ heading: "容量", text }])
     row.note("capacity", "capacity_kept", "warning")
   }
