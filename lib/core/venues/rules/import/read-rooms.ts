@@ -1,6 +1,7 @@
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { FileNote } from "@/lib/kernel/file-note"
+import { enumerated } from "@/lib/kernel/listed"
 import type { RoomDto, RoomLayout } from "../../schema"
 import { type Hours, hoursAreRight } from "../hours"
 import type { VenueRow } from "./list"
@@ -48,7 +49,13 @@ function floorOf(row: VenueRow, venue: string): string | undefined {
   return whole
 }
 
-function layoutsOf({ values: { byLayout, capacity, layout = USUAL_LAYOUT } }: VenueRow): readonly RoomLayout[] {
+function layoutsOf(row: VenueRow): readonly RoomLayout[] {
+  const { byLayout, capacity, layout = USUAL_LAYOUT } = row.values
+  if (byLayout && capacity?.some((each) => byLayout.every((other) => other.capacity !== each.capacity))) {
+    const text = enumerated(capacity.map((each) => `${each.layout}${each.capacity}`))
+    row.kept = joinKept(row.kept, [{ heading: "容量", text }])
+    row.note("capacity", "capacity_kept", "warning")
+  }
   if (byLayout) return byLayout
   if (typeof layout !== "string") return layout
   return (capacity ?? []).map((each) => ({ ...each, layout: each.layout || layout }))
