@@ -18,8 +18,8 @@ const SAMPLE = /^[(【[]?(?:填[写表报])?(?:[示样范举]例|例如?)(?:$|[\
 const SAYS_SAMPLE = /^[(【[]?(?:[此本该]行[为是]?)?(?:填[写表报])?(?:[示样范]例(?:行|数据)?|例)(?:$|[,。;)】\]])/u
 
 /**
- * `main`: the position of the column that names a record, or -1. `ofRemarks`: those of the remarks, kept or in a field `remark`.
- * `ofStates`: those of other columns that may speak of leaving.
+ * `main`: the position of the column that names a record, or -1. `ofRemarks`: those of the remarks, kept or in a field `remark` or
+ * `note`. `ofStates`: those of other columns that may speak of leaving.
  */
 type Sorting = {
   readonly section: Section
@@ -32,7 +32,7 @@ export const sortingOf = (section: Section, { columns }: Uses, main: number): So
   section,
   main,
   ofRemarks: section.columns.flatMap(({ lower }, at) =>
-    OF_REMARKS.test(normaliseHeader(lower)) && [KEEP, "remark"].includes(columns[at]?.use ?? "") ? [at] : [],
+    OF_REMARKS.test(normaliseHeader(lower)) && [KEEP, "remark", "note"].includes(columns[at]?.use ?? "") ? [at] : [],
   ),
   ofStates: columns.flatMap(({ use, heading }, at) =>
     use === "note" || (use === KEEP && OF_STATES.test(normaliseHeader(heading))) ? [at] : [],

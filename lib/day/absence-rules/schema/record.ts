@@ -68,7 +68,7 @@ export type FileRecord = AttendanceRecord & {
   readonly unused: readonly string[]
 }
 export const PERSON_TRAITS = ["unit", "group", "sex", "number"] as const
-export type PersonTraits = Readonly<Record<(typeof PERSON_TRAITS)[number], string>>
+type PersonTraits = Readonly<Record<(typeof PERSON_TRAITS)[number], string>>
 
 /** Something that was assumed or not used. Its words are `absences.notes.<code>`. */
 export type RegisterNote = { readonly code: string; readonly data?: Readonly<Record<string, PlainValue>> }

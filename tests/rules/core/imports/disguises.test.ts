@@ -22,7 +22,7 @@ test.each(DECLARED)("a disguised table of $title gives the same records or a que
       const clean = declared.read(disguised(declared, records, new Set(), pick))
       expect([clean.preview.questions, clean.preview.counts.create]).toEqual([[], count])
 
-      const ways = new Set(chosen)
+      const ways = new Set(chosen.filter((way) => way !== declared.without))
       const tables = disguised(declared, records, ways, pick)
       const read = declared.read(tables)
       const shown = tables

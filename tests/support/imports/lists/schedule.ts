@@ -61,6 +61,8 @@ export const SCHEDULES = [
         keeps.kept,
       ]),
     gone: "已取消",
+    // Many entries have no room, so a blank cell means none and is not asked about.
+    without: "unmerged",
     clean: (row: number, pick: (below: number) => number) => ({
       title: `第${"一二三四五六七八"[row]}次座谈会`,
       day: `2026-03-${["01", "03", "10", "20", "25"][pick(5)]}`,

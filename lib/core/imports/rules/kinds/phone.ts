@@ -1,4 +1,5 @@
 import { type NormalisedPhone, normalisePhone } from "@/lib/core/names/rules/phone"
+import { withoutEnd } from "@/lib/kernel/gaps"
 import type { CellAt, Kind } from "../../schema/list"
 
 const MOBILE = /^1[3-9]\d{9}$/
@@ -20,7 +21,7 @@ const ONLY_LABEL = /^(?:手机号?码?|(?:联系|移动|办公)?电话|座机|�
 
 /** A cell without its masked numbers, which say nothing. */
 export const withoutMasked = (text: string): string =>
-  text.includes("*") ? text.replace(MASKED, "").replace(/^[\s/、,，;；]{1,40}|[\s/、,，;；]{1,40}$/gu, "") : text
+  text.includes("*") ? withoutEnd(text.replace(MASKED, "").replace(/^[\s/、,，;；]+/u, ""), /[\s/、,，;；]/u) : text
 
 export const withoutWords = (part: string): string => part.replace(BESIDE, "").trim()
 

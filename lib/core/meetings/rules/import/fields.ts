@@ -77,7 +77,10 @@ export const SCHEDULE_COLUMNS = {
   room: {
     headings:
       "会场|地点|会议地点|会议室|场地|召开地点|开会地点|会议室名称|会场名称|日程地点|活动地点|地点安排|Room|Place|Location|Where",
-    kind: written("one room or several"),
+    kind: {
+      ...written("one room or several"),
+      names: (line: string, { isRoom }: SheetContext) => isRoom(line),
+    },
     above: true,
     isRanked: true,
   },

@@ -36,7 +36,9 @@ function recordOf(row: ScheduleRow): SheetRecord {
   const { group } = source.section
   if (PART_OF_DAY.test(group) && isBlank(cells.period)) cells.period = group
   const isNote = line.kind === "total" || line.kind === "note"
-  const looks = row.status === "skipped" ? "leftOut" : isNote ? "note" : isWanted(row) ? "meeting" : undefined
+  const isRoomLine = line.kind === "group" && !isWanted(row) && row.values.room === line.group
+  const looks =
+    row.status === "skipped" || isRoomLine ? "leftOut" : isNote ? "note" : isWanted(row) ? "meeting" : undefined
   // The meetings of one line of text follow each other, as rows do.
   const further = isReshaped(row) && !place.cell ? { part: block } : { block }
   return { ...place, ...(block > 0 && further), cells, alone: isNote && isReshaped(row) ? undefined : alone, looks }

@@ -76,24 +76,6 @@ export function readName(cell: Cell | undefined, complain: Complain): ReadName {
   return { name: name.slice(0, NAME_LIMIT), sex: sex ?? sexOfTitle, ethnicity, annotation: rest, post }
 }
 
-const SEX_WORDS: Readonly<Record<string, Sex>> = {
-  男: "MALE",
-  男性: "MALE",
-  m: "MALE",
-  male: "MALE",
-  女: "FEMALE",
-  女性: "FEMALE",
-  f: "FEMALE",
-  female: "FEMALE",
-}
-
-export function readSex(text: string, complain: Complain): Sex | null {
-  if (text === "") return null
-  const sex = SEX_WORDS[text.normalize("NFKC").toLowerCase()]
-  if (!sex) complain("sex", "unknown_sex", "error", { value: text.slice(0, 20) })
-  return sex ?? null
-}
-
 /** 汉 → 汉族; other text is unchanged. */
 export const readEthnicity = (text: string): string =>
   /^(?:汉|壮|满|回|苗|土家|彝|蒙古|藏|布依|侗|瑶|朝鲜|白|哈尼|哈萨克|黎|傣|畲|傈僳|维吾尔)$/u.test(text)
