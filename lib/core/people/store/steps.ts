@@ -14,6 +14,7 @@ export const IMPORT_STEPS: StepRules = {
   area: "people",
   namedBy: ["people.import", "people"],
   only: ["Person", "Participation", "Group", "ImportAnswer"],
+  owning: ["Participation.personId"],
 }
 
 const detailsIn = (changes: readonly RowChange[]): ChangedDetails[] =>

@@ -64,6 +64,16 @@ test("its undo leaves whoever was changed since, and is for those who edit the l
   expect(await listedPeople(eventId)).toMatchObject([{ duty: "" }])
 })
 
+test("its undo leaves a person on the list whose own details were changed since", async () => {
+  const eventId = await makeEvent({ user: organiser })
+  accepted(await take(eventId, "姓名,职务\n钱守一,科长\n蒋又山,工人"))
+  const step = await newestStep()
+  const [{ id }] = await listedPeople(eventId)
+  accepted(await updateParticipant(organiser, { eventId, id, patch: { post: "局长" } }))
+  accepted(await turnStep(organiser, step))
+  expect(await namesIn(eventId)).toEqual(["钱守一局长"])
+})
+
 test("kept columns are found and exported for those who see personal data, and the export changes nothing", async () => {
   const eventId = await makeEvent({ user: organiser })
   const lines = [

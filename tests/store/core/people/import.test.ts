@@ -259,7 +259,7 @@ describe("what was entered by hand since the last import", () => {
       await previewImport(organiser, { eventId: own, file, answers: { by_hand: "oneByOne" } }),
     ).questions
     const values = each.filter(({ code }) => code === "by_hand_value")
-    expect(values).toMatchObject([{ data: { name: "甲一", from: "常务主席", to: "成员" } }, {}, {}])
+    expect(values).toMatchObject([{ data: { name: "甲一", from: "常务主席", to: "成员" } }, { data: { name: "乙二" } }])
     const chosen = Object.fromEntries(values.map(({ key }, at) => [key, at === 0 ? "fromFile" : "byHand"]))
     expect((await take(own, file, { ...chosen, by_hand: "oneByOne" })).done).toMatchObject({ value: { update: 1 } })
     expect((await dutiesIn(own)).甲一).toEqual(["成员", "县长"])
