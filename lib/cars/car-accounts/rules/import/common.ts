@@ -32,16 +32,22 @@ export const namesIn = (text: string): string[] =>
 const NO_DRIVER =
   /^(?:[无不非未]固定|轮[流班换值]|机动|待定|未定|暂缺|空缺|自驾|临时|统一(?:调度|调配|安排)|[未无暂]{1,2}(?:配备?|专职|专人|安排)?)(?:驾驶员?|司机|安排|调派|人员)?$/u
 
+const PHONE_BESIDE = /[\s/／、,，:：(（]{0,3}(?:(?:电话|手机)[:：]?)?(\d[\d -]{5,16}\d)[)）]?$/u
+
+/** The number behind a driver's name, in a column such as 司机及电话. */
+export const phoneBeside = (text: string): string | undefined => PHONE_BESIDE.exec(text.slice(0, 40))?.[1]
+
 /** One driver's name. 无固定 is nobody. */
 export const driverName: Kind<string> = {
-  holds: "one name, or 无固定",
-  read({ text, fail, show }) {
-    if (text.length > 40) return fail("too_long", { limit: 40 })
+  holds: "one name, perhaps with a number behind it, or 无固定",
+  read({ text: written, fail, show }) {
+    if (written.length > 40) return fail("too_long", { limit: 40 })
+    const text = written.replace(PHONE_BESIDE, "")
     const { name } = splitAnnotation(text)
     if (NO_DRIVER.test(name)) return void show({ word: "carAccounts.import.noDriver" })
     if (namesIn(name).length > 1 || namesIn(text.replace(/[（(][^（(）)]*[）)]/gu, "")).length > 1)
       return fail("car_one_driver")
-    if (name !== text) show(name)
+    if (name !== written) show(name)
     return name || fail("empty_name")
   },
   fits: (text) => /\p{L}/u.test(text),

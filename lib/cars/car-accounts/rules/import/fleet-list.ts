@@ -29,6 +29,15 @@ const isHired = (text: string): boolean | undefined =>
 
 const seats = (least: number): Kind<number> => count("座|人|个|座位", least, MOST_SEATS)
 
+/** 6+1 are six passengers and the driver. */
+const withDriver: Kind<number> = {
+  holds: "a whole number, or 6+1",
+  read(at) {
+    const [, passengers] = /^(\d{1,2})[+＋]1$/u.exec(at.text) ?? []
+    return seats(2).read(passengers ? { ...at, text: String(Number(passengers) + 1) } : at)
+  },
+}
+
 const columns = {
   vehicle: { headings: "车辆|车辆名称|车辆编号|车号|自编号|名称|Vehicle|Car", kind: label(30), needed: true },
   plate: {
@@ -44,7 +53,7 @@ const columns = {
   seats: { headings: "座位数|座位|座数|Seats", kind: seats(1) },
   capacity: {
     headings: "核载人数|核载|核定载客|核定载人数|核定载客人数|核定座位|荷载人数|准乘人数|Capacity",
-    kind: seats(2),
+    kind: withDriver,
   },
   odometer: {
     headings:

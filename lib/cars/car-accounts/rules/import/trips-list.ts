@@ -146,11 +146,12 @@ const columns = {
   inDay: { headings: "收车日期|返回日期|回场日期|归队日期|结束日期|Day in", kind: times("day") },
   inAt: { headings: "收车时间|返回时间|回场时间|归队时间|结束时间|Time in", kind: times("clock") },
   outKm: {
-    headings: "出车里程|出车公里数|起始里程|起始公里数|出车读数|出车前里程|起码|起点里程|出发里程|Odometer out",
+    headings: "出车里程|出车公里数|起始里程|起始公里数|出车读数|出车前里程|起码|起里程|起点里程|出发里程|Odometer out",
     kind: reading,
   },
   inKm: {
-    headings: "收车里程|收车公里数|结束里程|终止里程|返回里程|回场里程|结束公里数|收车读数|止码|终点里程|Odometer in",
+    headings:
+      "收车里程|收车公里数|结束里程|终止里程|返回里程|回场里程|结束公里数|收车读数|止码|止里程|终点里程|Odometer in",
     kind: reading,
   },
   km: {

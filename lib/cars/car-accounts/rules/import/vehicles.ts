@@ -17,8 +17,10 @@ import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import { type Change, READ, SKIP } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
+import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { enumerated } from "@/lib/kernel/listed"
-import { changesTo, given, plainKey } from "./common"
+import { textOf } from "@/lib/kernel/sheets/sheet"
+import { changesTo, given, phoneBeside, plainKey } from "./common"
 import { type FleetColumns, isScrapped } from "./fleet-list"
 
 export type FleetRow = ImportRow<ValuesOf<FleetColumns>>
@@ -165,11 +167,22 @@ function candidatesOf(rows: readonly FleetRow[], { drivers, persons }: FleetSitu
 
 const SCRAPPED = { key: "car_scrapped", code: "car_scrapped", options: plainOptions(READ, SKIP), assumed: SKIP }
 
+function takePhoneBeside(row: FleetRow): void {
+  const position = row.source.columns.findIndex(({ use }) => use === "driver")
+  const written = phoneBeside(textOf(row.line.cells[position]).trim())
+  if (written === undefined) return
+  const read = normalisePhone(written)
+  if ("problem" in read) row.note("driver", read.problem, "warning", { value: written })
+  else row.values.phone = [...new Set([...(row.values.phone ?? []), read.phone])]
+  row.show("phone", row.values.phone ?? [])
+}
+
 /** Settles a list of vehicles with their drivers, or of drivers alone. Vehicles are known by plate or name, and drivers by name. */
 export function planVehicles(rows: readonly FleetRow[], situation: FleetSituation): Judged<FleetWrite[]> {
   const by = (field: "plate" | "name"): Garage["byName"] =>
     new Map(situation.vehicles.filter((each) => each[field] !== "").map((each) => [plainKey(each[field]), each]))
   const garage = { byPlate: by("plate"), byName: by("name") }
+  for (const row of rows) takePhoneBeside(row)
   const names = candidatesOf(rows, situation)
   const writes: FleetWrite[] = []
   const firstRows = new Map<string, number>()
