@@ -1,6 +1,7 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import { whichValue } from "@/lib/core/imports/rules/kinds/choice"
+import type { Option } from "@/lib/core/imports/schema/preview"
 import { enumerated } from "@/lib/kernel/listed"
 import type { ReceiptRow } from "./list"
 import { readReplyCell } from "./reply-cells"
@@ -47,4 +48,23 @@ export function impliedNights(row: ReceiptRow, given: Texts): Texts {
   row.show("nights", [nights])
   row.show("arrival", [arrival])
   return { nights, arrival }
+}
+
+const HOW_MANY_NIGHTS = {
+  key: "stay_nights",
+  code: "stay_nights",
+  options: [..."1234567"].map((id): Option => ({ id, label: id })).concat(plainOptions("later")),
+  lasting: [],
+}
+
+/** The nights of a row that says no more than whether a bed is needed. */
+export function nightsOfStay(row: ReceiptRow, given: Texts, cannotAsk: boolean): Texts {
+  const { stays, name } = row.values
+  if (!stays || given.nights !== undefined || given.answer === "LEAVE") return {}
+  const doubt = { ...HOW_MANY_NIGHTS, ...(cannotAsk && { assumed: "later" }) }
+  const nights = stays.nights ?? row.ask("stays", doubt, name)
+  if (nights === "later") row.note("stays", "reply_nights_open", "warning")
+  if (nights === undefined || nights === "later") return {}
+  row.show("nights", [nights])
+  return { nights }
 }

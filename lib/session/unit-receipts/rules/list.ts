@@ -46,6 +46,15 @@ const tickedNights: Kind<readonly string[]> = {
   join: (first, second) => [...first, ...second],
 }
 
+/** Says that a bed is needed, and perhaps for how many nights. */
+const stays: Kind<ReplyCell, ReceiptContext> = {
+  holds: "yes or no, or the number of nights",
+  read(at) {
+    const counted = at.text === "1" ? null : readReplyCell("nights", at.text, at.context.words)
+    return counted ?? (staying.read(at) ? {} : undefined)
+  },
+}
+
 const columns = {
   code: { headings: "编号|Code", kind: label(40) },
   name: {
@@ -80,6 +89,11 @@ const columns = {
       /^(?:是否|需要)*(?:住宿|入住)(?:情况|日期|时间|需求|安排)?[/（(]?(?:\d{1,2}月)?\d{1,2}[日号]|\d[日号]晚?\/?(?:是否)?住宿?$/u,
     kind: tickedNights,
     several: true,
+  },
+  stays: {
+    headings: "住宿与否|Needs a bed",
+    claims: /^(?:是否|需要){1,2}(?:住宿|住会|入住)(?:[（(]\D{1,9})?$|^住宿$/u,
+    kind: stays,
   },
   diet: { headings: "饮食|饮食要求|饮食习惯|用餐要求|餐饮要求|饮食禁忌|Diet", kind: cellOf("diet") },
   wheelchair: { headings: "轮椅|是否需要轮椅|需要轮椅|Wheelchair", kind: cellOf("wheelchair") },

@@ -10,7 +10,7 @@ import { ANSWERS } from "@/lib/core/presence/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { phrases } from "@/lib/kernel/listed"
 import { MOST_RECEIPT_LINES, REPLY_FIELDS, type ReplyLine, type UnitMember, type UnitReply, unitReply } from "../schema"
-import { impliedAnswer, impliedNights } from "./implied"
+import { impliedAnswer, impliedNights, nightsOfStay } from "./implied"
 import type { ReceiptContext, ReceiptRow } from "./list"
 import { refusedValue } from "./reply-cells"
 import { codeOfMember } from "./sheet"
@@ -97,7 +97,9 @@ export function planReplies(
     const earlier = seen.get(member.id)
     if (earlier !== undefined) return row.note("name", "reply_twice", "error", { row: earlier })
     if (!hasAnswers) Object.assign(given, impliedAnswer(row, given, cannotAsk))
-    if (!given.answer) return row.isStopped ? undefined : row.note(null, "reply_unanswered", "error")
+    Object.assign(given, nightsOfStay(row, given, cannotAsk))
+    if (row.isStopped) return undefined
+    if (!given.answer) return row.note(hasAnswers ? "answer" : null, "reply_unanswered", "error")
     if (!hasAnswers) row.show("answer", [{ word: `unitReceipts.values.${given.answer}` }])
     const read = unitReply.safeParse(given)
     if (!read.success) {

@@ -1,0 +1,22 @@
+import { expect, test } from "vitest"
+import { readReceipts } from "@/tests/support/imports/lists/receipts"
+import { sheetOf } from "@/tests/support/imports/read"
+
+const FORM = [sheetOf("姓名|是否参会|是否住宿\n何立秋|是|是\n罗雪|是|否\n李龚|是|2晚\n王伟|是|√")]
+const nightsOf = ({ writes }) => writes.map(({ nights }) => Number(nights))
+
+test("a form that only says who stays asks once for the nights", () => {
+  expect(readReceipts(FORM).open).toMatchObject([{ key: "stay_nights", count: 2 }])
+  expect(nightsOf(readReceipts(FORM, { answers: { stay_nights: "3" } }))).toEqual([3, 0, 2, 3])
+})
+
+test("where nobody can be asked, the rows without nights are marked", () => {
+  const read = readReceipts(FORM, { cannotAsk: true })
+  expect(nightsOf(read)).toEqual([0, 0, 2, 0])
+  expect(read.problems).toEqual(["reply_nights_open", "reply_nights_open"])
+})
+
+test("the nights of another column need no question", () => {
+  const read = readReceipts([sheetOf("姓名|答复|是否住宿（是/否）|住宿晚数\n何立秋|出席|是|2")])
+  expect([read.open, nightsOf(read)]).toEqual([[], [2]])
+})
