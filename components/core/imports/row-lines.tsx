@@ -191,7 +191,7 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
       {isExplained ? (
         <tr>
           <td />
-          <td colSpan={columns.length + further.length + 1} className="!pt-0 pb-2 text-[14px]">
+          <td colSpan={columns.length + further.length + 1} className="!pt-0 pb-2 text-[14px] max-sm:*:max-w-[65vw]">
             {problems.map((problem) => (
               <p key={JSON.stringify(problem)} className={classNames("m-0", TEXT[problem.severity])}>
                 <span aria-hidden="true" className="text-[10px]">

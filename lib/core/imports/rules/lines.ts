@@ -31,7 +31,8 @@ type Marks = {
 }
 
 const NONE: ReadonlySet<number> = new Set()
-const TOTAL = /^(?:.{0,16}(?:合计|总计|小计)|共计|累计|总数|(?:sub|grand)?total|共\d+\p{sc=Han}{1,2})(?:$|[:(,\d共])/iu
+const TOTAL =
+  /^(?:.{0,16}(?:合计|总计|小计)|共计|累计|总数|(?:sub|grand)?total|(?:以上)?共\d+\p{sc=Han}{1,2})(?:$|[:(,\d共])/iu
 const NUMBERING = /^(?:\(?[一二三四五六七八九十]{1,3}[、).]|第[一二三四五六七八九十]{1,3}(?:部分|类):?)\s*/u
 const COUNT = /\(共? ?\d{1,6} ?\p{sc=Han}?\)$|:$/u
 const LABEL = /^[^\d:]{2,10}:/

@@ -85,3 +85,28 @@ test("numbered lines below a title are its note", () => {
   ])
   expect(writes.items[0].entry).toMatchObject({ title: "财经委会议", note: "1.审查计划 2.审查预算 带材料" })
 })
+
+test("a meeting of the plan at another time of the file is asked about", () => {
+  const planned = judgedSchedule([sheetOf("日期|时间|会议\n3月5日|9:00-10:00|甲")]).writes.items
+  const existing = planned.map(({ entry }) => ({ ...entry, id: "m", parentId: null }))
+  const read = (line: string, answers = {}) =>
+    judgedSchedule([sheetOf(`日期|时间|会议\n${line}`)], { existing, answers })
+  const later = "3月5日|8:30-10:00|甲"
+  expect(read(later).open).toMatchObject([{ key: "moved", examples: ["甲"] }])
+  expect(read(later, { moved: "sameRecord" }).writes.items).toMatchObject([{ action: "update", meetingId: "m" }])
+  expect(read(later, { moved: "otherRecord" }).writes.items).toMatchObject([{ action: "create" }])
+  expect(read("3月6日|9:00-10:00|甲").open).toEqual([])
+  expect(read("3月5日|9:00-10:00|甲\n3月5日|14:00-15:00|甲").open).toEqual([])
+})
+
+test("a remark that names a change is marked", () => {
+  const sheet = sheetOf(
+    "日期|时间|会议|地点|备注\n3月5日|9:00-10:00|甲|大礼堂|改在松涛厅\n3月5日|11:00-12:00|乙|大礼堂|提前10分钟入场",
+  )
+  expect(judgedSchedule([sheet]).problems).toEqual(["remark_changes"])
+})
+
+test("a line that names a room holds for the meetings below it", () => {
+  const sheet = sheetOf("日期|时间|会议\n大礼堂\n3月5日|9:00-10:00|甲\n第一会议室\n3月5日|9:00-10:00|乙")
+  expect(meetings(judgedSchedule([sheet]))).toEqual(["甲 03-05 09:00-10:00 大礼堂", "乙 03-05 09:00-10:00 第一会议室"])
+})

@@ -33,6 +33,17 @@ const WITHOUT_END: Doubt = {
   lasting: [],
 }
 
+const MOVED: Doubt = {
+  key: "moved",
+  code: "moved",
+  options: plainOptions("sameRecord", "otherRecord"),
+  likely: "otherRecord",
+  lasting: [],
+}
+
+/** A remark by which the row's own time or room may no longer hold. */
+const SAYS_CHANGED = /改[在到为至期]|[调移][至到]|推迟|顺延|延期|提前[至到]/u
+
 /** The sheets of these rows. A day such as 3.1 is first asked about, unless the days of the event leave one reading. */
 export function sheetsOfRows(
   rows: readonly ScheduleRow[],
@@ -117,6 +128,7 @@ export function judgeSchedule(
     imported,
     takes: (entry, change) => [rowAt(entry) ?? []].flat().some((row) => takesChange(row, entry.title, change)),
     keptAt: (place) => rowAt(place)?.kept ?? [],
+    isMoved: (entry) => rowAt(entry)?.ask("title", MOVED, entry.title) === "sameRecord",
   })
   const itemsOf = groupedBy(plan.items, ({ entry }) => rowAt(entry))
   for (const problem of plan.problems) {
@@ -132,6 +144,8 @@ export function judgeSchedule(
     if (!action && !row.isStopped) row.note(null, "row_group", "note")
     if (!action && !row.isStopped) row.settle("skipped")
     if (!action) continue
+    const remark = textOf(row.values.note)
+    if (remark.length <= 40 && SAYS_CHANGED.test(remark)) row.note("note", "remark_changes", "warning", { remark })
     const named = own.flatMap(({ entry }) => titles.get(entry.roomId ?? "") ?? [])
     if (named.length > 0) row.show("room", [...new Set(named)])
     row.show("title", [...new Set(own.map(({ entry }) => entry.title))])

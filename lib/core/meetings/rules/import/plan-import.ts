@@ -11,6 +11,7 @@ import { sameItem } from "../scope-words"
 import { timeWords } from "../summary"
 import { type ImportedMeeting, partsByHand, saidOf, withParts } from "./by-hand"
 import { closedRows } from "./closed-rows"
+import { perhapsMoved } from "./moved"
 import type { FieldChange, Place, ScheduleEntry, ScheduleProblem, ScheduleRead } from "./schema"
 
 const COMPARED = [
@@ -44,6 +45,7 @@ type Before = {
   readonly imported: ReadonlyMap<string, ImportedMeeting>
   takes(entry: ScheduleEntry, change: FieldChange): boolean
   keptAt(place: Place): KeptColumns
+  isMoved?(entry: ScheduleEntry, meeting: MeetingPlan): boolean
 }
 const NOTHING: Before = { imported: new Map(), takes: () => false, keptAt: () => [] }
 export type ScheduleImport = {
@@ -120,7 +122,7 @@ export function planImport(
   existing: readonly MeetingPlan[],
   rooms: readonly Pick<RoomDto, "id" | "name" | "venueName">[],
   zone: Zone,
-  { imported, takes, keptAt }: Before = NOTHING,
+  { imported, takes, keptAt, isMoved }: Before = NOTHING,
 ): ScheduleImport {
   const roomNames = new Map(rooms.map((room) => [room.id, roomTitle(room)]))
   const byCode = new Map(existing.filter((meeting) => meeting.code !== "").map((meeting) => [meeting.code, meeting]))
@@ -141,9 +143,14 @@ export function planImport(
     parent,
   })
   const used = new Set<string>()
+  const sameAs = ({ code, title, from }: ScheduleEntry): MeetingPlan | undefined => {
+    const key = dayKey(title, from, zone)
+    return (code === "" ? undefined : byCode.get(code)) ?? byDay.get(key) ?? asSaid.get(key)
+  }
+  const moved = perhapsMoved(read.entries, existing, sameAs, zone)
   const matched = read.entries.map((incoming): ImportItem => {
-    const key = dayKey(incoming.title, incoming.from, zone)
-    const found = (incoming.code === "" ? undefined : byCode.get(incoming.code)) ?? byDay.get(key) ?? asSaid.get(key)
+    const earlier = moved.get(incoming)
+    const found = earlier && isMoved?.(incoming, earlier) ? earlier : sameAs(incoming)
     const columns = read.columns.get(incoming.sheet)
     const keeps = updateKept((found && !used.has(found.id) && found.keptColumns) || [], keptAt(incoming))
     const provenance = { keeps, said: saidOf(incoming, columns, (found && imported.get(found.id)) ?? {}) }
