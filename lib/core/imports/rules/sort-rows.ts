@@ -52,9 +52,14 @@ export function leaveOut<Context>(
     ...ofRemarks.map((at) => textOf(cells[at])),
     /[（(]([^（(）)]{1,40})[）)]$/u.exec(name.trim())?.[1] ?? "",
   ]
-  const gone = [...remarks, group, ...section.titles.slice(0, 1), section.table.sheet].find(
-    (text) => text !== "" && list.isGone?.(text.trim()),
-  )
+  const isJudged = (at: number): boolean =>
+    list.judgesRemark === true && row.source.columns[ofRemarks[at] ?? -1]?.use === "remark"
+  const gone = [
+    ...remarks.filter((_, at) => !isJudged(at)),
+    group,
+    ...section.titles.slice(0, 1),
+    section.table.sheet,
+  ].find((text) => text !== "" && list.isGone?.(text.trim()))
   const leaving = [...remarks, ...ofStates.map((at) => textOf(cells[at])), group, section.table.sheet].find((text) =>
     list.leaving?.test(text),
   )

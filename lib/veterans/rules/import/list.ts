@@ -199,5 +199,6 @@ export const ROLL: List<unknown, RollColumns> = {
   most: MOST_VETERANS,
   leaving: /迁出|迁往|转出|转往|调出|调离|移交|不再(?:管理|服务|享受)|停止服务/u,
   isGone: (remark) => deathIn(remark) === "own",
+  judgesRemark: true,
   reshape: (table, { known }) => (known === 0 ? nameLines(table) : null),
 }

@@ -99,7 +99,7 @@ test("no way into the plan changes a closed meeting, until it is opened again wi
     removeEvent: () => deleteEvent(actor, eventId),
   })
   const row = { id: "1", title: "甲", span: "11:00-12:00", roomId }
-  expect(accepted(await fromSchedule(actor, eventId, row))).toEqual({ created: 0, updated: 0, unchanged: 0 })
+  expect(await fromSchedule(actor, eventId, row)).toMatchObject({ refusal: { code: "nothing_to_import" } })
   expect(await meetingPlansOf(eventId)).toEqual(before)
   expect(await form("09:00-10:30", roomId)).toMatchObject({ refusal: { title: "甲" } })
 
