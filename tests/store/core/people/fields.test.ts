@@ -21,13 +21,15 @@ beforeAll(async () => {
 
 /** Columns that tie rows together, or that only the program keeps. */
 const TIES = ["id", "createdAt", "eventId", "personId", "groupId", "standsForId", "imported", "unlistedAt", "keptFor"]
+/** Holds the columns of a file that are no field. */
+const KEPT = "keptColumns"
 
 it("every column of a person has its entry in the table of fields", async () => {
   const columns = await db().$queryRaw<{ table: string; name: string }[]>`
     SELECT table_name AS table, column_name AS name FROM information_schema.columns
     WHERE table_schema = current_schema() AND table_name IN ('Person', 'Participation')`
   const of = (table: string) =>
-    columns.filter((column) => column.table === table && !TIES.includes(column.name)).map(({ name }) => name)
+    columns.filter((column) => column.table === table && ![...TIES, KEPT].includes(column.name)).map(({ name }) => name)
   expect(of("Person").sort()).toEqual([...PERSON_FIELDS].sort())
   expect(of("Participation").sort()).toEqual([...PARTICIPATION_FIELDS].sort())
 })

@@ -5,7 +5,7 @@ import type { MeetingPlan } from "../../schema"
 import type { ScheduleEntry } from "./schema"
 
 /**
- * The entries that may be a meeting of the plan at another time: the file lacks a meeting of one of its days, and has a new one of the same
+ * The entries that may be a meeting of the plan at another time: the file lacks an open meeting of one of its days, and has a new one of the same
  * title. Several of one title are paired in the order of their times, if they are as many on both sides.
  */
 export function perhapsMoved(
@@ -23,7 +23,9 @@ export function perhapsMoved(
     )
   const found = new Set(entries.map(sameAs))
   const days = new Set(entries.map(({ from }) => dayAt(from)))
-  const missing = byTitle(existing.filter((meeting) => !found.has(meeting) && days.has(dayAt(meeting.from))))
+  const missing = byTitle(
+    existing.filter((meeting) => !meeting.closed && !found.has(meeting) && days.has(dayAt(meeting.from))),
+  )
   return new Map(
     [...byTitle(entries.filter((entry) => entry.row > 0 && !sameAs(entry)))].flatMap(([title, added]) => {
       const old = missing.get(title) ?? []
