@@ -41,7 +41,7 @@ test("a suggestion and a motion go from the phone and from Word to the units; th
   await pressButton(desk, "开始征集")
   await sendDialog(desk, { signersNeeded: 3, motionDeadline: "2098-01-14T12:00" })
 
-  await follow(desk, "代录")
+  await follow(desk, /^代录$/)
   const file = wordFile([
     "代表建议纸",
     ["领衔代表", lead.name],
