@@ -52,17 +52,17 @@ export function leaveOut<Context>(
     ...ofRemarks.map((at) => textOf(cells[at])),
     /[（(]([^（(）)]{1,40})[）)]$/u.exec(name.trim())?.[1] ?? "",
   ]
-  const isJudged = (at: number): boolean =>
-    list.judgesRemark === true && row.source.columns[ofRemarks[at] ?? -1]?.use === "remark"
-  const gone = [
-    ...remarks.filter((_, at) => !isJudged(at)),
-    group,
-    ...section.titles.slice(0, 1),
-    section.table.sheet,
-  ].find((text) => text !== "" && list.isGone?.(text.trim()))
-  const leaving = [...remarks, ...ofStates.map((at) => textOf(cells[at])), group, section.table.sheet].find((text) =>
-    list.leaving?.test(text),
+  const judged = ofRemarks
+    .filter((at) => list.judgesRemark && row.source.columns[at]?.use !== KEEP)
+    .map((at) => textOf(cells[at]))
+    .filter((text) => list.isGone?.(text.trim()))
+  const firstOf = (texts: readonly string[], says: (text: string) => boolean | undefined): string | undefined =>
+    texts.find((text) => text !== "" && !judged.includes(text) && says(text))
+  const gone = firstOf([...remarks, group, ...section.titles.slice(0, 1), section.table.sheet], (text) =>
+    list.isGone?.(text.trim()),
   )
+  const states = ofStates.map((at) => textOf(cells[at]))
+  const leaving = firstOf([...remarks, ...states, group, section.table.sheet], (text) => list.leaving?.test(text))
   const hasLeft = (text: string): boolean => {
     const doubt = { key: "leaving", code: "leaving", options: plainOptions(SKIP, READ), likely: READ, lasting: [] }
     return row.ask(list.main, doubt, name === "" || name.includes(text) ? name || text : `${name}：${text}`) === SKIP

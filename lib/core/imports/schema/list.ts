@@ -139,7 +139,7 @@ export type List<Context, Declared extends Columns<Context> = Columns<Context>> 
   readonly derived?: string
   /** Whether a remark, a group's row or a sheet's name says that its records do not belong on the list. */
   isGone?(text: string): boolean
-  /** The noun itself reads whether its field `remark` says so, because that depends on what is stored. */
+  /** The noun itself reads whether its field `remark` or `note` says so, because that depends on what is stored. */
   readonly judgesRemark?: true
   /** Words by which a remark or a column of state may say that a record has left. All such rows are one question. */
   readonly leaving?: RegExp

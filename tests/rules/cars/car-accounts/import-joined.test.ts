@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { READ } from "@/lib/core/imports/schema/preview"
 import { readFleet, readTrips } from "@/tests/support/imports/lists/cars"
 import { sheetOf } from "@/tests/support/imports/read"
 
@@ -16,4 +17,12 @@ test("起 and 止 under 里程表 are the readings", () => {
     merges: [...merges, { row: 0, column: 3, rows: 1, columns: 2 }],
   })
   expect(readTrips([sheet]).records).toMatchObject([{ outKm: 30000, inKm: 30090 }])
+})
+
+test("a new car that is noted as scrapped is left out, which is stated and can be overruled", () => {
+  const sheets = [sheetOf("车辆|乘客座位|备注\n1号车|4|已报废")]
+  const read = readFleet(sheets)
+  expect([read.writes, read.open]).toEqual([[], []])
+  expect(read.preview.questions).toMatchObject([{ key: "car_scrapped", by: "assumption" }])
+  expect(readFleet(sheets, { answers: { car_scrapped: READ } }).writes).toMatchObject([{ vehicle: { name: "1号车" } }])
 })

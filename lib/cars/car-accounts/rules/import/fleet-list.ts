@@ -97,4 +97,5 @@ export const FLEET: List<DayContext, FleetColumns> = {
   derived: "常驾|Usually drives",
   leaving: /报废|(?<!应急)处置|拍卖|变卖|出售|调出|调拨|划转|移交|上缴|注销|封存|退租/u,
   isGone: isScrapped,
+  judgesRemark: true,
 }
