@@ -23,9 +23,9 @@ const GROUP_HEADING = "分组"
 /** A kept column of these adds up, so a merged cell of it counts once. */
 const OF_AMOUNTS = /金额|费|元|款|数量|合计|小计|里程|公里/u
 
-/** Each 承办单位：县水利局 above a section: the whole, its label and its value. */
+/** Each 承办单位：县水利局 above a section: the whole, its label and its value. The lookahead keeps a label from being tried at every length. */
 export const labelsAbove = ({ titles }: Section): RegExpExecArray[] =>
-  titles.flatMap((title) => [...title.matchAll(/([^\s:：]{2,16})[:：]\s*([^\s:：]+)(?=\s|$)/gu)])
+  titles.flatMap((title) => [...title.matchAll(/(?=([^\s:：]{2,16}))\1[:：]\s*([^\s:：]+)(?=\s|$)/gu)])
 
 /** The value of a field that the title or the sheet's name gives for all rows: 承办单位：县水利局. */
 export function givenAbove<Context>(section: Section, field: string, reader: Reader<Context>): string | undefined {
