@@ -1,14 +1,13 @@
 import { createHash } from "node:crypto"
 import { basename } from "node:path"
+import { messagesIn } from "@/lib/core/imports/queries/message"
 import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { type Importer, judgeFile } from "@/lib/core/imports/rules/judge"
 import { type ImporterWords, importerWords } from "@/lib/core/imports/rules/wording"
 import type { Columns } from "@/lib/core/imports/schema/list"
 import { type Doubt, openQuestions, type Preview, type Question, TYPED } from "@/lib/core/imports/schema/preview"
 import type { Locale } from "@/lib/kernel/locale"
-import { messageOfData } from "@/lib/kernel/sentence"
 import type { Table } from "@/lib/kernel/sheets/sheet"
-import { wordsFor } from "@/lib/platform/messages"
 import { InputError } from "../input-error"
 import { orBadInput } from "../plain-command"
 import { type Asides, type LeftOut, noteOf } from "./asides"
@@ -104,11 +103,7 @@ export async function listIn<Context, Declared extends Columns<Context>, Writes>
   const doubts = doubtsOf(reading.answers)
   const tables = reading.tables ?? (await tablesOf(file, { passBigSheets: true }))
   const judged = orBadInput(file, await judgeFile(importer, { name: basename(file), tables }, doubts))
-  const message = (key: string, values = {}): string => {
-    const [namespace, ...path] = key.split(".")
-    return messageOfData(wordsFor(locale, namespace as "importer"), path.join("."), values)
-  }
-  const words = importerWords(message, locale, importer.list.words)
+  const words = importerWords(messagesIn(locale), locale, importer.list.words)
   const open = openQuestions(judged.preview)
   const uses = judged.preview.tables.flatMap(({ columns }) => columns.map(({ use }) => use))
   if (open.length > 0 && reading.wrongFile && !uses.some((use) => use === null || importer.list.columns[use]?.telling))

@@ -1,4 +1,5 @@
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptTexts } from "@/lib/core/imports/rules/kept"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { db } from "@/lib/platform/db"
 
@@ -13,10 +14,7 @@ export const personalCopy: PersonalCopy = {
     return history.map(({ term, session, row, rows, keptColumns: kept }) => [
       t("sections.history"),
       `${term} ${session}`,
-      joined(
-        t("values.row", { row, rows }),
-        ...keptColumns.parse(kept).map(({ heading, text }) => `${heading} ${text}`),
-      ),
+      joined(t("values.row", { row, rows }), ...keptTexts(keptColumns.parse(kept))),
     ])
   },
   RostrumConfirmation: async ({ ids, t, stamp }) => {

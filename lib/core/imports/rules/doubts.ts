@@ -1,4 +1,4 @@
-import { type Answers, type Doubt, type Option, type Question, TYPED } from "../schema/preview"
+import { type Answers, type Doubt, type Option, type Question, type Shown, TYPED } from "../schema/preview"
 
 /** So many rows and examples of a question are named. */
 const NAMED = 5
@@ -13,6 +13,8 @@ type Asked = Omit<Question, "count" | "rows" | "examples"> & {
 /** The options whose labels are the messages `importer.options.<id>`. */
 export const plainOptions = (...ids: readonly string[]): Option[] =>
   ids.map((id) => ({ id, label: { word: `importer.options.${id.replace("*", "")}` } }))
+
+export const yesOrNoWord = (value: boolean): Shown => ({ word: `importer.options.${value ? "yes" : "no"}` })
 
 const isAllowed = ({ options, typed }: Doubt, answer: string | undefined): answer is string =>
   answer !== undefined &&

@@ -32,3 +32,6 @@ export function keptForExport<Row extends { readonly keptColumns: KeptColumns }>
     cell: ({ keptColumns }) => keptColumns.find(({ heading }) => heading === header)?.text ?? "",
   }))
 }
+
+/** Each kept column as its heading and its text, for a line that has no columns. */
+export const keptTexts = (kept: KeptColumns): string[] => kept.map(({ heading, text }) => `${heading} ${text}`)

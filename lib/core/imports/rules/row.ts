@@ -160,3 +160,9 @@ export const isMergedWithAbove = <Values>({ source, line }: ImportRow<Values>, f
 /** The user has said that the row is a record, whatever it looks like. */
 export const isWanted = <Values>({ source, line }: ImportRow<Values>): boolean =>
   source.doubts.given(KEYS.row(line.place)) === READ
+
+/** Settles a row as a part of the record of another. */
+export function settleJoined<Values>(row: ImportRow<Values>, first: number, severity: Severity = "note"): void {
+  row.note(null, "row_joined", severity, { row: first })
+  row.settle("joined")
+}

@@ -18,7 +18,7 @@ export type ImporterWords = {
 }
 
 /** The message with this whole key. */
-type Message = (key: string, values?: Readonly<Record<string, string | number>>) => string
+export type Message = (key: string, values?: Readonly<Record<string, string | number>>) => string
 
 /** A code with a dot is a whole key. */
 const keyOf = (group: "problems" | "notes", code: string): string =>

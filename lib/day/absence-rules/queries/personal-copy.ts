@@ -1,4 +1,5 @@
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptTexts } from "@/lib/core/imports/rules/kept"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import type { Locale } from "@/lib/kernel/locale"
 import { messageOfData } from "@/lib/kernel/sentence"
@@ -13,13 +14,7 @@ export const personalCopy: PersonalCopy = {
     return entered.map(({ date, meeting, standing, reason, unused, keptColumns: kept }) => [
       t("sections.attendance"),
       date,
-      joined(
-        meeting,
-        word(locale, `standing.${standing}`),
-        reason,
-        ...unused,
-        ...keptColumns.parse(kept).map(({ heading, text }) => `${heading} ${text}`),
-      ),
+      joined(meeting, word(locale, `standing.${standing}`), reason, ...unused, ...keptTexts(keptColumns.parse(kept))),
     ])
   },
   AbsenceDecision: async ({ personId, t, locale, joined }) => {

@@ -1,3 +1,4 @@
+import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
@@ -59,7 +60,7 @@ const ownWords = ({ reason, keptColumns }: Stated): string =>
   keptColumns.reduce((rest, { text }) => rest.replaceAll(text, ""), reason).replace(/\s/g, "")
 
 function shownOf(field: (typeof STATED)[number], record: Stated): Shown {
-  if (field === "approved") return { word: `importer.options.${record.approved ? "yes" : "no"}` }
+  if (field === "approved") return yesOrNoWord(record.approved)
   return field === "category" || field === "standing"
     ? { word: `absenceRules.${field}.${record[field]}` }
     : record[field]

@@ -1,5 +1,6 @@
 import { isSerial } from "@/lib/core/imports/rules/headings"
 import type { Line } from "@/lib/core/imports/rules/lines"
+import { settleJoined } from "@/lib/core/imports/rules/row"
 import { KEEP, OMIT } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -79,8 +80,7 @@ function onceEach(records: readonly RowRecord[]): RowRecord[] {
     else if (known.standing !== standing || known.approved !== approved || known.category !== category)
       row.note("standing", "attendance_rows_differ", "error", { other: known.row.number, name: person })
     else {
-      row.note(null, "row_joined", "note", { row: known.row.number })
-      row.settle("joined")
+      settleJoined(row, known.row.number)
     }
   }
   return [...firsts.values()].filter(({ row }) => !row.isStopped)

@@ -144,9 +144,5 @@ export const importLedger = (actor: Actor, input: ConfirmInput, now: Date): Prom
     const planned = await plannedLedger(tx, actor, input, now)
     if (!planned.ok) return planned
     await keepStep(tx, actor, LEDGER_STEPS)
-    let saved = accept(null) as Outcome<unknown>
-    const confirmed = await confirmImport(tx, actor, planned.value, input, async (writes) => {
-      saved = await saveLedger(write, writes)
-    })
-    return saved.ok ? confirmed : saved
+    return confirmImport(tx, actor, planned.value, input, (writes) => saveLedger(write, writes))
   })

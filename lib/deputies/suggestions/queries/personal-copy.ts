@@ -1,4 +1,5 @@
 import type { CopyLine, PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptTexts } from "@/lib/core/imports/rules/kept"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { numberWords, signerWords, titleWords } from "../rules/words"
@@ -16,7 +17,7 @@ export const personalCopy: PersonalCopy = {
         .filter((signer) => signer.personId === personId)
         .map((signer): CopyLine => {
           const contact = signer.position === 0 ? item.contact : ""
-          const further = (kept.get(item.id) ?? []).map(({ heading, text }) => `${heading} ${text}`)
+          const further = keptTexts(kept.get(item.id) ?? [])
           const value = joined(
             item.intake.title,
             numberWords(item, words),

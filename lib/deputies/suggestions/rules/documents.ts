@@ -3,6 +3,7 @@ import { choice } from "@/lib/core/imports/rules/kinds/choice"
 import { label, prose } from "@/lib/core/imports/rules/kinds/text"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { settleJoined } from "@/lib/core/imports/rules/row"
 import { KEPT_LIMITS } from "@/lib/core/imports/schema/kept"
 import type { Columns, List, ValuesOf } from "@/lib/core/imports/schema/list"
 import { folded } from "@/lib/core/names/rules/folded"
@@ -150,8 +151,7 @@ export function planDocuments(
     const twin = [...added].find(([, other]) => isOfLead(other) && isSameText(other.text, text))?.[0]
     if (known.some((item) => isSameText(item.text, text))) row.settle("unchanged")
     else if (twin) {
-      row.note(null, "row_joined", "warning", { row: twin.number })
-      row.settle("joined")
+      settleJoined(row, twin.number, "warning")
     } else {
       const isWhole = partFault(own, text) === null
       if (!isWhole) row.note(null, "document_draft", "warning")

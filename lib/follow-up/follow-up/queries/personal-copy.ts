@@ -1,4 +1,5 @@
 import type { CopyLine, PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptTexts } from "@/lib/core/imports/rules/kept"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -10,7 +11,7 @@ export const personalCopy: PersonalCopy = {
     const t = wordsFor(locale, "followUp")
     const items = await db().followUpItem.findMany({ where: { OR: [{ ownerId: personId }, { askerId: personId }] } })
     return items.map((row): CopyLine => {
-      const kept = keptColumns.parse(row.keptColumns).map(({ heading, text }) => `${heading} ${text}`)
+      const kept = keptTexts(keptColumns.parse(row.keptColumns))
       return [t("word"), row.title, row.ownerId === personId ? joined(t("fields.owner"), ...kept) : t("fields.asker")]
     })
   },

@@ -1,4 +1,5 @@
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptTexts } from "@/lib/core/imports/rules/kept"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -14,7 +15,7 @@ export const personalCopy: PersonalCopy = {
         arrivesOn ? `${arrivesOn} – ${leavesOn}` : t("need.how.none"),
         single ? t("fields.single") : "",
         stepFree ? t("fields.stepFree") : "",
-        ...keptColumns.parse(kept).map(({ heading, text }) => `${heading} ${text}`),
+        ...keptTexts(keptColumns.parse(kept)),
       ),
     ])
   },

@@ -37,11 +37,11 @@ export const importLodgingFile = (actor: Actor, input: LodgingFile & ConfirmInpu
   inLodging<Counts & StaysChanged>(actor, input.eventId, now, async (open) => {
     const planned = await plannedImport(open.tx, open, input)
     if (!planned.ok) return planned
-    let saved = accept({ toCall: [] }) as Outcome<StaysChanged>
+    let changed: StaysChanged = { toCall: [] }
     const counts = await confirmImport(open.tx, actor, planned.value, input, async (writes) => {
       const written = await writeLodging(open, writes)
-      saved = written.ok ? accept(await tellGuests(open)) : written
+      if (written.ok) changed = await tellGuests(open)
+      return written
     })
-    if (!saved.ok) return saved
-    return counts.ok ? accept({ ...counts.value, ...saved.value }) : counts
+    return counts.ok ? accept({ ...counts.value, ...changed }) : counts
   })

@@ -1,3 +1,4 @@
+import { messagesIn } from "@/lib/core/imports/queries/message"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { judgeFile } from "@/lib/core/imports/rules/judge"
@@ -7,7 +8,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { type Encoded, encodeOutcome } from "@/lib/kernel/encoded"
 import { LOCALES, type Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { messageOfData, plainValues } from "@/lib/kernel/sentence"
+import { plainValues } from "@/lib/kernel/sentence"
 import { runAside } from "@/lib/platform/aside"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -52,10 +53,7 @@ export async function encodedRepliesPreview(actor: Actor, input: ReceiptFile): P
 /** A preview in words: what is assumed, and each question and error with its place. */
 function sentencesOf(preview: Omit<Preview, "digest">, locale: Locale): { assumed: string[]; problems: string[] } {
   const t = wordsFor(locale, "unitReceipts")
-  const message = (key: string, values = {}): string => {
-    const [namespace, ...path] = key.split(".")
-    return messageOfData(wordsFor(locale, namespace as "importer"), path.join("."), values)
-  }
+  const message = messagesIn(locale)
   const words = importerWords(message, locale, RECEIPTS.words)
   const sheets = preview.sheets.filter(({ read }) => read)
   const found = preview.tables

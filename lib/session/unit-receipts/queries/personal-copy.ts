@@ -1,4 +1,5 @@
 import type { PersonalCopy } from "@/lib/core/contracts/personal-copy"
+import { keptTexts } from "@/lib/core/imports/rules/kept"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { db } from "@/lib/platform/db"
@@ -18,10 +19,7 @@ export const personalCopy: PersonalCopy = {
     return replies.map(({ participationId, at, content, keptColumns: kept }) => [
       t("title"),
       stamp(at, participationId),
-      [
-        replyText(unitReply.parse(content), t),
-        ...keptColumns.parse(kept).map(({ heading, text }) => `${heading} ${text}`),
-      ].join(" · "),
+      [replyText(unitReply.parse(content), t), ...keptTexts(keptColumns.parse(kept))].join(" · "),
     ])
   },
   PhoneCall: async ({ ids, locale, stamp }) => {

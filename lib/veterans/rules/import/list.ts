@@ -168,7 +168,8 @@ const OF_LINES = ["name", "sex", "phone", "unit", "post", "remark"]
 
 /** Names without headings, one in a line or many. */
 function nameLines(table: Table): Reshaped | null {
-  const read = readNameLines(linesOf(table))
+  const lines = linesOf(table)
+  const read = readNameLines(lines)
   const hasColumns = table.rows.some((row) => row.filter((cell) => !isBlank(cell)).length > 1)
   if (!isNameList(read) || (hasColumns && read.people.some(({ problems = [] }) => problems.length > 0))) return null
   const people = read.people.map(({ row, cells, problems = [] }) => ({
@@ -178,7 +179,7 @@ function nameLines(table: Table): Reshaped | null {
   }))
   const notes = read.remarks.map(({ row }) => ({
     row,
-    cells: [linesOf(table)[row - 1] ?? null],
+    cells: [lines[row - 1] ?? null],
     isNote: true as const,
   }))
   return {

@@ -6,6 +6,7 @@ import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { BESIDE_NAME } from "@/lib/core/people/rules/import/entry"
+import { listing } from "@/lib/core/people/rules/import/plan"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { TEXT_FIELDS, type Veteran, type VeteranDetails, veteranDetails } from "../../schema/veteran"
 import { homeKey } from "../address"
@@ -42,8 +43,6 @@ export type RollWrite = Readonly<{
   health: string
 }>
 
-/** So many of those who are not in the file are named. */
-const NAMED = 100
 const KNOWN = { key: "veteran_known", code: "veteran_known", options: plainOptions("yes", "otherPerson"), lasting: [] }
 
 type Candidate = KnownPerson & { readonly person: Person; readonly isMember: boolean }
@@ -237,6 +236,6 @@ export function planRoll(rows: readonly Row[], situation: RollSituation): Judged
   const missing = situation.veterans.filter(
     (veteran) => isOnRoll(veteran, situation.today) && !firstRows.has(veteran.personId),
   )
-  const data = { count: missing.length, names: { list: missing.slice(0, NAMED).map(({ name }) => name) } }
-  return { writes, notes: missing.length > 0 ? [{ code: "veterans_missing", data }] : [] }
+  const names = missing.map(({ name }) => name)
+  return { writes, notes: listing("veterans_missing", names) }
 }

@@ -1,3 +1,4 @@
+import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
 import type { Kind } from "@/lib/core/imports/schema/list"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
@@ -64,7 +65,7 @@ export function given<Of extends Values>(values: Of): { [Field in keyof Of]?: Ex
 }
 
 function shown(field: string, value: Value): Shown {
-  if (typeof value === "boolean") return { word: `importer.options.${value ? "yes" : "no"}` }
+  if (typeof value === "boolean") return yesOrNoWord(value)
   return field === "kind" ? { word: `carAccounts.vehicleKinds.${value}` } : String(value ?? "")
 }
 

@@ -45,7 +45,7 @@ type Before = {
   readonly imported: ReadonlyMap<string, ImportedMeeting>
   takes(entry: ScheduleEntry, change: FieldChange): boolean
   keptAt(place: Place): KeptColumns
-  isMoved?(entry: ScheduleEntry, meeting: MeetingPlan): boolean
+  isMoved?(entry: ScheduleEntry): boolean
 }
 const NOTHING: Before = { imported: new Map(), takes: () => false, keptAt: () => [] }
 export type ScheduleImport = {
@@ -150,7 +150,7 @@ export function planImport(
   const moved = perhapsMoved(read.entries, existing, sameAs, zone)
   const matched = read.entries.map((incoming): ImportItem => {
     const earlier = moved.get(incoming)
-    const found = earlier && isMoved?.(incoming, earlier) ? earlier : sameAs(incoming)
+    const found = earlier && isMoved?.(incoming) ? earlier : sameAs(incoming)
     const columns = read.columns.get(incoming.sheet)
     const keeps = updateKept((found && !used.has(found.id) && found.keptColumns) || [], keptAt(incoming))
     const provenance = { keeps, said: saidOf(incoming, columns, (found && imported.get(found.id)) ?? {}) }

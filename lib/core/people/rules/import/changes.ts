@@ -1,4 +1,5 @@
 import { takesFile } from "@/lib/core/imports/rules/by-hand"
+import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
 import type { Shown } from "@/lib/core/imports/schema/preview"
 import type { ListedPerson, PersonValues } from "../../schema"
 import { BLANK_PERSON, type FieldName, fieldOf } from "../../schema/fields"
@@ -14,7 +15,7 @@ export type FieldChange = { readonly field: FieldName; readonly from: string; re
 /** A stored value as the office says it: ("sex", "MALE") is 男. */
 export function shownValue(field: FieldName, text: string): Shown {
   const { kind, coded, choices } = fieldOf(field)
-  if (kind === "tick") return { word: `importer.options.${text === "true" ? "yes" : "no"}` }
+  if (kind === "tick") return yesOrNoWord(text === "true")
   return coded && text !== "" && choices?.includes(text) ? { word: `people.${field}.${text}` } : text
 }
 

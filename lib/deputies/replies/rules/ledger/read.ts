@@ -1,4 +1,5 @@
 import { joinKept } from "@/lib/core/imports/rules/kept"
+import { settleJoined } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { folded } from "@/lib/core/names/rules/folded"
 import type { DayPeriod } from "@/lib/core/office/schema/period"
@@ -89,8 +90,7 @@ function addRow(item: LedgerItem, row: LedgerRow): void {
   item.assisting.push(...helpersOf(row))
   item.row.kept = joinKept(item.row.kept, row.kept)
   item.further.push(row)
-  row.note(null, "row_joined", "note", { row: item.row.number })
-  row.settle("joined")
+  settleJoined(row, item.row.number)
 }
 
 /**

@@ -1,4 +1,5 @@
 import { joinKept } from "@/lib/core/imports/rules/kept"
+import { settleJoined } from "@/lib/core/imports/rules/row"
 import { KEEP, OMIT } from "@/lib/core/imports/schema/preview"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { enumerated } from "@/lib/kernel/listed"
@@ -21,8 +22,7 @@ function joinHelper(lead: Row, row: Row): void {
   })
   lead.values.helpers = [...(lead.values.helpers ?? []), ...unit, ...helpers]
   lead.kept = joinKept(lead.kept, [...row.kept, ...own])
-  row.note(null, "row_joined", "note", { row: lead.number })
-  row.settle("joined")
+  settleJoined(row, lead.number)
 }
 
 /** Joins each row that is marked 协办 to the leading row of its title, and returns the other rows. */

@@ -1,4 +1,5 @@
 import { joinKept } from "@/lib/core/imports/rules/kept"
+import { settleJoined } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import type { FileNote } from "@/lib/kernel/file-note"
@@ -126,8 +127,7 @@ export function planLedger(
     }
     first.read = { ...first.read, units: [...new Set([...first.read.units, ...read.units])] }
     first.row.kept = joinKept(first.row.kept, row.kept)
-    row.note(null, "row_joined", "warning", { row: first.row.number })
-    row.settle("joined")
+    settleJoined(row, first.row.number, "warning")
   }
 
   const known = knownItemsOf([...firsts.values()], situation.items)

@@ -1,3 +1,4 @@
+import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
@@ -16,7 +17,7 @@ import { bedsOfKind, stepFreeByRemark } from "./cells"
 import { nightsIn, type StayContext } from "./days"
 import { type GuestName, type GuestRow, singleIn } from "./guests"
 import { type Place, placesOf } from "./places"
-import { differences, type ImportSituation, type ImportWrites, knownHotels, naming, yesOrNoWord } from "./plan"
+import { differences, type ImportSituation, type ImportWrites, knownHotels, naming } from "./plan"
 
 /** What a row asks for one person. `guest` null: no bed. `need` null: what is known stays. */
 type Wish = {

@@ -1,3 +1,4 @@
+import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
@@ -52,8 +53,6 @@ export const differences = (pairs: Record<string, readonly [from: Shown, to: Sho
   Object.entries(pairs)
     .filter(([, [from, to]]) => !isSame(from, to))
     .map(([field, [from, to]]) => ({ label: { word: `lodging.fields.${field}` }, from, to }))
-
-export const yesOrNoWord = (value: boolean): Shown => ({ word: `importer.options.${value ? "yes" : "no"}` })
 
 /** So many people are named in a note. */
 const NAMED = 50

@@ -10,6 +10,7 @@ import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
+import { keptTexts } from "@/lib/core/imports/rules/kept"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
 import { proposalTexts } from "@/lib/day/absence-rules/rules/notes"
 import { absenceRuleText, knownDate, recordTable } from "@/lib/day/absence-rules/rules/words"
@@ -37,7 +38,7 @@ export default async function PersonAbsencesPage({ params }: Props) {
   const t = wordsFor(locale, "absenceRules")
   const [person] = pageData.people
   const records = pageData.records.toReversed().map(({ keptColumns = [], ...record }) => {
-    const further = keptColumns.map(({ heading, text }) => `${heading} ${text}`)
+    const further = keptTexts(keptColumns)
     return { ...record, reason: [record.reason, ...further].filter(Boolean).join(" · ") }
   })
   const statement = pageData.proposals.length > 0 && (

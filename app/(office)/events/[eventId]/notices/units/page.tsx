@@ -12,6 +12,7 @@ import { PageFilters } from "@/components/ui/list/filters"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { mayRunEvent } from "@/lib/core/events/policy"
+import { keptTexts } from "@/lib/core/imports/rules/kept"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { TALLY_COLUMNS } from "@/lib/core/notices/rules/tally"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -42,8 +43,7 @@ function MemberTable({ unit, members, kept }: TableProps) {
           name,
           post,
           notices(`standing.${standing}`),
-          reply &&
-            [replyText(reply, t), ...(kept.get(id) ?? []).map(({ heading, text }) => `${heading} ${text}`)].join(" · "),
+          reply && [replyText(reply, t), ...keptTexts(kept.get(id) ?? [])].join(" · "),
         ],
       }))}
     />
