@@ -59,6 +59,7 @@ const TO_TEST = [
   "node-ical",
   "oazapfts",
   "@oazapfts/runtime",
+  "@eslint-community/regexpp",
   "oidc-provider",
   "oxc-parser",
   "playwright-core",

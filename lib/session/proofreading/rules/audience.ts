@@ -42,7 +42,7 @@ export function comparedHeadcounts(context: TextContext): TextSlip[] {
   )
 }
 
-const ADDRESS = /(?<=^\s*(?:尊敬的)?|、)各位(代表|委员)(?=[：:，,、]|\s*$)/gu
+const ADDRESS = /各位(?<=(?:^\s*(?:尊敬的)?|、)各位)(代表|委员)(?=[：:，,、]|\s*$)/gu
 
 /** 各位代表 or 各位委员, compared with the body that meets. A sentence that addresses both is right. */
 export function comparedSalutations({ text, kind, meeting, event }: TextContext): TextSlip[] {
