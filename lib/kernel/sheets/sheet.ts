@@ -51,6 +51,10 @@ export const linesOf = ({ rows, lines }: Table): readonly string[] =>
 /** True for what offices write into a cell to which nothing applies: 无, —, /. Na is a name. */
 export const saysNone = (text: string): boolean => /^(?:无|暂无|没有|[-—–－/／\\]+|[Nn]\/[Aa]|NA|na)$/.test(text.trim())
 
+/** What a failed formula leaves behind where a sheet is pasted or saved as text. */
+export const isErrorText = (text: string): boolean =>
+  /^#(?:N\/A|(?:DIV\/0|REF|VALUE|NUM|NULL|SPILL)!|NAME\?|#{2,})$/.test(text)
+
 /** Column name as shown in a spreadsheet: 0 → "A", 27 → "AB". */
 export function columnName(index: number): string {
   let name = ""

@@ -1,4 +1,13 @@
-import { type Answers, type Doubt, type Option, type Question, type Shown, TYPED } from "../schema/preview"
+import {
+  type Answers,
+  type Doubt,
+  KEYS,
+  type Option,
+  type Question,
+  type RowPlace,
+  type Shown,
+  TYPED,
+} from "../schema/preview"
 
 /** So many rows and examples of a question are named. */
 const NAMED = 5
@@ -24,6 +33,7 @@ const isAllowed = ({ options, typed }: Doubt, answer: string | undefined): answe
 export class Doubts {
   readonly #asked = new Map<string, Asked>()
   readonly #chosen = new Map<string, string>()
+  #hasMends: boolean | undefined
 
   constructor(
     private readonly answers: Answers,
@@ -66,6 +76,12 @@ export class Doubts {
     const given = this.given(key)
     if (given !== undefined) this.#chosen.set(key, given)
     return given ?? this.remembered.get(key)
+  }
+
+  /** The text that the user has typed in place of a cell. */
+  mended(place: RowPlace, position: number): string | undefined {
+    this.#hasMends ??= Object.keys(this.answers).some((key) => key.startsWith("cell:"))
+    return this.#hasMends ? this.given(KEYS.cell(place, position)) : undefined
   }
 
   questions(): Question[] {

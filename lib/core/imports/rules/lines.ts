@@ -110,7 +110,7 @@ function linesOf(section: Section, firstGroup: string, telling: Telling): Line[]
   for (let row = section.from; row < section.to; row++) {
     const place = { sheet, row: row + 1, block }
     const cells = columns.map(({ column }, at) => {
-      const cell = telling.doubts.given(KEYS.cell(place, at)) ?? table.rows[row]?.[column] ?? null
+      const cell = telling.doubts.mended(place, at) ?? table.rows[row]?.[column] ?? null
       return isDitto(cell) ? (above[at] ?? cell) : cell
     })
     const merged = positions(marks.merged.get(row))

@@ -1,4 +1,4 @@
-import { type Cell, isBlank, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, isBlank, isErrorText, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEPT_LIMITS } from "../schema/kept"
 import { KEEP, type Shown } from "../schema/preview"
 import type { Reader } from "./assigning"
@@ -92,7 +92,7 @@ class RowReader<Context> {
     if (isBlank(cell) || saysNone(text)) return undefined
     if (isFormula(cell)) return row.note(field, "formula_unread", "error", { value: text })
     if (position === undefined) row.show(field, [text])
-    return this.reader.list.columns[field]?.kind.read({
+    const value = this.reader.list.columns[field]?.kind.read({
       cell,
       text,
       field,
@@ -109,6 +109,7 @@ class RowReader<Context> {
         row.kept = joinKept(row.kept, [{ heading, text: part }])
       },
     })
+    return value !== undefined && isErrorText(text) ? row.note(field, "error_text", "error", { value: text }) : value
   }
 
   /** What holds for a row that has no such cell: its group, the title, or what the user has typed. */

@@ -3,7 +3,7 @@ import { tick } from "@/lib/core/imports/rules/kinds/choice"
 import { anyDay } from "@/lib/core/imports/rules/kinds/day"
 import { count, kilometres, minutes, money } from "@/lib/core/imports/rules/kinds/numbers"
 import { phones } from "@/lib/core/imports/rules/kinds/phone"
-import { personName } from "@/lib/core/imports/rules/kinds/text"
+import { label, personName } from "@/lib/core/imports/rules/kinds/text"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { readSheets, sheetOf } from "@/tests/support/imports/read"
@@ -37,6 +37,9 @@ test.each([
   [phones, "数值", "8800111/139 0000 1111", ["13900001111", "8800111"]],
   [phones, "数值", "办公：8800111 手机：13900001111", ["13900001111", "8800111"]],
   [phones, "数值", "1390000111", "phone_short"],
+  [label(20), "数值", "#N/A", "error_text"],
+  [label(20), "数值", "#DIV/0!", "error_text"],
+  [label(20), "数值", "#3楼", "#3楼"],
   [tick("needed"), "数值", "不需要", false],
   [anyDay({ edge: "first" }), "数值", "12月30日", "2026-12-30"],
   [anyDay({ edge: "first" }), "数值", "#1.14", "2027-01-14"],

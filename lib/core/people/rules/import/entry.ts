@@ -103,7 +103,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   const named = nameOf(row, at, complain)
   const category = categoryOf(row, usual)
   const groupName = cells.groupName?.name ?? ""
-  const { marked, ...duties } = dutiesOf(row, at, named, category, complain)
+  const { marked, post, duty, presidiumDuty } = dutiesOf(row, at, named, category, complain)
   const { annotation } = named
   const isMarked = annotation !== "" && dutyNamed(annotation, category) === "" && !groupName.includes(annotation)
   const away = isMarked && saysAway(annotation) ? annotation : awayAbove
@@ -114,7 +114,9 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   const remark = cells.remark ?? ""
   const needs = needsFrom(remark)
   const values: PersonValues = {
-    ...duties,
+    post,
+    duty,
+    presidiumDuty,
     name: named.name,
     sex: cells.sex?.[at] ?? named.sex,
     ethnicity: readEthnicity(cells.ethnicity?.[at] ?? "") || named.ethnicity,
