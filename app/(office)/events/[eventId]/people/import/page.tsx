@@ -1,11 +1,13 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { PastImports } from "@/app/(office)/history/past-imports"
+import { Importer } from "@/components/core/imports/importer"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { assemblyOf } from "@/lib/core/events/rules/assembly"
 import { EVENT_PEOPLE } from "@/lib/core/people/rules/import/list"
 import { requireActor } from "@/lib/platform/auth"
-import { PeopleImport } from "./people-import"
+import { confirmImportAction, previewImportAction } from "../actions"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("people"))("import.title") }
@@ -16,9 +18,17 @@ export default async function PeopleImportPage({ params }: { params: Promise<{ e
   const { eventId } = await params
   const access = await eventFor(actor, eventId)
   if (!access || !mayEditArea(actor, access.membership, "people")) notFound()
+  const t = await getTranslations("people")
   return (
-    <PeopleImport eventId={eventId}>
+    <Importer
+      title={t("import.title")}
+      lead={t("import.lead", { assembly: assemblyOf(access.event) })}
+      back={{ href: `/events/${eventId}/people`, label: t("import.toList") }}
+      preview={previewImportAction}
+      confirm={confirmImportAction}
+      to={{ eventId }}
+    >
       <PastImports area="people" action={EVENT_PEOPLE.action} eventId={eventId} />
-    </PeopleImport>
+    </Importer>
   )
 }
