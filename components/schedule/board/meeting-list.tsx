@@ -4,26 +4,12 @@ import { useTranslations } from "next-intl"
 import { classNames } from "@/components/ui/class-names"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
+import { inTimeOrder } from "@/lib/core/meetings/rules/tree"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { blockedMeetings } from "@/lib/schedule/conflicts/rules/meetings-in"
 import type { Finding } from "@/lib/schedule/conflicts/schema"
 
-type Node = { meeting: MeetingPlan; depth: number }
-
-/** The tree as a flat list, parents before their children. */
-function flatten(meetings: readonly MeetingPlan[]): Node[] {
-  const ids = new Set(meetings.map((meeting) => meeting.id))
-  const below = new Map<string | null, MeetingPlan[]>()
-  for (const meeting of meetings) {
-    const parent = meeting.parentId && ids.has(meeting.parentId) ? meeting.parentId : null
-    below.set(parent, [...(below.get(parent) ?? []), meeting])
-  }
-  const walk = (parent: string | null, depth: number): Node[] =>
-    (below.get(parent) ?? []).flatMap((meeting) => [{ meeting, depth }, ...walk(meeting.id, depth + 1)])
-  return walk(null, 0)
-}
-
-/** The schedule as a list, one line per meeting, with 会中会 indented. */
+/** The schedule as a list by time, one line per meeting, with 会中会 indented. */
 export function MeetingList({
   meetings,
   findings,
@@ -45,7 +31,7 @@ export function MeetingList({
         fixed
         label={t("list.label")}
         columns={(["code", "title", "when", "room", "scope", "chair"] as const).map((key) => t(`list.${key}`))}
-        rows={flatten(meetings).map(({ meeting, depth }) => ({
+        rows={inTimeOrder(meetings, ({ from }) => from).map(({ meeting, depth }) => ({
           key: meeting.id,
           cells: [
             meeting.code,

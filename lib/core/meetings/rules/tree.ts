@@ -1,3 +1,6 @@
+import { groupedBy } from "@/lib/kernel/grouped"
+import { sortedBy } from "@/lib/kernel/tables/rows"
+
 /** The tree of meetings (会中会), indexed. Tolerates cycles. */
 export type MeetingTree = {
   /** Nearest ancestor first. Stops before a cycle would close. */
@@ -56,4 +59,28 @@ export function ringsIn(meetings: readonly Node[]): Set<string> {
     for (const member of line) clear.add(member)
   }
   return rings
+}
+
+type Line<Meeting> = { readonly meeting: Meeting; readonly depth: number }
+
+/**
+ * The tree as a list by time, each meeting before those below it. A heading stands at the time of its first meeting, and what has no time
+ * comes last. Meetings of one time keep their order.
+ */
+export function inTimeOrder<Meeting extends Node>(
+  meetings: readonly Meeting[],
+  startOf: (meeting: Meeting) => number | null,
+): Line<Meeting>[] {
+  const ids = new Set(meetings.map(({ id }) => id))
+  const below = groupedBy(meetings, ({ parentId }) => (parentId !== null && ids.has(parentId) ? parentId : null))
+  const linesBelow = (parentId: string | null, depth: number): Line<Meeting>[] => {
+    const families = (below.get(parentId) ?? []).map((meeting) => [
+      { meeting, depth },
+      ...linesBelow(meeting.id, depth + 1),
+    ])
+    return sortedBy(families, (lines) => [
+      lines.map(({ meeting }) => startOf(meeting)).find((start) => start !== null),
+    ]).flat()
+  }
+  return linesBelow(null, 0)
 }

@@ -1,4 +1,5 @@
 import { isUuid, type Outgoing, type OutgoingMeeting } from "@/lib/core/meetings/rules/exchange/write/outgoing"
+import { inTimeOrder } from "@/lib/core/meetings/rules/tree"
 import { type KindLabels, usualWord } from "@/lib/core/meetings/schema/kinds"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -7,7 +8,7 @@ import type { PlanSnapshot, SnapshotMeeting } from "../schema"
 const minutes = (iso: string | null): number | null => (iso === null ? null : toMinutes(new Date(iso)))
 
 /**
- * Converts a frozen plan for export. `uuidOnly`: all ids are UUIDs, as programmes require; otherwise meetings keep the
+ * Converts a frozen plan for export, in the order of time. `uuidOnly`: all ids are UUIDs, as programmes require; otherwise meetings keep the
  * id they were imported with. Contains only the names of chairs and speakers, no other personal data.
  */
 export function outgoingOf(
@@ -23,25 +24,27 @@ export function outgoingOf(
       const name = names.get(id)
       return name === undefined ? [] : [{ id, name }]
     })
-  const meetings = plan.meetings.map((meeting): OutgoingMeeting => {
-    const { code, title, kind, scopeText, chairText, note, dress, cancelled, externalId = "" } = meeting
-    return {
-      id: externalId !== "" && (!uuidOnly || isUuid(externalId)) ? externalId : meeting.id,
-      code,
-      title,
-      kind: kinds[kind] ?? usualWord(kind),
-      scopeText,
-      chairText,
-      note,
-      dress,
-      cancelled,
-      parentCode: meeting.parentId === null ? "" : (codes.get(meeting.parentId) ?? ""),
-      from: minutes(meeting.startsAt),
-      to: minutes(meeting.endsAt),
-      room: meeting.roomId === null ? "" : (rooms.get(meeting.roomId) ?? ""),
-      speakers: speakersOf(meeting),
-    }
-  })
+  const meetings = inTimeOrder(plan.meetings, ({ startsAt }) => minutes(startsAt)).map(
+    ({ meeting }): OutgoingMeeting => {
+      const { code, title, kind, scopeText, chairText, note, dress, cancelled, externalId = "" } = meeting
+      return {
+        id: externalId !== "" && (!uuidOnly || isUuid(externalId)) ? externalId : meeting.id,
+        code,
+        title,
+        kind: kinds[kind] ?? usualWord(kind),
+        scopeText,
+        chairText,
+        note,
+        dress,
+        cancelled,
+        parentCode: meeting.parentId === null ? "" : (codes.get(meeting.parentId) ?? ""),
+        from: minutes(meeting.startsAt),
+        to: minutes(meeting.endsAt),
+        room: meeting.roomId === null ? "" : (rooms.get(meeting.roomId) ?? ""),
+        speakers: speakersOf(meeting),
+      }
+    },
+  )
   const { title, zone, startsOn, endsOn } = plan.event
   return { title, zone, startsOn, endsOn, version, meetings }
 }

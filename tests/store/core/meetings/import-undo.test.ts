@@ -95,3 +95,16 @@ test("a kept column is found and exported, and the export comes back unchanged",
   const again = await seenSchedule(actor, eventId, { name: "日程.xlsx", bytes: await writeWorkbook([sheet]) })
   expect(again).toMatchObject({ questions: [], counts: { unchanged: 2 } })
 })
+
+test("the export is in the order of time after several imports", async () => {
+  const { eventId, actor, take } = await stage()
+  accepted(await take("1,甲,9:00-10:00,", "2,丙,14:00-15:00,"))
+  accepted(await take("3,丁,16:00-17:00,", "4,乙,10:00-11:00,"))
+  const { snapshot } = await exportedPlan(actor, eventId, "draft", new Date(0))
+  const sheet = scheduleSheet(outgoingOf(snapshot, "", { uuidOnly: false }), {
+    title: "日程",
+    version: "",
+    columns: {},
+  })
+  expect(sheet.rows.map((row) => row[2])).toEqual(["甲", "乙", "丙", "丁"])
+})
