@@ -110,3 +110,11 @@ test("a line that names a room holds for the meetings below it", () => {
   const sheet = sheetOf("日期|时间|会议\n大礼堂\n3月5日|9:00-10:00|甲\n第一会议室\n3月5日|9:00-10:00|乙")
   expect(meetings(judgedSchedule([sheet]))).toEqual(["甲 03-05 09:00-10:00 大礼堂", "乙 03-05 09:00-10:00 第一会议室"])
 })
+
+test("a meeting without an end that the user declines is left out, and its room is not asked about", () => {
+  const table = sheetOf("日期|时间|会议|地点\n3月5日|9:00|甲|某宾馆\n|10:00-11:00|乙|大礼堂")
+  expect(judgedSchedule([table]).open.map(({ code }) => code)).toEqual(["without_end", "room"])
+  const read = judgedSchedule([table], { answers: { without_end: "skip" } })
+  expect([read.open, meetings(read)]).toEqual([[], ["乙 03-05 10:00-11:00 大礼堂"]])
+  expect([read.rows.map(({ status }) => status), read.problems]).toEqual([["skipped", "create"], ["end_declined"]])
+})

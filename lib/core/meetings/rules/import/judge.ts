@@ -100,7 +100,10 @@ function asksOf({ rowAt }: ScheduleSheets, house: House, ask: Ask, newRooms: Map
 function noteProblem(row: ScheduleRow, { field, code, severity, data }: ScheduleProblem): void {
   if (code === "remark_line" || code === "cancelled_line")
     row.leaveOut(code, code === "remark_line" ? "note" : "warning", data)
-  else if (code !== "end_assumed" && !row.problems.some((other) => other.code === code && other.field === field))
+  else if (code === "end_declined") {
+    row.note(null, code, "note")
+    row.settle("skipped")
+  } else if (code !== "end_assumed" && !row.problems.some((other) => other.code === code && other.field === field))
     row.note(field, code, severity, data)
 }
 
@@ -133,8 +136,8 @@ export function judgeSchedule(
   const itemsOf = groupedBy(plan.items, ({ entry }) => rowAt(entry))
   for (const problem of plan.problems) {
     const row = rowAt(problem)
-    // One meeting of a row may be cancelled while the others are held.
-    if (row && problem.code === "cancelled_line" && itemsOf.has(row))
+    // One meeting of a row may be cancelled or declined while the others are held.
+    if (row && ["cancelled_line", "end_declined"].includes(problem.code) && itemsOf.has(row))
       row.note(null, problem.code, "warning", problem.data)
     else if (row) noteProblem(row, problem)
   }

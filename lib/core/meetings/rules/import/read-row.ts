@@ -20,7 +20,7 @@ import { timeBeside } from "./time-first"
 
 /** Where a user can be asked, what a row leaves open is no error. A row whose question is open waits, whatever is returned for it. */
 export type Asks = {
-  /** How long a meeting without an end lasts. */
+  /** How long a meeting without an end lasts. Null: it is left out. */
   minutes(place: Place): number | null
   /** The id of the room that an unknown name means, or null for none. */
   room(place: Place, name: string, nearest: readonly string[]): string | null
@@ -125,11 +125,13 @@ export function readScheduleRow(
   problems: ScheduleProblem[],
 ): RowRead {
   let bad = false
+  let isDeclined = false
   const record = { ...written, cells: timeOutOfTitle(written.cells, read) }
   const place = placeOf(record, sheet)
   const tell: Tell = (code, field, data = {}, severity = "error") => {
     problems.push({ field, severity, code, data, ...place })
     if (severity === "error") bad = true
+    if (code === "end_declined") isDeclined = true
   }
   const text = (field: ScheduleField): string => {
     const cell = record.cells[field]
@@ -147,6 +149,7 @@ export function readScheduleRow(
   const { asks, zone, startsOn, endsOn } = context
   const timing = asks ? { zone, startsOn, endsOn, askMinutes: () => asks.minutes(place) } : context
   const time = readRowTime(record.cells, timing, sense, above, read, tell)
+  if (isDeclined) return { drafts: [], above: time.above, times: [] }
   const rooms =
     context.rooms === null || isBlank(record.cells.room)
       ? []

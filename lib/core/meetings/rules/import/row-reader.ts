@@ -123,8 +123,9 @@ export class RowReader {
     const length = isBlank(this.cells.length) ? null : minutesIn(textOf(this.cells.length))
     if (length && from !== null) return { from, to: from + length }
     const minutes = this.bad ? null : (this.context.askMinutes?.() ?? this.context.minutes)
-    if (!minutes || from === null || this.bad)
-      return this.bad ? null : this.tell("time_missing", field === "time" ? "time" : "to")
+    if (this.bad) return null
+    if (!minutes && this.context.askMinutes) return this.tell("end_declined", field)
+    if (!minutes || from === null) return this.tell("time_missing", field === "time" ? "time" : "to")
     this.tell("end_assumed", field, { minutes }, "note")
     return { from, to: from + minutes }
   }

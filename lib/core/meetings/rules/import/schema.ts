@@ -24,6 +24,7 @@ export type ScheduleProblemCode =
   | "time_absent"
   | "time_from_above"
   | "end_assumed"
+  | "end_declined"
   | "ends_before_start"
   | "meeting_too_long"
   | "afternoon_assumed"
