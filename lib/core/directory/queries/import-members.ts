@@ -19,7 +19,8 @@ import { bodyFor, holdsOn } from "./bodies"
 import { type BodyMembers, directorySituation } from "./import-situation"
 import { officeDay } from "./today"
 
-export type MembersFile = ImportInput & { readonly bodyId: string }
+/** `fromDay`: the first day of those who are new. Without one they are members since the body began. */
+export type MembersFile = ImportInput & { readonly bodyId: string; readonly fromDay?: string }
 
 /** A body's members who have not left, as the import of people reads a list. */
 async function membersOf(tx: Tx, bodyId: string, today: string): Promise<BodyMembers> {
@@ -56,7 +57,7 @@ export async function plannedMembers(
   tx: Tx,
   actor: Actor,
   body: BodyHead,
-  input: ImportInput,
+  input: MembersFile,
   now: Date,
 ): Promise<Outcome<Planned<DirectoryWrite[]>>> {
   const members = await membersOf(tx, body.id, await officeDay(now, tx))
@@ -64,7 +65,11 @@ export async function plannedMembers(
   async function judge(rows: readonly PersonRow[]): Promise<Judged<DirectoryWrite[]>> {
     const entries = entriesOf(rows, { category: isStaff ? "STAFF" : "DEPUTY", isStated: true })
     if (!isStaff) takePostsAsRoles(entries)
-    return planMembers(entries, await directorySituation(tx, actor, entries, members))
+    const judged = planMembers(entries, await directorySituation(tx, actor, entries, members))
+    const count = judged.writes.filter(({ listed }) => !listed).length
+    const { fromDay: day = "" } = input
+    const start = { code: day ? "members_from" : "members_from_start", data: { count, day } }
+    return count > 0 ? { ...judged, notes: [...judged.notes, start] } : judged
   }
   return planImport(tx, { list: MEMBERS, context: { groups: members.groups, hasGroups: true }, judge }, input)
 }

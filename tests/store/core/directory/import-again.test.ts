@@ -185,3 +185,13 @@ test("the export has the further numbers, masked as the first is, and reads back
   expect(await exported(true)).toEqual(["138****0031", "****、****0031", "unchanged", undefined])
   expect(await exported(false)).toEqual(["13800000031", "8031、86120031", "unchanged", undefined])
 })
+
+test("the preview says from which day new members count", async () => {
+  const { bodyId } = await bodyWith(admin, "农委", "姓名\n钟启明")
+  const notesOf = async (names: string, fromDay: string) =>
+    accepted(await previewMembers(admin, { bodyId, file: sheetOf(`姓名\n${names}`), answers: {}, fromDay }, NOW)).notes
+  const both = "钟启明\n傅晓岚"
+  expect(await notesOf(both, "2026-03-01")).toEqual([{ code: "members_from", data: { count: 1, day: "2026-03-01" } }])
+  expect(await notesOf(both, "")).toEqual([{ code: "members_from_start", data: { count: 1, day: "" } }])
+  expect(await notesOf("钟启明", "2026-03-01")).toEqual([])
+})

@@ -1,26 +1,42 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { ListedPerson } from "../../schema"
+import { maskedPhone } from "../masked-phone"
+import { differs } from "../same-person"
 import type { Imported } from "./changes"
 import type { Entry } from "./entry"
-import { askWho, NEW_PERSON } from "./who"
+import { askWho, isStatedSingly, NEW_PERSON } from "./who"
 
 const identity = (name: string, category: string, groupName: string, unit: string): string =>
   [name, category, groupName !== "" ? `g:${groupName}` : `u:${unit}`].join("\n")
 
-const candidate = (person: ListedPerson): { id: string; label: string } => ({
-  id: person.id,
-  label: [person.name, person.groupName || person.unit, person.post, person.phone].filter(Boolean).join(" · "),
+/** Only what tells namesakes apart: the end of the phone number, or else the post. */
+const candidate = ({ id, name, groupName, unit, post, phone }: ListedPerson): { id: string; label: string } => ({
+  id,
+  label: [name, groupName, unit, maskedPhone(phone).slice(-8) || post].filter(Boolean).join(" · "),
 })
+
+/** The rows that alone have the name of a single member, unless sex, delegation, or unit and phone together say that it is another. */
+function soleBearers(sound: readonly Entry[], members: readonly ListedPerson[]): [Entry, ListedPerson][] {
+  const bearers = groupedBy(members, ({ name }) => name)
+  return [...groupedBy(sound, ({ values }) => values.name)].flatMap(([name, [entry, secondRow]]) => {
+    const [member, namesake] = bearers.get(name) ?? []
+    if (!entry || !member || secondRow || namesake) return []
+    const isOther = (field: "sex" | "groupName" | "unit" | "phone"): boolean =>
+      differs(entry.values[field], member[field])
+    return isOther("sex") || isOther("groupName") || (isOther("unit") && isOther("phone")) ? [] : [[entry, member]]
+  })
+}
 
 /**
  * Matches rows to people on the list. A match is certain when phone and name are equal, or when name, category and group (or unit) are
  * equal for exactly one row and one person, as they are or as the last import had them before they were corrected by hand. If somebody
- * may match without proof, the row asks. People are never merged by guess.
+ * may match without proof, the row asks. People are never merged by guess. Only in a body (`isBody`) is the sole member of a name assumed, which is stated.
  */
 export function matchListed(
   sound: readonly Entry[],
   existing: readonly ListedPerson[],
   imported: ReadonlyMap<string, Imported>,
+  isBody: boolean,
 ): Map<Entry, ListedPerson> {
   const free = new Map(existing.map((person) => [person.id, person]))
   const matched = new Map<Entry, ListedPerson>()
@@ -54,6 +70,15 @@ export function matchListed(
       if (!entry || !person || sameEntries.length > 1 || same.length > 1) continue
       if (open.has(entry) && free.has(person.id)) settle(entry, person)
     }
+
+  const members = (isBody ? soleBearers(sound, existing) : []).filter(
+    ([entry, { id }]) => open.has(entry) && free.has(id),
+  )
+  for (const [entry, member] of members) {
+    const isSingle = isStatedSingly(entry, "same_members", members.length)
+    if (isSingle && askWho(entry, "same_member", [candidate(member)], member.id) === NEW_PERSON) open.delete(entry)
+    else settle(entry, member)
+  }
 
   const byName = groupedBy(free.values(), (p) => p.name)
   const byPhone = groupedBy(free.values(), (p) => p.phone)

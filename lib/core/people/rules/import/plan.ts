@@ -145,7 +145,7 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
   const newGroups = checkGroups(entries, situation.groups)
   checkWithinFile(entries)
   partKnownUnits(entries, [...existing, ...officePeople])
-  const matched = matchListed(sound(), existing, imported)
+  const matched = matchListed(sound(), existing, imported, of === "body")
   const names = entries.map(({ values }) => values.name)
   const records = matchKnown(
     sound().filter((entry) => !matched.has(entry)),
