@@ -31,7 +31,14 @@ export async function plannedRecords(
   input: RecordsInput,
   now: Date,
 ): Promise<Outcome<Planned<RecordWrites>>> {
-  const context = recordContext(dayOf(now, event.zone))
+  const meetings = await tx.meeting.findMany({
+    where: { eventId: event.id, cancelledAt: null },
+    select: { title: true, startsAt: true },
+  })
+  const scheduled = meetings.flatMap(({ title, startsAt }) =>
+    startsAt ? { title, day: dayOf(startsAt, event.zone) } : [],
+  )
+  const context = recordContext(dayOf(now, event.zone), scheduled)
   async function judge(rows: readonly RecordRow[]): Promise<Judged<RecordWrites>> {
     const people = (await namedPeople(event.id, tx)).map(({ personId, name, plainName, unit, groupName }) => ({
       id: personId,
@@ -52,7 +59,7 @@ export async function plannedRecords(
       keptColumns: keptColumns.parse(row.keptColumns),
     }))
     const t = wordsFor(input.locale, "absenceRules")
-    const texts = [...read.notes, ...readingNotes(records)].map((note) => noteText(note, t, input.locale))
+    const texts = [...read.notes, ...readingNotes(records, read.named)].map((note) => noteText(note, t, input.locale))
     return {
       writes: planRecords(records, stored, context.today),
       notes: texts.map((text) => ({ code: "attendance_assumed", data: { text } })),

@@ -24,8 +24,8 @@ export function noteText({ code, data = {} }: RegisterNote, t: Say<"absenceRules
   })
 }
 
-/** What was assumed and what was not used when these records were made. */
-export function readingNotes(records: readonly AttendanceRecord[]): RegisterNote[] {
+/** What was assumed and what was not used when these records were made, except for what is `named` elsewhere. */
+export function readingNotes(records: readonly AttendanceRecord[], named: readonly string[] = []): RegisterNote[] {
   const assumed = ASSUMPTIONS.flatMap((code) => {
     const own = records.filter((record) => record.assumed?.includes(code))
     return [...groupedBy(own, ({ category }) => (code.startsWith("kind") ? category : ""))].map(([category, some]) => ({
@@ -33,7 +33,9 @@ export function readingNotes(records: readonly AttendanceRecord[]): RegisterNote
       data: { count: some.length, meetings: someOf(some.map(({ meeting }) => meeting)), category },
     }))
   })
-  const list = [...new Set(records.flatMap((record) => record.unused ?? []))].map((text) => `“${text}”`)
+  const list = [...new Set(records.flatMap((record) => record.unused ?? []))]
+    .filter((text) => !named.includes(text))
+    .map((text) => `“${text}”`)
   return list.length === 0 ? assumed : [...assumed, { code: "unused", data: { texts: { list } } }]
 }
 

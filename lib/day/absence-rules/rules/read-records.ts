@@ -34,11 +34,12 @@ function withUnused(records: readonly RowRecord[], remarks: readonly string[], u
   })
 }
 
-/** The records of the rows of one sheet. `skipped`: the names of the sheets that were not read. */
+/** The records of the rows of one sheet. `skipped`: the names of the sheets that were not read. `headings` collects the columns that were not used. */
 function recordsOfSheet(
   rows: readonly RecordRow[],
-  { when, grids }: RecordContext,
+  { when, grids, scheduled }: RecordContext,
   skipped: readonly string[],
+  headings: string[],
 ): RowRecord[] {
   const records: RowRecord[] = []
   const remarks: string[] = []
@@ -48,7 +49,7 @@ function recordsOfSheet(
   const grid = table && grids.get(table)
   for (const [section, own] of groupedBy(rows, (row) => row.section)) {
     const title = titleOf([section.titles], section.table.sheet, when)
-    const facts = { title, legend, when, kinds: new Map() }
+    const facts = { title, legend, when, scheduled, kinds: new Map() }
     const notes = new Set(section.lines.filter(({ kind }) => kind === "note"))
     for (const row of own) {
       const entry = grid?.entries.get(row.line.place.cell ?? "")
@@ -66,6 +67,7 @@ function recordsOfSheet(
       if (isUnused && !isRemarkHeading(heading)) columns.push(heading)
     }
   }
+  headings.push(...(grid?.columns ?? columns))
   return withUnused(records, remarks, [...(grid?.columns ?? columns), ...skipped])
 }
 
@@ -88,20 +90,21 @@ function onceEach(records: readonly RowRecord[]): RowRecord[] {
 
 /**
  * The records that the rows of a file say, each once and with namesakes told apart. The caller settles their rows; all others are settled
- * or stopped. `notes`: what concerns no single record.
+ * or stopped. `notes`: what concerns no single record. `named`: the unused columns and sheets, which a preview names by itself.
  */
 export function readAttendance(
   rows: readonly RecordRow[],
   context: RecordContext,
-): { records: RowRecord[]; notes: RegisterNote[] } {
+): { records: RowRecord[]; notes: RegisterNote[]; named: string[] } {
   const sheets = groupedBy(rows, ({ section }) => section.table)
   const unread = [...context.grids].filter(
     ([table, grid]) => !sheets.has(table) && table.rows.length > 0 && (!grid || table.hidden),
   )
   const skipped = unread.map(([{ sheet }]) => sheet)
-  const people = toldApart([...sheets.values()].flatMap((own) => recordsOfSheet(own, context, skipped)))
+  const headings: string[] = []
+  const people = toldApart([...sheets.values()].flatMap((own) => recordsOfSheet(own, context, skipped, headings)))
   for (const { row, person } of people.unclear) row.note("name", "attendance_namesakes", "error", { name: person })
   const count = [...sheets.keys()].reduce((sum, table) => sum + (context.grids.get(table)?.blanks ?? 0), 0)
   const notes = [...people.notes, ...(count > 0 ? [{ code: "blanks", data: { count } }] : [])]
-  return { records: onceEach(people.records), notes }
+  return { records: onceEach(people.records), notes, named: [...headings, ...skipped].map(shortened) }
 }

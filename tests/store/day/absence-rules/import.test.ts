@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from "vitest"
+import { TYPED } from "@/lib/core/imports/schema/preview"
 import { previewRecords } from "@/lib/day/absence-rules/queries/import"
 import { ownAttendance } from "@/lib/day/absence-rules/queries/records"
 import { absencePaperInput } from "@/lib/day/absence-rules/schema/inputs"
@@ -87,4 +88,24 @@ test("further columns are exported but not on the person's link, and the export 
   const link = { eventId: day.eventId, participationId: day.idOf("赵四") }
   const own = await ownAttendance(link as Parameters<typeof ownAttendance>[0], "Asia/Shanghai", NOW)
   expect([own.length, JSON.stringify(own).includes("委员")]).toEqual([2, false])
+})
+
+test("a column that is named as a meeting of the schedule has its day, and is refused while that is to come", async () => {
+  const data = { eventId: day.eventId, kind: "OTHER", position: 99 }
+  const at = (date: string) => ({ startsAt: new Date(`${date}T01:00Z`), endsAt: new Date(`${date}T02:00Z`) })
+  await db().meeting.create({ data: { ...data, title: "第八次全体会议", ...at("2026-11-20") } })
+  await db().meeting.create({ data: { ...data, title: "第九次全体会议", ...at("2026-12-20") } })
+  const grid = "姓名,第八次全体会议,第九次全体会议\n赵四,√,√"
+  const { questions, tables } = await preview(grid)
+  expect(questions.map(({ code, by }) => `${code} ${by}`)).toEqual(["meeting_day assumption", "meeting_day assumption"])
+  expect(tables[0].rows.map(({ problems }) => problems?.[0]?.code)).toEqual([undefined, "day_ahead"])
+  accepted(await take(grid))
+  expect(await stored()).toEqual(["赵四 2026-11-20 present"])
+  const answers = { [questions[1].key]: `${TYPED}2025-12-20` }
+  expect(accepted(await previewRecords(day.organiser, { ...inputOf(grid), answers }, NOW)).counts.create).toBe(1)
+})
+
+test("the preview names each column that it drops or keeps once", async () => {
+  const { notes } = await preview("姓名,常委会（2026.1.20）,常委会（2026.3.20）,出席次数,职务\n赵四,√,√,2,委员")
+  expect(JSON.stringify(notes).match(/出席次数|职务/g)).toEqual(["出席次数", "职务"])
 })

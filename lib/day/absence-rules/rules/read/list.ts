@@ -3,30 +3,38 @@ import { readDay } from "@/lib/core/imports/rules/kinds/day"
 import { label, prose } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { CellAt, Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { type Table, textOf } from "@/lib/kernel/sheets/sheet"
 import { type WhenReader, whenReader } from "@/lib/kernel/sheets/time-cells"
 import { MOST_IMPORTED_RECORDS } from "../../schema/inputs"
-import { occasionNamed } from "../meeting-names"
+import { occasionNamed, plainMeetingName } from "../meeting-names"
 import { type Grid, listsDays, readGrid } from "./grid"
 import { dayIn, type RecordDay, titleOf } from "./headings"
 import { isLegendLine, type Legend, legendIn, markOf } from "./marks"
 import { namesIn, TRAIT_HEADINGS } from "./person"
 
-/** `grids`: each sheet of the file, with its grid if it is one. `titleDays`: those that were read from lines above the rows. */
+/**
+ * `grids`: each sheet of the file, with its grid if it is one. `titleDays`: those that were read from lines above the rows. `scheduled`: the
+ * event's meetings, by their plain names.
+ */
 export type RecordContext = {
   readonly today: string
   readonly when: WhenReader
   readonly grids: Map<Table, Grid | null>
   readonly titleDays: Map<string, RecordDay | undefined>
+  readonly scheduled: ReadonlyMap<string, readonly ScheduledMeeting[]>
 }
 
+type ScheduledMeeting = { readonly title: string; readonly day: string }
+
 /** For one reading of one file. */
-export const recordContext = (today: string): RecordContext => ({
+export const recordContext = (today: string, meetings: readonly ScheduledMeeting[] = []): RecordContext => ({
   today,
   when: whenReader(),
   grids: new Map(),
   titleDays: new Map(),
+  scheduled: groupedBy(meetings, ({ title }) => plainMeetingName(title)),
 })
 
 /** The signs that a sheet explains above or below its table. The legend may be spread over the cells of a row. */

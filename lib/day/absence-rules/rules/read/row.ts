@@ -7,10 +7,11 @@ import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { type FileRecord, RECORD_STANDINGS } from "../../schema/record"
 import { OCCASIONS } from "../../schema/rule-set"
+import { plainMeetingName } from "../meeting-names"
 import { knownDate } from "../words"
 import type { GridEntry } from "./grid-row"
 import { dayIn, isBareName, kindOfMeeting, type RecordKind, type SheetTitle } from "./headings"
-import type { RecordRow } from "./list"
+import type { RecordContext, RecordRow } from "./list"
 import { type Legend, leaveIn, type Mark, markOf } from "./marks"
 import { statedIn } from "./person"
 import { isRemarkHeading, leaveHintOf, settleLeave, withAsides } from "./sheet"
@@ -20,6 +21,7 @@ type SheetFacts = {
   readonly title: SheetTitle
   readonly legend: Legend
   readonly when: WhenReader
+  readonly scheduled: RecordContext["scheduled"]
   readonly kinds: Map<string, RecordKind | undefined>
 }
 
@@ -135,20 +137,23 @@ function recordOfListRow(row: RecordRow, facts: SheetFacts): Impersonal | undefi
   }
 }
 
-/** The day of a grid's meeting that its heading does not tell. */
-function askedDay(row: RecordRow, heading: string, when: WhenReader): string | undefined {
+/** The day of a grid's meeting that its heading does not tell. That of the schedule's meeting of its name is assumed, if there is only one. */
+function askedDay(row: RecordRow, heading: string, { when, scheduled }: SheetFacts): string | undefined {
+  const days = [...new Set(scheduled.get(plainMeetingName(heading))?.map(({ day }) => day))].sort()
+  const options = [...days.map((day) => ({ id: day, label: { day } })), ...plainOptions(SKIP)]
   const doubt = { key: `day:${row.line.place.sheet}:${heading}`, code: "meeting_day", data: { heading }, lasting: [] }
-  const answer = row.ask("date", { ...doubt, options: plainOptions(SKIP), typed: true })
+  const answer = row.ask("date", { ...doubt, options, typed: true, ...(days.length === 1 && { assumed: days[0] }) })
   if (answer === undefined || answer === SKIP) return answer && leaveOutAsAnswered(row)
+  if (days.includes(answer)) return answer
   const value = answer.slice(TYPED.length)
   return dayIn(value, "", when)?.date ?? row.note("date", "day_unreadable", "error", { value: value.slice(0, 40) })
 }
 
-function recordOfGridRow(row: RecordRow, entry: GridEntry, { legend, when }: SheetFacts): Impersonal | undefined {
+function recordOfGridRow(row: RecordRow, entry: GridEntry, facts: SheetFacts): Impersonal | undefined {
   const heading = entry.meeting.heading || (row.line.place.cell ?? "").replace(/\d/g, "")
   const category = entry.meeting.category ?? asked(row, "meeting", KINDS, heading)
-  const date = category && (row.values.date?.date ?? (row.isStopped ? undefined : askedDay(row, heading, when)))
-  const mark = date ? markIn(row, writtenIn(row, "standing"), legend) : undefined
+  const date = category && (row.values.date?.date ?? (row.isStopped ? undefined : askedDay(row, heading, facts)))
+  const mark = date ? markIn(row, writtenIn(row, "standing"), facts.legend) : undefined
   if (mark === null) row.note("standing", "attendance_standing_unclear", "error")
   if (!category || !date || !mark) return undefined
   if (entry.reason !== "") row.show("reason", [entry.reason])
