@@ -1,10 +1,10 @@
 import { messagesIn } from "@/lib/core/imports/queries/message"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import { Doubts } from "@/lib/core/imports/rules/doubts"
-import { judgeFile } from "@/lib/core/imports/rules/judge"
+import { type Judged, judgeFile } from "@/lib/core/imports/rules/judge"
 import { importerWords } from "@/lib/core/imports/rules/wording"
 import { openQuestions, type Preview } from "@/lib/core/imports/schema/preview"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
 import { type Encoded, encodeOutcome } from "@/lib/kernel/encoded"
 import { LOCALES, type Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -15,7 +15,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { importUpload } from "@/lib/platform/upload"
 import { readTables, type SpreadsheetFile } from "@/lib/platform/xlsx"
 import { RECEIPTS, type ReceiptRow } from "../rules/list"
-import { planReplies, receiptContext } from "../rules/read-replies"
+import { planReplies, receiptContext, sexNotes } from "../rules/read-replies"
 import { replyText } from "../rules/replies"
 import type { ReplyLine } from "../schema"
 import { answerableBy, keptOfReplies } from "./units"
@@ -31,11 +31,19 @@ async function importerFor(tx: Tx, actor: Actor, eventId: string, { cannotAsk = 
     LOCALES.map((language) => wordsFor(language, "unitReceipts")),
   )
   const kept = await keptOfReplies(actor, eventId, tx)
-  return {
-    list: RECEIPTS,
-    context,
-    judge: (rows: readonly ReceiptRow[]) => planReplies(rows, context, kept, cannotAsk),
+  // Only the office can fill in somebody's sex.
+  const lacking = isLinkHolder(actor)
+    ? []
+    : await tx.participation.findMany({
+        where: { eventId, person: { sex: null } },
+        select: { id: true, person: { select: { name: true } } },
+      })
+  const withoutSex = new Map(lacking.map(({ id, person }) => [id, person.name]))
+  function judge(rows: readonly ReceiptRow[]): Judged<ReplyLine[]> {
+    const { writes, notes } = planReplies(rows, context, kept, cannotAsk)
+    return { writes, notes: [...notes, ...sexNotes(writes, withoutSex)] }
   }
+  return { list: RECEIPTS, context, judge }
 }
 
 /** Compares a file with the receipts as stored in `tx`. Refusals: not_allowed, and as `planImport`. */

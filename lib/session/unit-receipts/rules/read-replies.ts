@@ -1,12 +1,15 @@
 import type { Say } from "next-intl"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
+import { sex } from "@/lib/core/imports/rules/kinds/choice"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { listing } from "@/lib/core/people/rules/import/plan"
 import { decideAnswer } from "@/lib/core/presence/rules/answer"
 import { ANSWERS } from "@/lib/core/presence/schema"
+import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { phrases } from "@/lib/kernel/listed"
 import { MOST_RECEIPT_LINES, REPLY_FIELDS, type ReplyLine, type UnitMember, type UnitReply, unitReply } from "../schema"
@@ -118,4 +121,15 @@ export function planReplies(
     return { ...read.data, participationId: member.id, ...(row.kept.length > 0 && { keptColumns: row.kept }) }
   }
   return { writes: rows.flatMap((row) => (row.isStopped ? [] : (lineOf(row) ?? []))), notes: [] }
+}
+
+/** Beds are shared by sex, and a receipt only keeps that column. `withoutSex`: the names of those who have none recorded, by id. */
+export function sexNotes(lines: readonly ReplyLine[], withoutSex: ReadonlyMap<string, string>): FileNote[] {
+  const stating = lines.filter(
+    ({ answer, keptColumns = [] }) => answer === "ATTEND" && keptColumns.some(({ text }) => sex.betrays?.(text)),
+  )
+  return listing(
+    "reply_sex_kept",
+    stating.flatMap(({ participationId }) => withoutSex.get(participationId) ?? []),
+  )
 }

@@ -103,3 +103,12 @@ test("an import is taken back with its answers, except where leave has been appr
   accepted(await turnStep(session.organiser, step))
   expect(await standings()).toMatchObject({ 李龚: "attends ATTEND", 张三: "onLeave LEAVE" })
 })
+
+test("the office is told whose sex a receipt gives but does not fill in", async () => {
+  await db().person.updateMany({ data: { sex: null } })
+  await db().person.updateMany({ where: { name: "李龚" }, data: { sex: "MALE" } })
+  const bytes = Buffer.from("姓名,性别,答复\n王伟,男,出席\n李龚,男,出席\n张三,,出席\n赵四,女,病假")
+  const input = { eventId, file: { name: "回执.csv", bytes }, answers: {} }
+  const { notes } = accepted(await plannedReplies(db(), session.organiser, input)).preview
+  expect(notes).toContainEqual({ code: "reply_sex_kept", data: { count: 1, names: { list: ["王伟"] } } })
+})
