@@ -81,7 +81,10 @@ export function Importer<To>({
           </Panel>
         )}
         <Previewed run={run} />
-        {children}
+        {/* The report no longer holds once an import is taken back. */}
+        <div className="contents" onClickCapture={() => done && run.take(null)}>
+          {children}
+        </div>
       </div>
     </>
   )

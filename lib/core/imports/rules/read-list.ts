@@ -10,7 +10,7 @@ import type { Doubts } from "./doubts"
 import { firstHeader, HEADER_ROWS, type Header, headerAt, NO_HEADER } from "./header"
 import { Vocabulary } from "./headings"
 import { withLines } from "./lines"
-import { givenAbove, labelsAbove, readRows, type Settled } from "./read-rows"
+import { givenAbove, labelsAbove, mayStandAbove, readRows, type Settled } from "./read-rows"
 import { fixedUses, reshapedSection } from "./reshaped"
 import type { ImportRow } from "./row"
 import { type Section, sectionsOf } from "./sections"
@@ -117,7 +117,7 @@ const labelsUnread = <Context>(section: Settled, { list, vocabulary }: Reader<Co
   labelsAbove(section).flatMap(([whole, label = ""]) => {
     const fields = list.readsAllLines ? [] : vocabulary.fieldsOf(label)
     const isRead = (field: string): boolean =>
-      list.columns[field]?.above || section.uses.columns.some(({ use }) => use === field)
+      mayStandAbove(list, field) || section.uses.columns.some(({ use }) => use === field)
     return fields.length > 0 && !fields.some(isRead) ? [whole] : []
   })
 

@@ -1,5 +1,6 @@
 import { type Cell, isBlank, isErrorText, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEPT_LIMITS } from "../schema/kept"
+import type { List } from "../schema/list"
 import { KEEP, type Shown } from "../schema/preview"
 import type { Reader } from "./assigning"
 import type { Uses } from "./columns"
@@ -27,13 +28,17 @@ const OF_AMOUNTS = /金额|费|元|款|数量|合计|小计|里程|公里/u
 export const labelsAbove = ({ titles }: Section): RegExpExecArray[] =>
   titles.flatMap((title) => [...title.matchAll(/(?=([^\s:：]{2,16}))\1[:：]\s*([^\s:：]+)(?=\s|$)/gu)])
 
+/** Whether a label above the table may give a field for all rows, as it may give any other that the rows cannot do without. */
+export const mayStandAbove = <Context>({ columns, main, readsAllLines }: List<Context>, field: string): boolean =>
+  columns[field]?.above === true || (columns[field]?.needed === true && field !== main && !readsAllLines)
+
 /** The value of a field that the title or the sheet's name gives for all rows: 承办单位：县水利局. */
 export function givenAbove<Context>(section: Section, field: string, reader: Reader<Context>): string | undefined {
   const { list, vocabulary, context } = reader
-  const declared = list.columns[field]
-  if (!declared?.above) return undefined
+  if (!mayStandAbove(list, field)) return undefined
   const value = labelsAbove(section).find(([, label = ""]) => vocabulary.fieldsOf(label).includes(field))?.[2]
-  return value ?? [...section.titles, section.table.sheet].find((text) => declared.kind.names?.(text, context))
+  const { above, kind } = list.columns[field] ?? {}
+  return value ?? [...section.titles, section.table.sheet].find((text) => above && kind?.names?.(text, context))
 }
 
 /** What a title is read as: of 某会议列席人员名单, the category. Nothing is asked or noted. */

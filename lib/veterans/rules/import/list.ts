@@ -71,6 +71,16 @@ const text = (limit: number): Kind<string> => ({
   holds: "any text",
   join: (first, second) => `${first} ${second}`,
 })
+/** It is stored with the household. Where that names nobody, only the heading says whose number it is. */
+const familyPhone: Kind<string> = {
+  ...text(TEXT_LIMITS.household),
+  read(at) {
+    const read = text(TEXT_LIMITS.household).read(at)
+    if (read === undefined || at.earlier.household !== undefined || /\p{L}/u.test(read)) return read
+    at.show(`${at.heading}：${read}`)
+    return `${at.heading}：${read}`
+  },
+}
 const either = (whose: string, what: string): string =>
   whose
     .split("|")
@@ -140,7 +150,7 @@ const columns = {
   },
   familyPhone: {
     headings: `${either("家属|联系人|紧急联系人|子女|配偶|亲属", "电话|联系电话|联系方式|手机|手机号|手机号码")}|紧急联系电话|Family phone`,
-    kind: text(TEXT_LIMITS.household),
+    kind: familyPhone,
     several: true,
   },
   wishes: { headings: "上门须知|注意事项|个人意愿|意愿|Wishes", kind: text(TEXT_LIMITS.wishes) },

@@ -182,3 +182,12 @@ test("a side sheet is named and not read, a sheet of the dead is left out, and t
   expect(() => read([sheets[0], sheets[3]])).toThrow("too_many_rows")
   expect(() => read(`姓名\n${"郝守仁\n".repeat(51)}`)).toThrow("too_many_records")
 })
+
+test("a label above the table gives a field that the rows cannot do without, and no other", () => {
+  const list = { ...LIST, columns: { ...LIST.columns, fee: { ...LIST.columns.fee, needed: true } } }
+  const { records, open, preview } = readSheets(list, { units: new UnitNames(new Map()) }, [
+    sheetOf("费用：30 电话：8800111\n姓名|房号\n郝守仁|301"),
+  ])
+  expect([open, records]).toEqual([[], [{ name: "郝守仁", fee: 30, 房号: "301" }]])
+  expect(preview.questions.map(({ code, by }) => [code, by])).toEqual([["given", "assumption"]])
+})
