@@ -147,7 +147,7 @@ test("an office's list is read whole without the dead, and neither it nor the ex
     bornOn: "1938-05",
     phone: "13900007101",
     spouse: "孙玉兰",
-    household: "13800001111",
+    household: "家属电话：13800001111",
   })
   expect(await statuses(LIST)).toEqual(["unchanged", "unchanged", "unchanged", "unchanged", "skipped", "skipped"])
   const { bytes } = accepted(

@@ -107,9 +107,9 @@ export const kindFromWords = (words: string, names: KindNames = {}): string => {
   return isMeetingKind(text) ? text : (BY_WORD.get(name) ?? text)
 }
 
-/** The kind that a whole title says beyond doubt: 第一次全体会议, 主席团第二次会议, 城关代表团会议. Any other title is OTHER. */
+/** The kind that a title says beyond doubt, up to a colon: 第一次全体会议, 主席团第二次会议, 城关代表团会议：审议报告. Any other title is OTHER. */
 export function kindOfTitle(title: string): string {
-  const plain = title
+  const plain = (title.split(/[:：]/u)[0] ?? "")
     .replace(/[(（][^()（）]{0,20}[)）]|第[\d一二三四五六七八九十]{1,3}次|\s/g, "")
     .replace(/^.{1,20}(?=代表团)/, "")
   const kind = BY_WORD.get(plain.toLowerCase()) ?? "OTHER"

@@ -55,6 +55,7 @@ it.each([
   ["主席团第二次会议", "PRESIDIUM"],
   ["城关镇代表团第1次全体会议", "DELEGATION"],
   ["预备会议", "PREPARATORY"],
+  ["代表团会议：审议政府工作报告", "DELEGATION"],
   ["机关党委全体会议", "OTHER"],
   ["代表团团长会议", "OTHER"],
   ["全体会议筹备会", "OTHER"],

@@ -16,6 +16,7 @@ const HEADINGS = {
   progress: "进展",
   doneOn: "办结日期",
   source: "来源",
+  remark: "备注",
 }
 
 /** A ledger of 2025 with a usual row and one that differs in these cells. */
@@ -73,6 +74,8 @@ test.each<[Record<string, string>, object]>([
   [{ state: "未完成" }, { state: "accepted", doneOn: null }],
   [{ progress: "已完成招标，正在施工" }, { state: "accepted" }],
   [{ progress: "取消了三个收费项目" }, { state: "accepted" }],
+  [{ progress: "三个收费项目已取消", state: "办理中" }, { state: "accepted" }],
+  [{ due: "交办后3个月内", handedOn: "2025-03-12" }, { due: "2025-06-12" }],
   [{ source: "县长批示" }, { sourceKind: "instruction" }],
 ])("a row with %j", (cells, item) => {
   const { items, open } = readRow(cells)
@@ -98,6 +101,9 @@ test.each<[Record<string, string>, string, string, object]>([
   [{ handedOn: "2024-12-02", due: "12月底" }, "year_rivals", "byTitle", { due: "2025-12-31" }],
   [{ state: "基本完成，待验收" }, "value", "done", { state: "done" }],
   [{ progress: "已完成，待验收" }, "value", "closed", { state: "closed" }],
+  [{ progress: "经主任会议同意，不再督办", state: "—" }, "value", "withdrawn", { state: "withdrawn" }],
+  [{ progress: "因规划调整项目取消。", state: "否" }, "value", "withdrawn", { state: "withdrawn" }],
+  [{ remark: "已停止实施" }, "value", "withdrawn", { state: "withdrawn" }],
   [{ unit: "水利局" }, "unit_place", "yes", { units: ["县水利局"] }],
   [{ unit: "水利局" }, "unit_place", "otherUnit", { units: ["水利局"] }],
   [{ unit: "住建局" }, "unit", "县住房和城乡建设局", { units: ["县住房和城乡建设局"] }],

@@ -44,7 +44,8 @@ export const SCHEDULE_COLUMNS = {
   },
   kind: { headings: "类型|会议类型|类别|会议类别|Kind", fallback: "Type|Session type|Categories", kind: text },
   day: {
-    headings: "日期|会议日期|召开日期|开始日期|预定日期|起始日期|活动日期|日期及星期|日期星期|Date|Start date",
+    headings:
+      "日期|会议日期|召开日期|开始日期|预定日期|起始日期|活动日期|日期及星期|日期星期|月日|年月日|Date|Start date",
     fallback: "Day",
     kind: {
       ...day,

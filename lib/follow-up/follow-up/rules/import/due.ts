@@ -74,8 +74,11 @@ const TIME_ALLOWED: Doubt = {
   options: ["7d", "15d", "30d", "standing"].map((id) => ({ id, label: { word: `followUp.import.atOnce.${id}` } })),
 }
 
+/** A period runs from the hand-over anyway. */
+const FROM_HAND_OVER = /^[自从]?(?:交办|收文|收到|批示|立项)(?:之?日起?|[之以]?后|起)(?=.)/u
+
 function dueIn(at: At): ReadDue | undefined {
-  const text = AT_ONCE.test(at.text) ? at.ask(TIME_ALLOWED) : at.text
+  const text = AT_ONCE.test(at.text) ? at.ask(TIME_ALLOWED) : at.text.replace(FROM_HAND_OVER, "")
   if (text === undefined) return undefined
   if (saysStanding(text)) {
     at.show({ word: "followUp.import.standing" })

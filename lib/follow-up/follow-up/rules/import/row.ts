@@ -1,10 +1,12 @@
 import { whichValue } from "@/lib/core/imports/rules/kinds/choice"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { textOf } from "@/lib/kernel/sheets/sheet"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import { ITEM_LIMITS } from "../../schema/inputs"
 import type { Counting, ItemState, SourceKind } from "../../schema/item"
 import { startNamed } from "./due"
 import type { LedgerValues } from "./list"
-import { doubtIn, STATE_CHOICES, stateAbove, stateIn } from "./state"
+import { doubtIn, mentionsStop, STATE_CHOICES, stateAbove, stateIn } from "./state"
 
 export type Row = ImportRow<LedgerValues>
 
@@ -55,19 +57,32 @@ function unitsOf(row: Row): string[] {
   return names
 }
 
+/** The report or remark by which an item may have been given up. A plain 否 or 未办结 holds for such an item too. */
+function stopNamed({ values: { state, progress = "" }, kept, source, line }: Row): string | undefined {
+  const written = textOf(line.cells[source.columns.findIndex(({ use }) => use === "state")]).trim()
+  if (state && (state !== "accepted" || !(yesOrNo(written) === false || written.startsWith("未")))) return undefined
+  if (!state && (stateIn(progress) ?? "accepted") !== "accepted") return undefined
+  const remarks = kept.filter(({ heading }) => /备注|说明/u.test(heading)).map(({ text }) => text)
+  return [progress, ...remarks].find(mentionsStop)
+}
+
 /** A row without a state of its own has that of its report, of its group, or of its days. */
 function stateOf(row: Row): ItemState | undefined {
   const { state, progress = "", doneOn, endedOn } = row.values
+  const asked = (text: string): ItemState | undefined => {
+    const answer = row.ask("progress", whichValue(STATE_CHOICES, text.slice(-60)), text)
+    const chosen = STATE_CHOICES.values.find((each) => each === answer)
+    if (chosen) row.show("state", [{ word: `followUp.states.${chosen}` }])
+    return chosen
+  }
+  const stop = doneOn || endedOn ? undefined : stopNamed(row)
+  if (stop !== undefined) return asked(stop)
   if (state) return state
   const plain = progress === "" ? undefined : stateIn(progress)
   const above = stateAbove(row.above)
-  let found = plain ?? above?.state ?? (doneOn || endedOn ? "closed" : undefined)
+  const found = plain ?? above?.state ?? (doneOn || endedOn ? "closed" : undefined)
   const doubt = found && found !== "accepted" ? null : doubtIn(progress)
-  if (doubt === "words") {
-    const answer = row.ask("progress", whichValue(STATE_CHOICES, progress), progress)
-    found = STATE_CHOICES.values.find((each) => each === answer)
-    if (!found) return undefined
-  }
+  if (doubt === "words") return asked(progress)
   if (doubt === "mention") row.note("progress", "ledger_end_mentioned", "warning")
   row.show("state", [{ word: `followUp.states.${found ?? "accepted"}` }])
   return found ?? "accepted"

@@ -41,6 +41,12 @@ export function stateIn(text: string): ItemState | undefined {
   return state === "closed" && GOES_ON.test(text) ? undefined : state
 }
 
+const STOPPED =
+  /不再(?:继续)?(?:督办|督查|办理|跟踪|实施|推进|列入)|(?:停止|终止|中止|取消|撤销|撤项|销项)(?:督办|办理|实施|建设|[该此本](?:项目?|事项))?(?:$|[，,。；;）)])/u
+
+/** Whether a report or a remark may say that the item was given up: 经主任会议同意，不再督办. */
+export const mentionsStop = (text: string): boolean => STOPPED.test(text)
+
 /** Of a report that says no state plainly: whether it is a few words that may mean either, or only mentions an end. */
 export function doubtIn(report: string): "words" | "mention" | null {
   const clause = firstClause(report)
