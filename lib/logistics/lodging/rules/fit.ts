@@ -3,9 +3,11 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import type { Allocation, Guest, GuestRoom, Hindrance, Shortage } from "../schema/allocation"
 import { nightsOf, shareNight, sleepsOn } from "./nights"
 
+/** They would share a room, but cannot until their sex is known. They may be given a room alone, and none is proposed. */
+export const lacksSex = ({ sex, single }: Guest): boolean => sex === null && !single
+
 /** Why the guest cannot have the room in which `others` are. Null when they can. */
 export function hindranceOf(guest: Guest, room: GuestRoom, others: readonly Guest[]): Hindrance | null {
-  if (guest.sex === null && !guest.single) return { cause: "no_sex" }
   if (guest.stepFree && !room.stepFree) return { cause: "not_step_free" }
   const mates = others.filter((other) => other.id !== guest.id && shareNight(other, guest))
   const taken = room.taken?.filter((nights) => shareNight(nights, guest)) ?? []
@@ -14,7 +16,8 @@ export function hindranceOf(guest: Guest, room: GuestRoom, others: readonly Gues
   for (const night of arrivals.sort()) {
     const there = mates.filter((other) => sleepsOn(other, night))
     if (taken.some((nights) => sleepsOn(nights, night))) return { cause: "other_event", night }
-    if (there.some(({ single }) => single)) return { cause: "has_single", night }
+    if (there.length > 0 && lacksSex(guest)) return { cause: "no_sex" }
+    if (there.some(({ single, sex }) => single || sex === null)) return { cause: "has_single", night }
     if (there.length > 0 && guest.single) return { cause: "needs_single", night }
     if (there.some(({ sex }) => sex !== guest.sex)) return { cause: "other_sex", night }
     if (there.length >= room.beds) return { cause: "room_full", night }
@@ -27,7 +30,7 @@ const guestsByRoom = (guests: readonly Guest[], allocation: Allocation): Map<str
   groupedBy(guests, ({ id }) => allocation.get(id))
 
 function shortageOf(guest: Guest, rooms: readonly GuestRoom[], inRoom: (room: GuestRoom) => Guest[]): Shortage {
-  if (guest.sex === null && !guest.single) return { cause: "no_sex" }
+  if (lacksSex(guest)) return { cause: "no_sex" }
   if (rooms.length === 0) return { cause: "no_rooms" }
   const suitable = rooms.filter(({ stepFree }) => stepFree || !guest.stepFree)
   if (suitable.length === 0) return { cause: "no_step_free_room" }

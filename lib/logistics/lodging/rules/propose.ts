@@ -4,7 +4,7 @@ import type { Stay } from "../schema"
 import type { Guest, Shortage } from "../schema/allocation"
 import type { AllocationScope, Placement } from "../schema/inputs"
 import { allocate } from "./allocate"
-import { hindranceOf, shortagesOf } from "./fit"
+import { hindranceOf, lacksSex, shortagesOf } from "./fit"
 import { nightsOf, shareNight, sleepsOn } from "./nights"
 import { heldGuests, placementOf, type Situation, type StayChanges } from "./situation"
 
@@ -75,6 +75,7 @@ const MOST_CHOICES = 5
 
 /** The rooms that one guest can have without moving anybody, best first. */
 function freeChoices(situation: Situation, guest: Guest, others: readonly Guest[]): Choice[] {
+  if (lacksSex(guest)) return []
   const { rooms, lodgers } = situation
   const inRoom = groupedBy(others, ({ roomId }) => roomId)
   const ofGroup = rooms.filter(({ id }) => inRoom.get(id)?.some(({ group }) => group === guest.group))

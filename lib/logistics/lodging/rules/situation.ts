@@ -90,10 +90,12 @@ export function situationOf(lodging: Lodging, participants: readonly Participant
     const fixed = stay && (stay.pinned || stay.arrivesOn < tonight) ? "fixed" : undefined
     const current = stay && guest(stay, stay.sharesAs, stay.sharesAs === null, fixed)
     const nights = wantedNights(need, stay, tonight)
+    // Somebody who was given a room without a sex has it alone until that is known.
+    const keepsAlone = person.sex === null && current?.single === true
     const asked =
       nights &&
       (need
-        ? guest(nights, person.sex, need.single, fixed)
+        ? guest(nights, person.sex, need.single || keepsAlone, fixed)
         : current && guest(nights, current.sex, current.single, fixed))
     const lack = asked && lackOf(asked, stay, roomOf.get(stay?.roomId ?? ""))
     const wanted: Guest | null = asked && lack ? { ...asked, hold: "changed" } : asked

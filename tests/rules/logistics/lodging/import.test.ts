@@ -117,3 +117,31 @@ test("a remark may say that a room is step-free, or that a guest needs one", () 
   expect(writes.rooms.map(({ stepFree }) => stepFree)).toEqual([true, null, null])
   expect(readGuests([sheetOf("姓名|备注\n郝守仁|需无障碍房间")]).writes.needs).toMatchObject([{ stepFree: true }])
 })
+
+test.each([
+  ["301|1|甲一", ["甲一"], []],
+  ["301|2|甲一", ["甲一"], ["guest_alone"]],
+  ["301|2|甲一\n301|2|丙三", ["丙三"], ["bed_refused"]],
+  ["301|2|甲一\n301|2|乙二", [], ["bed_refused", "bed_refused"]],
+])("somebody without a sex has a room only alone: %j", (lines, lodged, problems) => {
+  const people = ["甲一", "乙二", "丙三"].map((name) => person(name, { name, sex: name === "丙三" ? "MALE" : null }))
+  const read = readGuests([sheetOf(`住宿时间：3月12日—14日\n房号|床位数|姓名\n${lines}`)], { people })
+  expect(read.writes.guests.map(({ id }) => id)).toEqual(lodged)
+  expect(read.problems.filter((code) => code !== "hotel_room_added")).toEqual(problems)
+})
+
+test.each([
+  ["县人大会议代表住宿安排表（3月11日—14日）", "11 14"],
+  ["代表名单\n2026年3月11日（星期三）至3月14日", "11 14"],
+  ["代表名单\n会期：3月11-14日", "11 14"],
+  ["代表名单 2026.3.11-3.14", "11 14"],
+  ["代表名单（3月11日—14日）\n入住时间：3月10日 退房时间：3月15日", "10 15"],
+  ["代表名单\n报到时间：3月11日—12日", "09 20"],
+  ["1号—3号楼名单", "09 20"],
+])("below %j, a row without days stays %s", (title, days) => {
+  const { writes, open, preview } = readGuests([sheetOf(`${title}\n姓名|入住|退房\n郝守仁||\n邵德昌|3月12日|3月13日`)])
+  const stays = writes.needs.map(({ arrivesOn, leavesOn }) => `${arrivesOn} ${leavesOn}`.replaceAll("2026-03-", ""))
+  expect([open, stays]).toEqual([[], [days, "12 13"]])
+  const stated = preview.questions.filter(({ code }) => code === "stay_of_title").map(({ count }) => count)
+  expect(stated).toEqual(days === "11 14" ? [1] : [])
+})

@@ -2,6 +2,7 @@ import { expect, test } from "vitest"
 import { previewLodgingFile } from "@/lib/logistics/lodging/queries/import"
 import { lodgingFor } from "@/lib/logistics/lodging/queries/page-data"
 import { search } from "@/lib/logistics/lodging/queries/search"
+import { allocate } from "@/lib/logistics/lodging/rules/allocate"
 import { lodgedOf } from "@/lib/logistics/lodging/rules/nights"
 import { lodgingPaperInput, saveNeedInput } from "@/lib/logistics/lodging/schema/inputs"
 import { importLodgingFile } from "@/lib/logistics/lodging/store/import"
@@ -61,6 +62,9 @@ test("the preview names who is displaced, and the undo gives them their rooms ba
   expect(await rooms()).toBe("901 902 - 304")
   const { imports } = await pastImportsFor(organiser, "lodging", "lodging.import", eventId)
   expect(imports[0]).toMatchObject({ updated: 3, mayUndo: true })
+  const countOf = async (list: string) =>
+    (await pastImportsFor(organiser, "lodging", "lodging.import", eventId, list)).imports.length
+  expect([await countOf("guests"), await countOf("hotel-rooms")]).toEqual([2, 1])
   accepted(await turnStep(organiser, await newestStep()))
   const { lodging } = await state()
   expect([await rooms(), lodging.rooms.length, lodging.needs.length]).toEqual(["301 302 303 304", 5, 4])
@@ -92,4 +96,18 @@ test("kept columns outlast an edit, are found and exported, and the export chang
   const { event, lodging } = await state()
   expect(await search({ actor: organiser, event, query: "朝南", locale: "zh-CN", best: () => [] })).toHaveLength(3)
   expect(JSON.stringify(lodging)).not.toMatch(/朝南|浙A12345/)
+})
+
+test("somebody without a sex is lodged alone, and a proposal leaves them their room", async () => {
+  const { eventId, people, upload, rooms, state } = await lodged("南湖宾馆")
+  await db().person.updateMany({
+    where: { participations: { some: { id: people.赵四, eventId } } },
+    data: { sex: null },
+  })
+  await upload("guests", "房号,姓名\n305,赵四")
+  expect(await rooms()).toBe("301 302 303 305")
+  const { situation } = await state()
+  expect(situation.lodgers.get(people.赵四)?.lack).toBeNull()
+  const guests = [...situation.lodgers.values()].flatMap(({ wanted }) => wanted ?? [])
+  expect(allocate(guests, situation.rooms).get(people.赵四)).toBe(situation.lodgers.get(people.赵四)?.stay?.roomId)
 })

@@ -9,7 +9,7 @@ import { type Arrival, arrivalIn, arrivalOf, isInTheNight } from "../arrival"
 import { isNearEvent } from "../needs"
 import { nightCount } from "../nights"
 import { countIn, remarksOf } from "./cells"
-import { speaksOfStay, stayWordsIn } from "./stay-words"
+import { periodIn, speaksOfStay, stayWordsIn } from "./stay-words"
 
 /** `seen` is filled while the file is surveyed: its first day with a year and without, and how it writes 3/5/2027. */
 export type StayContext = Omit<DayContext, "near"> & {
@@ -184,6 +184,15 @@ function chosenOf(row: Row, all: readonly Reading[], { from, to }: Stay, { event
   return possible[0] ?? asWritten
 }
 
+/** The period that stands above a row without being called a stay. That it is taken for one is stated. */
+function periodAbove(row: Row): Stay | undefined {
+  const value = row.above.map(periodIn).find(Boolean)
+  if (value === undefined) return undefined
+  const doubt = { key: `stay_of_title:${value}`, code: "stay_of_title", data: { value }, lasting: [] }
+  if (row.ask("stay", { ...doubt, options: plainOptions("yes", "no"), assumed: "yes" }) !== "yes") return undefined
+  return row.source.read(row as AnyRow, "stay", `住宿:${value}`, -1) as Stay | undefined
+}
+
 /** The days of a row: by its own columns, else by its remarks, else by the stay as a whole. A remark that is not followed is named. */
 function stayOf(row: Row): Stay {
   const { arrives, arrivesAt = arrives, leaves, nights, stay: whole } = row.values
@@ -198,7 +207,8 @@ function stayOf(row: Row): Stay {
     from ??= read?.from
     to ??= read?.to
   }
-  return { from: from ?? whole?.from, to: to ?? (nights ? undefined : whole?.to) }
+  const rest = whole ?? ((from && (to || nights)) || row.isStopped ? undefined : periodAbove(row))
+  return { from: from ?? rest?.from, to: to ?? (nights ? undefined : rest?.to) }
 }
 
 const givenDay = (day: string): StayDay => ({ readings: [{ day, firstNight: day }], text: day, isText: true })

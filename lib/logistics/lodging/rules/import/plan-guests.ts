@@ -8,7 +8,7 @@ import type { Participant } from "@/lib/core/people/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type EnteredNeed, MOST_BEDS, type Nights, type Sex } from "../../schema"
 import type { Guest } from "../../schema/allocation"
-import { hindranceOf } from "../fit"
+import { hindranceOf, lacksSex } from "../fit"
 import { hasSingleByRule, isNearEvent, usualNights } from "../needs"
 import { mostAtOnce } from "../nights"
 import { heldGuests, type Lodger } from "../situation"
@@ -132,6 +132,8 @@ function entriesOf(rows: readonly GuestRow[], context: StayContext, now: ImportS
   })
 }
 
+const guestsOf = (wishes: readonly Wish[]): Guest[] => wishes.flatMap(({ guest }) => guest ?? [])
+
 const bedsIn = ({ values }: GuestRow): number | null => values.beds || bedsOfKind(values.kind ?? "")
 
 /** A bed in which somebody has slept is owed to the hotel, and so only its nights to come are given up. */
@@ -149,13 +151,16 @@ function lodge(entries: readonly Entry[], now: ImportSituation): Map<string | un
     const ids = new Set(leaving.map(({ person }) => person.id))
     const staying = heldGuests(now.situation).filter(({ id }) => !ids.has(id))
     const inRoom = groupedBy(staying, ({ roomId }) => keyOf.get(roomId ?? ""))
+    const coming = groupedBy(sound, ({ place }) => place?.key)
     for (const { row, place, wishes } of sound) {
       if (!place) continue
       const { key } = place
       const room = known.get(key) ?? { id: key, hotelId: "", floor: "", beds: bedsIn(row) || MOST_BEDS, stepFree: true }
       const guests = [...(inRoom.get(key) ?? [])]
-      for (const guest of wishes.flatMap((wish) => wish.guest ?? [])) {
-        const why = row.isStopped ? null : hindranceOf(guest, room, guests)
+      for (const guest of guestsOf(wishes)) {
+        // Of two who cannot share, the one without a sex is refused, whichever row comes first.
+        const rivals = lacksSex(guest) ? (coming.get(key) ?? []).flatMap((entry) => guestsOf(entry.wishes)) : []
+        const why = row.isStopped ? null : hindranceOf(guest, room, [...guests, ...rivals])
         if (why) row.note("room", "bed_refused", "error", { why: why.cause, night: "night" in why ? why.night : "" })
         guests.push(guest)
       }
@@ -194,6 +199,8 @@ export function planGuests(
       row.note("room", "hotel_room_added", "warning", { room: named, beds })
       added.add(key)
     }
+    if (place && guestsOf(wishes).some(lacksSex) && (known.get(place.key)?.beds ?? bedsIn(row)) !== 1)
+      row.note("room", "guest_alone", "warning")
     const changes = new Map<string, Change>()
     let isWritten = false
     for (const wish of wishes) {
