@@ -46,7 +46,7 @@ export default async function CarImportPage({ searchParams }: { searchParams: Se
       preview={previewCarListAction}
       confirm={importCarListAction}
     >
-      <PastImports area={list === "trips" ? "car-accounts" : "cars"} action={OF_CARS.action} />
+      <PastImports area={list === "trips" ? "car-accounts" : "cars"} action={OF_CARS.action} list={list} />
     </Importer>
   )
 }

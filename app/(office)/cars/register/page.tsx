@@ -13,7 +13,7 @@ import { payersFor } from "@/lib/cars/car-accounts/queries/payers"
 import { type Register, registerFor } from "@/lib/cars/car-accounts/queries/register"
 import { costOf } from "@/lib/cars/car-accounts/rules/entries"
 import { routeOf } from "@/lib/cars/car-accounts/rules/phone"
-import { lacksPrice, metresDriven, purposeOf, whoRides } from "@/lib/cars/car-accounts/rules/sheet"
+import { hasTimes, lacksPrice, metresDriven, purposeOf, whoRides } from "@/lib/cars/car-accounts/rules/sheet"
 import { monthInput } from "@/lib/cars/car-accounts/schema/money"
 import { monthText, sharesText } from "@/lib/cars/car-accounts/templates/words"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -53,7 +53,10 @@ async function TripTable({ register: { zone, prices, trips }, filters, exportTo,
         t(`states.${trip.state}`),
       ],
       cells: [
-        <span key="when" className="whitespace-nowrap">{`${shortDay(from, zone, locale)} ${timeOf(from, zone)}`}</span>,
+        <span
+          key="when"
+          className="whitespace-nowrap"
+        >{`${shortDay(from, zone, locale)} ${hasTimes(trip, zone) ? timeOf(from, zone) : ""}`}</span>,
         <Link key="ticket" href={`/cars/register/${id}`} className="whitespace-nowrap font-medium text-blue">
           {trip.ticket || t("register.unnumbered")}
         </Link>,

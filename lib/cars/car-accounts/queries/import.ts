@@ -1,5 +1,5 @@
 import { mayDispatch } from "@/lib/cars/cars/policy"
-import { fleetDetailsOf, fleetOf } from "@/lib/cars/cars/queries/fleet"
+import { fleetDetailsOf } from "@/lib/cars/cars/queries/fleet"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import { ticketOf } from "@/lib/cars/cars/rules/rides"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
@@ -90,7 +90,7 @@ export async function plannedPlaces({ tx }: Reading, input: ImportInput): Plan<P
 
 export async function plannedTrips(reading: Reading, input: ImportInput): Plan<TripWrites> {
   const { tx, actor } = reading
-  const { vehicles, drivers } = await fleetOf(tx)
+  const { vehicles, drivers } = await fleetDetailsOf(tx)
   const { zone } = await officeSettingsOf(tx)
   const context = { ...(await daysOf(reading)), vehicles: new VehicleNames(vehicles), recent: {} }
   const judge = async (rows: readonly TripRow[]) =>
@@ -101,7 +101,7 @@ export async function plannedTrips(reading: Reading, input: ImportInput): Plan<T
       drivers,
       persons: await personsOf(
         reading,
-        rows.flatMap(({ values }) => [values.riders ?? [], values.payer ?? []].flat()),
+        rows.flatMap(({ values }) => [values.riders ?? [], values.payer ?? [], values.driver ?? []].flat()),
       ),
       payers: await payersFor(actor, tx),
       trips: await knownTrips(tx, zone),

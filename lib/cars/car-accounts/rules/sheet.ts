@@ -1,7 +1,7 @@
 import { enumerated } from "@/lib/kernel/listed"
-import { stampOf, type Zone } from "@/lib/kernel/zoned"
+import { stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { type NamedPayer, type Posting, payerKey, THE_OFFICE } from "../schema/money"
-import { CHANGED_FIELDS, type TripChanges, type TripSheet } from "../schema/register"
+import { CHANGED_FIELDS, type PastTrip, type TripChanges, type TripSheet } from "../schema/register"
 import { costOf, standingEntries } from "./entries"
 import { type Price, priceFor, tripShares } from "./price"
 import { drivenMetres } from "./readings"
@@ -9,6 +9,10 @@ import { drivenMetres } from "./readings"
 /** Changes whenever something changes that a form of the trip shows. */
 export const tripSeen = ({ revision, record, corrections }: TripSheet): string =>
   `${revision} ${record?.outKm} ${record?.inKm} ${corrections.length}`
+
+/** A trip that was imported without any time is stored from midnight to midnight, and shows only its days. */
+export const hasTimes = ({ record }: Pick<TripSheet, "record"> | Pick<PastTrip, "record">, zone: Zone): boolean =>
+  !record?.inAt || [record.outAt, record.inAt].some((at) => timeOf(at, zone) !== "00:00")
 
 export const metresDriven = ({ record }: TripSheet): number | null => record && drivenMetres(record)
 export const whoRides = ({ rides }: TripSheet): string => enumerated(rides.map(({ who }) => who).filter(Boolean))

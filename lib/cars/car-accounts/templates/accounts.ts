@@ -14,7 +14,7 @@ import type { Statement } from "../rules/allowance"
 import { costOf, standingEntries } from "../rules/entries"
 import { routeOf } from "../rules/phone"
 import type { Price } from "../rules/price"
-import { metresDriven, purposeOf, whoRides } from "../rules/sheet"
+import { hasTimes, metresDriven, purposeOf, whoRides } from "../rules/sheet"
 import { EXPENSE_KINDS } from "../schema/money"
 import type { TripSheet } from "../schema/register"
 import type { Wording } from "./slips"
@@ -55,6 +55,7 @@ function registerRow(trip: TripSheet, wording: TableWording): (string | number)[
   const amount = amountOf(wording)
   const metres = metresDriven(trip)
   const isDone = trip.state === "DONE"
+  const clock = (at: Date): string => (hasTimes(trip, zone) ? timeOf(at, zone) : "")
   return [
     trip.day,
     trip.ticket,
@@ -63,8 +64,8 @@ function registerRow(trip: TripSheet, wording: TableWording): (string | number)[
     whoRides(trip),
     purposeOf(trip),
     routeOf(trip),
-    timeOf(record?.outAt ?? fromMinutes(trip.from), zone),
-    timeOf(record?.inAt ?? fromMinutes(trip.to), zone),
+    clock(record?.outAt ?? fromMinutes(trip.from)),
+    clock(record?.inAt ?? fromMinutes(trip.to)),
     record?.outKm ?? "",
     record?.inKm ?? "",
     metres === null ? "" : metres / 1000,

@@ -2,22 +2,21 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { yuanText } from "@/lib/kernel/money"
-import { dayOf, fullDayLabel, spanLabel, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
+import { dayOf, stampOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
 import { driverTripOf } from "../rules/driver"
-import { metresDriven, purposeOf } from "../rules/sheet"
+import { hasTimes, metresDriven, purposeOf } from "../rules/sheet"
 import type { TripSheet } from "../schema/register"
-import { approverText, payerName, type Words } from "./words"
+import { approverText, payerName, type Words, whenText } from "./words"
 
 export type Wording = { readonly t: Words; readonly zone: Zone; readonly locale: Locale; readonly officeName: string }
 
 function factsOf(trip: TripSheet, { t, zone, locale }: Wording): ReportBlock {
   const { vehicle, driver, rides } = trip
   const distinct = (texts: readonly string[]): string => listed([...new Set(texts)].filter(Boolean), locale)
-  const from = fromMinutes(trip.from)
   const rows: [string, string][] = [
-    [t("columns.time"), `${fullDayLabel(from, zone, locale)} ${spanLabel(from, fromMinutes(trip.to), zone, locale)}`],
+    [t("columns.time"), whenText(trip, zone, locale)],
     [t("columns.vehicle"), `${vehicle.name} ${vehicle.plate}`],
     [t("columns.driver"), driver ? `${driver.name} ${driver.phone}` : ""],
     [
@@ -47,7 +46,7 @@ function slipOf(trip: TripSheet, wording: Wording): ReportBlock[] {
   const { record } = trip
   const metres = metresDriven(trip)
   const when = (at: Date | null | undefined): string =>
-    at ? (dayOf(at, zone) === trip.day ? timeOf : stampOf)(at, zone) : ""
+    at && hasTimes(trip, zone) ? (dayOf(at, zone) === trip.day ? timeOf : stampOf)(at, zone) : ""
   const stops = reportTable(
     "",
     [

@@ -1,12 +1,14 @@
 import type { Translator } from "next-intl"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { listed, phrases } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import { yuanText } from "@/lib/kernel/money"
 import { messageOfData } from "@/lib/kernel/sentence"
+import { fullDayLabel, spanLabel, type Zone } from "@/lib/kernel/zoned"
 import type { Allowance } from "../rules/allowance"
 import { routeOf } from "../rules/phone"
 import type { Price } from "../rules/price"
-import { metresDriven, purposeOf, sharesPaid } from "../rules/sheet"
+import { hasTimes, metresDriven, purposeOf, sharesPaid } from "../rules/sheet"
 import type { Entry, NamedPayer } from "../schema/money"
 import type { TripSheet } from "../schema/register"
 
@@ -70,3 +72,11 @@ export const approverText = (
   t: Translator<"carAccounts">,
   request: { approvedByName: string; selfApproved: boolean },
 ): string => (request.selfApproved ? t("slip.selfApproved", { name: request.approvedByName }) : request.approvedByName)
+
+/** The day and the hours of a trip. Without times, its first and last day. */
+export function whenText(trip: TripSheet, zone: Zone, locale: Locale): string {
+  const from = fromMinutes(trip.from)
+  const to = fromMinutes(trip.to)
+  if (hasTimes(trip, zone)) return `${fullDayLabel(from, zone, locale)} ${spanLabel(from, to, zone, locale)}`
+  return [...new Set([from, to].map((at) => fullDayLabel(at, zone, locale)))].join("–")
+}

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { hasTimes } from "@/lib/cars/car-accounts/rules/sheet"
 import { readFleet, readPlaces, readTrips } from "@/tests/support/imports/lists/cars"
 import { sheetOf } from "@/tests/support/imports/read"
 
@@ -24,7 +25,8 @@ test("the driver above a table is read, and assumed times are stated and shown",
     sheetOf("驾驶员：贺志刚\n日期|车号|去向|时间|公里数\n2026-10-12|1号车|南坪镇|全天|50\n2026-10-13|1号车|南坪镇||50"),
   ])
   expect(read.writes.trips.map(({ driverId }) => driverId)).toEqual(["d1", "d1"])
-  expect(read.rows.map(({ cells }) => cells[3])).toMatchObject([{ shown: ["08:00–18:00"] }, { shown: ["08:00–08:00"] }])
+  expect(read.rows.map(({ cells }) => cells[3])).toMatchObject([{ shown: ["08:00–18:00"] }, ""])
+  expect(read.writes.trips.map((trip) => hasTimes(trip, "Asia/Shanghai"))).toEqual([true, false])
   expect(stated(read)).toEqual(["given", "car_day_parts"])
   expect(read.preview.notes).toEqual([{ code: "car_no_time", data: { count: 1 } }])
 })
@@ -44,4 +46,57 @@ test("that a round trip is halved is stated, and can be changed", () => {
   const sheet = sheetOf("目的地|往返里程|单程用时\n南坪镇|48|30")
   expect(stated(readPlaces([sheet]))).toEqual(["car_round_trip"])
   expect(readPlaces([sheet], { answers: { "car_round_trip:km": "no" } }).writes[0].drive.km).toBe(48)
+})
+
+const NAMESAKES = ["13900000001", "13900000002"].map((phone, at) => {
+  return { id: `d${at}`, personId: `p${at}`, name: "贺志刚", phone, licence: "C1", keptColumns: [] }
+})
+
+test("a question about namesakes shows their unit and the end of their numbers", () => {
+  const persons = [{ id: "p0", name: "贺志刚", phone: "13900000001", belongs: ["机关车队"], label: "" }]
+  const office = { drivers: NAMESAKES, persons }
+  for (const { open } of [
+    readFleet([sheetOf("车牌号|乘客座位|司机\n云A10001|4|贺志刚")], { office }),
+    readTrips([sheetOf("日期|车号|去向|公里数|司机\n2026-10-12|1号车|南坪镇|50|贺志刚")], { office }),
+  ])
+    expect(open[0].options.slice(0, 2).map(({ label }) => label)).toEqual(["贺志刚 机关车队 …0001", "贺志刚 …0002"])
+})
+
+test("what stands behind the driver of a trip is kept, and a number tells namesakes apart", () => {
+  const sheet = sheetOf("日期|车号|去向|公里数|司机\n2026-10-12|1号车|南坪镇|50|贺志刚（代班）139 0000 0002")
+  const [{ driverId, record }] = readTrips([sheet], { office: { drivers: NAMESAKES } }).writes.trips
+  expect([driverId, record.keptColumns.map(({ text }) => text).sort()]).toEqual(["d1", ["139 0000 0002", "代班"]])
+})
+
+test.each([
+  ["云A10001|19|贺志刚|", ["car_licence_assumed", "car_licence_low"]],
+  ["云A10001|19|贺志刚|B1", ["car_licence_low"]],
+  ["云A10001|19|贺志刚|A1", []],
+  ["云A10001|19|贺志刚|\n云A10002|4|贺志刚|A1", []],
+])("a licence that does not suffice for the vehicle is named: %j", (lines, warnings) => {
+  const { problems } = readFleet([sheetOf(`车牌号|乘客座位|司机|准驾车型\n${lines}`)])
+  expect(problems.filter((code) => code.startsWith("car_licence"))).toEqual(warnings)
+})
+
+test("small readings with a fraction are asked about once, and whole ones beside them follow", () => {
+  const sheet = sheetOf("车牌号|乘客座位|当前里程\n云A10001|4|#8\n云A10002|4|#12.6\n云A10003|4|#45210.5")
+  const readings = (answer: string) =>
+    readFleet([sheet], { answers: { car_odometer: answer } }).writes.map(({ vehicle }) => vehicle.odometerKm)
+  expect(readFleet([sheet]).open).toMatchObject([{ key: "car_odometer", count: 2 }])
+  expect(readings("tenThousandKm")).toEqual([80_000, 126_000, 45_210])
+  expect(readings("km")).toEqual([8, 12, 45_210])
+  const trips = sheetOf("日期|车号|去向|出车里程|收车里程\n2026-10-12|1号车|南坪镇|12.6|12.605")
+  expect(readTrips([trips]).open).toMatchObject([{ key: "car_odometer" }])
+  const { writes } = readTrips([trips], { answers: { car_odometer: "tenThousandKm" } })
+  expect(writes.trips[0].record).toMatchObject({ outKm: 126_000, inKm: 126_050 })
+})
+
+test.each([
+  ["当前里程", "12.6万", 126_000],
+  ["当前里程（万km）", "12.6", 126_000],
+  ["当前里程（公里）", "12.6", 12],
+  ["当前里程", "12", 12],
+])("under %s, %s is %i km without a question", (heading, text, km) => {
+  const { writes, open } = readFleet([sheetOf(`车牌号|乘客座位|${heading}\n云A10001|4|${text}`)])
+  expect([open, writes[0].vehicle.odometerKm]).toEqual([[], km])
 })

@@ -125,13 +125,13 @@ const tripsOf = ({ writes }) =>
   )
 
 it.each([
-  ["trips-parking.csv", ["v2 2026-11-03 08:00 2026-11-03 08:00 tariff 4000"]],
+  ["trips-parking.csv", ["v2 2026-11-03 00:00 2026-11-03 00:00 tariff 4000"]],
   [
     "trips-merged-fee.xlsx",
-    ["v2 2026-11-09 08:00 2026-11-09 08:00 tariff 6000", "v2 2026-11-09 08:00 2026-11-09 08:00 tariff 0"],
+    ["v2 2026-11-09 00:00 2026-11-09 00:00 tariff 6000", "v2 2026-11-09 00:00 2026-11-09 00:00 tariff 0"],
   ],
   ["trips-days.csv", ["v2 2026-11-16 08:00 2026-11-18 17:00 tariff 0"]],
-  ["trips-plate-in-title.xlsx", ["v2 2026-11-23 08:00 2026-11-23 08:00 tariff 0"]],
+  ["trips-plate-in-title.xlsx", ["v2 2026-11-23 00:00 2026-11-23 00:00 tariff 0"]],
 ])("reads %s without a question", async (name, expected) => {
   const read = readTrips(await ledger(name))
   expect([read.open, tripsOf(read)]).toEqual([[], expected])
@@ -141,7 +141,7 @@ it.each([
   [
     "a plate within the title",
     "浙Z·T9001 2026年11月行车记录\n日期|目的地|里程\n9日|南坪镇|#40",
-    "v2 2026-11-09 08:00 2026-11-09 08:00 tariff 0",
+    "v2 2026-11-09 00:00 2026-11-09 00:00 tariff 0",
   ],
   [
     "a day of return",

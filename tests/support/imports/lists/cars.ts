@@ -9,10 +9,10 @@ import { readSheets } from "../read"
 
 const days = () => ({ today: "2027-04-01", when: whenReader() })
 
-export const readFleet = (tables: Table[], options = {}) =>
+export const readFleet = (tables: Table[], { office = {}, ...options } = {}) =>
   readSheets(FLEET, days(), tables, {
     ...options,
-    judge: (rows) => planVehicles(rows, { vehicles: [], drivers: [], persons: [] }),
+    judge: (rows) => planVehicles(rows, { vehicles: [], drivers: [], persons: [], ...office }),
   })
 
 export const readPlaces = (tables: Table[], options = {}) =>
@@ -21,7 +21,7 @@ export const readPlaces = (tables: Table[], options = {}) =>
     judge: (rows) => planPlaces(rows, { places: [], distances: [], baseName: "机关" }),
   })
 
-export function readTrips(tables: Table[], options = {}) {
+export function readTrips(tables: Table[], { office: own = {}, ...options } = {}) {
   const vehicles = new VehicleNames([
     { id: "v1", name: "1号车", plate: "云A12345" },
     { id: "v2", name: "2号车", plate: "浙Z·T9001" },
@@ -32,13 +32,13 @@ export function readTrips(tables: Table[], options = {}) {
     zone: "Asia/Shanghai",
     baseName: "机关",
     places: [],
-    drivers: [{ id: "d1", name: "贺志刚" }],
+    drivers: [{ id: "d1", personId: "p1", name: "贺志刚", phone: "" }],
     payers: [],
     trips: [],
   }
   return readSheets(TRIPS, context, tables, {
     ...options,
-    judge: (rows) => planTrips(rows, { ...context, ...office, persons }),
+    judge: (rows) => planTrips(rows, { ...context, ...office, persons, ...own }),
   })
 }
 

@@ -12,12 +12,11 @@ import { type RegisterTrip, registerTripFor } from "@/lib/cars/car-accounts/quer
 import { costOf } from "@/lib/cars/car-accounts/rules/entries"
 import { mayBegin, routeOf } from "@/lib/cars/car-accounts/rules/phone"
 import { priceFor } from "@/lib/cars/car-accounts/rules/price"
-import { lacksPrice, metresDriven, purposeOf, tripSeen, whoRides } from "@/lib/cars/car-accounts/rules/sheet"
-import { sharesText } from "@/lib/cars/car-accounts/templates/words"
-import { fromMinutes } from "@/lib/kernel/interval"
+import { hasTimes, lacksPrice, metresDriven, purposeOf, tripSeen, whoRides } from "@/lib/cars/car-accounts/rules/sheet"
+import { sharesText, whenText } from "@/lib/cars/car-accounts/templates/words"
 import { clauses, colonOf, phrases } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
-import { dayAndTime, fullDayLabel, momentLabel, spanLabel } from "@/lib/kernel/zoned"
+import { dayAndTime, dayLabel, momentLabel } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
 import { AccountFrame, accountWords } from "../../_components/account-parts"
@@ -35,10 +34,9 @@ async function TripFacts({ page: { trip, zone, prices, notes } }: { page: Regist
   const { record, vehicle } = trip
   const metres = metresDriven(trip)
   const price = record?.statedFen === null && priceFor(prices, { ...vehicle, day: trip.day })
+  const when = hasTimes(trip, zone) ? dayAndTime : dayLabel
   const reading = (at: Date | null | undefined, km: number | null | undefined): string =>
-    at
-      ? phrases([dayAndTime(at, zone, locale), typeof km === "number" ? t("register.odometer", { km }) : ""], locale)
-      : ""
+    at ? phrases([when(at, zone, locale), typeof km === "number" ? t("register.odometer", { km }) : ""], locale) : ""
   const reckoning = [
     typeof record?.statedFen === "number" ? t("register.fareOf", { yuan: yuan(record.statedFen) }) : "",
     price && price.kmFen > 0 ? t("register.perKm", { yuan: yuan(price.kmFen) }) : "",
@@ -48,11 +46,10 @@ async function TripFacts({ page: { trip, zone, prices, notes } }: { page: Regist
       : "",
     record?.extraFen ? t("register.tolls", { yuan: yuan(record.extraFen) }) : "",
   ]
-  const from = fromMinutes(trip.from)
   const isDone = trip.state === "DONE"
   const rows: [string, ReactNode][] = [
     [t("columns.state"), <TripBadges key="state" trip={trip} unpriced={lacksPrice(trip, prices)} />],
-    [t("columns.time"), `${fullDayLabel(from, zone, locale)} ${spanLabel(from, fromMinutes(trip.to), zone, locale)}`],
+    [t("columns.time"), whenText(trip, zone, locale)],
     [t("columns.vehicle"), `${vehicle.name} ${vehicle.plate}`],
     [t("columns.driver"), trip.driver?.name],
     [t("columns.riders"), whoRides(trip)],

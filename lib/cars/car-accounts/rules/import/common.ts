@@ -1,4 +1,5 @@
 import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
+import type { KnownPerson } from "@/lib/core/imports/rules/persons"
 import type { Kind } from "@/lib/core/imports/schema/list"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
@@ -41,10 +42,11 @@ export const phoneBeside = (text: string): string | undefined => PHONE_BESIDE.ex
 /** One driver's name. 无固定 is nobody. */
 export const driverName: Kind<string> = {
   holds: "one name, perhaps with a number behind it, or 无固定",
-  read({ text: written, fail, show }) {
+  read({ text: written, fail, show, keep }) {
     if (written.length > 40) return fail("too_long", { limit: 40 })
     const text = written.replace(PHONE_BESIDE, "")
-    const { name } = splitAnnotation(text)
+    const { name, annotation } = splitAnnotation(text)
+    if (annotation !== "") keep?.("司机附注", annotation)
     if (NO_DRIVER.test(name)) return void show({ word: "carAccounts.import.noDriver" })
     if (namesIn(name).length > 1 || namesIn(text.replace(/[（(][^（(）)]*[）)]/gu, "")).length > 1)
       return fail("car_one_driver")
@@ -52,6 +54,16 @@ export const driverName: Kind<string> = {
     return name || fail("empty_name")
   },
   fits: (text) => /\p{L}/u.test(text),
+}
+
+/** A driver as a question offers them. Of their number it shows only the end. `persons`: those of the directory, for the unit. */
+export function offeredDriver(
+  { personId: id, name, phone }: Readonly<Record<"personId" | "name" | "phone", string>>,
+  persons: readonly KnownPerson[],
+): KnownPerson {
+  const units = persons.find((person) => person.id === id)?.belongs ?? []
+  const label = [name, ...units, phone && `…${phone.slice(-4)}`].filter(Boolean).join(" ")
+  return { id, name, phone, belongs: [], label }
 }
 
 type Value = string | number | boolean | null | undefined

@@ -1,11 +1,12 @@
-import { LICENCES, type Licence, MOST_ODOMETER, MOST_SEATS } from "@/lib/cars/cars/schema/fleet"
+import { LICENCES, type Licence, MOST_SEATS } from "@/lib/cars/cars/schema/fleet"
 import { tick } from "@/lib/core/imports/rules/kinds/choice"
 import { anyDay, type DayContext } from "@/lib/core/imports/rules/kinds/day"
-import { count, kilometres } from "@/lib/core/imports/rules/kinds/numbers"
+import { count } from "@/lib/core/imports/rules/kinds/numbers"
 import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
 import type { Columns, Kind, List } from "@/lib/core/imports/schema/list"
 import { DRIVER_HEADINGS, driverName, OF_CARS, PLATE_HEADINGS } from "./common"
+import { odometer } from "./odometer"
 
 /** The last day of a validity. Inspections are valid to the end of a month, and some licences for ever. */
 const until: Kind<string, DayContext> = {
@@ -58,7 +59,7 @@ const columns = {
   odometer: {
     headings:
       "当前里程|现有里程|目前里程|现里程|当前里程数|当前公里数|当前读数|里程表读数|表显里程|累计里程|累计行驶里程|已行驶里程|已行驶|已行驶公里|已行驶公里数|累计行驶|行驶总里程|总里程|Present mileage|Mileage",
-    kind: kilometres(0, MOST_ODOMETER),
+    kind: odometer,
   },
   hired: { headings: "租用|是否租用|是否租赁|车辆来源|车辆性质|Hired", kind: tick(undefined, isHired) },
   onCall: { headings: "值班应急|应急用车|值班用车|On call", kind: tick() },

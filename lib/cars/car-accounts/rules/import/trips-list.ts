@@ -1,4 +1,4 @@
-import { MOST_ODOMETER, type Vehicle } from "@/lib/cars/cars/schema/fleet"
+import type { Vehicle } from "@/lib/cars/cars/schema/fleet"
 import { type DayContext, isDateAlone, monthAbove, pastDay } from "@/lib/core/imports/rules/kinds/day"
 import { kilometres, money } from "@/lib/core/imports/rules/kinds/numbers"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
@@ -7,7 +7,17 @@ import { spansOf } from "@/lib/kernel/when/clock"
 import { daysOf } from "@/lib/kernel/when/days"
 import { MOST_PRICE_FEN } from "../price"
 import { MOST_TRIP_KM } from "../readings"
-import { DRIVER_HEADINGS, driverName, FROM_HEADINGS, namesIn, OF_CARS, PLATE_HEADINGS, plainKey } from "./common"
+import {
+  DRIVER_HEADINGS,
+  driverName,
+  FROM_HEADINGS,
+  namesIn,
+  OF_CARS,
+  PLATE_HEADINGS,
+  phoneBeside,
+  plainKey,
+} from "./common"
+import { odometer } from "./odometer"
 
 type NamedVehicle = Pick<Vehicle, "id" | "name" | "plate">
 
@@ -40,7 +50,7 @@ export type TripContext = DayContext & { readonly vehicles: VehicleNames; readon
 
 /** Minutes after midnight, and the days that a cell names beside them. `until`: the end of a part of the day, such as 上午. */
 type Times = Readonly<{ from?: number; to?: number; until?: number; firstDay?: string; lastDay?: string }>
-/** A row without a time begins then. */
+/** A row that names only its return begins then. */
 export const MORNING = 8 * 60
 const HOURS: Readonly<Record<string, readonly [from: number, until: number]>> = {
   morning: [8, 12],
@@ -111,6 +121,18 @@ const vehicle: Kind<readonly string[], TripContext> = {
   names: (text, { vehicles }) => vehicles.mentioned(text) !== undefined,
 }
 
+/** Under this heading a trip keeps the number behind its driver's name. */
+export const DRIVER_PHONE = "司机电话"
+
+const driver: Kind<string> = {
+  ...driverName,
+  read(at) {
+    const phone = phoneBeside(at.text)
+    if (phone) at.keep?.(DRIVER_PHONE, phone)
+    return driverName.read(at)
+  },
+}
+
 const riders: Kind<readonly string[]> = {
   holds: "names",
   read: ({ text, fail }) => (text.length > 200 ? fail("too_long", { limit: 200 }) : namesIn(text)),
@@ -118,7 +140,6 @@ const riders: Kind<readonly string[]> = {
   join: (first, second) => [...new Set([...first, ...second])],
 }
 
-const reading = kilometres(0, MOST_ODOMETER)
 const OUT_AT = "出车时间|出发时间|用车时间|起止时间|时间"
 
 const columns = {
@@ -131,7 +152,7 @@ const columns = {
     several: true,
     above: true,
   },
-  driver: { headings: DRIVER_HEADINGS, kind: driverName, above: true },
+  driver: { headings: DRIVER_HEADINGS, kind: driver, above: true },
   riders: {
     headings: "乘车人|用车人|用车领导|乘车人员|用车人员|使用人|领导|Riders",
     kind: riders,
@@ -147,12 +168,12 @@ const columns = {
   inAt: { headings: "收车时间|返回时间|回场时间|归队时间|结束时间|Time in", kind: times("clock") },
   outKm: {
     headings: "出车里程|出车公里数|起始里程|起始公里数|出车读数|出车前里程|起码|起里程|起点里程|出发里程|Odometer out",
-    kind: reading,
+    kind: odometer,
   },
   inKm: {
     headings:
       "收车里程|收车公里数|结束里程|终止里程|返回里程|回场里程|结束公里数|收车读数|止码|止里程|终点里程|Odometer in",
-    kind: reading,
+    kind: odometer,
   },
   km: {
     headings: "里程|行驶里程|行驶公里数|行驶公里|实际里程|本次里程|往返里程|公里数|公里|Distance|Kilometres",

@@ -10,6 +10,7 @@ import { isMergedWithAbove } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import { nameKey } from "@/lib/core/names/rules/normalise"
+import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { enumerated } from "@/lib/kernel/listed"
 import { dayAfter } from "@/lib/kernel/when/days"
@@ -18,9 +19,9 @@ import { type NamedPayer, THE_OFFICE } from "../../schema/money"
 import type { PastTrip, RecordValues } from "../../schema/register"
 import { MOST_PRICE_FEN } from "../price"
 import { MOST_TRIP_KM } from "../readings"
-import { plainKey } from "./common"
+import { offeredDriver, plainKey } from "./common"
 import { placesByName } from "./places"
-import { MORNING, TRIPS, type TripColumns, type TripContext } from "./trips-list"
+import { DRIVER_PHONE, MORNING, TRIPS, type TripColumns, type TripContext } from "./trips-list"
 
 export type TripRow = ImportRow<ValuesOf<TripColumns>>
 
@@ -42,7 +43,7 @@ type TripsSituation = Pick<TripContext, "vehicles" | "today"> &
   Readonly<{
     zone: Zone
     baseName: string | null
-    drivers: readonly Pick<Driver, "id" | "name">[]
+    drivers: readonly (Pick<Driver, "id" | "personId" | "name"> & { readonly phone: string })[]
     places: Parameters<typeof placesByName>[0]
     /** Those of the directory whom the file names. */
     persons: readonly KnownPerson[]
@@ -62,22 +63,26 @@ const DAY_PARTS = {
   assumed: "wholePart",
 }
 
-/** The minutes at which a trip begins and ends. What the row does not say by the clock is stated and shown. */
-function clockOf(row: TripRow): { from: number; to: number; lacks: "car_no_time" | "car_no_return" | null } {
+type Clock = Readonly<{ from: number; to: number; lacks: "car_no_time" | "car_no_start" | "car_no_return" | null }>
+
+/** The minutes at which a trip begins and ends. What the row does not say by the clock is stated. See `hasTimes` for a row that says none. */
+function clockOf(row: TripRow): Clock {
   const { day: dated, outAt: out, inAt: back } = row.values
   const start = out?.from === undefined ? dated : out
   const from = start?.from ?? MORNING
   const until = back?.from === undefined ? start?.until : back.until
   const isWhole = (start?.until ?? back?.until) !== undefined && row.ask("outAt", DAY_PARTS) === "wholePart"
   const to = (isWhole ? until : undefined) ?? back?.from ?? out?.to ?? dated?.to
-  const lacks = start?.from === undefined ? "car_no_time" : to === undefined ? "car_no_return" : null
-  if (lacks || isWhole) row.show("outAt", [`${clockText(from)}–${clockText((to ?? from) % DAY)}`])
-  return { from, to: to ?? from, lacks }
+  if (start?.from === undefined && to === undefined) return { from: 0, to: 0, lacks: "car_no_time" }
+  if (to === undefined) return { from, to: from, lacks: "car_no_return" }
+  const lacks = start?.from === undefined ? "car_no_start" : null
+  if (lacks || isWhole) row.show("outAt", [`${clockText(from)}–${clockText(to % DAY)}`])
+  return { from, to, lacks }
 }
 
 function timesOf(
   row: TripRow,
-  { from, to }: ReturnType<typeof clockOf>,
+  { from, to }: Clock,
   { zone, today }: TripsSituation,
 ): { outAt: Date; inAt: Date } | undefined {
   const dated = row.need("day")
@@ -98,7 +103,7 @@ function timesOf(
 
 /** A fare or a distance that is merged with the row above has been counted there. */
 function measuresOf(row: TripRow): Omit<RecordValues, "outAt" | "inAt"> | undefined {
-  const [outKm, inKm] = [row.values.outKm, row.values.inKm].map((read) => read && Math.floor(read))
+  const { outKm, inKm } = row.values
   const { fare = isMergedWithAbove(row, "fare") ? 0 : null, km, extra = 0 } = row.values
   if (extra > MOST_PRICE_FEN) row.note("extra", "amount_unreadable", "error", { value: extra / 100 })
   if (row.isStopped) return undefined
@@ -123,7 +128,7 @@ function namesOf({ persons, payers, drivers }: TripsSituation): Names {
   const paying = new Set(payers.map(({ id }) => id))
   const taken = new Set(persons.filter(({ id }) => paying.has(id)).map(({ name }) => nameKey(name)))
   const riders = persons.filter(({ id, name }) => paying.has(id) || !taken.has(nameKey(name)))
-  const driving = drivers.map(({ id, name }) => ({ id, name, phone: "", belongs: [], label: name }))
+  const driving = drivers.map((driver) => ({ ...offeredDriver(driver, persons), id: driver.id }))
   return { riders: new PersonNames(riders, [], true), drivers: new PersonNames(driving, [], true) }
 }
 
@@ -168,7 +173,9 @@ function carOf(
   const written = row.need("vehicle") ?? []
   const [vehicle, other] = new Set(written.flatMap((text) => vehicles.named(text) ?? []))
   const { driver: name } = row.values
-  const driver = name === undefined ? undefined : drivers.find(row, "driver", { name })
+  const beside = normalisePhone(row.kept.find(({ heading }) => heading === DRIVER_PHONE)?.text ?? "")
+  const phone = ("phone" in beside && beside.phone) || undefined
+  const driver = name === undefined ? undefined : drivers.find(row, "driver", { name, phone })
   if (driver === null) row.note("driver", "car_driver_unknown", "error", { value: name ?? "" })
   if (other) return row.note("vehicle", "car_plate_of_other", "error", { name: other.name })
   if (!vehicle && written[0]) row.note("vehicle", "car_vehicle_unknown", "error", { value: written[0] })
@@ -218,7 +225,9 @@ export function planTrips(rows: readonly TripRow[], situation: TripsSituation): 
     const measures = measuresOf(row)
     const { day } = row.values.day ?? {}
     if (!day || !car || !payer || !measures || !times || row.isStopped) return undefined
-    const mark = markOf({ ...car, ...measures, ...times, day })
+    // The stored keys of rows without a time were made with the morning.
+    const outAt = clock.lacks === "car_no_time" ? instantOf(day, clockText(MORNING), situation.zone) : times.outAt
+    const mark = markOf({ ...car, ...measures, outAt, day })
     // Without readings, the same drive may really have been made twice in a day.
     const same = firstRows.get(mark) ?? { row: row.number, count: 0 }
     if (same.count > 0 && measures.outKm !== null) return row.note(null, "car_row_twice", "error", { row: same.row })

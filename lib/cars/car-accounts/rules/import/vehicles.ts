@@ -20,7 +20,7 @@ import { nameKey } from "@/lib/core/names/rules/normalise"
 import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { enumerated } from "@/lib/kernel/listed"
 import { textOf } from "@/lib/kernel/sheets/sheet"
-import { changesTo, given, phoneBeside, plainKey } from "./common"
+import { changesTo, given, offeredDriver, phoneBeside, plainKey } from "./common"
 import { type FleetColumns, isScrapped } from "./fleet-list"
 
 export type FleetRow = ImportRow<ValuesOf<FleetColumns>>
@@ -98,7 +98,7 @@ function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
     insuranceUntil,
     note,
   })
-  const read = row.values.odometer === undefined ? undefined : Math.floor(row.values.odometer)
+  const read = row.values.odometer
   const odometerKm = read === before?.odometerKm || read === before?.mileage ? undefined : read
   const column = row.source.columns.find(({ use, heading }) => use === "kind" && OF_MAKE.test(heading))
   const own = updateKept(
@@ -158,10 +158,7 @@ function candidatesOf(rows: readonly FleetRow[], { drivers, persons }: FleetSitu
     ({ name, phone }) =>
       !driving.has(nameKey(name)) && (phone === "" || (phones.get(nameKey(name)) ?? phone) === phone),
   )
-  const own = drivers.map((driver) => {
-    const { personId: id, name, phone } = driver
-    return { id, name, phone, belongs: [], label: `${name} ${phone}`.trim(), driver }
-  })
+  const own = drivers.map((driver) => ({ ...offeredDriver(driver, persons), driver }))
   return new PersonNames<Candidate>([...own, ...others], [], true)
 }
 
@@ -177,13 +174,27 @@ function takePhoneBeside(row: FleetRow): void {
   row.show("phone", row.values.phone ?? [])
 }
 
+/** A driver who stands in several rows may have a licence in only one of them. */
+function shareLicences(rows: readonly FleetRow[]): void {
+  const keyOf = ({ values }: FleetRow): string => `${values.driver} ${values.phone?.[0]}`
+  const licences = new Map(rows.flatMap((row) => (row.values.licence ? [[keyOf(row), row.values.licence]] : [])))
+  for (const row of rows) if (row.values.driver) row.values.licence ??= licences.get(keyOf(row))
+}
+
+function noteLicence(row: FleetRow, { licence }: DriverInput, vehicle: VehicleInput): void {
+  const needed = vehicle.licence || licenceFor(vehicle.seats)
+  if (!mayDrive(licence, needed)) row.note("driver", "car_licence_low", "warning", { licence, needed })
+}
+
 /** Settles a list of vehicles with their drivers, or of drivers alone. Vehicles are known by plate or name, and drivers by name. */
 export function planVehicles(rows: readonly FleetRow[], situation: FleetSituation): Judged<FleetWrite[]> {
   const by = (field: "plate" | "name"): Garage["byName"] =>
     new Map(situation.vehicles.filter((each) => each[field] !== "").map((each) => [plainKey(each[field]), each]))
   const garage = { byPlate: by("plate"), byName: by("name") }
   for (const row of rows) takePhoneBeside(row)
+  shareLicences(rows)
   const names = candidatesOf(rows, situation)
+  let lastVehicle: VehicleInput | undefined
   const writes: FleetWrite[] = []
   const firstRows = new Map<string, number>()
   for (const row of rows) {
@@ -197,7 +208,9 @@ export function planVehicles(rows: readonly FleetRow[], situation: FleetSituatio
       continue
     }
     const driver = driverOf(row, names, vehicle?.write ?? null, vehicle || isFurther ? [] : row.kept)
+    if (!isFurther) lastVehicle = vehicle?.write
     if (row.isStopped) continue
+    if (driver && lastVehicle) noteLicence(row, driver.write, lastVehicle)
     const keys = vehicle
       ? [vehicle.write.name, vehicle.write.plate].filter(Boolean).map(plainKey)
       : [`driver ${driver?.write.name} ${driver?.write.phone}`]
