@@ -66,10 +66,17 @@ export async function plannedDocuments(
       intake,
       deputies: await deputiesOf(tx, intake, now),
       items: await readItems(tx, atHand),
+      numbered: await tx.suggestion.findMany({
+        where: { intakeId, number: { not: "" } },
+        select: { kind: true, number: true, title: true },
+      }),
       longestText: (await suggestionSettingsOf(tx)).longestText,
     })
   const file = { name, bytes: new Uint8Array() }
-  return planImport(tx, { list: DOCUMENTS, context: null, judge }, { file, answers }, [tableOfDocuments(documents)])
+  const tables = [tableOfDocuments(documents)]
+  const planned = await planImport(tx, { list: DOCUMENTS, context: null, judge }, { file, answers }, tables)
+  // The user has sent no sheet, and so has none to choose.
+  return planned.ok ? accept({ ...planned.value, preview: { ...planned.value.preview, sheets: [] } }) : planned
 }
 
 /** What importing Word files would do. Refuses as `readDocuments` and `plannedDocuments`. */

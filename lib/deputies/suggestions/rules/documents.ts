@@ -15,6 +15,7 @@ import { ITEM_KINDS, ITEM_LIMITS, type Item, type ItemKind, type ItemText } from
 import type { ReadItem } from "./from-document"
 import { deputyLabel, splitNames } from "./names"
 import { isSameText, lengthFault, partFault } from "./text"
+import { plainNumber } from "./written-number"
 
 const KIND_WORDS = { suggestion: "建议", motion: "议案" } as const
 const kind = choice({ values: ITEM_KINDS, words: "suggestions.kinds", label: "suggestions.fields.kind" }, (text) =>
@@ -25,6 +26,7 @@ const part = prose(2 * ITEM_LIMITS.text)
 /** No file has these headings, because its row is made from its paragraphs. */
 const columns = {
   file: { headings: "file", kind: label(200) },
+  number: { headings: "number", kind: label(40) },
   title: { headings: "title", kind: label(ITEM_LIMITS.title) },
   kind: { headings: "kind", kind },
   lead: { headings: "lead", kind: prose(20 * ITEM_LIMITS.signers) },
@@ -59,7 +61,8 @@ export function tableOfDocuments(documents: readonly ReadDocument[]): Table {
   const rows = documents.map(({ name, item }) => {
     if (!item.ok) return [name]
     const { title, kind: own, lead, signers, contact, cause, grounds, plan, rest } = item.value
-    return [name, title, KIND_WORDS[own], lead, signers, contact, cause, grounds, plan, rest.join("\n")]
+    const number = item.value.number || plainNumber(/(?:^|\/)(?:建议|议案)?(第\d{1,9}号)/u.exec(name)?.[1] ?? "")
+    return [name, number, title, KIND_WORDS[own], lead, signers, contact, cause, grounds, plan, rest.join("\n")]
   })
   return { sheet: "", rows }
 }
@@ -67,6 +70,8 @@ export function tableOfDocuments(documents: readonly ReadDocument[]): Table {
 type Signer = { personId: string | null; name: string; delegation: string }
 export type NewDocument = {
   readonly kind: ItemKind
+  /** "" = it gets the next one when it is accepted. */
+  readonly number: string
   readonly state: "draft" | "handedIn"
   readonly text: ItemText
   readonly signers: readonly Signer[]
@@ -75,11 +80,12 @@ export type NewDocument = {
   readonly rest: string
 }
 
-/** `deputies`: null when the intake has no list. `items`: those of its year that the desk has. */
+/** `deputies`: null when the intake has no list. `items`: those of its year that the desk has. `numbered`: all of the intake that have a number. */
 type Situation = {
   readonly intake: Intake
   readonly deputies: readonly ListedDeputy[] | null
   readonly items: readonly Item[]
+  readonly numbered: readonly Readonly<Record<"kind" | "number" | "title", string>>[]
   readonly longestText: number
 }
 
@@ -118,10 +124,11 @@ function signerFinder(deputies: Situation["deputies"]): (row: DocumentRow) => Si
 export function planDocuments(
   rows: readonly DocumentRow[],
   documents: readonly ReadDocument[],
-  { intake, deputies, items, longestText }: Situation,
+  { intake, deputies, items, numbered, longestText }: Situation,
 ): Judged<NewDocument[]> {
   const signersOf = signerFinder(deputies)
   const byTitle = groupedBy(items, ({ text }) => folded(text.title))
+  const titles = new Map(numbered.map((item) => [`${item.kind} ${item.number}`, item.title]))
   const added = new Map<DocumentRow, NewDocument>()
   for (const row of rows) {
     const read = documents[row.number - 1]?.item
@@ -149,14 +156,18 @@ export function planDocuments(
       lead?.personId === signers[0]?.personId && lead?.name === signers[0]?.name
     const known = byTitle.get(folded(title))?.filter(isOfLead) ?? []
     const twin = [...added].find(([, other]) => isOfLead(other) && isSameText(other.text, text))?.[0]
+    const number = plainNumber(row.values.number ?? "")
+    const bearer = titles.get(`${own} ${number}`)
     if (known.some((item) => isSameText(item.text, text))) row.settle("unchanged")
     else if (twin) {
       settleJoined(row, twin.number, "warning")
-    } else {
+    } else if (bearer !== undefined) row.note("number", "document_number_taken", "error", { number, title: bearer })
+    else {
+      if (number !== "") titles.set(`${own} ${number}`, title)
       const isWhole = partFault(own, text) === null
       if (!isWhole) row.note(null, "document_draft", "warning")
       if (known.length > 0) row.note("title", "document_title_known", "warning")
-      added.set(row, { kind: own, state: isWhole ? "handedIn" : "draft", text, signers, contact, rest })
+      added.set(row, { kind: own, number, state: isWhole ? "handedIn" : "draft", text, signers, contact, rest })
       row.settle("create")
     }
   }

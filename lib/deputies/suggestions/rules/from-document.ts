@@ -1,10 +1,13 @@
 import { enumerated } from "@/lib/kernel/listed"
 import { ITEM_LIMITS, type ItemKind, type ItemText } from "../schema/item"
 import { bylinesIn, namesInByline } from "./byline"
+import { takeNumber } from "./written-number"
 
 /** What a document says. `rest`: its lines that belong in no field, so that the user sees that nothing was lost. */
 export type ReadItem = ItemText & {
   readonly kind: ItemKind
+  /** Its words are in `rest` too, because the form for one item takes no number. */
+  readonly number: string
   readonly lead: string
   readonly signers: string
   readonly contact: string
@@ -70,7 +73,8 @@ function withWholeTitle(lines: readonly string[]): readonly string[] {
 
 /** Reads a motion or a suggestion from the paragraphs and cells of a document, in their order. Every line lands somewhere. */
 export function itemOfLines(written: readonly string[]): ReadItem {
-  const lines = withWholeTitle(written)
+  const numbered = takeNumber(written)
+  const lines = withWholeTitle(numbered.lines)
   const found: Record<Field, string[]> = {
     title: [],
     cause: [],
@@ -131,6 +135,7 @@ export function itemOfLines(written: readonly string[]): ReadItem {
   const isMotion = title.endsWith("议案") || (cause !== "" && !title.endsWith("建议"))
   return {
     kind: isMotion ? "motion" : "suggestion",
+    number: numbered.number,
     title,
     cause: isMotion || cause !== title ? cause : "",
     grounds,
@@ -138,6 +143,6 @@ export function itemOfLines(written: readonly string[]): ReadItem {
     lead,
     signers: [...further, ...found.signers].join("\n"),
     contact,
-    rest: [...found.other, ...furtherContacts],
+    rest: [...numbered.written, ...found.other, ...furtherContacts],
   }
 }

@@ -5,6 +5,7 @@ import { motionCounts } from "../queries/deputies"
 import { suggestionSettingsOf } from "../queries/desk"
 import { lockItems } from "../queries/items"
 import { countFault, leadOf } from "../rules/signers"
+import { plainNumber } from "../rules/written-number"
 import type {
   itemsInput,
   mergeInput,
@@ -179,8 +180,7 @@ export const renumberItem = (actor: Actor, input: Input<typeof numberInput>, now
     { itemIds: [input.itemId], states: ["accepted", "handedOver"] },
     now,
     async (writing, items) => {
-      const written = input.number.normalize("NFKC")
-      const number = /^第?\d{1,9}号?$/.test(written) ? String(serialOf(written)) : written
+      const number = plainNumber(input.number)
       for (const { id, kind, intake } of items) {
         const where = { id: { not: id }, intakeId: intake.id, kind, number }
         const other = await writing.tx.suggestion.findFirst({ where, select: { title: true } })

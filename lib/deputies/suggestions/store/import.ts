@@ -26,7 +26,6 @@ async function enterDocuments(
   const entered = items.map(({ rest, ...item }, at) => ({
     ...item,
     intakeId,
-    number: "",
     // Items are numbered by the time of handing in, so a millisecond keeps the order of their files.
     handedInAt: new Date(now.getTime() - (items.length - 1 - at)),
     handedOverOn: "",

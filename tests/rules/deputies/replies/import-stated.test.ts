@@ -21,3 +21,13 @@ test("a column of roles tells assisting units from those that reply", () => {
   ])
   expect(writes.creates).toMatchObject([{ parts: [{ unit: "县水利局" }], assisting: ["县财政局"] }])
 })
+
+test("the preview says that assisting units of open items are not asked for an opinion", () => {
+  const { preview } = readSuggestions([
+    sheetOf(`编号|标题|主办单位|会办单位|交办日期|答复日期
+1|关于修桥的建议|县水利局|县财政局|2026-03-01|
+2|关于修路的建议|县水利局|县财政局|2026-03-01|2026-04-01
+3|关于供水的建议|县水利局||2026-03-01|`),
+  ])
+  expect(preview.notes).toContainEqual({ code: "handling_ledger_assisting", data: { count: 1 } })
+})

@@ -66,6 +66,30 @@ test("a zip and a single file are previewed, entered by one confirmation, known 
   expect(await readItems(db(), { intakeId })).toMatchObject([{ state: "accepted", signers: { length: 2 } }])
 })
 
+test("an item keeps the number that its file gives it, unless another has that", async () => {
+  const { intakeId, organiser, deputy } = await sessionWithIntake("b")
+  await db().person.update({ where: { id: deputy(0).personId }, data: { name: "岳文斌" } })
+  const inputOf = (papers: Record<string, Uint8Array>) => {
+    const files = Object.entries(papers).map(([name, bytes]) => ({ name, bytes }))
+    return { intakeId, name: "建议.zip", files, answers: {} }
+  }
+  const numbered = (work: string) =>
+    wordFile(["第21号", `关于${work}的建议`, "岳文斌", "反映强烈。", "建议：尽快办理。"])
+  const input = inputOf({
+    "a.docx": numbered("修渠"),
+    "b.docx": numbered("修塘"),
+    "第7号.docx": paper("修坝", "岳文斌"),
+  })
+  const { counts, sheets, digest } = accepted(await previewDocuments(organiser, input, EARLY))
+  expect([counts.create, counts.error, sheets]).toEqual([2, 1, []])
+  accepted(await importDocuments(organiser, { ...input, digest }, EARLY))
+  const itemIds = (await readItems(db(), { intakeId })).map(({ id }) => id)
+  accepted(await acceptItems(organiser, { itemIds, subject: "" }, EARLY))
+  expect((await readItems(db(), { intakeId })).map(({ number }) => number).sort()).toEqual(["21", "7"])
+  const again = accepted(await previewDocuments(organiser, input, EARLY))
+  expect(again.counts).toMatchObject({ unchanged: 2, error: 1 })
+})
+
 test("each file of a zip is checked for marks of secrecy, and a zip keeps its limits", async () => {
   const secret = zipOf({ "1.docx": paper("修路", "王伟"), "2.docx": wordFile(["机密★10年", "关于建桥的建议"]) })
   expect(await namesIn(secret)).toMatchObject({ refusal: { code: "batch_marked_secret", name: "2.docx" } })

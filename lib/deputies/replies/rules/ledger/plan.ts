@@ -129,7 +129,8 @@ function notesOf(
   const handed = creates.filter(({ parts }) => parts.some(({ handedOn }) => handedOn))
   const named = handed.flatMap(({ parts, assisting }) => [...parts.map(({ unit }) => unit), ...assisting])
   const unknown = [...new Set(named)].filter((name) => name !== "" && !units.known.has(name))
-  const owing = handed.filter(({ parts }) => parts.some(({ answeredOn }) => !answeredOn)).length
+  const owing = handed.filter(({ parts }) => parts.some(({ answeredOn }) => !answeredOn))
+  const assisted = owing.filter(({ assisting }) => assisting.length > 0).length
   const notes: (FileNote | false)[] = [
     unknown.length > 0 && {
       code: "handling_ledger_units_new",
@@ -142,7 +143,8 @@ function notesOf(
         count > 0 && { code: "handling_ledger_no_due", data: { count, ...periods[isHard ? "hardReply" : "reply"] } }
       )
     }),
-    owing > 0 && { code: "handling_ledger_owing", data: { count: owing } },
+    owing.length > 0 && { code: "handling_ledger_owing", data: { count: owing.length } },
+    assisted > 0 && { code: "handling_ledger_assisting", data: { count: assisted } },
   ]
   return notes.filter((note) => note !== false)
 }
