@@ -20,7 +20,10 @@ import { ITEM_KINDS, type ItemKind, type ItemText } from "@/lib/deputies/suggest
 import { findSimilarSuggestionsAction, readSuggestionFileAction, saveSuggestionAction } from "../actions"
 import { SimilarLines } from "./similar-lines"
 
-export type ItemValues = Omit<ReadItem, "rest"> & { readonly delegation: string; readonly receivedAt: string }
+export type ItemValues = Omit<ReadItem, "rest" | "number"> & {
+  readonly delegation: string
+  readonly receivedAt: string
+}
 
 type Props = {
   intakeId: string
