@@ -8,6 +8,7 @@ import { classNames } from "@/components/ui/class-names"
 import { inputClass } from "@/components/ui/field"
 import type { ImporterWords } from "@/lib/core/imports/rules/wording"
 import {
+  KEEP,
   KEYS,
   OMIT,
   type PreviewCell,
@@ -36,6 +37,9 @@ const TONES: Readonly<Record<RowStatus, Tone>> = {
 }
 const TEXT: Readonly<Record<Severity, string>> = { error: "text-seal", warning: "text-amber", note: "text-ink-2" }
 const MARKS: Readonly<Record<Severity, string>> = { error: "● ", warning: "▲ ", note: "" }
+
+/** A text of so many characters, such as a day or a number, stays on its line. */
+const SHORT = 11
 
 export const writtenOf = (cell: PreviewCell): string => (typeof cell === "string" ? cell : cell.written)
 
@@ -116,6 +120,8 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
   const { problems = [], changes = [] } = row
   const joined = (values: readonly Shown[]): string => listed(values.map(words.shown), locale)
   const isExplained = problems.length + changes.length > 0 || isMending
+  const [lone, second] = row.cells.map(writtenOf).filter(Boolean)
+  const isLine = row.status === "skipped" && lone !== undefined && second === undefined
   const isOwn = answering.answers[KEYS.row(row)] === SKIP
 
   function cellOf(column: PreviewColumn, at: number): ReactNode {
@@ -124,18 +130,20 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
       typeof cell === "string" ? { written: cell, shown: undefined, question: undefined } : cell
     const value = shown ? joined(shown) : written
     const own = problems.filter(({ field }) => field !== null && field === column.use).map(({ severity }) => severity)
-    const colour = own.includes("error") ? "bg-seal-soft" : question || own.includes("warning") ? "bg-amber-soft" : ""
+    const colour = own.includes("error") ? "!bg-seal-soft" : question || own.includes("warning") ? "!bg-amber-soft" : ""
     const isAsWritten = value === written || isSame(shown, [{ day: written }])
+    const isShort = Math.max(value.length, written.length) <= SHORT
     const isUnread = column.use === OMIT || row.status === "skipped"
     return (
       <td
         key={column.key}
+        data-column={column.use === null || column.use === KEEP ? column.heading : words.use(column.use)}
         className={classNames(
-          "max-w-80 whitespace-pre-line break-words",
+          "max-w-80 break-words",
+          isShort ? "whitespace-pre" : "whitespace-pre-line sm:min-w-40",
           colour,
           isUnread ? "text-ink-2" : "",
-          column.use === OMIT ? "max-sm:hidden" : "",
-          written.length > 8 ? "min-w-36" : "",
+          column.use === OMIT || value + written + colour === "" ? "max-sm:hidden" : "",
         )}
       >
         {value}
@@ -155,11 +163,11 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
 
   return (
     <>
-      <tr className={isExplained ? "[&>td]:!border-b-0" : undefined}>
+      <tr className={isExplained ? "max-sm:!border-b-0 max-sm:!pb-0 [&>td]:!border-b-0" : undefined}>
         <td className="whitespace-nowrap text-ink-2">
           {sheet} {row.cell ?? row.row}
         </td>
-        <td className="whitespace-nowrap max-sm:[&>button]:flex">
+        <td className="whitespace-nowrap">
           <Badge tone={TONES[row.status]}>{t(`status.${row.status}`)}</Badge>
           {row.mayRead ? (
             <Button
@@ -183,15 +191,23 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
             </Button>
           )}
         </td>
-        {columns.map(cellOf)}
+        {isLine ? (
+          <td colSpan={columns.length} className="text-ink-2">
+            {lone}
+          </td>
+        ) : (
+          columns.map(cellOf)
+        )}
         {further.map((field) => (
-          <td key={field}>{joined(row.further?.[field] ?? [])}</td>
+          <td key={field} data-column={words.use(field)} className="max-sm:empty:hidden">
+            {joined(row.further?.[field] ?? [])}
+          </td>
         ))}
       </tr>
       {isExplained ? (
         <tr>
-          <td />
-          <td colSpan={columns.length + further.length + 1} className="!pt-0 pb-2 text-[14px] max-sm:*:max-w-[65vw]">
+          <td className="max-sm:hidden" />
+          <td colSpan={columns.length + further.length + 1} className="!pt-0 pb-2 text-[14px]">
             {problems.map((problem) => (
               <p key={JSON.stringify(problem)} className={classNames("m-0", TEXT[problem.severity])}>
                 <span aria-hidden="true" className="text-[10px]">

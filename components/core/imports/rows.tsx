@@ -43,8 +43,12 @@ function Headings({
   const shared = useTranslations("import")
   return (
     <tr>
-      <th scope="col">{shared("rowNumber")}</th>
-      <th scope="col">{shared("result")}</th>
+      <th scope="col" className="max-sm:sr-only">
+        {shared("rowNumber")}
+      </th>
+      <th scope="col" className="max-sm:sr-only">
+        {shared("result")}
+      </th>
       {table.columns.map(({ key, heading, use, isFixed }) =>
         isFixed ? (
           <th key={key} scope="col">
@@ -123,8 +127,8 @@ function Table({ view, ...props }: TableProps): ReactNode {
   return (
     <>
       <Scroller label={`${shared("previewLabel")} ${preview.tables.indexOf(table) + 1}`} busy={answering.busy}>
-        <table className="sheet-table">
-          <thead>
+        <table className="sheet-table phone-rows">
+          <thead className="has-controls">
             <Headings {...props} further={further} />
           </thead>
           <tbody>
