@@ -10,12 +10,12 @@ import { currentLocale } from "@/lib/platform/i18n"
 import { pastImportsFor } from "@/lib/workflows/undo/queries/imports"
 import { undoOrRedoAction } from "../events/[eventId]/history/actions"
 
-/** `action`: as the list declares it. Without an event, the list is the office's. */
-type Props = { area: StepArea; action: string; eventId?: string }
+/** `action`: as the list declares it. `list`: its name, where others share that action. Without an event, the list is the office's. */
+type Props = { area: StepArea; action: string; eventId?: string; list?: string }
 
 /** The latest imports of a list, each with its undo. */
-export async function PastImports({ area, action, eventId }: Props): Promise<ReactNode> {
-  const { zone, imports } = await pastImportsFor(await requireActor(), area, action, eventId)
+export async function PastImports({ area, action, eventId, list }: Props): Promise<ReactNode> {
+  const { zone, imports } = await pastImportsFor(await requireActor(), area, action, eventId, list)
   if (imports.length === 0) return null
   const t = await getTranslations("undo")
   const locale = await currentLocale()

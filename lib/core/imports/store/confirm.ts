@@ -40,7 +40,8 @@ export async function confirmImport<Writes>(
   await writeAudit(tx, actor, {
     eventId,
     action: planned.list.action,
-    subject: { kind: IMPORTED_FILE, id: digest, title: file.name },
+    // Several lists may share an action. The id tells their past imports apart.
+    subject: { kind: IMPORTED_FILE, id: `${planned.list.name}:${digest}`, title: file.name },
     after: { created: counts.create, updated: counts.update, unchanged: counts.unchanged, errors: counts.error },
   })
   return accept(counts)

@@ -23,18 +23,23 @@ export type PastImport = {
 
 type Row = Omit<PastImport, "step" | "mayUndo"> & { id: bigint; words: unknown; byId: string }
 
-/** The latest imports of a list that the actor may see, by the action that the list declares. Without an event, the list is the office's. */
+/**
+ * The latest imports of a list that the actor may see, by the action that the list declares. Without an event, the list is the office's.
+ * `list`: its name, where others share its action. An import that names no list is found under each of them.
+ */
 export async function pastImportsFor(
   actor: UserActor,
   area: StepArea,
   action: string,
   eventId: string = OFFICE_ID,
+  list = "",
 ): Promise<{ zone: string; imports: PastImport[] }> {
   const reach = await reachIn(actor, area, eventId)
   const rows = await db().$queryRaw<Row[]>`
     SELECT step.id, step.at, words, "byId", "byName", "undoneByName", coalesce(data->'rows' = 'null', false) AS "isFinal",
       coalesce((coalesce(entry.after, data->'counts')->>'created')::int, 0) AS created, coalesce((coalesce(entry.after, data->'counts')->>'updated')::int, 0) AS updated
     FROM (SELECT * FROM "Step" WHERE "eventId" = ${eventId} AND area = ${area} AND words->>'action' = ${action}
+      AND (${list === ""} OR coalesce(substring(data->'subject'->>'id' FROM '^(.*):'), ${list}) = ${list})
       AND ${reach !== "none"} AND (${reach !== "own"} OR "byId" = ${actor.id}) ORDER BY id DESC LIMIT ${LISTED}) step
     LEFT JOIN "AuditEntry" entry ON entry.id = (data->'entries'->>-1)::bigint ORDER BY step.id DESC`
   const heads = await headsOf(rows)
