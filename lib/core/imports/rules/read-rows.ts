@@ -192,7 +192,7 @@ export function readRows<Context>(sections: readonly Settled[], reader: Reader<C
       isNeverRepeated: (field) => reader.list.columns[field]?.isNeverRepeated === true,
       read: (...at) => rows.value(...at),
     }
-    const sorting = sortingOf(section, uses, reader.vocabulary.mainAmong(uses.columns))
+    const sorting = sortingOf(section, uses, reader.vocabulary.mainAmong(uses.columns), reader)
     let previous: AnyRow | undefined
     const all = section.lines.map((line) => {
       const above = line.group === "" ? around : [line.group, ...around]

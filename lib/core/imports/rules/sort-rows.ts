@@ -1,6 +1,7 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import { isSame } from "@/lib/kernel/same"
-import { type Cell, isBlank, normaliseHeader, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { type Cell, isBlank, normaliseHeader, saysNone, type Table, textOf } from "@/lib/kernel/sheets/sheet"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import { KEEP, KEYS, READ, SKIP } from "../schema/preview"
 import type { Reader } from "./assigning"
 import type { Uses } from "./columns"
@@ -13,22 +14,38 @@ import type { Section } from "./sections"
 
 const OF_REMARKS = /备注|说明|附注|状态|remark|note/
 const OF_STATES = /情况|变动|异动|去向|资格|在[职岗任册]|status/
+/** What a heading asks about an event, as in 报废日期 and 是否离任. */
+const AROUND_EVENT = /^是否|(?:时间|日期|年月|年份|原因|文号)$/gu
+/** A heading of what is only to come: 强制报废日期. */
+const OF_PLANS = /强制|预计|计划|[年期]限|期止|^[应拟]/u
+const STILL_THERE = /^(?:未|至今$|现任$|在[任职岗用册]$|正常$)/u
 /** 例：张三 where a row begins or is named, and a remark that says so. */
 const SAMPLE = /^[(【[]?(?:填[写表报])?(?:[示样范举]例|例如?)(?:$|[\s:)】\]])/u
 const SAYS_SAMPLE = /^[(【[]?(?:[此本该]行[为是]?)?(?:填[写表报])?(?:[示样范]例(?:行|数据)?|例)(?:$|[,。;)】\]])/u
 
 /**
  * `main`: the position of the column that names a record, or -1. `ofRemarks`: those of the remarks, kept or in a field `remark` or
- * `note`. `ofStates`: those of other columns that may speak of leaving.
+ * `note`. `ofStates`: those of other columns that may speak of leaving. `ofEnds`: those of kept columns whose heading does.
  */
 type Sorting = {
   readonly section: Section
   readonly main: number
   readonly ofRemarks: readonly number[]
   readonly ofStates: readonly number[]
+  readonly ofEnds: readonly number[]
 }
 
-export const sortingOf = (section: Section, { columns }: Uses, main: number): Sorting => ({
+function namesEnd<Context>(heading: string, { list }: Reader<Context>): boolean {
+  const word = normaliseHeader(heading)
+  return !OF_PLANS.test(word) && Boolean(list.leaving?.test(word) || list.isGone?.(word.replace(AROUND_EVENT, "")))
+}
+
+export const sortingOf = <Context>(
+  section: Section,
+  { columns }: Uses,
+  main: number,
+  reader: Reader<Context>,
+): Sorting => ({
   section,
   main,
   ofRemarks: section.columns.flatMap(({ lower }, at) =>
@@ -37,12 +54,13 @@ export const sortingOf = (section: Section, { columns }: Uses, main: number): So
   ofStates: columns.flatMap(({ use, heading }, at) =>
     use === "note" || (use === KEEP && OF_STATES.test(normaliseHeader(heading))) ? [at] : [],
   ),
+  ofEnds: columns.flatMap(({ use, heading }, at) => (use === KEEP && namesEnd(heading, reader) ? [at] : [])),
 })
 
 /** Leaves out what is no record, and what the file marks as gone. True when it has. */
 export function leaveOut<Context>(
   row: AnyRow,
-  { section, main, ofRemarks, ofStates }: Sorting,
+  { section, main, ofRemarks, ofStates, ofEnds }: Sorting,
   { list, doubts }: Reader<Context>,
 ): boolean {
   const { place, kind, cells, struck, hidden, group } = row.line
@@ -62,7 +80,12 @@ export function leaveOut<Context>(
     list.isGone?.(text.trim()),
   )
   const states = ofStates.map((at) => textOf(cells[at]))
-  const leaving = firstOf([...remarks, ...states, group, section.table.sheet], (text) => list.leaving?.test(text))
+  const [ended] = ofEnds
+    .map((at) => ({ heading: row.source.columns[at]?.heading, text: textOf(cells[at]).trim() }))
+    .filter(({ text }) => text !== "" && !saysNone(text) && yesOrNo(text) !== false && !STILL_THERE.test(text))
+    .map(({ heading, text }) => `${heading} ${text}`)
+  const leaving =
+    firstOf([...remarks, ...states, group, section.table.sheet], (text) => list.leaving?.test(text)) ?? ended
   const hasLeft = (text: string): boolean => {
     const doubt = { key: "leaving", code: "leaving", options: plainOptions(SKIP, READ), likely: READ, lasting: [] }
     return row.ask(list.main, doubt, name === "" || name.includes(text) ? name || text : `${name}：${text}`) === SKIP

@@ -97,7 +97,7 @@ export const LEDGER: List<LedgerContext, LedgerColumns> = {
   most: 20_000,
   derived: "延期次数|亮牌|Extensions|Lamp",
   isGone: (remark) =>
-    /^(?:[此该本]?(?:项|事项|任务)?已?(?:取消|作废|删除)|已?(?:取消|作废)(?:事项|任务))(?:$|[，,。；;（(])/u.test(
+    /^(?:[此该本]?(?:项|事项|任务)?已?(?:取消|撤销|作废|删除)|已?(?:取消|作废)(?:事项|任务))(?:$|[，,。；;（(])/u.test(
       remark,
     ),
 }
