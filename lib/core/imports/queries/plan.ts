@@ -14,6 +14,8 @@ export type ImportInput = { readonly file: SpreadsheetFile; readonly answers: An
 /** `lasting`: the answers to remember, and with null those to forget. */
 export type Planned<Writes> = {
   readonly list: Pick<List<never>, "name" | "action">
+  /** Where several records have such a list each, the id under which its past imports are found instead of its name. */
+  readonly owner?: string
   readonly preview: Preview
   readonly writes: Writes
   readonly lasting: ReadonlyMap<string, string | null>

@@ -41,7 +41,7 @@ export async function confirmImport<Writes>(
     eventId,
     action: planned.list.action,
     // Several lists may share an action. The id tells their past imports apart.
-    subject: { kind: IMPORTED_FILE, id: `${planned.list.name}:${digest}`, title: file.name },
+    subject: { kind: IMPORTED_FILE, id: `${planned.owner ?? planned.list.name}:${digest}`, title: file.name },
     after: { created: counts.create, updated: counts.update, unchanged: counts.unchanged, errors: counts.error },
   })
   return accept(counts)
