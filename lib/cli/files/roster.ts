@@ -17,7 +17,7 @@ const UNUSED = ["phone", "officePhone", "email", "diet"] as const
 /** No command needs a phone, an address or a diet, so none asks about their columns. */
 const ROSTER = peopleList({
   ...pick(EVENT_PEOPLE, ["name", "words", "action"]),
-  without: UNUSED,
+  without: [...UNUSED, "fromDay", "untilDay"],
   further: IN_EVENTS,
   derived: [OFFICE_PHONE_HEADINGS, ...UNUSED.map((field) => PEOPLE_COLUMNS[field].headings)].join("|"),
 })

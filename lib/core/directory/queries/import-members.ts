@@ -9,6 +9,7 @@ import { BLANK_PERSON } from "@/lib/core/people/schema/fields"
 import { personData } from "@/lib/core/people/store/person-data"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db, type Tx } from "@/lib/platform/db"
 import { MEMBERS } from "../rules/import-lists"
@@ -19,7 +20,7 @@ import { bodyFor, holdsOn } from "./bodies"
 import { type BodyMembers, directorySituation } from "./import-situation"
 import { officeDay } from "./today"
 
-/** `fromDay`: the first day of those who are new. Without one they are members since the body began. */
+/** `fromDay`: the first day of those who are new and whose row gives none. Without one they are members since the body began. */
 export type MembersFile = ImportInput & { readonly bodyId: string; readonly fromDay?: string }
 
 /** A body's members who have not left, as the import of people reads a list. */
@@ -61,15 +62,19 @@ export async function plannedMembers(
   now: Date,
 ): Promise<Outcome<Planned<DirectoryWrite[]>>> {
   const members = await membersOf(tx, body.id, await officeDay(now, tx))
+  const stored = await tx.bodyMember.findMany({ where: { bodyId: body.id }, orderBy: { id: "asc" } })
+  const terms = { byPerson: groupedBy(stored, ({ personId }) => personId), usualDay: input.fromDay ?? "" }
   const isStaff = body.kind === "staff"
   async function judge(rows: readonly PersonRow[]): Promise<Judged<DirectoryWrite[]>> {
     const entries = entriesOf(rows, { category: isStaff ? "STAFF" : "DEPUTY", isStated: true })
     if (!isStaff) takePostsAsRoles(entries)
-    const judged = planMembers(entries, await directorySituation(tx, actor, entries, members))
-    const count = judged.writes.filter(({ listed }) => !listed).length
-    const { fromDay: day = "" } = input
-    const start = { code: day ? "members_from" : "members_from_start", data: { count, day } }
-    return count > 0 ? { ...judged, notes: [...judged.notes, start] } : judged
+    const judged = planMembers(entries, await directorySituation(tx, actor, entries, members), terms)
+    const undated = judged.writes.filter(({ joins }) => joins && !joins.fromDay)
+    const starts = [...groupedBy(undated, ({ joins }) => joins?.fromDay ?? terms.usualDay)].map(([day, same]) => ({
+      code: day ? "members_from" : "members_from_start",
+      data: { count: same.length, day },
+    }))
+    return { ...judged, notes: [...judged.notes, ...starts] }
   }
   return planImport(tx, { list: MEMBERS, context: { groups: members.groups, hasGroups: true }, judge }, input)
 }

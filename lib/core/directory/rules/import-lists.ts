@@ -11,7 +11,6 @@ export const MEMBERS: PeopleList = peopleList({
   action: "directory.member_import",
   without: OF_EVENTS,
   further: { duty: { headings: `${ROLE_HEADINGS}|Role in the body` } },
-  derived: "任职起始日期|任职截止日期|First day|Last day",
 })
 
 /** The office's phone list: people's own details, without a body. */
@@ -19,6 +18,6 @@ export const PHONE_LIST: PeopleList = peopleList({
   name: "phone-list",
   words,
   action: "directory.people_import",
-  without: [...OF_EVENTS, "category", "groupName", "duty", "rank"],
+  without: [...OF_EVENTS, "category", "groupName", "duty", "rank", "fromDay", "untilDay"],
   derived: "机构|Bodies",
 })

@@ -10,13 +10,15 @@ import {
 } from "@/lib/core/people/rules/import/plan"
 import { PERSON_FIELDS } from "@/lib/core/people/schema/fields"
 import { enumerated } from "@/lib/kernel/listed"
+import { type BodyTerms, checkTerms, planTerm, type TermWrite } from "./import-terms"
 import { PLACE_FIELDS } from "./member-values"
 
 /** `phones`: each known person's own number, then the further ones. */
 export type DirectorySituation = ImportSituation & { readonly phones: ReadonlyMap<string, readonly string[]> }
 
 /** `phones`: the further numbers that are added. `listNumber`: null where the file's is not taken, or is theirs already. */
-export type DirectoryWrite = PersonWrite & { readonly phones: readonly string[]; readonly listNumber: number | null }
+export type DirectoryWrite = PersonWrite &
+  TermWrite & { readonly phones: readonly string[]; readonly listNumber: number | null }
 
 const KEPT_FIELDS: ReadonlySet<string> = new Set([...PERSON_FIELDS, ...PLACE_FIELDS])
 
@@ -42,7 +44,12 @@ export function planPhoneList(entries: readonly Entry[], situation: DirectorySit
  * Settles the rows of a body's list. Its 序号 counts where it puts all people in one order, and not where it begins anew with each
  * delegation. It replaces that of the members only if the file has them all, because a supplement begins at 1 again.
  */
-export function planMembers(entries: readonly Entry[], situation: DirectorySituation): Judged<DirectoryWrite[]> {
+export function planMembers(
+  entries: readonly Entry[],
+  situation: DirectorySituation,
+  terms: BodyTerms = { byPerson: new Map(), usualDay: "" },
+): Judged<DirectoryWrite[]> {
+  checkTerms(entries)
   for (const { given } of entries) for (const field of given) if (!KEPT_FIELDS.has(field)) given.delete(field)
   const { people, missing } = planPeople(entries, situation)
   const numbers = new Set(people.map(({ write }) => write.values.listNumber))
@@ -50,17 +57,18 @@ export function planMembers(entries: readonly Entry[], situation: DirectorySitua
   const isWhole = people.filter(({ write }) => write.listed).length === situation.existing.length
   const differs = ({ listed, values }: PersonWrite): boolean => listed?.listNumber !== values.listNumber
   const writes = people.map((person): DirectoryWrite => {
-    const write = withPhones(person, situation)
+    const write = { ...withPhones(person, situation), ...planTerm(person, terms, situation.words) }
     if (!isNumbered || !isWhole || !differs(write)) return write
     const { listed, values } = write
     const label = { word: `${situation.words}.listNumber` }
     if (listed) person.shown.push({ label, from: String(listed.listNumber || ""), to: String(values.listNumber) })
     return { ...write, listNumber: values.listNumber }
   })
+  const joining = new Set(writes.filter(({ joins }) => joins).map(({ values }) => values))
   const isLeftOut = isNumbered && !isWhole && writes.some((write) => write.listed && differs(write))
   return {
     writes: isNumbered ? writes.sort((a, b) => a.values.listNumber - b.values.listNumber) : writes,
-    others: settleRows(people, ({ listed }) => listed === null),
+    others: settleRows(people, ({ values }) => joining.has(values)),
     notes: [
       ...listing(
         "members_missing",

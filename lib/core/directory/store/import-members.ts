@@ -22,19 +22,23 @@ async function writeMembers(
   fromDay: string,
 ): Promise<Outcome<null>> {
   const members = new Map((await memberRows(tx, { bodyId: body.id })).map((member) => [member.id, member]))
-  const people = (await writeImportedPersons(tx, actor, writes)).map(({ personId, values, listNumber }) => ({
-    ...placeOfValues(values),
-    personId,
-    name: values.name,
-    listNumber: listNumber ?? undefined,
-  }))
+  const people = (await writeImportedPersons(tx, actor, writes))
+    .filter(({ joins }) => joins)
+    .map(({ personId, values, listNumber, joins }) => ({
+      ownTime: { fromDay: joins?.fromDay ?? fromDay, untilDay: joins?.untilDay ?? null },
+      ...placeOfValues(values),
+      personId,
+      name: values.name,
+      listNumber: listNumber ?? undefined,
+    }))
   const added = await insertMembers(tx, actor, body, people, { fromDay, untilDay: null })
   if (!added.ok) return added
-  for (const { listed, values, changes } of writes) {
+  for (const { listed, values, changes, fromDay: start } of writes) {
     const member = members.get(listed?.id ?? "")
     const fields = PLACE_FIELDS.filter((field) => changes.some((change) => change.field === field))
-    if (!listed || !member || fields.length === 0) continue
-    const changed = await changeMember(tx, actor, body, member, placeOfValues({ ...listed, ...pick(values, fields) }))
+    if (!listed || !member || (fields.length === 0 && start === undefined)) continue
+    const place = placeOfValues({ ...listed, ...pick(values, fields) })
+    const changed = await changeMember(tx, actor, body, member, { ...place, fromDay: start ?? member.fromDay })
     if (!changed.ok) return changed
   }
   const renumbered = writes.filter(({ listed, listNumber }) => listed && listNumber !== null)
@@ -46,8 +50,9 @@ async function writeMembers(
 }
 
 /**
- * Imports what the preview showed into a body. Members who are missing in the file stay. `fromDay`: the first day of those who are new,
- * or "" for since the body began. Refusals: member_already, and as `lockBody`, `plannedMembers` and `confirmImport`.
+ * Imports what the preview showed into a body. Members who are missing in the file stay. `fromDay`: the first day of those who are new
+ * and whose row gives none, or "" for since the body began.
+ * Refusals: member_already, and as `lockBody`, `plannedMembers` and `confirmImport`.
  */
 export const importMembers = (
   actor: Actor,
@@ -59,7 +64,7 @@ export const importMembers = (
     if (!body.ok) return body
     const planned = await plannedMembers(tx, actor, body.value, input, now)
     if (!planned.ok) return planned
-    return confirmImport(tx, actor, planned.value, input, (writes) =>
+    return confirmImport(tx, actor, { ...planned.value, owner: body.value.id }, input, (writes) =>
       writeMembers(tx, actor, body.value, writes, input.fromDay),
     )
   })

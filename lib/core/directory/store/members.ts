@@ -3,6 +3,7 @@ import { type AuditRecord, writeAudit, writeAudits } from "@/lib/core/audit/stor
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { inParts } from "@/lib/core/people/store/in-parts"
 import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { dayAfter } from "@/lib/kernel/when/days"
@@ -65,22 +66,24 @@ async function checkTime(
   return other ? refuse({ code: "member_already", name: other.name }) : accept(null)
 }
 
-/** Makes these people members from one day on, in their order, in the caller's transaction. Callers have locked the body. */
+/** Makes these people members for `time` or their own, in their order, in the caller's transaction. Callers have locked the body. */
 export async function insertMembers(
   tx: Tx,
   actor: Actor,
   body: BodyHead,
-  people: readonly Omit<NewMember, keyof Time>[],
+  people: readonly (Omit<NewMember, keyof Time> & { ownTime?: Time })[],
   time: Time,
 ): Promise<Outcome<null>> {
-  const checked = await checkTime(
-    tx,
-    body.id,
-    people.map(({ personId }) => personId),
-    time,
-  )
-  if (!checked.ok) return checked
-  const members = people.map((person) => ({ ...person, ...time }))
+  const members = people.map((person) => ({ ...person, ...(person.ownTime ?? time) }))
+  for (const same of groupedBy(members, ({ fromDay, untilDay }) => `${fromDay} ${untilDay}`).values()) {
+    const checked = await checkTime(
+      tx,
+      body.id,
+      same.map(({ personId }) => personId),
+      same[0] ?? time,
+    )
+    if (!checked.ok) return checked
+  }
   // Members without a rank are listed by id.
   const ids = members.map(newId).sort()
   const rows = members.map((member, at) => ({

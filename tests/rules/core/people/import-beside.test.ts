@@ -118,3 +118,55 @@ test("a sample row is no record", () => {
   )
   expect(statuses(read)).toEqual(["skipped", "skipped", "skipped", "skipped", "create"])
 })
+
+describe("terms", () => {
+  test.each([
+    ["2022.01-2025.06", "2022-01-01", "2025-06-30"],
+    ["2022年1月至今", "2022-01-01", null],
+    ["2022-2026", "2022-01-01", "2026-12-31"],
+    ["2022-01-15至2025-06-03", "2022-01-15", "2025-06-03"],
+    ["2022-01-15", "2022-01-15", null],
+  ])("任期 %s is read in a body", (cell, fromDay, untilDay) => {
+    const { writes, open } = members(`姓名|任期\n江海|${cell}`)
+    expect([open, writes[0].joins]).toEqual([[], { fromDay, untilDay }])
+  })
+
+  test("one without days is kept, and one that ends before it begins is an error", () => {
+    expect(keptOf(members("姓名|任期\n江海|十八届").writes[0])).toEqual(["任期=十八届"])
+    expect(statuses(members("姓名|任职时间|免职时间\n江海|2024.5|2023.5"))).toEqual(["error"])
+  })
+
+  test.each(["离任时间", "调离时间", "去世时间", "是否退出"])("a filled cell under %s is asked about", (heading) => {
+    const list = `姓名|${heading}\n江海|2025.6\n江河|\n丁香|否`
+    for (const { open } of [people(list), readPhoneList([sheetOf(list)])])
+      expect(open).toMatchObject([{ code: "leaving", rows: [2], examples: [`江海：${heading} 2025.6`] }])
+  })
+
+  test("a day that is only planned is not", () => {
+    expect(people("姓名|预计离任时间\n江海|2030.6").open).toEqual([])
+  })
+})
+
+test("spaced-out posts and roles are one word, and two posts stay two", () => {
+  const { writes } = members("姓名|委员会职务|现任职务\n江海|委  员|副 局 长\n江河|委员|书记 局长")
+  expect(writes.map(({ values }) => [values.duty, values.post])).toEqual([
+    ["委员", "副局长"],
+    ["委员", "书记 局长"],
+  ])
+})
+
+test("outside lines are office numbers, also under a common heading", () => {
+  const phonesIn = (text: string) => readPhoneList([sheetOf(text)]).writes[0].phones
+  expect(phonesIn("姓名|外线|短号|手机\n江海|8862001|6001|13800000001")).toEqual(["8862001", "6001"])
+  expect(phonesIn("姓名|联系方式|\n|办公电话|手机\n江海|8862001|13800000001")).toEqual(["8862001"])
+})
+
+test.each([
+  ["科室", "县人大常委会办公室", ["科室=办公室"]],
+  ["部门", "县人大常委会办公室", ["部门=办公室"]],
+  ["单位", "办公室", []],
+])("办公室 under %s leaves a known person in %s", (heading, unit, kept) => {
+  const before = carriedOut(planOf([sheetOf("姓名|单位|手机\n江海|县人大常委会办公室|13800000001")]))
+  const [write] = readPeople([sheetOf(`姓名|${heading}|手机\n江海|办公室|13800000001`)], before).writes.people
+  expect([write.values.unit, keptOf(write)]).toEqual([unit, kept])
+})

@@ -34,6 +34,24 @@ export function showTaken(entries: readonly Entry[]): void {
         )
 }
 
+const OF_SECTIONS = /[科处]室$/u
+const OF_DEPARTMENTS = /部门$|department/iu
+
+/**
+ * Keeps a section from replacing the `stored` unit, unless that is itself one of the file's `units`. A department is a section where
+ * it is a part of the stored name. The section is then kept under its heading.
+ */
+export function keepUnit({ row, values, given, kept }: Entry, stored: string, units: ReadonlySet<string>): void {
+  if (values.unit === "" || stored === "" || units.has(stored)) return
+  const heading = row.source.columns.find(({ use }) => use === "unit")?.heading ?? ""
+  if (!OF_SECTIONS.test(heading) && !(OF_DEPARTMENTS.test(heading) && stored.includes(values.unit))) return
+  kept.push({ heading, text: values.unit })
+  row.note("unit", "part_kept", "note", { heading, text: values.unit })
+  row.show("unit", [stored])
+  values.unit = stored
+  given.delete("unit")
+}
+
 /** A body has no presidium and the phone list no duties, so they keep those that were found in other cells. */
 export function keepDuties(entries: readonly Entry[], inBody: boolean): void {
   for (const { values, kept } of entries) {

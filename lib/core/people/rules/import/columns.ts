@@ -17,17 +17,30 @@ import {
   perName,
   readBy,
 } from "./kinds"
+import { termEnd, termStart } from "./term"
 
-const text = (limit: number): Kind<readonly (string | undefined)[], PeopleContext> => perName(words(limit), true)
+/** Characters that are spaced out to fill a cell are one word: 委　员. */
+const closedUp = (kind: Kind<string>): Kind<string> => ({
+  ...kind,
+  read(at) {
+    const value = kind.read(at)
+    if (value === undefined || !/^\p{sc=Han}(?: \p{sc=Han})+$/u.test(value)) return value
+    const word = value.replaceAll(" ", "")
+    at.show(word)
+    return word
+  },
+})
+const text = (limit: number): Kind<readonly (string | undefined)[], PeopleContext> =>
+  perName(closedUp(words(limit)), true)
 /** Two lines of a post or a remark are two things, so a space stays between them. */
 const spaced = (kind: Kind<string>): Kind<string> => ({
   ...kind,
   read: (at) => kind.read({ ...at, text: at.text.replace(/\s+/g, " ") }),
 })
-const posts = perName(spaced({ ...words(FIELDS.post.limit), fits: (cell) => !/^[\d.-]+$/.test(cell) }), true)
+const posts = perName(closedUp(spaced({ ...words(FIELDS.post.limit), fits: (cell) => !/^[\d.-]+$/.test(cell) })), true)
 
 export const OFFICE_PHONE_HEADINGS =
-  "办公电话|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|Office phone|Landline"
+  "办公电话|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|办公座机|外线|外线电话|外线号码|办公外线|直线|直线电话|直线号码|办公直线|直拨|直拨电话|Office phone|Landline"
 /** What somebody is in a body. */
 export const ROLE_HEADINGS =
   "常委会职务|常委会内职务|常委会任职|在常委会担任职务|人大常委会职务|人大职务|人大任职|委员会职务|委员会内职务|专委会职务|专门委员会职务|工委职务|主任会议职务|机构内职务|机构职务|本会职务"
@@ -86,7 +99,7 @@ export const PEOPLE_COLUMNS = {
     several: true,
   },
   officePhone: {
-    headings: `${OFFICE_PHONE_HEADINGS}|内线|内线电话|内线号码|分机|分机号|短号|Extension`,
+    headings: `${OFFICE_PHONE_HEADINGS}|内线|内线电话|内线号码|分机|分机号|短号|小号|集团短号|虚拟网号|Extension`,
     kind: officePhones,
     several: true,
   },
@@ -120,6 +133,19 @@ export const PEOPLE_COLUMNS = {
   wheelchair: { headings: "轮椅|是否需要轮椅|Wheelchair", kind: tick("needed") },
   nearExit: { headings: "靠近出入口|Near an exit", kind: tick("needed") },
   companions: { headings: "陪同人数|Companions", kind: count("人|名|位", 0, 9) },
+  // An export has its own headings, and may have the others among its kept columns.
+  fromDay: {
+    headings: "任职起始日期|First day",
+    fallback:
+      "任期|任期起止|任期起止时间|任职起止时间|起止时间|任职期间|任职时间|任职日期|任职年月|任职起始时间|任职开始时间|当选时间|当选日期|任命时间|任命日期|补选时间|增补时间",
+    kind: termStart,
+  },
+  untilDay: {
+    headings: "任职截止日期|Last day",
+    fallback:
+      "离任时间|离任日期|离任年月|任职截止时间|任职结束时间|任职终止时间|卸任时间|卸任日期|辞职时间|辞职日期|辞任时间|免职时间|免职日期|终止时间|终止日期|资格终止时间|资格终止日期|离职时间|退出时间",
+    kind: termEnd,
+  },
   remark: {
     headings: "备注|需求|特殊需求|备注/需求|Remark|Remarks|Notes",
     fallback: "说明|其他",

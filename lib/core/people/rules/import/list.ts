@@ -56,6 +56,6 @@ export const EVENT_PEOPLE: PeopleList = peopleList({
   name: "people",
   words: "people.fields",
   action: "people.import",
-  without: ["officePhone"],
+  without: ["officePhone", "fromDay", "untilDay"],
   further: IN_EVENTS,
 })

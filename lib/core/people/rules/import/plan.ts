@@ -7,7 +7,7 @@ import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { GroupRow, ListedPerson, PersonValues } from "../../schema"
 import { type FieldName, PERSON_FIELDS } from "../../schema/fields"
-import { keepDuties, showTaken, withoutPlaces } from "./beside"
+import { keepDuties, keepUnit, showTaken, withoutPlaces } from "./beside"
 import { changesOf, type FieldChange, type Imported, shownValue, takesFromFile } from "./changes"
 import { BESIDE_NAME, type Entry } from "./entry"
 import { checkGroups, type NewGroup } from "./group-check"
@@ -153,7 +153,9 @@ export function planPeople(all: readonly Entry[], situation: ImportSituation): P
     names,
   )
   const found = sound().map((entry): Found => ({ entry, listed: matched.get(entry), known: records.get(entry) }))
+  const units = new Set(entries.map(({ values }) => values.unit))
   for (const { entry, listed, known } of found) {
+    keepUnit(entry, (listed ?? known)?.unit ?? "", units)
     if (of !== "directory") keepPost(entry, postToKeep(situation, listed, known), of === "body")
   }
   const people = found.map((each) => planPerson(each, situation))

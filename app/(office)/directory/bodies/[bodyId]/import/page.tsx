@@ -19,7 +19,7 @@ export default async function MembersImportPage({ params }: { params: BodyParams
     (await membersPage(actor, (await params).bodyId, directoryView.parse({}), clock.now())) ?? notFound()
   return (
     <MembersImport bodyId={body.id} bodyName={body.name} proposedDay={isEmpty ? "" : today}>
-      <PastImports area="directory" action={MEMBERS.action} />
+      <PastImports area="directory" action={MEMBERS.action} list={body.id} />
     </MembersImport>
   )
 }
