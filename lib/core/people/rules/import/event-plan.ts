@@ -1,5 +1,8 @@
 import type { Judged } from "@/lib/core/imports/rules/judge"
+import { saysAway } from "@/lib/core/names/rules/behind"
 import { enumerated } from "@/lib/kernel/listed"
+import { saysNone } from "@/lib/kernel/sheets/sheet"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import { type Imported, saidBy } from "./changes"
 import type { Entry } from "./entry"
 import type { NewGroup } from "./group-check"
@@ -12,10 +15,26 @@ export type EventWrites = { readonly people: readonly PlaceWrite[]; readonly new
 /** Under this heading a place on the list keeps the numbers beside the person's own. */
 const FURTHER_PHONES = "其他电话"
 
+const OF_COMING = /^(?:(?:是否|能否)(?:参[加会]|出席|与会)|(?:参会|出席)(?:情况|意向)|答复|回复)/u
+const speaksOfLeave = (text: string): boolean =>
+  saysAway(text) || /[请病事公]假|[代替]会|委托(?:出席|参[加会])/u.test(text)
+
+/** A unit's receipt may serve as a list, which takes no answers. So a row is marked if it says that somebody does not come. */
+function markAnswer({ row, values, isAway }: Entry): void {
+  const column = row.kept.find(({ heading, text }) =>
+    OF_COMING.test(heading)
+      ? yesOrNo(text, "comes") === false || speaksOfLeave(text)
+      : /^(?:是否请假|请假(?:事由|原因|理由))/u.test(heading) && !saysNone(text) && yesOrNo(text) !== false,
+  )
+  const text = column ? `${column.heading}：${column.text}` : speaksOfLeave(values.remark) && values.remark
+  if (text && !isAway) row.note(null, "answer_not_taken", "warning", { value: text.slice(0, 40) })
+}
+
 /** Settles the rows of an event's list. Another number in the list is no change of the person, and is counted apart. */
 export function planEventPeople(entries: readonly Entry[], situation: ImportSituation): Judged<EventWrites> {
   for (const { kept, furtherPhones } of entries)
     if (furtherPhones.length > 0) kept.push({ heading: FURTHER_PHONES, text: enumerated(furtherPhones) })
+  for (const entry of entries) markAnswer(entry)
   const { people, newGroups, missing } = planPeople(entries, situation)
   let last = situation.existing.reduce((highest, { listNumber }) => Math.max(highest, listNumber), 0)
   const writes = people.map(({ entry: { values, given }, write }): PlaceWrite => {
