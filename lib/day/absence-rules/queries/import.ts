@@ -11,7 +11,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import type { Locale } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { dayOf } from "@/lib/kernel/zoned"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { noteText, readingNotes } from "../rules/notes"
@@ -33,12 +33,13 @@ export async function plannedRecords(
 ): Promise<Outcome<Planned<RecordWrites>>> {
   const meetings = await tx.meeting.findMany({
     where: { eventId: event.id, cancelledAt: null },
-    select: { title: true, startsAt: true },
+    select: { title: true, kind: true, startsAt: true },
+    orderBy: [{ startsAt: "asc" }, { id: "asc" }],
   })
-  const scheduled = meetings.flatMap(({ title, startsAt }) =>
-    startsAt ? { title, day: dayOf(startsAt, event.zone) } : [],
+  const scheduled = meetings.flatMap(({ title, kind, startsAt }) =>
+    startsAt ? { title, kind, day: dayOf(startsAt, event.zone), time: timeOf(startsAt, event.zone) } : [],
   )
-  const context = recordContext(dayOf(now, event.zone), scheduled)
+  const context = recordContext(dayOf(now, event.zone), scheduled, event)
   async function judge(rows: readonly RecordRow[]): Promise<Judged<RecordWrites>> {
     const people = (await namedPeople(event.id, tx)).map(({ personId, name, plainName, unit, groupName }) => ({
       id: personId,

@@ -31,7 +31,7 @@ const AS_RECORD: Readonly<Record<DayStanding, RecordStanding>> = {
   absent: "absent",
 }
 
-function occasionOf(kind: string): Occasion {
+export function occasionOf(kind: string): Occasion {
   const { plenary, quorum, order } = kindRules(kind)
   if (plenary) return "plenary"
   if (quorum === "presidium") return "other"

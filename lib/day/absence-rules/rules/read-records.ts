@@ -37,7 +37,7 @@ function withUnused(records: readonly RowRecord[], remarks: readonly string[], u
 /** The records of the rows of one sheet. `skipped`: the names of the sheets that were not read. `headings` collects the columns that were not used. */
 function recordsOfSheet(
   rows: readonly RecordRow[],
-  { when, grids, scheduled }: RecordContext,
+  { when, grids, scheduled, scheduledOn }: RecordContext,
   skipped: readonly string[],
   headings: string[],
 ): RowRecord[] {
@@ -49,7 +49,7 @@ function recordsOfSheet(
   const grid = table && grids.get(table)
   for (const [section, own] of groupedBy(rows, (row) => row.section)) {
     const title = titleOf([section.titles], section.table.sheet, when)
-    const facts = { title, legend, when, scheduled, kinds: new Map() }
+    const facts = { title, legend, when, scheduled, scheduledOn, kinds: new Map() }
     const notes = new Set(section.lines.filter(({ kind }) => kind === "note"))
     for (const row of own) {
       const entry = grid?.entries.get(row.line.place.cell ?? "")

@@ -109,3 +109,15 @@ test("the preview names each column that it drops or keeps once", async () => {
   const { notes } = await preview("姓名,常委会（2026.1.20）,常委会（2026.3.20）,出席次数,职务\n赵四,√,√,2,委员")
   expect(JSON.stringify(notes).match(/出席次数|职务/g)).toEqual(["出席次数", "职务"])
 })
+
+test("a column of a half-day is stored as the meeting that begins then in the event's zone", async () => {
+  const times = { startsAt: new Date("2026-10-20T06:30Z"), endsAt: new Date("2026-10-20T08:00Z") }
+  await db().meeting.create({
+    data: { eventId: day.eventId, kind: "DELEGATION", position: 98, title: "审议报告", ...times },
+  })
+  await db().event.update({ where: { id: day.eventId }, data: { startsOn: "2026-10-20" } })
+  accepted(await take("姓名,10月20日下午\n赵四,√"))
+  expect(await db().enteredAttendance.findMany()).toMatchObject([
+    { date: "2026-10-20", meeting: "审议报告", category: "delegation" },
+  ])
+})

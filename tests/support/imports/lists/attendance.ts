@@ -7,8 +7,11 @@ import { readSheets } from "../read"
 const TODAY = "2027-12-27"
 
 /** With `people`, the names of the file are looked for among them. */
-export function readRecords(tables: Table[], { people = undefined, ...options } = {}) {
-  const context = recordContext(TODAY)
+export function readRecords(
+  tables: Table[],
+  { people = undefined, scheduled = [], event = undefined, ...options } = {},
+) {
+  const context = recordContext(TODAY, scheduled, event)
   return readSheets(RECORDS, context, tables, {
     ...options,
     judge(rows) {

@@ -1,5 +1,5 @@
 import { tick } from "@/lib/core/imports/rules/kinds/choice"
-import { readDay } from "@/lib/core/imports/rules/kinds/day"
+import { type DayContext, readDay } from "@/lib/core/imports/rules/kinds/day"
 import { label, prose } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { CellAt, Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
@@ -16,7 +16,7 @@ import { namesIn, TRAIT_HEADINGS } from "./person"
 
 /**
  * `grids`: each sheet of the file, with its grid if it is one. `titleDays`: those that were read from lines above the rows. `scheduled`: the
- * event's meetings, by their plain names.
+ * event's meetings, by their plain names. `scheduledOn`: the same by their days.
  */
 export type RecordContext = {
   readonly today: string
@@ -24,17 +24,26 @@ export type RecordContext = {
   readonly grids: Map<Table, Grid | null>
   readonly titleDays: Map<string, RecordDay | undefined>
   readonly scheduled: ReadonlyMap<string, readonly ScheduledMeeting[]>
+  readonly scheduledOn: ReadonlyMap<string, readonly ScheduledMeeting[]>
+  readonly event?: { readonly startsOn: string; readonly endsOn: string }
 }
 
-type ScheduledMeeting = { readonly title: string; readonly day: string }
+/** `time`: when it begins (09:00). */
+type ScheduledMeeting = Readonly<Record<"title" | "kind" | "day" | "time", string>>
 
 /** For one reading of one file. */
-export const recordContext = (today: string, meetings: readonly ScheduledMeeting[] = []): RecordContext => ({
+export const recordContext = (
+  today: string,
+  meetings: readonly ScheduledMeeting[] = [],
+  event?: RecordContext["event"],
+): RecordContext => ({
   today,
+  event,
   when: whenReader(),
   grids: new Map(),
   titleDays: new Map(),
   scheduled: groupedBy(meetings, ({ title }) => plainMeetingName(title)),
+  scheduledOn: groupedBy(meetings, ({ day }) => day),
 })
 
 /** The signs that a sheet explains above or below its table. The legend may be spread over the cells of a row. */
@@ -55,6 +64,15 @@ function titleDay(lines: readonly string[], { when, titleDays }: RecordContext):
   return titleDays.get(key)
 }
 
+/** A day on which the event runs has the event's year. Of any other the year is asked, because a register may reach years back. */
+function nearEvent(at: CellAt<RecordContext>): CellAt<DayContext> {
+  const { event } = at.context
+  if (!event) return at
+  const near = { ...at, context: { ...at.context, near: event.startsOn } }
+  const day = readDay({ ...near, ask: ({ assumed }) => assumed, show: () => {} }, { edge: "first" })
+  return day && day >= event.startsOn && day <= event.endsOn ? near : at
+}
+
 /** The first day of a cell or a title. */
 function firstDay(at: CellAt<RecordContext>): RecordDay | undefined {
   const { cell, text, above, context } = at
@@ -62,7 +80,7 @@ function firstDay(at: CellAt<RecordContext>): RecordDay | undefined {
   const known = first ? dayIn(cell, "", context.when) : at.heading === "" && titleDay([text, ...above], context)
   if (known) return known
   const short = first?.part.kind === "short" && typeof cell !== "number" && `${first.part.month}月${first.part.date}日`
-  const date = first ? readDay(short ? { ...at, cell: short, text: short } : at, { edge: "first" }) : null
+  const date = first ? readDay(nearEvent(short ? { ...at, cell: short, text: short } : at), { edge: "first" }) : null
   if (!date) return date === null ? at.fail("day_unreadable", { value: text.slice(0, 40) }) : undefined
   const year = date.slice(0, 4)
   return { date, assumed: !text.includes(year) && above.some((line) => line.includes(year)) ? ["yearFromTitle"] : [] }

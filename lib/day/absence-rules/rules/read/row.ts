@@ -14,6 +14,7 @@ import { dayIn, isBareName, kindOfMeeting, type RecordKind, type SheetTitle } fr
 import type { RecordContext, RecordRow } from "./list"
 import { type Legend, leaveIn, type Mark, markOf } from "./marks"
 import { statedIn } from "./person"
+import { type Sitting, scheduledSitting } from "./scheduled"
 import { isRemarkHeading, leaveHintOf, settleLeave, withAsides } from "./sheet"
 
 /** What a sheet says of all its rows. `kinds`: those that were worked out, by what the cells say. */
@@ -22,6 +23,7 @@ type SheetFacts = {
   readonly legend: Legend
   readonly when: WhenReader
   readonly scheduled: RecordContext["scheduled"]
+  readonly scheduledOn: RecordContext["scheduledOn"]
   readonly kinds: Map<string, RecordKind | undefined>
 }
 
@@ -48,17 +50,19 @@ function leaveOutAsAnswered(row: RecordRow): undefined {
   row.settle("skipped")
 }
 
-/** Asks which value a text means. Undefined while the row waits, and when the user leaves such rows out. */
+/** Asks which value a text means. Undefined while the row waits, and when the user leaves such rows out. `day`: that of a meeting. */
 function asked<Value extends string>(
   row: RecordRow,
   field: "standing" | "category" | "meeting",
   choices: Choices<Value>,
   text: string,
+  day?: string,
 ): Value | undefined {
   const doubt = whichValue(choices, text.slice(0, 80))
   const options = [...doubt.options, ...plainOptions(SKIP)]
-  // 第1次会议 is another meeting in the next file.
-  const answer = row.ask(field, { ...doubt, options, ...(field === "meeting" && { lasting: [] }) })
+  // 第1次会议 is another meeting in the next file, unless its day is the same.
+  const scope = day ? { key: `${doubt.key}:${day}`, lasting: choices.values } : field === "meeting" && { lasting: [] }
+  const answer = row.ask(field, { ...doubt, options, ...scope })
   return answer === SKIP ? leaveOutAsAnswered(row) : choices.values.find((value) => value === answer)
 }
 
@@ -98,11 +102,25 @@ function kindOfRow(row: RecordRow, stated: string, name: string, { title, kinds 
   return category && { category, assumed: kind?.assumed ?? [] }
 }
 
+/** A meeting whose kind nothing in the file tells. The schedule may, if its `name` is at most a part of the day. */
+function sittingOn(row: RecordRow, day: string, name: string, heading: string, facts: SheetFacts): Sitting | undefined {
+  const part = /^[\s（]*(?:(?:星期|周).[\s）]*)?（?([上下]午|晚上|)）?$/u.exec(name)?.[1]
+  const sitting = part === undefined ? null : scheduledSitting(row, day, part, facts.scheduledOn)
+  if (sitting !== null) return sitting
+  const category = asked(row, "meeting", KINDS, heading, day)
+  return category && { meeting: name, category }
+}
+
 function recordOfListRow(row: RecordRow, facts: SheetFacts): Impersonal | undefined {
   const { category = "", ordinal = "", meeting = ordinal, approved, reason, askedOn, leave } = row.values
   const day = row.need("date")
   const mark = markOfRow(row, facts.legend)
-  const kind = kindOfRow(row, category, meeting, facts)
+  const period = row.values.period ?? day?.period ?? ""
+  const isUnnamed = day && category + meeting === "" && !facts.title.category && facts.scheduledOn.has(day.date)
+  const sitting = isUnnamed ? sittingOn(row, day.date, period, day.date + period, facts) : undefined
+  const kind: RecordKind | undefined = isUnnamed
+    ? sitting && { category: sitting.category, assumed: [] }
+    : kindOfRow(row, category, meeting, facts)
   if (mark === null) row.note("standing", "attendance_standing_unclear", "error")
   if (!day || !mark || !kind) return undefined
 
@@ -120,7 +138,6 @@ function recordOfListRow(row: RecordRow, facts: SheetFacts): Impersonal | undefi
   const settled = settleLeave(mark, { decided: approved ?? (onLeave === false ? false : undefined), onLeave, hints })
   const own = meeting || (category && kind.assumed.length === 0 ? facts.title.meeting || category : "")
   const name = kind.assumed.includes("kindFromTitle") && isBareName(own) ? facts.title.meeting + own : own
-  const period = row.values.period ?? day.period
   const remarks = asides.filter(({ heading }) => isRemarkHeading(heading)).map(({ text }) => text)
   const reasons = [mark.reason, leaveMark?.reason, reason?.text, ...remarks].filter(Boolean)
   const heading = row.section.uses.columns.find(({ use }) => use === "ordinal")?.heading
@@ -128,7 +145,12 @@ function recordOfListRow(row: RecordRow, facts: SheetFacts): Impersonal | undefi
   return {
     ...settled,
     date: day.date,
-    meeting: period === "" ? name : `${name}（${period.slice(0, 10)}）`,
+    meeting:
+      sitting && sitting.meeting !== period
+        ? sitting.meeting
+        : period === ""
+          ? name
+          : `${name}（${period.slice(0, 10)}）`,
     category: kind.category,
     reason: [...new Set(reasons)].join(" "),
     askedOn: askedOn?.date ?? "",
@@ -151,8 +173,12 @@ function askedDay(row: RecordRow, heading: string, { when, scheduled }: SheetFac
 
 function recordOfGridRow(row: RecordRow, entry: GridEntry, facts: SheetFacts): Impersonal | undefined {
   const heading = entry.meeting.heading || (row.line.place.cell ?? "").replace(/\d/g, "")
-  const category = entry.meeting.category ?? asked(row, "meeting", KINDS, heading)
-  const date = category && (row.values.date?.date ?? (row.isStopped ? undefined : askedDay(row, heading, facts)))
+  const { date: day, meeting = "" } = row.values
+  // While the year is open, the schedule cannot be consulted.
+  const isDated = day !== undefined || row.isStopped
+  const sitting = day && !entry.meeting.category ? sittingOn(row, day.date, meeting, heading, facts) : undefined
+  const category = entry.meeting.category ?? (isDated ? sitting?.category : asked(row, "meeting", KINDS, heading))
+  const date = category && (day?.date ?? (row.isStopped ? undefined : askedDay(row, heading, facts)))
   const mark = date ? markIn(row, writtenIn(row, "standing"), facts.legend) : undefined
   if (mark === null) row.note("standing", "attendance_standing_unclear", "error")
   if (!category || !date || !mark) return undefined
@@ -162,7 +188,7 @@ function recordOfGridRow(row: RecordRow, entry: GridEntry, facts: SheetFacts): I
   return {
     ...settled,
     date,
-    meeting: row.values.meeting ?? "",
+    meeting: sitting?.meeting ?? meeting,
     category,
     reason: `${mark.reason} ${entry.reason}`.trim(),
     askedOn: "",
