@@ -116,11 +116,12 @@ export async function previewReplies(
   const { writes: lines, preview } = judged.value
   const t = wordsFor(locale, "unitReceipts")
   const { assumed, problems } = sentencesOf(preview, locale)
+  const advice = preview.notes.some(({ code }) => code === "reply_strangers") ? [t("askToList")] : []
   if (problems.length > 0)
     return accept({
       lines: [],
       title: t("refusedFile", { count: problems.length }),
-      said: problems.slice(0, MOST_PROBLEMS),
+      said: [...problems.slice(0, MOST_PROBLEMS), ...advice],
     })
   const blank = preview.tables
     .flatMap(({ rows }) => rows)

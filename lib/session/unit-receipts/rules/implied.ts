@@ -2,8 +2,11 @@ import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import { whichValue } from "@/lib/core/imports/rules/kinds/choice"
 import type { Option } from "@/lib/core/imports/schema/preview"
+import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { ANSWERS } from "@/lib/core/presence/schema"
 import { enumerated } from "@/lib/kernel/listed"
 import type { ReceiptRow } from "./list"
+import type { Substitute } from "./remarks"
 import { readReplyCell } from "./reply-cells"
 
 // What a unit's own form says without a column for it.
@@ -11,17 +14,21 @@ import { readReplyCell } from "./reply-cells"
 type Texts = Readonly<Record<string, string>>
 
 const AWAY = /[请病事公]假|[不未无][能法]?(?:参[加会]|出席|到会)|缺席|出差|外出|住院|委托|[代替]会/u
+const FOR_A_PART = /[上下]午|[\d一二三四五六七八九十][日号天次]|半天|[开闭]幕/u
 const COMES_OR_NOT = { values: ["ATTEND", "LEAVE"], words: "unitReceipts.values", label: "unitReceipts.fields.answer" }
 
 /** The answer of a row in a form that only lists people. Without one, the row waits or has not answered. */
-export function impliedAnswer(row: ReceiptRow, given: Texts, cannotAsk: boolean): Texts {
-  const { reason, substituteName, remark = "" } = given
-  if (substituteName) return { answer: "SUBSTITUTE" }
+export function impliedAnswer(row: ReceiptRow, given: Texts, cannotAsk: boolean, substitute?: Substitute): Texts {
+  const { reason, substituteName } = given
+  const { annotation } = splitAnnotation(row.values.name ?? "")
+  const remark = AWAY.test(annotation) ? annotation : (given.remark ?? "")
+  if (substituteName || (substitute && !FOR_A_PART.test(remark))) return { answer: "SUBSTITUTE" }
   if (reason) return { answer: "LEAVE" }
-  if (AWAY.test(remark)) {
+  if (substitute || AWAY.test(remark)) {
     const read = readReplyCell("answer", remark, new Map())
     if (read) return read
-    const answer = row.ask("remark", { ...whichValue(COMES_OR_NOT, remark.slice(0, 80)), lasting: [] })
+    const choices = { ...COMES_OR_NOT, ...(substitute && { values: ANSWERS }) }
+    const answer = row.ask("remark", { ...whichValue(choices, remark.slice(0, 80)), lasting: [] })
     return answer === undefined ? {} : { answer, ...(answer === "LEAVE" && { reason: remark }) }
   }
   const doubt = { key: "all_attend", code: "all_attend", options: plainOptions("yes", "no"), lasting: [] }

@@ -55,15 +55,18 @@ const stays: Kind<ReplyCell, ReceiptContext> = {
   },
 }
 
+/** The office's export has such a column twice where a receipt has differed from the list. */
+const firstOf = (kind: Kind<string>): Kind<string> => ({ ...kind, join: (first) => first })
+
 const columns = {
-  code: { headings: "编号|Code", kind: label(40) },
+  code: { headings: "编号|Code", kind: firstOf(label(40)), several: true },
   name: {
     headings: "姓名|代表姓名|参会人|参会人员|名字|人员姓名|参会人员姓名|Name",
     kind: personName(50),
     needed: true,
   },
   unit: { headings: "单位|代表团|工作单位|所在单位|所在代表团|Unit|Delegation", kind: label(200), several: true },
-  post: { headings: "职务|单位及职务|工作单位及职务|单位职务|Post", kind: label(500) },
+  post: { headings: "职务|单位及职务|工作单位及职务|单位职务|Post", kind: firstOf(label(500)), several: true },
   answer: {
     headings:
       "答复|是否参会|是否参加|是否出席|能否参会|能否参加|能否出席|参会情况|出席情况|回复|是否与会|参会意向|Answer",

@@ -1,20 +1,23 @@
 import type { Say } from "next-intl"
 import type { Judged } from "@/lib/core/imports/rules/judge"
-import { updateKept } from "@/lib/core/imports/rules/kept"
+import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import { sex } from "@/lib/core/imports/rules/kinds/choice"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { listing } from "@/lib/core/people/rules/import/plan"
+import { kindOfWord } from "@/lib/core/people/rules/import/words"
 import { decideAnswer } from "@/lib/core/presence/rules/answer"
 import { ANSWERS } from "@/lib/core/presence/schema"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { phrases } from "@/lib/kernel/listed"
 import { MOST_RECEIPT_LINES, REPLY_FIELDS, type ReplyLine, type UnitMember, type UnitReply, unitReply } from "../schema"
+import { identifyingKept } from "./identifying"
 import { impliedAnswer, impliedNights, nightsOfStay } from "./implied"
 import type { ReceiptContext, ReceiptRow } from "./list"
+import { needsInRemark, type Substitute, substituteIn, withSubstitute } from "./remarks"
 import { refusedValue } from "./reply-cells"
 import { codeOfMember } from "./sheet"
 
@@ -30,11 +33,13 @@ export function receiptContext(
   }
 }
 
-/** Finds the member of a row by the code of the downloaded form, or else by name. Unit and post count only among namesakes. */
+const keyOfRow = ({ values }: ReceiptRow): string => nameKey(splitAnnotation(values.name ?? "").name)
+
+/** Finds the member of a row by the code of the downloaded form, or else by name. Unit and post count only among namesakes. Null: nobody. */
 function memberFinder(
   rows: readonly ReceiptRow[],
   members: readonly UnitMember[],
-): (row: ReceiptRow) => UnitMember | undefined {
+): (row: ReceiptRow) => UnitMember | null | undefined {
   const bearers = groupedBy(members, ({ name }) => nameKey(name))
   const people = members.map((member) => {
     const belongs = [...member.units, member.post]
@@ -46,13 +51,35 @@ function memberFinder(
   )
   return (row) => {
     const { name = "", code = "", unit, post } = row.values
-    const same = bearers.get(nameKey(splitAnnotation(name).name)) ?? []
+    const same = bearers.get(keyOfRow(row)) ?? []
     // A unit that numbers its lines under 编号 has not written codes.
-    const found = /^R\S{6}$/.test(code)
-      ? (same.find((member) => codeOfMember(member) === code) ?? null)
-      : names.find(row, "name", { name, belongs: same.length > 1 ? [unit, post] : [] })
-    return found === null ? row.note("name", "reply_stranger", "error", { value: name }) : found
+    if (!/^R\S{6}$/.test(code)) return names.find(row, "name", { name, belongs: same.length > 1 ? [unit, post] : [] })
+    const coded = same.find((member) => codeOfMember(member) === code)
+    const isKnown = same.length > 0 || members.some((member) => codeOfMember(member) === code)
+    return coded ?? (isKnown ? row.note("name", "reply_other_code", "error", { value: name, code }) : null)
   }
+}
+
+/** The substitutes whom reasons and remarks name. Their own rows tell post and phone, and the list may tell the post. */
+function substitutesOf(rows: readonly ReceiptRow[], members: readonly UnitMember[]): Map<ReceiptRow, Substitute> {
+  const rowsOf = groupedBy(rows, keyOfRow)
+  const posts = new Map<string, string>()
+  for (const [key, [only, other]] of groupedBy(members, ({ name }) => nameKey(name)))
+    posts.set(key, (!other && only?.post) || "")
+  for (const [key, [only, other]] of rowsOf)
+    if (key !== "") posts.set(key, other ? "" : (only?.values.post ?? posts.get(key) ?? ""))
+  const named = new Map<ReceiptRow, Substitute>()
+  for (const row of rows) {
+    const { reason, remark } = row.values
+    const substitute = substituteIn(reason?.reason ?? "", posts) ?? substituteIn(remark?.remark ?? "", posts)
+    if (!substitute || nameKey(substitute.name) === keyOfRow(row)) continue
+    const [own, other] = rowsOf.get(nameKey(substitute.name)) ?? []
+    const phones = own?.kept.filter(
+      ({ heading, text }) => /手机|电话|联系方式/u.test(heading) && kindOfWord(text) === "phone",
+    )
+    named.set(row, { ...substitute, phone: other ? "" : phones?.[0]?.text })
+  }
+  return named
 }
 
 function textsOf(row: ReceiptRow): Record<string, string> {
@@ -87,7 +114,9 @@ export function planReplies(
   cannotAsk = false,
 ): Judged<ReplyLine[]> {
   const memberOf = memberFinder(rows, members)
+  const substitutes = substitutesOf(rows, members)
   const seen = new Map<string, number>()
+  const strangers: ReceiptRow[] = []
   const lineOf = (row: ReceiptRow): ReplyLine | undefined => {
     const given = textsOf(row)
     const hasAnswers = row.hasColumn("answer") || row.hasColumn("onLeave")
@@ -96,10 +125,12 @@ export function planReplies(
       return row.settle("skipped")
     }
     const member = memberOf(row)
+    if (member === null) strangers.push(row)
     if (!member) return undefined
     const earlier = seen.get(member.id)
     if (earlier !== undefined) return row.note("name", "reply_twice", "error", { row: earlier })
-    if (!hasAnswers) Object.assign(given, impliedAnswer(row, given, cannotAsk))
+    if (!hasAnswers) Object.assign(given, impliedAnswer(row, given, cannotAsk, substitutes.get(row)))
+    Object.assign(given, withSubstitute(row, given, substitutes.get(row)), needsInRemark(row, given, member))
     Object.assign(given, nightsOfStay(row, given, cannotAsk))
     if (row.isStopped) return undefined
     if (!given.answer) return row.note(hasAnswers ? "answer" : null, "reply_unanswered", "error")
@@ -114,13 +145,31 @@ export function planReplies(
     if (seen.size >= MOST_RECEIPT_LINES) return row.note(null, "reply_too_many", "error", { most: MOST_RECEIPT_LINES })
     seen.set(member.id, row.number)
     const { reply, presenceId } = member
-    const changes = reply
-      ? [...changesOf(reply, read.data), ...updateKept(kept.get(member.id) ?? [], row.kept).changes]
-      : []
+    const stored = kept.get(member.id) ?? []
+    row.kept = joinKept(identifyingKept(row, member, stored), row.kept)
+    const changes = reply ? [...changesOf(reply, read.data), ...updateKept(stored, row.kept).changes] : []
     row.settle(!reply ? "create" : changes.length > 0 || presenceId === "" ? "update" : "unchanged", changes)
     return { ...read.data, participationId: member.id, ...(row.kept.length > 0 && { keptColumns: row.kept }) }
   }
-  return { writes: rows.flatMap((row) => (row.isStopped ? [] : (lineOf(row) ?? []))), notes: [] }
+  const writes = rows.flatMap((row) => (row.isStopped ? [] : (lineOf(row) ?? [])))
+  return { writes, notes: settleStrangers(strangers, writes) }
+}
+
+/** Stops the rows of people who are not on the list, and says once what to do. A substitute joins the list when the office approves. */
+function settleStrangers(rows: readonly ReceiptRow[], lines: readonly ReplyLine[]): FileNote[] {
+  const standingIn = new Set(lines.map(({ substituteName }) => nameKey(substituteName)))
+  const unlisted: string[] = []
+  for (const row of rows) {
+    const value = row.values.name ?? ""
+    if (standingIn.has(keyOfRow(row))) {
+      row.note("name", "reply_is_substitute", "warning", { value })
+      row.settle("skipped")
+    } else {
+      row.note("name", "reply_stranger", "error", { value })
+      unlisted.push(value)
+    }
+  }
+  return listing("reply_strangers", unlisted)
 }
 
 /** Beds are shared by sex, and a receipt only keeps that column. `withoutSex`: the names of those who have none recorded, by id. */

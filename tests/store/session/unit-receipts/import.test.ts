@@ -47,7 +47,7 @@ test("on a unit's page an error or a question refuses the whole file, with its p
     const bytes = Buffer.from(`姓名,答复,住宿晚数,饮食\n李龚,参加,2\n${line}`)
     expect(accepted(await previewReplies(liaison, eventId, { name: "回执.csv", bytes }, "zh-CN"))).toMatchObject({
       lines: [],
-      said: [expect.stringContaining(sentence)],
+      said: [sentence, ...(line.startsWith("张三") ? ["列入名单"] : [])].map((text) => expect.stringContaining(text)),
     })
   }
 })
@@ -78,7 +78,7 @@ test("one confirmation adopts the receipts that were shown, and the doubtful one
 })
 
 test("kept columns go into the office's export, which changes nothing, and never into a link's", async () => {
-  accepted(await upload("姓名,答复,房型\n王伟,出席,朝南单间"))
+  accepted(await upload("编号,姓名,单位,职务,答复,房型\nDB-017,王伟,县气象局,总工程师,出席,朝南单间"))
   const exported = async (by) =>
     accepted(await printReceipt(by, { eventId, unit: "", format: "xlsx" }, { now: NOW, locale: "zh-CN" })).bytes
   const keeps = async (by) =>
