@@ -1,6 +1,7 @@
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { kindOfWord, wordsInside } from "@/lib/core/people/rules/import/words"
 import { needsFrom } from "@/lib/core/people/rules/needs"
+import { phrases } from "@/lib/kernel/listed"
 import type { UnitMember } from "../schema"
 import type { ReceiptRow } from "./list"
 
@@ -47,7 +48,7 @@ export function substituteIn(text: string, posts: ReadonlyMap<string, string>): 
   if (!name) return undefined
   const post = words.find((word) => word !== name && kindOfWord(word) === "post") ?? posts.get(nameKey(name)) ?? ""
   const before = clause.slice(0, found.index).replace(/[现特拟改]$/u, "")
-  const reason = [...clauses.slice(0, clauses.indexOf(clause)), before].filter(Boolean).join("，")
+  const reason = phrases([...clauses.slice(0, clauses.indexOf(clause)), before], "zh-CN")
   return { name, post, reason }
 }
 
