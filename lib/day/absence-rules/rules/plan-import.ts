@@ -81,8 +81,13 @@ export function planRecords(all: readonly RowRecord[], stored: readonly StoredRe
     const changes: Change[] = []
     let isNew = false
     for (const record of records) {
-      const key = { personId: record.person, date: record.date, meeting: record.meeting }
-      planned.set(keyOf(key), row.number)
+      const named = { personId: record.person, date: record.date, meeting: record.meeting }
+      planned.set(keyOf(named), row.number)
+      // A record that came in before its meeting was scheduled has only its part of the day for a name.
+      const part = row.values.meeting ?? `（${row.values.period ?? row.values.date?.period}）`
+      const unnamed = { ...named, meeting: part }
+      const key =
+        /[上下]午）?$|晚上）?$/u.test(part) && !known.has(keyOf(named)) && known.has(keyOf(unnamed)) ? unnamed : named
       const same = known.get(keyOf(key)) ?? []
       const own = same.find(({ isOwn }) => isOwn)
       const kept = updateKept(own?.keptColumns ?? [], row.kept)

@@ -36,6 +36,17 @@ test.each([
   ])
 })
 
+test.each([GRID, "姓名|日期|时段|到会\n丁香|12月15日|下午|出席"])(
+  "what came in before the schedule is not doubled",
+  (text) => {
+    const answers = Object.fromEntries(read(text, { scheduled: [] }).open.map(({ key }) => [key, "plenary"]))
+    const { creates } = read(text, { scheduled: [], answers }).writes
+    const stored = creates.map((record, at) => ({ ...record, id: String(at), isOwn: true }))
+    expect(stored.length).toBeGreaterThan(0)
+    expect(read(text, { stored }).writes.creates).toEqual([])
+  },
+)
+
 test("the year of a day outside the event is still asked", () => {
   expect(read("姓名|3月20日\n丁香|√").open.map(({ code }) => code)).toEqual(["year"])
 })

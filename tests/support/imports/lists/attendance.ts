@@ -9,7 +9,7 @@ const TODAY = "2027-12-27"
 /** With `people`, the names of the file are looked for among them. */
 export function readRecords(
   tables: Table[],
-  { people = undefined, scheduled = [], event = undefined, ...options } = {},
+  { people = undefined, scheduled = [], event = undefined, stored = [], ...options } = {},
 ) {
   const context = recordContext(TODAY, scheduled, event)
   return readSheets(RECORDS, context, tables, {
@@ -17,7 +17,7 @@ export function readRecords(
     judge(rows) {
       const read = readAttendance(rows, context).records
       const records = people ? matchedTo(people, read) : read
-      return { writes: { records, ...planRecords(records, [], TODAY) }, notes: [] }
+      return { writes: { records, ...planRecords(records, stored, TODAY) }, notes: [] }
     },
   })
 }
