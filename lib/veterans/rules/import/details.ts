@@ -1,5 +1,6 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { joinKept } from "@/lib/core/imports/rules/kept"
+import { mainPhone } from "@/lib/core/imports/rules/kinds/phone"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import { KEPT_LIMITS, type KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
@@ -29,7 +30,7 @@ function unreadBirth({ problems, source, line }: Row): KeptColumns {
 
 /** `annotation`: what stands in brackets behind the name. */
 export function readDetails(row: Row, annotation: string): ReadDetails {
-  const { standing = "", bornOn, familyPhone, died, remark = "", phone: [, ...numbers] = [] } = row.values
+  const { standing = "", bornOn, familyPhone, died, remark = "", phone: numbers = [] } = row.values
   const details: Partial<VeteranDetails> = bornOn ? { bornOn } : {}
   for (const field of TEXT_FIELDS) {
     const text = [row.values[field], field === "household" && familyPhone].filter(Boolean).join(" ")
@@ -48,7 +49,7 @@ export function readDetails(row: Row, annotation: string): ReadDetails {
   const further = [
     ...unreadBirth(row),
     { heading: "原类别", text: isPlain ? "" : standing },
-    { heading: "其他电话", text: enumerated(numbers) },
+    { heading: "其他电话", text: enumerated(numbers.filter((number) => number !== mainPhone(numbers))) },
     { heading: "老干部去世于", text: (isSpouse && died) || "" },
   ].filter(({ text }) => text !== "")
   const ofHealth = row.kept.filter(({ heading }) => OF_HEALTH.test(heading))

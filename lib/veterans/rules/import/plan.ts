@@ -1,6 +1,7 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
+import { mainPhone } from "@/lib/core/imports/rules/kinds/phone"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
@@ -172,7 +173,7 @@ export function planRoll(rows: readonly Row[], situation: RollSituation): Judged
     if (row.values.name === undefined) return undefined
     const { name, annotation } = splitAnnotation(row.values.name)
     if (name === "") return row.note("name", "empty_name", "error")
-    const phone = situation.ownPhoneOf({ name, phone: row.values.phone?.[0] ?? "" })
+    const phone = situation.ownPhoneOf({ name, phone: mainPhone(row.values.phone) ?? "" })
     const gone = identities.goneOf(row, name, phone)
     if (gone) return leaveOut(row, gone.isDead)
     const member = identities.memberNamed(name)

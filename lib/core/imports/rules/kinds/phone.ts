@@ -10,8 +10,14 @@ const BETWEEN =
 const isWhole = (read: NormalisedPhone): read is { phone: string } =>
   "phone" in read && !/^(?:1\d{0,9})?$/.test(read.phone)
 
+const SHORT_NUMBER = /[(（]?(?:短号|小号|内线)[:： ]?(\d{3,6})(?!\d)[)）]?/gu
+
 const mobileFirst = (numbers: readonly string[]): string[] =>
   [...new Set(numbers)].sort((a, b) => Number(MOBILE.test(b)) - Number(MOBILE.test(a)))
+
+/** Somebody's own number among those of a row. A short number is never that. */
+export const mainPhone = (numbers: readonly string[] = []): string | undefined =>
+  numbers.find(({ length }) => length > 6)
 
 /** A number as an export hides it: 139****1111. */
 const MASKED = /(?<![\d*])\d{0,4}\*{1,16}[\d转]{0,4}(?![\d*])/gu
@@ -48,12 +54,14 @@ function numbersIn(text: string, at: CellAt<unknown>): { numbers: string[]; rest
   }
 }
 
-/** Telephone numbers, mobile ones first. What is no number does not stop its row, and is named. */
+/** Telephone numbers, mobile ones first, and the short numbers beside them. What is no number does not stop its row, and is named. */
 export const phones: Kind<readonly string[]> = {
   holds: "one telephone number or several",
   read(at) {
-    const { text, warn, show } = at
-    const { numbers, rest } = numbersIn(withoutMasked(text.slice(0, 200)), at)
+    const { warn, show } = at
+    const text = withoutMasked(at.text.slice(0, 200))
+    const { numbers, rest } = numbersIn(text.replace(SHORT_NUMBER, " ").trim(), at)
+    for (const [, digits = ""] of text.matchAll(SHORT_NUMBER)) numbers.push(digits)
     for (const part of rest) {
       const read = normalisePhone(part)
       warn("problem" in read ? read.problem : "phone_short", { value: part.slice(0, 40) })

@@ -1,5 +1,6 @@
 import { sex, tick } from "@/lib/core/imports/rules/kinds/choice"
 import { count } from "@/lib/core/imports/rules/kinds/numbers"
+import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind, ValuesOf } from "@/lib/core/imports/schema/list"
@@ -12,7 +13,6 @@ import {
   names,
   namesUnit,
   officePhones,
-  ownPhones,
   type PeopleContext,
   perName,
   readBy,
@@ -82,7 +82,7 @@ export const PEOPLE_COLUMNS = {
   phone: {
     headings:
       "手机|手机号|手机号码|联系电话|电话|联系方式|电话号码|移动电话|联系手机|本人手机|个人手机|Phone|Mobile|Phone number|Mobile phone",
-    kind: perName(ownPhones),
+    kind: perName(phones),
     several: true,
   },
   officePhone: {

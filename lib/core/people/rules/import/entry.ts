@@ -1,3 +1,4 @@
+import { mainPhone } from "@/lib/core/imports/rules/kinds/phone"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { saysAway } from "@/lib/core/names/rules/behind"
 import { groupedBy } from "@/lib/kernel/grouped"
@@ -110,7 +111,7 @@ function entryOf(row: PersonRow, at: number, position: number, usual: Usual, awa
   if (isMarked && away !== annotation) complain("name", "annotation_dropped", "warning", { annotation })
   if (away !== "") complain("name", "marked_away", "warning", { annotation: away })
   const numbers = cells.phone?.[at] ?? []
-  const phone = numbers.find(({ length }) => length > 6) ?? ""
+  const phone = mainPhone(numbers) ?? ""
   const remark = cells.remark ?? ""
   const needs = needsFrom(remark)
   const values: PersonValues = {

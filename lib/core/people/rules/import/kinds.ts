@@ -1,5 +1,5 @@
 import { choice } from "@/lib/core/imports/rules/kinds/choice"
-import { keepWords, phones, withoutMasked, withoutWords } from "@/lib/core/imports/rules/kinds/phone"
+import { keepWords, withoutMasked, withoutWords } from "@/lib/core/imports/rules/kinds/phone"
 import { words } from "@/lib/core/imports/rules/kinds/text"
 import type { Kind } from "@/lib/core/imports/schema/list"
 import { partsOutsideBrackets } from "@/lib/kernel/outside-brackets"
@@ -123,21 +123,6 @@ export const listNumber: Kind<number> = {
     if (Number.isInteger(number) && number > 0 && number < 100_000) return number
     // A 编号 such as D-12 is worth keeping, and a 序号 never stops a row.
     return isTrial && heading.includes("编号") ? fail("unknown_value") : undefined
-  },
-}
-
-const SHORT_NUMBER = /[(（]?(?:短号|小号|内线)[:： ]?(\d{3,6})[)）]?/gu
-
-/** The same as `phones`, with the short numbers that stand beside them at the end. */
-export const ownPhones: Kind<readonly string[]> = {
-  ...phones,
-  read(at) {
-    const short = [...at.text.matchAll(SHORT_NUMBER)].map(([, digits = ""]) => digits)
-    if (short.length === 0) return phones.read(at)
-    const text = at.text.replace(SHORT_NUMBER, "").trim()
-    const all = [...((text && phones.read({ ...at, text })) || []), ...short]
-    at.show(...all)
-    return all
   },
 }
 
