@@ -108,6 +108,10 @@ export class Vocabulary {
     const qualified = [remark, upper].filter(Boolean).flatMap((word) => [word + lower, lower + word])
     // 办公 under 联系电话 is 办公电话, and 出车 under 里程表读数 is 出车里程.
     if (upper.length > 2 && !this.#fields.has(lower)) qualified.push(lower + upper.slice(-2), lower + upper.slice(0, 2))
+    // 驾驶员情况 is about the 驾驶员.
+    const subject = upper.replace(/(?:基本)?(?:情况|信息|资料)$/u, "")
+    if (subject !== "" && GENERAL.test(lower) && !NEUTRAL.test(upper))
+      qualified.push(subject + lower, lower === "姓名" ? subject : "")
     const exact = [...qualified, ITSELF.test(lower) ? upper : ""].map((word) => this.#fields.get(word)).find(Boolean)
     if (exact) return { known: exact, similar: [] }
     const fields = this.#fields.get(lower)
