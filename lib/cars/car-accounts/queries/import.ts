@@ -1,7 +1,6 @@
 import { mayDispatch } from "@/lib/cars/cars/policy"
 import { fleetDetailsOf } from "@/lib/cars/cars/queries/fleet"
 import { carRuleOf } from "@/lib/cars/cars/queries/rule"
-import { ticketOf } from "@/lib/cars/cars/rules/rides"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { DayContext } from "@/lib/core/imports/rules/kinds/day"
 import type { KnownPerson } from "@/lib/core/imports/rules/persons"
@@ -13,39 +12,32 @@ import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
+import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import type { ImportedList } from "../rules/import/common"
 import { FLEET } from "../rules/import/fleet-list"
 import { PLACES, type PlaceWrite, planPlaces } from "../rules/import/places"
-import { type KnownTrip, planTrips, type TripRow, type TripWrites } from "../rules/import/trips"
-import { TRIPS, VehicleNames } from "../rules/import/trips-list"
+import { planTrips, type TripWrites } from "../rules/import/trips"
+import { TRIPS, type TripRow, VehicleNames } from "../rules/import/trips-list"
 import { type FleetRow, type FleetWrite, planVehicles } from "../rules/import/vehicles"
+import type { TripSheet } from "../schema/register"
 import { payersFor } from "./payers"
 import { mileagesOf } from "./readings"
+import { sheetsOf } from "./sheets"
 
 // Each of these compares a file with what is stored in `tx`, and refuses as `planImport`. The caller checks the right.
 
 type Reading = { readonly tx: Tx; readonly actor: Actor; readonly now: Date }
 type Plan<Writes> = Promise<Outcome<Planned<Writes>>>
 
-async function knownTrips(tx: Tx, zone: string): Promise<KnownTrip[]> {
-  const trips = await tx.trip.findMany({
-    where: { OR: [{ number: { not: null } }, { state: "DONE" }] },
-    include: { record: true, stops: { where: { position: 0 }, select: { request: { select: { originKey: true } } } } },
-  })
-  return trips.map(({ vehicleId, startsAt, record, stops, ...trip }) => ({
-    id: trip.id,
-    keptColumns: record && keptColumns.parse(record.keptColumns),
-    vehicleId,
-    ticket: ticketOf(trip),
-    day: dayOf(startsAt, zone),
-    outKm: record?.outKm ?? null,
-    inKm: record?.inKm ?? null,
-    statedMetres: record?.statedMetres ?? null,
-    outAt: record?.outAt ?? null,
-    originKeys: stops.map(({ request }) => request.originKey),
-  }))
+/** The trips around the days of these rows, with a margin for any zone. */
+async function knownTrips(tx: Tx, rows: readonly TripRow[]): Promise<TripSheet[]> {
+  const days = rows.flatMap(({ values }) => values.day?.day ?? []).sort()
+  const [first] = days
+  if (first === undefined) return []
+  const startsAt = { gte: new Date(dayAfter(first, -1)), lt: new Date(dayAfter(days.at(-1) ?? first, 2)) }
+  return sheetsOf(tx, { startsAt, OR: [{ number: { not: null } }, { state: "DONE" }] })
 }
 
 const personsOf = async ({ tx, actor }: Reading, names: readonly string[]): Promise<KnownPerson[]> =>
@@ -104,7 +96,7 @@ export async function plannedTrips(reading: Reading, input: ImportInput): Plan<T
         rows.flatMap(({ values }) => [values.riders ?? [], values.payer ?? [], values.driver ?? []].flat()),
       ),
       payers: await payersFor(actor, tx),
-      trips: await knownTrips(tx, zone),
+      trips: await knownTrips(tx, rows),
     })
   return planImport(tx, { list: TRIPS, context, judge }, input)
 }

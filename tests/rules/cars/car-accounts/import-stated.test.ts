@@ -36,7 +36,7 @@ test("make and mileage are known, and both readings of seats are stated", () => 
     sheetOf("车牌号|厂牌型号|座位数|已行驶（万公里）\n云A10001|帕萨特|5|12.6\n云A10002|考斯特|19|3"),
   ])
   expect(read.writes.map(({ vehicle }) => vehicle)).toMatchObject([
-    { seats: 4, odometerKm: 126_000, keptColumns: [{ heading: "厂牌型号", text: "帕萨特" }] },
+    { seats: 4, odometerKm: 126_000, keptColumns: [{ heading: "品牌型号", text: "帕萨特" }] },
     { seats: 19, kind: "MINIBUS" },
   ])
   expect(stated(read)).toEqual(["car_seats", "car_other_seats"])

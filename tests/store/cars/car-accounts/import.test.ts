@@ -61,7 +61,7 @@ test("imported trips are withdrawn with their costs and come back, and a correct
   accepted(await recordTrip(admin, recordInput.parse(correction), NOW))
   accepted(await turnStep(admin, step))
   expect(await costs()).toEqual(["DONE 135", "CANCELLED 0"])
-  expect(accepted(await take("trips", TRIPS))).toMatchObject({ create: 1, unchanged: 1 })
+  expect(accepted(await take("trips", TRIPS))).toMatchObject({ create: 1, skipped: 1, unchanged: 0 })
   expect(codeOf(await turnStep(admin, step, true))).toBe("step_blocked")
 })
 
@@ -91,6 +91,25 @@ test("further columns are kept for the dispatcher alone, go back with their impo
   const seen = await seenBy(await makeUser("keyuan", "ORGANISER"))
   expect(seen).toContain("南坪镇")
   expect(seen).not.toMatch(/涡轮|群众|山路|小雨/)
+})
+
+test("a corrected ledger is compared with what is stored, and the register's own export agrees with it", async () => {
+  const ledger = (tolls: number) =>
+    `日期,车牌号,乘车人,行程,起止时间,里程,过路费\n2026.11.4-11.5,浙Z·T9001,调研组,单位—南坪镇—北塘乡—单位,8:00-17:00,90,${tolls}`
+  const rowsOf = async (bytes: string | Uint8Array, name = "表.csv") => {
+    const input = { list: "trips", file: { name, bytes: Buffer.from(bytes) }, answers: {} } as const
+    return accepted(await previewList(admin, input, NOW)).tables.flatMap(({ rows }) => rows)
+  }
+  accepted(await take("trips", ledger(30)))
+  expect(await db().place.count({ where: { name: "单位" } })).toBe(0)
+  expect(await rowsOf(ledger(30))).toMatchObject([{ status: "unchanged" }])
+  const [row] = await rowsOf(ledger(45))
+  expect(row.status).toBe("skipped")
+  expect(row.problems).toContainEqual(expect.objectContaining({ field: "extra", data: { value: "30" } }))
+  const { bytes } = accepted(
+    await exportList(admin, exportInput.parse({ list: "register" }), { now: NOW, locale: "zh-CN" }),
+  )
+  expect((await rowsOf(bytes, "表.xlsx"))[0]).toMatchObject({ status: "unchanged" })
 })
 
 test("a car's mileage is the last reading until a trip has a later one", async () => {

@@ -315,7 +315,7 @@ test("imported trips double nothing, exports are read back as they are, and an e
   accepted(await record(first.id, { outKm: "1002", inKm: "1048", reason: "抄错" }))
   expect(await take("trips", file)).toEqual({
     code: "nothing_to_import",
-    statuses: ["unchanged", "unchanged", "error"],
+    statuses: ["skipped", "unchanged", "error"],
   })
   for (const [list, exported] of [
     ["vehicles", "vehicles"],

@@ -1,8 +1,10 @@
-import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
+import { plainOptions, yesOrNoWord } from "@/lib/core/imports/rules/doubts"
 import type { KnownPerson } from "@/lib/core/imports/rules/persons"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Kind } from "@/lib/core/imports/schema/list"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { textOf } from "@/lib/kernel/sheets/sheet"
 
 export const IMPORTED_LISTS = ["vehicles", "places", "trips"] as const
 export type ImportedList = (typeof IMPORTED_LISTS)[number]
@@ -34,7 +36,8 @@ export const namesIn = (text: string): string[] =>
 const NO_DRIVER =
   /^(?:[无不非未]固定|轮[流班换值]|机动|待定|未定|暂缺|空缺|自驾|临时|统一(?:调度|调配|安排)|[未无暂]{1,2}(?:配备?|专职|专人|安排)?)(?:驾驶员?|司机|安排|调派|人员)?$/u
 
-const PHONE_BESIDE = /[\s/／、,，:：(（]{0,3}(?:(?:电话|手机)[:：]?)?(\d[\d -]{5,16}\d)[)）]?$/u
+const PHONE_BESIDE =
+  /[\s/／、,，:：(（]{0,3}(?:(?:电话|手机)[:：]?)?(\d[\d -]{5,16}\d)[)）]?(?=(?: ?[(（][^(（)）]{1,12}[)）])?$)/u
 
 /** The number behind a driver's name, in a column such as 司机及电话. */
 export const phoneBeside = (text: string): string | undefined => PHONE_BESIDE.exec(text.slice(0, 40))?.[1]
@@ -54,6 +57,33 @@ export const driverName: Kind<string> = {
     return name || fail("empty_name")
   },
   fits: (text) => /\p{L}/u.test(text),
+}
+
+export const driverCell = <Values>({ source, line }: ImportRow<Values>): string =>
+  textOf(line.cells[source.columns.findIndex(({ use }) => use === "driver")]).trim()
+
+/** Unlike a blank cell, 无固定 says that there is none. */
+export const saysNoDriver = <Values>(row: ImportRow<Values>): boolean =>
+  NO_DRIVER.test(splitAnnotation(driverCell(row)).name)
+
+/** What a ledger calls the office and the riders as payers. */
+export const THE_OFFICE_WORDS = /^(?:机关|机关经费|办公室|公务|公用|office|the office)$/i
+export const OWN_PAYERS = /^(?:本人|个人|包干|乘车人)/
+
+const OWN_OFFICE = /^(?:[本我]?(?:机关|单位)(?:大院|院内)?|人大机关|本部|办公室|办公楼|车队|车库|office|base)$/iu
+
+/** What an office calls its own seat. */
+export const isOwnOffice = (name: string): boolean => OWN_OFFICE.test(plainKey(name))
+
+/** The base in place of a name that no place has, which is stated. */
+export function asBase<Values>(
+  row: ImportRow<Values>,
+  field: keyof Values & string,
+  name: string,
+  base: string,
+): string {
+  const doubt = { key: `car_base:${name}`, code: "car_base", data: { name, base }, options: plainOptions("yes", "no") }
+  return row.ask(field, { ...doubt, assumed: "yes" }) === "yes" ? base : name
 }
 
 /** A driver as a question offers them. Of their number it shows only the end. `persons`: those of the directory, for the unit. */

@@ -75,7 +75,8 @@ const columns = {
   },
   driver: { headings: `${DRIVER_HEADINGS}|姓名`, kind: driverName },
   phone: {
-    headings: "电话|联系电话|司机电话|驾驶员电话|司机手机|驾驶员联系电话|手机|手机号|手机号码|联系方式|Phone",
+    headings:
+      "电话|联系电话|司机电话|驾驶员电话|司机手机|司机联系电话|司机联系方式|驾驶员联系电话|驾驶员联系方式|驾驶员手机|手机|手机号|手机号码|联系方式|Phone",
     kind: phones,
     several: true,
   },

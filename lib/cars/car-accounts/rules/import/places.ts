@@ -10,7 +10,7 @@ import type { Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/li
 import type { Doubt } from "@/lib/core/imports/schema/preview"
 import { enumerated } from "@/lib/kernel/listed"
 import { yesOrNo } from "@/lib/kernel/yes-no"
-import { changesTo, FROM_HEADINGS, given, OF_CARS, plainKey } from "./common"
+import { asBase, changesTo, FROM_HEADINGS, given, isOwnOffice, OF_CARS, plainKey } from "./common"
 
 /** A drive is stored for one way, so what a heading or a cell calls 往返 is halved. */
 const oneWay = (kind: Kind<number>): Kind<number> => ({
@@ -137,7 +137,12 @@ export function planPlaces(
   const firstRows = new Map<string, number>()
   const writes: PlaceWrite[] = []
   for (const row of rows) {
-    const { place: written, address, far, home, from: start } = row.values
+    const { address, far, home } = row.values
+    const [written, start] = (["place", "from"] as const).map((field) => {
+      const name = row.values[field]
+      const isBase = name && baseName && name !== baseName && isOwnOffice(name) && !known.has(plainKey(name))
+      return isBase ? asBase(row, field, name, baseName) : name
+    })
     if (written === undefined) continue
     const before = known.get(plainKey(written))
     const old = before ?? { ...BLANK, name: written }

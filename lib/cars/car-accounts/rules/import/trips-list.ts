@@ -2,9 +2,11 @@ import type { Vehicle } from "@/lib/cars/cars/schema/fleet"
 import { type DayContext, isDateAlone, monthAbove, pastDay } from "@/lib/core/imports/rules/kinds/day"
 import { kilometres, money } from "@/lib/core/imports/rules/kinds/numbers"
 import { label, words } from "@/lib/core/imports/rules/kinds/text"
-import type { CellAt, Columns, Kind, List } from "@/lib/core/imports/schema/list"
+import type { ImportRow } from "@/lib/core/imports/rules/row"
+import type { CellAt, Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
 import { spansOf } from "@/lib/kernel/when/clock"
-import { daysOf } from "@/lib/kernel/when/days"
+import { dayAfter, daysOf, type WrittenDay } from "@/lib/kernel/when/days"
+import type { DayPart } from "@/lib/kernel/when/tokens"
 import { MOST_PRICE_FEN } from "../price"
 import { MOST_TRIP_KM } from "../readings"
 import {
@@ -73,7 +75,13 @@ function timesIn(at: CellAt<TripContext>, role: "day" | "clock", near: string): 
     return { ...days, from: from * 60, until: until * 60 }
   }
   if (written.spans.length === 0) return days.firstDay ? days : unreadable()
-  const [span, other] = spansOf(written.spans, { half: written.half, wholeDay: false })
+  // On a trip of several days, 14:00-11:00 ends in the morning of the last.
+  const isLong = days.firstDay !== days.lastDay || (at.earlier.day as Times | undefined)?.lastDay !== undefined
+  const spans = written.spans.map(({ from, to }) => ({
+    from,
+    to: to && isLong && to.hour > 6 ? { ...to, next: true } : to,
+  }))
+  const [span, other] = spansOf(spans, { half: written.half, wholeDay: false })
   if (!span || other || "problem" in span) return unreadable()
   const part = written.spans[0]?.to?.day
   const end = part && daysOf([{ part, join: null, weekday: null }], { near, last: near, first: null })
@@ -89,19 +97,40 @@ function withRecentMonth(at: CellAt<TripContext>): CellAt<TripContext> {
   return { ...at, text, cell: text }
 }
 
+function partText(part: DayPart): string {
+  if (part.kind === "open") return `${part.first}/${part.second}/${part.year}`
+  return `${part.kind === "full" ? `${part.year}年` : ""}${part.kind === "date" ? "" : `${part.month}月`}${part.date}日`
+}
+
+/** The day on which a trip that began on `first` ends. Days that are only listed must follow each other. */
+function lastDayOf(first: string, further: readonly WrittenDay[]): string | undefined {
+  const [year = 0, month = 0, date = 0] = first.split("-").map(Number)
+  const start = { part: { kind: "full", year, month, date }, join: null, weekday: null } as const
+  const read = daysOf([start, ...further], { near: first, last: first, first: "month" })
+  return "days" in read && read.days.every((each, at) => each === dayAfter(first, at)) ? read.days.at(-1) : undefined
+}
+
 const day: Kind<Times & { readonly day: string }, TripContext> = {
-  holds: "a day that has come, perhaps with a time",
+  holds: "a day that has come or a range of days, perhaps with a time",
   read(at) {
-    const isAlone = isDateAlone(at.text)
-    const read = pastDay({ edge: "first" }).read(isAlone ? withRecentMonth(at) : at)
+    const unreadable = (): undefined => at.fail("day_unreadable", { value: at.text.slice(0, 40) })
+    // No month has such a number, so 24-25 are two dates.
+    const cell = /^(?:1[3-9]|[23]\d)-\d\d$/.test(at.text) ? `${at.text}日` : at.cell
+    const written = isDateAlone(at.text) ? null : at.context.when(cell, "day")
+    const [first, ...further] = written?.days ?? []
+    const text = first && further.length > 0 ? partText(first.part) : undefined
+    const start = text ? { ...at, text, cell: text } : at
+    const read = pastDay({ edge: "first" }).read(isDateAlone(start.text) ? withRecentMonth(start) : start)
     if (read === undefined) return undefined
-    const written = isAlone ? null : at.context.when(at.cell, "day")
     // A month alone is no day of a trip.
-    if (!isAlone && written?.days.length !== 1) return at.fail("day_unreadable", { value: at.text.slice(0, 40) })
+    if (!isDateAlone(at.text) && !first) return unreadable()
+    const timed = written?.spans.length || written?.half || written?.allDay ? timesIn(at, "day", read) : undefined
+    const last = further.length > 0 ? lastDayOf(read, further) : (timed?.lastDay ?? read)
+    if (last === undefined) return unreadable()
+    const lastDay = last > read ? last : undefined
+    if (lastDay) at.show({ day: read }, { day: lastDay })
     if (!at.isTrial) at.context.recent.day = read
-    const { from, to, until } =
-      (written?.spans.length || written?.half || written?.allDay ? timesIn(at, "day", read) : undefined) ?? {}
-    return { day: read, from, to, until }
+    return { day: read, from: timed?.from, to: timed?.to, until: timed?.until, lastDay }
   },
 }
 
@@ -139,6 +168,21 @@ const riders: Kind<readonly string[]> = {
   fits: (text) => /\p{L}/u.test(text),
   join: (first, second) => [...new Set([...first, ...second])],
 }
+
+const amount = money(10 * MOST_PRICE_FEN)
+const OTHER_COSTS = /油|充电|电费|维修|修理|保养|洗车|保险|补助|补贴|餐|住宿|罚|停车|过路|过桥|路桥|通行/u
+
+/** Fuel and other costs are no fare, even under 费用. A fare may include them. */
+const fare: Kind<number> = {
+  ...amount,
+  read: (at) =>
+    at.isTrial && OTHER_COSTS.test(at.heading.replace(/含.*/u, "")) ? at.fail("unknown_value") : amount.read(at),
+}
+
+const TOLLS = "路桥停车|过路停车|过路过桥停车|过路过桥|过桥过路|路桥|桥路|过路|过桥|高速通行|停车|泊车"
+  .split("|")
+  .flatMap((word) => [`${word}费`, `${word}费用`, word])
+  .join("|")
 
 const OUT_AT = "出车时间|出发时间|用车时间|起止时间|时间"
 
@@ -179,17 +223,28 @@ const columns = {
     headings: "里程|行驶里程|行驶公里数|行驶公里|实际里程|本次里程|往返里程|公里数|公里|Distance|Kilometres",
     kind: { ...kilometres(0, MOST_TRIP_KM), once: true },
   },
-  fare: { headings: "车费|用车费用|用车费|租车费|费用|金额|Fare", kind: money(10 * MOST_PRICE_FEN) },
+  fare: { headings: "车费|用车费用|用车费|租车费|费用|金额|Fare", kind: fare },
   extra: {
-    headings:
-      "路桥停车费|过路过桥费|路桥费|过路费|过桥费|停车费|通行费|高速费|高速通行费|过路停车费|ETC费用|Tolls and parking|Tolls|Parking",
+    headings: `${TOLLS}|通行费|通行费用|高速费|高速费用|ETC|ETC费|ETC费用|Tolls and parking|Tolls|Parking`,
     kind: money(MOST_PRICE_FEN),
     several: true,
   },
   payer: { headings: "费用承担|承担方|付费方|Payer", kind: words(200) },
   state: { headings: "状态|State", kind: label(200) },
 } as const satisfies Columns<TripContext>
-export type TripColumns = typeof columns
+type TripColumns = typeof columns
+export type TripRow = ImportRow<ValuesOf<TripColumns>>
+
+/** The minutes at which a row's trip begins and ends, and which of them the row does not give. */
+export type Clock = Readonly<{
+  from: number
+  to: number
+  lacks: "car_no_time" | "car_no_start" | "car_no_return" | null
+}>
+
+/** The day of return, if any cell of the row names it. */
+export const lastDayNamed = ({ values: { day: dated, outAt, inAt, inDay } }: TripRow): string | undefined =>
+  inAt?.lastDay ?? inDay?.lastDay ?? (outAt?.lastDay === dated?.day ? undefined : outAt?.lastDay) ?? dated?.lastDay
 
 /** A register of finished trips. */
 export const TRIPS: List<TripContext, TripColumns> = {

@@ -5,10 +5,8 @@ import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
-import type { ImportRow } from "@/lib/core/imports/rules/row"
 import { isMergedWithAbove } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
-import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
@@ -16,28 +14,14 @@ import { enumerated } from "@/lib/kernel/listed"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { instantOf, type Zone } from "@/lib/kernel/zoned"
 import { type NamedPayer, THE_OFFICE } from "../../schema/money"
-import type { PastTrip, RecordValues } from "../../schema/register"
+import type { PastTrip, RecordValues, TripSheet } from "../../schema/register"
 import { MOST_PRICE_FEN } from "../price"
 import { MOST_TRIP_KM } from "../readings"
-import { offeredDriver, plainKey } from "./common"
+import { OWN_PAYERS, offeredDriver, plainKey, THE_OFFICE_WORDS } from "./common"
+import { noteDifferences, type Parties } from "./known-trip"
 import { placesByName } from "./places"
-import { DRIVER_PHONE, MORNING, TRIPS, type TripColumns, type TripContext } from "./trips-list"
-
-export type TripRow = ImportRow<ValuesOf<TripColumns>>
-
-/** A trip that is in the register already, unless it was entered afterwards and cancelled. Without a record it keeps no columns. */
-export type KnownTrip = Readonly<{
-  id: string
-  ticket: string
-  vehicleId: string
-  day: string
-  outKm: number | null
-  inKm: number | null
-  statedMetres: number | null
-  outAt: Date | null
-  originKeys: readonly string[]
-  keptColumns: KeptColumns | null
-}>
+import { RouteReader } from "./route"
+import { type Clock, DRIVER_PHONE, lastDayNamed, MORNING, TRIPS, type TripContext, type TripRow } from "./trips-list"
 
 type TripsSituation = Pick<TripContext, "vehicles" | "today"> &
   Readonly<{
@@ -48,13 +32,12 @@ type TripsSituation = Pick<TripContext, "vehicles" | "today"> &
     /** Those of the directory whom the file names. */
     persons: readonly KnownPerson[]
     payers: readonly NamedPayer[]
-    trips: readonly KnownTrip[]
+    /** Those of the file's days, unless they were entered afterwards and cancelled. */
+    trips: readonly TripSheet[]
   }>
 
 /** A known trip changes only by a correction, so a file renews nothing but its kept columns. */
 export type TripWrites = Readonly<{ trips: PastTrip[]; updates: { tripId: string; keptColumns: KeptColumns }[] }>
-
-const THE_OFFICE_WORDS = /^(?:机关|机关经费|办公室|公务|公用|office|the office)$/i
 
 const DAY_PARTS = {
   key: "car_day_parts",
@@ -62,8 +45,6 @@ const DAY_PARTS = {
   options: plainOptions("wholePart", "startOnly"),
   assumed: "wholePart",
 }
-
-type Clock = Readonly<{ from: number; to: number; lacks: "car_no_time" | "car_no_start" | "car_no_return" | null }>
 
 /** The minutes at which a trip begins and ends. What the row does not say by the clock is stated. See `hasTimes` for a row that says none. */
 function clockOf(row: TripRow): Clock {
@@ -87,9 +68,9 @@ function timesOf(
 ): { outAt: Date; inAt: Date } | undefined {
   const dated = row.need("day")
   if (!dated) return undefined
-  const { outAt: out, inAt: back, inDay } = row.values
+  const { outAt: out } = row.values
   if ((out?.firstDay ?? dated.day) !== dated.day) return row.note("outAt", "car_days_differ", "error")
-  const named = back?.lastDay ?? inDay?.lastDay ?? (out?.lastDay === dated.day ? undefined : out?.lastDay)
+  const named = lastDayNamed(row)
   if (to < from && !named) row.note("inAt", "next_day", "warning", { value: clockText(to) })
   const lastDay = named ?? dayAfter(dated.day, to < from ? 1 : 0)
   if (named && named > today) return row.note("inAt", "day_ahead", "error", { value: named })
@@ -134,7 +115,7 @@ function namesOf({ persons, payers, drivers }: TripsSituation): Names {
 
 function payerOf(row: TripRow, { riders }: Names, payers: readonly NamedPayer[]): PastTrip["payer"] | undefined {
   const { payer: name } = row.values
-  if (name === undefined || /^(?:本人|个人|包干|乘车人)/.test(name)) return "riders"
+  if (name === undefined || OWN_PAYERS.test(name)) return "riders"
   const named = payers.find((payer) => payer.kind !== "person" && plainKey(payer.name) === plainKey(name))
   if (named || THE_OFFICE_WORDS.test(name)) return named ?? THE_OFFICE
   const person = riders.find(row, "payer", { name })
@@ -151,18 +132,6 @@ function ridersOf(row: TripRow, { riders }: Names): Pick<PastTrip, "riderIds" | 
   const groupName = enumerated(guests)
   if (groupName.length > 40 || riderIds.length > MOST_RIDERS) row.note("riders", "too_long", "error", { limit: 40 })
   return { riderIds, groupName }
-}
-
-/** Of a route such as 机关—南坪镇—机关, the first place is the start, and the others but the way home are the destination. */
-function endsOf(row: TripRow, baseName: string | null): string[] {
-  const [first, ...further] = (row.values.route ?? "")
-    .split(/→|->|[—–－-]+|至(?=\S{2})/)
-    .flatMap((place) => place.trim() || [])
-  const to = row.values.to ?? (enumerated([...new Set(further)].filter((place) => place !== first)) || first)
-  if (to === undefined) return row.isStopped ? [] : (row.note("to", "cell_needed", "error") ?? [])
-  const from = row.values.from ?? (further.length > 0 ? first : undefined) ?? baseName ?? to
-  if (Math.max(to.length, from.length) > 60) row.note("route", "too_long", "error", { limit: 60 })
-  return [from, to]
 }
 
 function carOf(
@@ -183,63 +152,70 @@ function carOf(
 }
 
 /** What tells a trip from the others of its vehicle and day: its first reading, or else its time and distance. */
-const markOf = (trip: Pick<KnownTrip, "vehicleId" | "day" | "outKm" | "statedMetres" | "outAt">): string =>
-  `${trip.vehicleId} ${trip.day} ${trip.outKm ?? `${Math.floor(Number(trip.outAt) / 60_000)} ${trip.statedMetres}`}`
+const markOf = (
+  vehicleId: string,
+  day: string,
+  record: Pick<RecordValues, "outKm" | "statedMetres">,
+  outAt: Date | null,
+): string => `${vehicleId} ${day} ${record.outKm ?? `${Math.floor(Number(outAt) / 60_000)} ${record.statedMetres}`}`
 
-/** Settles a register of finished trips. A row that was imported or recorded before adds nothing, also when it was corrected since. */
+/** Settles a register of finished trips. A row that was imported or recorded before adds nothing, and what it says otherwise is named. */
 export function planTrips(rows: readonly TripRow[], situation: TripsSituation): Judged<TripWrites> {
   const { trips } = situation
   const places = placesByName(situation.places)
   const names = namesOf(situation)
+  const routes = new RouteReader(rows, situation)
   const tickets = new Map(trips.map((trip) => [`${trip.ticket} ${trip.day}`, trip]))
-  const imported = new Map(trips.flatMap((trip) => trip.originKeys.map((key) => [key, trip] as const)))
+  const imported = new Map(trips.flatMap((trip) => trip.rides.map(({ originKey }) => [originKey, trip] as const)))
   const recorded = new Map(
-    trips
-      .filter(({ originKeys, outKm }) => outKm !== null || originKeys.every((key) => key === ""))
-      .map((trip) => [markOf(trip), trip]),
+    trips.flatMap((trip) => {
+      const { record, rides, vehicle, day } = trip
+      const isMarked = record && (record.outKm !== null || rides.every(({ originKey }) => originKey === ""))
+      return isMarked ? [[markOf(vehicle.id, day, record, record.outAt), trip] as const] : []
+    }),
   )
   const firstRows = new Map<string, { row: number; count: number }>()
   const writes: TripWrites = { trips: [], updates: [] }
   const lacking = new Map<string, number>()
 
-  function renew(row: TripRow, { id, keptColumns }: KnownTrip): undefined {
-    const { kept, changes } = updateKept(keptColumns ?? [], keptColumns ? row.kept : [])
-    if (changes.length > 0 && !row.isStopped) writes.updates.push({ tripId: id, keptColumns: kept })
-    return row.settle(changes.length > 0 ? "update" : "unchanged", changes)
+  function renew(row: TripRow, trip: TripSheet, clock: Clock, parties?: Parties): undefined {
+    const differs = noteDifferences(row, trip, { ...situation, routes, clock, parties })
+    const { kept, changes } = updateKept(trip.keptColumns, trip.record ? row.kept : [])
+    if (changes.length > 0 && !row.isStopped) writes.updates.push({ tripId: trip.id, keptColumns: kept })
+    if (row.isStopped) return undefined
+    return row.settle(changes.length > 0 ? "update" : differs ? "skipped" : "unchanged", changes)
   }
 
   function settle(row: TripRow): undefined {
-    const { state = "", ticket, purpose = "" } = row.values
+    const { state = "", ticket, purpose = "", day: { day } = {}, vehicle: [written = ""] = [], outKm } = row.values
+    const slip = ticket ? tickets.get(`${ticket} ${day}`) : undefined
     if (TRIPS.isGone?.(state)) {
       row.note(null, "row_gone", "note", { value: state })
+      const stored = slip ?? recorded.get(`${situation.vehicles.named(written)?.id} ${day} ${outKm}`)
+      if (stored?.state === "DONE") row.note(null, "car_recorded_gone", "warning")
       return row.settle("skipped")
     }
-    const slip = ticket && tickets.get(`${ticket} ${row.values.day?.day}`)
-    if (slip) return renew(row, slip)
     const clock = clockOf(row)
+    if (slip) return renew(row, slip, clock)
     const times = timesOf(row, clock, situation)
     const car = carOf(row, names, situation)
     const riders = ridersOf(row, names)
     const payer = payerOf(row, names, situation.payers)
-    const ends = endsOf(row, situation.baseName)
+    const ends = routes.endsOf(row)
     const measures = measuresOf(row)
-    const { day } = row.values.day ?? {}
     if (!day || !car || !payer || !measures || !times || row.isStopped) return undefined
     // The stored keys of rows without a time were made with the morning.
     const outAt = clock.lacks === "car_no_time" ? instantOf(day, clockText(MORNING), situation.zone) : times.outAt
-    const mark = markOf({ ...car, ...measures, outAt, day })
+    const mark = markOf(car.vehicleId, day, measures, outAt)
     // Without readings, the same drive may really have been made twice in a day.
     const same = firstRows.get(mark) ?? { row: row.number, count: 0 }
     if (same.count > 0 && measures.outKm !== null) return row.note(null, "car_row_twice", "error", { row: same.row })
     firstRows.set(mark, { ...same, count: same.count + 1 })
     const originKey = createHash("sha256").update(`${mark} ${same.count}`).digest("hex").slice(0, 32)
-    const twin = recorded.get(mark)
-    if (twin && twin.inKm !== measures.inKm)
-      row.note("inKm", "car_recorded_otherwise", "warning", { km: twin.inKm ?? "—" })
     // A slip of the office's own books is no number of ours, and is kept.
     if (ticket) row.kept = [{ heading: "原派车单号", text: ticket }, ...row.kept]
-    const known = imported.get(originKey) ?? twin
-    if (known) return renew(row, known)
+    const known = imported.get(originKey) ?? recorded.get(mark)
+    if (known) return renew(row, known, clock, { ...car, ...riders, payer })
     const [from = "", to = ""] = ends.map((name) => {
       if (!places.has(plainKey(name))) row.note(null, "car_place_new", "warning", { name })
       const place = places.get(plainKey(name)) ?? { name, otherNames: [] }

@@ -10,6 +10,7 @@ import {
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
+import { mainPhone } from "@/lib/core/imports/rules/kinds/phone"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import { isMergedWithAbove } from "@/lib/core/imports/rules/row"
@@ -19,8 +20,7 @@ import { type Change, READ, SKIP } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { enumerated } from "@/lib/kernel/listed"
-import { textOf } from "@/lib/kernel/sheets/sheet"
-import { changesTo, given, offeredDriver, phoneBeside, plainKey } from "./common"
+import { changesTo, driverCell, given, offeredDriver, phoneBeside, plainKey, saysNoDriver } from "./common"
 import { type FleetColumns, isScrapped } from "./fleet-list"
 
 export type FleetRow = ImportRow<ValuesOf<FleetColumns>>
@@ -50,6 +50,7 @@ const KIND_WORDS: readonly (readonly [VehicleKind, RegExp])[] = [
 /** Any other text under 车型 also names a make, which is kept. */
 const ONLY_KIND = /^(?:(?:[大中小]型)?(?:中巴|大巴|商务|面包|越野|[轿小客])?车?|sedan|suv|mpv|van|minibus|bus)$/i
 const OF_MAKE = /品牌|型号|厂牌/
+const WHOLE_MAKE = /(?:品牌|厂牌)型号$/
 const kindBySeats = (seats: number): VehicleKind =>
   seats <= 4 ? "SEDAN" : seats < 9 ? "VAN" : seats < 23 ? "MINIBUS" : "BUS"
 
@@ -71,6 +72,20 @@ function passengersOf(row: FleetRow): number | undefined {
 }
 
 type Garage = Readonly<Record<"byPlate" | "byName", ReadonlyMap<string, KnownVehicle>>>
+
+/** The make stands under one heading, whatever each file calls it. A vehicle that has one already keeps that heading. */
+function withMake(row: FleetRow, kept: KeptColumns, stored: KeptColumns): KeptColumns {
+  const { kind: model = "" } = row.values
+  const written = row.source.columns.find(({ use, heading }) => use === "kind" && OF_MAKE.test(heading))?.heading
+  const headings = stored.map(({ heading }) => heading)
+  const heading = headings.find((each) => each === written || WHOLE_MAKE.test(each)) ?? "品牌型号"
+  return joinKept(
+    kept.map((each) =>
+      WHOLE_MAKE.test(each.heading) && !headings.includes(each.heading) ? { ...each, heading } : each,
+    ),
+    ONLY_KIND.test(model) ? [] : [{ heading, text: model }],
+  )
+}
 
 function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
   const { vehicle: name, kind: model = "", hired, onCall, retired, inspectionUntil, insuranceUntil, note } = row.values
@@ -100,11 +115,9 @@ function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
   })
   const read = row.values.odometer
   const odometerKm = read === before?.odometerKm || read === before?.mileage ? undefined : read
-  const column = row.source.columns.find(({ use, heading }) => use === "kind" && OF_MAKE.test(heading))
-  const own = updateKept(
-    before?.keptColumns ?? [],
-    joinKept(kept, ONLY_KIND.test(model) ? [] : [{ heading: column?.heading ?? "品牌型号", text: model }]),
-  )
+  const own = updateKept(before?.keptColumns ?? [], withMake(row, kept, before?.keptColumns ?? []))
+  // A vehicle that is known by its plate takes the row's name, unless that is only the plate again.
+  const newName = before && name && !byName && plainKey(name) !== plainKey(before.plate) ? name : undefined
   const keepsLicence = before && (before.seats === seats || mayDrive(before.licence, licenceFor(seats)))
   const known = before && {
     ...before,
@@ -115,20 +128,23 @@ function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
   const input = vehicleInput.parse({
     ...(known ?? { name: label, kind: kindBySeats(seats) }),
     ...values,
+    ...given({ name: newName }),
     seats,
     odometerKm: odometerKm ?? before?.odometerKm ?? undefined,
   })
   const { keptColumns: _, ...stored } = before ?? { keptColumns: [] }
   const changes = changesTo(
-    { ...stored, passengers: before?.seats, odometer: before?.mileage },
-    { ...values, passengers: seats, odometer: odometerKm },
+    { ...stored, vehicle: before?.name, passengers: before?.seats, odometer: before?.mileage },
+    { ...values, vehicle: newName, passengers: seats, odometer: odometerKm },
   )
   return { write: { ...input, keptColumns: own.kept }, changes: before ? [...changes, ...own.changes] : [] }
 }
 
 /** `vehicle`: that of the same row. Without one, all of the row is about the driver. */
 function driverOf(row: FleetRow, names: PersonNames<Candidate>, vehicle: VehicleInput | null, kept: KeptColumns) {
-  const { driver: name, licence, licenceUntil, hired, retired, phone: [phone, ...further] = [] } = row.values
+  const { driver: name, licence, licenceUntil, hired, retired, phone: all = [] } = row.values
+  const phone = mainPhone(all)
+  const further = all.filter((number) => number !== phone)
   const person = name === undefined ? undefined : names.find(row, "driver", { name, phone })
   if (name === undefined || person === undefined) return null
   const before = person?.driver
@@ -152,7 +168,7 @@ function driverOf(row: FleetRow, names: PersonNames<Candidate>, vehicle: Vehicle
 
 /** The drivers, and those of the directory who share no driver's name and have no other number than the file gives. */
 function candidatesOf(rows: readonly FleetRow[], { drivers, persons }: FleetSituation): PersonNames<Candidate> {
-  const phones = new Map(rows.map(({ values }) => [nameKey(values.driver ?? ""), values.phone?.[0]]))
+  const phones = new Map(rows.map(({ values }) => [nameKey(values.driver ?? ""), mainPhone(values.phone)]))
   const driving = new Set(drivers.map(({ name }) => nameKey(name)))
   const others = persons.filter(
     ({ name, phone }) =>
@@ -165,8 +181,7 @@ function candidatesOf(rows: readonly FleetRow[], { drivers, persons }: FleetSitu
 const SCRAPPED = { key: "car_scrapped", code: "car_scrapped", options: plainOptions(READ, SKIP), assumed: SKIP }
 
 function takePhoneBeside(row: FleetRow): void {
-  const position = row.source.columns.findIndex(({ use }) => use === "driver")
-  const written = phoneBeside(textOf(row.line.cells[position]).trim())
+  const written = phoneBeside(driverCell(row))
   if (written === undefined) return
   const read = normalisePhone(written)
   if ("problem" in read) row.note("driver", read.problem, "warning", { value: written })
@@ -176,7 +191,7 @@ function takePhoneBeside(row: FleetRow): void {
 
 /** A driver who stands in several rows may have a licence in only one of them. */
 function shareLicences(rows: readonly FleetRow[]): void {
-  const keyOf = ({ values }: FleetRow): string => `${values.driver} ${values.phone?.[0]}`
+  const keyOf = ({ values }: FleetRow): string => `${values.driver} ${mainPhone(values.phone)}`
   const licences = new Map(rows.flatMap((row) => (row.values.licence ? [[keyOf(row), row.values.licence]] : [])))
   for (const row of rows) if (row.values.driver) row.values.licence ??= licences.get(keyOf(row))
 }
@@ -184,6 +199,32 @@ function shareLicences(rows: readonly FleetRow[]): void {
 function noteLicence(row: FleetRow, { licence }: DriverInput, vehicle: VehicleInput): void {
   const needed = vehicle.licence || licenceFor(vehicle.seats)
   if (!mayDrive(licence, needed)) row.note("driver", "car_licence_low", "warning", { licence, needed })
+}
+
+const OF_DRIVER = ["phone", "licence", "licenceUntil"] as const
+const OF_VEHICLE = [
+  "kind",
+  "passengers",
+  "seats",
+  "capacity",
+  "odometer",
+  "onCall",
+  "inspectionUntil",
+  "insuranceUntil",
+] as const
+
+/** Names what a row says of a driver or a vehicle that it does not have. */
+function noteWithoutOwner(row: FleetRow, owner: "driver" | "vehicle"): void {
+  for (const field of owner === "driver" ? OF_DRIVER : OF_VEHICLE)
+    if (row.values[field] && !isMergedWithAbove(row, field)) row.note(field, "car_without_owner", "warning", { owner })
+}
+
+/** What a row without a vehicle of its own keeps with its driver. Cells that are merged with a car above belong to that. */
+function keptOfDriver(row: FleetRow, isFurther: boolean): KeptColumns {
+  const { note } = row.values
+  const merged = isFurther ? [...row.line.merged].map((at) => row.source.columns[at]?.heading) : []
+  const own = row.kept.filter(({ heading }) => !merged.includes(heading))
+  return note && !(isFurther && isMergedWithAbove(row, "note")) ? joinKept(own, [{ heading: "备注", text: note }]) : own
 }
 
 /** Settles a list of vehicles with their drivers, or of drivers alone. Vehicles are known by plate or name, and drivers by name. */
@@ -207,9 +248,10 @@ export function planVehicles(rows: readonly FleetRow[], situation: FleetSituatio
       row.settle("skipped")
       continue
     }
-    const driver = driverOf(row, names, vehicle?.write ?? null, vehicle || isFurther ? [] : row.kept)
+    const driver = driverOf(row, names, vehicle?.write ?? null, vehicle ? [] : keptOfDriver(row, isFurther))
     if (!isFurther) lastVehicle = vehicle?.write
     if (row.isStopped) continue
+    if (!driver || !vehicle) noteWithoutOwner(row, driver ? "vehicle" : "driver")
     if (driver && lastVehicle) noteLicence(row, driver.write, lastVehicle)
     const keys = vehicle
       ? [vehicle.write.name, vehicle.write.plate].filter(Boolean).map(plainKey)
@@ -222,9 +264,11 @@ export function planVehicles(rows: readonly FleetRow[], situation: FleetSituatio
     for (const key of keys) firstRows.set(key, row.number)
     const isNew = vehicle ? vehicle.write.vehicleId === "" : !driver?.before
     const changes: Change[] = [...(vehicle?.changes ?? []), ...(driver?.changes ?? [])]
-    if (vehicle && driver && !isNew && driver.before?.id !== vehicle.write.driverId) {
+    const isVacated = !driver && vehicle?.write.driverId !== "" && saysNoDriver(row)
+    if (vehicle && !isNew && (driver ? driver.before?.id !== vehicle.write.driverId : isVacated)) {
       const from = situation.drivers.find(({ id }) => id === vehicle.write.driverId)?.name ?? ""
-      changes.push({ label: { word: "carAccounts.columns.driver" }, from, to: driver.write.name })
+      changes.push({ label: { word: "carAccounts.columns.driver" }, from, to: driver?.write.name ?? "" })
+      if (isVacated) vehicle.write.driverId = ""
     }
     if (isNew || changes.length > 0) writes.push({ vehicle: vehicle?.write ?? null, driver: driver?.write ?? null })
     row.settle(isNew ? "create" : changes.length > 0 ? "update" : "unchanged", changes)
