@@ -4,8 +4,10 @@ import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/q
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import type { Preview } from "@/lib/core/imports/schema/preview"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { unitsByOtherName } from "@/lib/core/people/queries/unit-names"
 import { atDesk, suggestionSettingsOf } from "@/lib/deputies/suggestions/queries/desk"
+import { SIGNED } from "@/lib/deputies/suggestions/queries/filters"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -37,16 +39,28 @@ async function situationFor(
   const intake = { select: { year: true, kind: true } }
   const rows = await tx.suggestion.findMany({
     where: ofYears,
-    select: { id: true, kind: true, number: true, title: true, keptColumns: true, intake },
+    select: {
+      id: true,
+      kind: true,
+      number: true,
+      title: true,
+      subject: true,
+      keptColumns: true,
+      intake,
+      texts: { select: { grounds: true }, orderBy: { version: "desc" }, take: 1 },
+      signers: { where: SIGNED, select: { personId: true, name: true }, orderBy: { position: "asc" } },
+    },
   })
-  const known = rows.map(({ intake: { year, kind }, ...item }) => ({
+  const known = rows.map(({ intake: { year, kind }, texts, ...item }) => ({
     ...item,
+    grounds: texts[0]?.grounds ?? "",
     year,
     isFromLedger: kind === "ledger",
     keptColumns: keptColumns.parse(item.keptColumns),
   }))
   const { periods } = await suggestionSettingsOf(tx)
-  return { today, units, periods, people, known, handlings: await handlingsWhere(tx, { suggestion: ofYears }) }
+  const { ownDays } = await officeSettingsOf(tx)
+  return { today, units, periods, ownDays, people, known, handlings: await handlingsWhere(tx, { suggestion: ofYears }) }
 }
 
 /** Compares a file with what is stored in `tx`. Refusals: not_allowed, handling_ledger_too_long, and as `planImport`. */

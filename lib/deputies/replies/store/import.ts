@@ -1,7 +1,6 @@
 import { learnUnitName } from "@/lib/core/directory/store/unit-names"
 import type { Counts } from "@/lib/core/imports/schema/preview"
 import { type ConfirmInput, confirmImport } from "@/lib/core/imports/store/confirm"
-import { countPeriod } from "@/lib/core/office/rules/count-period"
 import type { OwnDays } from "@/lib/core/office/schema"
 import { keepStep } from "@/lib/core/undo-steps/store/keep-step"
 import { type EnteredItem, enterItems, ledgerIntake } from "@/lib/deputies/suggestions/store/enter"
@@ -13,7 +12,8 @@ import { inTransaction } from "@/lib/platform/db"
 import { newId } from "@/lib/platform/new-id"
 import { handlingsWhere } from "../queries/handlings"
 import { plannedLedger } from "../queries/import"
-import type { LedgerWrites, NewItem } from "../rules/ledger/plan"
+import { dueIn } from "../rules/ledger/known"
+import { isRatedBadly, type LedgerWrites, type NewItem } from "../rules/ledger/plan"
 import type { LedgerPart } from "../rules/ledger/read"
 import { followReply } from "./follow"
 import { beginWrite, type HandlingWrite } from "./open"
@@ -83,9 +83,6 @@ async function enterNew(
   return { parts, ids: written.flatMap(({ assignmentIds }) => assignmentIds) }
 }
 
-const dueIn = ({ due, handedOn }: LedgerPart, ownDays: OwnDays): string | undefined =>
-  typeof due === "string" ? due : due && handedOn ? countPeriod(handedOn, due, ownDays).due : undefined
-
 /** Writes the replies and ratings. A ledger gives no day of a rating, so it has that of its reply. */
 async function enterReplies({ tx, actor }: HandlingWrite, additions: Additions, ownDays: OwnDays): Promise<void> {
   const parts = new Map(additions.map(({ assignmentId, part }) => [assignmentId, part]))
@@ -114,6 +111,22 @@ async function enterReplies({ tx, actor }: HandlingWrite, additions: Additions, 
   await tx.suggestionReply.createMany({ data: rows })
 }
 
+const idsOf = (additions: Additions): string[] => additions.map(({ assignmentId }) => assignmentId)
+
+/** Brings follow-up to where all parts of the items of these assignments stand. Refuses as `followReply`. */
+async function followItems(
+  write: HandlingWrite,
+  ids: string[],
+  dues: ReadonlyMap<string, string | undefined>,
+): Promise<Outcome<unknown>> {
+  const suggestion = { assignments: { some: { id: { in: ids } } } }
+  for (const handling of await handlingsWhere(write.tx, { endedOn: "", suggestion })) {
+    const followed = await followReply({ ...write, handling }, dues.get(handling.id))
+    if (!followed.ok) return followed
+  }
+  return accept(null)
+}
+
 /** Whatever is still owed becomes a follow-up item under the importing user. Refuses as `followReply`. */
 async function saveLedger(
   write: HandlingWrite,
@@ -125,16 +138,16 @@ async function saveLedger(
   for (const named of otherNames) await learnUnitName(tx, actor, named)
   for (const { id, ...data } of kept) await tx.suggestion.update({ where: { id }, data, select: { id: true } })
   const made = await enterNew(write, creates)
+  // A reply ends the first period before its 不满意 begins the second, as it does on the page.
+  const unrated = additions
+    .filter(({ part }) => isRatedBadly(part))
+    .map(({ assignmentId, part }) => ({ assignmentId, part: { ...part, attitude: null, rating: null } }))
+  await enterReplies(write, unrated, ownDays)
+  const answered = await followItems(write, idsOf(unrated), new Map())
+  if (!answered.ok) return answered
   await enterReplies(write, [...made.parts, ...additions], ownDays)
   const dues = new Map(made.parts.map(({ assignmentId, part }) => [assignmentId, dueIn(part, ownDays)]))
-  const touched = {
-    assignments: { some: { id: { in: [...made.ids, ...additions.map(({ assignmentId }) => assignmentId)] } } },
-  }
-  for (const handling of await handlingsWhere(tx, { endedOn: "", suggestion: touched })) {
-    const followed = await followReply({ ...write, handling }, dues.get(handling.id))
-    if (!followed.ok) return followed
-  }
-  return accept(null)
+  return followItems(write, [...made.ids, ...idsOf(additions)], dues)
 }
 
 /** Imports what the preview showed. Refuses as `plannedLedger`, `confirmImport` and `followReply`. */

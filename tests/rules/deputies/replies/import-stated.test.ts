@@ -31,3 +31,22 @@ test("the preview says that assisting units of open items are not asked for an o
   ])
   expect(preview.notes).toContainEqual({ code: "handling_ledger_assisting", data: { count: 1 } })
 })
+
+test("the preview says that 不满意 opens an item again, and counts it among those to be answered", () => {
+  const { preview, open, writes } = readSuggestions([
+    sheetOf(`编号|标题|提建议人|主办单位|交办日期|答复日期|满意度
+15|关于修桥的建议|雷鸣|县水利局|2025-03-12|2025-06-03|不满意
+16|关于修路的建议|丁香|县水利局|2025-03-12||
+17|关于供水的建议|丁香|县水利局|2025-03-12|2025-06-03|满意`),
+  ])
+  expect([open, writes.creates[0].signers[0].name]).toEqual([[], "雷鸣"])
+  expect(preview.notes.slice(-2)).toMatchObject([
+    { code: "handling_ledger_owing", data: { count: 2 } },
+    { code: "handling_ledger_again", data: { count: 1, overdue: 1, dues: { list: ["15 (2025-07-03)"] } } },
+  ])
+})
+
+test("the unit of an item that is not handed over yet is kept", () => {
+  const { writes } = readSuggestions([sheetOf("编号|标题|主办单位|交办日期\n1|关于修桥的建议|县水利局|未交办")])
+  expect(writes.creates[0].keptColumns).toEqual([{ heading: "拟办情况", text: "主办单位：县水利局" }])
+})

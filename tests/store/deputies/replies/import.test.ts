@@ -94,3 +94,25 @@ test("undo takes back the replies that a newer file added, but not one that was 
     [0, "accepted"],
   ])
 })
+
+const fileOf = (cells: string) => ({
+  name: "台账.csv",
+  bytes: Buffer.from(`编号,标题,主要内容,领衔代表,主办单位,交办日期,答复期限,答复日期,满意度\n1,修渠的建议,${cells}`),
+})
+
+test("a corrected ledger names each stored value that differs, and 不满意 gives the deadline that was announced", async () => {
+  const previewOf = async (cells: string) =>
+    accepted(await previewLedger(desk, { file: fileOf(cells), answers: {} }, NOW))
+  const first = "渠已淤塞,王伟,水利局,2021-03-10,2021-06-30"
+  accepted(await take(fileOf(`${first},,`)))
+  const { tables } = await previewOf("渠已垮塌,李娜,水利局,2021-03-10,2021-09-30,,")
+  expect(tables[0].rows[0].problems.map(({ data }) => data.stored)).toEqual(["渠已淤塞", "王伟", "2021-06-30"])
+
+  const rejected = `${first},2021-05-07,不满意`
+  expect((await previewOf(rejected)).notes).toMatchObject([{ data: { dues: { list: ["1 (2021-06-07)"] } } }])
+  accepted(await take(fileOf(rejected)))
+  expect(await partsOf(2021)).toMatchObject([{ dueOn: "2021-06-07" }])
+  expect((await previewOf(rejected)).tables[0].rows[0].problems).toBeUndefined()
+  expect(await undoImport(desk, await newestStep())).toEqual([])
+  expect(await partsOf(2021)).toMatchObject([{ dueOn: "2021-06-30", replies: [] }])
+})

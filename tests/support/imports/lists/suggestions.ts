@@ -6,15 +6,16 @@ import type { Table } from "@/lib/kernel/sheets/sheet"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { readSheets } from "../read"
 
-const periods = { reply: { amount: 3, unit: "months" }, hardReply: { amount: 6, unit: "months" } } as const
+const months = (amount: number) => ({ amount, unit: "months" }) as const
+const periods = { reply: months(3), hardReply: months(6), secondReply: months(1) }
 
-export function readSuggestions(tables: Table[], options = {}) {
+export function readSuggestions(tables: Table[], { known = [], handlings = [], ...options } = {}) {
   const context = { today: "2026-12-27", units: new LedgerUnits(new Map()), when: whenReader(), orders: new Set() }
   return readSheets(SUGGESTION_LEDGER, context, tables, {
     ...options,
     judge(rows) {
       needUnits(rows)
-      return planLedger(ledgerItems(rows), { ...context, periods, people: new Map(), known: [], handlings: [] })
+      return planLedger(ledgerItems(rows), { ...context, periods, people: new Map(), ownDays: {}, known, handlings })
     },
   })
 }

@@ -4,7 +4,7 @@ import { yesOrNo } from "@/lib/kernel/yes-no"
 import { RATINGS, type Rating, REPLY_CLASSES, type ReplyClass } from "../../schema/kinds"
 
 /** The text of a cell in one line; "" for 无 and a dash. */
-function cellText(cell: Cell | undefined): string {
+export function cellText(cell: Cell | undefined): string {
   const text = withoutInvisible(textOf(cell).replace(/\s+/gu, " ")).trim()
   return saysNone(text) ? "" : text
 }

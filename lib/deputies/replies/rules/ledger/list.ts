@@ -31,7 +31,7 @@ const columns = {
   grounds: { headings: "主要内容|内容摘要|建议摘要|建议主要内容|建议内容|Content", kind: prose(ITEM_LIMITS.text) },
   firstSigner: {
     headings:
-      "领衔代表|领衔人|提出人|建议人|提议人|提出代表|建议代表|代表姓名|领衔代表姓名|代表|姓名|First signer|Deputy",
+      "领衔代表|领衔人|提出人|建议人|提建议人|提建议代表|建议提出人|提议案人|议案提出人|提议人|提出代表|建议代表|代表姓名|领衔代表姓名|代表|姓名|First signer|Deputy",
     kind: signers,
     otherwise: "coSigners",
   },

@@ -1,33 +1,28 @@
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
-import type { Change } from "@/lib/core/imports/schema/preview"
 import { folded } from "@/lib/core/names/rules/folded"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { countPeriod } from "@/lib/core/office/rules/count-period"
+import type { OwnDays } from "@/lib/core/office/schema"
 import type { DayPeriod } from "@/lib/core/office/schema/period"
 import { ITEM_LIMITS, type ItemKind } from "@/lib/deputies/suggestions/schema/item"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Handling } from "../../schema/handling"
 import { REPLY_LIMITS } from "../../schema/kinds"
-import { isReplying } from "../state"
 import { numberKey, worstOf } from "./cells"
 import type { LedgerUnits } from "./kinds"
+import { type Addition, compareHandling, compareItem, type KnownItem } from "./known"
 import type { LedgerRow } from "./list"
 import { isWhole, type LedgerItem, type LedgerPart } from "./read"
-
-/** An item that the office has already. */
-type KnownItem = Record<"id" | "kind" | "number" | "title", string> & {
-  year: number
-  isFromLedger: boolean
-  keptColumns: KeptColumns
-}
 
 export type LedgerSituation = {
   readonly today: string
   readonly units: LedgerUnits
   /** The office's periods, which count where a ledger gives no deadline. */
-  readonly periods: Readonly<Record<"reply" | "hardReply", DayPeriod>>
+  readonly periods: Readonly<Record<"reply" | "hardReply" | "secondReply", DayPeriod>>
+  readonly ownDays: OwnDays
   /** The one person who is meant by a written name; null for a name that several bear. */
   readonly people: ReadonlyMap<string, string | null>
   readonly known: readonly KnownItem[]
@@ -45,8 +40,7 @@ export type NewItem = Pick<LedgerItem, "number" | "title" | "parts" | "assisting
 
 export type LedgerWrites = {
   readonly creates: NewItem[]
-  /** Replies and ratings that known items lack. */
-  readonly additions: { assignmentId: string; part: LedgerPart }[]
+  readonly additions: Addition[]
   readonly kept: { id: string; keptColumns: KeptColumns }[]
   /** How the ledger writes units of the directory, by the user's answers. */
   readonly otherNames: { name: string; otherName: string }[]
@@ -91,33 +85,25 @@ function noteFaults({ row, title, parts, assisting }: LedgerItem, today: string)
     if (parts.some((part) => (part[field] ?? "") > today)) row.note(field, "handling_ledger_day_ahead", "error")
 }
 
-/** What a ledger adds to a known item. It never replaces a reply or a rating: a difference is only said. */
-function compared(parts: readonly LedgerPart[], handlings: readonly Handling[]) {
-  const found = { additions: [] as LedgerWrites["additions"], changes: [] as Change[], differs: false }
-  const add = (field: string, to: Change["to"]): number =>
-    found.changes.push({ label: { word: `replies.fields.${field}` }, from: "", to })
-  for (const part of parts.filter(({ handedOn }) => handedOn !== null)) {
-    const handling = handlings
-      .filter(isReplying)
-      .find(({ unitName, handedAs }) => [unitName, handedAs].includes(part.unit))
-    const [reply, second] = handling?.replies ?? []
-    if (
-      !handling ||
-      handling.handedOn !== part.handedOn ||
-      (reply && part.answeredOn && reply.answeredOn !== part.answeredOn)
-    ) {
-      found.differs = true
-      continue
-    }
-    if (part.answeredOn === null || second) continue
-    if (!reply) add("answeredOn", { day: part.answeredOn })
-    const rating = worstOf(part.attitude, part.rating)
-    const isRatingNew = rating !== null && !reply?.result
-    if (isRatingNew) add("rating", { word: `replies.ratings.${rating}` })
-    else if (rating !== null && rating !== worstOf(reply?.attitude, reply?.result)) found.differs = true
-    if (!reply || isRatingNew) found.additions.push({ assignmentId: handling.id, part })
-  }
-  return found
+export const isRatedBadly = ({ answeredOn, attitude, rating }: LedgerPart): boolean =>
+  answeredOn !== null && worstOf(attitude, rating) === "dissatisfied"
+
+/** What follows from 不满意 in the parts that are written. A ledger gives no day of a rating, so the period runs from the reply. */
+function notesOfRejected(
+  items: readonly Pick<LedgerItem, "number" | "parts">[],
+  { today, periods, ownDays }: LedgerSituation,
+): FileNote[] {
+  const rejected = items.flatMap(({ number, parts }) => {
+    const [first] = parts
+      .filter(isRatedBadly)
+      .flatMap(({ answeredOn }) => answeredOn ?? [])
+      .sort()
+    return first ? { number, due: countPeriod(first, periods.secondReply, ownDays).due } : []
+  })
+  const dues = { list: rejected.map(({ number, due }) => `${number} (${due})`) }
+  const overdue = rejected.filter(({ due }) => due < today).length
+  const data = { count: rejected.length, dues, overdue, ...periods.secondReply }
+  return rejected.length > 0 ? [{ code: "handling_ledger_again", data }] : []
 }
 
 /** What the user should know of the new items as a whole. */
@@ -129,8 +115,9 @@ function notesOf(
   const handed = creates.filter(({ parts }) => parts.some(({ handedOn }) => handedOn))
   const named = handed.flatMap(({ parts, assisting }) => [...parts.map(({ unit }) => unit), ...assisting])
   const unknown = [...new Set(named)].filter((name) => name !== "" && !units.known.has(name))
-  const owing = handed.filter(({ parts }) => parts.some(({ answeredOn }) => !answeredOn))
-  const assisted = owing.filter(({ assisting }) => assisting.length > 0).length
+  const owing = handed.filter(({ parts }) => parts.some((part) => !part.answeredOn || isRatedBadly(part)))
+  const unanswered = handed.filter(({ parts }) => parts.some(({ answeredOn }) => !answeredOn))
+  const assisted = unanswered.filter(({ assisting }) => assisting.length > 0).length
   const notes: (FileNote | false)[] = [
     unknown.length > 0 && {
       code: "handling_ledger_units_new",
@@ -150,10 +137,9 @@ function notesOf(
 }
 
 /** Settles the first row of each item of a ledger: a new item, or news of a known one. */
-export function planLedger(
-  items: readonly LedgerItem[],
-  { today, units, periods, people, known, handlings }: LedgerSituation,
-): Judged<LedgerWrites> {
+export function planLedger(items: readonly LedgerItem[], situation: LedgerSituation): Judged<LedgerWrites> {
+  const { today, units, people, known, handlings, ownDays } = situation
+  const added: Pick<LedgerItem, "number" | "parts">[] = []
   const writes: LedgerWrites = { creates: [], additions: [], kept: [], otherNames: units.otherNames() }
   const knownByNumber = groupedBy(known, ({ year, kind, number }) => itemKey(year, kind, number))
   const byItem = groupedBy(handlings, ({ item }) => item.id)
@@ -176,19 +162,20 @@ export function planLedger(
     if (!same && !row.isStopped && (taken.has(key) || sameNumber.some(({ isFromLedger }) => isFromLedger)))
       row.note("number", "handling_ledger_number_taken", "error", { value: number, year: String(year) })
     if (!isWhole(item)) continue
+    const signers = signersIn(row).map((name) => ({
+      personId: people.get(name) ?? null,
+      name: splitAnnotation(name).name,
+    }))
     if (same) {
-      const { additions, changes, differs } = compared(parts, byItem.get(same.id) ?? [])
+      compareItem(row, signers, same)
+      const { additions, changes } = compareHandling({ ...item, assisting }, byItem.get(same.id) ?? [], ownDays)
       const { kept: keptColumns, changes: further } = updateKept(same.keptColumns, row.kept)
-      if (differs) row.note(null, "handling_ledger_differs", "warning")
+      added.push({ number, parts: additions.map(({ part }) => part) })
       writes.additions.push(...additions)
       if (further.length > 0) writes.kept.push({ id: same.id, keptColumns })
       row.settle(changes.length + further.length > 0 ? "update" : "unchanged", [...changes, ...further])
       continue
     }
-    const signers = signersIn(row).map((name) => ({
-      personId: people.get(name) ?? null,
-      name: splitAnnotation(name).name,
-    }))
     const unmatched = signers.filter(({ personId }) => personId === null).map(({ name }) => name)
     if (unmatched.length > 0)
       row.note("firstSigner", "handling_ledger_signer_unknown", "note", { names: { list: unmatched } })
@@ -208,5 +195,6 @@ export function planLedger(
     })
     row.settle("create")
   }
-  return { writes, notes: notesOf(items, writes.creates, { units, periods }) }
+  const rejected = notesOfRejected([...writes.creates, ...added], situation)
+  return { writes, notes: [...notesOf(items, writes.creates, situation), ...rejected] }
 }

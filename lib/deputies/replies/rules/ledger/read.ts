@@ -7,7 +7,7 @@ import { enumerated } from "@/lib/kernel/listed"
 import { isSame } from "@/lib/kernel/same"
 import { isBlank, textOf } from "@/lib/kernel/sheets/sheet"
 import type { Rating, ReplyClass } from "../../schema/kinds"
-import { numberKey } from "./cells"
+import { cellText, numberKey, saysNotYet } from "./cells"
 import type { LedgerRow } from "./list"
 
 /** What a ledger says of one unit that is to reply. `unit` is "" when it names none. */
@@ -63,13 +63,15 @@ function partsOf(row: LedgerRow): LedgerPart[] {
 const helpersOf = ({ values: { units = [], assisting = [], role: ofRow } }: LedgerRow): string[] =>
   [...units.filter(({ role }) => [role, ofRow].includes("helps")), ...assisting].map(({ name }) => name)
 
-/** What a row says that no field of its item holds: how many have signed, and the reply of an assisting unit. */
+/** What a row says that no field of its item holds: how many have signed, what is planned before the hand-over, and the reply of an assisting unit. */
 function unstored({ values, source, line }: LedgerRow): KeptColumns {
   const ofReply = ["dueOn", "answeredOn", "replyClass", "attitude", "rating"]
   const unit = enumerated((values.units ?? []).map(({ name }) => name))
   return source.columns.flatMap(({ use, heading }, at) => {
     const text = textOf(line.cells[at]).trim()
     if (use === "firstSigner" && /等\d/u.test(text)) return [{ heading: "署名原文", text }]
+    if (values.handedOn === null && ["units", "assisting", "dueOn"].includes(use ?? "") && !saysNotYet(cellText(text)))
+      return [{ heading: "拟办情况", text: `${heading}：${text}` }]
     const isOwn = values.role === "helps" && ofReply.includes(use ?? "") && text !== "" && !line.merged.has(at)
     return isOwn ? [{ heading: "会办情况", text: `${unit} ${heading}：${text}` }] : []
   })
