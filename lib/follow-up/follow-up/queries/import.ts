@@ -25,15 +25,17 @@ async function knownItems(tx: Tx, rows: readonly Row[]): Promise<KnownItem[]> {
   const titles = [...new Set([...rows.map(({ values }) => titleKey(values.title)), ...titlesLeftOut(rows)])]
   const days = [...new Set(rows.flatMap(({ values }) => values.due?.due ?? []))]
   const found = await tx.$queryRaw<{ id: string; isFiled: boolean; reports: string[] }[]>`
-    SELECT item.id, bool_and(step.imported) AS "isFiled", array_agg(step.text) AS reports
+    SELECT item.id, bool_and(step.imported) AS "isFiled", array_agg(step.text ORDER BY step.position) AS reports
     FROM "FollowUpItem" item JOIN "FollowUpStep" step ON step."itemId" = item.id
     WHERE regexp_replace(item.title, '[[:space:]\u00a0\u3000]', '', 'g') = ANY(${titles})
       OR (item."endedOn" IS NULL AND item.due = ANY(${days})) GROUP BY item.id ORDER BY item.id`
   const histories = new Map(found.map((history) => [history.id, history]))
   const items: KnownItem[] = []
   for (const ids of inParts(found.map(({ id }) => id)))
-    for (const item of await itemsWhere(tx, { id: { in: ids } }))
-      items.push({ isFiled: false, reports: [], ...histories.get(item.id), ...item })
+    for (const item of await itemsWhere(tx, { id: { in: ids } })) {
+      const { isFiled = false, reports = [] } = histories.get(item.id) ?? {}
+      items.push({ ...item, isFiled, reports, opening: reports[0] ?? "" })
+    }
   return items
 }
 

@@ -145,3 +145,13 @@ test.each([
   const stated = preview.questions.filter(({ code }) => code === "stay_of_title").map(({ count }) => count)
   expect(stated).toEqual(days === "11 14" ? [1] : [])
 })
+
+test("a column of stays shows the nights as they are stored, in every row", () => {
+  const { rows } = readGuests([
+    sheetOf("姓名|住宿时间|备注\n郝守仁|3月11日-15日|\n邵德昌|3月11日-15日|\n岳文斌|3月11日-15日|13日提前退房"),
+  ])
+  expect(rows.map(({ cells }) => cells[1].shown)).toEqual(
+    ["15", "15", "13"].map((day) => [`2026-03-11 – 2026-03-${day}`]),
+  )
+  expect(rows[2].cells[2]).toBe("13日提前退房")
+})

@@ -10,18 +10,22 @@ import { readSheets } from "../read"
 const NAMES = ["郝守仁", "邵德昌", "魏雅瑶", "欧阳志远", "岳文斌", "戚永年", "潘国强", "苗桂芳"]
 const HOTELS = ["云溪宾馆", "青禾宾馆", "东湖饭店"]
 
-/** An event with these people and hotels, and no rooms yet. */
+/** An event with these people and hotels, and by default no rooms yet. */
 function eventWith({
   people = NAMES.map((name) => person(name, { name, sex: "MALE" })),
   hotels = [],
+  rooms = [],
+  stays = [],
+  needs = [],
   event = { startsOn: "2026-03-10", endsOn: "2026-03-20" },
 }) {
   const wishes = { entered: [], groups: [], receipts: [], rule: { upToRank: 0, titles: [] } }
   const lodging = {
+    participants: people,
     hotels: hotels.map((name) => ({ id: name, name })),
-    rooms: [],
-    stays: [],
-    needs: [],
+    rooms,
+    stays,
+    needs,
     bill: [],
     taken: [],
     wishes,

@@ -1,8 +1,10 @@
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
+import { noteStored } from "@/lib/core/imports/rules/stored"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change } from "@/lib/core/imports/schema/preview"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { enumerated } from "@/lib/kernel/listed"
 import type { RoomDto, RoomInput, TravelMinutes } from "../../schema"
 import { roomChanges } from "../room-changes"
 import { tidy } from "./cells"
@@ -79,7 +81,7 @@ export function planVenues(rows: readonly VenueRow[], known: KnownVenues): Judge
   const venues = new Map<string, { id?: string; name: string }>(stored)
   const knownRooms = new Map(known.rooms.map((room) => [`${tidy(room.venueName)}\n${tidy(room.name)}`, room]))
   const changedVenues = new Map<string, VenueWrites["venues"][number]>()
-  const addressed = new Set<string>()
+  const addresses = new Map<string, string>()
   const rooms = read.rooms.flatMap((room) => {
     const { row, address = "" } = room
     const key = tidy(room.venue)
@@ -88,11 +90,22 @@ export function planVenues(rows: readonly VenueRow[], known: KnownVenues): Judge
     const old = stored.get(key)
     const venue = venues.get(key) ?? { name: room.venue }
     venues.set(key, venue)
-    const isReaddressed = address !== "" && !addressed.has(key) && address !== tidy(old?.address)
-    if (address !== "") addressed.add(key)
+    const isReaddressed = address !== "" && !addresses.has(key) && address !== tidy(old?.address)
+    if (address !== "" && !addresses.has(key)) addresses.set(key, address)
+    if (address !== "" && address !== addresses.get(key))
+      noteStored(row, "address", "venue_address_stays", addresses.get(key))
     if (isReaddressed || !(old || changedVenues.has(key)))
       changedVenues.set(key, { name: venue.name, address, before: old })
     const values = valuesOf(room, before)
+    const { layout } = row.values
+    const layouts = values.layouts.map((each) => each.layout)
+    if (
+      before &&
+      typeof layout === "string" &&
+      room.layouts.length === 0 &&
+      !layouts.some((name) => tidy(name) === layout)
+    )
+      noteStored(row, "layout", "room_layouts_stay", enumerated(layouts))
     const { kept, changes: ofKept } = updateKept(known.kept.get(before?.id ?? "") ?? [], room.keptColumns)
     const own = (before ? roomChanges(before, values) : []).filter(({ from, to }) => tidy(from) !== tidy(to))
     const changes = [

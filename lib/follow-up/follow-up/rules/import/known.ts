@@ -1,13 +1,24 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { updateKept } from "@/lib/core/imports/rules/kept"
+import { noteStored } from "@/lib/core/imports/rules/stored"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change } from "@/lib/core/imports/schema/preview"
+import { folded } from "@/lib/core/names/rules/folded"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { type Item, isAtWork, isStillOpen } from "../../schema/item"
-import type { LedgerRow, Row } from "./row"
+import { enumerated } from "@/lib/kernel/listed"
+import { isSame } from "@/lib/kernel/same"
+import { type Item, isAtWork, isStillOpen, NO_DEADLINE } from "../../schema/item"
+import { kindNamed, type LedgerRow, type Row } from "./row"
 
-/** `isFiled`: all its steps came from files, so the office still keeps it there. `reports`: the texts of its steps. */
-export type KnownItem = Item & { readonly isFiled: boolean; readonly reports: readonly string[] }
+/**
+ * `isFiled`: all its steps came from files, so the office still keeps it there. `reports`: the texts of its steps, in order.
+ * `opening`: the text of the first, which names a supervisor who has no account.
+ */
+export type KnownItem = Item & {
+  readonly isFiled: boolean
+  readonly reports: readonly string[]
+  readonly opening: string
+}
 
 /** What a newer file changes of an item. `news`: the state, report and days to add to its history. */
 export type ItemUpdate = {
@@ -61,7 +72,7 @@ function isReworded(first: string, other: string): boolean {
   return shared * 2 >= 0.7 * (first.length + other.length - 2)
 }
 
-/** A row may be an open item that no row has matched, with another unit or a reworded title. */
+/** A row may be an open item that no row has matched, with another unit, a reworded title or a corrected day of the hand-over. */
 function askAboutAlike(rows: readonly Read[], items: readonly KnownItem[], found: Map<Row, KnownItem>): void {
   const byTitle = groupedBy(items, ({ title }) => itemKey(title, ""))
   const byWork = groupedBy(items, ({ unit, due }) => `${unit} ${due}`)
@@ -71,11 +82,13 @@ function askAboutAlike(rows: readonly Read[], items: readonly KnownItem[], found
       ...(byTitle.get(itemKey(read.title, "")) ?? []).filter(({ unit }) => unit !== read.units[0]),
       ...(byWork.get(`${read.units[0]} ${read.due}`) ?? [])
         .slice(0, 50)
-        .filter(({ title }) => title !== read.title && isReworded(title, read.title)),
+        .filter(({ title, handedOn }) =>
+          title === read.title ? (row.values.handedOn ?? handedOn) !== handedOn : isReworded(title, read.title),
+        ),
     ].find((other) => !taken.has(other))
     if (!item) continue
     taken.add(item)
-    const field = item.unit === read.units[0] ? "title" : "unit"
+    const field = item.unit !== read.units[0] ? "unit" : item.title === read.title ? "handedOn" : "title"
     const doubt = {
       key: `alike:${field}`,
       code: `item_${field}`,
@@ -94,12 +107,39 @@ function askAboutAlike(rows: readonly Read[], items: readonly KnownItem[], found
 
 const stateWord = (state: string): { word: string } => ({ word: `followUp.states.${state}` })
 
-/** What differs and stays, because only a step on the item's page changes it. */
-function noteDifferences({ row, read }: Read, item: KnownItem): void {
+const stays = (row: Row, field: keyof Row["values"], stored: string | null | undefined): void =>
+  noteStored(row, field, "ledger_stays", stored === NO_DEADLINE ? "standing" : stored)
+
+/** Names the texts and people that differ, and stay. */
+function compareDetails({ row, read }: Read, item: KnownItem): void {
+  const { number, kind, source, supervisor } = row.values
+  const isOwnNumber = number?.match(/\d+/g)?.map(Number).join() === [item.year, item.number].join()
+  if (number && !isOwnNumber && number !== item.ledgerNumber)
+    stays(row, "number", item.ledgerNumber || `督〔${item.year}〕${item.number}号`)
+  const texts = { ledgerNumber: item.ledgerNumber, source: item.sourceText, asker: item.asker, owner: item.owner }
+  for (const field of ["ledgerNumber", "source", "asker", "owner"] as const)
+    if (folded(row.values[field] ?? texts[field]) !== folded(texts[field])) stays(row, field, texts[field])
+  // An unknown kind is stored as the source, or else among the kept columns.
+  const sourceKind = kindNamed(kind)
+  const ownWords = sourceKind ? "otherSource" : item.sourceText
+  if (kind && (sourceKind ? sourceKind !== item.sourceKind : !source && kind !== item.sourceText))
+    stays(row, "kind", item.sourceKind === "other" ? ownWords : item.sourceKind)
+  const isNamed = (name: string): boolean => item.opening.split(/[:：]/u).some((part) => folded(part) === folded(name))
+  if (supervisor && folded(supervisor) !== folded(item.supervisor) && !isNamed(supervisor))
+    stays(row, "supervisor", item.supervisor)
   const helpers = item.helpers.map(({ name }) => name)
-  if (read.due !== item.due) row.note("due", "ledger_stays", "warning")
-  if ((row.values.owner ?? item.owner) !== item.owner) row.note("owner", "ledger_stays", "warning")
-  if (read.units.slice(1).some((name) => !helpers.includes(name))) row.note("helpers", "ledger_stays", "warning")
+  const named = read.units.slice(1)
+  if (named.length > 0 && !isSame([...named].sort(), [...helpers].sort())) stays(row, "helpers", enumerated(helpers))
+}
+
+/** Names the days that differ, and stay. `ends`: the item's after the import. */
+function compareDays({ row, read }: Read, item: KnownItem, ends: Pick<Item, "doneOn" | "endedOn">): void {
+  const { values } = row
+  if (values.due && read.due !== item.due) stays(row, "due", item.due)
+  if ((values.firstDue ?? values.due?.first) && read.firstDue !== item.firstDue) stays(row, "firstDue", item.firstDue)
+  const stored = { ...ends, handedOn: item.handedOn }
+  for (const field of ["handedOn", "doneOn", "endedOn"] as const)
+    if ((values[field] ?? stored[field]) !== stored[field]) stays(row, field, stored[field])
 }
 
 /** Settles the row of a known item. Its history goes on from the file only while nobody has entered a step here. */
@@ -115,14 +155,24 @@ export function updateOf(each: Read, item: KnownItem): ItemUpdate | null {
   const state = hasNews && isFurther ? read.state : item.state
   if (state !== item.state)
     changes.push({ label: { word: "followUp.fields.state" }, from: stateWord(item.state), to: stateWord(state) })
-  if (hasNews && report !== "") changes.push({ label: { word: "followUp.fields.progress" }, from: "", to: report })
+  const isReported = hasNews && report !== "" && isAtWork(item.state)
+  if (isReported) changes.push({ label: { word: "followUp.fields.progress" }, from: "", to: report })
   const newDemand = item.isFiled ? demand : item.demand
   if (newDemand !== item.demand)
     changes.push({ label: { word: "followUp.fields.demand" }, from: item.demand, to: demand })
-  if (newDemand !== demand) row.note("demand", "ledger_stays", "warning")
-  if (isAtWork(state) ? !isAtWork(read.state) : state !== read.state) row.note("state", "ledger_stays", "warning")
-  else if (!hasNews && report !== "") row.note("progress", "ledger_stays", "warning")
-  noteDifferences(each, item)
+  if (newDemand !== demand) stays(row, "demand", item.demand)
+  const isOtherState =
+    state !== read.state && (row.values.state !== undefined || !isAtWork(state) || !isAtWork(read.state))
+  if (isOtherState) stays(row, "state", state)
+  if (report !== "" && !isReported && (!isOtherState || row.values.state))
+    stays(
+      row,
+      "progress",
+      item.reports.findLast((text) => text !== "" && text !== item.opening),
+    )
+  compareDetails(each, item)
+  const ends = state === item.state ? item : read
+  compareDays(each, item, { doneOn: item.doneOn ?? ends.doneOn, endedOn: ends.endedOn })
   row.settle(changes.length > 0 ? "update" : "unchanged", changes)
   const news = hasNews ? { state, progress: report, doneOn: read.doneOn, endedOn: read.endedOn } : null
   return changes.length > 0 ? { id: item.id, demand: newDemand, keptColumns: kept.kept, news } : null

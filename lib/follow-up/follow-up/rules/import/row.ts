@@ -1,3 +1,4 @@
+import { joinKept } from "@/lib/core/imports/rules/kept"
 import { whichValue } from "@/lib/core/imports/rules/kinds/choice"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import { textOf } from "@/lib/kernel/sheets/sheet"
@@ -37,6 +38,10 @@ const SOURCES: readonly (readonly [RegExp, SourceKind])[] = [
   [/会议|纪要|决定|decision/i, "decision"],
 ]
 const sourceIn = (text = ""): SourceKind | undefined => SOURCES.find(([pattern]) => pattern.test(text))?.[1]
+
+/** The kind of source that a column of kinds names. Undefined for an office's own words. */
+export const kindNamed = (text = ""): SourceKind | undefined =>
+  /^(?:其[他它]|other)/iu.test(text) ? "other" : sourceIn(text)
 
 /** The unit that a cell calls the lead is responsible, and otherwise the first of its own column. */
 function unitsOf(row: Row): string[] {
@@ -113,7 +118,8 @@ export function readLedgerRow(row: Row, today: string): LedgerRow | null {
   if (first.due < handedOn) row.note("due", "ledger_days_disordered", "error")
   if ((doneOn ?? handedOn) < handedOn || (endedOn ?? today) < (doneOn ?? handedOn))
     row.note("doneOn", "ledger_days_disordered", "error")
-  const sourceKind = sourceIn(kind) ?? sourceIn(source) ?? "other"
+  if (kind && source && !kindNamed(kind)) row.kept = joinKept(row.kept, [{ heading: "类别原文", text: kind }])
+  const sourceKind = kindNamed(kind) ?? sourceIn(source) ?? "other"
   const days = { handedOn, firstDue: first.due, due, counting: first.counting, doneOn, endedOn }
   return row.isStopped ? null : { title, units, sourceKind, state, lacksStart: !given, ...days }
 }

@@ -102,7 +102,9 @@ const stay: Kind<Stay, StayContext> = {
     const value = at.text.slice(0, 40)
     if (!words) return isAbove ? void at.warn("stay_unread", { value }) : at.fail("day_unreadable", { value })
     const dayOf = (text: string | undefined, before?: StayDay): StayDay | undefined =>
-      text ? readOnce({ ...at, cell: text, text }, before?.readings[0]?.day ?? nearOf(at.context)) : undefined
+      text
+        ? readOnce({ ...at, cell: text, text, show: () => undefined }, before?.readings[0]?.day ?? nearOf(at.context))
+        : undefined
     const known = (at.earlier.arrives as StayDay | undefined) ?? (at.earlier.stay as Stay | undefined)?.from
     const from = dayOf(words.from, known)
     return { from, to: dayOf(words.to, from ?? known) }
@@ -238,11 +240,15 @@ export function nightsIn(row: Row, context: StayContext, usual?: Nights): Nights
   const field = arrivesAt && !arrives ? "arrivesAt" : "arrives"
   row.show(field, [{ day: arrival.day }])
   row.show("leaves", [{ day: leavesOn }])
+  if (row.hasColumn("stay") && row.values.stay) row.show("stay", [`${arrival.firstNight} – ${leavesOn}`])
   const days = { from: arrival.day, to: leavesOn }
   if (leavesOn < arrival.day) return row.note("leaves", "stay_ends_first", "error", days)
   if (lengthOf(chosen) === 0) return row.note("leaves", "stay_without_night", "error", days)
   if (lengthOf(chosen) > MOST_NIGHTS)
     return row.note("leaves", "stay_too_long", "error", { ...days, most: MOST_NIGHTS })
+  // Some offices count the days, which are one more than the nights.
+  if (nights > 0 && ![nights, nights - 1].includes(lengthOf(chosen)) && arrival.firstNight === arrival.day)
+    row.note("nights", "stay_nights_differ", "warning", { nights: lengthOf(chosen) })
   if (arrival.firstNight !== arrival.day)
     row.note(field, "night_before", "warning", { day: arrival.day, night: arrival.firstNight })
   return { arrivesOn: arrival.firstNight, leavesOn }

@@ -16,6 +16,7 @@ import { roomNamer } from "../words"
 import { bedsOfKind, stepFreeByRemark } from "./cells"
 import { nightsIn, type StayContext } from "./days"
 import { type GuestName, type GuestRow, singleIn } from "./guests"
+import { compareGuest, compareRoom } from "./known"
 import { type Place, placesOf } from "./places"
 import { differences, type ImportSituation, type ImportWrites, knownHotels, naming } from "./plan"
 
@@ -144,9 +145,15 @@ const isReleased = ({ person, guest }: Wish, { situation }: ImportSituation): bo
 function lodge(entries: readonly Entry[], now: ImportSituation): Map<string | undefined, Guest[]> {
   const known = knownHotels(now).rooms
   const keyOf = new Map([...known].map(([key, { id }]) => [id, key]))
+  const isAtHome = (id: string, place: Place | undefined): boolean =>
+    place !== undefined && keyOf.get(now.situation.lodgers.get(id)?.stay?.roomId ?? "") === place.key
+  // Those who have their room come before newcomers, and among them those whose wishes stay the same.
+  const rankOf = ({ place, wishes }: Entry): number =>
+    wishes.some(({ person }) => !isAtHome(person.id, place)) ? 2 : Number(wishes.some(({ need }) => need))
+  const ranked = entries.toSorted((first, second) => rankOf(first) - rankOf(second))
   // Whoever is refused stays in their old room, which may refuse another.
   for (;;) {
-    const sound = entries.filter(({ row }) => !row.isStopped)
+    const sound = ranked.filter(({ row }) => !row.isStopped)
     const leaving = sound.flatMap(({ place, wishes }) => wishes.filter((wish) => place || isReleased(wish, now)))
     const ids = new Set(leaving.map(({ person }) => person.id))
     const staying = heldGuests(now.situation).filter(({ id }) => !ids.has(id))
@@ -159,7 +166,10 @@ function lodge(entries: readonly Entry[], now: ImportSituation): Map<string | un
       const guests = [...(inRoom.get(key) ?? [])]
       for (const guest of guestsOf(wishes)) {
         // Of two who cannot share, the one without a sex is refused, whichever row comes first.
-        const rivals = lacksSex(guest) ? (coming.get(key) ?? []).flatMap((entry) => guestsOf(entry.wishes)) : []
+        const rivals =
+          lacksSex(guest) && !isAtHome(guest.id, place)
+            ? (coming.get(key) ?? []).flatMap((entry) => guestsOf(entry.wishes))
+            : []
         const why = row.isStopped ? null : hindranceOf(guest, room, [...guests, ...rivals])
         if (why) row.note("room", "bed_refused", "error", { why: why.cause, night: "night" in why ? why.night : "" })
         guests.push(guest)
@@ -201,6 +211,8 @@ export function planGuests(
     }
     if (place && guestsOf(wishes).some(lacksSex) && (known.get(place.key)?.beds ?? bedsIn(row)) !== 1)
       row.note("room", "guest_alone", "warning")
+    const stored = place && known.get(place.key)
+    if (stored) compareRoom(row, stored)
     const changes = new Map<string, Change>()
     let isWritten = false
     for (const wish of wishes) {
@@ -208,6 +220,8 @@ export function planGuests(
       const lodger = now.situation.lodgers.get(person.id)
       const old = byId.get(lodger?.stay?.roomId ?? "")
       const moves = place !== undefined && place.key !== old?.key
+      const hotel = now.lodging.hotels.find(({ id }) => id === old?.room.hotelId)?.name
+      if (lodger) compareGuest(row, person, guest, hotel)
       if (need) writes.needs.push(need)
       if (place && guest) writes.guests.push({ ...guest, roomId: place.key })
       if (!person.sex && sex) writes.sexes.push([person.id, sex])

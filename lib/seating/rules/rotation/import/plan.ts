@@ -2,6 +2,7 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { noteBelonging } from "@/lib/core/imports/rules/stored"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import type { Change } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
@@ -89,12 +90,13 @@ export function planHistory(rows: readonly Row[], situation: HistorySituation): 
     furthest.set(session, Math.max(furthest.get(session) ?? 0, place))
     // The delegation's name in the file, if it is more than another spelling of the present one.
     const groupName = group === "" || isGroup(found.person, group) ? found.person.groupName : group
-    return [{ row, key, seat: { personId: found.id, session, row: place, groupName } }]
+    return [{ row, key, unit: found.person.unit, seat: { personId: found.id, session, row: place, groupName } }]
   })
   const known = new Map(situation.history.map((seat) => [`${seat.personId}/${seat.session}`, seat]))
   const writes: KeptSeat[] = []
-  for (const { row, key, seat } of lines) {
+  for (const { row, key, unit, seat } of lines) {
     const before = known.get(key)
+    if (before) noteBelonging(row, "unit", unit)
     const { rows: all = furthest.get(seat.session) ?? seat.row, fromCentre = UNKNOWN_DISTANCE } = row.values
     const own = updateKept(before?.keptColumns ?? [], row.kept)
     const after = { ...seat, rows: all, fromCentre, keptColumns: own.kept }
