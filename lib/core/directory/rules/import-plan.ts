@@ -2,13 +2,13 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import type { Entry } from "@/lib/core/people/rules/import/entry"
 import {
   type ImportSituation,
-  listing,
   type PersonWrite,
   type PlannedPerson,
   planPeople,
   settleRows,
 } from "@/lib/core/people/rules/import/plan"
 import { PERSON_FIELDS } from "@/lib/core/people/schema/fields"
+import { listing } from "@/lib/kernel/file-note"
 import { enumerated } from "@/lib/kernel/listed"
 import { type BodyTerms, checkTerms, planTerm, type TermWrite } from "./import-terms"
 import { PLACE_FIELDS } from "./member-values"

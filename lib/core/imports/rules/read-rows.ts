@@ -4,11 +4,10 @@ import type { List } from "../schema/list"
 import { KEEP, type Shown } from "../schema/preview"
 import type { Reader } from "./assigning"
 import type { Uses } from "./columns"
-import { plainOptions } from "./doubts"
 import { remarkOf } from "./headings"
 import { joinKept } from "./kept"
 import type { Line } from "./lines"
-import { type AnyRow, ImportRow, type RowSource } from "./row"
+import { type AnyRow, ImportRow, type RowSource, takesAbove } from "./row"
 import type { Section } from "./sections"
 import { joinAbove, leaveOut, sortingOf } from "./sort-rows"
 
@@ -125,14 +124,7 @@ class RowReader<Context> {
     if (this.#outer.has(field)) return this.#outer.get(field)
     const value = this.#given.get(field)
     if (value === undefined) return this.section.uses.typed.get(field)
-    const doubt = {
-      key: `given:${field}:${value}`,
-      code: "given",
-      data: { field: { word: `${list.words}.${field}` }, value: shownOf(row, field, value, this.reader) },
-    }
-    return row.ask(field, { ...doubt, options: plainOptions("yes", "no"), assumed: "yes", lasting: [] }) === "yes"
-      ? value
-      : undefined
+    return takesAbove(row, field, value, shownOf(row, field, value, this.reader)) ? value : undefined
   }
 
   read(row: AnyRow): void {

@@ -166,3 +166,15 @@ export function settleJoined<Values>(row: ImportRow<Values>, first: number, seve
   row.note(null, "row_joined", severity, { row: first })
   row.settle("joined")
 }
+
+/** Whether a text that stands above the row is its value of a field. That is assumed, and stated with `shown`. */
+export function takesAbove<Values>(
+  row: ImportRow<Values>,
+  field: Field<Values>,
+  text: string,
+  shown: Shown = text,
+): boolean {
+  const data = { field: { word: `${row.source.words}.${field}` }, value: shown }
+  const doubt = { key: `given:${field}:${text}`, code: "given", data, options: plainOptions("yes", "no") }
+  return row.ask(field, { ...doubt, assumed: "yes", lasting: [] }) === "yes"
+}

@@ -1,15 +1,12 @@
 import { takesFile } from "@/lib/core/imports/rules/by-hand"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
-import type { FileNote } from "@/lib/kernel/file-note"
+import { type FileNote, listing } from "@/lib/kernel/file-note"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
 import { dayOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import type { FieldChange } from "./schema"
 import type { ScheduleRow } from "./sheets"
 
 // How the rows of schedules and of programmes are shown in the preview.
-
-/** So many meetings are named in a note. */
-const NAMED = 20
 
 export function changeOf({ field, from, to }: FieldChange): Change {
   if (field !== "cancelled")
@@ -41,5 +38,4 @@ export function showTimes(row: ScheduleRow, times: readonly Interval[], zone: Zo
     )
 }
 
-export const titlesNote = (code: string, titles: readonly string[]): FileNote[] =>
-  titles.length > 0 ? [{ code, data: { count: titles.length, titles: { list: titles.slice(0, NAMED) } } }] : []
+export const titlesNote = (code: string, titles: readonly string[]): FileNote[] => listing(code, titles, "titles")

@@ -1,12 +1,13 @@
 import type { Judged } from "@/lib/core/imports/rules/judge"
 import { saysAway } from "@/lib/core/names/rules/behind"
+import { listing } from "@/lib/kernel/file-note"
 import { enumerated } from "@/lib/kernel/listed"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { type Imported, saidBy } from "./changes"
 import type { Entry } from "./entry"
 import type { NewGroup } from "./group-check"
-import { type ImportSituation, listing, type PersonWrite, planPeople, settleRows } from "./plan"
+import { type ImportSituation, type PersonWrite, planPeople, settleRows } from "./plan"
 
 /** `said`: what the file says of them (changes.ts). `listNumber`: null where theirs stays. */
 export type PlaceWrite = PersonWrite & { readonly said: Imported; readonly listNumber: number | null }

@@ -3,7 +3,6 @@ import type { UnitNames } from "@/lib/core/imports/rules/kinds/units"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
-import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { GroupRow, ListedPerson, PersonValues } from "../../schema"
 import { type FieldName, PERSON_FIELDS } from "../../schema/fields"
@@ -188,10 +187,3 @@ export function settleRows(people: readonly PlannedPerson[], isNew: (write: Pers
   }
   return others
 }
-
-/** So many names stand in one note. */
-const NAMED = 100
-
-/** A note that counts and names, or none for nobody. */
-export const listing = (code: string, names: readonly string[]): FileNote[] =>
-  names.length > 0 ? [{ code, data: { count: names.length, names: { list: names.slice(0, NAMED) } } }] : []

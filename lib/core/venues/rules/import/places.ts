@@ -1,5 +1,5 @@
-import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { takesAbove } from "@/lib/core/imports/rules/row"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { tidy } from "./cells"
@@ -49,17 +49,7 @@ const NAMED = 50
 function venueWritten(row: Row, venues: readonly string[]): string | undefined {
   if (row.hasColumn("venue")) return row.need("venue", { orNone: true, isAssumed: true }) ?? row.need("venue")
   if (row.values.venue !== undefined) return row.values.venue
-  const isTaken = (value: string): boolean => {
-    const doubt = {
-      key: `given:venue:${value}`,
-      code: "given",
-      data: { field: { word: "venues.import.fields.venue" }, value },
-    }
-    return (
-      value !== "" &&
-      row.ask("venue", { ...doubt, options: plainOptions("yes", "no"), assumed: "yes", lasting: [] }) === "yes"
-    )
-  }
+  const isTaken = (value: string): boolean => value !== "" && takesAbove(row, "venue", value)
   const ofSheet = venueOfSheet(row.section.table.sheet).slice(0, 60)
   // An office may have a venue with the whole name of the sheet, whose rooms must not be made again.
   if (!venues.includes(ofSheet) && venues.includes(row.section.table.sheet.trim()))

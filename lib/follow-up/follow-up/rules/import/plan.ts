@@ -2,7 +2,7 @@ import { joinKept } from "@/lib/core/imports/rules/kept"
 import { settleJoined } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { nameKey } from "@/lib/core/names/rules/normalise"
-import type { FileNote } from "@/lib/kernel/file-note"
+import { type FileNote, listing } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { ITEM_LIMITS } from "../../schema/inputs"
 import { isAtWork, isStillOpen } from "../../schema/item"
@@ -48,21 +48,19 @@ function notesOf(
     const count = [...added].filter(([row, item]) => counts(item, row)).length
     return count > 0 ? [{ code, data: { count } }] : []
   }
-  const listing = (code: string, names: readonly string[]): FileNote[] => {
-    const list = [...new Set(names)].filter(Boolean)
-    return list.length > 0 ? [{ code, data: { count: list.length, names: { list: list.slice(0, 20) } } }] : []
-  }
+  const distinct = (code: string, names: readonly string[]): FileNote[] =>
+    listing(code, [...new Set(names)].filter(Boolean))
   const items = [...added.values()]
   return [
-    ...listing(
+    ...distinct(
       "ledger_new_units",
       items.flatMap((item) => item.units.filter((name) => !units.known.has(name))),
     ),
-    ...listing(
+    ...distinct(
       "ledger_no_account",
       items.map(({ keptSupervisor }) => keptSupervisor),
     ),
-    ...listing(
+    ...distinct(
       "ledger_left_stay",
       known.filter(({ title, state }) => isStillOpen(state) && leftOut.has(titleKey(title))).map(({ title }) => title),
     ),

@@ -1,5 +1,5 @@
-import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { takesAbove } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import { TYPED } from "@/lib/core/imports/schema/preview"
@@ -37,9 +37,7 @@ function hotelOf(row: Row, { hotels, usual }: KnownHotels): string | undefined {
     .filter((text) => !FILE_NAME.test(text))
     .map((text) => hotels.find((name) => name !== "宾馆" && text.includes(name)) ?? hotelIn(text))
     .find(Boolean)
-  const data = { field: { word: "lodging.fields.hotel" }, value: value ?? "" }
-  const given = { key: `given:hotel:${value}`, code: "given", data, options: plainOptions("yes", "no"), lasting: [] }
-  let hotel: string | undefined = value && row.ask("hotel", { ...given, assumed: "yes" }) === "yes" ? value : undefined
+  let hotel: string | undefined = value && takesAbove(row, "hotel", value) ? value : undefined
   if (hotel === undefined && hotels.length > 1) {
     const options = hotels.map((id) => ({ id, label: id }))
     const doubt = {

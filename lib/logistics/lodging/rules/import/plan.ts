@@ -3,7 +3,7 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import type { Participant } from "@/lib/core/people/schema"
-import type { FileNote } from "@/lib/kernel/file-note"
+import { type FileNote, listing } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { isSame } from "@/lib/kernel/same"
 import type { EnteredNeed, KeptOfLodging, Lodging } from "../../schema"
@@ -54,14 +54,13 @@ export const differences = (pairs: Record<string, readonly [from: Shown, to: Sho
     .filter(([, [from, to]]) => !isSame(from, to))
     .map(([field, [from, to]]) => ({ label: { word: `lodging.fields.${field}` }, from, to }))
 
-/** So many people are named in a note. */
-const NAMED = 50
-
 /** A note that names these people with the rooms that they have now. */
 export function naming(code: string, lodgers: readonly Lodger[], lodging: Lodging): FileNote[] {
   const nameOf = roomNamer(lodging)
-  const list = lodgers.slice(0, NAMED).map(({ person, stay }) => `${person.name} (${nameOf(stay?.roomId)})`)
-  return list.length > 0 ? [{ code, data: { count: lodgers.length, names: { list } } }] : []
+  return listing(
+    code,
+    lodgers.map(({ person, stay }) => `${person.name} (${nameOf(stay?.roomId)})`),
+  )
 }
 
 /** New rooms are added and known ones corrected. None is removed. */
