@@ -221,7 +221,7 @@ export function RowLines({ row, sheet, columns, further, numbers, words, answeri
                 <span className="text-ink-2">{shared("labelled", { field: words.shown(label), text: "" })}</span>
                 {from === "" ? null : <del className="text-ink-2">{words.shown(from)}</del>}
                 {from === "" ? null : <span aria-hidden="true"> → </span>}
-                <ins className="text-blue no-underline">{words.shown(to)}</ins>
+                <ins className="text-blue no-underline">{words.shown(to) || shared("blank")}</ins>
               </p>
             ))}
             {isMending ? <Mend {...{ row, columns, words, answering }} close={() => mend(false)} /> : null}

@@ -59,7 +59,7 @@ function Headings({
             key={key}
             scope="col"
             className={classNames(
-              "align-top",
+              "align-top max-sm:w-[47%]",
               use === null ? "!bg-amber-soft" : "",
               use === OMIT ? "max-sm:hidden" : "",
             )}

@@ -2,6 +2,8 @@ import { ROLE_HEADINGS } from "@/lib/core/people/rules/import/columns"
 import { type PeopleList, peopleList } from "@/lib/core/people/rules/import/list"
 
 const OF_EVENTS = ["presidiumDuty", "executiveGroup", "diet", "wheelchair", "nearExit", "companions", "remark"] as const
+const ROLE = /^(?:副?(?:主任(?:委员)?|组长|秘书长)|委员|成员|组员|召集人)(?:$|[（(])/u
+
 const words = "directory.columns"
 
 /** The members of a body. */
@@ -10,7 +12,9 @@ export const MEMBERS: PeopleList = peopleList({
   words,
   action: "directory.member_import",
   without: OF_EVENTS,
-  further: { duty: { headings: `${ROLE_HEADINGS}|Role in the body` } },
+  further: {
+    duty: { headings: `${ROLE_HEADINGS}|Role in the body`, betrays: (cell) => ROLE.test(cell.replace(/\s/g, "")) },
+  },
 })
 
 /** The office's phone list: people's own details, without a body. */

@@ -107,11 +107,13 @@ function linesOf(section: Section, firstGroup: string, telling: Telling): Line[]
   const lines: Line[] = []
   let group = firstGroup
   let above: readonly Cell[] = []
+  // 同上 reaches over the row of a group, which a blank cell does not.
+  let beforeGroup: readonly Cell[] = []
   for (let row = section.from; row < section.to; row++) {
     const place = { sheet, row: row + 1, block }
     const cells = columns.map(({ column }, at) => {
       const cell = telling.doubts.mended(place, at) ?? table.rows[row]?.[column] ?? null
-      return isDitto(cell) ? (above[at] ?? cell) : cell
+      return isDitto(cell) ? (above[at] ?? beforeGroup[at] ?? cell) : cell
     })
     const merged = positions(marks.merged.get(row))
     const filled = cells.flatMap((cell, at) => (isBlank(cell) || merged.has(at) ? [] : [at]))
@@ -128,6 +130,7 @@ function linesOf(section: Section, firstGroup: string, telling: Telling): Line[]
     if (kind === "group") group = groupName(textOf(cells[own[0]?.[0] ?? serialAt]).trim())
     const struck = positions(marks.struck.get(row))
     lines.push({ place, kind, cells, cellsAbove: above, merged, struck, hidden: marks.hidden.has(row), group })
+    if (kind === "group" && above.length > 0) beforeGroup = above
     if (kind === "group") above = []
     if (kind === "entry") above = cells.map((cell, at) => (isBlank(cell) ? (above[at] ?? null) : cell))
   }

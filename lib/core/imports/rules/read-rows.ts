@@ -1,7 +1,7 @@
 import { type Cell, isBlank, isErrorText, isFormula, saysNone, textOf } from "@/lib/kernel/sheets/sheet"
 import { KEPT_LIMITS } from "../schema/kept"
-import type { List } from "../schema/list"
-import { KEEP, type Shown } from "../schema/preview"
+import { KEEP } from "../schema/preview"
+import { askLabel, givenAbove, resemblingAbove, shownOf } from "./above"
 import type { Reader } from "./assigning"
 import type { Uses } from "./columns"
 import { remarkOf } from "./headings"
@@ -23,38 +23,11 @@ const GROUP_HEADING = "分组"
 /** A kept column of these adds up, so a merged cell of it counts once. */
 const OF_AMOUNTS = /金额|费|元|款|数量|合计|小计|里程|公里/u
 
-/** Each 承办单位：县水利局 above a section: the whole, its label and its value. The lookahead keeps a label from being tried at every length. */
-export const labelsAbove = ({ titles }: Section): RegExpExecArray[] =>
-  titles.flatMap((title) => [...title.matchAll(/(?=([^\s:：]{2,16}))\1[:：]\s*([^\s:：]+)(?=\s|$)/gu)])
-
-/** Whether a label above the table may give a field for all rows, as it may give any other that the rows cannot do without. */
-export const mayStandAbove = <Context>({ columns, main, readsAllLines }: List<Context>, field: string): boolean =>
-  columns[field]?.above === true || (columns[field]?.needed === true && field !== main && !readsAllLines)
-
-/** The value of a field that the title or the sheet's name gives for all rows: 承办单位：县水利局. */
-export function givenAbove<Context>(section: Section, field: string, reader: Reader<Context>): string | undefined {
-  const { list, vocabulary, context } = reader
-  if (!mayStandAbove(list, field)) return undefined
-  const value = labelsAbove(section).find(([, label = ""]) => vocabulary.fieldsOf(label).includes(field))?.[2]
-  const { above, kind } = list.columns[field] ?? {}
-  return value ?? [...section.titles, section.table.sheet].find((text) => above && kind?.names?.(text, context))
-}
-
-/** What a title is read as: of 某会议列席人员名单, the category. Nothing is asked or noted. */
-function shownOf<Context>({ values, above }: AnyRow, field: string, text: string, reader: Reader<Context>): Shown {
-  const { list, context } = reader
-  const kind = list.columns[field]?.kind
-  const shown: Shown[] = []
-  const quiet = { fail: () => undefined, warn: () => {}, ask: () => undefined }
-  const at = { ...quiet, cell: text, text, field, heading: "", remark: "", context, earlier: values, above }
-  if (!kind?.asWritten) kind?.read({ ...at, show: (...all) => shown.push(...all) })
-  return (shown.length === 1 && shown[0]) || text
-}
-
 /** Reads the rows of one section. */
 class RowReader<Context> {
   readonly #positions = new Map<string, number[]>()
   readonly #given = new Map<string, string>()
+  readonly #resembling = new Map<string, RegExpExecArray | undefined>()
   /** The last group that has named each `outer` field. */
   readonly #outer = new Map<string, string>()
   readonly #remarks: readonly string[]
@@ -68,6 +41,7 @@ class RowReader<Context> {
     for (const field of Object.keys(reader.list.columns)) {
       const text = this.#positions.has(field) ? undefined : givenAbove(section, field, reader)
       if (text !== undefined) this.#given.set(field, text)
+      else if (!this.#positions.has(field)) this.#resembling.set(field, resemblingAbove(section, field, reader))
     }
     this.#remarks = section.columns.map(remarkOf)
   }
@@ -123,7 +97,8 @@ class RowReader<Context> {
     if (group !== "" && list.columns[field]?.above && list.columns[field].kind.names?.(group, context)) return group
     if (this.#outer.has(field)) return this.#outer.get(field)
     const value = this.#given.get(field)
-    if (value === undefined) return this.section.uses.typed.get(field)
+    if (value === undefined)
+      return this.section.uses.typed.get(field) ?? askLabel(row, field, this.#resembling.get(field))
     return takesAbove(row, field, value, shownOf(row, field, value, this.reader)) ? value : undefined
   }
 

@@ -40,6 +40,13 @@ function namesEnd<Context>(heading: string, { list }: Reader<Context>): boolean 
   return !OF_PLANS.test(word) && Boolean(list.leaving?.test(word) || list.isGone?.(word.replace(AROUND_EVENT, "")))
 }
 
+/** Whether a remark has further on what would leave its row out at its start: 因雨取消. */
+function endsInGone<Context>(remark: string, { isGone, judgesRemark }: Reader<Context>["list"]): boolean {
+  if (!isGone || judgesRemark) return false
+  for (let at = 1; at < Math.min(remark.length - 1, 60); at++) if (isGone(remark.slice(at, at + 60).trim())) return true
+  return false
+}
+
 export const sortingOf = <Context>(
   section: Section,
   { columns }: Uses,
@@ -85,9 +92,11 @@ export function leaveOut<Context>(
     .filter(({ text }) => text !== "" && !saysNone(text) && yesOrNo(text) !== false && !STILL_THERE.test(text))
     .map(({ heading, text }) => `${heading} ${text}`)
   const leaving =
-    firstOf([...remarks, ...states, group, section.table.sheet], (text) => list.leaving?.test(text)) ?? ended
+    firstOf([...remarks, ...states, group, section.table.sheet], (text) => list.leaving?.test(text)) ??
+    firstOf(remarks, (text) => endsInGone(text, list)) ??
+    ended
   const hasLeft = (text: string): boolean => {
-    const doubt = { key: "leaving", code: "leaving", options: plainOptions(SKIP, READ), likely: READ, lasting: [] }
+    const doubt = { key: "leaving", code: "leaving", options: plainOptions(READ, SKIP), likely: READ, lasting: [] }
     return row.ask(list.main, doubt, name === "" || name.includes(text) ? name || text : `${name}：${text}`) === SKIP
   }
   const plain = (text: string): string => text.slice(0, 40).normalize("NFKC").trim()

@@ -96,8 +96,8 @@ test.each<[string, string, object[]]>([
   ],
   [
     "a remark or a bracket leaves a row out",
-    "姓名|备注\n郝守仁|已故\n邵德昌（已故）\n苗桂芳|老伴已故",
-    [{ name: "苗桂芳", 备注: "老伴已故" }],
+    "姓名|备注\n郝守仁|已故\n邵德昌（已故）\n苗桂芳|老伴陪同",
+    [{ name: "苗桂芳", 备注: "老伴陪同" }],
   ],
   ["identity-card numbers are left out", "姓名|号码\n郝守仁|11010119500101001X", [{ name: "郝守仁" }]],
 ])("%s", (_, text, records) => {
@@ -190,4 +190,24 @@ test("a label above the table gives a field that the rows cannot do without, and
   ])
   expect([open, records]).toEqual([[], [{ name: "郝守仁", fee: 30, 房号: "301" }]])
   expect(preview.questions.map(({ code, by }) => [code, by])).toEqual([["given", "assumption"]])
+})
+
+test("同上 reaches over the row of a group", () => {
+  const { records } = read("姓名|电话\n一、县水利局\n郝守仁|8800111\n二、县财政局\n丁香|同上")
+  expect(records.map(({ phone }) => phone)).toEqual(["8800111", "8800111"])
+})
+
+test.each([
+  ["a remark that ends as one that leaves its row out", "姓名|备注\n郝守仁|据家属称已故", "leaving", SKIP, []],
+  [
+    "a label that resembles a heading",
+    "填报单位（盖章）：县水利局 填表人：苏波\n姓名|电话\n郝守仁|8800111",
+    "label",
+    "yes",
+    [{ name: "郝守仁", unit: unit("县水利局"), phone: "8800111" }],
+  ],
+])("%s is asked about", (_, text, code, answer, records) => {
+  const asked = read(text)
+  expect(codesOf(asked)).toEqual([code])
+  expect(read(text, { answers: { [asked.open[0].key]: answer } }).records).toEqual(records)
 })

@@ -170,3 +170,18 @@ test.each([
   const [write] = readPeople([sheetOf(`姓名|${heading}|手机\n江海|办公室|13800000001`)], before).writes.people
   expect([write.values.unit, keptOf(write)]).toEqual([unit, kept])
 })
+
+test("roles under an unknown heading are asked about, and lose what is said of them all", () => {
+  const rows = "\n主任委员|江海|局长\n委员（按姓氏笔画为序）|丁香|教师"
+  expect(members(`分工|姓名|职务${rows}`).open.map(({ code }) => code)).toEqual(["betrayed"])
+  expect(members(`委内职务|姓名|职务${rows}`).writes.map(({ values }) => values.duty)).toEqual(["主任委员", "委员"])
+})
+
+test("a further list goes behind the first, and stays there when it comes again", () => {
+  const further = [sheetOf("序号|姓名\n#1|邵德昌\n#2|何立秋")]
+  const first = carriedOut(planOf([sheetOf("序号|姓名\n#1|江海\n#2|丁香\n#3|马文远")]))
+  const both = carriedOut(planOf(further, first), first)
+  expect(both.existing.map(({ listNumber }) => listNumber)).toEqual([1, 2, 3, 4, 5])
+  expect(planOf(further, both).renumber).toEqual([])
+  expect(planOf([sheetOf("序号|姓名\n#4|邵德昌\n#5|何立秋")], both).renumber).toEqual([])
+})

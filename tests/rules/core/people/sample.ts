@@ -40,8 +40,9 @@ export type ImportPlan = ReturnType<typeof planOf>
 /** The event as it stands after a plan was carried out. */
 export function carriedOut(plan: ImportPlan, before: ImportSituation = NOBODY): ImportSituation {
   const added = plan.create.map(
-    ({ values }, index): ListedPerson => ({
+    ({ values, listNumber }, index): ListedPerson => ({
       ...values,
+      listNumber: listNumber ?? values.listNumber,
       id: `p${before.existing.length + index}`,
       personId: `h${index}`,
     }),

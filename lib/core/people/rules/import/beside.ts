@@ -15,7 +15,7 @@ export const withoutPlaces = (entries: readonly Entry[]): Entry[] =>
   entries.filter(({ row, values: { name } }) => {
     const isOdd = NO_PERSON.test(name) || (kindOfWord(name) === "unit" && !beginsWithSurname(name))
     if (!isOdd || isWanted(row) || row.values.name?.names.length !== 1) return true
-    const doubt = { key: "no_person", code: "no_person", options: plainOptions(SKIP, READ), likely: READ, lasting: [] }
+    const doubt = { key: "no_person", code: "no_person", options: plainOptions(READ, SKIP), likely: READ, lasting: [] }
     if (row.ask("name", doubt, name) !== SKIP) return true
     row.leaveOut("row_by_user", "note")
     return false

@@ -19,14 +19,17 @@ import {
 } from "./kinds"
 import { termEnd, termStart } from "./term"
 
-/** Characters that are spaced out to fill a cell are one word: 委　员. */
+/** What a merged cell says of all its rows, and of none of them alone. */
+const OF_ALL = /[（(](?:共?\d{1,4}[人名][，,]?)?(?:(?:[按以]姓[氏名]笔[画划].{0,3})|排名不分先后)?[）)]$/u
+
+/** Characters that are spaced out to fill a cell are one word: 委　员. Their count and order are no part of it. */
 const closedUp = (kind: Kind<string>): Kind<string> => ({
   ...kind,
   read(at) {
     const value = kind.read(at)
-    if (value === undefined || !/^\p{sc=Han}(?: \p{sc=Han})+$/u.test(value)) return value
-    const word = value.replaceAll(" ", "")
-    at.show(word)
+    const own = value?.replace(OF_ALL, "").trim()
+    const word = own !== undefined && /^\p{sc=Han}(?: \p{sc=Han})+$/u.test(own) ? own.replaceAll(" ", "") : own
+    if (word !== undefined && word !== value) at.show(word)
     return word
   },
 })
@@ -40,10 +43,10 @@ const spaced = (kind: Kind<string>): Kind<string> => ({
 const posts = perName(closedUp(spaced({ ...words(FIELDS.post.limit), fits: (cell) => !/^[\d.-]+$/.test(cell) })), true)
 
 export const OFFICE_PHONE_HEADINGS =
-  "办公电话|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|办公座机|外线|外线电话|外线号码|办公外线|直线|直线电话|直线号码|办公直线|直拨|直拨电话|Office phone|Landline"
+  "办公电话|办电|办公室电话|座机|固定电话|固话|单位电话|办公号码|座机号码|办公座机|外线|外线电话|外线号码|办公外线|直线|直线电话|直线号码|办公直线|直拨|直拨电话|Office phone|Landline"
 /** What somebody is in a body. */
 export const ROLE_HEADINGS =
-  "常委会职务|常委会内职务|常委会任职|在常委会担任职务|人大常委会职务|人大职务|人大任职|委员会职务|委员会内职务|专委会职务|专门委员会职务|工委职务|主任会议职务|机构内职务|机构职务|本会职务"
+  "常委会职务|常委会内职务|常委会任职|在常委会担任职务|人大常委会职务|人大职务|人大任职|委员会职务|委员会内职务|委内职务|专委会职务|专门委员会职务|工委职务|主任会议职务|机构内职务|机构职务|本会职务"
 const GIVEN_NAME = "名字|名|Given name|First name|Forename"
 const FAMILY_NAME = "姓|姓氏|Family name|Last name|Surname"
 

@@ -4,10 +4,11 @@ import { listing } from "@/lib/kernel/file-note"
 import { enumerated } from "@/lib/kernel/listed"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
+import type { PersonValues } from "../../schema"
 import { type Imported, saidBy } from "./changes"
 import type { Entry } from "./entry"
 import type { NewGroup } from "./group-check"
-import { type ImportSituation, type PersonWrite, planPeople, settleRows } from "./plan"
+import { type ImportSituation, type PersonWrite, type PlannedPerson, planPeople, settleRows } from "./plan"
 
 /** `said`: what the file says of them (changes.ts). `listNumber`: null where theirs stays. */
 export type PlaceWrite = PersonWrite & { readonly said: Imported; readonly listNumber: number | null }
@@ -31,6 +32,22 @@ function markAnswer({ row, values, isAway }: Entry): void {
   if (text && !isAway) row.note(null, "answer_not_taken", "warning", { value: text.slice(0, 40) })
 }
 
+/**
+ * What is added to the numbers of a file. A further list begins at 1 again, so it goes behind those whose numbers it would take, and
+ * stays there when it is imported again.
+ */
+function offsetOf(people: readonly PlannedPerson[], { existing, imported }: ImportSituation, last: number): number {
+  const known = people.find(({ write }) => write.listed)
+  if (known?.write.listed) {
+    const { id, listNumber } = known.write.listed
+    const written = Number(imported.get(id)?.listNumber ?? listNumber)
+    return known.entry.values.listNumber === listNumber ? 0 : Math.max(0, listNumber - written)
+  }
+  const placeOf = ({ groupName, listNumber }: PersonValues): string => `${listNumber} ${groupName}`
+  const taken = new Set(existing.map(placeOf))
+  return people.some(({ entry }) => taken.has(placeOf(entry.values))) ? last : 0
+}
+
 /** Settles the rows of an event's list. Another number in the list is no change of the person, and is counted apart. */
 export function planEventPeople(entries: readonly Entry[], situation: ImportSituation): Judged<EventWrites> {
   for (const { kept, furtherPhones } of entries)
@@ -38,8 +55,12 @@ export function planEventPeople(entries: readonly Entry[], situation: ImportSitu
   for (const entry of entries) markAnswer(entry)
   const { people, newGroups, missing } = planPeople(entries, situation)
   let last = situation.existing.reduce((highest, { listNumber }) => Math.max(highest, listNumber), 0)
+  const offset = offsetOf(people, situation, last)
+  const isAppended = offset > 0 && people.some(({ entry, write }) => !write.listed && entry.given.has("listNumber"))
   const writes = people.map(({ entry: { values, given }, write }): PlaceWrite => {
-    const own = given.has("listNumber") ? values.listNumber : (write.listed?.listNumber ?? Math.min(++last, 99_999))
+    const own = given.has("listNumber")
+      ? Math.min(values.listNumber + offset, 99_999)
+      : (write.listed?.listNumber ?? Math.min(++last, 99_999))
     return { ...write, said: saidBy(values, given), listNumber: own === write.listed?.listNumber ? null : own }
   })
   const renumbered = writes.filter(
@@ -58,6 +79,7 @@ export function planEventPeople(entries: readonly Entry[], situation: ImportSitu
         "people_missing",
         missing.map(({ name }) => name),
       ),
+      ...(isAppended ? [{ code: "people_appended", data: { offset } }] : []),
       ...(renumbered > 0 ? [{ code: "people_renumbered", data: { count: renumbered } }] : []),
     ],
   }

@@ -4,9 +4,9 @@ import type { PeopleContext } from "./kinds"
 import { reshapePeople } from "./reshape"
 
 export type PeopleList = List<PeopleContext, typeof PEOPLE_COLUMNS>
-type Headings = { readonly headings?: string; readonly fallback?: string }
+type Headings = { readonly headings?: string; readonly fallback?: string; readonly betrays?: (cell: string) => boolean }
 
-/** `without`: the columns that it has no field for, and so keeps. `further`: headings that only this list knows. */
+/** `without`: the columns that it has no field for, and so keeps. `further`: headings, and telling cells, that only this list knows. */
 type Declaration = Pick<PeopleList, "name" | "words" | "action" | "derived"> & {
   readonly without: readonly PeopleColumn[]
   readonly further?: Partial<Record<PeopleColumn, Headings>>
@@ -22,11 +22,12 @@ export function peopleList({ without, further = {}, ...declared }: Declaration):
   const fields = (Object.keys(PEOPLE_COLUMNS) as PeopleColumn[]).filter((field) => !without.includes(field))
   const columns = fields.map((field) => {
     const column: Headings = PEOPLE_COLUMNS[field]
-    const { headings, fallback } = further[field] ?? {}
+    const { headings, fallback, betrays } = further[field] ?? {}
     return [
       field,
       {
         ...column,
+        ...(betrays && { kind: { ...PEOPLE_COLUMNS[field].kind, betrays } }),
         headings: joined(column.headings, headings),
         fallback: joined(column.fallback, fallback) || undefined,
       },

@@ -86,7 +86,9 @@ export function matchListed(
     const { row, values, given } = entry
     const { name, phone, groupName, unit, category } = values
     const sameName = byName.get(name) ?? []
-    const sameNumber = (p: ListedPerson): boolean => p.listNumber === row.values.listNumber && p.groupName === groupName
+    const sameNumber = (p: ListedPerson): boolean =>
+      [p.listNumber, Number(imported.get(p.id)?.listNumber)].includes(row.values.listNumber ?? -1) &&
+      p.groupName === groupName
     // A bare name says nothing of the category either.
     const sameCategory = (p: ListedPerson): boolean => p.category === category || !given.has("category")
     const namesakes = sameName.filter((p) => sameCategory(p) && (sameGroupOrUnit(p, groupName, unit) || sameNumber(p)))
