@@ -108,6 +108,8 @@ export type Reshaped = {
 }
 
 export type ToldColumn = {
+  /** The heading of its group of columns, or "". */
+  readonly upper: string
   readonly heading: string
   readonly known: readonly string[]
   readonly sample: readonly Cell[]
