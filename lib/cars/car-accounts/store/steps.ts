@@ -44,6 +44,7 @@ async function counterEntries(writing: Writing, ids: readonly string[]): Promise
 export const rowSteps: RowSteps = {
   rules: ACCOUNT_STEPS,
   of: "office",
+  keepsImported: true,
   reach: async (actor, _, tx) => (mayKeepAccounts(actor, await carRuleOf(tx)) ? "all" : "none"),
   async turn(turning, reverse, made, { action }) {
     const { tx, actor } = turning

@@ -13,9 +13,9 @@ const ofImport = z.object({ subject: z.object({ kind: z.literal(IMPORTED_FILE) }
 export const isOfImport = (data: unknown): boolean => ofImport.safeParse(data).success
 
 /** Tells the user what the undo of an import does, and the titles of the records that it leaves, before it is done. */
-export function askAboutImport(tx: Tx, left: readonly string[]): void {
+export function askAboutImport(tx: Tx, left: readonly string[], deletes = true): void {
   const say = wordsOf("undo")
   const title = say((t) => t("imports.left", { count: left.length, more: String(left.length > NAMED), named: NAMED }))
-  askFirst(tx, [{ title: say((t) => t("imports.undo")), lines: [say((t) => t("imports.what"))] }])
+  if (deletes) askFirst(tx, [{ title: say((t) => t("imports.undo")), lines: [say((t) => t("imports.what"))] }])
   if (left.length > 0) askFirst(tx, [{ title, lines: left.slice(0, NAMED).map((name) => say(() => name)) }])
 }

@@ -33,6 +33,8 @@ export type RowSteps = {
   readonly rules: StepRules
   /** Whether they belong to an event or to the office. */
   readonly of: "event" | "office"
+  /** The undo of its import deletes no record, and `turn` says what it does instead. */
+  readonly keepsImported?: true
   /** Who may see and turn steps: those of everybody, only their own, or none. In the office `membership` is null. */
   readonly reach: (actor: UserActor, membership: Membership, tx: Tx) => Reach | Promise<Reach>
   /**

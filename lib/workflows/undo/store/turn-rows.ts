@@ -5,13 +5,7 @@ import { collectAddressees } from "@/lib/core/notices/store/tell-people"
 import { rowOf } from "@/lib/core/undo-steps/rules/rows"
 import { stepWords } from "@/lib/core/undo-steps/schema"
 import type { KeptRow } from "@/lib/core/undo-steps/schema/removed"
-import {
-  IMPORTED_FILE,
-  type NotedStep,
-  type RowChange,
-  rowsFormat,
-  type StepRules,
-} from "@/lib/core/undo-steps/schema/rows"
+import { IMPORTED_FILE, type NotedStep, type RowChange, rowsFormat } from "@/lib/core/undo-steps/schema/rows"
 import { askAboutImport } from "@/lib/core/undo-steps/store/ask-import"
 import { noteRows, takeRows } from "@/lib/core/undo-steps/store/keep-step"
 import { reverseRows } from "@/lib/core/undo-steps/store/reverse-rows"
@@ -47,9 +41,9 @@ async function auditTurn(
 }
 
 /** What nobody has changed since an import. The user is first told what goes and what stays. */
-async function partToUndo(tx: Tx, all: readonly RowChange[], rules: StepRules): Promise<readonly RowChange[]> {
-  const { changes, left } = await unchangedPart(tx, all, rules)
-  askAboutImport(tx, left)
+async function partToUndo(tx: Tx, all: readonly RowChange[], steps: RowSteps): Promise<readonly RowChange[]> {
+  const { changes, left } = await unchangedPart(tx, all, steps.rules)
+  askAboutImport(tx, left, !steps.keepsImported)
   return changes
 }
 
@@ -60,7 +54,7 @@ async function turnByNoun(turning: Writing<UserActor>, step: Step, changed: Kept
   if (!rows || !rowSteps) return refuse({ code: "step_final" })
   const isUndoOfImport = step.undoneAt === null && subject.kind === IMPORTED_FILE
   const reverse: Reverse = async (given = rows) => {
-    const changes = isUndoOfImport ? await partToUndo(turning.tx, given, rowSteps.rules) : given
+    const changes = isUndoOfImport ? await partToUndo(turning.tx, given, rowSteps) : given
     const result = await reverseRows(turning.tx, changes, rowSteps.rules)
     if (result === "done")
       return accept(changes.map(({ table, was, becomes }) => ({ table, was: becomes, becomes: was })))
