@@ -8,6 +8,7 @@ import { LinkForm } from "@/components/ui/link-form"
 import { ownCars } from "@/lib/cars/cars/queries/own"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { legsOf, mayLeaveRide } from "@/lib/cars/cars/rules/rides"
+import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { oneRequestInput, ownRequestInput, REQUEST_SHAPES } from "@/lib/cars/cars/schema/request"
 import { askOwnCar, type LinkedRider, leaveOwnRide } from "@/lib/cars/cars/store/own"
 import { isAreaOn } from "@/lib/core/office/queries/areas"
@@ -36,7 +37,9 @@ function OwnRequest({ request, zone, locale }: { request: ServedRequest; zone: Z
         return (
           <p key={leg} className="m-0 py-1">
             {t(`legs.${leg}`)} {when(ride?.pickUpAt ?? wanted)} ·{" "}
-            {ride ? [ride.vehicleName, ride.plate, ride.driverName].filter(Boolean).join(" ") : lacking}{" "}
+            {ride
+              ? [vehicleTitle({ name: ride.vehicleName, plate: ride.plate }), ride.driverName].filter(Boolean).join(" ")
+              : lacking}{" "}
             {ride?.driverPhone ? (
               <a href={`tel:${ride.driverPhone}`} className={LINK}>
                 {ride.driverPhone}

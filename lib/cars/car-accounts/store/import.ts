@@ -1,5 +1,6 @@
 import { mayDispatch } from "@/lib/cars/cars/policy"
 import { saveDriver, saveVehicle } from "@/lib/cars/cars/store/fleet"
+import { takeAsBase } from "@/lib/cars/cars/store/keep-fleet"
 import { withCars } from "@/lib/cars/cars/store/lock"
 import { placeNamed, saveDistance, savePlace } from "@/lib/cars/cars/store/places"
 import { writeDetails } from "@/lib/core/directory/store/people"
@@ -41,7 +42,7 @@ async function writeFleet({ tx, actor, now }: Writing, writes: readonly FleetWri
 }
 
 async function writePlaces({ tx, actor }: Writing, writes: readonly PlaceWrite[]): Promise<Outcome<null>> {
-  for (const { place, drive } of writes) {
+  for (const { place, drive, base } of writes) {
     const known = await tx.place.findUnique({ where: { name: place.name } })
     const details = {
       ...pick(place, ["name", "address", "far", "home", "keptColumns"]),
@@ -56,6 +57,7 @@ async function writePlaces({ tx, actor }: Writing, writes: readonly PlaceWrite[]
     if (!saved.ok) return saved
     if (!drive) continue
     const from = await placeNamed(tx, actor, drive.from)
+    if (from.ok && base) await takeAsBase(tx, from.value.placeId)
     const way = from.ok
       ? await saveDistance(tx, actor, {
           minutes: drive.minutes,

@@ -4,7 +4,7 @@ import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { yuanText } from "@/lib/kernel/money"
 import { messageOfData } from "@/lib/kernel/sentence"
-import { timeOf } from "@/lib/kernel/zoned"
+import { dayOf, timeOf } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import type { AllowanceYear, Statements } from "../queries/allowances"
@@ -56,6 +56,10 @@ function registerRow(trip: TripSheet, wording: TableWording): (string | number)[
   const metres = metresDriven(trip)
   const isDone = trip.state === "DONE"
   const clock = (at: Date): string => (hasTimes(trip, zone) ? timeOf(at, zone) : "")
+  const inAt = record?.inAt ?? fromMinutes(trip.to)
+  const inDay = dayOf(inAt, zone)
+  const isSheet = wording.format === "xlsx"
+  const route = routeOf(trip)
   return [
     trip.day,
     trip.ticket,
@@ -63,9 +67,10 @@ function registerRow(trip: TripSheet, wording: TableWording): (string | number)[
     trip.driver?.name ?? "",
     whoRides(trip),
     purposeOf(trip),
-    routeOf(trip),
+    // A place alone would be read back as a drive from the base.
+    isSheet && route === trip.stops[0]?.place ? `${route} → ${route}` : route,
     clock(record?.outAt ?? fromMinutes(trip.from)),
-    clock(record?.inAt ?? fromMinutes(trip.to)),
+    clock(inAt),
     record?.outKm ?? "",
     record?.inKm ?? "",
     metres === null ? "" : metres / 1000,
@@ -73,6 +78,7 @@ function registerRow(trip: TripSheet, wording: TableWording): (string | number)[
     isDone ? amount(record?.extraFen ?? 0) : "",
     sharesText(t, trip, locale),
     t(trip.doubts.length > 0 ? "states.doubted" : `states.${trip.state}`),
+    ...(isSheet ? [inDay > trip.day ? inDay : ""] : []),
   ]
 }
 
@@ -87,6 +93,7 @@ export function registerPaper({ trips, period }: Register, wording: TableWording
     amount(sumBy(done, ({ entries }) => costOf(entries)) - extra),
     amount(extra),
   ]
+  const isSheet = wording.format === "xlsx"
   const widths = {
     day: 6.5,
     ticket: 6.4,
@@ -104,10 +111,11 @@ export function registerPaper({ trips, period }: Register, wording: TableWording
     extra: 4.4,
     shares: 8,
     state: 4.4,
+    ...(isSheet && { inDay: 6.5 }),
   }
   const rows = [
     ...trips.map((trip) => registerRow(trip, wording)),
-    [t("total"), ...Array<string>(10).fill(""), ...sums, "", ""],
+    [t("total"), ...Array<string>(10).fill(""), ...sums, "", "", ...(isSheet ? [""] : [])],
   ]
   return {
     title: `${t("register.title")} ${period}`,

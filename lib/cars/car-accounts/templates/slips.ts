@@ -1,3 +1,4 @@
+import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
@@ -17,7 +18,7 @@ function factsOf(trip: TripSheet, { t, zone, locale }: Wording): ReportBlock {
   const distinct = (texts: readonly string[]): string => listed([...new Set(texts)].filter(Boolean), locale)
   const rows: [string, string][] = [
     [t("columns.time"), whenText(trip, zone, locale)],
-    [t("columns.vehicle"), `${vehicle.name} ${vehicle.plate}`],
+    [t("columns.vehicle"), vehicleTitle(vehicle)],
     [t("columns.driver"), driver ? `${driver.name} ${driver.phone}` : ""],
     [
       t("columns.riders"),

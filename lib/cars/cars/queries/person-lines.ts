@@ -20,7 +20,7 @@ const SOON = 30
 /** The person's next rides, their requests without a car, and the trips that they drive. */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   SELECT 'ride' AS key, ${inMinutes(Prisma.sql`pick.at`)} AS at, start.name AS "from", goal.name AS "to",
-      trim(vehicle.name || ' ' || vehicle.plate) AS vehicle, coalesce(trim(driving.name || ' ' || driving.phone), '') AS note
+      trim(concat_ws(' ', vehicle.name, nullif(vehicle.plate, upper(vehicle.name)))) AS vehicle, coalesce(trim(driving.name || ' ' || driving.phone), '') AS note
     FROM "CarRider" rider JOIN "TripStop" pick ON pick."requestId" = rider."requestId" AND pick.kind = 'PICK_UP'
       JOIN "TripStop" arrival ON (arrival."tripId", arrival."requestId", arrival.leg, arrival.kind) = (pick."tripId", pick."requestId", pick.leg, 'DROP_OFF')
       JOIN "Trip" trip ON trip.id = pick."tripId" JOIN "Vehicle" vehicle ON vehicle.id = trip."vehicleId"

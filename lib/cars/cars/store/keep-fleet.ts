@@ -12,6 +12,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { readInput } from "@/lib/platform/input"
 import { mayDispatch, maySeeTrips, maySetCarRule } from "../policy"
+import { carRuleOf } from "../queries/rule"
 import type { CarRule, carRuleInput, DistanceInput, driverFormInput, PlaceInput, VehicleInput } from "../schema/fleet"
 import { OUTAGE } from "../schema/trip"
 import { saveDriver, saveVehicle } from "./fleet"
@@ -100,11 +101,17 @@ async function storeRule(tx: Tx, { dispatcherId, approverId, baseId, ...settings
   await tx.carRule.upsert({ where: { id: "office" }, create: { id: "office", ...values }, update: values })
 }
 
+/** Makes a place the base, unless there is one. The caller has checked the right. */
+export async function takeAsBase(tx: Tx, baseId: string): Promise<void> {
+  const rule = await carRuleOf(tx)
+  if (!rule.baseId) await storeRule(tx, { ...rule, baseId })
+}
+
 /** Saves a place. With `isBase` it is where the cars are parked, unless that is known already. */
 export const enterPlace = (actor: Actor, { isBase, ...input }: PlaceInput & { isBase: boolean }) =>
-  withCars(actor, mayDispatch, async (tx, rule) => {
+  withCars(actor, mayDispatch, async (tx) => {
     const saved = await savePlace(tx, actor, input)
-    if (saved.ok && isBase && !rule.baseId) await storeRule(tx, { ...rule, baseId: saved.value.placeId })
+    if (saved.ok && isBase) await takeAsBase(tx, saved.value.placeId)
     return saved
   })
 

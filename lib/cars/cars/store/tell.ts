@@ -9,6 +9,7 @@ import { newsOf, peopleTold, type RideChange, type TripChange } from "../rules/e
 import { ridersOn } from "../rules/judge"
 import { requestIn } from "../rules/rides"
 import { placeName } from "../rules/roads"
+import { vehicleTitle } from "../rules/vehicle-title"
 import type { CarPlan, Draft } from "../schema/trip"
 
 /** What begins within so many minutes is told also in quiet hours. */
@@ -34,9 +35,9 @@ export function tellAboutCars(tx: Tx, { personIds, lines, urgentBy }: Telling, n
 const whenOf = (plan: CarPlan, minute: number, locale: Locale): string =>
   dayAndTime(fromMinutes(minute), plan.zone, locale)
 
-function vehicleTitle(plan: CarPlan, vehicleId: string): string {
+function vehicleIn(plan: CarPlan, vehicleId: string): string {
   const vehicle = plan.vehicles.find(({ id }) => id === vehicleId)
-  return [vehicle?.name, vehicle?.plate].filter(Boolean).join(" ")
+  return vehicle ? vehicleTitle(vehicle) : ""
 }
 
 /** What the riders of a ride are told. `phones`: of the drivers, by id. */
@@ -57,7 +58,7 @@ export function rideLine(
   if (!change.after) return t("mail.rideLost", way)
   const name = plan.drivers.find(({ id }) => id === seat.driverId)?.name
   const driver = [name, phones?.get(seat.driverId ?? "")].filter(Boolean).join(" ")
-  const car = { ...way, vehicle: vehicleTitle(plan, seat.vehicleId), driver }
+  const car = { ...way, vehicle: vehicleIn(plan, seat.vehicleId), driver }
   return t(change.before ? "mail.rideChanged" : "mail.rideGiven", car)
 }
 
@@ -70,7 +71,7 @@ function tripLines(plan: CarPlan, { before, after }: TripChange, driverId: strin
     .filter((name, at, all) => name !== all[at - 1])
   const values = {
     when: whenOf(plan, trip.from, locale),
-    vehicle: vehicleTitle(plan, trip.vehicleId),
+    vehicle: vehicleIn(plan, trip.vehicleId),
     who: listed(ridersOn(plan, trip), locale),
     route: places.join(" → "),
   }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { hasTimes } from "@/lib/cars/car-accounts/rules/sheet"
+import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { readFleet, readPlaces, readTrips } from "@/tests/support/imports/lists/cars"
 import { sheetOf } from "@/tests/support/imports/read"
 
@@ -99,4 +100,54 @@ test.each([
 ])("under %s, %s is %i km without a question", (heading, text, km) => {
   const { writes, open } = readFleet([sheetOf(`车牌号|乘客座位|${heading}\n云A10001|4|${text}`)])
   expect([open, writes[0].vehicle.odometerKm]).toEqual([[], km])
+})
+
+const readingsUnder = (group: string, pair: string, first = 30_200) =>
+  sheetOf(`日期|车号|去向|${group}||公里\n|||${pair}\n2026-10-12|1号车|南坪镇|#${first}|#${first + 40}|40`)
+
+test.each([
+  ["里程表读数", "出|回"],
+  ["里程表读数（公里）", "起|止"],
+  ["公里数", "始|终"],
+  ["仪表里程", "出车前|收车后"],
+])("under %s, %s are the readings", (group, pair) => {
+  const { writes, open } = readTrips([readingsUnder(group, pair)])
+  expect(open).toEqual([])
+  expect(writes.trips[0].record).toMatchObject({ outKm: 30_200, inKm: 30_240, keptColumns: [] })
+})
+
+test.each([
+  ["里程表读数", 900],
+  ["车辆仪表", 30_200],
+])("another pair under %s is asked about", (group, first) => {
+  const answers = {}
+  const read = () => readTrips([readingsUnder(group, "上次|本趟", first)], { answers })
+  for (const field of ["outKm", "inKm"]) answers[read().open[0].key] = field
+  expect(read().writes.trips[0].record).toMatchObject({ outKm: first, inKm: first + 40 })
+})
+
+test("that kept fuel is no cost of the car is said", () => {
+  const { preview } = readTrips([sheetOf("日期|车号|去向|公里数|加油|天气\n2026-10-12|1号车|南坪镇|50|320|晴")])
+  expect(preview.notes).toContainEqual({ code: "car_costs_kept", data: { headings: "加油" } })
+})
+
+test("name and phone under 驾驶人员 are the driver's", () => {
+  const { writes, open } = readFleet([
+    sheetOf("车牌号|乘客座位|驾驶人员||备注\n||姓名|手机\n云A10001|4|贺志刚|13900000001"),
+  ])
+  expect(open).toEqual([])
+  expect(writes[0].driver).toMatchObject({ name: "贺志刚", phone: "13900000001" })
+})
+
+test("an office without a base is asked for it once, unless the file names the starts", () => {
+  const sheet = sheetOf("地点|车程|里程\n南坪镇|40|24\n北塘乡|30|18")
+  expect(readPlaces([sheet], { baseName: null }).open).toMatchObject([{ key: "car_base_name", count: 2 }])
+  const answers = { car_base_name: `=${"院".repeat(61)}` }
+  expect(readPlaces([sheet], { baseName: null, answers }).problems).toEqual(["too_long", "too_long"])
+  expect(readPlaces([sheetOf("起点|地点|车程|里程\n县城|南坪镇|40|24")], { baseName: null }).open).toEqual([])
+})
+
+test("a vehicle that is named by its plate has it once", () => {
+  const titles = ["1号车", "云a12345"].map((name) => vehicleTitle({ name, plate: "云A12345" }))
+  expect(titles).toEqual(["1号车 云A12345", "云a12345"])
 })

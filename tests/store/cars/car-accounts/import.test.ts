@@ -15,7 +15,9 @@ import { savePrice } from "@/lib/cars/car-accounts/store/prices"
 import { recordTrip } from "@/lib/cars/car-accounts/store/register"
 import { fleetPageData, placesPageData } from "@/lib/cars/cars/queries/page-data"
 import type { UserActor } from "@/lib/kernel/actor"
+import { textIn } from "@/lib/kernel/worded"
 import { db } from "@/lib/platform/db"
+import { asEdit } from "@/lib/platform/editing"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { textInFile } from "@/tests/support/readers/file-text"
@@ -29,8 +31,8 @@ const TRIPS =
   "日期,车牌号,目的地,出车里程,收车里程,天气\n2026-11-04,浙Z·T9001,南坪镇,1100,1200,小雨\n2026-11-05,浙Z·T9001,北塘乡,1200,1210,"
 let admin: UserActor
 
-async function take(list, bytes: string | Uint8Array, { name = "表.csv", now = NOW } = {}) {
-  const input = { list, file: { name, bytes: Buffer.from(bytes) }, answers: {} }
+async function take(list, bytes: string | Uint8Array, { name = "表.csv", now = NOW, answers = {} } = {}) {
+  const input = { list, file: { name, bytes: Buffer.from(bytes) }, answers }
   return importList(admin, { ...input, digest: accepted(await previewList(admin, input, now)).digest }, now)
 }
 const trips = () => sheetsOf(db(), {})
@@ -118,4 +120,49 @@ test("a car's mileage is the last reading until a trip has a later one", async (
   accepted(await take("trips", `${TRIPS}\n2026-11-01,浙Z·T9001,北塘乡,900,910,`))
   expect((await trips()).map(({ lastKm }) => lastKm)).toEqual([null, 1050, 1200])
   expect([...(await mileagesOf(db())).values()]).toEqual([1210])
+})
+
+test("the base is stored with the first places, and goes back with them", async () => {
+  await db().carRule.deleteMany()
+  const answers = { car_base_name: "=县政府大院" }
+  await expectWayBack(admin, [() => take("places", "地点,车程,里程\n南坪镇,40,24", { answers })])
+  const base = await db().place.findUniqueOrThrow({ where: { name: "县政府大院" } })
+  expect(await db().carRule.findMany()).toMatchObject([{ baseId: base.id }])
+  expect(await db().placeDistance.findMany({ where: { fromId: base.id } })).toMatchObject([{ minutes: 40 }])
+})
+
+test("exported trips come back with their days and routes, also when a base was set in between", async () => {
+  const rule = await db().carRule.delete({ where: { id: "office" } })
+  const ledger = [
+    "日期,车牌号,出发地,目的地,起止时间,里程",
+    "2026.11.4-11.5,浙Z·T9001,,市人大,7:30-18:00,160",
+    "2026.11.9-11.11,浙Z·T9001,县城,周至县城,,300",
+    "2026.11.16,浙Z·T9001,县城,G60-东出口,22:00-01:00,80",
+    "2026.11.18,浙Z·T9001,县城,南坪镇,早上5:30-12:00,40",
+  ]
+  accepted(await take("trips", ledger.join("\n")))
+  const step = await newestStep()
+  const done = async () =>
+    (await sheetsOf(db(), { state: "DONE" })).map(({ record, stops }) => [
+      [record.outAt, record.inAt, record.statedMetres],
+      stops.map(({ place }) => place),
+    ])
+  const before = await done()
+  expect(before).toHaveLength(4)
+  await db().carRule.create({ data: { id: "office", baseId: rule.baseId } })
+  const { bytes } = accepted(
+    await exportList(admin, exportInput.parse({ list: "register" }), { now: NOW, locale: "zh-CN" }),
+  )
+  expect(codeOf(await take("trips", bytes, { name: "表.xlsx" }))).toBe("nothing_to_import")
+  accepted(await turnStep(admin, step))
+  accepted(await take("trips", bytes, { name: "表.xlsx" }))
+  expect(await done()).toEqual(before)
+})
+
+test("the undo of imported trips says that they become void, and not that they are deleted", async () => {
+  accepted(await take("trips", TRIPS))
+  const step = await newestStep()
+  const { question } = await asEdit({ revision: null, own: [] }, () => turnStep(admin, step))
+  const lines = question.consequences.parts.flatMap((part) => part.lines.map((line) => textIn(line, "zh-CN")))
+  expect(lines).toEqual([expect.stringContaining("标为已作废")])
 })

@@ -15,10 +15,10 @@ export const readFleet = (tables: Table[], { office = {}, ...options } = {}) =>
     judge: (rows) => planVehicles(rows, { vehicles: [], drivers: [], persons: [], ...office }),
   })
 
-export const readPlaces = (tables: Table[], options = {}) =>
+export const readPlaces = (tables: Table[], { baseName = "机关", ...options } = {}) =>
   readSheets(PLACES, null, tables, {
     ...options,
-    judge: (rows) => planPlaces(rows, { places: [], distances: [], baseName: "机关" }),
+    judge: (rows) => planPlaces(rows, { places: [], distances: [], baseName }),
   })
 
 export function readTrips(tables: Table[], { office: own = {}, ...options } = {}) {

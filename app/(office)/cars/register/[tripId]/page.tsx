@@ -14,6 +14,7 @@ import { mayBegin, routeOf } from "@/lib/cars/car-accounts/rules/phone"
 import { priceFor } from "@/lib/cars/car-accounts/rules/price"
 import { hasTimes, lacksPrice, metresDriven, purposeOf, tripSeen, whoRides } from "@/lib/cars/car-accounts/rules/sheet"
 import { sharesText, whenText } from "@/lib/cars/car-accounts/templates/words"
+import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { clauses, colonOf, phrases } from "@/lib/kernel/listed"
 import { messageOfData } from "@/lib/kernel/sentence"
 import { dayAndTime, dayLabel, momentLabel } from "@/lib/kernel/zoned"
@@ -50,7 +51,7 @@ async function TripFacts({ page: { trip, zone, prices, notes } }: { page: Regist
   const rows: [string, ReactNode][] = [
     [t("columns.state"), <TripBadges key="state" trip={trip} unpriced={lacksPrice(trip, prices)} />],
     [t("columns.time"), whenText(trip, zone, locale)],
-    [t("columns.vehicle"), `${vehicle.name} ${vehicle.plate}`],
+    [t("columns.vehicle"), vehicleTitle(vehicle)],
     [t("columns.driver"), trip.driver?.name],
     [t("columns.riders"), whoRides(trip)],
     [t("columns.purpose"), purposeOf(trip)],

@@ -19,7 +19,8 @@ export const OF_CARS = {
 } as const
 export const PLATE_HEADINGS =
   "车牌号|车牌号码|车牌|号牌号码|号牌|牌照号|牌照|车辆牌照|车辆号牌|车辆牌号|Plate|Number plate"
-export const DRIVER_HEADINGS = "司机|驾驶员|司机姓名|驾驶员姓名|驾驶人|专职司机|专职驾驶员|固定司机|固定驾驶员|Driver"
+export const DRIVER_HEADINGS =
+  "司机|驾驶员|司机姓名|驾驶员姓名|驾驶人|驾驶人员|专职司机|专职驾驶员|固定司机|固定驾驶员|Driver"
 export const FROM_HEADINGS = "出发地|起点|出发地点|始发地|上车地点|起始地点|From"
 
 /** Names are the same however they are spaced, and in whatever width or case. */

@@ -39,6 +39,10 @@ const withDriver: Kind<number> = {
   },
 }
 
+const DRIVERS_PHONES = ["司机", "驾驶员", "驾驶人", "驾驶人员"]
+  .flatMap((driver) => ["电话", "手机", "手机号码", "联系电话", "联系方式"].map((phone) => driver + phone))
+  .join("|")
+
 const columns = {
   vehicle: { headings: "车辆|车辆名称|车辆编号|车号|自编号|名称|Vehicle|Car", kind: label(30), needed: true },
   plate: {
@@ -75,8 +79,7 @@ const columns = {
   },
   driver: { headings: `${DRIVER_HEADINGS}|姓名`, kind: driverName },
   phone: {
-    headings:
-      "电话|联系电话|司机电话|驾驶员电话|司机手机|司机联系电话|司机联系方式|驾驶员联系电话|驾驶员联系方式|驾驶员手机|手机|手机号|手机号码|联系方式|Phone",
+    headings: `电话|联系电话|${DRIVERS_PHONES}|手机|手机号|手机号码|联系方式|Phone`,
     kind: phones,
     several: true,
   },

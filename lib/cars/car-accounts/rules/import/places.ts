@@ -7,7 +7,7 @@ import { label, words } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
-import type { Doubt } from "@/lib/core/imports/schema/preview"
+import { type Doubt, TYPED } from "@/lib/core/imports/schema/preview"
 import { enumerated } from "@/lib/kernel/listed"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { asBase, changesTo, FROM_HEADINGS, given, isOwnOffice, OF_CARS, plainKey } from "./common"
@@ -74,8 +74,12 @@ type PlacesSituation = Readonly<{
   distances: readonly Readonly<{ fromId: string; toId: string; minutes: number; metres: number }>[]
   baseName: string | null
 }>
-/** Places are named, because a row may lead from one that an earlier row makes. */
-export type PlaceWrite = Readonly<{ place: KnownPlace; drive: (Drive & { readonly from: string }) | null }>
+/** Places are named, because a row may lead from one that an earlier row makes. `base`: the place that becomes the base. */
+export type PlaceWrite = Readonly<{
+  place: KnownPlace
+  drive: (Drive & { readonly from: string }) | null
+  base?: string
+}>
 
 const BLANK = { otherNames: [], address: "", far: false, home: false, keptColumns: [] }
 const pairKey = (a: string, b: string): string => [a, b].sort().join("\n")
@@ -121,12 +125,26 @@ function otherNamesOf(row: Row, name: string, known: ReadonlyMap<string, KnownPl
   return all
 }
 
+const BASE: Doubt = { key: "car_base_name", code: "car_base_name", options: [], typed: true }
+
+/** In an office without a base, the drives that name no start wait until the user has named it. */
+function askBase(rows: readonly Row[], known: ReadonlyMap<string, KnownPlace>): string | null {
+  const lacking = rows.filter(({ values }) => values.from === undefined && (values.minutes || values.km))
+  const [answer] = lacking.map((row) => row.ask("from", BASE))
+  if (answer === undefined) return null
+  const name = answer.slice(TYPED.length).trim()
+  if (name !== "" && name.length <= 60) return known.get(plainKey(name))?.name ?? name
+  for (const row of lacking) row.note("from", name ? "too_long" : "cell_needed", "error", { limit: 60 })
+  return null
+}
+
 /** Settles a list of places. A place is known by any of its names. */
 export function planPlaces(
   rows: readonly Row[],
-  { places, distances, baseName }: PlacesSituation,
+  { places, distances, baseName: storedBase }: PlacesSituation,
 ): Judged<PlaceWrite[]> {
   const known = placesByName<KnownPlace>(places)
+  const baseName = storedBase ?? askBase(rows, known)
   const names = new Map(places.map(({ id, name }) => [id, name]))
   const drives = new Map<string, Drive>(
     distances.map(({ fromId, toId, minutes: time, metres }) => [
@@ -152,7 +170,6 @@ export function planPlaces(
     const drive = driveOf(row, drives.get(pair))
     const driveChanges = changesTo(drives.get(pair) ?? {}, drive ?? {})
     const first = firstRows.get(pair)
-    if (drive && from === null) row.note(null, "car_base_missing", "error")
     if (drive && from === old.name) row.note("from", "car_drive_to_itself", "error")
     if (first && driveChanges.length > 0) row.note(null, "car_row_twice", "error", { row: first })
     if (row.isStopped) continue
@@ -168,7 +185,9 @@ export function planPlaces(
       if (!known.has(plainKey(from))) known.set(plainKey(from), { ...BLANK, name: from })
     }
     for (const [key, named] of placesByName([place])) known.set(key, named)
-    if (!before || changes.length > 0) writes.push({ place, drive: drive && from !== null ? { ...drive, from } : null })
+    const base = storedBase === null && drive && from !== null && from === baseName ? from : undefined
+    if (!before || changes.length > 0)
+      writes.push({ place, drive: drive && from !== null ? { ...drive, from } : null, ...(base && { base }) })
     row.settle(!before ? "create" : changes.length > 0 ? "update" : "unchanged", before ? changes : [])
   }
   return { writes, notes: [] }

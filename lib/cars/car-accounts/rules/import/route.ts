@@ -5,8 +5,9 @@ import type { TripRow } from "./trips-list"
 
 type Places = Readonly<{ places: Parameters<typeof placesByName>[0]; baseName: string | null }>
 
+/** The export parts its stops by arrows between spaces, so a dash or 至 there belongs to a name. */
 const stopsIn = (route = ""): string[] =>
-  route.split(/→|->|[—–－-]+|至(?=\S{2})/).flatMap((place) => place.trim() || [])
+  route.split(route.includes(" → ") ? "→" : /→|->|[—–－-]+|至(?=\S{2})/).flatMap((place) => place.trim() || [])
 
 /** Reads where the trips of one file begin and lead. */
 export class RouteReader {

@@ -19,7 +19,7 @@ import {
   phoneBeside,
   plainKey,
 } from "./common"
-import { odometer } from "./odometer"
+import { READINGS, tellReadings, tripReading } from "./odometer"
 
 type NamedVehicle = Pick<Vehicle, "id" | "name" | "plate">
 
@@ -81,7 +81,9 @@ function timesIn(at: CellAt<TripContext>, role: "day" | "clock", near: string): 
     from,
     to: to && isLong && to.hour > 6 ? { ...to, next: true } : to,
   }))
-  const [span, other] = spansOf(spans, { half: written.half, wholeDay: false })
+  // A text with a leading zero, as the export writes it, is a time of the 24-hour clock.
+  const wholeDay = typeof at.cell === "string" && /^0\d:\d\d$/.test(at.text)
+  const [span, other] = spansOf(spans, { half: written.half, wholeDay })
   if (!span || other || "problem" in span) return unreadable()
   const part = written.spans[0]?.to?.day
   const end = part && daysOf([{ part, join: null, weekday: null }], { near, last: near, first: null })
@@ -211,13 +213,12 @@ const columns = {
   inDay: { headings: "收车日期|返回日期|回场日期|归队日期|结束日期|Day in", kind: times("day") },
   inAt: { headings: "收车时间|返回时间|回场时间|归队时间|结束时间|Time in", kind: times("clock") },
   outKm: {
-    headings: "出车里程|出车公里数|起始里程|起始公里数|出车读数|出车前里程|起码|起里程|起点里程|出发里程|Odometer out",
-    kind: odometer,
+    headings: `出车里程|出车公里数|起始里程|起始公里数|出车读数|出车前里程|起码|起里程|起点里程|出发里程|Odometer out|${READINGS}`,
+    kind: tripReading,
   },
   inKm: {
-    headings:
-      "收车里程|收车公里数|结束里程|终止里程|返回里程|回场里程|结束公里数|收车读数|止码|止里程|终点里程|Odometer in",
-    kind: odometer,
+    headings: `收车里程|收车公里数|结束里程|终止里程|返回里程|回场里程|结束公里数|收车读数|止码|止里程|终点里程|Odometer in|${READINGS}`,
+    kind: tripReading,
   },
   km: {
     headings: "里程|行驶里程|行驶公里数|行驶公里|实际里程|本次里程|往返里程|公里数|公里|Distance|Kilometres",
@@ -251,6 +252,7 @@ export const TRIPS: List<TripContext, TripColumns> = {
   ...OF_CARS,
   name: "trips",
   columns,
+  tell: tellReadings,
   main: "to",
   otherMains: ["route"],
   sheetsDiffer: true,

@@ -159,6 +159,13 @@ const markOf = (
   outAt: Date | null,
 ): string => `${vehicleId} ${day} ${record.outKm ?? `${Math.floor(Number(outAt) / 60_000)} ${record.statedMetres}`}`
 
+/** What a car costs is entered apart from its trips, so such a column is only kept. */
+function keptCosts(rows: readonly TripRow[]): Judged<TripWrites>["notes"] {
+  const kept = new Set(rows.flatMap((row) => row.kept.map(({ heading }) => heading)))
+  const costs = [...kept].filter((heading) => /油|充电|电费|维修|修理|保养|洗车|保险/u.test(heading))
+  return costs.length > 0 ? [{ code: "car_costs_kept", data: { headings: enumerated(costs) } }] : []
+}
+
 /** Settles a register of finished trips. A row that was imported or recorded before adds nothing, and what it says otherwise is named. */
 export function planTrips(rows: readonly TripRow[], situation: TripsSituation): Judged<TripWrites> {
   const { trips } = situation
@@ -229,5 +236,6 @@ export function planTrips(rows: readonly TripRow[], situation: TripsSituation): 
   }
 
   for (const row of rows) settle(row)
-  return { writes, notes: [...lacking].map(([code, count]) => ({ code, data: { count } })) }
+  const assumed = [...lacking].map(([code, count]) => ({ code, data: { count } }))
+  return { writes, notes: [...assumed, ...keptCosts(rows)] }
 }
