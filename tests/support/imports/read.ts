@@ -30,7 +30,7 @@ export function readSheets(
   const read = readList(list, { name, tables }, context, doubts)
   if (!read.ok) throw new Error(read.refusal.code)
   const { records } = read.value
-  const judged = judge?.(records, (doubt) => doubts.ask(doubt))
+  const judged = judge?.(records, (doubt) => doubts.ask(doubt), read.value.gone)
   const taken = records.filter((row) => !row.isStopped)
   if (!judge) for (const row of taken) row.settle("create")
   const preview = read.value.preview(judged?.notes ?? [])

@@ -117,7 +117,9 @@ export class Vocabulary {
     const fields = this.#fields.get(lower)
     if (!fields && this.#fallbacks.has(lower)) return { known: [], similar: [] }
     if (!fields) return { known: [], similar: [...this.#similar(heading.lower), ...(this.#fields.get(upper) ?? [])] }
-    const isOwnGroup = remark === "" && this.#fields.get(upper)?.some((field) => fields.includes(field))
+    // What stands under the record's own heading, as 性别 does under 住宿人员, is nobody else's.
+    const ofGroup = this.#fields.get(upper) ?? []
+    const isOwnGroup = remark === "" && (this.hasMain(ofGroup) || ofGroup.some((field) => fields.includes(field)))
     return isQualified(heading) && !isOwnGroup ? { known: [], similar: fields } : { known: fields, similar: [] }
   }
 }

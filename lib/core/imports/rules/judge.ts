@@ -20,8 +20,12 @@ export type Ask = (doubt: Doubt) => string | undefined
 export type Importer<Context, Declared extends Columns<Context>, Writes> = {
   readonly list: List<Context, Declared>
   readonly context: Context
-  /** Finds each row's record, and settles every row that is not stopped. */
-  judge(rows: readonly ImportRow<ValuesOf<Declared>>[], ask: Ask): Promise<Judged<Writes>> | Judged<Writes>
+  /** Finds each row's record, and settles every row that is not stopped. `gone`: as `readList` gives them. */
+  judge(
+    rows: readonly ImportRow<ValuesOf<Declared>>[],
+    ask: Ask,
+    gone: readonly ImportRow<ValuesOf<Declared>>[],
+  ): Promise<Judged<Writes>> | Judged<Writes>
 }
 
 /** What a file would do, for a page and for a command alike. Refuses as `readList`. */
@@ -32,6 +36,6 @@ export async function judgeFile<Context, Declared extends Columns<Context>, Writ
 ): Promise<Outcome<{ writes: Writes; preview: Omit<Preview, "digest"> }>> {
   const read = readList(list, file, context, doubts)
   if (!read.ok) return read
-  const { writes, notes, others = 0 } = await judge(read.value.records, (doubt) => doubts.ask(doubt))
+  const { writes, notes, others = 0 } = await judge(read.value.records, (doubt) => doubts.ask(doubt), read.value.gone)
   return accept({ writes, preview: { ...read.value.preview(notes), others } })
 }

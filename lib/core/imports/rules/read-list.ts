@@ -20,6 +20,8 @@ import { withWholeDays } from "./split-days"
 /** A file as one list. The noun gives each of `records` its verdict, and `preview` then shows all rows. */
 export type ReadList<Values> = {
   readonly records: readonly ImportRow<Values>[]
+  /** The rows that are left out because the file marks them as gone. They may have no values. */
+  readonly gone: readonly ImportRow<Values>[]
   preview(notes: readonly FileNote[]): Omit<Preview, "digest" | "others">
 }
 
@@ -230,5 +232,6 @@ export function readList<Context, Declared extends Columns<Context>>(
       counts: Object.fromEntries(ROW_STATUSES.map((status) => [status, statuses.get(status)?.length ?? 0])) as Counts,
     }
   }
-  return accept({ records: records as unknown as ImportRow<ValuesOf<Declared>>[], preview })
+  const gone = rows.flat().filter(({ problems }) => problems.some(({ code }) => code === "row_gone"))
+  return accept({ records, gone, preview } as unknown as ReadList<ValuesOf<Declared>>)
 }
