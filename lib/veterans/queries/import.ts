@@ -58,7 +58,8 @@ export function plannedRoll(
   input: ImportInput,
   now: Date,
 ): Promise<Outcome<Planned<RollWrite[]>>> {
-  const judge = async (rows: readonly Row[]) => planRoll(rows, await situationOf(tx, actor, rows, now))
+  const judge = async (rows: readonly Row[], _: unknown, gone: readonly Row[]) =>
+    planRoll(rows, await situationOf(tx, actor, rows, now), gone)
   return planImport(tx, { list: ROLL, context: null, judge }, input)
 }
 

@@ -55,3 +55,38 @@ test("a column about health is never kept, whatever the user chooses", () => {
   expect(readRoll(tables, { answers }).writes).toMatchObject([{ health: "慢性病：糖尿病\n血压：偏高", details: kept }])
   expect(readRoll(tables, { answers, office: { health: null } }).writes).toMatchObject([{ health: "", details: kept }])
 })
+
+test("a number is taken out of an address, and 离休 is read behind a post", () => {
+  const { writes, open } = readRoll([
+    sheetOf(`姓名|原职务|住址及电话
+郝守仁|原主任（离休）|北正街21号 13872020201
+邵德昌|原主任（退休前借调）|锦绣苑3-201（电话：0717-6223399）
+苗桂芳|原主任|河西路7号 儿子13872020203`),
+  ])
+  expect(open).toEqual([])
+  expect(
+    writes.map(({ person, details }) => [details.address, person.phone?.slice(-7), details.retirement === "honoured"]),
+  ).toEqual([
+    ["北正街21号", "2020201", true],
+    ["锦绣苑3-201", "6223399", false],
+    ["河西路7号 儿子13872020203", undefined, false],
+  ])
+})
+
+test("somebody on the roll whom the file marks as dead is named apart from those whom it lacks", () => {
+  const veterans = ["郝守仁", "邵德昌"].map((name) => ({
+    personId: name,
+    memberId: name,
+    name,
+    diedOn: null,
+    untilDay: null,
+  }))
+  const { preview, problems } = readRoll([sheetOf("姓名|性别\n郝守仁（已故）|男\n窦长林（已故）|男")], {
+    office: { veterans },
+  })
+  expect(problems).toEqual(["row_gone", "death_not_entered", "row_gone"])
+  expect(preview.notes.map(({ code, data }) => [code, data.names.list])).toEqual([
+    ["veterans_dead_on_roll", ["郝守仁"]],
+    ["veterans_missing", ["邵德昌"]],
+  ])
+})

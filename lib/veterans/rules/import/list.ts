@@ -101,7 +101,7 @@ const columns = {
   },
   post: {
     headings:
-      "原职务|原任职务|职务|退休前职务|离退休前职务|离退休时职务|原单位及职务|原工作单位及职务|工作单位及职务|单位及职务|Former post|Post",
+      "原职务|原任职务|职务|退休前职务|离退休前职务|离退休时职务|原单位及职务|退休前单位及职务|离退休前单位及职务|原工作单位及职务|工作单位及职务|单位及职务|Former post|Post",
     kind: words(FIELDS.post.limit),
   },
   standing: {
@@ -135,7 +135,7 @@ const columns = {
   },
   bornOn: { headings: "出生年月|出生日期|出生时间|出生年月日|生日|出生|Born|Date of birth", kind: birth },
   address: {
-    headings: "住址|家庭住址|现住址|居住地址|家庭地址|地址|居住地|现居住地|现居住地址|详细住址|Address",
+    headings: `住址|家庭住址|现住址|居住地址|家庭地址|地址|居住地|现居住地|现居住地址|详细住址|${either("住址|家庭住址|地址", "及电话|及联系电话|及联系方式")}|Address`,
     kind: text(TEXT_LIMITS.address),
   },
   area: { headings: "片区|上车点|上车地点|所在社区|Area", kind: text(TEXT_LIMITS.area) },

@@ -7,13 +7,16 @@ import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { BESIDE_NAME } from "@/lib/core/people/rules/import/entry"
-import { listing } from "@/lib/kernel/file-note"
+import { type FileNote, listing } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { textOf } from "@/lib/kernel/sheets/sheet"
 import { TEXT_FIELDS, type Veteran, type VeteranDetails, veteranDetails } from "../../schema/veteran"
 import { homeKey } from "../address"
 import { areaAfterMove, isOnRoll } from "../roll"
+import { deathIn } from "./death"
 import { type Row, readDetails, saysDead } from "./details"
 import { retirementIn, saysSpouse } from "./list"
+import { splitMixed } from "./mixed"
 
 const OF_PERSON = ["sex", "phone", "unit", "post"] as const
 type Person = Pick<Veteran, "personId" | "name" | (typeof OF_PERSON)[number]>
@@ -157,8 +160,32 @@ function healthOf(row: Row, lines: readonly string[], personId: string, { health
   return added.join("\n")
 }
 
+/** Names those on the roll whom no record is about. The ones whose row was left out because it tells of their death stand apart. */
+function missingNotes(missing: readonly Veteran[], goneRows: readonly Row[]): FileNote[] {
+  const ofDead = groupedBy(
+    goneRows.filter(({ problems }) => problems.some(({ data }) => deathIn(String(data?.value ?? "")) === "own")),
+    ({ line, source }) =>
+      nameKey(splitAnnotation(textOf(line.cells[source.columns.findIndex(({ use }) => use === "name")])).name),
+  )
+  const names = missing.map(({ name }) => name)
+  const dead = names.filter((name) => ofDead.has(nameKey(name)))
+  for (const name of new Set(dead))
+    for (const row of ofDead.get(nameKey(name)) ?? []) row.note("name", "death_not_entered", "warning")
+  return [
+    ...listing("veterans_dead_on_roll", dead),
+    ...listing(
+      "veterans_missing",
+      names.filter((name) => !dead.includes(name)),
+    ),
+  ]
+}
+
 /** Settles each row of a list. It brings back nobody who has died or left, enters no death, and a blank cell clears nothing. */
-export function planRoll(rows: readonly Row[], situation: RollSituation): Judged<RollWrite[]> {
+export function planRoll(
+  rows: readonly Row[],
+  situation: RollSituation,
+  goneRows: readonly Row[],
+): Judged<RollWrite[]> {
   const identities = new Identities(rows, situation)
   const veterans = new Map(situation.veterans.map((veteran) => [veteran.personId, veteran]))
   const firstRows = new Map<string, number>()
@@ -171,6 +198,7 @@ export function planRoll(rows: readonly Row[], situation: RollSituation): Judged
 
   function settle(row: Row): undefined {
     if (row.values.name === undefined) return undefined
+    splitMixed(row)
     const { name, annotation } = splitAnnotation(row.values.name)
     if (name === "") return row.note("name", "empty_name", "error")
     const phone = situation.ownPhoneOf({ name, phone: mainPhone(row.values.phone) ?? "" })
@@ -237,6 +265,5 @@ export function planRoll(rows: readonly Row[], situation: RollSituation): Judged
   const missing = situation.veterans.filter(
     (veteran) => isOnRoll(veteran, situation.today) && !firstRows.has(veteran.personId),
   )
-  const names = missing.map(({ name }) => name)
-  return { writes, notes: listing("veterans_missing", names) }
+  return { writes, notes: missingNotes(missing, goneRows) }
 }

@@ -15,7 +15,10 @@ const OFFICE = {
 }
 
 export const readRoll = (tables: Table[], { office = {}, ...options } = {}) =>
-  readSheets(ROLL, null, tables, { ...options, judge: (rows) => planRoll(rows, { ...OFFICE, ...office }) })
+  readSheets(ROLL, null, tables, {
+    ...options,
+    judge: (rows, _, gone) => planRoll(rows, { ...OFFICE, ...office }, gone),
+  })
 
 const NAMES = "赵德厚 钱秀英 李守信 周桂芳 吴长庚 郑玉梅 冯景山 陈淑珍".split(" ")
 
