@@ -6,6 +6,7 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import type { Preview } from "@/lib/core/imports/schema/preview"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
+import { participantsOf } from "@/lib/core/people/queries/participants"
 import { namedPeople } from "@/lib/day/attendance/queries/page-data"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
@@ -19,6 +20,8 @@ import { matchedTo, planRecords, type RecordWrites } from "../rules/plan-import"
 import { RECORDS, type RecordRow, recordContext } from "../rules/read/list"
 import { readAttendance } from "../rules/read-records"
 import { readableRecords } from "./readable"
+
+const SEX_WORDS = { MALE: ["男性", "M"], FEMALE: ["女性", "F"], unknown: [] } as const
 
 /** `locale`: that of the sentences on what was assumed. */
 export type RecordsInput = ImportInput & { readonly eventId: string; readonly locale: Locale }
@@ -41,12 +44,14 @@ export async function plannedRecords(
   )
   const context = recordContext(dayOf(now, event.zone), scheduled, event)
   async function judge(rows: readonly RecordRow[]): Promise<Judged<RecordWrites>> {
+    const sexes = new Map((await participantsOf(event.id, tx)).map(({ personId, sex }) => [personId, sex]))
     const people = (await namedPeople(event.id, tx)).map(({ personId, name, plainName, unit, groupName }) => ({
       id: personId,
       name: plainName,
       phone: "",
       belongs: [unit, groupName, splitAnnotation(name).annotation],
       label: name,
+      known: { group: [groupName], sex: SEX_WORDS[sexes.get(personId) ?? "unknown"] },
     }))
     const read = readAttendance(rows, context)
     const records = matchedTo(people, read.records)

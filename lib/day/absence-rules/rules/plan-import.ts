@@ -1,6 +1,7 @@
 import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
-import { updateKept } from "@/lib/core/imports/rules/kept"
+import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
+import { keptOfPerson } from "@/lib/core/imports/rules/stored"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
@@ -24,8 +25,11 @@ export type RecordWrites = { readonly creates: Written[]; readonly updates: (Wri
 
 const keyOf = ({ personId, date, meeting }: Key): string => [personId, date, meeting].join("\n")
 
+/** `known`: what the list has of them, by the fields of a file. */
+type Listed = KnownPerson & { readonly known?: Parameters<typeof keptOfPerson>[1] }
+
 /** Turns the names of a file into the ids of these people. Two people of the file never become one of the list. */
-export function matchedTo(people: readonly KnownPerson[], all: readonly RowRecord[]): RowRecord[] {
+export function matchedTo(people: readonly Listed[], all: readonly RowRecord[]): RowRecord[] {
   const names = new PersonNames(people, [], true)
   const listed = groupedBy(people, ({ name }) => nameKey(name))
   const inFile = groupedBy(all, ({ person }) => person)
@@ -50,7 +54,18 @@ export function matchedTo(people: readonly KnownPerson[], all: readonly RowRecor
         return row.note("name", "attendance_namesakes", "error", { name }) ?? []
       takenBy.set(person.id, written)
       const fits = belongs.some((place) => person.belongs.some((theirs) => theirs.startsWith(place)))
-      return { ...(belongs.length > 0 && !fits ? assuming(record, "unitDiffers") : record), person: person.id }
+      const keptColumns = keptOfPerson(row, {
+        unit: person.belongs,
+        group: person.belongs,
+        sex: [],
+        number: [],
+        ...person.known,
+      })
+      return {
+        ...(belongs.length > 0 && !fits ? assuming(record, "unitDiffers") : record),
+        person: person.id,
+        keptColumns,
+      }
     })
   })
 }
@@ -90,7 +105,7 @@ export function planRecords(all: readonly RowRecord[], stored: readonly StoredRe
         /[上下]午）?$|晚上）?$/u.test(part) && !known.has(keyOf(named)) && known.has(keyOf(unnamed)) ? unnamed : named
       const same = known.get(keyOf(key)) ?? []
       const own = same.find(({ isOwn }) => isOwn)
-      const kept = updateKept(own?.keptColumns ?? [], row.kept)
+      const kept = updateKept(own?.keptColumns ?? [], joinKept(row.kept, record.keptColumns ?? []))
       const notes = { assumed: [...record.assumed], unused: [...record.unused] }
       const written = { ...key, ...pick(record, STATED), ...notes, keptColumns: kept.kept }
       if (own) {

@@ -2,10 +2,11 @@ import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { type ImportInput, type Planned, planImport } from "@/lib/core/imports/queries/plan"
 import type { Preview } from "@/lib/core/imports/schema/preview"
+import type { Participant } from "@/lib/core/people/schema"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
 import type { Actor } from "@/lib/kernel/actor"
 import { encodeOutcome } from "@/lib/kernel/encoded"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
+import { DEFAULT_LOCALE, LOCALES } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { db, type Tx } from "@/lib/platform/db"
@@ -16,6 +17,7 @@ import { type ImportWrites, planRooms } from "../rules/import/plan"
 import { planGuests } from "../rules/import/plan-guests"
 import { HOTEL_ROOMS } from "../rules/import/rooms"
 import type { LodgingImport } from "../schema/inputs"
+import { groupNamer } from "./group-name"
 import { keptOfLodging } from "./kept"
 import { type LodgingState, lodgingState } from "./page-data"
 
@@ -28,6 +30,7 @@ export async function plannedImport(
   input: LodgingFile,
 ): Promise<Outcome<Planned<ImportWrites>>> {
   const absent = absentOf(lodging.presence.keys(), lodging.presence, { meetingId: "", startsAt: null })
+  const namers = LOCALES.map(groupNamer)
   const now = {
     event,
     lodging,
@@ -36,6 +39,7 @@ export async function plannedImport(
     participants: lodging.participants,
     away: new Set(absent.map(({ participationId }) => participationId)),
     unnamedHotel: wordsFor(DEFAULT_LOCALE, "lodging")("hotel"),
+    exportedGroups: (person: Participant) => namers.map((groupOf) => groupOf(person)),
   }
   const context = { today: situation.tonight, when: whenReader(), event, seen: {} }
   return input.what === "rooms"

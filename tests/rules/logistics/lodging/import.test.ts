@@ -155,3 +155,27 @@ test("a column of stays shows the nights as they are stored, in every row", () =
   )
   expect(rows[2].cells[2]).toBe("13日提前退房")
 })
+
+test("a guest's sex under 住宿人员 is read, and a first hotel without a name is stated", () => {
+  const { open, preview } = readGuests([sheetOf("房号|住宿人员||备注\n|姓名|性别|\n301|郝守仁|男|")])
+  expect([open, preview.tables[0].columns[2].use]).toEqual([[], "sex"])
+  expect(preview.questions).toMatchObject([{ code: "hotel_unnamed" }])
+})
+
+test("the rooms of guests tell their hotels only if all of them do", () => {
+  const rooms = [
+    ["云溪宾馆", "301"],
+    ["青禾宾馆", "501"],
+  ].map(([hotelId, number]) => ({ id: number, hotelId, number, floor: "", beds: 2 }))
+  const read = (number: string) =>
+    readGuests([sheetOf(`房号|姓名\n301|郝守仁\n${number}|邵德昌`)], { hotels: ["云溪宾馆", "青禾宾馆"], rooms })
+  expect(read("501").writes.guests.map(({ roomId }) => roomId)).toEqual(["云溪宾馆/301", "青禾宾馆/501"])
+  expect(read("502").open).toMatchObject([{ code: "hotel" }])
+})
+
+test("the export of the page keeps none of the columns that it works out", () => {
+  const sheet = sheetOf(
+    "姓名|代表团|住宿日期|要求|来源|已安排\n郝守仁|出席|3月12日—3月15日 3 晚|单间|单独登记|宾馆 301",
+  )
+  expect(readGuests([sheet]).writes.needs).toMatchObject([{ keptColumns: [] }])
+})

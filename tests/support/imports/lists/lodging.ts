@@ -32,7 +32,16 @@ function eventWith({
   }
   const kept = { rooms: new Map(), needs: new Map() }
   const situation = situationOf(lodging, people, "2026-03-01")
-  return { lodging, situation, kept, event, participants: people, away: new Set(), unnamedHotel: "宾馆" }
+  return {
+    lodging,
+    situation,
+    kept,
+    event,
+    participants: people,
+    away: new Set(),
+    unnamedHotel: "宾馆",
+    exportedGroups: ({ groupName }) => [groupName || "出席"],
+  }
 }
 
 export const readHotelRooms = (tables, options = {}) =>

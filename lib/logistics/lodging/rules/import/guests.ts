@@ -2,6 +2,7 @@ import { sex, tick } from "@/lib/core/imports/rules/kinds/choice"
 import { label } from "@/lib/core/imports/rules/kinds/text"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import type { Columns, Kind, List, ValuesOf } from "@/lib/core/imports/schema/list"
+import { OMIT } from "@/lib/core/imports/schema/preview"
 import { readName } from "@/lib/core/people/rules/import/cells"
 import { MOST_GUESTS, NAME_LIMIT, type Sex } from "../../schema"
 import { PLACE_COLUMNS } from "./cells"
@@ -102,7 +103,12 @@ export const BED_NEEDS: List<StayContext, typeof personColumns> = {
   columns: personColumns,
   main: "name",
   most: MOST_GUESTS,
-  derived: "已安排|Lodged in",
+  derived: "已安排|来源|Lodged in",
+  // In the export of the page, 要求 repeats the wishes and the kept columns.
+  tell: (all) => {
+    const isExport = ["来源", "已安排"].every((own) => all.some(({ heading }) => heading === own))
+    return all.map(({ heading }) => (isExport && heading === "要求" ? OMIT : undefined))
+  },
   leaving: /不(?:再|需要?)?住|取消住宿|不参会|已退房/u,
   isGone: (remark) => /^(?:已?取消(?:住宿)?|不住[宿会]?|无需住宿|走读)(?:$|[，,。；;（(])/u.test(remark),
 }

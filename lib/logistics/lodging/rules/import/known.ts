@@ -1,6 +1,7 @@
-import { noteBelonging, noteStored } from "@/lib/core/imports/rules/stored"
+import { keptOfPerson, noteBelonging, noteStored } from "@/lib/core/imports/rules/stored"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import { folded } from "@/lib/core/names/rules/folded"
+import { BESIDE_NAME } from "@/lib/core/people/rules/import/entry"
 import type { Participant } from "@/lib/core/people/schema"
 import type { HotelRoom } from "../../schema"
 import type { Guest } from "../../schema/allocation"
@@ -20,6 +21,22 @@ export function compareRoom(row: GuestRow, room: HotelRoom & { readonly keptColu
   const storedKind = room.keptColumns.find(({ heading }) => heading === "房型")?.text
   if (kind && (storedKind ? folded(kind) !== folded(storedKind) : bedsOfKind(kind) !== room.beds))
     stays("kind", storedKind ?? "")
+}
+
+/** What a row says of somebody that the list of people does not. `annotation`: what stands in brackets behind the name. */
+export function keptOfGuest(
+  row: GuestRow,
+  person: Participant,
+  annotation: string,
+  exported: readonly string[],
+): KeptColumns {
+  const group = [person.groupName, person.groupShortName, ...exported]
+  const isKnown =
+    /^[男女]?$/u.test(annotation) || [...group, person.unit, person.post].some((own) => own.includes(annotation))
+  return [
+    ...keptOfPerson(row, { group, unit: [person.unit] }),
+    ...(isKnown ? [] : [{ heading: BESIDE_NAME, text: annotation }]),
+  ]
 }
 
 /** Names what a row says of a known guest and does not change. `guest`: as they will be. `hotel`: where they are lodged. */

@@ -1,3 +1,4 @@
+import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
 import { takesAbove } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
@@ -29,8 +30,30 @@ export type KnownHotels = {
 const BUILDING = "楼号"
 const FILE_NAME = /\.[a-z]{2,4}$/i
 
-/** The hotel of its cell, of the row above, of the title or the sheet's name. Otherwise the only one, or the user says which. */
-function hotelOf(row: Row, { hotels, usual }: KnownHotels): string | undefined {
+/** The hotel of each row by its room, on the sheets whose every room is known in just one hotel. */
+function hotelsByRoom(rows: readonly Row[], { hotels, rooms }: KnownHotels): Map<Row, string | undefined> {
+  const found = rows.flatMap((row) =>
+    (row.values.hotel ? [] : (row.values.room ?? [])).map((number) => ({
+      row,
+      having: hotels.filter((hotel) => rooms.has(roomKey(hotel, number))),
+    })),
+  )
+  const sure = [...groupedBy(found, ({ row }) => row.line.place.sheet).values()].filter((sheet) =>
+    sheet.every(({ having }) => having.length === 1),
+  )
+  return new Map(sure.flat().map(({ row, having }) => [row, having[0]]))
+}
+
+const BY_ROOM = {
+  key: "hotel_by_room",
+  code: "hotel_by_room",
+  options: plainOptions("yes", "no"),
+  assumed: "yes",
+  lasting: [],
+}
+
+/** The hotel of its cell, of the row above, of the title or the sheet's name. Otherwise the only one, that of its room, or the user says which. */
+function hotelOf(row: Row, { hotels, usual }: KnownHotels, byRoom: string | undefined): string | undefined {
   const own = row.need("hotel", { orNone: true, isAssumed: true })
   if (own !== undefined) return own
   const value = [row.section.table.sheet, ...row.above]
@@ -38,17 +61,20 @@ function hotelOf(row: Row, { hotels, usual }: KnownHotels): string | undefined {
     .map((text) => hotels.find((name) => name !== "宾馆" && text.includes(name)) ?? hotelIn(text))
     .find(Boolean)
   let hotel: string | undefined = value && takesAbove(row, "hotel", value) ? value : undefined
-  if (hotel === undefined && hotels.length > 1) {
-    const options = hotels.map((id) => ({ id, label: id }))
+  if (hotel === undefined && hotels.length > 1 && byRoom && row.ask("hotel", BY_ROOM) === "yes") hotel = byRoom
+  if (hotel === undefined && hotels.length !== 1) {
+    const offered = hotels.length > 0 ? hotels : [usual]
+    const options = offered.map((id) => ({ id, label: id }))
     const doubt = {
       key: `hotel:${row.line.place.sheet}`,
       code: "hotel",
       data: { sheet: row.section.table.sheet },
       lasting: [],
+      ...(hotels.length === 0 && { code: "hotel_unnamed", data: { value: usual }, assumed: usual }),
     }
     const answer = row.ask("hotel", { ...doubt, options, typed: true })
     if (answer === undefined) return undefined
-    hotel = hotels.includes(answer) ? answer : answer.slice(TYPED.length, TYPED.length + NAME_LIMIT)
+    hotel = offered.includes(answer) ? answer : answer.slice(TYPED.length, TYPED.length + NAME_LIMIT)
   }
   hotel ??= hotels[0] ?? usual
   row.show("hotel", [hotel])
@@ -57,10 +83,11 @@ function hotelOf(row: Row, { hotels, usual }: KnownHotels): string | undefined {
 
 const within = (building: string, label: string): string => `${building}${/\w$/.test(building) ? "-" : ""}${label}`
 
-/** The rooms that each row names. Where the buildings of a hotel repeat numbers, a room is called 2号楼301. */
-export function placesOf(rows: readonly Row[], known: KnownHotels): Map<object, Place[]> {
+/** The rooms that each row names. Where the buildings of a hotel repeat numbers, a room is called 2号楼301. `areKnown`: the file is not one that brings new rooms. */
+export function placesOf(rows: readonly Row[], known: KnownHotels, { areKnown = false } = {}): Map<object, Place[]> {
+  const byRoom = hotelsByRoom(areKnown ? rows : [], known)
   const written = rows.flatMap((row) => {
-    const hotel = row.values.room && hotelOf(row, known)
+    const hotel = row.values.room && hotelOf(row, known, byRoom.get(row))
     const building = row.need("building", { orNone: true, isAssumed: true }) ?? ""
     return hotel === undefined ? [] : (row.values.room ?? []).map((number) => ({ row, hotel, building, number }))
   })

@@ -1,6 +1,6 @@
 import { yesOrNoWord } from "@/lib/core/imports/rules/doubts"
 import type { Judged } from "@/lib/core/imports/rules/judge"
-import { updateKept } from "@/lib/core/imports/rules/kept"
+import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
 import type { Change } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
@@ -16,7 +16,7 @@ import { roomNamer } from "../words"
 import { bedsOfKind, stepFreeByRemark } from "./cells"
 import { nightsIn, type StayContext } from "./days"
 import { type GuestName, type GuestRow, singleIn } from "./guests"
-import { compareGuest, compareRoom } from "./known"
+import { compareGuest, compareRoom, keptOfGuest } from "./known"
 import { type Place, placesOf } from "./places"
 import { differences, type ImportSituation, type ImportWrites, knownHotels, naming } from "./plan"
 
@@ -63,13 +63,20 @@ function personFinder(rows: readonly GuestRow[], { participants, away }: ImportS
 /** What a row asks for, with what is known of the person where it is silent. */
 function wishOf(
   row: GuestRow,
-  { person, sex, nights, entered }: Pick<Wish, "person" | "sex"> & { nights?: Nights; entered?: EnteredNeed },
+  {
+    person,
+    sex,
+    annotation,
+    nights,
+    entered,
+  }: Pick<Wish, "person" | "sex"> & { annotation: string; nights?: Nights; entered?: EnteredNeed },
   now: ImportSituation,
 ): Wish {
   const known = now.situation.lodgers.get(person.id)?.need
   // A vacant room looks like the heading of a group.
   const written = row.kept.filter(({ text }) => text !== row.line.group || !/\d{3}/.test(text))
-  const { kept: keptColumns, changes: ofKept } = updateKept(now.kept.needs.get(person.id) ?? [], written)
+  const newer = joinKept(written, keptOfGuest(row, person, annotation, now.exportedGroups(person)))
+  const { kept: keptColumns, changes: ofKept } = updateKept(now.kept.needs.get(person.id) ?? [], newer)
   const own = { participationId: person.id, keptColumns }
   if (row.values.stays === false) {
     const need = { ...own, arrivesOn: null, leavesOn: null, single: null, stepFree: false }
@@ -110,7 +117,7 @@ function wishOf(
 }
 
 function entriesOf(rows: readonly GuestRow[], context: StayContext, now: ImportSituation): Entry[] {
-  const places = placesOf(rows, knownHotels(now))
+  const places = placesOf(rows, knownHotels(now), { areKnown: true })
   const personOf = personFinder(rows, now)
   const entered = new Map(now.lodging.wishes.entered.map((need) => [need.participationId, need]))
   return rows.flatMap((row) => {
@@ -127,7 +134,9 @@ function entriesOf(rows: readonly GuestRow[], context: StayContext, now: ImportS
     const wishes = namesOf(row).flatMap((named) => {
       const sex = row.values.sex ?? named.sex
       const person = personOf(row, named, sex)
-      return person ? wishOf(row, { person, sex, nights, entered: entered.get(person.id) }, now) : []
+      return person
+        ? wishOf(row, { person, sex, annotation: named.annotation, nights, entered: entered.get(person.id) }, now)
+        : []
     })
     return { row, place: stays ? place : undefined, wishes }
   })

@@ -34,6 +34,8 @@ export type ImportSituation = {
   readonly event: { readonly startsOn: string; readonly endsOn: string }
   /** What a hotel is called that nobody has named. */
   readonly unnamedHotel: string
+  /** What exports write as somebody's delegation, in each language. Without one it is their category. */
+  exportedGroups(person: Participant): readonly string[]
 }
 
 export function knownHotels({ lodging, situation, kept, unnamedHotel }: ImportSituation) {

@@ -1,8 +1,8 @@
 import type { Judged } from "@/lib/core/imports/rules/judge"
-import { updateKept } from "@/lib/core/imports/rules/kept"
+import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import { PersonNames } from "@/lib/core/imports/rules/persons"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
-import { noteBelonging } from "@/lib/core/imports/rules/stored"
+import { keptOfPerson, noteBelonging } from "@/lib/core/imports/rules/stored"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import type { Change } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
@@ -98,7 +98,7 @@ export function planHistory(rows: readonly Row[], situation: HistorySituation): 
     const before = known.get(key)
     if (before) noteBelonging(row, "unit", unit)
     const { rows: all = furthest.get(seat.session) ?? seat.row, fromCentre = UNKNOWN_DISTANCE } = row.values
-    const own = updateKept(before?.keptColumns ?? [], row.kept)
+    const own = updateKept(before?.keptColumns ?? [], joinKept(row.kept, keptOfPerson(row, { unit: [unit] })))
     const after = { ...seat, rows: all, fromCentre, keptColumns: own.kept }
     const changes = before ? [...changesOf(before, after), ...own.changes] : []
     if (!before || changes.length > 0) writes.push(after)
