@@ -68,9 +68,9 @@ function hotelOf(row: Row, { hotels, usual }: KnownHotels, byRoom: string | unde
     const doubt = {
       key: `hotel:${row.line.place.sheet}`,
       code: "hotel",
-      data: { sheet: row.section.table.sheet },
+      data: { sheet: row.section.table.sheet, value: usual },
       lasting: [],
-      ...(hotels.length === 0 && { code: "hotel_unnamed", data: { value: usual }, assumed: usual }),
+      ...(hotels.length === 0 && { code: "hotel_unnamed", assumed: usual }),
     }
     const answer = row.ask("hotel", { ...doubt, options, typed: true })
     if (answer === undefined) return undefined
