@@ -3,7 +3,7 @@ import type { PlannedPerson } from "@/lib/core/people/rules/import/plan"
 import type { TermDay } from "@/lib/core/people/rules/import/term"
 import type { BodyMemberRow } from "../schema/body"
 
-export type StoredTerm = Pick<BodyMemberRow, "id" | "fromDay" | "untilDay" | "role">
+type StoredTerm = Pick<BodyMemberRow, "id" | "fromDay" | "untilDay" | "role">
 
 /** `byPerson`: all memberships of the body, also those that have ended. `usualDay`: the first day of those whose row gives none. */
 export type BodyTerms = { readonly byPerson: ReadonlyMap<string, readonly StoredTerm[]>; readonly usualDay: string }

@@ -142,7 +142,7 @@ function askSimilar<Context>(work: Assigning<Context>): void {
   const isBetrayed = (field: string, { sample }: Sampled): boolean =>
     sample
       .map((cell) => textOf(cell).trim())
-      .filter((text) => !list.isGone?.(text) && list.columns[field]?.kind.betrays?.(text)).length >
+      .filter((text) => !list.isGone?.(text) && list.columns[field]?.kind.betrays?.(text, work.reader.context)).length >
     sample.length * 0.6
   const fieldsOf = (column: Sampled): string[] =>
     [

@@ -37,7 +37,7 @@ export type Kind<Value, Context = unknown> = {
   /** Whether a text is like its values, where `read` takes nearly anything. */
   fits?(text: string): boolean
   /** Whether a text can hardly be anything else, so that a column of such texts is asked about under any heading. */
-  betrays?(text: string): boolean
+  betrays?(text: string, context: Context): boolean
   /** One value of two: from two columns, or from the rows beside one merged name. */
   join?(first: Value, second: Value): Value
   /** The cell is the value, whatever it holds, because the noun reads it together with others. `read` is not called. */

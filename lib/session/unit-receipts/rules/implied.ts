@@ -5,6 +5,8 @@ import type { Option } from "@/lib/core/imports/schema/preview"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { ANSWERS } from "@/lib/core/presence/schema"
 import { enumerated } from "@/lib/kernel/listed"
+import { saysNone } from "@/lib/kernel/sheets/sheet"
+import { yesOrNo } from "@/lib/kernel/yes-no"
 import type { ReceiptRow } from "./list"
 import type { Substitute } from "./remarks"
 import { readReplyCell } from "./reply-cells"
@@ -64,12 +66,22 @@ const HOW_MANY_NIGHTS = {
   lasting: [],
 }
 
+const OF_BEDS = /住宿|入住|住会|房型|房间|[单标套人]间/u
+
+/** A form without a column for nights may still ask for a bed, as by a tick under 住宿/单间. */
+const asksForBed = (row: ReceiptRow): boolean =>
+  !(["nights", "stays", "tickedNights"] as const).some((field) => row.hasColumn(field)) &&
+  row.kept.some(
+    ({ heading, text }) =>
+      OF_BEDS.test(heading) && !/不住/u.test(heading + text) && !saysNone(text) && yesOrNo(text, "needed") !== false,
+  )
+
 /** The nights of a row that says no more than whether a bed is needed. */
 export function nightsOfStay(row: ReceiptRow, given: Texts, cannotAsk: boolean): Texts {
   const { stays, name } = row.values
-  if (!stays || given.nights !== undefined || given.answer === "LEAVE") return {}
+  if (!(stays || asksForBed(row)) || given.nights !== undefined || given.answer === "LEAVE") return {}
   const doubt = { ...HOW_MANY_NIGHTS, ...(cannotAsk && { assumed: "later" }) }
-  const nights = stays.nights ?? row.ask("stays", doubt, name)
+  const nights = stays?.nights ?? row.ask("stays", doubt, name)
   if (nights === "later") row.note("stays", "reply_nights_open", "warning")
   if (nights === undefined || nights === "later") return {}
   row.show("nights", [nights])

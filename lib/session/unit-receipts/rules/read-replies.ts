@@ -174,7 +174,7 @@ function settleStrangers(rows: readonly ReceiptRow[], lines: readonly ReplyLine[
 /** Beds are shared by sex, and a receipt only keeps that column. `withoutSex`: the names of those who have none recorded, by id. */
 export function sexNotes(lines: readonly ReplyLine[], withoutSex: ReadonlyMap<string, string>): FileNote[] {
   const stating = lines.filter(
-    ({ answer, keptColumns = [] }) => answer === "ATTEND" && keptColumns.some(({ text }) => sex.betrays?.(text)),
+    ({ answer, keptColumns = [] }) => answer === "ATTEND" && keptColumns.some(({ text }) => sex.betrays?.(text, null)),
   )
   return listing(
     "reply_sex_kept",

@@ -154,3 +154,10 @@ test("a merged amount in a kept column counts once, and a merged text holds for 
   const table = sheetOf("姓名|加油金额（元）|房间号\n郝守仁|#300|#301\n邵德昌|#300|#301", { merges })
   expect(readSheets(listOf(tick()), context, [table]).records[1]).toEqual({ name: "邵德昌", 房间号: "301" })
 })
+
+test("each day that gets a zero by one answer is marked", () => {
+  const sheets = [sheetOf("姓名|数值\n郝守仁|#5.2\n丁香|#6.3\n邵德昌|#6.15")]
+  const answers = { "lost_zero:value": "withZero" }
+  const { problems } = readSheets(listOf(anyDay({ edge: "first" })), context, sheets, { answers })
+  expect(problems).toEqual(["zero_added", "zero_added"])
+})

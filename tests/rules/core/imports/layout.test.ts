@@ -2,6 +2,7 @@ import { expect, test } from "vitest"
 import { personName, prose } from "@/lib/core/imports/rules/kinds/text"
 import { UnitNames, unitNames } from "@/lib/core/imports/rules/kinds/units"
 import { KEEP, KEYS, READ, SKIP } from "@/lib/core/imports/schema/preview"
+import { judgedSchedule } from "@/tests/support/imports/lists/schedule"
 import { readSheets, sheetOf } from "@/tests/support/imports/read"
 
 const amount = {
@@ -210,4 +211,9 @@ test.each([
   const asked = read(text)
   expect(codesOf(asked)).toEqual([code])
   expect(read(text, { answers: { [asked.open[0].key]: answer } }).records).toEqual(records)
+})
+
+test("a column of known rooms is asked about under any heading", () => {
+  const { open } = judgedSchedule([sheetOf("会议|日期|时间|安排在\n预备会议|3月5日|9:00-10:00|大礼堂")])
+  expect(open).toMatchObject([{ code: "betrayed" }])
 })

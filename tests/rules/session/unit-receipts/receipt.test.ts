@@ -37,7 +37,7 @@ test("是 under 是否请假 is leave", async () => {
 })
 
 test("a column without a field is kept", async () => {
-  const { writes } = await repliesOf("序号,姓名,答复,房型\n1,何立秋,出席,单间")
+  const { writes } = await repliesOf("序号,姓名,答复,晚数,房型\n1,何立秋,出席,2,单间")
   expect(writes[0].keptColumns).toEqual([{ heading: "房型", text: "单间" }])
 })
 

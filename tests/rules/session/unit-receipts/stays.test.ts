@@ -20,3 +20,10 @@ test("the nights of another column need no question", () => {
   const read = readReceipts([sheetOf("姓名|答复|是否住宿（是/否）|住宿晚数\n何立秋|出席|是|2")])
   expect([read.open, nightsOf(read)]).toEqual([[], [2]])
 })
+
+test("a tick for a kind of room asks for the nights too, and is kept", () => {
+  const form = [sheetOf("姓名|答复|住宿|\n||单间|标间\n何立秋|出席|√|\n罗雪|出席||×\n李龚|出席||√")]
+  const read = readReceipts(form, { answers: { stay_nights: "2" } })
+  expect(nightsOf(read)).toEqual([2, 0, 2])
+  expect(read.writes[0].keptColumns).toEqual([{ heading: "住宿/单间", text: "√" }])
+})

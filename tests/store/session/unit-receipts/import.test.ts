@@ -78,7 +78,7 @@ test("one confirmation adopts the receipts that were shown, and the doubtful one
 })
 
 test("kept columns go into the office's export, which changes nothing, and never into a link's", async () => {
-  accepted(await upload("编号,姓名,单位,职务,答复,房型\nDB-017,王伟,县气象局,总工程师,出席,朝南单间"))
+  accepted(await upload("编号,姓名,单位,职务,答复,晚数,房型\nDB-017,王伟,县气象局,总工程师,出席,1,朝南单间"))
   const exported = async (by) =>
     accepted(await printReceipt(by, { eventId, unit: "", format: "xlsx" }, { now: NOW, locale: "zh-CN" })).bytes
   const keeps = async (by) =>

@@ -180,6 +180,8 @@ export function readDay(at: At, rules: DayRules): string | null | undefined {
   if (rules.isDeadline) written = written.replace(AS_DEADLINE, "")
   const text = withLostZero(withMonth(written, at, rules), at)
   if (text === undefined) return undefined
+  // One answer holds for a whole column, in which 6.3 may stand beside 5.20.
+  if (text === `${written}0` && !at.isTrial) at.warn("zero_added", { value: written })
   const isNextYear = /^[明次]年/u.test(text)
   const parts = partsOf(isNextYear ? text.replace(/^[明次]年(?=[\d上下第])|^[明次]/u, "") : text, at, rules)
   // A leap year has every day that any year has.

@@ -77,10 +77,11 @@ export const SCHEDULE_COLUMNS = {
   venue: { headings: "场馆|楼宇|Venue|Area", kind: text },
   room: {
     headings:
-      "会场|地点|会议地点|会议室|场地|召开地点|开会地点|会议室名称|会场名称|日程地点|活动地点|地点安排|Room|Place|Location|Where",
+      "会场|地点|会议地点|会议室|场地|场所|会议场所|活动场所|召开地点|开会地点|会议室名称|会场名称|日程地点|活动地点|地点安排|Room|Place|Location|Where",
     kind: {
       ...written("one room or several"),
       names: (line: string, { isRoom }: SheetContext) => isRoom(line),
+      betrays: (cell: string, { isRoom }: SheetContext) => isRoom(cell),
     },
     above: true,
     isRanked: true,
