@@ -36,13 +36,14 @@ const TABLES: Readonly<Record<Question | "any", ReadonlyMap<string, boolean>>> =
   needed: tableOf(ALWAYS, BY_QUESTION.needed),
 }
 
-/** Half-width and lower case, without spaces, the selector that phones put behind ✔, brackets around it and a full stop. */
+/** Half-width and lower case, without spaces, the selector that phones put behind ✔, brackets around it and a full stop. Of ☑是□否, the ticked word. */
 const plain = (text: string): string =>
   text
     .normalize("NFKC")
     .toLowerCase()
     .replace(/\s|\p{Variation_Selector}/gu, "")
     .replace(/[。.!]$/u, "")
+    .replace(/^(?:[☑√✓✔■]([^□☐☑]{1,4})[□☐][^□☐☑]{1,4}|[□☐][^□☐☑√✓✔■]{1,4}[☑√✓✔■]([^□☐☑]{1,4}))$/u, "$1$2")
     .replace(/^[([【](.+)[)\]】]$/u, "$1")
 
 /**

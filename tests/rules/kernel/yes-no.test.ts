@@ -34,3 +34,12 @@ describe("yes and no in a cell", () => {
     expect(yesOrNo(text, question)).toBe(answer)
   })
 })
+
+test.each([
+  ["☑是 □否", true],
+  ["□是 ☑否", false],
+  ["□是 □否", null],
+  ["☑是 ☑否", null],
+])("of the boxes %s the ticked one counts", (text, answer) => {
+  expect(yesOrNo(text)).toBe(answer)
+})

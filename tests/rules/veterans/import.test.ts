@@ -90,3 +90,8 @@ test("somebody on the roll whom the file marks as dead is named apart from those
     ["veterans_missing", ["邵德昌"]],
   ])
 })
+
+test("a number in an address with a relative behind it is the family's", () => {
+  const [{ person, details }] = readRoll([sheetOf("姓名|住址及电话\n郝守仁|桂花巷6号↵13500005003（儿子）")]).writes
+  expect([person.phone, details.address, details.household]).toEqual([undefined, "桂花巷6号", "13500005003（儿子）"])
+})

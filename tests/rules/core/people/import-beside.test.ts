@@ -185,3 +185,10 @@ test("a further list goes behind the first, and stays there when it comes again"
   expect(planOf(further, both).renumber).toEqual([])
   expect(planOf([sheetOf("序号|姓名\n#4|邵德昌\n#5|何立秋")], both).renumber).toEqual([])
 })
+
+test("people in a column that is only kept are said not to be listed", () => {
+  const { problems } = people("组别|组长|成员|联系电话\n秘书组|何立秋|罗小雪、马文远|13900001111", {
+    "column:组长": "name",
+  })
+  expect(problems).toContain("names_only_kept")
+})

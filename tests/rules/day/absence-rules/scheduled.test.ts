@@ -64,3 +64,12 @@ test("the kind of a dated column is remembered for that day, and not for another
   expect(read(GRID, again).open).toEqual([])
   expect(read(GRID, { ...again, event: { startsOn: "2027-12-15", endsOn: "2027-12-16" } }).open).toHaveLength(3)
 })
+
+test("a day that a grid's heading holds as a number is asked about", () => {
+  const text = "2025年常委会考勤表\n姓名|第1次会议|第2次会议\n|#3.15|#11.2\n丁香|√|√"
+  const [question, other] = read(text).open
+  expect([question.code, other]).toEqual(["lost_zero", undefined])
+  const daysBy = (answer) => read(text, { answers: { [question.key]: answer } }).writes.records.map(({ date }) => date)
+  expect(daysBy("withZero")).toEqual(["2025-03-15", "2025-11-20"])
+  expect(daysBy("withoutZero")).toEqual(["2025-03-15", "2025-11-02"])
+})

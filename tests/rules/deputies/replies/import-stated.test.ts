@@ -50,3 +50,9 @@ test("the unit of an item that is not handed over yet is kept", () => {
   const { writes } = readSuggestions([sheetOf("编号|标题|主办单位|交办日期\n1|关于修桥的建议|县水利局|未交办")])
   expect(writes.creates[0].keptColumns).toEqual([{ heading: "拟办情况", text: "主办单位：县水利局" }])
 })
+
+test("the class and rating of a reply without its day are kept", () => {
+  const text = "编号|标题|主办单位|交办日期|办理结果|满意度\n1|关于修桥的建议|县水利局|2025-03-12|B|不满意"
+  const [{ heading, text: kept }] = readSuggestions([sheetOf(text)]).writes.creates[0].keptColumns
+  expect([heading, kept]).toEqual(["答复原文", expect.stringMatching(/办理结果：B.*满意度：不满意/s)])
+})

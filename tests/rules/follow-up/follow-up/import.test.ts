@@ -76,6 +76,7 @@ test.each<[Record<string, string>, object]>([
   [{ progress: "取消了三个收费项目" }, { state: "accepted" }],
   [{ progress: "三个收费项目已取消", state: "办理中" }, { state: "accepted" }],
   [{ due: "交办后3个月内", handedOn: "2025-03-12" }, { due: "2025-06-12" }],
+  [{ due: "次年一季度" }, { due: "2026-03-31" }],
   [{ source: "县长批示" }, { sourceKind: "instruction" }],
 ])("a row with %j", (cells, item) => {
   const { items, open } = readRow(cells)

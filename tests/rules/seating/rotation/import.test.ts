@@ -142,3 +142,18 @@ describe("what is read", () => {
     expect(moved.write).toMatchObject([{ row: 7 }])
   })
 })
+
+it("a seat gives its row, and is kept whole", () => {
+  const sheet = {
+    sheet: "第二次会议",
+    rows: [
+      ["姓名", "座位"],
+      ["赵德厚", "第十排2号"],
+      ["钱秀英", "3排15座"],
+    ],
+  }
+  expect(readHistory([sheet]).records).toMatchObject([
+    { row: 10, 座位: "第十排2号" },
+    { row: 3, 座位: "3排15座" },
+  ])
+})

@@ -183,7 +183,7 @@ export function readDay(at: At, rules: DayRules): string | null | undefined {
   // One answer holds for a whole column, in which 6.3 may stand beside 5.20.
   if (text === `${written}0` && !at.isTrial) at.warn("zero_added", { value: written })
   const isNextYear = /^[明次]年/u.test(text)
-  const parts = partsOf(isNextYear ? text.replace(/^[明次]年(?=[\d上下第])|^[明次]/u, "") : text, at, rules)
+  const parts = partsOf(isNextYear ? text.replace(/^[明次]年(?=[\d上下第一二三四])|^[明次]/u, "") : text, at, rules)
   // A leap year has every day that any year has.
   if (!parts || !dayIn(parts, 2024)) return null
   // 明年 counts from the year of the row or the title, in which its last day lies.

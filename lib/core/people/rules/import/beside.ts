@@ -6,6 +6,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { FieldName } from "../../schema/fields"
 import { shownValue } from "./changes"
 import { type Entry, NEEDS } from "./entry"
+import { namesIn } from "./several-names"
 import { kindOfWord } from "./words"
 
 const NO_PERSON = /值班|传真|总机|热线|电话|门卫|传达|收发|食堂|机房|车队|前台|^\p{sc=Han}{2,}室$/u
@@ -20,6 +21,16 @@ export const withoutPlaces = (entries: readonly Entry[]): Entry[] =>
     row.leaveOut("row_by_user", "note")
     return false
   })
+
+const OF_MEMBERS = /^(?:常务)?副?(?:组长|团长|召集人|成员|组员|委员|工作人员)(?:名单|姓名)?$/u
+
+/** Marks the rows that name further people in a column which is only kept, as 成员 is beside 组长. */
+export function markUnlisted(entries: readonly Entry[]): void {
+  for (const row of new Set(entries.map((entry) => entry.row)))
+    for (const { heading, text } of row.kept)
+      if (OF_MEMBERS.test(heading) && namesIn(text).some((name) => kindOfWord(name) === "name"))
+        row.note(null, "names_only_kept", "warning", { heading })
+}
 
 const TAKEN: readonly FieldName[] = ["sex", "ethnicity", "duty", "presidiumDuty", ...NEEDS]
 

@@ -6,7 +6,7 @@ import { nameKey } from "@/lib/core/names/rules/normalise"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { GroupRow, ListedPerson, PersonValues } from "../../schema"
 import { type FieldName, PERSON_FIELDS } from "../../schema/fields"
-import { keepDuties, keepUnit, showTaken, withoutPlaces } from "./beside"
+import { keepDuties, keepUnit, markUnlisted, showTaken, withoutPlaces } from "./beside"
 import { changesOf, type FieldChange, type Imported, shownValue, takesFromFile } from "./changes"
 import { BESIDE_NAME, type Entry } from "./entry"
 import { checkGroups, type NewGroup } from "./group-check"
@@ -135,6 +135,7 @@ function planPerson({ entry, listed, known }: Found, situation: ImportSituation)
 /** Finds the person of each entry, and what the file changes of them. Entries of rows that are stopped are left out. */
 export function planPeople(all: readonly Entry[], situation: ImportSituation): PlannedPeople {
   const entries = withoutPlaces(all)
+  markUnlisted(entries)
   const { of, existing, imported, officePeople } = situation
   const sound = (): Entry[] => entries.filter(({ row }) => !row.isStopped)
   takeBothPosts(entries, of)

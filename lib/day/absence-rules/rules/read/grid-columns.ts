@@ -15,6 +15,8 @@ export type GridMeeting = {
   readonly date?: string
   /** 12-22, where only the year is missing. */
   readonly monthAndDate?: string
+  /** Its day, where the sheet holds that as a number and so may have dropped a zero: 11.2. */
+  readonly figure?: string
   readonly category?: Occasion
   readonly assumed: readonly Assumption[]
   readonly columns: { readonly column: number; readonly means?: string }[]
@@ -60,6 +62,9 @@ export function gridColumns(head: GridHead): GridColumns {
   const meetings: GridMeeting[] = []
   const others: { column: number; heading: string }[] = []
   const unclear: GridMeeting[] = []
+  const numbers = head.table.rows
+    .slice(head.first, head.last + 1)
+    .flatMap((line) => line.filter((cell) => typeof cell === "number").map(textOf))
   let ticksOf = ""
   for (const [column, parts] of headingsOf(head).entries()) {
     if (taken.has(column)) continue
@@ -111,6 +116,7 @@ export function gridColumns(head: GridHead): GridColumns {
       meeting,
       date: known?.date,
       monthAndDate,
+      figure: day || monthAndDate ? parts.find((part) => numbers.includes(part)) : undefined,
       category: kind?.category,
       assumed: [...(known?.assumed ?? []), ...(kind?.assumed ?? [])],
       columns: [{ column, means }],

@@ -1,6 +1,7 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import { type Choices, whichValue } from "@/lib/core/imports/rules/kinds/choice"
+import { withLostZero } from "@/lib/core/imports/rules/kinds/day"
 import { SKIP, TYPED } from "@/lib/core/imports/schema/preview"
 import { textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
@@ -171,20 +172,35 @@ function askedDay(row: RecordRow, heading: string, { when, scheduled }: SheetFac
   return dayIn(value, "", when)?.date ?? row.note("date", "day_unreadable", "error", { value: value.slice(0, 40) })
 }
 
+/** The day of a grid's row, with the zero that its heading may have lost. Undefined without one, and while that is asked. */
+function gridDay(row: RecordRow, { meeting: { figure } }: GridEntry): string | undefined {
+  const day = row.values.date?.date
+  const isMended = row.source.columns.some((_, at) => row.source.doubts.mended(row.line.place, at) !== undefined)
+  if (day === undefined || figure === undefined || isMended) return day
+  const meant = withLostZero(figure, { cell: figure, field: `date:${figure}`, ask: (doubt) => row.ask("date", doubt) })
+  if (meant === undefined || meant === figure) return meant && day
+  const whole = figure.length > 5 ? `${day.slice(0, 5)}10-01` : `${day.slice(0, 8)}${meant.slice(-2)}`
+  row.show("date", [{ day: whole }])
+  return whole
+}
+
 function recordOfGridRow(row: RecordRow, entry: GridEntry, facts: SheetFacts): Impersonal | undefined {
   const heading = entry.meeting.heading || (row.line.place.cell ?? "").replace(/\d/g, "")
-  const { date: day, meeting = "" } = row.values
+  const { meeting = "" } = row.values
+  const day = gridDay(row, entry)
   // While the year is open, the schedule cannot be consulted.
   const isDated = day !== undefined || row.isStopped
-  const sitting = day && !entry.meeting.category ? sittingOn(row, day.date, meeting, heading, facts) : undefined
+  const sitting = day && !entry.meeting.category ? sittingOn(row, day, meeting, heading, facts) : undefined
   const category = entry.meeting.category ?? (isDated ? sitting?.category : asked(row, "meeting", KINDS, heading))
-  const date = category && (day?.date ?? (row.isStopped ? undefined : askedDay(row, heading, facts)))
+  const date = category && (day ?? (row.isStopped ? undefined : askedDay(row, heading, facts)))
   const mark = date ? markIn(row, writtenIn(row, "standing"), facts.legend) : undefined
   if (mark === null) row.note("standing", "attendance_standing_unclear", "error")
   if (!category || !date || !mark) return undefined
   if (entry.reason !== "") row.show("reason", [entry.reason])
   const settled = settleLeave(mark, entry)
-  const assumed = entry.meeting.assumed.filter((code) => date === entry.meeting.date || code.startsWith("kind"))
+  const assumed = entry.meeting.assumed.filter(
+    (code) => (row.values.date?.date ?? date) === entry.meeting.date || code.startsWith("kind"),
+  )
   return {
     ...settled,
     date,

@@ -63,7 +63,7 @@ function partsOf(row: LedgerRow): LedgerPart[] {
 const helpersOf = ({ values: { units = [], assisting = [], role: ofRow } }: LedgerRow): string[] =>
   [...units.filter(({ role }) => [role, ofRow].includes("helps")), ...assisting].map(({ name }) => name)
 
-/** What a row says that no field of its item holds: how many have signed, what is planned before the hand-over, and the reply of an assisting unit. */
+/** What a row says that no field of its item holds: how many have signed, what is planned before the hand-over, the reply of an assisting unit, and one without its day. */
 function unstored({ values, source, line }: LedgerRow): KeptColumns {
   const ofReply = ["dueOn", "answeredOn", "replyClass", "attitude", "rating"]
   const unit = enumerated((values.units ?? []).map(({ name }) => name))
@@ -73,7 +73,12 @@ function unstored({ values, source, line }: LedgerRow): KeptColumns {
     if (values.handedOn === null && ["units", "assisting", "dueOn"].includes(use ?? "") && !saysNotYet(cellText(text)))
       return [{ heading: "拟办情况", text: `${heading}：${text}` }]
     const isOwn = values.role === "helps" && ofReply.includes(use ?? "") && text !== "" && !line.merged.has(at)
-    return isOwn ? [{ heading: "会办情况", text: `${unit} ${heading}：${text}` }] : []
+    if (isOwn) return [{ heading: "会办情况", text: `${unit} ${heading}：${text}` }]
+    const isUndated =
+      !values.answeredOn?.length &&
+      (use === "replyClass" || use === "attitude" || use === "rating") &&
+      Boolean(values[use])
+    return isUndated ? [{ heading: "答复原文", text: `${heading}：${text}` }] : []
   })
 }
 

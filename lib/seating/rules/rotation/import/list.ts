@@ -2,6 +2,7 @@ import { count, quantity } from "@/lib/core/imports/rules/kinds/numbers"
 import { label, personName } from "@/lib/core/imports/rules/kinds/text"
 import type { Columns, Kind, List } from "@/lib/core/imports/schema/list"
 import { NAME_LIMIT } from "@/lib/core/people/schema/fields"
+import { numberOf } from "@/lib/kernel/chinese-number"
 import { UNKNOWN_DISTANCE } from "../rows"
 
 const NUMERALS = "〇一二三四五六七八九十"
@@ -35,8 +36,14 @@ const session: Kind<number> = {
 }
 
 const rowNumber: Kind<number> = {
-  holds: "a whole number",
-  read: (at) => count("排", 1, MOST_ROWS).read({ ...at, text: at.text.replace(/^第/u, "") }),
+  holds: "a whole number, or a seat such as 第十排2号",
+  read(at) {
+    const [, figure = at.text, seat] =
+      /^第?([\d一二三四五六七八九十]{1,3}) ?排?( ?\d{1,3}[号座])?$/u.exec(at.text) ?? []
+    if (seat && !at.text.includes("排")) return at.fail("number_unreadable", { value: at.text })
+    if (seat) at.keep?.("座位", at.text)
+    return count("排", 1, MOST_ROWS).read({ ...at, text: numberOf(figure) ?? figure.replace(/^第/u, "") })
+  },
 }
 
 const distance = quantity({ holds: "a number of seats", units: { 座: 1 }, least: 0, most: MOST_ROWS })
@@ -53,7 +60,12 @@ const columns = {
   },
   unit: { headings: "工作单位|单位|所在单位|Unit|Organisation", kind: label(200) },
   session: { headings: "会次|第几次会议|次会议|届次|会议|Session", kind: session, above: true },
-  row: { headings: "排号|排次|座位排|第几排|所在排|排|Row", kind: rowNumber, needed: true },
+  row: {
+    headings: "排号|排次|座位排|第几排|所在排|排|Row",
+    fallback: "座位|座次|座位号",
+    kind: rowNumber,
+    needed: true,
+  },
   rows: { headings: "总排数|共几排|排数|Rows|Rows in all", kind: rowNumber },
   fromCentre: {
     headings: "距中心座位数|离中心|离中心座数|离中线|From centre|From the centre|Seats from the centre",
