@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core"
-import { expect, test } from "vitest"
+import { expect, inject, test } from "vitest"
 import { pick } from "@/tests/journeys/steps/pick"
 import { axe } from "@/tests/support/axe"
 import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
@@ -20,7 +20,7 @@ import { fitsWidth, signedIn } from "../steps/sign-in"
 useBrowser()
 
 // Always to come, and never on the days of the sample session: the halls are free.
-const YEAR = new Date().getFullYear() + 1
+const YEAR = new Date(inject("sampleSettings").HUIWU_CLOCK).getFullYear() + 1
 const FIRST = `${YEAR}-03-02`
 const SECOND = `${YEAR}-03-03`
 const TITLE = `青石县第十届人民代表大会第三次会议（${YEAR}年）`

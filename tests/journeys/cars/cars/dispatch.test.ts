@@ -9,7 +9,7 @@ import { openPage, PHONE, useBrowser } from "@/tests/support/browser"
 
 useBrowser()
 
-const DAY = workingDayAfter(dayOf(new Date(), "Asia/Shanghai"), 2)
+const DAY = workingDayAfter(dayOf(new Date(inject("sampleSettings").HUIWU_CLOCK), "Asia/Shanghai"), 2)
 const LEADERS = ["崔毅甲", "徐兰乙", "康永丙", "黎桂丁", "罗建戊", "高远己", "魏雅庚", "何秀辛"]
 const PLACES = { 县政府: 10, 医院: 8, 开发区: 15, 高铁站: 25, 西河镇: 35, 南坪镇: 35, 北塘乡: 40, 市人大: 50 }
 const LINES = [
