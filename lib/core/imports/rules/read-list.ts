@@ -208,10 +208,11 @@ export function readList<Context, Declared extends Columns<Context>>(
   if (sections.reduce((sum, { lines }) => sum + lines.length, 0) > list.most)
     return refuse({ code: "too_many_records", most: list.most })
   const rows = readRows(sections, reader, file.name)
-  if (!list.repeats && !list.sheetsDiffer) preferSheet(rows.flat(), list.main, file.tables)
-  const records = rows
-    .flat()
-    .filter(({ status }) => status === undefined || (list.readsAllLines && status === "skipped"))
+  const all = rows.flat()
+  if (!list.repeats && !list.sheetsDiffer) preferSheet(all, list.main, file.tables)
+  // Each value was read by the kind that the list declares for its field.
+  const typed = all as unknown as ImportRow<ValuesOf<Declared>>[]
+  const records = typed.filter(({ status }) => status === undefined || (list.readsAllLines && status === "skipped"))
 
   function preview(notes: readonly FileNote[]): Omit<Preview, "digest" | "others"> {
     const byUses = groupedBy([...sections.entries()], ([, { uses }]) => uses)
@@ -233,6 +234,6 @@ export function readList<Context, Declared extends Columns<Context>>(
       counts: Object.fromEntries(ROW_STATUSES.map((status) => [status, statuses.get(status)?.length ?? 0])) as Counts,
     }
   }
-  const gone = rows.flat().filter(({ problems }) => problems.some(({ code }) => code === "row_gone"))
-  return accept({ records, gone, preview } as unknown as ReadList<ValuesOf<Declared>>)
+  const gone = typed.filter(({ problems }) => problems.some(({ code }) => code === "row_gone"))
+  return accept({ records, gone, preview })
 }

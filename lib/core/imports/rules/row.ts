@@ -154,6 +154,10 @@ export const leavesBlank = <Values>({ source, line }: ImportRow<Values>, field: 
   return at >= 0 && isBlank(line.cells[at])
 }
 
+/** The text of the field's first cell as the file has it, or "" without such a column. */
+export const writtenIn = <Values>({ source, line }: ImportRow<Values>, field: string): string =>
+  textOf(line.cells[source.columns.findIndex(({ use }) => use === field)]).trim()
+
 export const isMergedWithAbove = <Values>({ source, line }: ImportRow<Values>, field: Field<Values>): boolean =>
   [...line.merged].some((at) => source.columns[at]?.use === field)
 

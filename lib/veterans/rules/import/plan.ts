@@ -3,13 +3,13 @@ import type { Judged } from "@/lib/core/imports/rules/judge"
 import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import { mainPhone } from "@/lib/core/imports/rules/kinds/phone"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
+import { writtenIn } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { BESIDE_NAME } from "@/lib/core/people/rules/import/entry"
 import { type FileNote, listing } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { textOf } from "@/lib/kernel/sheets/sheet"
 import { TEXT_FIELDS, type Veteran, type VeteranDetails, veteranDetails } from "../../schema/veteran"
 import { homeKey } from "../address"
 import { areaAfterMove, isOnRoll } from "../roll"
@@ -164,8 +164,7 @@ function healthOf(row: Row, lines: readonly string[], personId: string, { health
 function missingNotes(missing: readonly Veteran[], goneRows: readonly Row[]): FileNote[] {
   const ofDead = groupedBy(
     goneRows.filter(({ problems }) => problems.some(({ data }) => deathIn(String(data?.value ?? "")) === "own")),
-    ({ line, source }) =>
-      nameKey(splitAnnotation(textOf(line.cells[source.columns.findIndex(({ use }) => use === "name")])).name),
+    (row) => nameKey(splitAnnotation(writtenIn(row, "name")).name),
   )
   const names = missing.map(({ name }) => name)
   const dead = names.filter((name) => ofDead.has(nameKey(name)))

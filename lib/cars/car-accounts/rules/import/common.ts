@@ -1,10 +1,10 @@
 import { plainOptions, yesOrNoWord } from "@/lib/core/imports/rules/doubts"
 import type { KnownPerson } from "@/lib/core/imports/rules/persons"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
+import { writtenIn } from "@/lib/core/imports/rules/row"
 import type { Kind } from "@/lib/core/imports/schema/list"
 import type { Change, Shown } from "@/lib/core/imports/schema/preview"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
-import { textOf } from "@/lib/kernel/sheets/sheet"
 
 export const IMPORTED_LISTS = ["vehicles", "places", "trips"] as const
 export type ImportedList = (typeof IMPORTED_LISTS)[number]
@@ -60,12 +60,9 @@ export const driverName: Kind<string> = {
   fits: (text) => /\p{L}/u.test(text),
 }
 
-export const driverCell = <Values>({ source, line }: ImportRow<Values>): string =>
-  textOf(line.cells[source.columns.findIndex(({ use }) => use === "driver")]).trim()
-
 /** Unlike a blank cell, 无固定 says that there is none. */
 export const saysNoDriver = <Values>(row: ImportRow<Values>): boolean =>
-  NO_DRIVER.test(splitAnnotation(driverCell(row)).name)
+  NO_DRIVER.test(splitAnnotation(writtenIn(row, "driver")).name)
 
 /** What a ledger calls the office and the riders as payers. */
 export const THE_OFFICE_WORDS = /^(?:机关|机关经费|办公室|公务|公用|office|the office)$/i

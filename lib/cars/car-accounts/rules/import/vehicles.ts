@@ -13,14 +13,14 @@ import { joinKept, updateKept } from "@/lib/core/imports/rules/kept"
 import { mainPhone } from "@/lib/core/imports/rules/kinds/phone"
 import { type KnownPerson, PersonNames } from "@/lib/core/imports/rules/persons"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
-import { isMergedWithAbove } from "@/lib/core/imports/rules/row"
+import { isMergedWithAbove, writtenIn } from "@/lib/core/imports/rules/row"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import { type Change, READ, SKIP } from "@/lib/core/imports/schema/preview"
 import { nameKey } from "@/lib/core/names/rules/normalise"
 import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { enumerated } from "@/lib/kernel/listed"
-import { changesTo, driverCell, given, offeredDriver, phoneBeside, plainKey, saysNoDriver } from "./common"
+import { changesTo, given, offeredDriver, phoneBeside, plainKey, saysNoDriver } from "./common"
 import { type FleetColumns, isScrapped } from "./fleet-list"
 
 export type FleetRow = ImportRow<ValuesOf<FleetColumns>>
@@ -181,7 +181,7 @@ function candidatesOf(rows: readonly FleetRow[], { drivers, persons }: FleetSitu
 const SCRAPPED = { key: "car_scrapped", code: "car_scrapped", options: plainOptions(READ, SKIP), assumed: SKIP }
 
 function takePhoneBeside(row: FleetRow): void {
-  const written = phoneBeside(driverCell(row))
+  const written = phoneBeside(writtenIn(row, "driver"))
   if (written === undefined) return
   const read = normalisePhone(written)
   if ("problem" in read) row.note("driver", read.problem, "warning", { value: written })

@@ -2,8 +2,8 @@ import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import { type Choices, whichValue } from "@/lib/core/imports/rules/kinds/choice"
 import { withLostZero } from "@/lib/core/imports/rules/kinds/day"
+import { writtenIn } from "@/lib/core/imports/rules/row"
 import { SKIP, TYPED } from "@/lib/core/imports/schema/preview"
-import { textOf } from "@/lib/kernel/sheets/sheet"
 import type { WhenReader } from "@/lib/kernel/sheets/time-cells"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { type FileRecord, RECORD_STANDINGS } from "../../schema/record"
@@ -41,10 +41,6 @@ const TICKED = [
   ["late", "late"],
   ["early", "early"],
 ] as const
-
-/** The text of a field's cell. Here 无 and a dash may say something. */
-const writtenIn = (row: RecordRow, field: string): string =>
-  textOf(row.line.cells[row.section.uses.columns.findIndex(({ use }) => use === field)]).trim()
 
 function leaveOutAsAnswered(row: RecordRow): undefined {
   row.note(null, "row_by_user", "note")

@@ -1,7 +1,7 @@
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import { whichValue } from "@/lib/core/imports/rules/kinds/choice"
 import type { ImportRow } from "@/lib/core/imports/rules/row"
-import { textOf } from "@/lib/kernel/sheets/sheet"
+import { writtenIn } from "@/lib/core/imports/rules/row"
 import { yesOrNo } from "@/lib/kernel/yes-no"
 import { ITEM_LIMITS } from "../../schema/inputs"
 import type { Counting, ItemState, SourceKind } from "../../schema/item"
@@ -63,11 +63,12 @@ function unitsOf(row: Row): string[] {
 }
 
 /** The report or remark by which an item may have been given up. A plain 否 or 未办结 holds for such an item too. */
-function stopNamed({ values: { state, progress = "" }, kept, source, line }: Row): string | undefined {
-  const written = textOf(line.cells[source.columns.findIndex(({ use }) => use === "state")]).trim()
+function stopNamed(row: Row): string | undefined {
+  const { state, progress = "" } = row.values
+  const written = writtenIn(row, "state")
   if (state && (state !== "accepted" || !(yesOrNo(written) === false || written.startsWith("未")))) return undefined
   if (!state && (stateIn(progress) ?? "accepted") !== "accepted") return undefined
-  const remarks = kept.filter(({ heading }) => /备注|说明/u.test(heading)).map(({ text }) => text)
+  const remarks = row.kept.filter(({ heading }) => /备注|说明/u.test(heading)).map(({ text }) => text)
   return [progress, ...remarks].find(mentionsStop)
 }
 
