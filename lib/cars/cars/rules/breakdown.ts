@@ -15,6 +15,7 @@ import { judgeDraft } from "./judge"
 import { joined } from "./moves"
 import { isOnRoad, progressAtFailure, tickOf } from "./progress"
 import { dayIn, isRide, pickUpsOf } from "./rides"
+import { withWaysBack } from "./way-back"
 
 const tripsHit = (plan: CarPlan, outage: Outage): Trip[] =>
   plan.trips.filter(
@@ -72,11 +73,12 @@ export const failureNote = (holds: readonly Hold[], vehicleId: string, minute: n
 
 /** The trips that a driver's outage cancels keep their car and their slip, where a driver is free who has no car to drive then. */
 export function withStandIns(plan: CarPlan, draft: Draft): Draft {
+  const { holds } = withWaysBack(plan)
   let passed = draft
   for (const trip of plan.trips.filter(({ id }) => draft.cancel.includes(id))) {
     if (trip.driverId !== draft.outage?.subjectId || trip.from < plan.now) continue
     const day = dayIn(plan, trip.from)
-    const outagesOf = (id: string) => plan.holds.filter((hold) => hold.subjectId === id && hold.cause === OUTAGE)
+    const outagesOf = (id: string) => holds.filter((hold) => hold.subjectId === id && hold.cause === OUTAGE)
     const usable = plan.vehicles.filter(
       (car) => !vehicleUnfit(car, day) && uncovered(trip, outagesOf(car.id)).length > 0,
     )
@@ -84,6 +86,7 @@ export function withStandIns(plan: CarPlan, draft: Draft): Draft {
     const drafts = plan.drivers
       .filter((driver) => !driver.hired && !usable.some(({ driverId }) => driverId === driver.id))
       .filter((driver) => vehicle && !driverUnfit(driver, vehicle, day))
+      .filter(({ id }) => uncovered(trip, outagesOf(id)).some(({ from }) => from === trip.from))
       .map(({ id: driverId }) => joined(passed, { put: [{ ...trip, driverId }], cancel: [] }))
     passed = drafts.find((tried) => !judgeDraft(plan, tried)) ?? passed
   }

@@ -16,6 +16,7 @@ import { isDriven, isOnRoad, stopsPassed } from "./progress"
 import { dayIn, hasStarted, isRide, pickUpsOf, type Ride, ridesWith, tripOf, withPut } from "./rides"
 import { driveIn } from "./roads"
 import { driven, insertions, stopsFor, tripThrough } from "./timing"
+import { withWaysBack } from "./way-back"
 
 const judged = (plan: CarPlan, draft: Draft): Outcome<Draft> => {
   const refusal = judgeDraft(plan, draft)
@@ -80,7 +81,7 @@ export function followedBy(first: Draft, next: Draft): Draft {
 function driverFor(plan: CarPlan, vehicleId: string, span: Interval, draft: Draft = NO_CHANGE): string | null {
   const vehicle = plan.vehicles.find(({ id }) => id === vehicleId)
   if (!vehicle) return null
-  const holds = holdsBeside(plan, draft)
+  const holds = holdsBeside(withWaysBack(plan), draft)
   const rankOf = (driverId: string): number =>
     driverId === vehicle.driverId ? 0 : plan.vehicles.some((other) => other.driverId === driverId) ? 2 : 1
   const [free] = plan.drivers

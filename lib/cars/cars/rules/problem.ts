@@ -36,6 +36,7 @@ import {
   unservedOn,
 } from "./rides"
 import { driveIn } from "./roads"
+import { withWaysBack } from "./way-back"
 
 // Between the plan of the office and the search of lib/cars/dispatch.
 
@@ -169,7 +170,7 @@ function rideRequestOf(plan: CarPlan, request: CarRequest, [first, second]: read
  * `patience`: these riders wait so many minutes longer than the office's rule allows.
  */
 export function poseProblem(
-  plan: CarPlan,
+  stored: CarPlan,
   span: Interval,
   wanted: readonly RideKey[],
   {
@@ -178,6 +179,7 @@ export function poseProblem(
     patience = 0,
   }: { tariffs?: Tariffs; pinned?: readonly string[]; patience?: number } = {},
 ): Posed {
+  const plan = withWaysBack(stored)
   const unserved = wanted.flatMap((key) => ridesWith(plan, key)).filter((ride) => !tripOf(plan.trips, ride))
   const ahead = { from: Math.min(Math.max(span.from, plan.now), span.to - 1), to: span.to }
   const { crews, loans } = crewsOf(plan, ahead, unserved)

@@ -15,7 +15,7 @@ import { isShuttled, offersFor, waitingDraft } from "@/lib/cars/cars/rules/offer
 import { rivalsOf } from "@/lib/cars/cars/rules/precedence"
 import { problemAfter, proposalOf } from "@/lib/cars/cars/rules/replan"
 import { planSeen, requestIn, tripsWith, unservedOn, whoOf } from "@/lib/cars/cars/rules/rides"
-import { metresOf } from "@/lib/cars/cars/rules/roads"
+import { driveIn, metresOf } from "@/lib/cars/cars/rules/roads"
 import { placeInput } from "@/lib/cars/cars/schema/fleet"
 import { type CarPlan, type ChangeKind, type Draft, NO_CHANGE } from "@/lib/cars/cars/schema/trip"
 import { markEssential } from "@/lib/cars/cars/store/ask"
@@ -187,6 +187,26 @@ test("a sick driver's trip keeps its car and slip, with the driver of a car that
   await db().driverReport.deleteMany()
   const standIn = plan.drivers.find(({ name }) => name === "吴一凡").id
   expect((await read("08:01")).trips).toMatchObject([{ id, vehicleId, driverId: standIn }])
+})
+
+test("the driver of a car that failed on the road is given no other until he can be back", async () => {
+  const { ask, read, carry, proposal, outage } = morning("2027-05-11")
+  const toId = office.places.get("西河镇")
+  await ask(0, "1号车", { time: "08:00", toId, shape: "WAIT", backTime: "09:00" })
+  await ask(1, "2号车", { time: "09:10", toId: office.places.get("县政府") })
+  await ask(2, "2号车", { time: "11:00", toId: office.places.get("县政府") })
+  await ask(3, "3号车", { time: "07:00", shape: "WAIT", backTime: "13:00", alone: true })
+  const first = await read("08:55")
+  const broken = { subjectId: carOf(first, "1号车"), from: first.now, to: first.now + 600, reason: "" }
+  accepted(await carry(first, withOutage(first, broken, toId)))
+  const plan = await read("08:56")
+  const [away, sick] = ["贺志刚", "吴一凡"].map((who) => plan.drivers.find(({ name }) => name === who).id)
+  const after = planShown(plan, proposal(plan, "outage", outage(plan, sick)))
+  const leaves = after.trips
+    .filter(({ driverId, from }) => driverId === away && from > plan.now)
+    .map(({ from }) => from)
+  expect(Math.min(...leaves)).toBeGreaterThanOrEqual(first.now + driveIn(plan, toId, plan.rule.baseId).minutes)
+  expect(leaves).toContain(plan.trips.findLast(({ driverId }) => driverId === sick).from)
 })
 
 test("a reported breakdown is replanned from where the riders are, and papers and messages say so", async () => {
