@@ -9,7 +9,7 @@ import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import type { StopCard } from "../schema/phone"
 import type { Round, Team, WishLine } from "../schema/round"
-import { TEXT_FIELDS, type Veteran } from "../schema/veteran"
+import { TEXT_FIELDS, TRANSPORT_TICKS, type Veteran } from "../schema/veteran"
 import { countWords } from "./calls"
 import { carWords, dayWords, stageWords, transportWords, whenWords } from "./day-words"
 import { apartFrom, type RoundFacts, type RoundLine, type Tally, tallyOf } from "./lines"
@@ -168,6 +168,13 @@ export function rollPaper(veterans: readonly Veteran[], whole: boolean, { t, loc
         { header: t("fields.sex"), cell: ({ sex }: Veteran) => (sex ? t(`sexes.${sex}`) : "") },
         { header: t("fields.unit"), cell: ({ unit }: Veteran) => unit },
         ...keptForExport(veterans),
+        ...TRANSPORT_TICKS.filter((field) => veterans.some((veteran) => veteran[field])).map((field) => ({
+          header: t(`fields.${field}`),
+          cell: (veteran: Veteran) => (veteran[field] ? "√" : ""),
+        })),
+        ...(veterans.some(({ doorMinutes }) => doorMinutes > 0)
+          ? [{ header: t("fields.doorMinutes"), cell: ({ doorMinutes }: Veteran) => doorMinutes || "" }]
+          : []),
       ]
     : []
   const width = (field: string): number =>

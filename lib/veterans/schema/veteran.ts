@@ -50,6 +50,7 @@ export const veteranDetails = z.object({
   doorMinutes: z.int().min(0).max(MOST_DOOR_MINUTES).default(0),
 })
 export type VeteranDetails = z.output<typeof veteranDetails>
+export const TRANSPORT_TICKS = ["wheelchair", "escort", "ownWay"] as const
 export const TEXT_FIELDS = veteranDetails
   .omit({
     standing: true,

@@ -55,6 +55,32 @@ test("imports go back with their updates, and the export has every column and ch
   }
 })
 
+test("transport needs are imported, kept by a blank cell, and come back from the export", async () => {
+  const needs = async () =>
+    (await veteransOf(db())).map(({ wheelchair, escort, ownWay, doorMinutes }) => [
+      wheelchair,
+      escort,
+      ownWay,
+      doorMinutes,
+    ])
+  const list = "姓名,类别,轮椅,陪同乘车,自行前往,上下车用时\n赵德厚,离休,需要,是,,12分钟\n钱秀英,退休,,否,√,"
+  const expected = [
+    [true, true, false, 12],
+    [false, false, true, 0],
+  ]
+  accepted(await take(list))
+  accepted(await take("姓名,电话,轮椅\n赵德厚,13900007101,"))
+  expect(await needs()).toEqual(expected)
+  for (const locale of ["zh-CN", "en"] as const) {
+    const paper = veteranPaperInput.parse({ paper: "roll", format: "xlsx" })
+    const { bytes } = accepted(await printVeteranPaper(admin, paper, { now: NOW, locale }))
+    await db().veteran.updateMany({ data: { wheelchair: false, escort: false, ownWay: false, doorMinutes: 0 } })
+    const input = { file: { name: "名册.xlsx", bytes }, answers: {} }
+    accepted(await importRoll(admin, { ...input, digest: accepted(await previewRoll(admin, input, NOW)).digest }, NOW))
+    expect(await needs()).toEqual(expected)
+  }
+})
+
 test("undo leaves somebody who was changed since, and the form keeps their further columns", async () => {
   accepted(await take(LIST))
   const step = await newestStep()

@@ -7,7 +7,7 @@ import type { ValuesOf } from "@/lib/core/imports/schema/list"
 import { KEYS } from "@/lib/core/imports/schema/preview"
 import { enumerated } from "@/lib/kernel/listed"
 import { textOf } from "@/lib/kernel/sheets/sheet"
-import { LONGEST_HEALTH, TEXT_FIELDS, TEXT_LIMITS, type VeteranDetails } from "../../schema/veteran"
+import { LONGEST_HEALTH, TEXT_FIELDS, TEXT_LIMITS, TRANSPORT_TICKS, type VeteranDetails } from "../../schema/veteran"
 import { deathIn, OF_RELATIVE } from "./death"
 import { healthLine, OF_HEALTH, type RollColumns, retirementIn, saysSpouse } from "./list"
 
@@ -37,6 +37,8 @@ export function readDetails(row: Row, annotation: string): ReadDetails {
     if (text.length > TEXT_LIMITS[field]) row.note(field, "too_long", "error", { limit: TEXT_LIMITS[field] })
     if (text !== "") details[field] = text
   }
+  for (const field of TRANSPORT_TICKS) if (row.values[field] !== undefined) details[field] = row.values[field]
+  if (row.values.doorMinutes !== undefined) details.doorMinutes = Math.ceil(row.values.doorMinutes)
   const isVeteran = /^(?:老干部|veteran)$/iu.test(standing)
   // On a sheet of surviving spouses, 离休 is said of the late veteran.
   const isSpouse =

@@ -1,5 +1,6 @@
 import { plainOptions } from "@/lib/core/imports/rules/doubts"
 import { choice, sex, tick } from "@/lib/core/imports/rules/kinds/choice"
+import { minutes } from "@/lib/core/imports/rules/kinds/numbers"
 import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, personName, prose, words } from "@/lib/core/imports/rules/kinds/text"
 import type { Columns, Kind, List, Reshaped } from "@/lib/core/imports/schema/list"
@@ -7,7 +8,7 @@ import { PEOPLE_COLUMNS } from "@/lib/core/people/rules/import/columns"
 import { isNameList, readNameLines } from "@/lib/core/people/rules/import/name-lines"
 import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
 import { isBlank, linesOf, type Table } from "@/lib/kernel/sheets/sheet"
-import { LONGEST_HEALTH, MOST_VETERANS, RETIREMENTS, TEXT_LIMITS } from "../../schema/veteran"
+import { LONGEST_HEALTH, MOST_DOOR_MINUTES, MOST_VETERANS, RETIREMENTS, TEXT_LIMITS } from "../../schema/veteran"
 import { birthOf } from "../roll"
 import { deathIn } from "./death"
 
@@ -156,6 +157,16 @@ const columns = {
   wishes: { headings: "上门须知|注意事项|个人意愿|意愿|Wishes", kind: text(TEXT_LIMITS.wishes) },
   bring: { headings: "需带物品|携带物品|慰问品|What to bring", kind: text(TEXT_LIMITS.bring) },
   papers: { headings: "订阅报刊|报刊|报纸|Newspapers", kind: text(TEXT_LIMITS.papers) },
+  wheelchair: {
+    headings: "坐轮椅|轮椅|是否坐轮椅|是否需要轮椅|需要轮椅|使用轮椅|Wheelchair|Uses a wheelchair",
+    kind: tick("needed"),
+  },
+  escort: { headings: "有1人陪同乘车|陪同乘车|是否陪同|是否有人陪同|有人陪同|One person rides along", kind: tick() },
+  ownWay: {
+    headings: "体检时自行前往，不需接送|自行前往|是否自行前往|Comes to a check-up without a car of the office",
+    kind: tick(),
+  },
+  doorMinutes: { headings: "上下车用时|Minutes to get in or out", kind: minutes(0, MOST_DOOR_MINUTES) },
   health: {
     headings: "健康情况|健康状况|身体状况|身体情况|病史|病情|疾病|健康|用药|Health|Health remarks",
     kind: {

@@ -10,7 +10,7 @@ import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { BESIDE_NAME } from "@/lib/core/people/rules/import/entry"
 import { type FileNote, listing } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { TEXT_FIELDS, type Veteran, type VeteranDetails, veteranDetails } from "../../schema/veteran"
+import { TEXT_FIELDS, TRANSPORT_TICKS, type Veteran, type VeteranDetails, veteranDetails } from "../../schema/veteran"
 import { homeKey } from "../address"
 import { areaAfterMove, isOnRoll } from "../roll"
 import { deathIn } from "./death"
@@ -19,6 +19,7 @@ import { retirementIn, saysSpouse } from "./list"
 import { splitMixed } from "./mixed"
 
 const OF_PERSON = ["sex", "phone", "unit", "post"] as const
+const OF_VETERAN = ["standing", "retirement", "bornOn", ...TEXT_FIELDS, ...TRANSPORT_TICKS, "doorMinutes"]
 type Person = Pick<Veteran, "personId" | "name" | (typeof OF_PERSON)[number]>
 
 export type RollSituation = Readonly<{
@@ -126,7 +127,11 @@ function changesOf(
 ): Change[] {
   const WORDS: Readonly<Record<string, string>> = { standing: "standings", retirement: "retirements", sex: "sexes" }
   const shown = (field: string, value: unknown): Shown =>
-    WORDS[field] && value ? { word: `veterans.${WORDS[field]}.${value}` } : String(value ?? "")
+    typeof value === "boolean"
+      ? { word: `importer.options.${value ? "yes" : "no"}` }
+      : WORDS[field] && value
+        ? { word: `veterans.${WORDS[field]}.${value}` }
+        : String(value || "")
   return fields
     .filter((field) => field in after && before[field] !== after[field])
     .map((field) => ({
@@ -243,9 +248,7 @@ export function planRoll(
     const health = healthOf(row, read.health, found?.id ?? "", situation)
     const changes = [
       ...(found ? changesOf(found.person, person, OF_PERSON) : []),
-      ...(before
-        ? [...changesOf(old, details, ["standing", "retirement", "bornOn", ...TEXT_FIELDS]), ...own.changes]
-        : []),
+      ...(before ? [...changesOf(old, details, OF_VETERAN), ...own.changes] : []),
     ]
     const joins = !found?.isMember
     if (!joins && changes.length === 0 && health === "") return row.settle("unchanged")
