@@ -9,11 +9,14 @@ import { holdTyped } from "./keep-typed"
 export const isFromUpgrade = (error: unknown): boolean =>
   unstable_isUnrecognizedActionError(error) || (error instanceof Error && error.name === "ChunkLoadError")
 
-/** Says why a server action gave no answer: the network, or an upgrade, after which it offers to reload. */
+/** Says why a server action gave no answer: a fault of the server, the network, or an upgrade, after which it offers to reload. */
 export function useFailure(): (error: unknown, offer?: Parameters<ReturnType<typeof useToast>>[2]) => void {
   const t = useTranslations("shell")
   const tell = useToast()
   return (error, offer) => {
+    // Next gives what was thrown on the server a digest, under which the log has it.
+    if (error instanceof Error && "digest" in error && !String(error.digest).startsWith("NEXT_"))
+      return tell(t("serverFailed", { digest: String(error.digest) }), "refused", offer)
     if (!isFromUpgrade(error)) return tell(t("unreachable"), "refused", offer)
     holdTyped()
     tell(t("upgraded.body"), "refused", { label: t("upgraded.reload"), onSelect: () => window.location.reload() })

@@ -1,21 +1,24 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { type FormEvent, useState } from "react"
+import { type FormEvent, useEffect, useEffectEvent, useState } from "react"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { CheckField, SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { forgetTypedWork } from "@/components/ui/typed-work"
+import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
 import { DayField, TimeField } from "@/components/ui/when-field"
-import { strandedBy, withOutage, withStandIns } from "@/lib/cars/cars/rules/breakdown"
+import { strandedBy, unknownWaysOn, withOutage, withStandIns } from "@/lib/cars/cars/rules/breakdown"
 import { keyOf } from "@/lib/cars/cars/rules/rides"
-import { driveIn } from "@/lib/cars/cars/rules/roads"
+import { driveIn, placeName } from "@/lib/cars/cars/rules/roads"
 import type { Outage, RideKey } from "@/lib/cars/cars/schema/trip"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { instantOf, timeOf } from "@/lib/kernel/zoned"
+import { DriveFields } from "../_components/drive-fields"
+import { saveDistanceAction } from "../actions"
 import type { Desk } from "./use-desk"
 import { useBoardWords } from "./use-words"
 
@@ -40,11 +43,12 @@ function AboardFields({ desk, outage, left, onLeft }: AboardProps) {
   const { plan } = desk.board
   const words = useBoardWords(desk.board)
   const stranded = strandedBy(plan, outage)
-  const aboard = stranded.filter((ride) => !left.includes(keyOf(ride))).map(({ requestId }) => words.who(requestId))
+  const aboard = stranded.filter((ride) => !left.includes(keyOf(ride)))
   const places = plan.places
     .filter(({ id }) => driveIn(plan, plan.rule.baseId, id))
     .sort((a, b) => a.name.localeCompare(b.name, "zh-CN"))
   const named = places.filter(({ name }) => outage.reason.includes(name))
+  const [placeId, setPlaceId] = useState(named.length === 1 ? (named[0]?.id ?? "") : "")
   return (
     <>
       {stranded.map((ride) => (
@@ -60,15 +64,25 @@ function AboardFields({ desk, outage, left, onLeft }: AboardProps) {
       {aboard.length === 0 ? null : (
         <SelectField
           name="placeId"
-          label={t("outage.where", { who: list(aboard) })}
+          label={t("outage.where", { who: list(aboard.map(({ requestId }) => words.who(requestId))) })}
           hint={t("outage.whereHint")}
-          defaultValue={named.length === 1 ? named[0]?.id : ""}
+          value={placeId}
+          onChange={({ target }) => setPlaceId(target.value)}
           required
         >
           <option value="">{t("board.choose")}</option>
           {namedOptions(places)}
         </SelectField>
       )}
+      {unknownWaysOn(plan, aboard, placeId).map(({ toId, rest }) => {
+        const ends = { from: placeName(plan, placeId), to: placeName(plan, toId) }
+        return (
+          <div key={`${placeId} ${toId}`} className="flex flex-col gap-1">
+            <DriveFields required of={toId} drive={rest} legend={t("outage.wayOn", ends)} />
+            <p className="m-0 text-ink-2 text-sm">{t(rest ? "outage.wayOnReckoned" : "outage.wayOnUnknown")}</p>
+          </div>
+        )
+      })}
     </>
   )
 }
@@ -98,20 +112,36 @@ function OutageForm({ desk, given, onClose }: Props) {
   }
   const read = ({ currentTarget }: { currentTarget: HTMLFormElement }): void =>
     setTyped(outageIn(currentTarget) ?? typed)
-  const show = (event: FormEvent<HTMLFormElement>): void => {
+  const saving = useAction(saveDistanceAction, { previews: true })
+  const [answer, setAnswer] = useState<{ outage: Outage; placeId: string; notAboard: readonly RideKey[] } | null>(null)
+  const propose = useEffectEvent((): void => {
+    if (!answer) return
+    onClose()
+    proposeOutage(desk, answer.outage, answer.placeId || undefined, answer.notAboard)
+  })
+  // The board has the ways that were entered only once their saving has ended.
+  useEffect(() => (answer && !saving.busy ? propose() : undefined), [answer, saving.busy])
+  const show = async (event: FormEvent<HTMLFormElement>): Promise<void> => {
     event.preventDefault()
-    const outage = outageIn(event.currentTarget)
+    if (saving.busy) return
+    const form = event.currentTarget
+    const fields = new FormData(form)
+    const outage = outageIn(form)
     setReversed(!outage)
     if (!outage) return
     setTyped(outage)
-    const placeId = String(new FormData(event.currentTarget).get("placeId") ?? "")
+    const placeId = String(fields.get("placeId") ?? "")
     const stranded = strandedBy(plan, outage)
     const notAboard = stranded.filter((ride) => left.includes(keyOf(ride)))
     // The question appears now, if it has not while the form was filled in.
     if (placeId === "" && stranded.length > notAboard.length) return
-    forgetTypedWork(event.currentTarget)
-    onClose()
-    proposeOutage(desk, outage, placeId || undefined, notAboard)
+    const aboard = stranded.filter((ride) => !notAboard.includes(ride))
+    for (const { toId } of unknownWaysOn(plan, aboard, placeId)) {
+      const [minutes = 0, kilometres = 0] = ["minutes", "kilometres"].map((name) => Number(fields.get(toId + name)))
+      if (!(await saving.run({ fromId: placeId, toId, minutes, kilometres }))?.ok) return
+    }
+    forgetTypedWork(form)
+    setAnswer({ outage, placeId, notAboard })
   }
   return (
     <form method="post" onSubmit={show} onChange={read} onBlur={read} className="flex flex-col gap-3">
@@ -145,7 +175,7 @@ function OutageForm({ desk, given, onClose }: Props) {
       <TextField name="reason" label={t("outage.reason")} defaultValue={first.reason} maxLength={100} />
       <AboardFields key={typed.subjectId} desk={desk} outage={typed} left={left} onLeft={setLeft} />
       <div>
-        <Button type="submit" tone="primary">
+        <Button type="submit" tone="primary" busy={saving.busy}>
           {t("outage.show")}
         </Button>
       </div>

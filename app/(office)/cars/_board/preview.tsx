@@ -5,7 +5,8 @@ import { Button } from "@/components/ui/button"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useList } from "@/components/ui/use-list"
 import { peopleTold } from "@/lib/cars/cars/rules/arrangements"
-import { rideChanges, tripChanges, warningsOf } from "@/lib/cars/cars/rules/effects"
+import { rideChanges, type Seat, tripChanges, warningsOf } from "@/lib/cars/cars/rules/effects"
+import { whyNotPosed } from "@/lib/cars/cars/rules/problem"
 import { keyOf, tripOf, unservedOn } from "@/lib/cars/cars/rules/rides"
 import { placeName } from "@/lib/cars/cars/rules/roads"
 import { sentenceText } from "@/lib/kernel/sentence"
@@ -13,6 +14,7 @@ import { LeftWithout } from "./left-without"
 import { PLAIN_LIST, SidePanel } from "./side"
 import type { Desk, Pending } from "./use-desk"
 import { useBoardWords } from "./use-words"
+import { WaitOffers } from "./wait-offer"
 
 export function Searching({ desk, progress }: { desk: Desk; progress: number }) {
   const t = useTranslations("cars")
@@ -26,6 +28,11 @@ export function Searching({ desk, progress }: { desk: Desk; progress: number }) 
     </SidePanel>
   )
 }
+
+/** The riders sit in the car for another time than before, or from another place, so their arrival cannot be told from their start. */
+const takesOtherTime = (before: Seat, after: Seat): boolean =>
+  before.pickUp.placeId !== after.pickUp.placeId ||
+  before.dropOff.at - before.pickUp.at !== after.dropOff.at - after.pickUp.at
 
 /** What a change touches, who is told of it, or why it cannot be made. */
 export function Preview({ desk, pending }: { desk: Desk; pending: Pending }) {
@@ -46,6 +53,10 @@ export function Preview({ desk, pending }: { desk: Desk; pending: Pending }) {
     )
   const rides = rideChanges(plan, draft)
   const left = kind === "auto" ? unservedOn(plan, day).filter((ride) => !tripOf(draft.put, ride)) : []
+  const hindrances = left.flatMap((ride) => {
+    const hindrance = whyNotPosed(plan, ride)
+    return hindrance ? t("board.hindered", { who: words.who(ride.requestId), why: refusalWords(hindrance) }) : []
+  })
   const voided = plan.trips.filter(({ id }) => draft.cancel.includes(id)).map(({ ticket }) => ticket)
   const people = peopleTold(plan, draft).map(({ name }) => name)
   const isEmpty = tripChanges(plan, draft).length === 0 && !draft.outage
@@ -77,7 +88,7 @@ export function Preview({ desk, pending }: { desk: Desk; pending: Pending }) {
             <b>{words.who(key.requestId)}</b> {key.leg === "BACK" ? `${t("legs.BACK")} ` : ""}
             {before ? `${words.seat(before)} → ` : ""}
             {after ? words.seat(after) : t("states.unserved")}
-            {before && after && before.pickUp.at === after.pickUp.at && before.dropOff.at !== after.dropOff.at
+            {before && after && takesOtherTime(before, after)
               ? ` · ${t("board.arrives", { time: words.time(after.dropOff.at) })}`
               : ""}
           </li>
@@ -88,6 +99,12 @@ export function Preview({ desk, pending }: { desk: Desk; pending: Pending }) {
           {t("board.left", { names: list([...new Set(left.map(({ requestId }) => words.who(requestId)))]) })}
         </p>
       ) : null}
+      {[...new Set(hindrances)].map((text) => (
+        <p key={text} className="m-0">
+          {text}
+        </p>
+      ))}
+      {kind === "auto" && !draft.waitsFor ? <WaitOffers desk={desk} draft={draft} /> : null}
       {["auto", "outage", "delay"].includes(kind) ? <LeftWithout desk={desk} pending={pending} /> : null}
       {[...new Set(warnings)].map((warning) => (
         <p key={warning} className="m-0 text-amber">

@@ -3,8 +3,10 @@
 import { useLocale, useTranslations } from "next-intl"
 import { useMemo } from "react"
 import { Button } from "@/components/ui/button"
+import type { Board } from "@/lib/cars/cars/queries/board"
+import { planShown } from "@/lib/cars/cars/rules/moves"
 import { isShuttled, waitingDraft } from "@/lib/cars/cars/rules/offers"
-import { tripsAfter, withPut } from "@/lib/cars/cars/rules/rides"
+import { tripsAfter, tripsWith, withPut } from "@/lib/cars/cars/rules/rides"
 import type { CarRequest } from "@/lib/cars/cars/schema/request"
 import { type Draft, NO_CHANGE } from "@/lib/cars/cars/schema/trip"
 import { yuanText } from "@/lib/kernel/money"
@@ -12,11 +14,15 @@ import { expectedCharge, kilometresFor } from "./prices"
 import type { Desk } from "./use-desk"
 import { useBoardWords } from "./use-words"
 
+/** `shown`: the day with a change that is not yet confirmed, to which waiting is then added. */
+type Props = { desk: Desk; request: CarRequest; shown?: Board }
+
 /** For a far request whose car drives home in between: that beside a car that waits, each with its kilometres and price. */
-export function WaitOffer({ desk, request }: { desk: Desk; request: CarRequest }) {
+export function WaitOffer({ desk, request, shown }: Props) {
   const t = useTranslations("cars")
   const locale = useLocale()
-  const { board, tariffs, prices } = desk
+  const { tariffs, prices } = desk
+  const board = shown ?? desk.board
   const { plan, day } = board
   const words = useBoardWords(board)
   const applies = isShuttled(plan, request)
@@ -38,7 +44,20 @@ export function WaitOffer({ desk, request }: { desk: Desk; request: CarRequest }
       <p className="m-0">{t("waiting.shuttle", { who: words.who(request.id), ...figures(NO_CHANGE) })}</p>
       <p className="m-0">{waiting ? t("waiting.waits", figures(waiting)) : t("waiting.none")}</p>
       {waiting ? <p className="m-0 text-ink-2 text-sm">{t("request.waitingPaid")}</p> : null}
-      {waiting ? <Button onClick={() => desk.propose("wayOut", waiting)}>{t("waiting.take")}</Button> : null}
+      {waiting ? (
+        <Button onClick={() => (shown ? desk.takeAlso(waiting) : desk.propose("wayOut", waiting))}>
+          {t("waiting.take")}
+        </Button>
+      ) : null}
     </div>
   )
+}
+
+/** The same for each request that a proposal gives a car. */
+export function WaitOffers({ desk, draft }: { desk: Desk; draft: Draft }) {
+  const { board } = desk
+  const shown = useMemo(() => ({ ...board, plan: planShown(board.plan, draft) }), [board, draft])
+  return shown.plan.requests
+    .filter(({ id }) => tripsWith(draft.put, id).length > 0)
+    .map((request) => <WaitOffer key={request.id} desk={desk} request={request} shown={shown} />)
 }

@@ -13,6 +13,7 @@ import { type Offer, offersFor } from "@/lib/cars/cars/rules/offers"
 import { CAR_TO_HIRE } from "@/lib/cars/cars/rules/problem"
 import { type Ride, requestIn, sharingClass } from "@/lib/cars/cars/rules/rides"
 import { placeName } from "@/lib/cars/cars/rules/roads"
+import { OUTAGE } from "@/lib/cars/cars/schema/trip"
 import { whySentence } from "@/lib/cars/dispatch/rules/words"
 import type { UnservedReason } from "@/lib/cars/dispatch/schema"
 import { sentenceText } from "@/lib/kernel/sentence"
@@ -34,6 +35,10 @@ function Why({ desk, ride, reason, withoutOwnDriver }: WhyProps) {
   const names = { place: (id: string) => placeName(plan, id), request: words.who }
   // The search also keeps apart those who may share but leave at different times.
   const mayShare = (id: string): boolean => sharingClass(requestIn(plan, id)) === sharingClass(ride.request)
+  const isOut = (vehicleId: string): boolean => {
+    const crew = [vehicleId, plan.vehicles.find(({ id }) => id === vehicleId)?.driverId]
+    return plan.holds.some(({ cause, subjectId, to }) => cause === OUTAGE && to > plan.now && crew.includes(subjectId))
+  }
   const text = (why: Parameters<typeof whySentence>[0]): string =>
     why.code === "may_not_share" && why.requests.every(mayShare)
       ? cars("ways.outOfStep", { others: list([...new Set(why.requests.map(words.who))]) })
@@ -48,7 +53,9 @@ function Why({ desk, ride, reason, withoutOwnDriver }: WhyProps) {
               {words.vehicle(vehicle)} ·{" "}
               {obstacle.code === "off_duty" && withoutOwnDriver.includes(vehicle)
                 ? cars("ways.noFreeDriver")
-                : text(obstacle)}
+                : obstacle.code === "off_duty" && !isOut(vehicle)
+                  ? cars("ways.onOtherTrip")
+                  : text(obstacle)}
             </li>
           ))}
         </ul>

@@ -3,37 +3,11 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import type { placesPageData } from "@/lib/cars/cars/queries/page-data"
-import { APPROVALS, type Drive } from "@/lib/cars/cars/schema/fleet"
+import { APPROVALS } from "@/lib/cars/cars/schema/fleet"
+import { DriveFields } from "../_components/drive-fields"
 import { saveCarRuleAction, saveDistanceAction, savePlaceAction } from "../actions"
 
 export type Desk = NonNullable<Awaited<ReturnType<typeof placesPageData>>>
-
-function DriveFields({ drive, legend, required }: { drive?: Drive; legend?: string; required?: boolean }) {
-  const t = useTranslations("cars.places")
-  return (
-    <FieldGroup least={200} legend={legend}>
-      <TextField
-        type="number"
-        name="minutes"
-        label={t("minutes")}
-        defaultValue={drive?.minutes}
-        min={1}
-        max={1440}
-        required={required}
-      />
-      <TextField
-        type="number"
-        name="kilometres"
-        label={t("kilometres")}
-        defaultValue={drive && drive.metres / 1000}
-        min={0}
-        max={3000}
-        step="any"
-        required={required}
-      />
-    </FieldGroup>
-  )
-}
 
 /** While the office has no base, the place that is added is its base. */
 export function PlaceDialog({

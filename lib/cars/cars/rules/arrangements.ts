@@ -1,4 +1,5 @@
 import { fromMinutes } from "@/lib/kernel/interval"
+import type { Sentence } from "@/lib/kernel/sentence"
 import { timeOf } from "@/lib/kernel/zoned"
 import {
   type Arrangement,
@@ -88,7 +89,8 @@ function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: Plan
     if (!dropOff || pickUp.brokenOff || dropOff.at <= context.now) return []
     const way = { from: placeName(context, pickUp.placeId), to: placeName(context, dropOff.placeId) }
     const key = resumed.includes(pickUp) ? "mail.resumedRide" : "mail.ride"
-    const sentence = { key, values: { ...way, when: { dayAndTime: pickUp.at }, vehicle, driver } }
+    const arrival: Sentence["values"] = resumed.includes(pickUp) ? { arrives: { time: dropOff.at } } : {}
+    const sentence = { key, values: { ...way, when: { dayAndTime: pickUp.at }, vehicle, driver, ...arrival } }
     return [[{ key: keyOf(pickUp), at: pickUp.at, sentence }, requestIn(context, pickUp.requestId).riderIds]]
   })
   if (!driving || broken.length > 0) return [...rides, ...broken]

@@ -1,4 +1,5 @@
 import { overlaps, uncovered } from "@/lib/kernel/interval"
+import type { Drive } from "../schema/fleet"
 import {
   type CarPlan,
   type Draft,
@@ -14,7 +15,8 @@ import { driverUnfit, vehicleUnfit } from "./fitness"
 import { judgeDraft } from "./judge"
 import { joined } from "./moves"
 import { isOnRoad, progressAtFailure, tickOf } from "./progress"
-import { dayIn, isRide, pickUpsOf } from "./rides"
+import { dayIn, isRide, pickUpsOf, rideOf } from "./rides"
+import { driveIn } from "./roads"
 import { withWaysBack } from "./way-back"
 
 const tripsHit = (plan: CarPlan, outage: Outage): Trip[] =>
@@ -33,6 +35,28 @@ const ridesAboard = (plan: CarPlan, trip: Trip, minute: number): Stop[] =>
 /** The pick-ups of those who sit in the car when it fails. The dispatcher is asked whether they do, and where they are. */
 export const strandedBy = (plan: CarPlan, outage: Outage): Stop[] =>
   outage.from > plan.now ? [] : tripsHit(plan, outage).flatMap((trip) => ridesAboard(plan, trip, outage.from))
+
+/** `rest`: the whole ride without its part up to the place, which is right if the place lies on the way. Null if nothing is left. */
+export type WayOn = { readonly toId: string; readonly rest: Drive | null }
+
+/** The destinations of these rides to which the way from a place is known only through the base. */
+export function unknownWaysOn(plan: CarPlan, rides: readonly RideKey[], placeId: string): WayOn[] {
+  const { baseId } = plan.rule
+  const ways = rides.flatMap((key): WayOn[] => {
+    const { fromId, toId } = rideOf(plan, key)
+    const [direct, back, out] = [
+      driveIn(plan, placeId, toId),
+      driveIn(plan, placeId, baseId),
+      driveIn(plan, baseId, toId),
+    ]
+    if (!direct || !back || !out || [placeId, toId].includes(baseId ?? "")) return []
+    if (direct.minutes !== back.minutes + out.minutes || direct.metres !== back.metres + out.metres) return []
+    const [whole, done] = [toId, placeId].map((id) => driveIn(plan, fromId, id))
+    const rest = whole && done && { minutes: whole.minutes - done.minutes, metres: whole.metres - done.metres }
+    return [{ toId, rest: rest && rest.minutes > 0 && rest.metres > 0 ? rest : null }]
+  })
+  return ways.filter((way) => ways.find(({ toId }) => toId === way.toId) === way)
+}
 
 /** What a trip has done by a minute. Those aboard are set down at their `placeOf`, and without one they have not got in. */
 function stopsUntil(plan: CarPlan, trip: Trip, minute: number, placeOf: (ride: RideKey) => string | undefined): Stop[] {

@@ -146,8 +146,9 @@ export function offersFor({ plan, day, span }: PlannedDay, key: RideKey, tariffs
     reason: isInTime ? null : whyUnserved(posed.problem, requestId),
     offers: [
       ...(onRoad ? [onRoad] : []),
-      ...usual.filter((offer) => !isTaken(offer)),
+      ...usual.filter((offer) => !isTaken(offer) && offer.way.kind !== "hire"),
       ...(taken ? [taken] : []),
+      ...usual.filter(({ way }) => way.kind === "hire"),
       ...waiting,
     ],
     withoutOwnDriver: posed.withoutOwnDriver,

@@ -64,8 +64,15 @@ export function rideOf(plan: CarPlan, key: RideKey): Ride {
   const toId = isBack ? request.fromId : request.toId
   const direct = minutesAt(request, { ...key, kind: "PICK_UP" }) + (driveIn(plan, fromId, toId)?.minutes ?? 0)
   const ride = { requestId: key.requestId, leg: key.leg, request, fromId, toId, longest: direct + detourMinutes }
-  if (stranded)
-    return { ...ride, wanted: stranded.at, earliest: stranded.at, latest: stranded.at + lateMinutes, due: null }
+  if (stranded) {
+    const { at } = stranded
+    // They have lost time enough, and go a longer way only with those who were in the same car.
+    const hasCompany = plan.trips.some(
+      ({ stops }) => stops.includes(stranded) && stops.some((stop) => stop.brokenOff && !isRide(stranded)(stop)),
+    )
+    const longest = hasCompany ? ride.longest : direct
+    return { ...ride, longest, wanted: at, earliest: at, latest: at + lateMinutes, due: null }
+  }
   if (!isBack && request.arrive) {
     const wanted = request.at - direct
     const earliest = wanted - Math.max(earlyMinutes, detourMinutes)

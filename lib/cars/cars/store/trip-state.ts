@@ -1,4 +1,5 @@
 import { TRIP } from "@/lib/core/holds/schema"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
 import { lockCars } from "./lock"
 
@@ -16,6 +17,8 @@ export async function markTrip(
   await tx.trip.update({ where: { id: tripId }, data: { state, revision: { increment: 1 } } })
   if (state !== "DONE") return
   const own = { cause: TRIP, causeId: tripId }
-  await tx.occupancy.deleteMany({ where: { ...own, from: { gte: at } } })
-  await tx.occupancy.updateMany({ where: { ...own, to: { gt: at } }, data: { to: at } })
+  // Plans count in whole minutes, and would not see the seconds of a hold that the database does.
+  const end = fromMinutes(toMinutes(at))
+  await tx.occupancy.deleteMany({ where: { ...own, from: { gte: end } } })
+  await tx.occupancy.updateMany({ where: { ...own, to: { gt: end } }, data: { to: end } })
 }

@@ -9,18 +9,21 @@ import { carryOutAndSettle } from "@/lib/cars/car-accounts/store/reports"
 import { breakText, stopText } from "@/lib/cars/car-accounts/templates/words"
 import { boardFor } from "@/lib/cars/cars/queries/board"
 import { previewLine } from "@/lib/cars/cars/queries/choices"
-import { strandedBy, withOutage, withStandIns } from "@/lib/cars/cars/rules/breakdown"
+import { strandedBy, unknownWaysOn, withOutage, withStandIns } from "@/lib/cars/cars/rules/breakdown"
 import { placeRide, planShown, withDelay } from "@/lib/cars/cars/rules/moves"
 import { isShuttled, offersFor, waitingDraft } from "@/lib/cars/cars/rules/offers"
 import { rivalsOf } from "@/lib/cars/cars/rules/precedence"
 import { problemAfter, proposalOf } from "@/lib/cars/cars/rules/replan"
-import { planSeen, requestIn, tripsWith, unservedOn, whoOf } from "@/lib/cars/cars/rules/rides"
+import { planSeen, requestIn, stopsOf, tripOf, tripsWith, unservedOn, whoOf } from "@/lib/cars/cars/rules/rides"
 import { driveIn, metresOf } from "@/lib/cars/cars/rules/roads"
 import { placeInput } from "@/lib/cars/cars/schema/fleet"
 import { type CarPlan, type ChangeKind, type Draft, NO_CHANGE } from "@/lib/cars/cars/schema/trip"
 import { markEssential } from "@/lib/cars/cars/store/ask"
+import { enterDistance, removeDistance } from "@/lib/cars/cars/store/keep-fleet"
 import { savePlace } from "@/lib/cars/cars/store/places"
+import { markTrip } from "@/lib/cars/cars/store/trip-state"
 import { planDay } from "@/lib/cars/dispatch/rules/plan"
+import { accept } from "@/lib/kernel/outcome"
 import { db, inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
@@ -207,6 +210,40 @@ test("the driver of a car that failed on the road is given no other until he can
     .map(({ from }) => from)
   expect(Math.min(...leaves)).toBeGreaterThanOrEqual(first.now + driveIn(plan, toId, plan.rule.baseId).minutes)
   expect(leaves).toContain(plan.trips.findLast(({ driverId }) => driverId === sick).from)
+})
+
+test("a driver who came back early is out, or sent again, from that very minute", async () => {
+  const day = "2027-05-12"
+  const { ask, read, carry, outage } = morning(day)
+  await ask(0, "1号车")
+  const [{ id, driverId }] = (await read()).trips
+  await inTransaction(async (tx) => accept(await markTrip(tx, id, "DONE", at(day, "10:45:37"))))
+  const plan = await read("10:45")
+  expect(codeOf(await carry(plan, outage(plan, driverId)))).toBe("accepted")
+})
+
+test("a relief makes no detour with its rider, whose way on is asked for where it is only known through the base", async () => {
+  const day = "2027-05-13"
+  const { ask, read, proposal } = morning(day)
+  const [placeId, toId] = ["开发区", "西河镇"].map((name) => office.places.get(name))
+  const requestId = await ask(0, "1号车", { toId })
+  await ask(1, "1号车", { time: "14:00", toId: office.places.get("县政府") })
+  await ask(2, "2号车", { time: "09:55", toId: office.places.get("县政府") })
+  await ask(3, "3号车", { time: "08:00", shape: "WAIT", backTime: "13:00", alone: true })
+  const plan = await read("09:15", [placeId])
+  const broken = { subjectId: carOf(plan, "1号车"), from: plan.now, to: plan.now + 200, reason: "" }
+  const after = planShown(plan, proposal(plan, "outage", withOutage(plan, broken, placeId)))
+  const key = { requestId, leg: "OUT" } as const
+  const { pickUp, dropOff } = stopsOf(tripOf(after.trips, key), key)
+  expect(dropOff.at - pickUp.at).toBe(driveIn(plan, placeId, toId).minutes)
+
+  const [whole, driven] = [toId, placeId].map((id) => driveIn(plan, plan.rule.baseId, id))
+  const rest = { minutes: whole.minutes - driven.minutes, metres: whole.metres - driven.metres }
+  expect(unknownWaysOn(plan, [key, key], placeId)).toEqual([{ toId, rest }])
+  expect(unknownWaysOn(plan, [key], plan.rule.baseId)).toEqual([])
+  accepted(await enterDistance(office.dispatcher, { fromId: placeId, toId, minutes: 20, kilometres: 12 }))
+  expect(unknownWaysOn(await read("09:15", [placeId]), [key], placeId)).toEqual([])
+  accepted(await removeDistance(office.dispatcher, { fromId: placeId, toId }))
 })
 
 test("a reported breakdown is replanned from where the riders are, and papers and messages say so", async () => {
