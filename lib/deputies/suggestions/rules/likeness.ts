@@ -8,14 +8,85 @@ const STOCK =
 const TITLE_PART = 0.1
 
 /** The numbers of a text's terms, and the weight of each. */
-type Vector = { readonly terms: Int32Array; readonly weights: Float64Array }
+type Vector = { readonly terms: readonly number[]; readonly weights: readonly number[] }
+type Counts = { readonly terms: number[]; readonly counts: number[] }
+
+/** Many times faster than `flat` on long lists. */
+const joined = <Item>(lists: readonly Item[][]): Item[] => ([] as Item[]).concat(...lists)
 
 /** The terms of the whole text, and apart from them those of its title. A title is short, so its single characters count too. */
 function termsOf(text: ItemText): [whole: string[], title: string[]] {
   const pieces = (part: string): string[] => piecesOf(part.replace(STOCK, " "))
   const pairs = pieces(text.title)
   const title = [...pairs, ...new Set(pairs.join(""))]
-  return [[...title, ...TEXT_PARTS.flatMap((part) => pieces(text[part]))], title.map((term) => `#${term}`)]
+  return [joined([title, ...TEXT_PARTS.map((part) => pieces(text[part]))]), title.map((term) => `#${term}`)]
+}
+
+/** Gives each term a number, and counts the terms of each part of each text. `holders`: how many of the `known` texts have a term. */
+function countTerms(texts: readonly ItemText[], known: number): { counted: Counts[][]; holders: number[] } {
+  const numbers = new Map<string, number>()
+  const holders: number[] = []
+  const tally: number[] = []
+  const counted = texts.map((text, nth) =>
+    termsOf(text).map((pieces): Counts => {
+      const terms: number[] = []
+      for (const piece of pieces) {
+        let term = numbers.get(piece)
+        if (term === undefined) {
+          term = numbers.size
+          numbers.set(piece, term)
+          holders.push(0)
+          tally.push(0)
+        }
+        if (tally[term] === 0) terms.push(term)
+        tally[term] = (tally[term] as number) + 1
+      }
+      const counts = terms.map((term) => tally[term] as number)
+      for (const term of terms) {
+        tally[term] = 0
+        if (nth < known) holders[term] = (holders[term] as number) + 1
+      }
+      return { terms, counts }
+    }),
+  )
+  return { counted, holders }
+}
+
+/** For each term, the texts that have it and its weight in each: they stand from `starts[term]` to `starts[term + 1]`. */
+function byTerm(
+  vectors: readonly Vector[],
+  termCount: number,
+): { starts: Int32Array; texts: Int32Array; weights: Float64Array } {
+  const starts = new Int32Array(termCount + 1)
+  for (const { terms } of vectors) for (const term of terms) starts[term] = (starts[term] as number) + 1
+  for (let term = 1; term <= termCount; term++) starts[term] = (starts[term] as number) + (starts[term - 1] as number)
+  const texts = new Int32Array(starts[termCount] as number)
+  const weights = new Float64Array(texts.length)
+  for (const [nth, vector] of vectors.entries())
+    vector.terms.forEach((term, at) => {
+      const place = (starts[term] as number) - 1
+      starts[term] = place
+      texts[place] = nth
+      weights[place] = vector.weights[at] as number
+    })
+  return { starts, texts, weights }
+}
+
+/** The product of a vector with each of `count` texts. Two texts share few of their terms, so only those are multiplied. */
+function products(
+  { terms, weights: own }: Vector,
+  { starts, texts, weights }: ReturnType<typeof byTerm>,
+  count: number,
+): Float64Array {
+  const sums = new Float64Array(count)
+  terms.forEach((term, at) => {
+    const weight = own[at] as number
+    for (let place = starts[term] as number, end = starts[term + 1] as number; place < end; place++) {
+      const nth = texts[place] as number
+      sums[nth] = (sums[nth] as number) + weight * (weights[place] as number)
+    }
+  })
+  return sums
 }
 
 /**
@@ -23,36 +94,21 @@ function termsOf(text: ItemText): [whole: string[], title: string[]] {
  * The rarity of a term is counted among the known ones.
  */
 export function likenesses(texts: readonly ItemText[], known: number): { alike: Float64Array; terms: number }[] {
-  const numbers = new Map<string, number>()
-  const holders: number[] = []
-  const counted = texts.map((text, nth) =>
-    termsOf(text).map((pieces) => {
-      const counts = new Map<number, number>()
-      for (const piece of pieces) {
-        const term = numbers.get(piece) ?? numbers.set(piece, numbers.size).size - 1
-        counts.set(term, (counts.get(term) ?? 0) + 1)
-      }
-      if (nth < known) for (const term of counts.keys()) holders[term] = (holders[term] ?? 0) + 1
-      return [...counts]
-    }),
-  )
+  const { counted, holders } = countTerms(texts, known)
+  const rarity = holders.map((count) => Math.log((known + 1) / (count || 1)))
   const vectors = counted.map((parts): Vector => {
-    const weights = parts.flatMap((counts, part) => {
-      const raw = counts.map(([term, count]) => (1 + Math.log(count)) * Math.log((known + 1) / (holders[term] ?? 1)))
+    const weights = parts.map(({ terms, counts }, part) => {
+      const raw = terms.map((term, at) => (1 + Math.log(counts[at] as number)) * (rarity[term] as number))
       const squares = raw.reduce((sum, weight) => sum + weight * weight, 0)
-      return raw.map((weight) => weight * Math.sqrt((part === 0 ? 1 : TITLE_PART) / squares))
+      const scale = Math.sqrt((part === 0 ? 1 : TITLE_PART) / squares)
+      return raw.map((weight) => weight * scale)
     })
-    return { terms: Int32Array.from(parts.flat(), ([term]) => term), weights: Float64Array.from(weights) }
+    return { terms: joined(parts.map(({ terms }) => terms)), weights: joined(weights) }
   })
-  const spread = new Float64Array(numbers.size)
-  const dot = ({ terms, weights }: Vector): number => {
-    let sum = 0
-    for (let at = 0; at < terms.length; at++) sum += (weights[at] as number) * (spread[terms[at] as number] as number)
-    return sum
-  }
-  return vectors.map(({ terms, weights }) => {
-    spread.fill(0)
-    for (const [at, term] of terms.entries()) spread[term] = weights[at] as number
-    return { alike: Float64Array.from(vectors.slice(0, known), dot), terms: terms.length }
-  })
+  const index = byTerm(vectors, holders.length)
+  const columns = vectors.slice(0, known).map((vector) => products(vector, index, vectors.length))
+  return vectors.map(({ terms }, nth) => ({
+    alike: new Float64Array(columns.map((column) => column[nth] as number)),
+    terms: terms.length,
+  }))
 }

@@ -11,11 +11,16 @@ const FORMULAS =
 /** Pairs of neighbouring Chinese characters, and the words of other scripts. */
 export function piecesOf(text: string): string[] {
   const plain = text.normalize("NFKC").toLowerCase().replace(FORMULAS, " ")
-  return (plain.match(/\p{Script=Han}+|[\p{Script=Latin}\d]{3,}/gu) ?? []).flatMap((run) => {
-    if (!/\p{Script=Han}/u.test(run)) return [run]
-    const characters = Array.from(run)
-    return characters.slice(1).map((second, at) => `${characters[at]}${second}`)
-  })
+  const pieces: string[] = []
+  for (const [run, han] of plain.matchAll(/(\p{Script=Han}+)|[\p{Script=Latin}\d]{3,}/gu)) {
+    if (!han) pieces.push(run)
+    let before = ""
+    for (const character of han ?? "") {
+      if (before) pieces.push(before + character)
+      before = character
+    }
+  }
+  return pieces
 }
 
 const numbered = (pieces: Iterable<string>): number[] => [

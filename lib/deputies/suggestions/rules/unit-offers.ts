@@ -19,24 +19,42 @@ const CHANCE = 0.6
 /** To be preselected, a lead must have been right so often in at least so many tries. */
 const SURE = { right: 0.9, tries: 20 } as const
 
-/** The inverse of a positive definite matrix, by Gauss-Jordan elimination in place. */
-function inverted(rows: Float64Array[]): Float64Array[] {
-  for (const [at, pivot] of rows.entries()) {
-    const scale = 1 / (pivot[at] as number)
-    pivot[at] = 1
-    pivot.set(pivot.map((value) => value * scale))
-    for (const row of rows.filter((other) => other !== pivot)) {
-      const factor = row[at] as number
-      row[at] = 0
-      for (let column = 0; column < row.length; column++)
-        row[column] = (row[column] as number) - factor * (pivot[column] as number)
-    }
-  }
-  return rows
+/** Over the length of `a`. */
+function dot(a: Float64Array, b: Float64Array): number {
+  let sum = 0
+  for (let at = 0; at < a.length; at++) sum += (a[at] as number) * (b[at] as number)
+  return sum
 }
 
-const dot = (a: Float64Array, b: Float64Array): number =>
-  a.reduce((sum, value, at) => sum + value * (b[at] as number), 0)
+/** The sum of the first rows, each times its factor. A row may be shorter than `length`. */
+function combined(rows: readonly Float64Array[], factors: Float64Array, length: number): Float64Array {
+  const sum = new Float64Array(length)
+  for (let nth = 0; nth < factors.length; nth++) {
+    const row = rows[nth] as Float64Array
+    const factor = factors[nth] as number
+    for (let at = 0; at < row.length; at++) sum[at] = (sum[at] as number) + factor * (row[at] as number)
+  }
+  return sum
+}
+
+const times = (rows: readonly Float64Array[], vector: Float64Array): Float64Array =>
+  new Float64Array(rows.map((row) => dot(row, vector)))
+
+/**
+ * The triangle R for which RᵀR is the inverse of a positive definite matrix: the inverse of its Cholesky factor, built row by row.
+ * That is a third of the work of the whole inverse.
+ */
+function inverseRoot(matrix: readonly Float64Array[]): Float64Array[] {
+  const root: Float64Array[] = []
+  for (const [at, row] of matrix.entries()) {
+    const factors = times(root, row)
+    const scale = 1 / Math.sqrt((row[at] as number) - dot(factors, factors))
+    const next = combined(root, factors, at + 1).map((value) => -value * scale)
+    next[at] = scale
+    root.push(next)
+  }
+  return root
+}
 
 /** The units by score, and the lead of the first over the second. */
 function ranking(scores: { unit: string; score: number }[]) {
@@ -59,20 +77,21 @@ function sureLead(tries: { lead: number; isRight: boolean }[]): number {
 /** For each text up to three units, the likeliest first, by kernel ridge regression. None where no precedent is like it. */
 export function unitOffers(past: readonly Precedent[], texts: readonly ItemText[]): UnitOffer[][] {
   const all = likenesses([...past.map(({ text }) => text), ...texts], past.length)
-  const inverse = inverted(
+  const root = inverseRoot(
     all.slice(0, past.length).map(({ alike }, at) => alike.map((value, column) => value + (column === at ? RIDGE : 0))),
   )
   const learned = [...new Set(past.flatMap(({ units }) => units))].map((unit) => {
     const share = past.filter(({ units }) => units.includes(unit)).length ** -BALANCE
     const wanted = Float64Array.from(past, ({ units }) => (units.includes(unit) ? share : 0))
-    return { unit, wanted, weights: Float64Array.from(inverse, (row) => dot(row, wanted)) }
+    return { unit, wanted, weights: combined(root, times(root, wanted), past.length) }
   })
-  // What the regression would say of a precedent that it had not seen follows from the inverse.
+  // What the regression would say of a precedent that it had not seen follows from the diagonal of the inverse.
+  const diagonal = past.map((_, at) => root.reduce((sum, row) => sum + (row[at] ?? 0) ** 2, 0))
   const least = sureLead(
     past.map(({ units }, at) => {
       const { ranked, lead } = ranking(
         learned.map(({ unit, wanted, weights }) => {
-          return { unit, score: (wanted[at] ?? 0) - (weights[at] ?? 0) / (inverse[at]?.[at] ?? 1) }
+          return { unit, score: (wanted[at] ?? 0) - (weights[at] ?? 0) / (diagonal[at] ?? 1) }
         }),
       )
       return { lead, isRight: units.includes(ranked[0]?.unit ?? "") }
