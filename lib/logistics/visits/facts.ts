@@ -19,7 +19,7 @@ const reads = {
   Visit: "all",
   VisitLetter: ["kind", "number", "datedOn", "guests", "fileName"],
   VisitApproval: "all",
-  VisitStop: "all",
+  VisitStop: ["id", "title", "place", "note", "startsAt", "endsAt", "sittingId", "working"],
   VisitAttendee: "all",
   Sitting: ["id", "priceFen", "extra", "served"],
   CostItem: "all",

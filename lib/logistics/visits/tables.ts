@@ -22,6 +22,7 @@ import {
   whole,
 } from "@/lib/kernel/tables/columns"
 import { localTable, planTable, recordTable } from "@/lib/kernel/tables/table"
+import { marksWithout, rollCallMarks } from "./rules/roll-call"
 import { APPROVAL_STATES, LETTER_KINDS, VISIT_KINDS } from "./schema"
 
 const ofEvent = { eventId: of("Event") }
@@ -78,8 +79,9 @@ export const visitTables = {
       endsAt: instant,
       sittingId: cascading(perhaps("Sitting")),
       working: flag,
+      rollCall: { ...thisTimeOnly(personal(rollCallMarks.default({}))), erase: marksWithout },
     },
-    { unique: [["sittingId"]], internal: "rollCall revision" },
+    { unique: [["sittingId"]], internal: "revision" },
   ),
   VisitAttendee: planTable(
     { id, stopId: of("VisitStop"), participationId: of("Participation") },

@@ -3,6 +3,7 @@ import { isLive, legsOf } from "@/lib/cars/cars/rules/rides"
 import type { CarRequest, Leg } from "@/lib/cars/cars/schema/request"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes } from "@/lib/kernel/interval"
+import type { Erased } from "@/lib/kernel/tables/erased"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { BOARDING_MARKS, type LeaderView } from "@/lib/logistics/buses/schema"
 import type { VisitStop } from "../schema"
@@ -10,8 +11,17 @@ import type { VisitStop } from "../schema"
 /** The newest mark of each rider, by leg and by their place on the list. `at` is in milliseconds. */
 export const rollCallMarks = z.record(
   z.string(),
-  z.record(z.string(), z.object({ mark: z.enum(BOARDING_MARKS), at: z.number(), nonce: z.string() })),
+  z.record(z.string(), z.object({ mark: z.enum(BOARDING_MARKS), at: z.int().min(0).max(8.64e15), nonce: z.string() })),
 )
+
+/** Stored marks without those of some riders. The same value is returned when they have none. */
+export function marksWithout(stored: unknown, { ids }: Pick<Erased, "ids">): unknown {
+  const legs = Object.entries(rollCallMarks.parse(stored))
+  if (!legs.some(([, marks]) => Object.keys(marks).some((id) => ids.has(id)))) return stored
+  return Object.fromEntries(
+    legs.map(([leg, marks]) => [leg, Object.fromEntries(Object.entries(marks).filter(([id]) => !ids.has(id)))]),
+  )
+}
 
 type Departure = Omit<LeaderView["rides"][number], "marks">
 

@@ -15,6 +15,7 @@ import type { addPeopleInput, editGuestInput, visitPersonInput } from "../schema
 import { refitRides } from "./logistics"
 import { inVisit, type OpenVisit } from "./open"
 import { setAttendees } from "./programme"
+import { dropMarks } from "./roll-call"
 
 /** Enters somebody as a new person, last on the list or `at` that number. A guest is never taken for a person of the directory who has the same name and phone. */
 async function enter(open: OpenVisit, side: Side, person: PersonValues, at?: number): Promise<Outcome<string>> {
@@ -117,7 +118,7 @@ export const replaceGuest = (actor: UserActor, input: z.output<typeof editGuestI
     })
   })
 
-/** Takes somebody off the visit, with their part in the programme, their seat in a car and their bed. A guest's details are deleted. */
+/** Takes somebody off the visit, with their part in the programme, their seat in a car, their marks and their bed. A guest's details are deleted. */
 export const removeVisitPerson = (
   actor: UserActor,
   { eventId, participationId }: z.output<typeof visitPersonInput>,
@@ -130,5 +131,7 @@ export const removeVisitPerson = (
     const refitted = await refitRides(open, visitors.filter((other) => other !== person).length, {
       without: person.personId,
     })
-    return refitted.ok ? removeParticipants(open.tx, actor, { eventId, ids: [participationId] }) : refitted
+    if (!refitted.ok) return refitted
+    await dropMarks(open.tx, eventId, participationId)
+    return removeParticipants(open.tx, actor, { eventId, ids: [participationId] })
   })

@@ -15,7 +15,7 @@ import { ridersShownTo } from "@/lib/logistics/buses/store/leader"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { visitOf } from "../queries/visit"
-import { bookedDrives, departuresOf, rollCallMarks } from "../rules/roll-call"
+import { bookedDrives, departuresOf, marksWithout, rollCallMarks } from "../rules/roll-call"
 import { RIDE_ORIGIN } from "../schema"
 import type { busLeaderInput } from "../schema/inputs"
 import { inVisit } from "./open"
@@ -95,3 +95,11 @@ export const markRollCall = (leader: DelegateActor, entry: Received<BoardingDeed
     await writeAudit(tx, leader, { eventId, action: "bus.boarding", subject, after: { people: marked.length } })
     return accept(null)
   })
+
+/** Takes a rider's marks out of the programme, in the caller's transaction. */
+export async function dropMarks(tx: Tx, eventId: string, participationId: string): Promise<void> {
+  for (const { id, rollCall } of await tx.visitStop.findMany({ where: { eventId } })) {
+    const rest = marksWithout(rollCall, { ids: new Set([participationId]) })
+    if (rest !== rollCall) await tx.visitStop.update({ where: { id }, data: { rollCall: rollCallMarks.parse(rest) } })
+  }
+}

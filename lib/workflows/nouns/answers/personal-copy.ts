@@ -24,6 +24,7 @@ import { personalCopy as buses } from "@/lib/logistics/buses/queries/personal-co
 import { personalCopy as costs } from "@/lib/logistics/costs/queries/personal-copy"
 import { personalCopy as lodging } from "@/lib/logistics/lodging/queries/personal-copy"
 import { personalCopy as meals } from "@/lib/logistics/meals/queries/personal-copy"
+import { personalCopy as visits } from "@/lib/logistics/visits/queries/personal-copy"
 import { personalCopy as bookings } from "@/lib/schedule/bookings/queries/personal-copy"
 import { personalCopy as seating } from "@/lib/seating/queries/personal-copy"
 import { personalCopy as invitations } from "@/lib/session/invitations/queries/personal-copy"
@@ -63,6 +64,7 @@ export const PERSONAL_COPIES: ByNoun<PersonalCopy> = {
   buses,
   meals,
   costs,
+  visits,
   "follow-up": followUp,
   suggestions,
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest"
 import { must } from "@/lib/cli/demo/must"
+import { eventFor } from "@/lib/core/events/queries/access"
 import type { DelegateActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { timeOf } from "@/lib/kernel/zoned"
@@ -12,6 +13,12 @@ import { addVisitPeople, removeVisitPerson } from "@/lib/logistics/visits/store/
 import { saveStop } from "@/lib/logistics/visits/store/programme"
 import { markRollCall, rollCallView, saveBusLeader } from "@/lib/logistics/visits/store/roll-call"
 import { createVisit } from "@/lib/logistics/visits/store/visit"
+import { db } from "@/lib/platform/db"
+import { fileTables } from "@/lib/workflows/event-file/schema/tables"
+import { eventFileOf } from "@/lib/workflows/event-file/store/export"
+import { importEvent } from "@/lib/workflows/event-file/store/import"
+import { heldForDelegate } from "@/lib/workflows/privacy/queries/held"
+import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
@@ -21,8 +28,8 @@ freshDatabase()
 const NOW = new Date("2027-03-02T10:00+08:00")
 const day = "2027-03-09"
 
-async function visitOf(kind: "reception" | "inspection") {
-  const clerk = await makeUser(kind, "CLERK")
+async function visitOf(kind: "reception" | "inspection", login: string = kind) {
+  const clerk = await makeUser(login, "CLERK")
   const fields = { kind, unit: "城关镇", purpose: "考察", startsOn: day, endsOn: day }
   const { eventId } = must("visit", await createVisit(clerk, createVisitInput.parse(fields), NOW))
   const add = async (side: string, names: string, everywhere = true) =>
@@ -92,4 +99,60 @@ test("the leader of an inspection sees before each departure who is not aboard, 
 
   must("removal", await removeVisitPerson(clerk, { eventId, participationId: zhou }, NOW))
   expect((await read()).busLeaderId).toBe("")
+})
+
+/** An inspection whose two deputies are aboard. */
+async function called(login: string) {
+  const { clerk, eventId, read } = await visitOf("inspection", login)
+  const ids = (await read()).visit.visitors.map(({ id }) => id)
+  const stop = { eventId, day, from: "08:30", to: "10:00", title: "视察污水厂", attendeeIds: ids }
+  must("stop", await saveStop(clerk, stopInput.parse(stop), NOW))
+  must("leader", await saveBusLeader(clerk, { eventId, leaderId: ids[0] }, NOW))
+  const leader = { kind: "delegate", eventId, participationId: ids[0], name: "顾明远" } as const
+  const [{ runId, leg }] = (await rollCallView(leader, NOW)).rides
+  must(
+    "marks",
+    await markRollCall(leader, { nonce: "n1", at: NOW, deed: { runId, leg, participationIds: ids, mark: "aboard" } }),
+  )
+  return { clerk, eventId, ids, leader, admin: await makeUser(`${login}-admin`, "ADMINISTRATOR") }
+}
+
+const markedIn = async (eventId: string): Promise<string[]> =>
+  (await db().visitStop.findMany({ where: { eventId } })).flatMap(({ rollCall }) =>
+    Object.values(rollCall).flatMap(Object.keys),
+  )
+
+test("a rider's own marks are in their copy", async () => {
+  const lines = await heldForDelegate((await called("copy")).leader, "zh-CN", () => "")
+  expect(lines.filter((line) => line.join().includes("已上车"))).toEqual([
+    ["接待", "2027-03-02 10:00", "视察污水厂，去程点名，已上车"],
+  ])
+})
+
+test("the marks go with a rider who is erased or taken off the visit", async () => {
+  const { clerk, admin, eventId, ids } = await called("erasure")
+  must("erasure", await erasePerson(admin, { eventId, participationId: ids[1] }))
+  expect(await markedIn(eventId)).toEqual([ids[0]])
+  must("removal", await removeVisitPerson(clerk, { eventId, participationId: ids[0] }, NOW))
+  expect(await markedIn(eventId)).toEqual([])
+})
+
+test("the marks travel in the event file, but not without personal data or into next year, and a file may lack them", async () => {
+  const { admin, eventId } = await called("file")
+  const { event } = await eventFor(admin, eventId)
+  const { tables } = await eventFileOf(event, true, NOW)
+  const taken = async (given: object, startsOn = "") =>
+    must("import", await importEvent(admin, { tables: fileTables.parse(given) }, { startsOn, title: "" }, NOW)).eventId
+  const anonymous = await eventFileOf(event, false, NOW)
+  await db().event.delete({ where: { id: eventId } })
+  const same = await taken(tables)
+  const riders = await db().participation.findMany({ where: { eventId: same } })
+  expect((await markedIn(same)).sort()).toEqual(riders.map(({ id }) => id).sort())
+  expect(await markedIn(await taken(tables, "2028-03-07"))).toEqual([])
+  expect(anonymous.tables.VisitStop).toMatchObject([
+    { rollCall: expect.toSatisfy((marks) => Object.keys(marks).length === 0) },
+  ])
+  await db().event.delete({ where: { id: same } })
+  const older = { ...tables, VisitStop: tables.VisitStop.map(({ rollCall: _, ...stop }) => stop) }
+  expect(await markedIn(await taken(older))).toEqual([])
 })
