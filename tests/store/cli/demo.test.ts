@@ -28,6 +28,7 @@ import { pollsWhere } from "@/lib/day/votes/queries/polls"
 import { waitingDeputies } from "@/lib/deputies/deputy-record/queries/waiting"
 import { projectsOf } from "@/lib/deputies/polls/queries/projects"
 import { yearAtDesk } from "@/lib/deputies/replies/queries/pages"
+import { asEntries } from "@/lib/deputies/replies/rules/merged"
 import { promisesOf } from "@/lib/deputies/replies/rules/state"
 import { deskPage } from "@/lib/deputies/suggestions/queries/pages"
 import { fallsShort } from "@/lib/deputies/suggestions/rules/signers"
@@ -132,6 +133,7 @@ test("the office's pages have something to show", async () => {
     plans: (await incidentsPageData(actor, OFFICE_ID, now))?.plans,
     followUp: (await ledgerPage(actor, ledgerView.parse({}), now))?.list.rows,
     promises: (await yearAtDesk(actor, 2026, now))?.handlings.flatMap(promisesOf).filter(({ carriedTo }) => carriedTo),
+    merged: asEntries((await yearAtDesk(actor, undefined, now))?.handlings ?? []).filter(({ length }) => length === 2),
     checkUps: (await roundsPage(actor, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
     shortMotions: [...((await deskPage(actor, deskView.parse({}), now))?.list?.counts.values() ?? [])].filter(
       fallsShort,

@@ -3,7 +3,7 @@ import { intakeOf } from "@/lib/deputies/suggestions/queries/items"
 import { deputyLabel } from "@/lib/deputies/suggestions/rules/names"
 import { deskItemInput, handOverInput, intakeInput, ownDraftInput } from "@/lib/deputies/suggestions/schema/inputs"
 import type { ListedDeputy } from "@/lib/deputies/suggestions/schema/intake"
-import { acceptItems, proposeForMotions, sendBackItems } from "@/lib/deputies/suggestions/store/check"
+import { acceptItems, mergeItems, proposeForMotions, sendBackItems } from "@/lib/deputies/suggestions/store/check"
 import { enterItems } from "@/lib/deputies/suggestions/store/enter"
 import { handOver } from "@/lib/deputies/suggestions/store/hand-over"
 import { saveIntake } from "@/lib/deputies/suggestions/store/intakes"
@@ -69,7 +69,7 @@ async function motions({ organiser, now }: DemoOffice, intakeId: string, deputie
   }
 }
 
-/** The coming session's 120 suggestions and 2 motions, most of them ready for the hand-over; and an intake between sessions. */
+/** The coming session's 120 suggestions and 2 motions, most of them ready for the hand-over and two merged; and an intake between sessions. */
 export async function suggestions(office: DemoOffice): Promise<void> {
   const { organiser, clerk, now, today, session } = office
   const { title } = await db().event.findUniqueOrThrow({ where: { id: session.eventId } })
@@ -103,6 +103,8 @@ export async function suggestions(office: DemoOffice): Promise<void> {
     "suggestions",
     await inTransaction(async (tx) => accept(await enterItems(tx, clerk.name, accepted))),
   )
+  const pair = { intoId: must("item", entered[0]).id, itemIds: [must("its like", entered[MATTERS.length]).id] }
+  must("merge", await mergeItems(organiser, pair, now))
   for (const [at, { unit }] of all.slice(0, 4).entries()) {
     const input = { itemIds: [entered[at]?.id], unit, addsUnits: true, day: today, supervisorId: organiser.id }
     must("hand-over", await handOver(organiser, handOverInput.parse(input), now))
