@@ -1,4 +1,5 @@
 import { getLocale, getTranslations } from "next-intl/server"
+import type { ReactNode } from "react"
 import { FormDialog } from "@/components/ui/action-form"
 import { Badge } from "@/components/ui/badge"
 import { TextField } from "@/components/ui/field"
@@ -19,6 +20,8 @@ type Props<Input extends ScanInput> = {
   fixed?: Partial<Input>
   /** Names the paper, where a page has several. */
   about?: string
+  /** Further fields beside the file. */
+  children?: ReactNode
 }
 
 /** The scan of a signed paper, and the ways to attach, replace and remove it. The page has checked that the user may read the paper. */
@@ -29,6 +32,7 @@ export async function ScanBox<Input extends ScanInput>({
   action,
   fixed,
   about,
+  children,
 }: Props<Input>) {
   const { id, version } = signed
   const scan = await scanOf(signed)
@@ -61,6 +65,7 @@ export async function ScanBox<Input extends ScanInput>({
       {mayAttach ? (
         <FormDialog {...form} label={attach} lead={t("lead", { limitMb: LARGEST_SCAN_MB })} submit={attach}>
           <TextField name="file" label={t("file")} type="file" accept=".pdf" required />
+          {children}
         </FormDialog>
       ) : null}
       {mayChange && scan ? (

@@ -27,7 +27,7 @@ const ITEM = {
   key: { include: { leader: named } },
   assignments: {
     where: { endedOn: "" },
-    select: { part: true, unitName: true, unit: named, followUpId: true, replies: { select: { id: true } } },
+    select: { part: true, unitName: true, unit: named, followUpId: true, replies: { select: { answeredOn: true } } },
     orderBy: { id: "asc" },
   },
 } as const satisfies Prisma.SuggestionSelect
@@ -92,6 +92,7 @@ export async function handlingsWhere(tx: Tx, where: Prisma.SuggestionAssignmentW
   return rows.map((row) => {
     const { id, unitId, handedOn, endedOn, followUpId } = row
     const parts = row.suggestion.assignments
+    const answered = parts.flatMap(({ part, replies }) => (part === "assisting" ? [] : replies))
     const record: HandlingRecord = {
       id,
       unitId,
@@ -102,7 +103,7 @@ export async function handlingsWhere(tx: Tx, where: Prisma.SuggestionAssignmentW
       part: unitPart.parse(row.part),
       unitName: row.unit?.name ?? row.unitName,
       handedAs: row.unitName,
-      hasLeadReplied: parts.some(({ part, replies }) => part !== "assisting" && replies.length > 0),
+      leadRepliedOn: answered.map(({ answeredOn }) => answeredOn).sort()[0] ?? null,
       replies: row.replies.map(replyOf),
       requests: row.requests.map((request) => ({ ...request, ...requestChoices.parse(request) })),
       followed: [row.followUp, ...row.replies.map(({ promise }) => promise?.followUp)].flatMap((item) => item ?? []),
@@ -110,7 +111,7 @@ export async function handlingsWhere(tx: Tx, where: Prisma.SuggestionAssignmentW
     const counted = countedDeadline(record, periods, ownDays)
     const dueOn = row.followUp?.due ?? record.replies.at(-1)?.dueOn ?? counted.due
     const giveBackBy = countPeriod(handedOn, periods.giveBack, ownDays).due
-    const awaitsOpinions = record.part === "lead" && !record.hasLeadReplied
+    const awaitsOpinions = record.part === "lead" && record.leadRepliedOn === null
     const silent = parts.filter((other) => other.part === "assisting" && other.followUpId && other.replies.length === 0)
     return {
       ...record,

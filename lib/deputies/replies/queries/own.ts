@@ -4,7 +4,7 @@ import { AT_WORK } from "@/lib/follow-up/follow-up/schema/item"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db } from "@/lib/platform/db"
 import { asEntries } from "../rules/merged"
-import { awaitsRatingBy, owesReply } from "../rules/state"
+import { awaitsRatingBy, isLateOpinion, owesReply } from "../rules/state"
 import type { Handling, SignerActor, UnitActor } from "../schema/handling"
 import { isUnit, openTo, REPLYING } from "./access"
 import { handlingsWhere, mergedParts } from "./handlings"
@@ -44,7 +44,10 @@ export type UnitHandling = {
   /** The first signer's number, for a unit that replies to them; else "". */
   readonly phone: string
   /** The other units. Only the lead unit reads what the assisting ones have said. */
-  readonly others: readonly (Pick<Handling, "id" | "unitName" | "part" | "dueOn"> & { opinion: string | null })[]
+  readonly others: readonly (Pick<Handling, "id" | "unitName" | "part" | "dueOn"> & {
+    opinion: string | null
+    isLate: boolean
+  })[]
 }
 
 async function asUnitReads(handling: Handling): Promise<UnitHandling> {
@@ -78,6 +81,7 @@ async function asUnitReads(handling: Handling): Promise<UnitHandling> {
       part: other.part,
       dueOn: other.dueOn,
       opinion: handling.part === "lead" && other.part === "assisting" ? (other.replies[0]?.text ?? null) : null,
+      isLate: handling.part === "lead" && isLateOpinion(other),
     })),
   }
 }

@@ -9,7 +9,7 @@ import { dayOf, instantOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { isClosableBy } from "../rules/closing"
-import { samePromiseKey } from "../rules/merged"
+import { samePromiseKey, sameRequestKey } from "../rules/merged"
 import { isOverdue, isRejected, isReplying, keptOn, promisesOf, stateOf } from "../rules/state"
 import { itemText } from "../rules/words"
 import { type Handling, handlingPath } from "../schema/handling"
@@ -189,8 +189,14 @@ export const waiting: Waiting = async (input) => {
     db().handlingRequest.findMany({
       where: { decision: "waiting", assignment: { endedOn: "" } },
       include: {
-        assignment: { select: { unitName: true, suggestion: { select: { id: true, number: true, title: true } } } },
+        assignment: {
+          select: {
+            unitName: true,
+            suggestion: { select: { id: true, number: true, title: true, mergedIntoId: true } },
+          },
+        },
       },
+      orderBy: [{ assignment: { suggestion: { serial: "asc" } } }, { id: "asc" }],
     }),
     unratedByYear(today),
     openPromises(today),
@@ -217,18 +223,28 @@ export const waiting: Waiting = async (input) => {
     sentence: t(`waiting.${key}`, { item: itemText(item, t) }),
     href: handlingPath({ id, item }),
   })
+  const asked = groupedBy(requests, ({ assignment: { unitName, suggestion }, ...request }) =>
+    [suggestion.mergedIntoId ?? suggestion.id, unitName, sameRequestKey(request)].join(" "),
+  )
   const ofPromises = (["uncarried", "unreported"] as const).filter((what) => promises[what] > 0)
   return [
-    ...requests.map(
-      ({ id, kind, reason, askedOn, assignmentId, assignment }): WaitingItem => ({
-        ...common,
-        code: "handling_request",
-        id,
-        due: instantOf(askedOn, "23:59", zone),
-        sentence: t("waiting.request", { kind, unit: assignment.unitName, item: itemText(assignment.suggestion, t) }),
-        detail: reason,
-        href: handlingPath({ id: assignmentId, item: assignment.suggestion }),
-      }),
+    ...[...asked.values()].flatMap((copies) =>
+      copies.slice(0, 1).map(
+        ({ id, kind, reason, askedOn, assignmentId, assignment }): WaitingItem => ({
+          ...common,
+          code: "handling_request",
+          id,
+          due: instantOf(askedOn, "23:59", zone),
+          sentence: t("waiting.request", {
+            kind,
+            unit: assignment.unitName,
+            item: itemText(assignment.suggestion, t),
+            count: copies.length,
+          }),
+          detail: reason,
+          href: handlingPath({ id: assignmentId, item: assignment.suggestion }),
+        }),
+      ),
     ),
     ...choreLines.flat().map((line) => ({ ...common, ...line, due: instantOf(today, "23:59", zone) })),
     ...[...unrated].map(

@@ -1,18 +1,45 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Handling, Reply } from "../schema/handling"
-import { stateOf } from "./state"
+import type { Handling, HandlingRequest, Reply } from "../schema/handling"
+import type { RequestKind } from "../schema/kinds"
+import { possibleRequests, stateOf } from "./state"
 import { sharedText } from "./typed-letter"
 
-// Merged items reach a unit as one, until a deputy's rating or a request parts their ways.
+// Merged items reach a unit as one, until a deputy's rating parts their ways.
 
 const takesFirstReply = (handling: Handling): boolean => ["handling", "moot"].includes(stateOf(handling))
 
 /** Of the `merged` parts, those that get a part's new reply too, or the correction of `reply`. A second reply goes to one deputy. */
 export function sharingReply(handling: Handling, merged: readonly Handling[], reply?: Reply): Handling[] {
   if (!reply) return takesFirstReply(handling) ? merged.filter(takesFirstReply) : []
-  const isCopy = (first?: Reply): boolean => first?.result === null && first.text === reply.text
-  return reply.round === 1 && reply.text !== "" ? merged.filter(({ replies }) => isCopy(replies[0])) : []
+  return copiesOfReply(reply, merged)
+    .filter(({ copy }) => copy.result === null)
+    .map((other) => other.handling)
 }
+
+/** The copies that the `merged` parts have of a first reply, rated or not. */
+export const copiesOfReply = (reply: Reply, merged: readonly Handling[]): { handling: Handling; copy: Reply }[] =>
+  merged.flatMap((handling) => {
+    const [copy] = handling.replies
+    return reply.round === 1 && reply.text !== "" && copy?.text === reply.text ? { handling, copy } : []
+  })
+
+/** Of the `merged` parts, those for which a new request is made too. */
+export const sharingRequest = (kind: RequestKind, merged: readonly Handling[]): Handling[] =>
+  merged.filter((handling) => possibleRequests(handling).includes(kind))
+
+/** The same for the copies of one request. */
+export const sameRequestKey = (request: Record<"kind" | "askedOn" | "decision" | "reason", string>): string =>
+  `${request.kind} ${request.askedOn} ${request.decision} ${request.reason}`
+
+/** The copies that the `merged` parts have of a request. */
+export const copiesOfRequest = (
+  request: HandlingRequest,
+  merged: readonly Handling[],
+): { handling: Handling; request: HandlingRequest }[] =>
+  merged.flatMap((handling) => {
+    const copy = handling.requests.find((other) => sameRequestKey(other) === sameRequestKey(request))
+    return copy ? { handling, request: copy } : []
+  })
 
 /** The text that is stored for a reply which these parts share. */
 export function textFor(handlings: readonly Handling[], typed: string): string {
@@ -28,9 +55,9 @@ export const opinionsMissingIn = (handlings: readonly Handling[]): string[] => [
 /** A unit's parts as the entries of its list. */
 export const asEntries = (handlings: readonly Handling[]): Handling[][] => [
   ...groupedBy(handlings, (handling) =>
-    handling.replies.length > 1 || ["again", "givingBack"].includes(stateOf(handling))
+    handling.replies.length > 1 || stateOf(handling) === "again"
       ? handling.id
-      : `${handling.item.mergeId} ${handling.part}`,
+      : `${handling.item.mergeId} ${handling.part} ${stateOf(handling) === "givingBack"}`,
   ).values(),
 ]
 

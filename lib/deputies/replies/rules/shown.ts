@@ -1,6 +1,6 @@
 import { clauses, listed } from "@/lib/kernel/listed"
 import type { Handling, PromiseReport, Rated, Reply, ReplyPromise } from "../schema/handling"
-import { isHard, owesReply } from "./state"
+import { isHard, isLateOpinion, owesReply } from "./state"
 import { classText, promiseDueText, promiseStateText, type ReplyWords, ratingText } from "./words"
 
 /** Labels with their values, as the desk, the unit and the deputy all read them. What is empty is left out. */
@@ -30,6 +30,7 @@ export function handlingFacts(handling: Handling, { t, locale }: ReplyWords, { o
     [t("key.leader"), ofUnitOnly ? "" : (item.key?.name ?? "")],
     [t("fields.handedOn"), handedOn],
     [t("endedOn"), endedOn],
+    [t("reply.opinion"), isLateOpinion(handling) ? t("reply.afterLead") : ""],
     [t("due"), owesReply(handling) ? clauses([dueOn, isHard(handling) ? t("hard") : ""], locale) : ""],
   ])
 }

@@ -46,9 +46,16 @@ export function stateOf(handling: HandlingRecord): HandlingState {
   if (handling.endedOn !== "") return "ended"
   if (handling.part === "assisting" && last) return "opined"
   // Without a follow-up item it is known only from a ledger, which does not tell whether its opinion was given.
-  if (handling.part === "assisting" && (handling.hasLeadReplied || handling.followUpId === null)) return "moot"
+  if (handling.part === "assisting" && (handling.leadRepliedOn !== null || handling.followUpId === null)) return "moot"
   if (!last) return waitingRequest(handling)?.kind === "giveBack" ? "givingBack" : "handling"
   return isRejected(last) ? "again" : answeredState(handling, last)
+}
+
+/** The opinion came after the lead unit's reply. On the same day its follow-up item tells, which that reply has withdrawn. */
+export function isLateOpinion({ part, replies: [opinion], leadRepliedOn, followed }: HandlingRecord): boolean {
+  if (part !== "assisting" || !opinion || leadRepliedOn === null) return false
+  if (opinion.answeredOn !== leadRepliedOn) return opinion.answeredOn > leadRepliedOn
+  return followed.some(({ state }) => state === "withdrawn")
 }
 
 /** 待评价: the part waits for the rating of its reply, or of a promise that is reported as kept. */

@@ -2,7 +2,7 @@ import type { Say } from "next-intl"
 import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
 import { clauses, listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import type { HandledItem, HandlingRequest, Rated, Reply, ReplyPromise } from "../schema/handling"
+import type { HandledItem, Handling, HandlingRequest, Rated, Reply, ReplyPromise } from "../schema/handling"
 import { REPLY_CLASSES, type ReplyClass } from "../schema/kinds"
 import { keptOn } from "./state"
 
@@ -83,3 +83,18 @@ export const requestLines = (request: HandlingRequest, t: Say<"replies">): strin
     request.proposedUnit && t("request.proposes", { unit: request.proposedUnit }),
     request.remark && t("request.remarked", { remark: request.remark }),
   ].filter((line) => line !== "")
+
+/** Says that a request or a scan is that of these merged parts too; "" without any. */
+export const mergedText = (
+  what: "request" | "scan",
+  sharing: readonly Handling[],
+  { t, locale }: Pick<ReplyWords, "t" | "locale">,
+): string =>
+  sharing.length === 0
+    ? ""
+    : t(`merged.${what}`, {
+        items: listed(
+          sharing.map(({ item }) => numberText(listedNumber(item, t), t)),
+          locale,
+        ),
+      })

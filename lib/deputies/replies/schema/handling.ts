@@ -86,7 +86,8 @@ export type HandlingRecord = {
   readonly handedOn: string
   readonly endedOn: string
   readonly followUpId: string | null
-  readonly hasLeadReplied: boolean
+  /** The day of the first reply that the item has got; null while it has none. */
+  readonly leadRepliedOn: string | null
   readonly replies: readonly Reply[]
   readonly requests: readonly HandlingRequest[]
   /** The follow-up items of the part and of its promises. */

@@ -104,6 +104,7 @@ export type HandlingView = z.output<typeof handlingView>
 
 export const yearInput = z.object({ year })
 export const letterInput = z.object({ reply: id, format: z.enum(["pdf", "text", "docx"]).default("pdf") })
-export const replyScanInput = scanInput.extend({ assignmentId: id })
+/** `alone`: the file is not that of merged items too. */
+export const replyScanInput = scanInput.extend({ assignmentId: id, alone: tick.optional() })
 export type ReplyScanInput = z.output<typeof replyScanInput>
 export const yearPaperInput = z.object({ paper: z.enum(["ledger", "promises", "report"]), year, format: reportFormat })

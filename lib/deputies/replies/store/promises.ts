@@ -3,7 +3,7 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { newId } from "@/lib/platform/new-id"
 import { mergedParts } from "../queries/handlings"
 import { keptOn, promisesOf } from "../rules/state"
-import type { HandlingActor } from "../schema/handling"
+import type { HandlingActor, ReplyPromise } from "../schema/handling"
 import type { carryInput, RowInput, reportInput } from "../schema/inputs"
 import { REPLY_LIMITS } from "../schema/kinds"
 import { correctDeadline, extendTo, followPromise } from "./follow"
@@ -83,29 +83,43 @@ export const removeReport = (actor: HandlingActor, { assignmentId, rowId }: RowI
     return accept(null)
   })
 
+type CarryInput = z.output<typeof carryInput>
+
+/** Carries the promise of one part. */
+async function writeCarry(open: OpenHandling, promise: ReplyPromise, input: CarryInput): Promise<Outcome<null>> {
+  const { tx, handling, words } = open
+  const carriedTo = input.year > handling.item.year ? input.year : null
+  const dueOn = carriedTo ? input.dueOn : promise.promisedBy
+  if (promise.carriedTo === carriedTo && promise.dueOn === dueOn) return accept(null)
+  if (keptOn(promise)) return refuse({ code: "promise_kept" })
+  const earliest = [`${carriedTo}-01-01`, promise.promisedBy].sort().at(-1) ?? ""
+  if (carriedTo && dueOn < earliest) return refuse({ code: "carry_day_wrong", input: "dueOn", earliest })
+  const checked = checkTexts({ reason: [input.reason, REPLY_LIMITS.reason] }, carriedTo ? ["reason"] : [])
+  if (!checked.ok) return checked
+  await tx.replyPromise.update({ where: { id: promise.id }, data: { carriedTo } })
+  const text = words.t("follow.carried", { year: String(input.year), reason: input.reason })
+  if (dueOn < promise.dueOn) await correctDeadline(open, promise.followUpId, dueOn, words.t("follow.promiseCorrected"))
+  const extended = await extendTo(open, promise.followUpId, dueOn, text)
+  if (!extended.ok) return extended
+  await auditHandling(open, "replies.carry", { before: { dueAt: promise.dueOn }, after: { dueAt: dueOn } })
+  return accept(null)
+}
+
 /**
- * 结转: carries an open promise into a later year, with a new deadline as an extension. The item's own year takes that back. Refusals:
- * reply_changed, promise_kept, carry_day_wrong, and those of `checkTexts`.
+ * 结转: carries an open promise into a later year, with a new deadline as an extension. The item's own year takes that back. The same
+ * promise to merged items goes along. Refusals: reply_changed, promise_kept, carry_day_wrong, and those of `checkTexts`.
  */
-export const carryPromise = (actor: HandlingActor, input: z.output<typeof carryInput>, now: Date) =>
+export const carryPromise = (actor: HandlingActor, input: CarryInput, now: Date) =>
   onHandling<null>(actor, "nobody", input.assignmentId, now, async (open) => {
-    const { tx, handling, words } = open
-    const promise = promisesOf(handling).find(({ id }) => id === input.rowId)
+    const promise = promisesOf(open.handling).find(({ id }) => id === input.rowId)
     if (!promise) return refuse({ code: "reply_changed" })
-    const carriedTo = input.year > handling.item.year ? input.year : null
-    const dueOn = carriedTo ? input.dueOn : promise.promisedBy
-    if (promise.carriedTo === carriedTo && promise.dueOn === dueOn) return accept(null)
-    if (keptOn(promise)) return refuse({ code: "promise_kept" })
-    const earliest = [`${carriedTo}-01-01`, promise.promisedBy].sort().at(-1) ?? ""
-    if (carriedTo && dueOn < earliest) return refuse({ code: "carry_day_wrong", input: "dueOn", earliest })
-    const checked = checkTexts({ reason: [input.reason, REPLY_LIMITS.reason] }, carriedTo ? ["reason"] : [])
-    if (!checked.ok) return checked
-    await tx.replyPromise.update({ where: { id: promise.id }, data: { carriedTo } })
-    const text = words.t("follow.carried", { year: String(input.year), reason: input.reason })
-    if (dueOn < promise.dueOn)
-      await correctDeadline(open, promise.followUpId, dueOn, words.t("follow.promiseCorrected"))
-    const extended = await extendTo(open, promise.followUpId, dueOn, text)
-    if (!extended.ok) return extended
-    await auditHandling(open, "replies.carry", { before: { dueAt: promise.dueOn }, after: { dueAt: dueOn } })
+    const written = await writeCarry(open, promise, input)
+    if (!written.ok) return written
+    for (const handling of await mergedParts(open.tx, open.handling)) {
+      const same = promisesOf(handling).find(({ text }) => text === promise.text)
+      if (!same || keptOn(same)) continue
+      const copied = await writeCarry({ ...open, handling }, same, input)
+      if (!copied.ok) return copied
+    }
     return accept(null)
   })

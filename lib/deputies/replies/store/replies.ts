@@ -11,7 +11,7 @@ import type { ReplyInput, RowInput } from "../schema/inputs"
 import { PROMISING_CLASS, REPLY_LIMITS } from "../schema/kinds"
 import { correctDeadline, dropPromise, followPromise, followReply } from "./follow"
 import { auditHandling, checkTexts, dayOfEntry, type OpenHandling, onHandling } from "./open"
-import { tellAbout } from "./tell"
+import { tellAbout, tellOfLateOpinions } from "./tell"
 
 const WRITTEN = ["replyClass", "text", "number", "signedBy", "contact"] as const
 
@@ -153,6 +153,11 @@ export const saveReply = (actor: HandlingActor, given: ReplyInput, now: Date) =>
       const copied = await writeReply({ ...open, handling: other }, own, [], copy)
       if (!copied.ok) return copied
     }
+    if (handling.part === "assisting" && !known)
+      await tellOfLateOpinions(
+        open,
+        all.map(({ id }) => id),
+      )
     return accept(handling.part === "assisting" ? ("opined" as const) : ("replied" as const))
   })
 

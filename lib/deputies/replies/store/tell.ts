@@ -1,6 +1,12 @@
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { tellSigners } from "@/lib/deputies/suggestions/store/tell"
+import { listed } from "@/lib/kernel/listed"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
+import { handlingsWhere } from "../queries/handlings"
+import { isLateOpinion } from "../rules/state"
+import { itemText } from "../rules/words"
 import type { OpenHandling } from "./open"
 
 type News = "replied" | "corrected" | "removed" | "reported" | "hard" | "moved" | "key"
@@ -19,4 +25,28 @@ export async function tellAbout(
     await tellSigners(open, whole, to, ({ locale }) =>
       wordsFor(locale, "replies")("mail", { news, unit, day: dueOn, name: item.signers[0]?.name ?? "" }),
     )
+}
+
+/** Tells the lead unit's liaison, in one message, of those new opinions in these parts that have come after its reply. */
+export async function tellOfLateOpinions({ tx, now, handling }: OpenHandling, partIds: string[]): Promise<void> {
+  const items = (await handlingsWhere(tx, { id: { in: partIds } })).filter(isLateOpinion).map(({ item }) => item)
+  const leads = await tx.suggestionAssignment.findMany({
+    where: { suggestionId: { in: items.map(({ id }) => id) }, part: "lead", endedOn: "" },
+    select: { unit: { select: { liaisonId: true } } },
+  })
+  const personIds = leads.flatMap(({ unit }) => unit?.liaisonId ?? [])
+  const words = (locale: Locale) => {
+    const t = wordsFor(locale, "replies")
+    const named = listed(
+      items.map((item) => itemText(item, t)),
+      locale,
+    )
+    return {
+      title: t("link.handling"),
+      body: "",
+      lines: [t("lateOpinionMail", { unit: handling.unitName, items: named })],
+    }
+  }
+  const topic = wordsFor(DEFAULT_LOCALE, "suggestions")("title")
+  await tellPersons(tx, { noun: "suggestions", topic, personIds, words }, now)
 }

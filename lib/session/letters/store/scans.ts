@@ -9,8 +9,13 @@ import { letterContent } from "../schema"
 import { type EventScanInput, LARGEST_SCAN_MB, letterVersion, type ScanInput, type SignedVersion } from "../schema/scan"
 
 /** A paper as its noun has found it. `eventId`: none for a paper of the office. */
-type OpenPaper = { readonly signed: SignedVersion; readonly eventId?: string; readonly subject: AuditRecord["subject"] }
-type ScanWork = (tx: Tx, paper: OpenPaper) => Promise<Outcome<null>>
+export type OpenPaper = {
+  readonly signed: SignedVersion
+  readonly eventId?: string
+  readonly subject: AuditRecord["subject"]
+}
+/** `others`: papers whose scan changes with it. */
+type ScanWork = (tx: Tx, paper: OpenPaper, others?: readonly OpenPaper[]) => Promise<Outcome<null>>
 
 /**
  * Attaches, replaces or removes a scan. `onPaper` is the noun's transaction: it checks the rights, takes the lock and finds the paper.
@@ -24,24 +29,33 @@ export async function changeScan(
   onPaper: (work: ScanWork) => Promise<Outcome<null>>,
 ): Promise<Outcome<null>> {
   const onVersion = (work: ScanWork): Promise<Outcome<null>> =>
-    onPaper(async (tx, paper) => {
+    onPaper(async (tx, paper, others) => {
       if (paper.signed.version !== version) return refuse({ code: "changed_meanwhile" })
-      return file && version === "" ? refuse({ code: "scan_unsigned" }) : work(tx, paper)
+      return file && version === "" ? refuse({ code: "scan_unsigned" }) : work(tx, paper, others)
     })
   const allowed = await onVersion(async () => accept(null))
   if (!allowed.ok) return allowed
   const upload = file && (await acceptUpload(file, { limitMb: LARGEST_SCAN_MB, kind: "pdf" }))
   if (upload && !upload.ok) return upload
   if (typeof upload?.value.pdf === "string") return refuse({ code: "scan_unreadable", input: "file" })
-  return onVersion(async (tx, { signed, eventId, subject }) => {
-    const owner = { [signed.column]: signed.id }
-    const { count } = await tx.scan.deleteMany({ where: owner })
-    if (upload) {
-      const data = { ...owner, eventId, version, bytes: upload.value.bytes, attachedBy: actor.name, attachedAt: now }
-      await tx.scan.create({ data, select: { id: true } })
+  return onVersion(async (tx, paper, others = []) => {
+    for (const { signed, eventId, subject } of [paper, ...others]) {
+      const owner = { [signed.column]: signed.id }
+      const { count } = await tx.scan.deleteMany({ where: owner })
+      if (upload) {
+        const data = {
+          ...owner,
+          eventId,
+          version: signed.version,
+          bytes: upload.value.bytes,
+          attachedBy: actor.name,
+          attachedAt: now,
+        }
+        await tx.scan.create({ data, select: { id: true } })
+      }
+      const action = upload ? (count > 0 ? "scan.replace" : "scan.attach") : "scan.remove"
+      if (upload || count > 0) await writeAudit(tx, actor, { eventId, action, subject })
     }
-    const action = upload ? (count > 0 ? "scan.replace" : "scan.attach") : "scan.remove"
-    if (upload || count > 0) await writeAudit(tx, actor, { eventId, action, subject })
     return accept(null)
   })
 }

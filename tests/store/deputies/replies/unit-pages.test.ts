@@ -3,14 +3,18 @@ import { GET as oldPage } from "@/app/s/[token]/follow-up/route"
 import { POST, GET as partPage } from "@/app/s/[token]/handling/[assignmentId]/route"
 import { GET as listPage } from "@/app/s/[token]/handling/route"
 import { GET as homePage } from "@/app/s/[token]/route"
+import { handlingFacts } from "@/lib/deputies/replies/rules/shown"
 import { chaseInput } from "@/lib/deputies/replies/schema/inputs"
 import { chaseUnit } from "@/lib/deputies/replies/store/chase"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
-import { deputy, followUpOf, handed, on, partOf, unitLink } from "./office"
+import { deputy, followUpOf, handed, on, partOf, reply, unitLink } from "./office"
 
 vi.hoisted(() => vi.resetModules())
 afterAll(() => {
@@ -74,4 +78,35 @@ test("a unit's page says that it is late, and what the desk has said to remind i
   })
   time.mockRestore()
   expect((await page.text()).match(/已逾期|请本周内答复/g)).toEqual(["请本周内答复", "已逾期"])
+})
+
+test.each([
+  ["before the reply", "住建局", ["opinion", "reply"], "", false],
+  ["after the reply on its day", "教育局", ["reply", "opinion"], "", true],
+  ["after the reply, from a paper of the day before", "民政局", ["reply", "opinion"], "2026-03-31", false],
+])("an opinion entered %s is late or not for the desk and the lead unit", async (_, name, order, day, isLate) => {
+  const desk = await makeUser(newId(), "ADMINISTRATOR")
+  const phone = `1390000${name.charCodeAt(0) % 10_000}`.padEnd(11, "0")
+  const { personId: liaisonId } = await deputy(desk, `${name}联络员`, phone)
+  await db().unit.create({ data: { name, liaisonId } })
+  const [lead, helper] = await handed(desk, [], { name, part: "lead" }, { name: "财政局", part: "assisting" })
+  await db().outboxMessage.deleteMany()
+  const opinion = { replyId: newId(), text: "资金已安排。", day }
+  for (const step of order)
+    accepted(
+      await (step === "reply"
+        ? reply(desk, lead, "2026-04-01", { withoutOpinions: "on" })
+        : reply(desk, helper, "2026-04-01", opinion)),
+    )
+  accepted(await reply(desk, helper, "2026-04-01", opinion))
+  await unitLink(desk, name)
+  const [{ path }] = await standingLinksFor(desk, { unit: name })
+  const page = await partPage(new Request(`http://localhost${path}/handling/${lead}`), {
+    params: Promise.resolve({ token: path.slice(3), assignmentId: lead }),
+  })
+  const words = { t: wordsFor("zh-CN", "replies"), locale: "zh-CN", classes: "ABC" } as const
+  const said = [await page.text(), handlingFacts(await partOf(helper), words).join()]
+  expect(said.map((text) => text.includes("答复之后才提交"))).toEqual([isLate, isLate])
+  const mails = (await db().outboxMessage.findMany()).map(({ payload }) => JSON.stringify(payload))
+  expect(mails).toEqual(isLate ? [expect.stringMatching(/财政局.*答复之后才提交/)] : [])
 })

@@ -6,9 +6,10 @@ import { LinkButton } from "@/components/ui/button"
 import { FactList } from "@/components/ui/fact-list"
 import { Panel } from "@/components/ui/panel"
 import { type DeskPart, type ItemParts, itemParts } from "@/lib/deputies/replies/queries/pages"
+import { copiesOfRequest } from "@/lib/deputies/replies/rules/merged"
 import { handlingFacts } from "@/lib/deputies/replies/rules/shown"
 import { isReplying, owesReply, possibleRequests, stateOf, waitingRequest } from "@/lib/deputies/replies/rules/state"
-import { requestLines } from "@/lib/deputies/replies/rules/words"
+import { mergedText, requestLines } from "@/lib/deputies/replies/rules/words"
 import type { Handling } from "@/lib/deputies/replies/schema/handling"
 import type { DeskChoices } from "@/lib/deputies/suggestions/queries/pages"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -39,20 +40,22 @@ async function KeyDialog({ handling: { id, item } }: { handling: Handling }) {
   )
 }
 
-async function Requests({ handling, units }: { handling: Handling; units: ItemParts["units"] }) {
+async function Requests({ part: { handling, merged }, units }: { part: DeskPart; units: ItemParts["units"] }) {
   if (handling.requests.length === 0) return null
   const t = await getTranslations("replies")
+  const words = { t, locale: await getLocale() }
   const assignmentId = handling.id
   const canChange = handling.endedOn === "" && handling.replies.length === 0
   return (
     <Panel title={t("request.title")}>
       {handling.requests.map((request) => {
         const [head, ...rest] = requestLines(request, t)
+        const sharing = copiesOfRequest(request, merged).map((other) => other.handling)
         return (
           <div key={request.id} className="flex flex-wrap items-start gap-2 px-4 py-3">
             <div className="min-w-0 flex-1 basis-60">
               <span className="font-medium">{head}</span>
-              <Aside>{rest.join("\n")}</Aside>
+              <Aside>{[...rest, mergedText("request", sharing, words)].filter(Boolean).join("\n")}</Aside>
             </div>
             {request === waitingRequest(handling) ? (
               <DecisionDialogs assignmentId={assignmentId} request={request} units={units} />
@@ -106,7 +109,7 @@ async function Part({ part, page: { parts, units, today, classes }, choices }: P
         </div>
         <PartHistory part={part} today={today} />
       </Panel>
-      <Requests handling={handling} units={units} />
+      <Requests part={part} units={units} />
       {handling.replies.map((reply) => (
         <ReplyPanel key={reply.id} part={part} reply={reply} today={today} classes={classes} />
       ))}

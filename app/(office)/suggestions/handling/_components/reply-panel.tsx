@@ -3,14 +3,15 @@ import type { ReactNode } from "react"
 import { ScanBox } from "@/app/(office)/_scans/scan-box"
 import { FormDialog } from "@/components/ui/action-form"
 import { FactList } from "@/components/ui/fact-list"
+import { CheckField } from "@/components/ui/field"
 import { FileLink } from "@/components/ui/file-link"
 import { Panel } from "@/components/ui/panel"
 import type { DeskPart, HandlingContext } from "@/lib/deputies/replies/queries/pages"
-import { opinionsMissingIn, sharingReply } from "@/lib/deputies/replies/rules/merged"
+import { copiesOfReply, opinionsMissingIn, sharingReply } from "@/lib/deputies/replies/rules/merged"
 import { replyVersion } from "@/lib/deputies/replies/rules/scan"
 import { promiseFacts, replyFacts, reportFacts } from "@/lib/deputies/replies/rules/shown"
 import { keptOn } from "@/lib/deputies/replies/rules/state"
-import { itemText, type ReplyWords, replyTitle } from "@/lib/deputies/replies/rules/words"
+import { itemText, mergedText, type ReplyWords, replyTitle } from "@/lib/deputies/replies/rules/words"
 import type { Handling, Rated, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import type { RowInput } from "@/lib/deputies/replies/schema/inputs"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -141,6 +142,11 @@ export function ReplyPanel({ part, reply, today, classes }: PartProps & Handling
   const { id, endedOn } = handling
   const isOpinion = handling.part === "assisting"
   const isLatest = endedOn === "" && reply === handling.replies.at(-1)
+  const shared = mergedText(
+    "scan",
+    copiesOfReply(reply, part.merged).map((other) => other.handling),
+    words,
+  )
   const letter = `/suggestions/handling/paper?reply=${reply.id}`
   const papers = (
     <>
@@ -162,7 +168,14 @@ export function ReplyPanel({ part, reply, today, classes }: PartProps & Handling
           mayChange={endedOn === ""}
           action={scanReplyAction}
           fixed={{ assignmentId: id }}
-        />
+        >
+          {shared ? (
+            <>
+              <p className="m-0 text-ink-2">{shared}</p>
+              <CheckField name="alone" label={t("merged.alone")} />
+            </>
+          ) : null}
+        </ScanBox>
       )}
       {isLatest ? (
         <Buttons>

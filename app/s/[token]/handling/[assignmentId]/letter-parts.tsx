@@ -2,10 +2,11 @@ import type { ReactNode } from "react"
 import type { Typed } from "@/app/_link/answer-form"
 import { LINK } from "@/app/_link/parts"
 import { Card } from "@/app/p/[link]/replies/link-parts"
-import { Fold, Hidden, marksOf, Send, Upload } from "@/components/ui/link-fields"
+import { Fold, Hidden, marksOf, Send, Tick, Upload } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
-import { sharingReply, textFor } from "@/lib/deputies/replies/rules/merged"
+import { copiesOfReply, sharingReply, textFor } from "@/lib/deputies/replies/rules/merged"
 import { replyVersion } from "@/lib/deputies/replies/rules/scan"
+import { mergedText } from "@/lib/deputies/replies/rules/words"
 import type { Reply } from "@/lib/deputies/replies/schema/handling"
 import { replyInput } from "@/lib/deputies/replies/schema/inputs"
 import { replyLetter } from "@/lib/deputies/replies/templates/letter"
@@ -59,13 +60,22 @@ export function letterPreview(
 }
 
 /** The scan of a reply as its unit attaches, replaces and removes it. */
-export function scanForms({ words, refused, typedFor }: UnitForms, reply: Reply, scan: AttachedScan | null): ReactNode {
+export function scanForms(
+  { merged, words, refused, typedFor }: UnitForms,
+  reply: Reply,
+  scan: AttachedScan | null,
+): ReactNode {
   const t = wordsFor(words.locale, "letters")
   const { id, version } = replyVersion(reply)
   const form = `scan:${id}`
   const typed = typedFor(form)
   const mayChange = reply.result === null || !scan?.isRecord
   const attach = t(scan?.isRecord ? "scan.replace" : "scan.attach")
+  const shared = mergedText(
+    "scan",
+    copiesOfReply(reply, merged).map((other) => other.handling),
+    words,
+  )
   const limitMb = LARGEST_SCAN_MB
   const tooBig = wordsFor(words.locale, "refusals")("upload_too_big", { limitMb })
   return (
@@ -88,6 +98,14 @@ export function scanForms({ words, refused, typedFor }: UnitForms, reply: Reply,
               hint={t("scan.lead", { limitMb })}
               limit={{ mb: limitMb, tooBig }}
             />
+            {shared ? (
+              <>
+                <p className="m-0 mb-2 text-ink-2">{shared}</p>
+                <Tick name="alone" isTicked={typed?.alone === "on"}>
+                  {words.t("merged.alone")}
+                </Tick>
+              </>
+            ) : null}
             <Send>{attach}</Send>
           </LinkForm>
         </Fold>

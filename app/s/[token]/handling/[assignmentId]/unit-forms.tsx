@@ -3,8 +3,8 @@ import type { LinkWords } from "@/app/p/[link]/replies/link-parts"
 import { optionsFor } from "@/components/ui/field-group"
 import { Choice, DayOrTime, Fold, Hidden, Line, LongText, marksOf, Send, Tick } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
-import { opinionsMissingIn, sharingReply } from "@/lib/deputies/replies/rules/merged"
-import { classesOf, classText, itemText } from "@/lib/deputies/replies/rules/words"
+import { opinionsMissingIn, sharingReply, sharingRequest } from "@/lib/deputies/replies/rules/merged"
+import { classesOf, classText, itemText, mergedText } from "@/lib/deputies/replies/rules/words"
 import type { Handling, PromiseReport, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { REPLY_LIMITS, type RequestKind } from "@/lib/deputies/replies/schema/kinds"
 import { listed } from "@/lib/kernel/listed"
@@ -125,7 +125,9 @@ export function replyForm({ handling, merged, words, typedFor, refused }: UnitFo
   )
 }
 
-export function requestForm({ handling, words: { t }, typedFor, refused }: UnitForms, kind: RequestKind) {
+export function requestForm({ handling, merged, words, typedFor, refused }: UnitForms, kind: RequestKind) {
+  const { t } = words
+  const shared = mergedText("request", sharingRequest(kind, merged), words)
   const form = `request:${kind}`
   const typed = typedFor(form)
   return (
@@ -133,6 +135,7 @@ export function requestForm({ handling, words: { t }, typedFor, refused }: UnitF
       <LinkForm name={form}>
         <Hidden values={{ form, kind, rowId: newId() }} />
         <p className="m-0 mb-2 text-ink-2">{t("link.requestLead", { kind, day: handling.giveBackBy })}</p>
+        {shared ? <p className="m-0 mb-2 text-ink-2">{shared}</p> : null}
         <LongText
           required
           {...marksOf(typed && refused, "reason")}

@@ -37,7 +37,7 @@ function writtenFacts({ handling, text }: UnitHandling, { words: { locale } }: U
   ])
 }
 
-/** An item that is merged with that of the page: its text, and the way to its own letter, rating and requests. */
+/** An item that is merged with that of the page: its text, and the way to its own letter and rating. */
 function mergedCard(other: UnitHandling, forms: UnitForms): ReactNode {
   const { t } = forms.words
   const { handling, phone } = other
@@ -100,9 +100,12 @@ function itemCards(own: UnitHandling & { merged: UnitHandling[] }, forms: UnitFo
       {others.length > 0 ? (
         <Card title={t("otherUnits")}>
           <Shown
-            facts={others.map(({ unitName, part, opinion, dueOn }) => [
+            facts={others.map(({ unitName, part, opinion, isLate, dueOn }) => [
               `${unitName} · ${t(`parts.${part}`)}`,
-              opinion ?? (handling.part === "lead" && owesReply(handling) ? t("link.noOpinion", { day: dueOn }) : ""),
+              isLate
+                ? `${t("reply.afterLead")}\n${opinion}`
+                : (opinion ??
+                  (handling.part === "lead" && owesReply(handling) ? t("link.noOpinion", { day: dueOn }) : "")),
             ])}
           />
         </Card>
