@@ -40,7 +40,8 @@ function takeTold<Context>(work: Assigning<Context>): void {
   }))
   for (const [at, use] of (list.tell?.(seen, context) ?? []).entries()) {
     const column = work.all[at]
-    if (use && column && !work.uses.has(column) && (use === KEEP || !work.isTaken(use))) work.uses.set(column, use)
+    if (use && column && !work.uses.has(column) && (use === KEEP || use === OMIT || !work.isTaken(use)))
+      work.uses.set(column, use)
   }
 }
 

@@ -50,32 +50,34 @@ function printedCells(handling: Handling, { t }: ReplyWords): string[] {
   ]
 }
 
-/**
- * The same as the import reads it: the first reply with its deadline, and the latest class and rating. After 不满意 the state, which is
- * not read, has each reply and the deadline that holds.
- */
-function exportedCells(handling: Handling, { t, locale }: ReplyWords): string[] {
-  const { replies } = handling
-  const [first] = replies
-  const last = replies.at(-1)
-  const lineOf = (reply: Reply): string =>
-    clauses(
-      [
-        `${replyTitle(reply, false, t)} ${reply.answeredOn}`,
-        reply.replyClass ? t("letter.class", { letter: reply.replyClass }) : "",
-        ratingOf(reply, t),
-      ],
-      locale,
-    )
-  const history = replies.some(isRejected) ? [`${t("due")} ${shownDue(handling)}`, ...replies.map(lineOf)] : []
+/** The same as the import reads it: all of the first reply. After 不满意 the state, which is not read, has the deadline that holds. */
+function exportedCells(handling: Handling, { t }: ReplyWords): string[] {
+  const [first] = handling.replies
+  const due = isRejected(first) ? [`${t("due")} ${shownDue(handling)}`] : []
   return [
     first?.dueOn ?? handling.dueOn,
     first?.answeredOn ?? "",
-    last?.replyClass ?? "",
-    ratingOf(last, t),
-    [t(`states.${stateOf(handling)}`), ...history].join("\n"),
+    first?.replyClass ?? "",
+    ratingOf(first, t),
+    [t(`states.${stateOf(handling)}`), ...due].join("\n"),
   ]
 }
+
+/** A line for each reply after the first. */
+const laterReplies = ({ replies }: Handling, { t, locale }: ReplyWords): string =>
+  replies
+    .slice(1)
+    .map((reply) =>
+      clauses(
+        [
+          `${replyTitle(reply, false, t)} ${reply.answeredOn}`,
+          reply.replyClass ? t("letter.class", { letter: reply.replyClass }) : "",
+          ratingOf(reply, t),
+        ],
+        locale,
+      ),
+    )
+    .join("\n")
 
 /** 办理台账, in the columns that the import reads. `kept` is null for a printed page, which has no room for co-signers and further columns. */
 export function ledgerPaper(
@@ -103,10 +105,11 @@ export function ledgerPaper(
       ...(kept ? exportedCells : printedCells)(handling, words),
       ...(kept ? [enumerated(item.signers.slice(1).map(({ name }) => name))] : []),
       ...further.map(({ cell }) => cell({ keptColumns: kept?.get(item.id) ?? [] })),
+      ...(kept ? [laterReplies(handling, words)] : []),
     ]
   })
   const columns = LEDGER_WIDTHS.map(([field, width]) => [t(`fields.${field}`), width] as const)
-  const headers = [...(kept ? [t("fields.coSigners")] : []), ...further.map(({ header }) => header)]
+  const headers = kept ? [t("fields.coSigners"), ...further.map(({ header }) => header), t("paper.laterReplies")] : []
   return {
     title: t("paper.ledger", { year: String(year) }),
     subtitle: t("paper.asOf", { day: officialDay(today, locale) }),

@@ -1,4 +1,5 @@
 import { beforeAll, expect, test } from "vitest"
+import { previewLedger } from "@/lib/deputies/replies/queries/import"
 import { handlingList, yearAtDesk } from "@/lib/deputies/replies/queries/pages"
 import { waiting } from "@/lib/deputies/replies/queries/waiting"
 import { promisesInYear, yearFigures } from "@/lib/deputies/replies/rules/figures"
@@ -7,6 +8,7 @@ import type { SignerActor } from "@/lib/deputies/replies/schema/handling"
 import { handlingView, reportInput } from "@/lib/deputies/replies/schema/inputs"
 import { urgeOverdue } from "@/lib/deputies/replies/store/chase"
 import { closePart } from "@/lib/deputies/replies/store/close"
+import { printYearPaper } from "@/lib/deputies/replies/store/papers"
 import { reportOnPromise } from "@/lib/deputies/replies/store/promises"
 import { ledgerPaper, promisesPaper } from "@/lib/deputies/replies/templates/ledgers"
 import { reportSections } from "@/lib/deputies/replies/templates/report"
@@ -99,6 +101,20 @@ test("the printed ledger has each reply's day with its own class, and the deadli
   accepted(await reply(desk, id, "2026-04-10"))
   expect(await printed()).toContain(`"${dueOn}","2026-04-01\\n2026-04-10","C\\nA"`)
   expect(await onToday("2026-04-11", "replies_again")).toBeUndefined()
+})
+
+test("a row of the workbook tells of one reply, and the second has a column that the import leaves out", async () => {
+  const now = on("2026-07-01")
+  const paper = JSON.stringify(ledgerPaper(await partsOf("民政局"), 2026, "2026-07-01", words, new Map()))
+  expect(paper).toContain('"2026-06-10","2026-04-01","C","不满意"')
+  expect(paper).toMatch(/"第 2 次答复 2026-04-10[^"]*A类"]/)
+  for (const locale of ["zh-CN", "en"] as const) {
+    const { bytes } = accepted(
+      await printYearPaper(desk, { paper: "ledger", year: 2026, format: "xlsx" }, { now, locale }),
+    )
+    const { counts } = accepted(await previewLedger(desk, { file: { name: "台账.xlsx", bytes }, answers: {} }, now))
+    expect(counts).toMatchObject({ create: 0, update: 0, error: 0, waiting: 0 })
+  }
 })
 
 test("one press reminds of every overdue part, in one message to a liaison and once a day", async () => {

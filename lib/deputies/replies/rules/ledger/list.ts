@@ -97,6 +97,11 @@ const isExportedState = (all: readonly ToldColumn[], at: number): boolean =>
   /^(?:状态|State)$/u.test(all[at]?.heading ?? "") &&
   BEFORE_STATE.every((field, place) => all[at - BEFORE_STATE.length + place]?.known.includes(field))
 
+/** So are the later replies, which our export adds after all other columns. */
+const isExportedLater = (all: readonly ToldColumn[], at: number): boolean =>
+  at === all.findLastIndex(({ heading }) => /^(?:再次答复情况|Later replies)$/u.test(heading)) &&
+  all.some((_, other) => isExportedState(all, other))
+
 /** An office's own ledger of motions and suggestions. */
 export const SUGGESTION_LEDGER: List<LedgerContext, typeof columns> = {
   name: "suggestion-ledger",
@@ -106,7 +111,7 @@ export const SUGGESTION_LEDGER: List<LedgerContext, typeof columns> = {
   main: "number",
   repeats: true,
   most: REPLY_LIMITS.ledger * ITEM_LIMITS.units,
-  tell: (all) => all.map((_, at) => (isExportedState(all, at) ? OMIT : undefined)),
+  tell: (all) => all.map((_, at) => (isExportedState(all, at) || isExportedLater(all, at) ? OMIT : undefined)),
   isGone: (remark) => /^(?:代表)?已?(?:撤回|撤案|取消|作废)(?:$|[，,。；;（(])/u.test(remark),
 }
 
