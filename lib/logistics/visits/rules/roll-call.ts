@@ -11,7 +11,7 @@ import type { VisitStop } from "../schema"
 /** The newest mark of each rider, by leg and by their place on the list. `at` is in milliseconds. */
 export const rollCallMarks = z.record(
   z.string(),
-  z.record(z.string(), z.object({ mark: z.enum(BOARDING_MARKS), at: z.int().min(0).max(8.64e15), nonce: z.string() })),
+  z.record(z.string(), z.object({ mark: z.enum(BOARDING_MARKS), at: z.int().min(-8.64e15).max(8.64e15), nonce: z.string() })),
 )
 
 /** Stored marks without those of some riders. The same value is returned when they have none. */
