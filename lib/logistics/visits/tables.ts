@@ -26,6 +26,7 @@ import { marksWithout, rollCallMarks } from "./rules/roll-call"
 import { APPROVAL_STATES, LETTER_KINDS, VISIT_KINDS } from "./schema"
 
 const ofEvent = { eventId: of("Event") }
+const rollCall = { ...thisTimeOnly(personal(rollCallMarks.default({}))), erase: marksWithout }
 const oneForEvent = { key: ["eventId"] }
 
 export const visitTables = {
@@ -38,6 +39,7 @@ export const visitTables = {
       contact: contact(),
       handlerName: personal(),
       cancelledAt: thisTimeOnly(moment),
+      rollCall,
     },
     { ...oneForEvent, internal: "revision" },
   ),
@@ -79,7 +81,7 @@ export const visitTables = {
       endsAt: instant,
       sittingId: cascading(perhaps("Sitting")),
       working: flag,
-      rollCall: { ...thisTimeOnly(personal(rollCallMarks.default({}))), erase: marksWithout },
+      rollCall,
     },
     { unique: [["sittingId"]], internal: "revision" },
   ),

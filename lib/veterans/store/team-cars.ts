@@ -17,10 +17,11 @@ import { TEAM_ORIGIN } from "../queries/team-cars"
 import { type RoundLine, toursOf } from "../rules/lines"
 import type { Round } from "../schema/round"
 
-/** What a team's day needs of the dispatcher. `to`: the area of its first call. */
+/** What a team's day needs of the dispatcher. `to`: the area of its first call. `onward`: those that follow, if any. */
 type Need = Pick<Wish, "at" | "riderIds" | "groupName" | "groupCount" | "purpose"> & {
   readonly backAt: number
   readonly to: string
+  readonly onward?: readonly string[]
 }
 type Writing = { readonly tx: Tx; readonly actor: Actor; readonly now: Date }
 
@@ -30,7 +31,10 @@ const GROUP_NAME = 40
 /** The request names no veteran, and not the round, whose title may name one. */
 function needOf(round: Round, tour: readonly RoundLine[], baseName: string, zone: Zone): Need | null {
   const [first] = tour
-  const to = tour.find(({ area }) => area !== "" && area !== baseName)?.area
+  const [to, ...onward] = tour
+    .map(({ area }) => area)
+    .filter((area) => area !== "" && area !== baseName)
+    .filter((area, nth, all) => area !== all[nth - 1])
   const start = first && instantOf(first.stop.day, clockText(round.startMinute), zone)
   if (!start || !to || !first.team?.leader || !first.team.cars) return null
   const { leader, others, name } = first.team
@@ -39,6 +43,7 @@ function needOf(round: Round, tour: readonly RoundLine[], baseName: string, zone
   const at = toMinutes(start)
   return {
     to,
+    ...(onward.length > 0 && { onward }),
     at,
     backAt: at + (tour.at(-1)?.minute ?? round.startMinute) - round.startMinute + round.stopMinutes,
     riderIds: [leader.personId],
@@ -84,10 +89,15 @@ async function follow(writing: Writing, baseId: string, key: string, need: Need,
   const current = last && isLive(last) ? last : undefined
   const hasLeft = current?.rides.some(({ state, pickUpAt }) => state !== "PLANNED" || pickUpAt <= toMinutes(now))
   if (last?.originKey === originKey || hasLeft || need.backAt <= toMinutes(now)) return
-  const { to, ...rest } = need
-  const area = await placeNamed(tx, actor, to, { home: true })
-  if (!area.ok) return
-  const ends = { fromId: baseId, toId: area.value.placeId }
+  const { to, onward = [], ...rest } = need
+  const placeIds: string[] = []
+  for (const name of [to, ...onward]) {
+    const area = await placeNamed(tx, actor, name, { home: true })
+    if (!area.ok) return
+    placeIds.push(area.value.placeId)
+  }
+  const [toId = "", ...onwardIds] = placeIds
+  const ends = { fromId: baseId, toId, onwardIds }
   const wish = { ...rest, ...ends, originKey, shape: "WAIT", arrive: true, alone: true } as const
   if (current && (await changeRequest(tx, actor, { ...wish, requestId: current.id }, now)).ok) return
   if (last) await release(writing, key, last)
@@ -95,7 +105,7 @@ async function follow(writing: Writing, baseId: string, key: string, need: Need,
 }
 
 /**
- * Keeps one request for a car that waits for each day of each team that goes by car. It acts only where a need differs from what was
+ * Keeps one request for a car that goes along for each day of each team that goes by car. It acts only where a need differs from what was
  * last asked, so what the dispatcher has changed or declined stays. A car that has left is not changed.
  */
 export async function followTeams(tx: Tx, actor: Actor, now: Date): Promise<void> {

@@ -3,6 +3,7 @@
 import { useLocale, useTranslations } from "next-intl"
 import { useList } from "@/components/ui/use-list"
 import type { Seat } from "@/lib/cars/cars/rules/effects"
+import { wayThrough } from "@/lib/cars/cars/rules/onward"
 import { partyWords } from "@/lib/cars/cars/rules/party-words"
 import { dayIn, pickUpsOf, requestIn, rideOf } from "@/lib/cars/cars/rules/rides"
 import { placeName } from "@/lib/cars/cars/rules/roads"
@@ -30,9 +31,11 @@ export function useBoardWords({ plan, day }: { plan: CarPlan; day: string }) {
     who,
     /** "14:00 → 南坪镇". A ride that does not begin at the base names its origin. */
     way: (key: RideKey): string => {
-      const { due, wanted, fromId, toId } = rideOf(plan, key)
+      const { due, wanted, fromId, toId, request } = rideOf(plan, key)
       const from = fromId === plan.rule.baseId ? "" : `${placeName(plan, fromId)} `
-      return `${due === null ? time(wanted) : t("board.dueBy", { time: time(due) })} ${from}→ ${placeName(plan, toId)}`
+      const goals = [toId, ...(key.leg === "OUT" && request.shape === "WAIT" ? (request.onwardIds ?? []) : [])]
+      const to = goals.map((id) => placeName(plan, id)).join(" → ")
+      return `${due === null ? time(wanted) : t("board.dueBy", { time: time(due) })} ${from}→ ${to}`
     },
     seat: (seat: Seat): string =>
       [vehicle(seat.vehicleId), driver(seat.driverId), time(seat.pickUp.at)].filter(Boolean).join(" "),
@@ -41,7 +44,9 @@ export function useBoardWords({ plan, day }: { plan: CarPlan; day: string }) {
     places: ({ stops }: PlannedTrip): string =>
       list([
         ...new Set(
-          stops.filter(({ placeId }) => placeId !== plan.rule.baseId).map(({ placeId }) => placeName(plan, placeId)),
+          wayThrough(plan, stops)
+            .filter(({ placeId }) => placeId !== plan.rule.baseId)
+            .map(({ placeId }) => placeName(plan, placeId)),
         ),
       ]),
   }

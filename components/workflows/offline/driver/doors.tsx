@@ -1,6 +1,6 @@
 import { useTranslations } from "next-intl"
 import { ThumbButton } from "@/components/ui/thumb-button"
-import { doorsPassedBy, isMade, tickedWith } from "@/lib/cars/car-accounts/rules/phone"
+import { doorsPassedBy, isMade, routeOf, tickedWith } from "@/lib/cars/car-accounts/rules/phone"
 import type { DriverDeed, DriverStop } from "@/lib/cars/car-accounts/schema/driver"
 import { handoverValues } from "@/lib/cars/cars/rules/handover"
 import { needWords } from "@/lib/cars/cars/rules/needs"
@@ -89,6 +89,7 @@ export function OtherStops({ trip, phone, door }: Props & { door: DriverStop | u
   // The stop that was made last stays on top, so that a wrong tick is taken back at once. The earlier ones go to the end.
   const made = trip.stops.filter((stop) => isMade(trip, stop))
   const ahead = trip.stops.filter((stop) => stop !== door && !made.includes(stop))
+  const onward = routeOf({ stops: trip.stops.flatMap((stop) => stop.onward ?? []) })
   return (
     <>
       <ol className="m-0 my-1 list-none p-0">
@@ -124,7 +125,11 @@ export function OtherStops({ trip, phone, door }: Props & { door: DriverStop | u
           )
         })}
       </ol>
-      {trip.waitsUntil === null ? null : <p className="m-0">{t("phone.waits", { time: when(trip.waitsUntil) })}</p>}
+      {trip.waitsUntil === null ? null : (
+        <p className="m-0">
+          {t(onward ? "phone.onward" : "phone.waits", { time: when(trip.waitsUntil), route: onward })}
+        </p>
+      )}
       {calls.map(({ name, phone: number }) => (
         <p key={`${name} ${number}`} className="m-0 flex min-h-11 items-center justify-between gap-3">
           {name}

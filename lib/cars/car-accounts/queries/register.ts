@@ -34,6 +34,7 @@ export function shownTo(reader: CarReader, trip: TripSheet): TripSheet {
     driver: trip.driver && { ...trip.driver, phone: "" },
     stops: trip.stops.map((stop) => ({
       ...stop,
+      onward: stop.onward?.map(({ placeId, place }) => ({ placeId, place: reader.placeName(placeId, place) })),
       place: reader.placeName(stop.placeId, stop.place),
       address: reader.hidesPlace(stop.placeId) ? "" : stop.address,
       who: hidden.has(stop.requestId) ? who : stop.who,

@@ -4,6 +4,7 @@ import { holdsIn } from "@/lib/cars/cars/queries/plan"
 import { requestsOf } from "@/lib/cars/cars/queries/requests"
 import { tripsOf } from "@/lib/cars/cars/queries/trips"
 import { failureNote } from "@/lib/cars/cars/rules/breakdown"
+import { onwardFrom } from "@/lib/cars/cars/rules/onward"
 import { tickOf } from "@/lib/cars/cars/rules/progress"
 import { dayIn, headsOf, pickUpsOf, stopsOf, whoOf } from "@/lib/cars/cars/rules/rides"
 import { driveIn } from "@/lib/cars/cars/rules/roads"
@@ -92,7 +93,9 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
   const ridden = await requestsOf(tx, onTrips)
   const requestOf = byId(ridden)
   const homes = await homesOf(tx, ridden)
-  const placeOf = byId(await tx.place.findMany({ where: onTrips }))
+  const passed = { id: { in: ridden.flatMap(({ onwardIds = [] }) => onwardIds) } }
+  const places = await tx.place.findMany({ where: { OR: [onTrips, passed] } })
+  const placeOf = byId(places)
   const vehicleOf = byId(await tx.vehicle.findMany())
   const driverOf = byId(
     await tx.driver.findMany({ select: { id: true, person: { select: { name: true, phone: true } } } }),
@@ -152,8 +155,12 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
         const request = requestOf(stop.requestId)
         const broken = breakBefore(stop)
         const needs = pick(request, ["wheelchair", "escort", "doorMinutes"])
+        const onward = onwardFrom(request, stop).flatMap((placeId) =>
+          places.filter(({ id }) => id === placeId).map(({ name: place }) => ({ placeId, place })),
+        )
         return {
           ...stop,
+          ...(onward.length > 0 && { onward }),
           place: name,
           address,
           atHouse: stop.placeId === homes.get(request.id),

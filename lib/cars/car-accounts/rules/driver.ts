@@ -48,8 +48,8 @@ export function driverTripOf(trip: TripSheet): DriverTrip {
     extraFen: record?.extraFen ?? 0,
     drivenMetres: metresDriven(trip),
     stops: trip.stops.map((stop): DriverStop => {
-      const { at, place, kind, who, requestId, leg, ticked, needs, brokenOff, handover } = stop
-      const shown = { at, place, who, address: "", boards: kind === "PICK_UP" }
+      const { at, place, kind, who, requestId, leg, ticked, needs, brokenOff, handover, onward } = stop
+      const shown = { at, place, who, address: "", boards: kind === "PICK_UP", ...(onward && { onward }) }
       if (!isOpen) return shown
       const door = { ...doorOf(trip, stop), ownDoor: stop.atHouse, needs, handover }
       return { ...shown, ...door, ...(brokenOff ? {} : { ride: { requestId, leg }, ticked }) }

@@ -15,8 +15,9 @@ export const mayBegin = (from: number, now: Date, zone: Zone): boolean =>
   dayOf(fromMinutes(from), zone) <= dayOf(now, zone) || from - EARLY_START <= toMinutes(now)
 
 /** "机关 → 南坪镇 → 机关" */
-export const routeOf = ({ stops }: { readonly stops: readonly { readonly place: string }[] }): string =>
+export const routeOf = ({ stops }: { readonly stops: readonly Pick<DriverStop, "place" | "onward">[] }): string =>
   stops
+    .flatMap((stop) => [stop, ...(stop.onward ?? [])])
     .map(({ place }) => place)
     .filter((place, at, all) => place !== all[at - 1])
     .join(" → ")

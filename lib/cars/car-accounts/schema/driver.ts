@@ -61,6 +61,7 @@ export type DriverStop = Readonly<{
   /** A veteran's house, which is ticked by itself although its place is the whole street. */
   ownDoor?: boolean
   handover?: Handover
+  onward?: readonly Readonly<{ place: string }>[]
 }>
 
 /** Instants are minutes since the epoch. */

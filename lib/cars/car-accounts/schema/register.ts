@@ -51,6 +51,8 @@ type SheetStop = Stop & {
   /** The riders get in where another car has failed. */
   readonly resumes?: boolean
   readonly handover?: Handover
+  /** The places to which the car goes along with these riders from here. */
+  readonly onward?: readonly Readonly<{ placeId: string; place: string }>[]
   readonly who: string
   readonly needs: TransportNeeds
   readonly ticked: boolean

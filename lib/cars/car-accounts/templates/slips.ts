@@ -10,6 +10,7 @@ import { dayOf, shortDay, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
 import { doorOf, driverTripOf } from "../rules/driver"
+import { routeOf } from "../rules/phone"
 import { hasTimes, metresDriven, peopleOn, purposeOf, sharesPaid } from "../rules/sheet"
 import type { TripSheet } from "../schema/register"
 import { approverText, payerName, stopText, type Words, whenText } from "./words"
@@ -40,7 +41,7 @@ export function stopWords(
   stop: TripSheet["stops"][number],
   { t, locale }: Wording,
 ): Record<"where" | "who" | "needs", string> {
-  const { place, needs, handover } = stop
+  const { place, needs, handover, onward } = stop
   const { address } = doorOf(trip, stop)
   return {
     where: address.includes(place) ? address : `${place} ${address}`.trim(),
@@ -49,6 +50,7 @@ export function stopWords(
       [
         ...needWords(needs, (need, values) => t(`needs.${need}`, values)),
         ...(handover ? [t("slip.handover", handoverValues(handover))] : []),
+        ...(onward ? [t("slip.onward", { route: routeOf({ stops: onward }) })] : []),
       ],
       locale,
     ),

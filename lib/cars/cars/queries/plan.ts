@@ -10,6 +10,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf, type Zone } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { placesOf } from "../rules/onward"
 import { type CarPlan, type Hold, OUTAGE } from "../schema/trip"
 import { fleetOf, travelBetween } from "./fleet"
 import { requestsOf } from "./requests"
@@ -76,7 +77,7 @@ export async function planOf(
   const requests = [...asked, ...(lacking.length > 0 ? await requestsOf(tx, { id: { in: lacking } }) : [])]
   const used = [
     ...placeIds,
-    ...requests.flatMap(({ fromId, toId }) => [fromId, toId]),
+    ...requests.flatMap(placesOf),
     rule.baseId ?? "",
     ...trips.flatMap(({ stops }) => stops.map(({ placeId }) => placeId)),
   ]

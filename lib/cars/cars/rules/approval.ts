@@ -2,6 +2,7 @@ import type { Refusal } from "@/lib/kernel/outcome"
 import type { CarSettings, Vehicle } from "../schema/fleet"
 import type { CarRequest } from "../schema/request"
 import type { CarPlan } from "../schema/trip"
+import { placesOf } from "./onward"
 import { dayIn, isLive, whoOf } from "./rides"
 
 /** Whether the office's rule wants the approver's word for a request between these places. */
@@ -29,7 +30,7 @@ export function approvalLacking(plan: CarPlan, request: CarRequest, vehicle: Veh
   if (isHoliday && !vehicle.onCall && !(isApproved && request.holidayReason !== ""))
     return { code: "car_sealed", who, name: vehicle.name }
   if (isApproved) return null
-  const places = plan.places.filter(({ id }) => id === request.fromId || id === request.toId)
+  const places = plan.places.filter(({ id }) => placesOf(request).includes(id))
   if (request.state === "WAITING" && (!isHoliday || ruleWantsApproval(plan.rule, places)))
     return { code: "car_request_unapproved", who }
   return vehicle.hired && plan.rule.approval !== "NONE" ? { code: "hire_unapproved", who } : null

@@ -13,6 +13,7 @@ import { failureNote } from "./breakdown"
 import { handoverValues } from "./handover"
 import { ridersOn } from "./judge"
 import { USUAL_DOOR_MINUTES } from "./needs"
+import { wayThrough } from "./onward"
 import { isLive, keyOf, pickUpsOf, requestIn, stopsOf, strandedAt, tripOf, tripsAfter, whoOf } from "./rides"
 import { placeName } from "./roads"
 import { vehicleTitle } from "./vehicle-title"
@@ -94,8 +95,10 @@ function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: Plan
     return [[{ key: keyOf(pickUp), at: pickUp.at, sentence }, requestIn(context, pickUp.requestId).riderIds]]
   })
   if (!driving || broken.length > 0) return [...rides, ...broken]
-  const route = trip.stops
-    .map(({ placeId, at }) => `${timeOf(fromMinutes(at), context.zone)} ${placeName(context, placeId)}`)
+  const route = wayThrough(context, trip.stops)
+    .map(({ placeId, at }) =>
+      `${at ? timeOf(fromMinutes(at), context.zone) : ""} ${placeName(context, placeId)}`.trim(),
+    )
     .filter((stop, at, all) => stop !== all[at - 1])
     .join(" → ")
   const values = {

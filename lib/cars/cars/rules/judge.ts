@@ -7,6 +7,7 @@ import { type CarRequest, LEGS } from "../schema/request"
 import { type CarPlan, type Draft, type Hold, OUTAGE, type PlannedTrip, type RideKey } from "../schema/trip"
 import { approvalLacking } from "./approval"
 import { driverUnfit, vehicleUnfit } from "./fitness"
+import { placesOf } from "./onward"
 import { isOnRoad, reportedProgress } from "./progress"
 import {
   dayIn,
@@ -50,8 +51,7 @@ export function takenBy(
 /** A place of a request that the base or its other place has no known drive to. */
 export function placeWithoutDrive(plan: CarPlan, requestId: string): Refusal | null {
   if (!plan.rule.baseId) return { code: "car_base_missing" }
-  const { fromId, toId } = requestIn(plan, requestId)
-  const lost = [fromId, toId].find((placeId) => !driveIn(plan, plan.rule.baseId, placeId))
+  const lost = placesOf(requestIn(plan, requestId)).find((placeId) => !driveIn(plan, plan.rule.baseId, placeId))
   return lost ? { code: "place_without_drive", name: placeName(plan, lost) } : null
 }
 

@@ -15,12 +15,13 @@ function comesInTime(plan: CarPlan, { stops, to }: PlannedTrip, nth: number, { p
   return at >= Math.min(turned + minutes(last.placeId, placeId), next.at + minutes(next.placeId, placeId))
 }
 
-/** Before its nth stop, the car waits for somebody of the office. Only the dispatcher sends it elsewhere then. */
+/** Before its nth stop, the car waits for somebody of the office, or goes along with its riders. Only the dispatcher sends it elsewhere then. */
 const isKeptWaiting = (plan: CarPlan, { stops }: PlannedTrip, nth: number): boolean =>
   stops.slice(nth).some(({ requestId, leg, kind }) => {
-    const { shape, originKind } = requestIn(plan, requestId)
+    const { shape, originKind, onwardIds = [] } = requestIn(plan, requestId)
     const isThere = stops.slice(0, nth).some((stop) => stop.requestId === requestId && stop.kind === "DROP_OFF")
-    return shape === "WAIT" && OWN_ORIGINS.includes(originKind) && leg === "BACK" && kind === "PICK_UP" && isThere
+    const isKept = OWN_ORIGINS.includes(originKind) || onwardIds.length > 0
+    return shape === "WAIT" && isKept && leg === "BACK" && kind === "PICK_UP" && isThere
   })
 
 /**

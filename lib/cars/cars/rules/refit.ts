@@ -2,6 +2,7 @@ import { type CarRequest, LEGS, type Leg, type Wish } from "../schema/request"
 import type { CarPlan, Draft, RideKey } from "../schema/trip"
 import { warningsOf } from "./effects"
 import { joined, placeRide, planAfter, takeOff } from "./moves"
+import { placesOf } from "./onward"
 import { isDriven } from "./progress"
 import { dayIn, headsOf, legsOf, requestIn, seatsOf, tripOf } from "./rides"
 
@@ -13,7 +14,7 @@ export const withRequest = (plan: CarPlan, request: CarRequest): CarPlan => ({
 
 /** An approval holds for these places and this day. */
 export const isSameJourney = (plan: Pick<CarPlan, "zone">, before: Wish, after: Wish): boolean =>
-  before.fromId === after.fromId && before.toId === after.toId && dayIn(plan, before.at) === dayIn(plan, after.at)
+  `${placesOf(before)}` === `${placesOf(after)}` && dayIn(plan, before.at) === dayIn(plan, after.at)
 
 /** Whether the register and the accounts would name somebody else. */
 export const changesBooks = (before: Wish, after: Wish): boolean =>
@@ -24,7 +25,8 @@ export function changedLegs(before: Wish, after: Wish): Leg[] {
   const differs = (fields: readonly (keyof Wish)[]): boolean => fields.some((field) => before[field] !== after[field])
   const isWider = headsOf(after) > headsOf(before) || (after.alone && !before.alone)
   const waits = before.shape === "WAIT" || after.shape === "WAIT"
-  const both = isWider || differs(["fromId", "toId"]) || (waits && differs(["shape", "at", "arrive", "backAt"]))
+  const both =
+    isWider || `${placesOf(before)}` !== `${placesOf(after)}` || (waits && differs(["shape", "at", "arrive", "backAt"]))
   return LEGS.filter((leg) => both || differs(leg === "OUT" ? ["at", "arrive"] : ["backAt"]))
 }
 

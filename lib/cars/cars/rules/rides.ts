@@ -5,6 +5,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { type CarRequest, type Leg, OWN_ORIGINS, type Wish } from "../schema/request"
 import type { CarPlan, Draft, PlannedTrip, RideKey, Stop, Trip } from "../schema/trip"
 import { extraSeats, minutesAt } from "./needs"
+import { lastPlaceOf } from "./onward"
 import { driveIn } from "./roads"
 
 /** One way of a request, with the times at which its riders may be picked up. */
@@ -60,7 +61,7 @@ export function rideOf(plan: CarPlan, key: RideKey): Ride {
   const { earlyMinutes, lateMinutes, detourMinutes } = plan.rule
   const isBack = key.leg === "BACK"
   const stranded = strandedAt(plan, key)
-  const fromId = stranded?.placeId ?? (isBack ? request.toId : request.fromId)
+  const fromId = stranded?.placeId ?? (isBack ? lastPlaceOf(request) : request.fromId)
   const toId = isBack ? request.fromId : request.toId
   const direct = minutesAt(request, { ...key, kind: "PICK_UP" }) + (driveIn(plan, fromId, toId)?.minutes ?? 0)
   const ride = { requestId: key.requestId, leg: key.leg, request, fromId, toId, longest: direct + detourMinutes }

@@ -1,6 +1,7 @@
 import type { Travel } from "@/lib/cars/dispatch/schema"
 import type { Drive } from "../schema/fleet"
-import type { CarPlan } from "../schema/trip"
+import type { CarPlan, Stop } from "../schema/trip"
+import { wayThrough } from "./onward"
 
 /** The drive between two places; null when none is known. */
 export function driveIn({ travel }: { travel: Travel }, fromId: string | null, toId: string | null): Drive | null {
@@ -16,8 +17,8 @@ export function drivesOf(plan: CarPlan, stops: readonly { placeId: string }[]): 
   return way.slice(1).map((toId, at) => driveIn(plan, way[at] ?? null, toId))
 }
 
-export const metresOf = (plan: CarPlan, stops: readonly { placeId: string }[]): number =>
-  drivesOf(plan, stops).reduce((sum, drive) => sum + (drive?.metres ?? 0), 0)
+export const metresOf = (plan: CarPlan, stops: readonly Stop[]): number =>
+  drivesOf(plan, wayThrough(plan, stops)).reduce((sum, drive) => sum + (drive?.metres ?? 0), 0)
 
 export const placeName = (plan: Pick<CarPlan, "places">, placeId: string | null): string =>
   plan.places.find(({ id }) => id === placeId)?.name ?? ""

@@ -3,6 +3,7 @@ import type { CarRequest } from "../schema/request"
 import { type CarPlan, NO_CHANGE } from "../schema/trip"
 import { ruleWantsApproval } from "./approval"
 import { loadRefusal } from "./judge"
+import { placesOf } from "./onward"
 import { changedLegs, changesBooks, isSameJourney } from "./refit"
 import { isLive, seatsOf, tripOf, tripsWith, whoOf } from "./rides"
 
@@ -17,7 +18,7 @@ export function turnRefusal(
   after: CarRequest,
 ): Refusal | null {
   const who = whoOf(after)
-  const places = plan.places.filter(({ id }) => id === after.fromId || id === after.toId)
+  const places = plan.places.filter(({ id }) => placesOf(after).includes(id))
   const isNew = !before || !isLive(before) || !isSameJourney(plan, before, after)
   if (isNew && after.state === "APPROVED" && after.approvedByName === "" && ruleWantsApproval(plan.rule, places))
     return { code: "car_request_unapproved", who }

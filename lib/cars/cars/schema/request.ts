@@ -36,6 +36,8 @@ export type TransportNeeds = { readonly wheelchair?: boolean; readonly escort?: 
 export type Wish = TransportNeeds & {
   readonly fromId: string
   readonly toId: string
+  /** The places to which a waiting car goes along after `toId`, in their order. The way back begins at the last. */
+  readonly onwardIds?: readonly string[]
   readonly shape: RequestShape
   /** When the riders want to leave, or with `arrive` when they must be there. */
   readonly at: number

@@ -125,8 +125,12 @@ export const removePlace = (actor: Actor, { placeId }: { placeId: string }) =>
     if (!place) return refuse({ code: "no_such_place" })
     // Requests that never had a car leave nothing to keep.
     const closed = { state: { in: ["CANCELLED", "RETURNED"] }, stops: { none: {} } }
-    await tx.carRequest.deleteMany({ where: { ...closed, OR: [{ fromId: placeId }, { toId: placeId }] } })
-    if (!(await deleteUnused(tx, "Place", placeId, ["PlaceDistance"])))
+    const passing = { onwardIds: { has: placeId } }
+    await tx.carRequest.deleteMany({ where: { ...closed, OR: [{ fromId: placeId }, { toId: placeId }, passing] } })
+    if (
+      (await tx.carRequest.count({ where: passing })) > 0 ||
+      !(await deleteUnused(tx, "Place", placeId, ["PlaceDistance"]))
+    )
       return refuse({ code: "place_in_use", name: place.name })
     await writeAudit(tx, actor, { action: "place.remove", subject: { kind: "place", id: placeId, title: place.name } })
     return accept(null)

@@ -13,6 +13,7 @@ import { requestsOf } from "../queries/requests"
 import { carRuleOf } from "../queries/rule"
 import { ruleWantsApproval } from "../rules/approval"
 import { planAfter, takeOff } from "../rules/moves"
+import { placesOf } from "../rules/onward"
 import { altersDriven, changesBooks, isSameJourney, refitted, withRequest } from "../rules/refit"
 import { dayIn, isLive, tripOf, whoOf } from "../rules/rides"
 import { wishRefusal } from "../rules/wish"
@@ -50,6 +51,7 @@ const BLANK = {
 const columnsOf = (wish: Wish) => ({
   ...pick(wish, ["fromId", "toId", "shape", "arrive", "groupName", "groupCount"]),
   ...pick(wish, ["purpose", "contact", "alone", "holidayReason"]),
+  onwardIds: [...(wish.onwardIds ?? [])],
   essential: wish.essential === true,
   ...pick(wish, ["wheelchair", "escort", "doorMinutes"]),
   at: fromMinutes(wish.at),
@@ -71,6 +73,7 @@ const tidied = (wish: Wish): Wish => ({
   ...wish,
   riderIds: [...new Set(wish.riderIds)],
   backAt: wish.shape === "ONE_WAY" ? null : wish.backAt,
+  onwardIds: wish.shape === "ONE_WAY" ? [] : wish.onwardIds,
 })
 
 /** A new rider whose absence from the office covers the start of the ride. */
@@ -97,8 +100,8 @@ async function checked(
 ): Promise<Outcome<{ needsApproval: boolean; holidayReason: string }>> {
   const refusal = wishRefusal(wish, toMinutes(now))
   if (refusal) return refuse(refusal)
-  const places = await tx.place.findMany({ where: { id: { in: [wish.fromId, wish.toId] } } })
-  if (places.length < 2) return refuse({ code: "no_such_place" })
+  const places = await tx.place.findMany({ where: { id: { in: placesOf(wish) } } })
+  if (places.length < new Set(placesOf(wish)).size) return refuse({ code: "no_such_place" })
   const personIds = new Set([...wish.riderIds, ...(wish.payer?.kind === "person" ? [wish.payer.id] : [])])
   if ((await tx.person.count({ where: { id: { in: [...personIds] } } })) < personIds.size)
     return refuse({ code: "no_such_person" })
@@ -167,12 +170,7 @@ export async function planAround(tx: Tx, wishes: readonly Wish[], now: Date): Pr
   const office = await officeSettingsOf(tx)
   const days = new Set(wishes.flatMap(({ at, backAt }) => [at, backAt ?? at]).map((minute) => dayIn(office, minute)))
   const spans: Interval[] = [...days].map((day) => daySpan(day, office.zone))
-  return planOf(
-    tx,
-    spans,
-    now,
-    wishes.flatMap(({ fromId, toId }) => [fromId, toId]),
-  )
+  return planOf(tx, spans, now, wishes.flatMap(placesOf))
 }
 
 /** `untold`: persons who get no message, because they hear it otherwise or have died. */

@@ -17,6 +17,7 @@ import { holdsIn } from "../queries/plan"
 import { requestsOf } from "../queries/requests"
 import { tripsOf } from "../queries/trips"
 import { type TripContext, tripArrangements, tripNews } from "../rules/arrangements"
+import { wayThrough } from "../rules/onward"
 import type { Trip } from "../schema/trip"
 import { lockCars } from "./lock"
 
@@ -60,7 +61,8 @@ async function storedTrips(tx: Tx, zone: Zone, now: Date, earlier: readonly Trip
     return { trips, context: { ...time, requests: [], places: [], holds: [], vehicles: [], drivers: [] } }
   const stops = trips.flatMap((trip) => trip.stops)
   const requests = await requestsOf(tx, { id: { in: stops.map(({ requestId }) => requestId) } })
-  const places = await tx.place.findMany({ where: { id: { in: stops.map(({ placeId }) => placeId) } } })
+  const passed = wayThrough({ requests }, stops).map(({ placeId }) => placeId)
+  const places = await tx.place.findMany({ where: { id: { in: passed } } })
   const failures = stops.filter(({ brokenOff }) => brokenOff).map(({ at }) => ({ from: at, to: at + 1 }))
   const holds = failures.length > 0 ? await holdsIn(tx, failures) : []
   return { trips, context: { ...(await fleetDetailsOf(tx)), ...time, requests, places, holds } }

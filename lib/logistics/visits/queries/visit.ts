@@ -22,6 +22,7 @@ import { visitFacts } from "../facts"
 import { HELPER_ROLES, mayReadVisits } from "../policy"
 import { RIDE_ORIGIN, type Visit } from "../schema"
 import { visitTables } from "../tables"
+import { calledDepartures } from "./roll-call"
 import { installation } from "./surroundings"
 
 const TABLES = { ...mealTables, ...costTables, ...visitTables }
@@ -95,6 +96,7 @@ export async function visitFor(actor: UserActor, eventId: string, now: Date) {
     settlement,
     choices,
     busLeaderId: bus?.leaderId ?? "",
+    departures: bus?.leaderId ? await calledDepartures(event, visit, requests) : [],
     seesPhones,
     mayRun,
     mayEdit: mayRun && visit.state !== "settled" && visit.state !== "cancelled",

@@ -6,12 +6,15 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import type { Erased } from "@/lib/kernel/tables/erased"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { BOARDING_MARKS, type LeaderView } from "@/lib/logistics/buses/schema"
-import type { VisitStop } from "../schema"
+import type { Visit, VisitStop } from "../schema"
 
 /** The newest mark of each rider, by leg and by their place on the list. `at` is in milliseconds. */
 export const rollCallMarks = z.record(
   z.string(),
-  z.record(z.string(), z.object({ mark: z.enum(BOARDING_MARKS), at: z.int().min(-8.64e15).max(8.64e15), nonce: z.string() })),
+  z.record(
+    z.string(),
+    z.object({ mark: z.enum(BOARDING_MARKS), at: z.int().min(-8.64e15).max(8.64e15), nonce: z.string() }),
+  ),
 )
 
 /** Stored marks without those of some riders. The same value is returned when they have none. */
@@ -22,6 +25,9 @@ export function marksWithout(stored: unknown, { ids }: Pick<Erased, "ids">): unk
     legs.map(([leg, marks]) => [leg, Object.fromEntries(Object.entries(marks).filter(([id]) => !ids.has(id)))]),
   )
 }
+
+/** Names one departure. `runId` is that of a row of the programme, or of a request for a car. */
+export const departureKey = (runId: string, leg: string): string => `${runId} ${leg}`
 
 type Departure = Omit<LeaderView["rides"][number], "marks">
 
@@ -62,7 +68,7 @@ export function departuresOf(
     const riders = [...new Set(day.flatMap(({ attendees }) => attendees.map(({ id }) => id)))]
     const placeOf = (stop?: VisitStop): string => (stop ? stop.place || stop.title : home)
     const ofStop = ({ id, title }: VisitStop, leg: Departure["leg"]) => {
-      return { key: `${id} ${leg}`, runId: id, leg, title, riders }
+      return { key: departureKey(id, leg), runId: id, leg, title, riders }
     }
     return day.flatMap((stop, at): Departure[] => {
       const before = day[at - 1]
@@ -77,4 +83,23 @@ export function departuresOf(
       ]
     })
   })
+}
+
+/** The departures of the days without a programme: each way of a booked car, with those for whom it was asked. */
+export function departuresOfCars(
+  { stops, visitors, hosts }: Visit,
+  zone: Zone,
+  requests: readonly Booked[],
+): Departure[] {
+  const dayAt = (minute: number): string => dayOf(fromMinutes(minute), zone)
+  return requests
+    .filter(({ at }) => !stops.some(({ from }) => dayAt(from) === dayAt(at)))
+    .flatMap((request) => {
+      const { id: runId, purpose: title, riderIds } = request
+      const riders = [...visitors, ...hosts].filter(({ personId }) => riderIds.includes(personId)).map(({ id }) => id)
+      return bookedDrives([request]).map(({ at, start, end }, nth): Departure => {
+        const leg = nth === 0 ? "out" : "back"
+        return { key: departureKey(runId, leg), runId, leg, title, riders, from: at, to: at, start, end }
+      })
+    })
 }

@@ -14,13 +14,14 @@ import type { BoardingDeed } from "@/lib/logistics/buses/schema/inputs"
 import { ridersShownTo } from "@/lib/logistics/buses/store/leader"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
+import { calledDepartures } from "../queries/roll-call"
 import { visitOf } from "../queries/visit"
-import { bookedDrives, departuresOf, marksWithout, rollCallMarks } from "../rules/roll-call"
+import { departureKey, marksWithout, rollCallMarks } from "../rules/roll-call"
 import { RIDE_ORIGIN } from "../schema"
 import type { busLeaderInput } from "../schema/inputs"
 import { inVisit } from "./open"
 
-// The roll-call of an inspection, on the page of a bus leader. Its bus has a leader and no runs: it follows the programme.
+// The roll-call of an inspection, on the page of a bus leader. Its bus has a leader and no runs: it follows the programme and the cars.
 
 /** Names who calls the roll, or nobody. Refuses no_such_person. */
 export const saveBusLeader = (actor: UserActor, { eventId, leaderId }: z.output<typeof busLeaderInput>, now: Date) =>
@@ -53,10 +54,7 @@ export async function rollCallView(leader: DelegateActor, now: Date): Promise<Le
   const requests = await requestsOfOrigin(db(), RIDE_ORIGIN, [event.id])
   const cars = requests.flatMap(({ rides }) => rides)
   const car = cars.find(({ dropOffAt }) => dropOffAt >= toMinutes(now)) ?? cars.at(-1)
-  const stored = await db().visitStop.findMany({ where: { eventId: event.id }, select: { id: true, rollCall: true } })
-  const marksOf = new Map(stored.map(({ id, rollCall }) => [id, rollCallMarks.parse(rollCall)]))
-  const home = wordsFor(DEFAULT_LOCALE, "visits")("rollCall.home")
-  const departures = departuresOf(visit.stops, event.zone, home, bookedDrives(requests))
+  const departures = await calledDepartures(event, visit, requests)
   const ids = [...new Set(departures.flatMap(({ riders }) => riders))]
   return {
     zone: event.zone,
@@ -67,39 +65,44 @@ export async function rollCallView(leader: DelegateActor, now: Date): Promise<Le
       driverPhone: car?.driverPhone ?? "",
     },
     people: await ridersShownTo(leader, bus, ids, now),
-    rides: departures.map((ride) => {
-      const marks = Object.entries(marksOf.get(ride.runId)?.[ride.leg] ?? {})
-      return { ...ride, marks: Object.fromEntries(marks.map(([id, { mark }]) => [id, mark])) }
-    }),
+    rides: departures,
   }
 }
 
-/** As `markBoarding`, where the run is a row of the programme. Refuses not_bus_leader. */
+/** As `markBoarding`, where the run is a row of the programme or a request for a car. Refuses not_bus_leader. */
 export const markRollCall = (leader: DelegateActor, entry: Received<BoardingDeed>): Promise<Outcome<null>> =>
   inEventAs(THE_PROGRAM, leader.eventId, maySeeEvent, async (tx, { id: eventId }) => {
     const { runId, leg, mark, participationIds } = entry.deed
     const bus = await busLedBy(tx, leader)
     const stop = await tx.visitStop.findFirst({ where: { id: runId, eventId } })
-    if (!bus || !stop) return refuse({ code: "not_bus_leader" })
-    const marks = rollCallMarks.parse(stop.rollCall)
+    const isCar = (await tx.carRequest.count({ where: { id: runId, originKind: RIDE_ORIGIN, originKey: eventId } })) > 0
+    const keeper = isCar ? await tx.visit.findUnique({ where: { eventId } }) : stop
+    if (!bus || !keeper) return refuse({ code: "not_bus_leader" })
+    const marks = rollCallMarks.parse(keeper.rollCall)
+    const key = isCar ? departureKey(runId, leg) : leg
     const made = { mark, at: +entry.at, nonce: entry.nonce }
     const riders = await tx.participation.findMany({ where: { eventId, id: { in: participationIds } } })
     const marked = riders.filter(({ id }) => {
-      const known = marks[leg]?.[id]
+      const known = marks[key]?.[id]
       return !known || (known.nonce !== made.nonce && known.at <= made.at)
     })
     if (marked.length === 0) return accept(null)
-    const rollCall = { ...marks, [leg]: { ...marks[leg], ...Object.fromEntries(marked.map(({ id }) => [id, made])) } }
-    await tx.visitStop.update({ where: { id: runId }, data: { rollCall } })
+    const rollCall = { ...marks, [key]: { ...marks[key], ...Object.fromEntries(marked.map(({ id }) => [id, made])) } }
+    if (isCar) await tx.visit.update({ where: { eventId }, data: { rollCall } })
+    else await tx.visitStop.update({ where: { id: runId }, data: { rollCall } })
     const subject = { kind: "bus", id: bus.id, title: bus.name }
     await writeAudit(tx, leader, { eventId, action: "bus.boarding", subject, after: { people: marked.length } })
     return accept(null)
   })
 
-/** Takes a rider's marks out of the programme, in the caller's transaction. */
+/** Takes a rider's marks out of the visit and its programme, in the caller's transaction. */
 export async function dropMarks(tx: Tx, eventId: string, participationId: string): Promise<void> {
+  const gone = { ids: new Set([participationId]) }
+  const { rollCall: own } = await tx.visit.findUniqueOrThrow({ where: { eventId } })
+  const kept = marksWithout(own, gone)
+  if (kept !== own) await tx.visit.update({ where: { eventId }, data: { rollCall: rollCallMarks.parse(kept) } })
   for (const { id, rollCall } of await tx.visitStop.findMany({ where: { eventId } })) {
-    const rest = marksWithout(rollCall, { ids: new Set([participationId]) })
+    const rest = marksWithout(rollCall, gone)
     if (rest !== rollCall) await tx.visitStop.update({ where: { id }, data: { rollCall: rollCallMarks.parse(rest) } })
   }
 }

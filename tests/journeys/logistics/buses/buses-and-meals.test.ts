@@ -41,7 +41,7 @@ test("riders are shared out over buses, and a leader counts them without a netwo
 
   const { phone } = await phoneOf(eventId, staff[0].id)
   await openTab(phone, "我的")
-  await phone.getByRole("link", { name: /带车人：进入点名/ }).click()
+  await phone.getByRole("link", { name: /带车人：乘车点名/ }).click()
   await seeText(phone, "已上车 0 人")
   expectPageConsole(/ERR_INTERNET_DISCONNECTED/)
   await phone.context().setOffline(true)

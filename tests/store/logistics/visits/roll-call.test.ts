@@ -101,6 +101,33 @@ test("the leader of an inspection sees before each departure who is not aboard, 
   expect((await read()).busLeaderId).toBe("")
 })
 
+test("without a programme the roll is called for the ways of the car, and the page counts who is aboard", async () => {
+  const { clerk, eventId, read } = await visitOf("inspection", "no-programme")
+  const ids = (await read()).visit.visitors.map(({ id }) => id)
+  const car = { eventId, fromId: "机关", toId: "水库", day, time: "08:30", backTime: "11:30", attendeeIds: ids }
+  must("ride", await saveVisitRide(clerk, visitRideInput.parse(car), NOW))
+  must("leader", await saveBusLeader(clerk, { eventId, leaderId: ids[0] }, NOW))
+  const leader = { kind: "delegate", eventId, participationId: ids[0], name: "顾明远" } as const
+  const { rides } = await rollCallView(leader, NOW)
+  expect(rides.map(({ start, end, riders }) => `${start}>${end} ${riders.length}`)).toEqual([
+    "机关>水库 2",
+    "水库>机关 2",
+  ])
+  const deed = { runId: rides[0].runId, leg: rides[0].leg, participationIds: ids, mark: "aboard" as const }
+  must("marks", await markRollCall(leader, { nonce: "n1", at: NOW, deed }))
+  expect(codeOf(await markRollCall(leader, { nonce: "n2", at: NOW, deed: { ...deed, runId: eventId } }))).toBe(
+    "not_bus_leader",
+  )
+  const aboard = async () =>
+    (await read()).departures.map(({ riders, marks }) => boardingOf(riders, marks).aboard.length)
+  expect(await aboard()).toEqual([2, 0])
+  expect((await heldForDelegate(leader, "zh-CN", () => "")).join()).toContain("去程点名，已上车")
+  must("erasure", await erasePerson(await makeUser("eraser", "ADMINISTRATOR"), { eventId, participationId: ids[1] }))
+  expect(JSON.stringify(await db().visit.findUnique({ where: { eventId } }))).not.toContain(ids[1])
+  must("removal", await removeVisitPerson(clerk, { eventId, participationId: ids[0] }, NOW))
+  expect(JSON.stringify(await db().visit.findUnique({ where: { eventId } }))).not.toContain(ids[0])
+})
+
 /** An inspection whose two deputies are aboard. */
 async function called(login: string) {
   const { clerk, eventId, read } = await visitOf("inspection", login)

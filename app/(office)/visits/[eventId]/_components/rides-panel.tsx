@@ -7,7 +7,8 @@ import { Panel } from "@/components/ui/panel"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { dayOf, timeOf } from "@/lib/kernel/zoned"
+import { dayAndTime, dayOf, timeOf } from "@/lib/kernel/zoned"
+import { boardingOf } from "@/lib/logistics/buses/rules/boarding"
 import type { VisitPageData } from "@/lib/logistics/visits/queries/visit"
 import { rideWords } from "@/lib/logistics/visits/queries/words"
 import { cancelVisitRideAction, saveVisitBusLeaderAction, saveVisitRideAction } from "../../actions"
@@ -105,6 +106,22 @@ function BusLeader({ pageData: { event, visit, busLeaderId, mayEdit } }: { pageD
   )
 }
 
+/** How many are aboard at each departure, once somebody calls the roll. */
+function Boarded({ pageData: { event, departures } }: { pageData: VisitPageData }) {
+  const t = useTranslations("visits")
+  const ofBuses = useTranslations("buses")
+  const locale = useLocale()
+  const rows = departures.map(({ key, from, start, end, riders, marks }) => {
+    const { aboard, ownWay, expected } = boardingOf(riders, marks)
+    const count = ofBuses("phonePage.count", { expected, aboard: aboard.length, ownWay: ownWay.length })
+    return { key, cells: [dayAndTime(fromMinutes(from), event.zone, locale), `${start} → ${end}`, count] }
+  })
+  const title = ofBuses("phonePage.title")
+  return (
+    <List fixed label={title} columns={[t("time"), t("rides.route"), title]} rows={rows} empty={t("rollCall.none")} />
+  )
+}
+
 /** The visit's requests for cars, with what the dispatcher has made of them. */
 export function RidesPanel({ pageData }: { pageData: VisitPageData }) {
   const t = useTranslations("visits")
@@ -147,6 +164,7 @@ export function RidesPanel({ pageData }: { pageData: VisitPageData }) {
   return (
     <Panel title={t("rides.title")} actions={actions}>
       <List fixed label={t("rides.title")} columns={columns} rows={rows} empty={t("rides.none")} />
+      {pageData.busLeaderId ? <Boarded pageData={pageData} /> : null}
     </Panel>
   )
 }
