@@ -134,7 +134,12 @@ test("the office's pages have something to show", async () => {
     followUp: (await ledgerPage(actor, ledgerView.parse({}), now))?.list.rows,
     promises: (await yearAtDesk(actor, 2026, now))?.handlings.flatMap(promisesOf).filter(({ carriedTo }) => carriedTo),
     merged: asEntries((await yearAtDesk(actor, undefined, now))?.handlings ?? []).filter(({ length }) => length === 2),
-    checkUps: (await roundsPage(actor, now))?.rows.filter(({ round, tally }) => !round.closed && tally.roll === 42),
+    checkUps: (await roundsPage(actor, now))?.rows.filter(
+      ({ round, tally }) => round.kind === "checkUp" && !round.closed && tally.roll === 42,
+    ),
+    teamCars: await db().tripStop.findMany({
+      where: { request: { originKind: "tour", onwardIds: { isEmpty: false } } },
+    }),
     shortMotions: [...((await deskPage(actor, deskView.parse({}), now))?.list?.counts.values() ?? [])].filter(
       fallsShort,
     ),

@@ -9,6 +9,7 @@ import { newId } from "@/lib/platform/new-id"
 import { previewRoll } from "@/lib/veterans/queries/import"
 import { veteransOf } from "@/lib/veterans/queries/roll"
 import { RIDE_ORIGIN } from "@/lib/veterans/queries/round"
+import { TEAM_ORIGIN } from "@/lib/veterans/queries/team-cars"
 import type { StopResult } from "@/lib/veterans/schema/phone"
 import { type RoundKind, roundInput, USUAL_ROUND } from "@/lib/veterans/schema/round"
 import { veteranInput } from "@/lib/veterans/schema/veteran"
@@ -86,11 +87,19 @@ const enterPlaces = ({ organiser }: DemoOffice) =>
     return accept(null)
   })
 
-type Made = { kind: RoundKind; title: string; fromDay: string; untilDay: string; bring: string; repeat: string }
+type Made = {
+  byCar?: boolean
+  kind: RoundKind
+  title: string
+  fromDay: string
+  untilDay: string
+  bring: string
+  repeat: string
+}
 
 async function makeRound(
   { organiser }: DemoOffice,
-  made: Made,
+  { byCar, ...made }: Made,
   leaders: readonly Listed[],
   now: Date,
 ): Promise<string> {
@@ -101,7 +110,7 @@ async function makeRound(
   })
   const { roundId } = must(made.title, await saveRound(organiser, input, now))
   for (const [index, { personId }] of leaders.entries()) {
-    const team = { roundId, teamId: "", name: `第${index + 1}组`, leaderIds: [personId], others: "" }
+    const team = { roundId, teamId: "", name: `第${index + 1}组`, leaderIds: [personId], others: "", byCar }
     must("team", await saveTeam(organiser, team, now))
   }
   return roundId
@@ -118,7 +127,7 @@ const report = ({ clerk }: DemoOffice, roundId: string, resultOf: (index: number
     return accept(null)
   })
 
-/** 42 veterans and a surviving spouse, a round of visits that is closed, and a check-up that is under way. */
+/** 42 veterans and a surviving spouse, a closed round of visits, a check-up that is under way, and visits to come by car. */
 export async function veterans(office: DemoOffice): Promise<void> {
   const { organiser, clerk, today, now } = office
   const long = at(dayAfter(today, -60), "08:00")
@@ -184,4 +193,15 @@ export async function veterans(office: DemoOffice): Promise<void> {
   const firstDay = { originKind: RIDE_ORIGIN, at: { lt: at(workingDayAfter(today, 3), "00:00") } }
   const requestIds = (await db().carRequest.findMany({ where: firstDay })).map(({ id }) => id)
   must("cars", await inTransaction((tx) => dispatchRequests(tx, organiser, requestIds, now)))
+
+  const coming = { title: "节前走访慰问", fromDay: workingDayAfter(today, 8), untilDay: workingDayAfter(today, 9) }
+  const comingId = await makeRound(
+    office,
+    { ...visits, ...coming, kind: "festival", repeat: "none", byCar: true },
+    leaders,
+    now,
+  )
+  must("tours to come", await shareOutRound(organiser, { roundId: comingId, anew: false }, now))
+  const ofTeams = (await db().carRequest.findMany({ where: { originKind: TEAM_ORIGIN } })).map(({ id }) => id)
+  must("cars of the teams", await inTransaction((tx) => dispatchRequests(tx, organiser, ofTeams, now)))
 }
