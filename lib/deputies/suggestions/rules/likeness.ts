@@ -3,7 +3,7 @@ import { piecesOf } from "./terms"
 
 /** Phrases that go with any matter. In a long past their rarity would discount them, but not in a short one. */
 const STOCK =
-  /高质量|发展|推动|促进|完善|提升|提高|优化|强化|支持|助力|打造|深化|体系|水平|服务|整治|治理|维修|改造|新建|扩建|建设|规范|管理|监管|保障|改善|增设|设立|建立|健全|实施|开展|重视|提案|[我全]省/g
+  /高质量|发展|推动|促进|完善|提升|提高|优化|强化|支持|助力|打造|深化|体系|水平|服务|整治|治理|维修|改造|新建|扩建|建设|规范|管理|监管|保障|改善|增设|设立|建立|健全|实施|开展|重视|修建|修复|改建|重建|扶持|开通|打击|防治|简化|办理|增加|扩大|调整|落实|推广|提案|[我全]省/g
 /** What the likeness of two titles adds to that of the whole texts. */
 const TITLE_PART = 0.1
 

@@ -1,5 +1,6 @@
 import type { ItemText } from "../schema/item"
 import { likenesses } from "./likeness"
+import { scatteredPairs, without } from "./scattered-words"
 
 // Which unit a text is for, learned from the texts that units were given before (docs/design/suggestions.md#proposed-units).
 
@@ -17,7 +18,7 @@ const BALANCE = 0.3
 const LEAST_PART = 0.2
 const CHANCE = 0.6
 /** To be preselected, a lead must have been right so often in at least so many tries. */
-const SURE = { right: 0.9, tries: 20 } as const
+const SURE = { right: 0.93, tries: 20 } as const
 
 /** Over the length of `a`. */
 function dot(a: Float64Array, b: Float64Array): number {
@@ -76,7 +77,11 @@ function sureLead(tries: { lead: number; isRight: boolean }[]): number {
 
 /** For each text up to three units, the likeliest first, by kernel ridge regression. None where no precedent is like it. */
 export function unitOffers(past: readonly Precedent[], texts: readonly ItemText[]): UnitOffer[][] {
-  const all = likenesses([...past.map(({ text }) => text), ...texts], past.length)
+  const scattered = scatteredPairs(past)
+  const all = likenesses(
+    [...past.map(({ text }) => text), ...texts].map((text) => without(scattered, text)),
+    past.length,
+  )
   const root = inverseRoot(
     all.slice(0, past.length).map(({ alike }, at) => alike.map((value, column) => value + (column === at ? RIDGE : 0))),
   )

@@ -28,6 +28,17 @@ test.each([
   expect(offers.filter(({ isSure }) => isSure)).toEqual([])
 })
 
+test("the name of a township, which goes with every unit, speaks for none", () => {
+  const matters = ["敬老院", "卫生室", "红绿灯", "灌溉渠", "幼儿园", "古戏台"]
+  const past = pastOf(
+    ["云岭乡", "青石镇", "柳湾镇", "龙潭镇"]
+      .flatMap((town) => matters.map((matter, nth) => [town + matter, `单位${nth}`]))
+      .filter((_, at) => at % 7 !== 6),
+  )
+  const found = unitOffers(past, ["修建云岭乡防洪堤", "扩建青石镇幼儿园"].map(textOf))
+  expect(found.map((offers) => offers.map(({ unit }) => unit))).toEqual([[], ["单位4"]])
+})
+
 test("without a past nothing is offered", () => {
   expect(unitOffers([], [textOf("修路")])).toEqual([[]])
 })
