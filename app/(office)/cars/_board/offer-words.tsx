@@ -15,6 +15,9 @@ import { useBoardWords } from "./use-words"
 
 export const NUMBERS = ["①", "②", "③", "④", "⑤", "⑥", "⑦"]
 
+/** More fellow riders than this get in and out along the way, and a list of them says nothing. */
+const MOST_NAMED = 3
+
 type Props = { desk: Desk; plan: CarPlan; requestId: string; offer: Offer; number: string }
 
 /** What an offer is, what it costs, and what it changes for whom. `plan` is the one that it was made from. */
@@ -57,7 +60,9 @@ export function OfferWords({ desk, plan, requestId, offer: { way, draft, takenFr
   const title =
     takenFrom.length > 0
       ? t("ways.takeCar", { other: list(takenFrom.map(words.who)) })
-      : t(`ways.${way.kind}`, { vehicle: words.vehicle(way.vehicle), other })
+      : !way.other && way.sharesWith.length > MOST_NAMED
+        ? t("ways.shareMany", { vehicle: words.vehicle(way.vehicle) })
+        : t(`ways.${way.kind}`, { vehicle: words.vehicle(way.vehicle), other })
   const tells = t("ways.tells", { count: peopleTold(plan, draft).length })
   return (
     <>

@@ -35,7 +35,7 @@ export function lateSeat(
 ): Draft | null {
   const running = among.filter((trip) => trip.state !== "DONE" && trip.to > plan.now)
   const wanted = Math.max(ride.wanted, plan.now)
-  for (const at of [wanted, wanted + Math.round(patience / 2), wanted + patience]) {
+  for (const at of new Set([wanted, wanted + Math.round(patience / 2), wanted + patience])) {
     const seats = running.flatMap((car) => {
       const { id, vehicleId } = car
       const placed = placeRide(plan, ride, { vehicleId, at })

@@ -12,7 +12,7 @@ import type { RideKey } from "../schema/trip"
 import { withTripsTold } from "./tell"
 import { writeDraft } from "./write"
 
-/** `only`: their other ways are left as they are. With `patience` they may wait so many minutes longer, and join a car on the road. */
+/** `only`: their other ways are left as they are. With `patience`, even of 0, they first try the cars on the road, and may wait so many minutes longer. */
 type Narrowed = { readonly only?: readonly RideKey[]; readonly patience?: number }
 
 /**
@@ -45,7 +45,7 @@ async function dispatchByDay(
         (ride) => requestIds.includes(ride.requestId) && (only?.some(isRide(ride)) ?? true),
       )
     for (const ride of open()) {
-      const seat = patience ? lateSeat(plan, ride, patience) : null
+      const seat = patience === undefined ? null : lateSeat(plan, ride, patience)
       if (seat && (await writeDraft(tx, actor, plan, seat)).ok) plan = await planOfDay(tx, day, now)
     }
     const wanted = open()

@@ -19,6 +19,7 @@ import { driveIn, metresOf } from "@/lib/cars/cars/rules/roads"
 import { placeInput } from "@/lib/cars/cars/schema/fleet"
 import { type CarPlan, type ChangeKind, type Draft, NO_CHANGE } from "@/lib/cars/cars/schema/trip"
 import { markEssential } from "@/lib/cars/cars/store/ask"
+import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { enterDistance, removeDistance } from "@/lib/cars/cars/store/keep-fleet"
 import { savePlace } from "@/lib/cars/cars/store/places"
 import { markTrip } from "@/lib/cars/cars/store/trip-state"
@@ -244,6 +245,17 @@ test("a relief makes no detour with its rider, whose way on is asked for where i
   accepted(await enterDistance(office.dispatcher, { fromId: placeId, toId, minutes: 20, kilometres: 12 }))
   expect(unknownWaysOn(await read("09:15", [placeId]), [key], placeId)).toEqual([])
   accepted(await removeDistance(office.dispatcher, { fromId: placeId, toId }))
+})
+
+test("a ride that can join a car on the road in time does so, though another car is free", async () => {
+  const day = "2027-05-14"
+  const { ask, read } = morning(day)
+  const [fromId, toId] = ["西河镇", "县人大机关"].map((name) => office.places.get(name))
+  await ask(0, "1号车", { time: "08:50", toId: fromId })
+  const requestId = await ask(1, null, { time: "09:30", fromId, toId })
+  const now = at(day, "08:52")
+  accepted(await inTransaction((tx) => dispatchRequests(tx, office.dispatcher, [requestId], now, { patience: 0 })))
+  expect((await read("08:52")).trips.map(({ stops }) => stops.length)).toEqual([4])
 })
 
 test("a reported breakdown is replanned from where the riders are, and papers and messages say so", async () => {
