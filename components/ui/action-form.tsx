@@ -62,7 +62,7 @@ type Opener = {
   size?: ButtonSize
 }
 
-/** A button that opens an ActionForm in a dialog. */
+/** A button that opens an ActionForm in a dialog. With `onClose` it is open and has no button, for an entry of a menu. */
 export function FormDialog<I, T>({
   label,
   about,
@@ -70,20 +70,24 @@ export function FormDialog<I, T>({
   size,
   lead,
   wide,
+  onClose,
   ...form
-}: Props<I, T> & Opener & { lead?: string; wide?: boolean }) {
+}: Props<I, T> & Opener & { lead?: string; wide?: boolean; onClose?: () => void }) {
   const [open, setOpen] = useState(false)
   const title = about ? `${label} · ${about}` : label
+  const close = onClose ?? (() => setOpen(false))
   const finish = (value: T) => {
-    if (!form.again) setOpen(false)
+    if (!form.again) close()
     form.onDone?.(value)
   }
   return (
     <>
-      <Button tone={tone} size={size} aria-label={about ? title : undefined} onClick={() => setOpen(true)}>
-        {label}
-      </Button>
-      <Dialog open={open} onClose={() => setOpen(false)} title={title} lead={lead} wide={wide}>
+      {onClose ? null : (
+        <Button tone={tone} size={size} aria-label={about ? title : undefined} onClick={() => setOpen(true)}>
+          {label}
+        </Button>
+      )}
+      <Dialog open={open || onClose !== undefined} onClose={close} title={title} lead={lead} wide={wide}>
         <ActionForm {...form} onDone={finish} />
       </Dialog>
     </>

@@ -19,6 +19,7 @@ import {
   roundInput,
   shareOutInput,
   teamInput,
+  tickSeveralInput,
   wishInput,
 } from "@/lib/veterans/schema/round"
 import {
@@ -39,7 +40,7 @@ import { closeRound, deleteRound, reopenRound, saveRound } from "@/lib/veterans/
 import { arrangeStop, markStop, pickPeople, shareOutRound } from "@/lib/veterans/store/stops"
 import { deleteTeam, saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, deleteVeteran, saveVeteran, setOnRoll } from "@/lib/veterans/store/veterans"
-import { changeWay, dispatchRound } from "@/lib/veterans/store/ways"
+import { changeWay, dispatchRound, tickSeveral } from "@/lib/veterans/store/ways"
 import { deleteWish, finishWish, saveWish } from "@/lib/veterans/store/wishes"
 import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 
@@ -92,6 +93,7 @@ export const shareOutRoundAction = timedAction("round.share_out", shareOutInput,
 export const arrangeRoundStopAction = timedAction("round.arrange", arrangeStopInput, arrangeStop, refresh)
 export const markRoundStopAction = timedAction("round.mark", markStopInput, markStop, refresh)
 export const changeRoundWayAction = timedAction("round.way", changeWayInput, changeWay, refresh)
+export const tickRoundStopsAction = timedAction("round.tick_several", tickSeveralInput, tickSeveral, refresh)
 export const dispatchRoundAction = timedAction("round.dispatch", oneRoundInput, giveCars, refresh)
 
 export const saveVeteranWishAction = timedAction("veterans.wish", wishInput, saveWish, refresh)

@@ -112,10 +112,11 @@ export async function roundPage(actor: Actor, roundId: string, now: Date) {
   if (!row) return null
   const pageData = await readRound(db(), row, await roundContext(db(), now))
   const rule = await carRuleOf()
+  const minute = minuteOfDay(now, pageData.zone)
   return {
     ...pageData,
-    longWaits: longWaits(pageData.lines, pageData.facts.today, rule.lateMinutes),
-    minute: minuteOfDay(now, pageData.zone),
+    longWaits: longWaits(pageData.lines, pageData.facts.today, minute, rule.lateMinutes),
+    minute,
     dispatches: mayDispatch(actor, rule),
     places: await placeNames(),
     next: row.followed ? null : nextRound(pageData.facts.round, pageData.facts.today),

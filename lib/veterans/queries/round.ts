@@ -1,5 +1,5 @@
 import { z } from "zod"
-import { requestsOfOrigin, type ServedRequest } from "@/lib/cars/cars/queries/requests"
+import { type ServedRequest, servedRequests } from "@/lib/cars/cars/queries/requests"
 import { LEGS, type Leg, PRIVATE_ORIGIN } from "@/lib/cars/cars/schema/request"
 import { travelOf } from "@/lib/cars/dispatch/rules/travel"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -34,10 +34,12 @@ export const roundOf = ({ rollId: _, lastPlan: __, followed: ___, closedAt, ...r
 
 function rideOf(requests: readonly ServedRequest[], zone: string): Ride | null {
   const { main, homeward } = currentRequests(requests)
-  if (!main) return null
+  const last = homeward ?? main
+  if (!last) return null
   const served: Record<Leg, [ServedRequest, Leg]> = {
-    OUT: [main, "OUT"],
-    BACK: homeward ? [homeward, "OUT"] : [main, "BACK"],
+    // A request for the way home alone has no second leg, so that key finds no car.
+    OUT: main ? [main, "OUT"] : [last, "BACK"],
+    BACK: [last, homeward ? "OUT" : "BACK"],
   }
   const carOf = (leg: Leg) => served[leg][0].rides.find((ride) => ride.leg === served[leg][1])
   const legOf = (leg: Leg): RideLeg => {
@@ -52,11 +54,9 @@ function rideOf(requests: readonly ServedRequest[], zone: string): Ride | null {
     const minute = minuteOfDay(fromMinutes(car.pickUpAt), zone)
     return [{ leg, minute, vehicle, driver: car.driverName, phone: car.driverPhone }]
   })
-  const last = homeward ?? main
   const state = last.served ? "served" : last.state === "WAITING" ? "approval" : "open"
-  const there = carOf("OUT")
-  const arrival = there && minuteOfDay(fromMinutes(there.dropOffAt), zone)
-  return { state, cars, arrival, legs: { OUT: legOf("OUT"), BACK: legOf("BACK") } }
+  const [arrival, homeAt] = LEGS.map(carOf).map((car) => car && minuteOfDay(fromMinutes(car.dropOffAt), zone))
+  return { state, cars, arrival, homeAt, legs: { OUT: legOf("OUT"), BACK: legOf("BACK") } }
 }
 
 async function teamsOf(tx: Tx, roundId: string, zone: string): Promise<Team[]> {
@@ -105,7 +105,8 @@ export async function readRound(tx: Tx, row: RoundRow, context: RoundContext): P
   const round = roundOf(row)
   const stored = await tx.roundStop.findMany({ where: { roundId: round.id } })
   const personOf = new Map(stored.map(({ id, personId }) => [id, personId]))
-  const requests = round.kind === "checkUp" ? await requestsOfOrigin(tx, RIDE_ORIGIN, [...personOf.keys()]) : []
+  const ofStops = { originKind: RIDE_ORIGIN, originKey: { in: [...personOf.keys()] } }
+  const requests = round.kind === "checkUp" ? await servedRequests(tx, ofStops) : []
   const dayOfStop = new Map(stored.map(({ id, day }) => [id, day]))
   // The ride of a day on which somebody did not come says nothing of their new day.
   const current = requests.filter(
@@ -124,6 +125,7 @@ export async function readRound(tx: Tx, row: RoundRow, context: RoundContext): P
     teams: await teamsOf(tx, round.id, zone),
     stops: stored.map(({ id: _, roundId: __, asked, ...stop }) => ({
       ...stop,
+      ownLeg: LEGS.find((leg) => leg === stop.ownLeg),
       carAsked: asked !== "",
       result: resultOf.parse(stop.result),
     })),

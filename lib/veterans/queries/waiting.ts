@@ -1,10 +1,12 @@
+import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
+import { clockText } from "@/lib/kernel/day-minutes"
 import { listed } from "@/lib/kernel/listed"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf, instantOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
-import { examinedNotHome, notFetched, presumed } from "../rules/alarms"
+import { examinedNotHome, longWaits, overdue, presumed } from "../rules/alarms"
 import { teamsWithStaleRoute } from "../rules/cards"
 import { awaitingCars, type RoundLine } from "../rules/lines"
 import { isAway } from "../rules/way"
@@ -17,9 +19,18 @@ const DAYS_AHEAD = { round: 14, car: 3 }
 /** So many are named, and more of those who may have been left behind. */
 const NAMED = { usual: 3, alarm: 12 }
 
-function itemsOfRound({ facts, lines }: RoundPageData, { locale, zone, now }: WaitingInput): WaitingItem[] {
+function itemsOfRound(
+  { facts, lines }: RoundPageData,
+  { locale, zone, now }: WaitingInput,
+  lateMinutes: number,
+): WaitingItem[] {
   const { round, today } = facts
   const t = wordsFor(locale, "veterans")
+  const minute = minuteOfDay(now, zone)
+  const folded = (names: readonly string[], most: number): string =>
+    names.length > most
+      ? wordsFor(locale, "shell")("names.some", { names: listed(names.slice(0, most), locale), count: names.length })
+      : listed(names, locale)
   const item = (
     code: string,
     day: string,
@@ -32,7 +43,7 @@ function itemsOfRound({ facts, lines }: RoundPageData, { locale, zone, now }: Wa
     due: instantOf(day, "23:59", zone),
     kind: t("title"),
     sentence,
-    detail: listed(names.slice(0, most), locale),
+    detail: folded(names, most),
     href: `/veterans/rounds/${round.id}`,
     button: t("waiting.open"),
     marks: "veteranRounds",
@@ -50,7 +61,9 @@ function itemsOfRound({ facts, lines }: RoundPageData, { locale, zone, now }: Wa
   const stranded = examinedNotHome(lines).filter((line) => !carless.includes(line))
   const alarms = (
     [
-      ["round_not_fetched", "notFetched", notFetched(lines, today, minuteOfDay(now, zone))],
+      ["round_not_fetched", "notFetched", overdue(lines, "notFetched", today, minute)],
+      ["round_not_taken_home", "notTakenHome", overdue(lines, "notTakenHome", today, minute)],
+      ["round_not_arrived", "notArrived", overdue(lines, "notArrived", today, minute)],
       ["round_presumed_fetched", "presumedFetched", presumed(lines, "OUT")],
       ["round_presumed_home", "presumedHome", presumed(lines, "BACK")],
       ["round_not_home", "notHome", stranded],
@@ -60,13 +73,17 @@ function itemsOfRound({ facts, lines }: RoundPageData, { locale, zone, now }: Wa
     .map(([code, word, some]) =>
       item(code, today, t(`waiting.${word}`, { title, count: some.length }), names(some), NAMED.alarm),
     )
+  const waits = longWaits(lines, today, minute, lateMinutes).map((wait) =>
+    t("notes.wait", { ...wait, time: clockText(wait.minute) }),
+  )
   return [
     ...alarms,
+    waits.length > 0 && item("round_long_wait", today, t("waiting.longWaits", { title, count: waits.length }), waits),
     missing.some(({ why, stop }) => why !== "noCar" || stop.day < today) &&
       item("round_missing", deadline, t("waiting.missing", { title, count: missing.length }), names(missing)),
     carless.length > 0 &&
       item("round_without_car", today, t("waiting.carless", { title, count: carless.length }), names(carless)),
-    stale.length > 0 && item("route_stale", today, t("waiting.stale", { title }), stale),
+    stale.length > 0 && item("route_stale", today, t("waiting.stale", { title }), stale, stale.length),
     isFinished && item("round_to_close", round.untilDay, t("waiting.finished", { title }), []),
   ].filter((found) => found !== false)
 }
@@ -99,6 +116,7 @@ export const waiting: Waiting = async (input) => {
   )
   if (roll.rounds.length === 0) return items
   const context = await roundContext(db(), now)
-  for (const row of roll.rounds) items.push(...itemsOfRound(await readRound(db(), row, context), input))
+  const { lateMinutes } = await carRuleOf()
+  for (const row of roll.rounds) items.push(...itemsOfRound(await readRound(db(), row, context), input, lateMinutes))
   return items
 }

@@ -23,3 +23,13 @@ export function evenShares(had: readonly number[], count: number): number[] {
   }
   return totals.map((total, team) => total - (had[team] ?? 0))
 }
+
+/** The name that is proposed for one more team. */
+export function freeTeamName(
+  teams: readonly { name: string }[],
+  t: Say<"veterans">,
+  number = teams.length + 1,
+): string {
+  const proposed = t("team.proposed", { number })
+  return teams.some(({ name }) => name === proposed) ? freeTeamName(teams, t, number + 1) : proposed
+}

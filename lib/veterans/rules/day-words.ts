@@ -26,12 +26,27 @@ export function carWords(cars: readonly Car[], way: Way | undefined, result: Sto
     ...cars.map(({ leg, minute, vehicle, driver, phone }) =>
       t(`ride.${leg}`, { time: clockText(minute), car: [vehicle, driver, phone].filter(Boolean).join(" ") }),
     ),
+    ...(way?.byCar && way.ownLeg ? [t(way.ownLeg === "OUT" ? "way.ownWayThere" : "way.ownWayHome")] : []),
     ...(open.length > 1 ? [t("ride.open")] : open.map((leg) => t(`ride.without.${leg}`, { time }))),
   ]
 }
 
 export const transportWords = (needs: TransportNeeds | undefined, t: Say<"veterans">): string[] =>
   needWords(needs ?? {}, (need, values) => t(`needs.${need}`, values))
+
+/** What has been reported of a stop. For no result, the words that take one back. */
+export const resultWords = (result: StopResult, checkUp: boolean, t: Say<"veterans">): string =>
+  result === "visited"
+    ? t("states.visited", { checkUp: String(checkUp) })
+    : t(
+        result === ""
+          ? "stop.takeBack"
+          : result === "declined"
+            ? "states.declined"
+            : checkUp
+              ? "why.notToday"
+              : "why.notMet",
+      )
 
 /** Where somebody of a check-up is, and how sure that is. */
 export function stageWords(way: Way, result: StopResult, t: Say<"veterans">): string {
@@ -40,5 +55,5 @@ export function stageWords(way: Way, result: StopResult, t: Say<"veterans">): st
   if (doubt) return t(`way.implied.${doubt}`)
   if (stage === "home" && result === "") return t("way.homeUnexamined")
   if (stage === "home" && way.back !== "over") return t("way.homeAlone")
-  return way.back === "aboard" ? t("way.homeward") : t(`stages.${stage}`)
+  return t(`stages.${way.back === "aboard" ? "homeward" : stage}`)
 }

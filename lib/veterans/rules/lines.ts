@@ -83,13 +83,15 @@ export const wantsCar = ({ kind }: Round, { veteran, stop }: Pick<RoundLine, "ve
   kind === "checkUp" && !veteran.ownWay && !stop.ownWay
 
 /** What a stop's ride says of the way to a check-up and home. */
-function wayOf(round: Round, line: Pick<RoundLine, "veteran" | "stop" | "ride">): Way {
+function wayOf({ round, today }: RoundFacts, line: Pick<RoundLine, "veteran" | "stop" | "ride">): Way {
   const { stop, ride } = line
   const tripOf = (leg: Leg) => ride?.legs[leg].trip
   const usual = stop.minute === null ? null : stop.minute + round.stopMinutes
   return {
     byCar: wantsCar(round, line) && (stop.result !== "visited" || stop.carAsked),
     ownWay: stop.ownWay,
+    ownLeg: stop.ownLeg,
+    isPast: (stop.day || round.untilDay) < today,
     out: tripOf("OUT")?.progress ?? null,
     back: tripOf("BACK")?.progress ?? null,
     implied: LEGS.filter((leg) => tripOf(leg)?.isDone && tripOf(leg)?.ticked === "ahead"),
@@ -168,7 +170,7 @@ export function linesOf(facts: RoundFacts): RoundLine[] {
       const isFar = (round.kind !== "checkUp" || !veteran.ownWay) && livesFar({ address, area }, entered)
       const team = teams.find(({ id }) => id === stop.teamId) ?? null
       const known = { veteran, stop, team, address, area, isFar, ride: rides.get(veteran.personId) ?? null }
-      const way = round.kind === "checkUp" ? wayOf(round, known) : null
+      const way = round.kind === "checkUp" ? wayOf(facts, known) : null
       const carless = way ? legsWithoutCar(way, stop.result) : []
       return { ...known, way, carless, stage: way && stageOf(way, stop.result), number: 0, minute: null }
     })

@@ -11,7 +11,7 @@ import type { StopCard } from "../schema/phone"
 import type { Round, Team, WishLine } from "../schema/round"
 import { TEXT_FIELDS, TRANSPORT_TICKS, type Veteran } from "../schema/veteran"
 import { countWords } from "./calls"
-import { carWords, dayWords, stageWords, transportWords, whenWords } from "./day-words"
+import { carWords, dayWords, resultWords, stageWords, transportWords, whenWords } from "./day-words"
 import { apartFrom, type RoundFacts, type RoundLine, type Tally, tallyOf } from "./lines"
 import { teamCarWords } from "./team-car"
 import { goneWords, rideWords, stateWords } from "./words"
@@ -62,7 +62,7 @@ function routeTable(round: Round, cards: readonly StopCard[], { t, locale }: Pap
             ...(cars ? carWords(cars, way, result, t) : [t("ride.ownWay")]),
           )
         : listed(bring, locale),
-      result === "visited" ? t("states.visited", { checkUp: String(isCheckUp) }) : "",
+      result && resultWords(result, isCheckUp, t),
     ],
   )
   return reportTable("", columns, rows)
@@ -79,7 +79,10 @@ export function routesPaper(
     [...groupedBy(cards, ({ day }) => day)].map(([day, ofDay]) => ({ team, day, ofDay })),
   )
   const blocks = pages.flatMap(({ team, day, ofDay }, index): ReportBlock[] => {
-    const heading = [index > 0 && round.title, team.name, dayWords(day, locale), countWords(round, ofDay, t)]
+    const due = ofDay.filter(({ result }) => result !== "notMet")
+    const count = ofDay.length - due.length
+    const putOff = count > 0 && t("paper.putOff", { count, checkUp: String(round.kind === "checkUp") })
+    const heading = [index > 0 && round.title, team.name, dayWords(day, locale), countWords(round, due, t), putOff]
     const facts = [
       [t("team.leader"), team.leader ? `${team.leader.name} ${team.leader.phone}` : t("team.nobody")],
       [t("team.others"), team.others],

@@ -2,15 +2,24 @@
 
 import type { Leg } from "@/lib/cars/cars/schema/request"
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
-import type { Stage, StopResult, Way, WayChange } from "../schema/phone"
+import type { FIGURES, Stage, StopResult, Way, WayChange } from "../schema/phone"
 
-export function stageOf({ byCar, out, back }: Way, result: StopResult): Stage {
-  if (result === "visited") return byCar && back !== "over" ? "examined" : "home"
+/** Whether a car of the office is wanted for this leg. */
+export const isByCar = ({ byCar, ownLeg }: Way, leg: Leg): boolean => byCar && ownLeg !== leg
+
+export function stageOf(way: Way, result: StopResult): Stage {
+  const { out, back } = way
+  const isTakenHome = isByCar(way, "BACK")
+  if (result === "visited") return isTakenHome && back !== "over" ? "examined" : "home"
   if (back === "over") return result === "" ? "home" : "off"
   const hasLeft = (out !== null && out !== "ahead") || back === "aboard"
-  if (hasLeft && (byCar || result === "")) return "fetched"
-  return result !== "" ? "off" : byCar ? "toFetch" : "ownWay"
+  if (hasLeft && (isTakenHome || result === "")) return "fetched"
+  if (result !== "") return "off"
+  return way.isPast ? "lapsed" : isByCar(way, "OUT") ? "toFetch" : "ownWay"
 }
+
+/** They are still expected at the check-up. */
+const isExpected = (stage: Stage): boolean => stage === "toFetch" || stage === "ownWay"
 
 /** They have left home, and are not back. */
 export const isAway = (stage: Stage | null): boolean => stage === "fetched" || stage === "examined"
@@ -18,9 +27,9 @@ export const isAway = (stage: Stage | null): boolean => stage === "fetched" || s
 /** The legs that are still needed and have no car. */
 export function legsWithoutCar(way: Way, result: StopResult): Leg[] {
   const stage = stageOf(way, result)
-  if (!way.byCar || (stage !== "toFetch" && !isAway(stage))) return []
+  if (!way.byCar || (!isExpected(stage) && !isAway(stage))) return []
   const out: Leg[] = stage === "toFetch" && way.out === null ? ["OUT"] : []
-  return way.back === null ? [...out, "BACK"] : out
+  return way.back === null && isByCar(way, "BACK") ? [...out, "BACK"] : out
 }
 
 /** The leg whose end is only implied, where that could hide somebody who was left at their door or at the hospital. */
@@ -33,17 +42,33 @@ export function doubtfulLeg({ implied, byCar }: Way, result: StopResult): Leg | 
 export const isHomeward = ({ back, implied }: Way): boolean =>
   back === "aboard" || (back === "over" && !implied.includes("BACK"))
 
+type OwnWay = Pick<Way, "ownWay" | "ownLeg">
+type OwnWayChange = Extract<WayChange, `ownWay${string}` | "byCar">
+
+/** What somebody makes by themselves after a change. `byCar` takes back what was given up last. */
+export function ownWayAfter({ ownWay, ownLeg }: OwnWay, change: OwnWayChange): OwnWay {
+  if (change === "byCar") return { ownWay: false, ownLeg: ownWay ? ownLeg : undefined }
+  const leg = change === "ownWayThere" ? "OUT" : "BACK"
+  return change === "ownWay" || (ownLeg ?? leg) !== leg ? { ownWay: true, ownLeg } : { ownWay, ownLeg: leg }
+}
+
 /** A way as it will be once a change has arrived. `minute`: the time of `longer`. */
 export function wayAfter(way: Way, change: WayChange, minute: number): Way {
   const sure = (leg: Leg): Leg[] => way.implied.filter((other) => other !== leg)
   const isLeftBehind = way.implied.includes("BACK")
+  const own = (given: OwnWayChange): Partial<Way> => {
+    const after = ownWayAfter(way, given)
+    return { ...after, byCar: !after.ownWay }
+  }
   const changes: Record<WayChange, Partial<Way>> = {
     fetched: { out: way.out === "ahead" ? "aboard" : way.out, implied: sure("OUT") },
     notFetched: { out: way.out && "ahead" },
     home: { back: "over", implied: sure("BACK") },
     notHome: { back: way.back && "ahead" },
-    ownWay: { ownWay: true, byCar: false },
-    byCar: { ownWay: false, byCar: true },
+    ownWay: own("ownWay"),
+    ownWayThere: own("ownWayThere"),
+    ownWayHome: own("ownWayHome"),
+    byCar: own("byCar"),
     longer: { backMinute: minute, back: isLeftBehind ? null : way.back, implied: sure("BACK") },
   }
   return { ...way, ...changes[change] }
@@ -54,7 +79,7 @@ const LONGER_BY = [30, 60]
 const STEP = 5
 
 /** One press. `word` names its button, and `minutes` is by how much it delays the way home. */
-export type Offer = Readonly<{ change: WayChange; word: WayChange | "ownWayHome"; time: string; minutes: number }>
+export type Offer = Readonly<{ change: WayChange; word: WayChange; time: string; minutes: number }>
 
 type Offered = Readonly<{ way: Way; result: StopResult; day: string }>
 
@@ -64,13 +89,18 @@ export function offersOf({ way, result, day }: Offered, today: string, minute: n
   const stage = stageOf(way, result)
   const doubt = doubtfulLeg(way, result)
   const isDue = day <= today
-  const canChange = way.byCar && !isHomeward(way) && (stage === "toFetch" || isAway(stage) || doubt === "BACK")
+  const canChange = isByCar(way, "BACK") && !isHomeward(way) && (isExpected(stage) || isAway(stage) || doubt === "BACK")
+  const regainsLeg = way.ownLeg === "BACK" || (way.ownLeg === "OUT" && stage === "ownWay")
   const isThrough = way.byCar && isAway(stage) && (result !== "" || way.back === "aboard")
   const offered: Record<Exclude<WayChange, "longer">, boolean> = {
-    fetched: isDue && ((stage === "toFetch" && way.out !== null) || (doubt === "OUT" && stage === "fetched")),
+    fetched:
+      isDue &&
+      (((stage === "toFetch" || stage === "lapsed") && way.out !== null) || (doubt === "OUT" && stage === "fetched")),
     home: isDue && way.back !== null && (isThrough || doubt === "BACK"),
+    ownWayThere: stage === "toFetch",
+    ownWayHome: canChange && stage === "toFetch",
     ownWay: canChange,
-    byCar: way.ownWay && day >= today && stage !== "off",
+    byCar: (way.ownWay || regainsLeg) && day >= today && stage !== "off",
     notFetched: stage === "fetched" && way.out !== null && !way.implied.includes("OUT") && !isHomeward(way),
     notHome: way.back === "over" && isHomeward(way),
   }
@@ -82,17 +112,17 @@ export function offersOf({ way, result, day }: Offered, today: string, minute: n
   const longer = LONGER_BY.filter((minutes) => canChange && day === today && from + minutes < DAY).map(
     (minutes): Offer => ({ change: "longer", word: "longer", time: clockText(from + minutes), minutes }),
   )
-  const others = (["ownWay", "byCar", "notFetched", "notHome"] as const).flatMap(plain)
+  const others = (["ownWayThere", "ownWayHome", "ownWay", "byCar", "notFetched", "notHome"] as const).flatMap(plain)
   return [...plain("fetched"), ...plain("home"), ...longer, ...others]
 }
 
-export type StageTally = Readonly<Record<Stage | "carless", number>>
+export type StageTally = Readonly<Record<(typeof FIGURES)[number], number>>
 
 /** Everybody is in one stage. Those without a car are counted once more. */
 export function stageTallyOf(people: readonly Pick<Offered, "way" | "result">[]): StageTally {
-  const tally = { toFetch: 0, ownWay: 0, fetched: 0, examined: 0, home: 0, off: 0, carless: 0 }
+  const tally = { toFetch: 0, ownWay: 0, fetched: 0, examined: 0, homeward: 0, home: 0, off: 0, lapsed: 0, carless: 0 }
   for (const { way, result } of people) {
-    tally[stageOf(way, result)] += 1
+    tally[way.back === "aboard" ? "homeward" : stageOf(way, result)] += 1
     if (legsWithoutCar(way, result).length > 0) tally.carless += 1
   }
   return tally

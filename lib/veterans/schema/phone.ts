@@ -18,12 +18,34 @@ export type Car = {
   readonly phone: string
 }
 
-/** Where somebody of a check-up is. `examined`: and not yet home. `off`: they do not come, and are at home. */
-export const STAGES = ["toFetch", "ownWay", "fetched", "examined", "home", "off"] as const
-export type Stage = (typeof STAGES)[number]
+/** Where somebody of a check-up is. `examined`: and not yet home. `off`: they do not come, and are at home. `lapsed`: their day has passed without a report. */
+export type Stage = "toFetch" | "ownWay" | "fetched" | "examined" | "home" | "off" | "lapsed"
 
-/** What the clerk or a companion reports of somebody's way to a check-up and home. `longer` comes with a time. */
-export const WAY_CHANGES = ["fetched", "notFetched", "home", "notHome", "ownWay", "byCar", "longer"] as const
+/** What the head of a check-up counts. It shows those in the car home apart, and those without a car once more. */
+export const FIGURES = [
+  "toFetch",
+  "ownWay",
+  "fetched",
+  "examined",
+  "homeward",
+  "home",
+  "off",
+  "lapsed",
+  "carless",
+] as const
+
+/** What the clerk or a companion reports of somebody's way to a check-up and home. `longer` comes with a time. `ownWay` is for all that is not yet driven. */
+export const WAY_CHANGES = [
+  "fetched",
+  "notFetched",
+  "home",
+  "notHome",
+  "ownWay",
+  "ownWayThere",
+  "ownWayHome",
+  "byCar",
+  "longer",
+] as const
 export type WayChange = (typeof WAY_CHANGES)[number]
 
 /** The way to a check-up and home, as the cars know it. */
@@ -32,6 +54,10 @@ export type Way = {
   readonly byCar: boolean
   /** They do without one this time only. */
   readonly ownWay: boolean
+  /** The one leg that they make by themselves this time. */
+  readonly ownLeg?: Leg
+  /** Their day is over, or the round's last if they have none. */
+  readonly isPast?: boolean
   /** Null: that leg has no car. */
   readonly out: Progress | null
   readonly back: Progress | null

@@ -88,6 +88,7 @@ export type Stop = Placement & {
   readonly counted: boolean
   readonly backMinute: number | null
   readonly ownWay: boolean
+  readonly ownLeg?: Leg
   /** A car has been thought of. It has not for somebody who was examined before their day. */
   readonly carAsked: boolean
 }
@@ -104,6 +105,8 @@ export type Ride = {
   readonly cars: readonly Car[]
   /** When the car sets them down at the check-up, after midnight. */
   readonly arrival?: number
+  /** When the car sets them down at home. */
+  readonly homeAt?: number
   readonly legs: Readonly<Record<Leg, RideLeg>>
 }
 
@@ -175,6 +178,13 @@ export const markStopInput = oneStopInput.extend(mark)
 /** `day`: the stop's day as the user saw it. */
 const way = { day: calendarDay, change: z.enum(WAY_CHANGES), time: z.union([z.literal(""), clockTime]).default("") }
 export const changeWayInput = oneStopInput.extend(way)
+
+/** The steps of a check-up's day, in their order. */
+export const DAY_STEPS = ["fetched", "visited", "home"] as const
+export const tickSeveralInput = oneRoundInput.extend({
+  personIds: z.array(idInput).min(1).max(MOST_VETERANS),
+  step: z.enum(DAY_STEPS),
+})
 
 const wishText = z.string().trim().min(1).max(LONGEST_WISH)
 /** The form of a new wish gives it its id, so that sending it twice makes one task. */

@@ -41,6 +41,7 @@ function needOf({ round, today }: RoundFacts, line: RoundLine, zone: string): Ne
     riderIds: [veteran.personId],
     purpose: round.title,
     contact: `${veteran.phone} ${address}`.trim().slice(0, CONTACT),
+    ownLeg: stop.ownLeg,
     // The usual needs are no part of the mark, so that marks which are stored stay true.
     ...(hasTransportNeeds(veteran) ? transportNeedsOf(veteran) : {}),
   }

@@ -22,6 +22,7 @@ export async function replan(tx: Tx, { facts }: RoundPageData, changed: readonly
   await tx.$executeRaw`
     UPDATE "RoundStop" stop SET ("teamId", day, position, minute, result) = (given."teamId", given.day, given.position, given.minute, given.result),
       "ownWay" = stop."ownWay" AND given.day = stop.day,
+      "ownLeg" = CASE WHEN given.day = stop.day THEN stop."ownLeg" ELSE '' END,
       "backMinute" = CASE WHEN (given.day, given.minute) = (stop.day, stop.minute) THEN stop."backMinute" END,
       note = CASE WHEN given.result = stop.result THEN stop.note ELSE '' END,
       "resultBy" = CASE WHEN given.result = stop.result THEN stop."resultBy" ELSE '' END

@@ -10,12 +10,12 @@ import { rollFor } from "../queries/roll"
 import { type RoundPageData, roundPageData } from "../queries/round"
 import { minutesOf } from "../rules/days"
 import { awaitingCars, type RoundLine } from "../rules/lines"
-import { isHomeward } from "../rules/way"
+import { isHomeward, offersOf, ownWayAfter } from "../rules/way"
 import type { WayChange } from "../schema/phone"
-import type { changeWayInput, oneRoundInput } from "../schema/round"
+import type { changeWayInput, oneRoundInput, tickSeveralInput } from "../schema/round"
 import { type OpenRoll, onRound, roundSubject } from "./open"
 import { dispatchLines, syncRides } from "./rides"
-import { lineOf } from "./stops"
+import { lineOf, writeResult } from "./stops"
 
 // The day of a check-up: who has been fetched or is home, and what changes for them.
 
@@ -27,15 +27,21 @@ const ACTIONS = {
   home: "round.home",
   notHome: "round.untick",
   ownWay: "round.own_way",
+  ownWayThere: "round.own_way_there",
+  ownWayHome: "round.own_way_home",
   byCar: "round.by_car",
   longer: "round.longer",
 } as const satisfies Record<WayChange, string>
+
+const TICKS = ["fetched", "notFetched", "home", "notHome"] as const
+type Tick = (typeof TICKS)[number]
+const isTick = (change: WayChange): change is Tick => TICKS.some((known) => known === change)
 
 /** Ticks the same rows as the driver. Refusals: way_not_today, way_without_car. */
 async function tick(
   { tx, actor, today }: OpenRoll,
   { veteran, stop, ride }: RoundLine,
-  change: WayChange,
+  change: Tick,
   at: Date,
 ): Promise<Outcome<null>> {
   const { key, trip } = ride?.legs[change === "fetched" || change === "notFetched" ? "OUT" : "BACK"] ?? {}
@@ -50,17 +56,22 @@ async function tick(
   return accept(null)
 }
 
-/** Changes what the stop needs, and its cars follow. Refusals: way_homeward, way_back_too_early, and those of its request. */
+/** Changes what the stop needs, and its cars follow. Refusals: way_homeward, way_back_too_early, stop_changed, way_unasked, and those of its request. */
 async function changeNeed(
   { tx, actor, now }: OpenRoll,
   roundId: string,
-  { veteran: { personId, name }, stop, way }: RoundLine,
-  { change, time }: Pick<WayInput, "change" | "time">,
+  { veteran: { personId, name }, stop, way, stage, ride }: RoundLine,
+  change: Exclude<WayChange, Tick>,
+  time: string,
 ): Promise<Outcome<null>> {
   if (way && isHomeward(way)) return refuse({ code: "way_homeward", name })
   if (change === "longer" && (time === "" || minutesOf(time) <= (stop.minute ?? 0)))
     return refuse({ code: "way_back_too_early", input: "time" })
-  const data = change === "longer" ? { backMinute: minutesOf(time) } : { ownWay: change === "ownWay" }
+  if (change === "ownWayThere" && stage !== "toFetch" && stage !== "ownWay")
+    return refuse({ code: "stop_changed", name })
+  if (change === "ownWayThere" && !ride && !stop.ownLeg) return refuse({ code: "way_unasked", name })
+  const { ownWay, ownLeg = "" } = change === "longer" ? stop : ownWayAfter(stop, change)
+  const data = { ownWay, ownLeg, backMinute: change === "longer" ? minutesOf(time) : undefined }
   await tx.roundStop.updateMany({ where: { roundId, personId }, data })
   const refusal = (await syncRides(tx, actor, now)).get(personId)
   return refusal ? refuse(refusal) : accept(null)
@@ -80,8 +91,7 @@ export async function writeWay(
   const line = found.value
   const { name } = line.veteran
   if (!line.way || line.stop.day !== day) return refuse({ code: "way_other_day", name })
-  const isNeed = change === "longer" || change === "ownWay" || change === "byCar"
-  const written = await (isNeed ? changeNeed(open, round.id, line, input) : tick(open, line, change, at))
+  const written = await (isTick(change) ? tick(open, line, change, at) : changeNeed(open, round.id, line, change, time))
   if (!written.ok) return written
   const after = change === "longer" ? { name, time } : { name }
   await writeAudit(open.tx, open.actor, { action: ACTIONS[change], subject: roundSubject(round), after })
@@ -90,6 +100,32 @@ export async function writeWay(
 
 export const changeWay = (actor: Actor, input: WayInput, now: Date) =>
   onRound<null>(actor, input.roundId, now, (open, pageData) => writeWay(open, pageData, input, now))
+
+/** Reports one step of the day for several people. `skipped`: the names of those for whom it is not due. Refusals: as `writeWay`. */
+export const tickSeveral = (actor: Actor, { roundId, personIds, step }: z.output<typeof tickSeveralInput>, now: Date) =>
+  onRound<{ count: number; skipped: string[] }>(actor, roundId, now, async (open, pageData) => {
+    const chosen = new Set(personIds)
+    const skipped: string[] = []
+    for (const personId of chosen) {
+      const line = lineOf(pageData, personId)
+      if (!line.ok) return line
+      const {
+        veteran,
+        way,
+        stop: { day, result },
+      } = line.value
+      const offers = way ? offersOf({ way, result, day }, open.today, 0) : []
+      if (step === "visited" ? result !== "" : !offers.some(({ change }) => change === step)) {
+        skipped.push(veteran.name)
+        continue
+      }
+      const written = await (step === "visited"
+        ? writeResult(open, pageData, { personId, was: result, result: step, note: "" })
+        : writeWay(open, pageData, { personId, day, change: step, time: "" }, now))
+      if (!written.ok) return written
+    }
+    return accept({ count: chosen.size - skipped.length, skipped })
+  })
 
 /** Gives cars to all legs of a round that have none, as one step of the cars. `left`: how many still lack one. Refusals: not_allowed, no_such_round. */
 export const dispatchRound = (actor: Actor, { roundId }: z.output<typeof oneRoundInput>, now: Date) =>

@@ -98,7 +98,8 @@ test("42 veterans are fetched for their check-up, with one refusal, one move and
     false,
   ])
 
-  await pressButton(page, "其他结果 · 钱守信")
+  await pressButton(page, "更多 · 钱守信")
+  await page.getByRole("menuitem", { name: "其他结果" }).click()
   await sendDialog(page, { note: "在外地子女家" })
   await follow(page, "李桂芳")
   await pressButton(page, "修改资料")

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test, vi } from "vitest"
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"
 import { driverTripOf } from "@/lib/cars/car-accounts/rules/driver"
-import { nextDoor } from "@/lib/cars/car-accounts/rules/phone"
+import { nextDoor, tickedWith } from "@/lib/cars/car-accounts/rules/phone"
 import { takeDriverEntry } from "@/lib/cars/car-accounts/store/driver"
 import { slipsPaper } from "@/lib/cars/car-accounts/templates/slips"
 import { planOfDay } from "@/lib/cars/cars/queries/plan"
@@ -17,6 +17,7 @@ import { placeNamed, saveDistance } from "@/lib/cars/cars/store/places"
 import { markTrip } from "@/lib/cars/cars/store/trip-state"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
+import { clockText } from "@/lib/kernel/day-minutes"
 import { accept } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { db, inTransaction, transaction } from "@/lib/platform/db"
@@ -36,7 +37,7 @@ import { closeRound, saveRound } from "@/lib/veterans/store/rounds"
 import { arrangeStop, markStop, shareOutRound } from "@/lib/veterans/store/stops"
 import { saveTeam } from "@/lib/veterans/store/teams"
 import { saveVeteran } from "@/lib/veterans/store/veterans"
-import { changeWay, dispatchRound } from "@/lib/veterans/store/ways"
+import { changeWay, dispatchRound, tickSeveral } from "@/lib/veterans/store/ways"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { at, carOffice, ZONE } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
@@ -210,6 +211,78 @@ test("a couple is fetched and set down one after the other, and then their neigh
   }
 })
 
+test("one tap ticks a couple at their door, and not their neighbour", async () => {
+  const trip = driverTripOf((await sheetsOf(db(), { id: (await tripOf("赵一", "OUT")).id }))[0])
+  const tapped = tickedWith(trip, nextDoor(trip)).map(({ who }) => who)
+  expect(tapped.sort()).toEqual(["孙三", "赵一"])
+})
+
+test("Today says so when it does not name everybody", async () => {
+  expect(await namedToday("round_missing", at("2027-03-03", "09:00"))).toMatch(/^[^、]+、[^、]+、[^、]+等 7 人$/)
+})
+
+async function undoAt(time: string): Promise<void> {
+  const stopped = vi.spyOn(clock, "now").mockReturnValue(at(DAY, time))
+  accepted(await undoNewest(clerk))
+  stopped.mockRestore()
+}
+
+test("somebody makes one way by themselves, and keeps the car for the other", async () => {
+  const carOf = async (leg: string) => (await lineOf("周五")).ride.cars.find((car) => car.leg === leg)
+  const back = await carOf("BACK")
+  expect(await change("周五", "ownWayThere", "06:00")).toBe("accepted")
+  expect(await lineOf("周五")).toMatchObject({ state: "arranged", stage: "ownWay", ride: { cars: [back] } })
+  expect(await doorsOf("周五", "BACK")).toEqual(["", "文昌路5号"])
+  expect(await change("周五", "longer", "06:00", { time: "11:30" })).toBe("accepted")
+  expect([await cars("周五"), await homeAt("周五")]).toEqual([["BACK"], 690])
+  await undoAt("06:00")
+  await mark("周五", "visited", "06:00")
+  expect([await cars("周五"), (await lineOf("周五")).stage]).toEqual([["BACK"], "examined"])
+  await undoAt("06:00")
+  expect(await change("周五", "ownWay", "06:00")).toBe("accepted")
+  expect(await cars("周五")).toBeUndefined()
+  expect(await change("周五", "byCar", "06:00")).toBe("accepted")
+  expect(await cars("周五")).toEqual(["BACK"])
+  expect(await change("周五", "byCar", "06:00")).toBe("accepted")
+  expect(await cars("周五")).toEqual(["OUT", "BACK"])
+
+  const there = await carOf("OUT")
+  expect(await change("周五", "ownWayHome", "06:00")).toBe("accepted")
+  expect(await lineOf("周五")).toMatchObject({ state: "arranged", stage: "toFetch", ride: { cars: [there] } })
+  expect(await doorsOf("周五", "OUT")).toEqual(["文昌路5号", ""])
+  await undoAt("06:00")
+  expect(await cars("周五")).toEqual(["OUT", "BACK"])
+})
+
+test("several are ticked as one step, and Today names whose ride home is overdue", async () => {
+  const personIds = [ids.赵一, ids.孙三]
+  const tick = async (step: "fetched" | "visited" | "home") =>
+    accepted(await tickSeveral(clerk, { roundId, personIds, step }, at(DAY, "07:15")))
+  const stages = async () => [(await lineOf("赵一")).stage, (await lineOf("孙三")).stage]
+  expect((await tick("home")).skipped.sort()).toEqual(["孙三", "赵一"])
+  expect([await tick("fetched"), await tick("visited")]).toEqual(Array(2).fill({ count: 2, skipped: [] }))
+  const due = await homeAt("赵一")
+  const named = async (minute: number) => (await namedToday("round_not_taken_home", at(DAY, clockText(minute)))) ?? ""
+  expect(await named(due + 20)).not.toContain("赵一")
+  expect(await named(due + 21)).toContain("赵一")
+
+  const { key, trip } = (await lineOf("赵一")).ride.legs.BACK
+  const boarding = { ...key, tripId: trip.id, kind: "PICK_UP" }
+  await db().stopTick.create({ data: { ...boarding, at: at(DAY, "09:30") } })
+  const { at: arrival } = await db().tripStop.findFirstOrThrow({ where: { ...key, kind: "DROP_OFF" } })
+  const onTheWay = (minutes: number) => namedToday("round_not_arrived", new Date(+arrival + minutes * 60_000))
+  expect([await onTheWay(20), await onTheWay(21)]).toEqual([undefined, "赵一"])
+  expect(await named(due + 21)).not.toContain("赵一")
+  await db().stopTick.deleteMany({ where: boarding })
+
+  await tick("home")
+  for (const stage of ["home", "examined", "fetched"]) {
+    expect(await stages()).toEqual([stage, stage])
+    await undoAt("07:16")
+  }
+  expect(await stages()).toEqual(["toFetch", "toFetch"])
+})
+
 test("a route gives the time at which the car arrives", async () => {
   const where = { ...(await lineOf("郑七")).ride.legs.OUT.key, kind: "DROP_OFF" }
   const planned = await db().tripStop.findFirstOrThrow({ where })
@@ -275,9 +348,7 @@ test("needs longer, goes by himself and not today change only what is not driven
   expect(await change("赵一", "longer", "07:20", { time: "07:00" })).toBe("way_back_too_early")
   expect(await change("赵一", "longer", "07:20", { time: "11:30" })).toBe("accepted")
   expect([await tripOf("赵一", "OUT"), await homeAt("赵一")]).toEqual([there, 690])
-  const stopped = vi.spyOn(clock, "now").mockReturnValue(at(DAY, "07:21"))
-  accepted(await undoNewest(clerk))
-  stopped.mockRestore()
+  await undoAt("07:21")
   expect(await homeAt("赵一")).toBeLessThan(600)
 
   expect(await change("钱二", "ownWay", "07:22")).toBe("accepted")
@@ -319,6 +390,8 @@ test("a way home for which no car is free in time gets a later one", async () =>
   expect(await homeAt("郑七")).toBe(15 * 60 + 4)
   const { longWaits } = await roundPage(clerk, roundId, at(DAY, "10:00"))
   expect(longWaits).toContainEqual({ name: "郑七", minute: 15 * 60 + 4, minutes: 44 })
+  expect.soft(await namedToday("round_long_wait", at(DAY, "15:04"))).toBe("郑七 15:04（等44分钟）")
+  expect((await roundPage(clerk, roundId, at(DAY, "15:05"))).longWaits).toEqual([])
 })
 
 test("somebody whose car home went without them is doubted, and gets another", async () => {
@@ -352,9 +425,7 @@ test("who is examined and has no car home stays examined and is on Today, and no
   expect.soft(await namedToday("round_not_home", later)).toContain("郑七")
   expect(codeOf(await closeRound(clerk, { roundId }, later))).toBe("round_not_home")
   for (const name of ["钱二", "郑七"]) expect(await change(name, "home", "12:00")).toBe("accepted")
-  const stopped = vi.spyOn(clock, "now").mockReturnValue(now)
-  accepted(await undoNewest(clerk))
-  stopped.mockRestore()
+  await undoAt("12:00")
   expect(await change("郑七", "home", "12:00")).toBe("accepted")
   accepted(await closeRound(clerk, { roundId }, now))
 })

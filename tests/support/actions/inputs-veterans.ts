@@ -47,6 +47,7 @@ export const veteranInputs: Record<string, Trial> = {
     input: { roundId, personId, day: "2098-01-12", change: "ownWay" },
     mayRefuse: ["way_other_day"],
   },
+  tickRoundStopsAction: { input: { roundId, personIds: [personId], step: "visited" } },
   dispatchRoundAction: { input: { roundId } },
   saveVeteranWishAction: {
     input: { wishId: "wish-1", personId, text: "送报", ownerIds: [WORLD.humanId], dueDay: "2098-01-20" },

@@ -19,10 +19,12 @@ type Props = {
   /** For a new one: the round in which it came up, and the owner who is proposed. */
   roundId?: string
   owner?: { personId: string; name: string } | null
+  /** Given where a menu has opened it. */
+  onClose?: () => void
 }
 
 /** Makes a task of what a veteran has asked for, or changes it. */
-export function WishDialog({ veteran, today, wish, roundId, owner }: Props) {
+export function WishDialog({ veteran, today, wish, roundId, owner, onClose }: Props) {
   const t = useTranslations("veterans")
   const [newId, setNewId] = useState(() => crypto.randomUUID())
   const given = wish ? wish.owner : owner && { ...owner, unit: "", post: "" }
@@ -36,6 +38,7 @@ export function WishDialog({ veteran, today, wish, roundId, owner }: Props) {
       done={t("saved")}
       action={saveVeteranWishAction}
       fixed={{ wishId: wish?.id ?? newId, personId: veteran.personId, roundId }}
+      onClose={onClose}
       onDone={() => setNewId(crypto.randomUUID())}
     >
       <TextAreaField name="text" label={t("wish.text")} defaultValue={wish?.text} maxLength={LONGEST_WISH} required />

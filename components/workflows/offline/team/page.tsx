@@ -4,15 +4,15 @@ import { classNames } from "@/components/ui/class-names"
 import { Callout } from "@/components/ui/panel"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { DEFAULT_ZONE, dayOf, minuteOfDay } from "@/lib/kernel/zoned"
-import { dayWords } from "@/lib/veterans/rules/day-words"
+import { dayWords, resultWords } from "@/lib/veterans/rules/day-words"
 import { nextStop, visitedWith, withDeeds } from "@/lib/veterans/rules/phone"
 import { teamCarWords } from "@/lib/veterans/rules/team-car"
 import { legsWithoutCar, stageOf, stageTallyOf } from "@/lib/veterans/rules/way"
-import { STAGES, type StopCard, type TeamView } from "@/lib/veterans/schema/phone"
+import { FIGURES, type StopCard, type TeamView } from "@/lib/veterans/schema/phone"
 import type { TeamDeed } from "@/lib/veterans/schema/round"
 import { OfflineFrame } from "../frame"
 import { useOffline } from "../use-offline"
-import { resultWords, StopPanel, standingWords } from "./stop-panel"
+import { StopPanel, standingWords } from "./stop-panel"
 
 type RowProps = { card: StopCard; checkUp: boolean; unsent: boolean; onOpen: () => void }
 
@@ -65,9 +65,7 @@ export function TeamPage() {
   const counts = { visited: count("visited"), notMet: count("notMet"), declined: count("declined"), open: open.length }
   const ways = stops.flatMap(({ way, result }) => (way ? [{ way, result }] : []))
   const tally = stageTallyOf(ways)
-  const stages = ([...STAGES, "carless"] as const)
-    .filter((stage) => tally[stage] > 0)
-    .map((stage) => `${t(`stages.${stage}`)} ${tally[stage]}`)
+  const stages = FIGURES.filter((stage) => tally[stage] > 0).map((stage) => `${t(`stages.${stage}`)} ${tally[stage]}`)
   const lead =
     ways.length > 0
       ? [t("paper.people", { count: stops.length }), ...stages].join(" · ")

@@ -4,25 +4,12 @@ import { TextField } from "@/components/ui/field"
 import { ThumbButton } from "@/components/ui/thumb-button"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { listed } from "@/lib/kernel/listed"
-import { carWords, dayWords, stageWords, transportWords } from "@/lib/veterans/rules/day-words"
-import { stageOf } from "@/lib/veterans/rules/way"
+import { carWords, dayWords, resultWords, stageWords, transportWords } from "@/lib/veterans/rules/day-words"
+import { isByCar, stageOf } from "@/lib/veterans/rules/way"
 import { LONGEST_NOTE, LONGEST_WISH, type StopCard, type StopResult } from "@/lib/veterans/schema/phone"
 import type { TeamDeed } from "@/lib/veterans/schema/round"
 import { useDraft } from "../use-draft"
 import { WayButtons } from "./way-buttons"
-
-export const resultWords = (result: StopResult, checkUp: boolean, t: Say<"veterans">): string =>
-  result === "visited"
-    ? t("states.visited", { checkUp: String(checkUp) })
-    : t(
-        result === ""
-          ? "stop.takeBack"
-          : result === "declined"
-            ? "states.declined"
-            : checkUp
-              ? "why.notToday"
-              : "why.notMet",
-      )
 
 /** What has been reported of a stop, and where somebody of a check-up is. */
 export function standingWords({ way, result }: StopCard, checkUp: boolean, t: Say<"veterans">): string {
@@ -78,7 +65,7 @@ export function StopPanel({ card, household, checkUp, today, minuteNow, record }
     card.day !== today && dayWords(card.day, locale),
     card.number > 0 && t("phone.number", { number: card.number }),
     minute !== null && t(checkUp ? "phone.arrival" : "phone.about", { time: clockText(minute) }),
-    way?.byCar && way.backMinute !== null && t("way.back", { time: clockText(way.backMinute) }),
+    way && isByCar(way, "BACK") && way.backMinute !== null && t("way.back", { time: clockText(way.backMinute) }),
   ]
   const notes = [
     card.wishes,

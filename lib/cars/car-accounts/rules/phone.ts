@@ -45,11 +45,15 @@ export function nextDoor(trip: DriverTrip): DriverStop | undefined {
   return trip.stops.some(({ ride }) => ride) ? openStops(trip)[0] : trip.stops[0]
 }
 
-/** The stops that one tap at a door ticks: all who get in, or all who get out, at that place and minute. */
+/** The stops that one tap at a door ticks: all who get in, or all who get out, at that place and minute, or one after the other at one house. */
 export function tickedWith(trip: DriverTrip, door: DriverStop): DriverStop[] {
-  const isHere = ({ at, place, boards, ownDoor }: DriverStop): boolean =>
-    !door.ownDoor && !ownDoor && at === door.at && place === door.place && boards === door.boards
-  return [door, ...openStops(trip).filter((stop) => stop !== door && isHere(stop))]
+  const isHere = ({ at, place, boards, ownDoor, address }: DriverStop): boolean =>
+    place === door.place &&
+    boards === door.boards &&
+    (door.ownDoor ? address !== "" && address === door.address : !ownDoor && at === door.at)
+  const others = openStops(trip).filter((stop) => stop !== door)
+  const elsewhere = door.ownDoor ? others.findIndex((stop) => !isHere(stop)) : -1
+  return [door, ...(elsewhere < 0 ? others : others.slice(0, elsewhere)).filter(isHere)]
 }
 
 function afterDeed(trip: DriverTrip, deed: DriverDeed): DriverTrip {

@@ -58,7 +58,7 @@ export type DriverStop = Readonly<{
   ticked?: boolean
   phone?: string
   needs?: TransportNeeds
-  /** A veteran's house, which is ticked by itself although its place is the whole street. */
+  /** A veteran's house, which is ticked apart from its neighbours although its place is the whole street. */
   ownDoor?: boolean
   handover?: Handover
 }>

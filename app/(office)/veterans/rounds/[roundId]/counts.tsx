@@ -3,7 +3,7 @@ import { classNames } from "@/components/ui/class-names"
 import { type RoundLine, tallyOf } from "@/lib/veterans/rules/lines"
 import { stageTallyOf } from "@/lib/veterans/rules/way"
 import { stateWords } from "@/lib/veterans/rules/words"
-import { STAGES } from "@/lib/veterans/schema/phone"
+import { FIGURES } from "@/lib/veterans/schema/phone"
 import { STOP_STATES } from "@/lib/veterans/schema/round"
 import type { ShownRound } from "./shown"
 
@@ -14,7 +14,7 @@ const Figures = ({ label, figures }: { label: string; figures: readonly Figure[]
     aria-label={label}
     className={classNames(
       "m-0 grid gap-y-2 rounded-lg border border-line bg-white py-3 text-center",
-      figures.length > 5 ? "grid-cols-4 sm:grid-cols-7" : "grid-cols-5",
+      figures.length > 5 ? "grid-cols-4 sm:auto-cols-fr sm:grid-flow-col sm:grid-cols-none" : "grid-cols-5",
     )}
   >
     {figures.map(({ name, count, warns }) => (
@@ -29,7 +29,7 @@ const Figures = ({ label, figures }: { label: string; figures: readonly Figure[]
 async function Stages({ label, lines }: { label: string; lines: readonly RoundLine[] }) {
   const t = await getTranslations("veterans")
   const tally = stageTallyOf(lines.flatMap(({ way, stop }) => (way ? [{ way, result: stop.result }] : [])))
-  const figures = ([...STAGES, "carless"] as const).map((stage) => {
+  const figures = FIGURES.filter((stage) => stage !== "lapsed" || tally.lapsed > 0).map((stage) => {
     return { name: t(`stages.${stage}`), count: tally[stage], warns: stage === "carless" }
   })
   return (

@@ -5,7 +5,7 @@ import { LEGS } from "@/lib/cars/cars/schema/request"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
-import { examinedNotHome, notFetched, OVERDUE_MINUTES, presumed } from "@/lib/veterans/rules/alarms"
+import { examinedNotHome, OVERDUE, OVERDUE_MINUTES, overdue, presumed } from "@/lib/veterans/rules/alarms"
 import { teamsWithStaleRoute } from "@/lib/veterans/rules/cards"
 import { dayWords } from "@/lib/veterans/rules/day-words"
 import { ASSUMED_MINUTES, areasWithoutTimes, awaitingCars, type RoundLine } from "@/lib/veterans/rules/lines"
@@ -25,7 +25,6 @@ export async function RoundNotes({ shown: { facts, lines, dispatches, minute, lo
   const stale = teamsWithStaleRoute(facts, lines).map(({ name }) => name)
   const carless = awaitingCars(facts, lines)
   const stranded = lines.filter(({ stage, carless: legs }) => isAway(stage) && legs.length > 0)
-  const overdue = notFetched(lines, facts.today, minute)
   const notHome = examinedNotHome(lines).filter((line) => !stranded.includes(line))
   const waits = longWaits.map((wait) => t("notes.wait", { ...wait, time: clockText(wait.minute) }))
   const names = (some: readonly RoundLine[]): string =>
@@ -42,11 +41,14 @@ export async function RoundNotes({ shown: { facts, lines, dispatches, minute, lo
     <>
       {lines.length === 0 ? <Callout title={t(`notes.empty.${round.scope}`)} /> : null}
       {stranded.length > 0 ? <Callout tone="seal" title={t("notes.stranded", { names: names(stranded) })} /> : null}
-      {overdue.length > 0 ? (
-        <Callout tone="seal" title={t("notes.notFetched", { count: overdue.length, minutes: OVERDUE_MINUTES })}>
-          {names(overdue)}
-        </Callout>
-      ) : null}
+      {OVERDUE.map((tick) => {
+        const late = overdue(lines, tick, facts.today, minute)
+        return late.length > 0 ? (
+          <Callout key={tick} tone="seal" title={t(`notes.${tick}`, { count: late.length, minutes: OVERDUE_MINUTES })}>
+            {names(late)}
+          </Callout>
+        ) : null
+      })}
       {notHome.length > 0 ? (
         <Callout tone="seal" title={t("notes.notHome", { count: notHome.length })}>
           {names(notHome)}

@@ -1,109 +1,73 @@
 "use client"
 
 import { useTranslations } from "next-intl"
-import { ActionButton, FormDialog } from "@/components/ui/action-form"
-import { SelectField, TextField } from "@/components/ui/field"
-import { FieldGroup, namedOptions } from "@/components/ui/field-group"
-import { DayField, TimeField } from "@/components/ui/when-field"
-import { clockText } from "@/lib/kernel/day-minutes"
-import { LONGEST_NOTE } from "@/lib/veterans/schema/phone"
-import type { Stop } from "@/lib/veterans/schema/round"
-import { TEXT_LIMITS } from "@/lib/veterans/schema/veteran"
-import { WishDialog } from "../../_components/wish-dialog"
-import { arrangeRoundStopAction, markRoundStopAction } from "../../actions"
+import { useState } from "react"
+import { Button } from "@/components/ui/button"
+import { Menu } from "@/components/ui/menu"
+import { useToast } from "@/components/ui/toasts"
+import { useAction } from "@/components/ui/use-action"
+import { type Offer, offersOf } from "@/lib/veterans/rules/way"
+import type { StopResult } from "@/lib/veterans/schema/phone"
+import { changeRoundWayAction, markRoundStopAction } from "../../actions"
+import { type Asking, StopDialog, type StopProps } from "./stop-dialogs"
 
-/** `firstDay`, `firstMinute`: what is proposed for a stop that has no day yet. */
-type Plan = {
-  roundId: string
-  checkUp: boolean
-  today: string
-  firstDay: string
-  firstMinute: number
-  teams: readonly { id: string; name: string; leader: { personId: string; name: string } | null }[]
-}
+type Entry = { label: string; onSelect: () => void }
 
-/** Reports what came of a stop, moves it, and takes down a wish. */
-export function StopActions({ plan, name, stop }: { plan: Plan; name: string; stop: Stop }) {
+/** The button for somebody's next step, and a menu of all else that can be reported or changed. */
+export function StopActions(props: StopProps) {
+  const {
+    plan: { roundId, today, minute, checkUp },
+    name,
+    stop: { personId, day, result: was },
+    way,
+  } = props
   const t = useTranslations("veterans")
-  const { roundId, teams, today } = plan
-  const { personId, result: was } = stop
-  const checkUp = String(plan.checkUp)
-  const key = { roundId, personId }
+  const tell = useToast()
+  const [asking, setAsking] = useState<Asking | null>(null)
+  const marking = useAction(markRoundStopAction)
+  const changing = useAction(changeRoundWayAction)
+  const mark = (label: string, result: StopResult): Entry => ({
+    label,
+    onSelect: () => void marking.run({ roundId, personId, was, result }),
+  })
+  const ask = (label: string, dialog: Asking): Entry => ({ label, onSelect: () => setAsking(dialog) })
+  const offered = ({ change, word, time, minutes }: Offer): Entry => ({
+    label: t(`way.${word}`, { minutes }),
+    onSelect: async () => {
+      const outcome = await changing.run({ roundId, personId, day, change, time })
+      if (outcome?.ok && change === "longer") tell(t("way.delayed", { name, time }))
+    },
+  })
+  const offers = way ? offersOf({ way, result: was, day }, today, minute) : []
+  const tick = offers.find(({ change }) => change === "fetched" || change === "home")
   const isOpen = was === "" || was === "notMet"
+  const visited = mark(t("stop.markVisited", { checkUp: String(checkUp) }), "visited")
+  const arrange = ask(t("stop.arrange"), "arrange")
+  const next = tick ? offered(tick) : was === "" && day !== "" ? visited : isOpen ? arrange : null
+  const entries = [
+    isOpen && visited,
+    ...offers.filter((offer) => offer !== tick).map(offered),
+    offers.some(({ change }) => change === "longer") && ask(t("way.otherTime"), "backTime"),
+    checkUp && was === "" && day === today && mark(t("way.notToday"), "notMet"),
+    ask(t("stop.report"), "report"),
+    was !== "" && mark(t("stop.takeBack"), ""),
+    arrange,
+    ask(t("wish.add"), "wish"),
+  ].filter((entry): entry is Entry => entry !== false && entry !== next)
   return (
-    <div className="flex flex-wrap gap-1">
-      <ActionButton
-        size="sm"
-        label={isOpen ? t("stop.markVisited", { checkUp }) : t("stop.takeBack")}
-        about={name}
-        action={markRoundStopAction}
-        input={{ ...key, was, result: isOpen ? "visited" : "" }}
-      />
-      <FormDialog
-        size="sm"
-        label={t("stop.report")}
-        about={name}
-        submit={t("save")}
-        action={markRoundStopAction}
-        fixed={{ ...key, was }}
-      >
-        <SelectField name="result" label={t("stop.result")} defaultValue={was || "declined"}>
-          <option value="declined">{t("states.declined")}</option>
-          <option value="notMet">{t(plan.checkUp ? "why.notToday" : "why.notMet")}</option>
-          <option value="visited">{t("states.visited", { checkUp })}</option>
-          <option value="">{t("stop.noResult")}</option>
-        </SelectField>
-        <TextField
-          name="note"
-          label={t("stop.reason")}
-          hint={t("stop.reasonHint")}
-          defaultValue={stop.note}
-          maxLength={LONGEST_NOTE}
-        />
-      </FormDialog>
-      <FormDialog
-        size="sm"
-        label={t("stop.arrange")}
-        about={name}
-        submit={t("save")}
-        done={t("saved")}
-        action={arrangeRoundStopAction}
-        fixed={key}
-      >
-        <FieldGroup>
-          <SelectField name="teamId" label={t("team.title")} defaultValue={stop.teamId ?? teams[0]?.id}>
-            {namedOptions(teams)}
-            <option value="">{t("stop.noTeam")}</option>
-          </SelectField>
-          <DayField
-            name="day"
-            label={t("stop.day")}
-            defaultValue={stop.day && (stop.day >= today || was === "visited") ? stop.day : plan.firstDay}
-          />
-          {plan.checkUp ? (
-            <TimeField
-              name="time"
-              label={t("stop.arrival")}
-              defaultValue={clockText(stop.minute ?? plan.firstMinute)}
-            />
-          ) : (
-            <TextField name="number" type="number" min={1} label={t("stop.number")} hint={t("stop.numberHint")} />
-          )}
-        </FieldGroup>
-        <TextField
-          name="address"
-          label={t("stop.address")}
-          hint={t("stop.addressHint")}
-          defaultValue={stop.address}
-          maxLength={TEXT_LIMITS.address}
-        />
-      </FormDialog>
-      <WishDialog
-        veteran={{ personId, name }}
-        today={today}
-        roundId={roundId}
-        owner={teams.find(({ id }) => id === stop.teamId)?.leader}
-      />
+    <div className="flex gap-1 whitespace-nowrap">
+      {next ? (
+        <Button
+          size="sm"
+          busy={marking.busy || changing.busy}
+          aria-label={`${next.label} · ${name}`}
+          onClick={next.onSelect}
+        >
+          {next.label}
+        </Button>
+      ) : null}
+      <Menu size="sm" label={t("stop.more")} ariaLabel={`${t("stop.more")} · ${name}`} entries={entries} />
+      {asking ? <StopDialog {...props} asking={asking} onClose={() => setAsking(null)} /> : null}
     </div>
   )
 }

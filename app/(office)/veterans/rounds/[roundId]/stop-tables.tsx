@@ -9,12 +9,13 @@ import { dayWords, stageWords, transportWords, whenWords } from "@/lib/veterans/
 import { apartFrom, type RoundLine, toursOf } from "@/lib/veterans/rules/lines"
 import { transportNeedsOf } from "@/lib/veterans/rules/roll"
 import { teamCarWords } from "@/lib/veterans/rules/team-car"
+import { isByCar } from "@/lib/veterans/rules/way"
 import { goneWords, rideWords, stateWords } from "@/lib/veterans/rules/words"
-import type { StopState } from "@/lib/veterans/schema/round"
+import { DAY_STEPS, type StopState } from "@/lib/veterans/schema/round"
 import { Aside, VeteranLink } from "../../_components/parts"
 import type { ShownRound } from "./shown"
 import { StopActions } from "./stop-actions"
-import { WayActions } from "./way-actions"
+import { TickChosen } from "./way-actions"
 
 const TONES: Record<StopState, Tone> = { visited: "pine", arranged: "blue", declined: "neutral", missing: "seal" }
 
@@ -46,6 +47,7 @@ async function StopTable({ shown: { facts, days, minute: minuteNow }, title, asi
     const isLate = !checkUp && minute !== null && minute > round.endMinute && state === "arranged"
     return {
       key: veteran.personId,
+      name: veteran.name,
       values: [undefined, stop.day ? `${stop.day} ${minute ?? ""}` : undefined],
       cells: [
         <div key="name" className="whitespace-nowrap">
@@ -63,7 +65,12 @@ async function StopTable({ shown: { facts, days, minute: minuteNow }, title, asi
               minute !== stop.minute &&
               t("stop.planned", { time: clockText(stop.minute) })}
           </Aside>
-          <Aside>{way?.byCar && stop.backMinute !== null && t("way.back", { time: clockText(stop.backMinute) })}</Aside>
+          <Aside>
+            {way &&
+              isByCar(way, "BACK") &&
+              stop.backMinute !== null &&
+              t("way.back", { time: clockText(stop.backMinute) })}
+          </Aside>
         </div>,
         <div key="address">
           {line.address}
@@ -82,23 +89,19 @@ async function StopTable({ shown: { facts, days, minute: minuteNow }, title, asi
             {[stop.note, stop.resultBy && t("stop.by", { name: stop.resultBy })].filter(Boolean).join(" · ")}
           </Aside>
         </div>,
-        round.closed ? (
-          ""
-        ) : (
-          <div key="actions">
-            {way ? <WayActions plan={plan} name={veteran.name} stop={stop} way={way} /> : null}
-            <StopActions plan={plan} name={veteran.name} stop={stop} />
-          </div>
-        ),
+        round.closed ? "" : <StopActions key="actions" plan={plan} name={veteran.name} stop={stop} way={way} />,
       ],
     }
   })
   const when = t(!isTour ? "stop.when" : checkUp ? "stop.arrival" : "stop.about")
   const columns = [t("fields.name"), when, t("fields.address"), ...(checkUp ? [t("ride.title")] : []), t("stop.state")]
+  const takesTicks = checkUp && !round.closed && lines.some(({ stop }) => stop.day !== "" && stop.day <= today)
+  const ticks = DAY_STEPS.map((step) => <TickChosen key={step} roundId={round.id} step={step} />)
   return (
     <Panel title={title} aside={aside ?? t("paper.people", { count: lines.length })}>
       <List
-        fixed={isTour}
+        fixed={isTour && !takesTicks}
+        forChosen={takesTicks ? ticks : undefined}
         label={title}
         columns={round.closed ? columns : [...columns, { title: t("actions"), actions: true }]}
         rows={rows}

@@ -12,7 +12,7 @@ import { opensNoun } from "@/lib/core/directory/queries/standing-links"
 import type { Actor } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import { baseUrl } from "@/lib/platform/base-url"
-import { countWords } from "@/lib/veterans/rules/calls"
+import { countWords, freeTeamName } from "@/lib/veterans/rules/calls"
 import type { Round, Team } from "@/lib/veterans/schema/round"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { issueStandingLinkAction } from "../../../directory/actions"
@@ -21,7 +21,7 @@ import { deleteRoundTeamAction, saveRoundTeamAction } from "../../actions"
 import { PhoneLink } from "./phone-link"
 import type { ShownRound } from "./shown"
 
-/** `proposed`: the name of a new team. */
+/** `proposed`: the name of a new team. Its field follows it, since the dialog can be opened again before the last team is listed. */
 async function TeamDialog({ round, team, proposed }: { round: Round; team?: Team; proposed?: string }) {
   const t = await getTranslations("veterans")
   const given = team?.leader ? [{ personId: team.leader.personId, name: team.leader.name, unit: "", post: "" }] : []
@@ -35,7 +35,14 @@ async function TeamDialog({ round, team, proposed }: { round: Round; team?: Team
       action={saveRoundTeamAction}
       fixed={{ roundId: round.id, teamId: team?.id }}
     >
-      <TextField name="name" label={t("team.name")} defaultValue={team?.name ?? proposed} maxLength={30} required />
+      <TextField
+        key={proposed}
+        name="name"
+        label={t("team.name")}
+        defaultValue={team?.name ?? proposed}
+        maxLength={30}
+        required
+      />
       <PersonPicker single name="leaderIds" label={t("team.leader")} given={given} />
       <TextField name="others" label={t("team.others")} defaultValue={team?.others} maxLength={100} />
       {round.kind === "checkUp" ? null : (
@@ -123,9 +130,7 @@ export async function TeamsPanel({ shown, actor }: ShownRound & { actor: Actor }
       ],
     }
   })
-  const add = round.closed ? null : (
-    <TeamDialog round={round} proposed={t("team.proposed", { number: teams.length + 1 })} />
-  )
+  const add = round.closed ? null : <TeamDialog round={round} proposed={freeTeamName(teams, t)} />
   const columns = [
     t("team.title"),
     t("team.leader"),

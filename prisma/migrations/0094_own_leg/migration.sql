@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "RoundStop" ADD COLUMN     "ownLeg" TEXT NOT NULL DEFAULT '';
