@@ -1,6 +1,7 @@
+import { isWayHome } from "@/lib/cars/cars/rules/rides"
 import type { CarRequest } from "@/lib/cars/cars/schema/request"
 
-type Journey = Pick<CarRequest, "shape" | "fromId" | "toId" | "state">
+type Journey = Pick<CarRequest, "shape" | "arrive" | "fromId" | "toId" | "state">
 
 /**
  * The requests of one stop that count, out of all in the order of time, cancelled ones too. `main` is the latest one from their door.
@@ -10,10 +11,6 @@ export function currentRequests<Request extends Journey>(
   all: readonly Request[],
 ): { main?: Request; homeward?: Request } {
   const standing = all.filter(({ state }) => state !== "CANCELLED")
-  const returns = all.filter(({ shape }) => shape !== "ONE_WAY")
-  const first = standing.findLastIndex(
-    ({ shape, fromId }, nth) =>
-      shape !== "ONE_WAY" || ![...returns, ...standing.slice(0, nth)].some(({ toId }) => toId === fromId),
-  )
+  const first = standing.findLastIndex((request) => !isWayHome(request, all))
   return { main: standing[first], homeward: standing.slice(first + 1).at(-1) }
 }

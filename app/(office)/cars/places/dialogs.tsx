@@ -3,7 +3,7 @@ import { FormDialog } from "@/components/ui/action-form"
 import { CheckField, SelectField, TextAreaField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions, optionsFor } from "@/components/ui/field-group"
 import type { placesPageData } from "@/lib/cars/cars/queries/page-data"
-import { APPROVALS } from "@/lib/cars/cars/schema/fleet"
+import { APPROVALS, type Drive } from "@/lib/cars/cars/schema/fleet"
 import { DriveFields } from "../_components/drive-fields"
 import { saveCarRuleAction, saveDistanceAction, savePlaceAction } from "../actions"
 

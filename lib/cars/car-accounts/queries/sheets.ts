@@ -22,7 +22,7 @@ import { openDoubts } from "../rules/readings"
 import { THE_OFFICE } from "../schema/money"
 import { type SheetRide, type TripSheet, tripChanges } from "../schema/register"
 import { entriesOf } from "./entries"
-import { homesOf } from "./homes"
+import { veteransPlaces } from "./homes"
 import { readingsOf } from "./readings"
 
 const kindOf = z.enum(VEHICLE_KINDS)
@@ -91,7 +91,7 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
   const onTrips = { stops: { some: { trip: where } } }
   const ridden = await requestsOf(tx, onTrips)
   const requestOf = byId(ridden)
-  const homes = await homesOf(tx, ridden)
+  const homes = await veteransPlaces(tx, ridden)
   const placeOf = byId(await tx.place.findMany({ where: onTrips }))
   const vehicleOf = byId(await tx.vehicle.findMany())
   const driverOf = byId(

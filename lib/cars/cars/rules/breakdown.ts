@@ -44,11 +44,9 @@ export function unknownWaysOn(plan: CarPlan, rides: readonly RideKey[], placeId:
   const { baseId } = plan.rule
   const ways = rides.flatMap((key): WayOn[] => {
     const { fromId, toId } = rideOf(plan, key)
-    const [direct, back, out] = [
-      driveIn(plan, placeId, toId),
-      driveIn(plan, placeId, baseId),
-      driveIn(plan, baseId, toId),
-    ]
+    const direct = driveIn(plan, placeId, toId)
+    const back = driveIn(plan, placeId, baseId)
+    const out = driveIn(plan, baseId, toId)
     if (!direct || !back || !out || [placeId, toId].includes(baseId ?? "")) return []
     if (direct.minutes !== back.minutes + out.minutes || direct.metres !== back.metres + out.metres) return []
     const [whole, done] = [toId, placeId].map((id) => driveIn(plan, fromId, id))

@@ -111,6 +111,14 @@ export const unservedOn = (plan: CarPlan, day: string): Ride[] =>
 export const sharingClass = ({ id, alone, originKind }: CarRequest): string =>
   alone ? id : OWN_ORIGINS.includes(originKind) ? "office" : originKind
 
+type Journey = Pick<CarRequest, "shape" | "arrive" | "fromId" | "toId">
+
+/** A request for the way home alone: it names a time of leaving, from where another request of the same stop has led. `kin` has cancelled ones too. */
+export function isWayHome(request: Journey, kin: readonly Journey[]): boolean {
+  const onlyLeaves = ({ shape, arrive }: Journey): boolean => shape === "ONE_WAY" && !arrive
+  return onlyLeaves(request) && kin.some((other) => !onlyLeaves(other) && other.toId === request.fromId)
+}
+
 /** Riders may themselves give up a ride to come, unless another noun has arranged it. */
 export const mayLeaveRide = (request: CarRequest, now: number): boolean =>
   isLive(request) && OWN_ORIGINS.includes(request.originKind) && (request.backAt ?? request.at) > now
