@@ -55,12 +55,13 @@ function brokenParts(context: TripContext, trips: readonly PlannedTrip[], trip: 
     const key = { requestId: end.requestId, leg: end.leg }
     const request = requestIn(context, end.requestId)
     if (!isLive(request) || tripOf(trips, key) || strandedAt({ trips }, key) !== end) return []
-    return [[{ key: keyOf(key), at: end.at, sentence: { key: "mail.stranded", values: { place } } }, request.riderIds]]
+    const sentence = { key: "mail.stranded", values: { place } }
+    return [[{ key: keyOf(key), at: end.at, until: end.at + BROKEN_MINUTES, sentence }, request.riderIds]]
   })
   const who = { list: ends.map(({ requestId }) => whoOf(requestIn(context, requestId))) }
   const sentence = { key: "mail.broken", values: { place, who } }
   const drivers = context.drivers.filter(({ id }) => id === trip.driverId).map(({ personId }) => personId)
-  return [...stranded, [{ key: trip.id, at: first.at, sentence }, drivers]]
+  return [...stranded, [{ key: trip.id, at: first.at, until: first.at + BROKEN_MINUTES, sentence }, drivers]]
 }
 
 /** What the driver who fetches these stranded riders is told of the car that failed. */
@@ -89,7 +90,12 @@ function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: Plan
     const way = { from: placeName(context, pickUp.placeId), to: placeName(context, dropOff.placeId) }
     const key = resumed.includes(pickUp) ? "mail.resumedRide" : "mail.ride"
     const sentence = { key, values: { ...way, when: { dayAndTime: pickUp.at }, vehicle, driver } }
-    return [[{ key: keyOf(pickUp), at: pickUp.at, sentence }, requestIn(context, pickUp.requestId).riderIds]]
+    return [
+      [
+        { key: keyOf(pickUp), at: pickUp.at, until: dropOff.at, sentence },
+        requestIn(context, pickUp.requestId).riderIds,
+      ],
+    ]
   })
   if (!driving || broken.length > 0) return [...rides, ...broken]
   const route = trip.stops
@@ -105,7 +111,7 @@ function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: Plan
     ...(resumed[0] && handoverFor(context, trips, resumed[0])),
   }
   const key = resumed.length > 0 ? "mail.resumedTrip" : "mail.trip"
-  return [...rides, [{ key: trip.id, at: trip.from, sentence: { key, values } }, [driving.personId]]]
+  return [...rides, [{ key: trip.id, at: trip.from, until: trip.to, sentence: { key, values } }, [driving.personId]]]
 }
 
 /** The rides of each rider and the trips of each driver, by the id of the person. */

@@ -41,6 +41,9 @@ import { placeNamed } from "./places"
 import { cancelRequest, changeRequest, makeRequest, requestById, requestSubject } from "./requests"
 import { tellAboutCars } from "./tell"
 
+/** For so long after its time, somebody may still be waiting for a car that was refused. */
+const REFUSAL_MINUTES = 60
+
 // What people do with requests on the office's pages.
 
 type Seen = z.output<typeof seenRequestInput>
@@ -252,6 +255,7 @@ export const returnRequest = (actor: Actor, { reason, ...input }: z.output<typeo
         reason,
       }),
     ]
-    const toCall = await tellAboutCars(tx, { personIds: request.riderIds, lines }, now)
+    const until = (request.backAt ?? request.at) + REFUSAL_MINUTES
+    const toCall = await tellAboutCars(tx, { personIds: request.riderIds, lines, until }, now)
     return accept({ toCall: [...returned.value.toCall, ...toCall] })
   })

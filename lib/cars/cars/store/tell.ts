@@ -1,4 +1,5 @@
 import type { Writing } from "@/lib/core/contracts/change"
+import { endHandLines } from "@/lib/core/notices/store/hand-ends"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
@@ -17,8 +18,11 @@ import { holdsIn } from "../queries/plan"
 import { requestsOf } from "../queries/requests"
 import { tripsOf } from "../queries/trips"
 import { type TripContext, tripArrangements, tripNews } from "../rules/arrangements"
+import { keyOf } from "../rules/rides"
 import type { Trip } from "../schema/trip"
 import { lockCars } from "./lock"
+
+const NOUN = "cars"
 
 type Telling = {
   readonly personIds: readonly string[]
@@ -26,22 +30,39 @@ type Telling = {
   readonly urgentBy?: string
   /** What the lines of each person stand for. */
   readonly differences?: ReadonlyMap<string, readonly Difference[]>
+  /** The minute from which a message of one line is not worth telling. */
+  readonly until?: number
 }
 
 /** Puts a message about cars to each of these persons into the outbox. Returns the names of those whom no channel reaches. */
 export function tellAboutCars(
   tx: Tx,
-  { personIds, lines, urgentBy, differences }: Telling,
+  { personIds, lines, urgentBy, differences, until }: Telling,
   now: Date,
 ): Promise<string[]> {
   const words = (locale: Locale, personId: string) => ({
     title: wordsFor(locale, "cars")("mail.title", { news: differences ? newsIn(differences.get(personId)) : "other" }),
     body: "",
     ...handFactsOf(differences?.get(personId)),
+    ...(until !== undefined && { until: [until] }),
     lines: lines(locale, personId),
   })
   const topic = wordsFor(DEFAULT_LOCALE, "cars")("mail.sender")
-  return tellPersons(tx, { noun: "cars", topic, personIds, words, urgentBy }, now)
+  return tellPersons(tx, { noun: NOUN, topic, personIds, words, urgentBy }, now)
+}
+
+/** Nobody has to tell the driver who has set out what was said of that trip before. */
+export async function noteSetOut(tx: Tx, tripId: string, at: Date, now: Date): Promise<void> {
+  const driver = await tx.driver.findFirst({ where: { trips: { some: { id: tripId } } } })
+  const ends = driver ? [{ about: tripId, until: toMinutes(now), personId: driver.personId }] : []
+  await endHandLines(tx, { kind: NOUN, ends, knownAt: at }, now)
+}
+
+/** Nobody has to be told of a finished trip or of its rides. One that was broken off goes on. */
+export async function noteFinished(tx: Tx, { id, stops }: Pick<Trip, "id" | "stops">, now: Date): Promise<void> {
+  const rides = stops.filter(({ kind, brokenOff }) => kind === "DROP_OFF" && !brokenOff).map(keyOf)
+  const ends = [id, ...rides].map((about) => ({ about, until: toMinutes(now) }))
+  await endHandLines(tx, { kind: NOUN, ends }, now)
 }
 
 type StoredTrips = { readonly context: TripContext; readonly trips: readonly Trip[] }
@@ -89,6 +110,11 @@ export async function withTripsTold<T extends object>(
   if (!before) return accept(result)
   const after = await storedTrips(tx, zone, now, before.trips)
   const differences = tripNews(tripArrangements(before.context, before.trips), after.context, after.trips)
+  // An earlier line must not outlast the one that makes it void.
+  const ends = [...differences].flatMap(([personId, own]) =>
+    own.flatMap(({ key: about, until }) => (until === undefined ? [] : { about, until, personId })),
+  )
+  await endHandLines(tx, { kind: NOUN, ends }, now)
   const personIds = [...differences.keys()].filter((id) => !untold.has(id))
   const lineOf = differenceWords("cars", zone)
   const lines = (locale: Locale, id: string): string[] =>

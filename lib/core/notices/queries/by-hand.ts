@@ -1,6 +1,8 @@
 import { subDays } from "date-fns"
 import { Prisma } from "@/lib/generated/prisma/client"
+import { toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
+import { withoutPast } from "../rules/by-hand"
 import { type HandMessage, handCalls, handWords } from "../schema/by-hand"
 import { saidAbout } from "./receipts"
 
@@ -9,10 +11,14 @@ const WAITING_DAYS = 14
 
 const EVENT_END = Prisma.sql`(e."endsOn"::date + 1)::timestamp AT TIME ZONE e.zone`
 
+/** SQL: when all that message `m` says is over. Null unless each of its lines names its end. */
+const OVER_AT = Prisma.sql`(SELECT to_timestamp(60 * max((line->>'until')::float8))
+  FROM jsonb_array_elements(m.words->'lines') line HAVING count(line->>'until') = count(*))`
+
 /** SQL: when message `m` is no longer worth telling. */
-const LAPSES_AT = Prisma.sql`greatest(m.due + interval '1 day',
+const LAPSES_AT = Prisma.sql`coalesce(${OVER_AT}, greatest(m.due + interval '1 day',
   CASE WHEN e.kind <> 'office' AND m.kind <> 'suggestions' AND m."createdAt" < ${EVENT_END} THEN ${EVENT_END}
-    ELSE m."createdAt" + make_interval(days => ${WAITING_DAYS}) END)`
+    ELSE m."createdAt" + make_interval(days => ${WAITING_DAYS}) END))`
 
 /** SQL: the first sign since message `m` that its reader knows. A later notice about the plan serves for an earlier one. */
 const KNOWN = Prisma.sql`
@@ -76,11 +82,11 @@ export async function handMessages(tx: Tx, which: Prisma.Sql, now: Date): Promis
   return rows.map((row) => ({
     ...row,
     hasNamesake: namesakes.has(row.eventId + row.name),
-    words: handWords.parse(row.words),
+    words: withoutPast(handWords.parse(row.words), toMinutes(now)),
     calls: handCalls.parse(row.calls),
   }))
 }
 
-/** SQL condition: message `m` is recent or still to come, so that its reader's home says it. */
+/** SQL condition: message `m` is recent or still to come, and not over, so that its reader's home says it. */
 export const isNews = (now: Date): Prisma.Sql =>
-  Prisma.sql`(m."createdAt" > ${subDays(now, WAITING_DAYS)} OR m.due > ${now})`
+  Prisma.sql`(m."createdAt" > ${subDays(now, WAITING_DAYS)} OR m.due > ${now}) AND coalesce(${OVER_AT} > ${now}, true)`

@@ -3,7 +3,7 @@ import { z } from "zod"
 import type { PersonLine } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { stillToSay } from "../rules/by-hand"
+import { stillToSay, withoutPast } from "../rules/by-hand"
 import { handWords } from "../schema/by-hand"
 import { isNews } from "./by-hand"
 
@@ -21,8 +21,10 @@ export const newsRows = (now: Date): Prisma.Sql => Prisma.sql`(
   FROM "HandMessage" m WHERE "participationId" = place.id AND ${isNews(now)})`
 
 /** A changed bed or a cancelled trip, for somebody whom nothing else has told. One row for each subject. */
-export function newsLines(found: z.output<typeof news>): PersonLine[] {
-  const messages = found.flatMap(({ words, ...message }) => (words ? { ...message, words } : []))
+export function newsLines(found: z.output<typeof news>, now: number): PersonLine[] {
+  const messages = found.flatMap(({ words, ...message }) =>
+    words ? { ...message, words: withoutPast(words, now) } : [],
+  )
   return [...groupedBy(messages, ({ kind }) => kind).values()].flatMap((own): PersonLine[] => {
     const sentences = stillToSay(own.map(({ words }) => words))
     const left = sentences

@@ -36,7 +36,7 @@ export const lines: PersonLines["lines"] = (found, person) =>
   z
     .array(z.object({ notices, news }))
     .parse(found)
-    .flatMap((own) => [...newsLines(own.news), ...noticeLines(own.notices, person)])
+    .flatMap((own) => [...newsLines(own.news, person.now), ...noticeLines(own.notices, person)])
 
 function noticeLines(all: z.output<typeof notices>, { now, plan, meetings }: PersonNow): PersonLine[] {
   // Nobody needs to say that they come to what is over, to what they are excused from, or twice to the same.

@@ -1,5 +1,11 @@
 import type { HandWords } from "../schema/by-hand"
 
+/** Without the lines about what is over at the minute `now`. A message that has no others has lapsed, and stays whole for the record. */
+export function withoutPast(words: HandWords, now: number): HandWords {
+  const lines = words.lines.filter(({ until = Infinity }) => until > now)
+  return lines.length > 0 ? { ...words, lines } : words
+}
+
 /** What each of a person's messages about one subject, oldest first, still has to say. A line is void once a later one is about the same, or says the same. */
 export function stillToSay(messages: readonly HandWords[]): string[][] {
   const all = messages.map(({ title, body, lines }): HandWords["lines"] =>

@@ -6,8 +6,10 @@ export const handWords = z.object({
   topic: z.string().default(""),
   title: z.string(),
   body: z.string().default(""),
-  /** `about`: a later line about the same makes this one void. */
-  lines: z.array(z.object({ text: z.string(), about: z.string().optional() })).default([]),
+  /** `about`: a later line about the same makes this one void. `until`: the minute since the epoch from which it is not worth telling. */
+  lines: z
+    .array(z.object({ text: z.string(), about: z.string().optional(), until: z.number().optional() }))
+    .default([]),
   /** The lines only add what is the reader's own, such as a seat. The body alone tells them what they must know. */
   isFirst: z.boolean().default(false),
   /** The present facts as a first notice would give them, for a reader who has missed the message before this change. */

@@ -31,6 +31,8 @@ export type ToldWords = Pick<MailInput, "title" | "body" | "lines"> &
     essentials?: readonly string[]
     /** What each of `lines` is about. On the list 待通知, a later line about the same makes it void, and one without is never said by name in a group. */
     about?: readonly (string | undefined)[]
+    /** For each of `lines`, the minute since the epoch at which that is over. The line then leaves that list. */
+    until?: readonly (number | undefined)[]
     /** When it begins, which orders that list. Otherwise the event's next meeting does. */
     due?: Date
     afresh?: HandWords["afresh"]
@@ -77,8 +79,11 @@ export function addAddressees(
 }
 
 function handWordsOf(topic: string, signature: string[], content: ToldWords): Pick<NewHandMessage, "words" | "due"> {
-  const { title, body, essentials = [], lines, about, short, due, afresh, wantsAnswer, answerBy } = content
-  const all = [...essentials.map((text) => ({ text })), ...lines.map((text, at) => ({ text, about: about?.[at] }))]
+  const { title, body, essentials = [], lines, about, until, short, due, afresh, wantsAnswer, answerBy } = content
+  const all = [
+    ...essentials.map((text) => ({ text })),
+    ...lines.map((text, at) => ({ text, about: about?.[at], until: until?.[at] })),
+  ]
   const isFirst = short?.kind === "plan"
   return {
     due: due ?? short?.at,

@@ -10,6 +10,8 @@ export type Arrangement = {
   readonly key: string
   /** When it begins, in minutes since the epoch. */
   readonly at: number
+  /** When it is over, if news of it is worth nothing afterwards. */
+  readonly until?: number
   /** All that the person has to know of it. Its message also gets `news`: given, changed or lost. */
   readonly sentence: Sentence
 }
@@ -62,8 +64,11 @@ export function differencesOf(before: Arrangements, after: Arrangements): Map<st
 export const newsIn = (differences: readonly Difference[] = []): Difference["news"] =>
   (["given", "lost"] as const).find((kind) => differences.every(({ news }) => news === kind)) ?? "changed"
 
-/** What the list 待通知 needs of somebody's differences: what each is about, and when the first begins. */
-export const handFactsOf = (differences: readonly Difference[] = []): { about: string[]; due?: Date } => ({
+/** What the list 待通知 needs of somebody's differences: what each is about, when it is over, and when the first begins. */
+export const handFactsOf = (
+  differences: readonly Difference[] = [],
+): { about: string[]; until: (number | undefined)[]; due?: Date } => ({
   about: differences.map(({ key }) => key),
+  until: differences.map(({ until }) => until),
   due: differences.length > 0 ? fromMinutes(Math.min(...differences.map(({ at }) => at))) : undefined,
 })
