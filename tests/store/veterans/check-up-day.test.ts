@@ -176,7 +176,7 @@ test("each door has its minutes, a wheelchair and an escort their seats, and onl
     needs: { wheelchair: true, escort: true, doorMinutes: 8 },
   })
   const wording = { t: wordsFor("zh-CN", "carAccounts"), zone: ZONE, locale: "zh-CN", officeName: "" } as const
-  expect(JSON.stringify(slipsPaper(sheets, wording))).toMatch(/和平街4号","李四上车\\n坐轮椅/)
+  expect(JSON.stringify(slipsPaper(sheets, wording, new Set()))).toMatch(/和平街4号","李四上车\\n坐轮椅/)
   expect(JSON.stringify(await db().outboxMessage.findMany({ select: { payload: true } }))).toContain(
     "李四坐轮椅。李四有人陪同乘车。李四上下车约8分钟。",
   )
@@ -196,7 +196,9 @@ test("the house stands at the veteran's end of each way, and nowhere else", asyn
 test("a slip counts the escort", async () => {
   const sheets = await sheetsOf(db(), { id: (await tripOf("李四", "OUT")).id })
   const wording = { t: wordsFor("zh-CN", "carAccounts"), zone: ZONE, locale: "zh-CN", officeName: "" } as const
-  expect(JSON.stringify(slipsPaper(sheets, wording))).toContain(`（${sheets[0].rides.length + 1} 人，含陪同 1 人）`)
+  expect(JSON.stringify(slipsPaper(sheets, wording, new Set()))).toContain(
+    `（${sheets[0].rides.length + 1} 人，含陪同 1 人）`,
+  )
 })
 
 test("a couple is fetched and set down one after the other, and then their neighbour", async () => {

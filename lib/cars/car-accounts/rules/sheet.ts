@@ -49,6 +49,20 @@ export function postingsOf(trip: TripSheet, prices: readonly Price[], withAllowa
   })
 }
 
+/** Who pays a trip, before it is charged and afterwards. Those of one ride stand in the order of its riders. */
+export function payersOf({ rides, entries }: TripSheet, withAllowance: ReadonlySet<string>): NamedPayer[] {
+  return rides.flatMap((ride) => {
+    const sharers = sharersOf(ride, entries, withAllowance).map(payerKey)
+    const riders = ride.riderIds.map(
+      (id, at): NamedPayer => ({ kind: "person", id, name: ride.riders[at]?.name ?? "" }),
+    )
+    const named = [...riders, ride.payer, ...entries.map(({ payer }) => payer)]
+    return [...new Map(named.map((payer) => [payerKey(payer), payer]))].flatMap(([key, payer]) =>
+      sharers.includes(key) ? payer : [],
+    )
+  })
+}
+
 /** Who has paid how much of a trip. */
 export function sharesPaid({ entries }: TripSheet): { payer: NamedPayer; fen: number }[] {
   const standing = standingEntries(entries)

@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { daySpan } from "@/lib/cars/cars/queries/plan"
 import { carReaderOf } from "@/lib/cars/cars/queries/reader"
+import { personsWithAllowance } from "@/lib/cars/cars/queries/usual-payer"
 import { openOffice } from "@/lib/core/events/store/office"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -59,7 +60,8 @@ export async function printSlips(actor: Actor, input: z.output<typeof slipsInput
     number: { not: null },
     ...("trip" in input ? { id: input.trip } : ofDay(input.day)),
   })
-  if (sheets.length === 0) return refuse({ code: "nothing_to_print" })
+  const [first] = sheets
+  if (!first) return refuse({ code: "nothing_to_print" })
   const wording = wordingOf(access, when)
   const { trips, people } = await withGuests(sheets, wording)
   const report = byCar
@@ -67,6 +69,7 @@ export async function printSlips(actor: Actor, input: z.output<typeof slipsInput
     : slipsPaper(
         trips.sort((a, b) => a.ticket.localeCompare(b.ticket)),
         wording,
+        await personsWithAllowance(db(), first.day.slice(0, 4)),
       )
   return handOutReport(actor, { id: await openOffice(), zone: access.zone }, { report, people }, when)
 }

@@ -10,7 +10,7 @@ import { dayOf, shortDay, timeOf, type Zone } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBlock, ReportPaper } from "@/lib/session/documents/schema/report"
 import { doorOf, driverTripOf } from "../rules/driver"
-import { hasTimes, metresDriven, peopleOn, purposeOf, sharesPaid } from "../rules/sheet"
+import { hasTimes, metresDriven, payersOf, peopleOn, purposeOf } from "../rules/sheet"
 import type { TripSheet } from "../schema/register"
 import { approverText, payerName, stopText, type Words, whenText } from "./words"
 
@@ -55,7 +55,7 @@ export function stopWords(
   }
 }
 
-function factsOf(trip: TripSheet, { t, zone, locale }: Wording): ReportBlock {
+function factsOf(trip: TripSheet, { t, zone, locale }: Wording, withAllowance: ReadonlySet<string>): ReportBlock {
   const { vehicle, driver, rides } = trip
   const distinct = (texts: readonly string[]): string => listed([...new Set(texts)].filter(Boolean), locale)
   const rows: [string, string][] = [
@@ -74,16 +74,17 @@ function factsOf(trip: TripSheet, { t, zone, locale }: Wording): ReportBlock {
     [t("slip.contact"), distinct(unnumberedOf(trip))],
     [t("slip.call"), distinct(callsOf(trip))],
     [t("columns.purpose"), purposeOf(trip)],
-    [t("columns.payer"), distinct([...rides, ...sharesPaid(trip)].map(({ payer }) => payerName(t, payer)))],
+    [t("columns.payer"), distinct(payersOf(trip, withAllowance).map((payer) => payerName(t, payer)))],
     [t("slip.holidayReason"), distinct(rides.map(({ holidayReason }) => holidayReason))],
     [t("slip.approver"), distinct(rides.map((ride) => approverText(t, ride)))],
   ]
   return { kind: "facts", rows: rows.filter(([, value]) => value !== "") }
 }
 
-function slipOf(trip: TripSheet, wording: Wording): ReportBlock[] {
+function slipOf(trip: TripSheet, wording: Wording, withAllowance: ReadonlySet<string>): ReportBlock[] {
   const { t, zone, locale } = wording
-  if (trip.state === "CANCELLED") return [{ kind: "aloud", text: t("slip.cancelled") }, factsOf(trip, wording)]
+  const facts = factsOf(trip, wording, withAllowance)
+  if (trip.state === "CANCELLED") return [{ kind: "aloud", text: t("slip.cancelled") }, facts]
   const { record } = trip
   const metres = metresDriven(trip)
   const when = (at: Date | null | undefined): string =>
@@ -116,16 +117,20 @@ function slipOf(trip: TripSheet, wording: Wording): ReportBlock[] {
     { handwritten: true },
   )
   const signatures = [t("slip.signDispatcher"), t("slip.signDriver"), t("slip.signRider")]
-  return [factsOf(trip, wording), stops, readings, { kind: "signatures", labels: signatures }]
+  return [facts, stops, readings, { kind: "signatures", labels: signatures }]
 }
 
-/** 派车单, each on a page of its own. A cancelled one keeps its number and says that it is void. */
-export function slipsPaper(trips: readonly TripSheet[], wording: Wording): ReportPaper {
+/** 派车单, each on a page of its own. A cancelled one keeps its number and says that it is void. `withAllowance`: the persons who have one in the year of the trips. */
+export function slipsPaper(
+  trips: readonly TripSheet[],
+  wording: Wording,
+  withAllowance: ReadonlySet<string>,
+): ReportPaper {
   const { t, officeName } = wording
   const blocks = trips.flatMap((trip, at): ReportBlock[] => [
     ...(at === 0 ? [] : [{ kind: "title", words: titleWords(t("slip.title")), subtitle: officeName } as const]),
     { kind: "heading", text: t("slip.numbered", { ticket: trip.ticket }) },
-    ...slipOf(trip, wording),
+    ...slipOf(trip, wording, withAllowance),
   ])
   const isVoid = trips.every(({ state }) => state === "CANCELLED")
   return {

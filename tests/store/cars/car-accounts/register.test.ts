@@ -127,7 +127,13 @@ test("riders of one request who have an allowance pay equal parts, and a trip th
   const single = await dispatch(at("14:00"), { ...gao, along: [sun.id] })
   const paid = async (tripId: string) =>
     Object.fromEntries(sharesPaid(await sheetOf(db(), tripId)).map(({ payer, fen }) => [payer.name, fen / 100]))
+  const onSlip = async (trip: string) => {
+    const { bytes } = accepted(await printSlips(admin, { trip }, when))
+    return /费用承担(.*?)(?:审批|时间)/.exec((await textInFile(bytes)).replace(/\s/g, ""))?.[1]
+  }
+  expect([await onSlip(shared), await onSlip(single)]).toEqual(["高远、罗建明", "高远"])
   accepted(await record(shared, { outKm: "1000", inKm: "1048" }))
+  expect(await onSlip(shared)).toBe("高远、罗建明")
   accepted(await record(single, { outKm: "1048", inKm: "1096" }))
   expect([await paid(shared), await paid(single)]).toEqual([{ 高远: 36, 罗建明: 36 }, { 高远: 72 }])
 

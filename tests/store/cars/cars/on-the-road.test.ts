@@ -221,7 +221,7 @@ test("the relief hears the first driver's words and number, and is called first"
   const words = /原车司机 贺志刚 13900009000。现场情况：停在双河口加油站/
   expect.soft(JSON.stringify(await db().handMessage.findMany({ select: { words: true } }))).toMatch(words)
   const wording = { t: wordsFor("zh-CN", "carAccounts"), zone: ZONE, locale: "zh-CN", officeName: "" } as const
-  expect.soft(JSON.stringify(slipsPaper([relief], wording))).toMatch(words)
+  expect.soft(JSON.stringify(slipsPaper([relief], wording, new Set()))).toMatch(words)
   expect
     .soft(nextDoor(driverTripOf(relief)).handover)
     .toEqual({ name: "贺志刚", phone: "13900009000", note: "停在双河口加油站" })
