@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation"
 import { useLocale, useTranslations } from "next-intl"
-import { type FormEvent, useEffect, useId, useState } from "react"
+import { type FormEvent, useEffect, useId, useLayoutEffect, useRef, useState, useTransition } from "react"
 import { Badge } from "@/components/ui/badge"
 import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
@@ -54,7 +54,7 @@ function Chips({ read: { form, doubts }, choices }: { read: LinePreview; choices
   )
 }
 
-type Opened = { readonly read: LinePreview; readonly refused?: string }
+type Opened = { readonly line: string; readonly read: LinePreview; readonly refused?: string }
 
 /** Asks who is meant wherever several fit, and then shows the form with what else is in doubt. */
 function Completion({ opened, choices, onDone }: { opened: Opened; choices: RequestChoices; onDone: () => void }) {
@@ -94,13 +94,26 @@ function Completion({ opened, choices, onDone }: { opened: Opened; choices: Requ
   )
 }
 
-/** 一句话申请. A line that leaves no doubt is handed in as it is; any other opens the form with what was understood. */
+/** What is in the field, and the lines that wait for their turn. */
+type Unsent = {
+  readonly line: string
+  readonly entered: readonly { readonly line: string }[]
+  readonly hasFocus: () => boolean
+}
+const NOTHING: Unsent = { line: "", entered: [], hasFocus: () => false }
+/** A request leads to the board of its day, whose new field takes this over. */
+let unsent = NOTHING
+
+/** 一句话申请. Lines are taken in turn. One that leaves no doubt is handed in as it is; any other opens the form with what was understood. */
 export function RequestLine({ choices }: { choices: RequestChoices }) {
   const t = useTranslations("cars")
   const id = useId()
   const router = useRouter()
   const refusalWords = useRefusalWords()
-  const [line, setLine] = useState("")
+  const [line, setLine] = useState(unsent.line)
+  const [entered, setEntered] = useState(unsent.entered)
+  const begun = useRef<object | null>(null)
+  const [isMoving, move] = useTransition()
   const [shown, setShown] = useState<{ line: string; read: LinePreview } | null>(null)
   const [opened, setOpened] = useState<Opened | null>(null)
   const reading = useAction(readCarLineAction, { previews: true })
@@ -118,24 +131,40 @@ export function RequestLine({ choices }: { choices: RequestChoices }) {
     )
     return () => clearTimeout(timer)
   }, [line])
-  const send = async (event: FormEvent): Promise<void> => {
-    event.preventDefault()
-    if (reading.busy || saving.busy) return
-    const read = await reading.run({ line })
-    if (!read?.ok) return
+  const giveBack = (text: string): void => setLine((typed) => `${text} ${typed}`.trim())
+  const handIn = async (text: string): Promise<void> => {
+    const read = await reading.run({ line: text })
+    if (!read?.ok) return giveBack(text)
     const { form, doubts } = read.value
     const input = requestFormInput.safeParse({ ...form, riderIds: form.riders.map(({ personId }) => personId) })
     const saved = doubts.length === 0 && input.success ? await saving.run(input.data) : null
-    if (saved?.ok) {
-      setLine("")
-      router.push(`/cars?day=${saved.value.day}`)
-      return
-    }
-    setOpened({ read: read.value, refused: saved ? refusalWords(saved.refusal) : undefined })
+    if (saved?.ok) move(() => router.push(`/cars?day=${saved.value.day}`))
+    else setOpened({ line: text, read: read.value, refused: saved ? refusalWords(saved.refusal) : undefined })
   }
-  const finish = (): void => {
-    setOpened(null)
+  useEffect(() => {
+    const [next] = entered
+    if (next && next !== begun.current && !opened && !isMoving) {
+      begun.current = next
+      void handIn(next.line).finally(() => setEntered((all) => all.filter((other) => other !== next)))
+    }
+    const hasFocus = (): boolean => document.activeElement?.id === id
+    unsent = { line, entered: entered.filter((other) => other !== begun.current), hasFocus }
+    return () => {
+      unsent = NOTHING
+    }
+  })
+  const [wasTyping] = useState(unsent.hasFocus)
+  useLayoutEffect(() => {
+    if (wasTyping) document.getElementById(id)?.focus()
+  }, [wasTyping, id])
+  const send = (event: FormEvent): void => {
+    event.preventDefault()
+    setEntered((all) => [...all, { line }])
     setLine("")
+  }
+  const close = (): void => {
+    if (opened) giveBack(opened.line)
+    setOpened(null)
   }
   return (
     <div className="rounded-lg border border-line bg-white px-3 py-1.5">
@@ -153,15 +182,24 @@ export function RequestLine({ choices }: { choices: RequestChoices }) {
           value={line}
           onChange={({ target }) => setLine(target.value)}
         />
-        <Button type="submit" size="sm" busy={reading.busy || saving.busy}>
+        <Button type="submit" size="sm">
           {t("line.send")}
         </Button>
       </form>
       <div aria-live="polite" className="flex flex-wrap items-center gap-1.5">
+        {entered.length > 0 ? (
+          <span className="w-full text-ink-2 text-sm">
+            {t("line.sending", { line: entered[0]?.line ?? "", more: entered.length - 1 })}
+          </span>
+        ) : null}
+        {opened && line !== "" ? (
+          <span className="w-full text-amber text-sm">▲ {t("line.toCheck", { line: opened.line })}</span>
+        ) : null}
         {shown?.line === line ? <Chips read={shown.read} choices={choices} /> : null}
       </div>
-      <Dialog wide open={opened !== null} onClose={() => setOpened(null)} title={t("request.add")} lead={line}>
-        {opened ? <Completion opened={opened} choices={choices} onDone={finish} /> : null}
+      {/* The form waits until the next line is entered, so that it takes no key away. */}
+      <Dialog wide open={opened !== null && line === ""} onClose={close} title={t("request.add")} lead={opened?.line}>
+        {opened ? <Completion opened={opened} choices={choices} onDone={() => setOpened(null)} /> : null}
       </Dialog>
     </div>
   )

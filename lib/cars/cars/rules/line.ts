@@ -1,8 +1,9 @@
-import { DAY } from "@/lib/kernel/day-minutes"
+import { clockText, DAY } from "@/lib/kernel/day-minutes"
+import { enumerated } from "@/lib/kernel/listed"
 import { type FoundTime, timesIn } from "@/lib/kernel/when/find"
 import { minutesMeant, readingsOf, type WhenContext } from "@/lib/kernel/when/meaning"
 import { NAME_MARK } from "@/lib/kernel/when/time-words"
-import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
+import { dayOf, instantOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { type RequestShape, RIDERS_HOME } from "../schema/request"
 import { type FoundPerson, type FoundStop, type KnownNames, namesIn, Rest } from "./line-names"
 import { BEGINS_PURPOSE, NAMES_OCCASION, NAMES_PLACE, OCCASION } from "./line-purpose"
@@ -13,7 +14,7 @@ export type LineContext = WhenContext & KnownNames & { readonly baseId: string |
 export type LineDoubt = {
   readonly code:
     | ("noRider" | "namesakes" | "fetcher")
-    | ("noPlace" | "unknownPlace" | "unknownStart" | "whoseHome" | "noHome")
+    | ("noPlace" | "unknownPlace" | "severalPlaces" | "unknownStart" | "whoseHome" | "noHome")
     | ("noTime" | "unclearTime" | "leaveOrArrive" | "noBack" | "vagueBack")
     | ("unread" | "unused" | "perhapsPurpose")
   readonly words: string
@@ -40,13 +41,17 @@ export type ReadLine = {
 
 const ARRIVING = ["赶到", "到达", "抵达", "到"]
 const FILLER =
-  /^(?:[和与及同跟于在接送陪他她请]|[接送][站机]|申请|[用要派坐]车|出发|需要|一起|单程|一[趟下]|麻烦|安排|一?[辆台]车|谢谢|带队|随行|同行|一同|必须|务必|[要须需得])+$/
+  /^(?:[和与及同跟于在接送陪他她请]|[接送][站机]|申请|[用要派坐]车|出发|需要|一起|单程|一[趟下]|麻烦|安排|派?一?[辆台部个]车|谢谢|带队|随行|同行|一同|必须|务必|[要须需得])+$/
 const BRINGS = /(?:带[上着]?|[叫捎]上|还有)$/
 /** What follows a time of being there, and one of leaving, without a place of its own. */
 const THERE = new RegExp(
   `^ ?(?:必须|务必|一定|需?要|[须需得]|准时)*(?:赶到|到达|抵达|到会?场?)(?=$|[ ,;。${NAME_MARK}])`,
 )
 const LEAVES = /^ ?(?:出发|动身|发车|走(?!访))/
+/** What follows the time of somebody who is fetched. */
+const COMES_IN = /^ ?(?:到站|落地)/
+/** What puts places in their order. */
+const IN_TURN = /(?:先|(?:然后|接着|随后)再?|再)(?=前往|[去到赴])/g
 const AFTERWARDS = /(?:开完会?|散会后?|会后|办完事?|结束后)再?$/
 const AFTER_UNKNOWN = new RegExp(`(?<=(?:前往|去|到|赴)[^ ,;。、${NAME_MARK}]{2,})${OCCASION}[^ ,;。、${NAME_MARK}]*`)
 const FETCHES = /^ ?接(?![待受访洽])/
@@ -64,7 +69,11 @@ function clockOf(times: readonly FoundTime[], context: WhenContext, after: Clock
   const dated = read.filter(({ phrase }) => phrase.from.origin || phrase.from.shift)
   const clocked = read.flatMap(({ phrase }) => (phrase.from.time?.clock ? [phrase.from.time] : []))
   if (read.length < times.length || dated.length > 1 || clocked.length > 1) return null
-  const moments = dated.flatMap((time) => readingsOf({ ...time, phrase: { ...time.phrase, to: null } }, context))
+  // 一个小时后 counts from the moment before it, and 后天 from today.
+  const since = (after && instantOf(after.day, clockText(after.minute), context.zone)) ?? context.now
+  const moments = dated.flatMap(({ phrase, words }) =>
+    readingsOf({ words, phrase: { ...phrase, to: null } }, phrase.from.origin ? context : { ...context, now: since }),
+  )
   const today = dayOf(context.now, context.zone)
   const days = dated.length > 0 ? [...new Set(moments.map(({ from }) => from.day))] : [after?.day ?? today]
   const part = read.find(({ phrase }) => phrase.from.time?.part)?.phrase.from.time?.part ?? null
@@ -134,12 +143,12 @@ function wayOf(stops: readonly FoundStop[], written: string, baseId: string, sta
 type Saying = "leave" | "arrive" | "open"
 
 /** Marks out the words by which a time says itself what it is: 10点要到, 8点走. */
-function sayingsIn(times: readonly FoundTime[], rest: Rest): Map<FoundTime, Saying> {
+function sayingsIn(times: readonly FoundTime[], rest: Rest, fetches: boolean): Map<FoundTime, Saying> {
   const sayings = new Map<FoundTime, Saying>()
   for (const time of times) {
     const after = rest.text.slice(time.end)
     const [there] = THERE.exec(after) ?? []
-    const [words] = there ? [there] : (LEAVES.exec(after) ?? [])
+    const [words] = there ? [there] : (LEAVES.exec(after) ?? (fetches ? COMES_IN.exec(after) : null) ?? [])
     if (!words) continue
     sayings.set(time, there ? "arrive" : "leave")
     rest.mark(time.end, time.end + words.length)
@@ -169,6 +178,7 @@ function sayingOf(
 export function readLine(line: string, context: LineContext): ReadLine {
   const written = line.normalize("NFKC")
   const rest = new Rest(written)
+  for (const { 0: words, index } of written.matchAll(IN_TURN)) rest.mark(index, index + words.length)
   const { persons, stops } = namesIn(rest, context)
   const brought = persons.filter(({ at }) => {
     const [words = ""] = BRINGS.exec(rest.text.slice(0, at)) ?? []
@@ -183,7 +193,7 @@ export function readLine(line: string, context: LineContext): ReadLine {
   if (afterwards) rest.mark(afterwards.index, returns.index)
   const times = timesIn(rest.text)
   for (const { at, end } of times) rest.mark(at, end)
-  const sayings = sayingsIn(times, rest)
+  const sayings = sayingsIn(times, rest, /接(?![待受访洽回着])/.test(written))
   const afterUnknown = rest.take(AFTER_UNKNOWN)
   const group = groupOf(rest, new Set(persons.map(({ ids }) => `${ids}`)).size)
   const left = [...rest.text.matchAll(WORDS)]
@@ -230,8 +240,11 @@ export function readLine(line: string, context: LineContext): ReadLine {
   if (persons.length + group.groupCount === 0) doubt("noRider")
   if ([fromId, toId].includes(RIDERS_HOME) && new Set(named.map(({ ids }) => `${ids}`)).size > 1) doubt("whoseHome")
   const lacksStart = fromId === "" && !has("unknownStart")
-  if (lacksStart || ((toId === "" || toId === fromId) && !has("unknownPlace"))) doubt("noPlace")
-  if (!goal && goals.length > 0) doubt("unused", goals)
+  const wanted = [...goals, ...doubts.filter(({ code, words }) => code === "unknownPlace" && words.length > 1)]
+  const isTour = wanted.length > 1 && goals.every(({ lead }) => lead !== "回")
+  if (isTour) doubts.push({ code: "severalPlaces", words: enumerated(wanted.map(({ words }) => words)) })
+  if (lacksStart || ((toId === "" || toId === fromId) && !has("unknownPlace") && !isTour)) doubt("noPlace")
+  if (!goal && goals.length > 0 && !isTour) doubt("unused", goals)
 
   const clocked = times.filter(({ phrase }) => phrase?.from.time?.clock)
   // 接他回来 is one way.

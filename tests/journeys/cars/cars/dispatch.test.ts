@@ -89,11 +89,10 @@ test("a day of eight leaders and three cars is dispatched, argued with, and chan
   await lookInBoth(page, "cars-fleet")
 
   await page.goto(`/cars?day=${DAY}`)
-  for (const [done, line] of LINES.entries()) {
-    await ask(page, line)
-    await seeText(page, `${done + 1} 项申请`)
-    await expect.poll(() => page.getByLabel("一句话申请").inputValue()).toBe("")
-  }
+  // Each line is entered before the one before it is answered.
+  for (const line of LINES) await ask(page, line)
+  await seeText(page, `${LINES.length} 项申请`)
+  expect(await page.getByLabel("一句话申请").inputValue()).toBe("")
   await pressButton(page, /^自动派车$/)
   await seeText(page, "通知 11 人")
   await lookAt(page, "cars-proposal")

@@ -81,6 +81,10 @@ test.each([
   ["今天下午6点送孙主任回家", "孙立军 18:00 机关>home"],
   ["明天晚上8点去机场接孙主任回家", "孙立军 20:00 机场>home"],
   ["明天8点 孙立军 从家去市人大 下午5点回家", "孙立军 08:00 home>市人大 RETURN 17:00"],
+  ["麻烦安排个车，明天9点孙主任去市人大", "孙立军 09:00 机关>市人大"],
+  ["明天去高铁站接孙主任，10点半到站", "孙立军 10:30 高铁站>机关"],
+  ["明天10点半到站，派个车去高铁站接孙主任", "孙立军 10:30 高铁站>机关"],
+  ["明天10点去高铁站接孙立军再去市人大", "孙立军 10:00 高铁站>市人大"],
   ["明天9点 高远 去李家村", "高远 09:00 机关>李家村"],
 ])("%s is understood", (line, expected) => {
   expect(summary(line)).toBe(expected)
@@ -101,7 +105,10 @@ test.each([
   ["明天8点 高远、孙立军 从家去机关", "高远 孙立军 08:00 home>机关 ?whoseHome"],
   ["明天10点去高铁站接孙立军 G1234", "孙立军 10:00 高铁站>机关 ?unread:G1234"],
   ["明天9点 孙主任 去市人大 要商务车", "孙立军 09:00 机关>市人大 ?unread:要商务车"],
-  ["明天9点 孙主任 去市人大 再去南坪镇", "孙立军 09:00 机关> ?unread:再 ?noPlace ?unused:市人大 南坪镇"],
+  ["明天9点 孙主任 去市人大 再去南坪镇", "孙立军 09:00 机关> ?severalPlaces:市人大、南坪镇"],
+  ["明天9点孙主任先去青石然后去党校", "孙立军 09:00 机关> ?severalPlaces:青石、党校"],
+  ["明天9点孙主任去青石镇再去白鹭乡", "孙立军 09:00 机关>青石镇 ?unknownPlace:白鹭乡 ?severalPlaces:青石镇、白鹭乡"],
+  ["孙主任从高铁站去机关，明天10点半到站", "孙立军 10:30 高铁站>机关 ?unknownPlace:站"],
   ["明天8点 孙主任 去市人大 下午5点回家", "孙立军 机关> ?noPlace ?unused:市人大 家 ?unclearTime:明天8点 下午5点"],
   ["明天下午3点 孙主任 去市人大 上午11点回", "孙立军 15:00 机关>市人大 RETURN ?noBack ?unused:上午11点"],
 ])("about %s the clerk is asked", (line, expected) => {
@@ -163,4 +170,14 @@ test.each([
 test("a start that is not known does not become the destination of the form", () => {
   const form = formOfLine(readLine("明天10点去汽车站接孙立军", CONTEXT), [])
   expect(form).toMatchObject({ fromId: "", toId: "机关", toName: "" })
+})
+
+test.each([
+  ["明天八点一刻孙主任去市人大，一个小时后回", "2027-03-10", "09:15"],
+  ["下午3点孙主任去市人大，半小时后回来", "2027-03-09", "15:30"],
+  ["明天9点孙主任去省人大，两天后下午3点回", "2027-03-12", "15:00"],
+  ["明天9点孙主任去省人大，后天下午3点回", "2027-03-11", "15:00"],
+])("in %s only a span counts from the time of the ride", (line, day, time) => {
+  const { back, doubts } = readLine(line, CONTEXT)
+  expect([back?.day, back && clockText(back.minute), doubts]).toEqual([day, time, []])
 })
