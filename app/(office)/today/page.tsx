@@ -63,6 +63,10 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
     </LinkButton>
   )
   const meetings = <MeetingsPanel found={found} keepsDoors={keepsDoors} />
+  const waiting = (
+    <WaitingPanel items={items} showsAll={asked.all !== undefined} now={now} zone={zone} locale={locale} />
+  )
+  const waitingLeads = items.some(({ goesFirst }) => goesFirst)
   return (
     <>
       <PageHead
@@ -77,6 +81,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           </>
         }
       />
+      {waitingLeads ? <div className="mb-4">{waiting}</div> : null}
       {mayEditOffice(actor) && settings.sharing === "unasked" ? <SharingQuestion /> : null}
       <UntoldPanel actor={actor} now={now} />
       {steps || asksForAreas ? (
@@ -111,10 +116,8 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
         </Panel>
       ) : null}
       <div className="mb-4 flex flex-col gap-4 xl:flex-row xl:items-start">
-        <div className="contents min-w-0 flex-col gap-4 xl:flex xl:flex-[5]">
-          {keepsDoors && items.length === 0 ? null : (
-            <WaitingPanel items={items} showsAll={asked.all !== undefined} now={now} zone={zone} locale={locale} />
-          )}
+        <div className="contents min-w-0 flex-col gap-4 xl:flex xl:flex-[5] xl:empty:hidden">
+          {waitingLeads || (keepsDoors && items.length === 0) ? null : waiting}
           {keepsDoors ? meetings : null}
           {events.length > 0 ? <EventsPanel events={events} locale={locale} /> : null}
         </div>

@@ -1,6 +1,6 @@
 import { useTranslations } from "next-intl"
 import { ThumbButton } from "@/components/ui/thumb-button"
-import { doorsPassedBy, isMade, tickedWith } from "@/lib/cars/car-accounts/rules/phone"
+import { calledAt, doorsPassedBy, isMade, tickedWith } from "@/lib/cars/car-accounts/rules/phone"
 import type { DriverDeed, DriverStop } from "@/lib/cars/car-accounts/schema/driver"
 import { handoverValues } from "@/lib/cars/cars/rules/handover"
 import { needWords } from "@/lib/cars/cars/rules/needs"
@@ -20,11 +20,15 @@ function toggle({ trip, phone }: Props, stops: readonly DriverStop[]): void {
   if (first) phone.record(first, ...others)
 }
 
-function Call({ number }: { number: string }) {
+/** `name`: whose number it is, unless that stands beside it. */
+function Call({ number, name }: { number: string; name?: string }) {
   const t = useTranslations("carAccounts")
   return (
-    <a href={`tel:${number.replace(/[^\d+]/g, "")}`} className="inline-flex min-h-11 shrink-0 items-center text-blue">
-      {t("phone.call", { number })}
+    <a
+      href={`tel:${number.replace(/[^\d+]/g, "")}`}
+      className="inline-flex min-h-11 max-w-full shrink-0 items-center text-blue"
+    >
+      {name ? t("phone.callNamed", { number, name }) : t("phone.call", { number })}
     </a>
   )
 }
@@ -42,7 +46,7 @@ function Handover({ stop: { handover } }: { stop: DriverStop }) {
   return (
     <>
       <span className="block font-semibold text-amber">{t("slip.handover", handoverValues(handover))}</span>
-      {handover.phone ? <Call number={handover.phone} /> : null}
+      {handover.phone ? <Call number={handover.phone} name={handover.name} /> : null}
     </>
   )
 }
@@ -61,7 +65,7 @@ export function NextDoor({ trip, phone, stop }: Props & { stop: DriverStop }) {
       {address ? <p className="m-0 text-lg">{address}</p> : null}
       <Handover stop={stop} />
       <Needs stop={stop} />
-      {stop.phone ? <Call number={stop.phone} /> : null}
+      {stop.phone ? <Call number={stop.phone} name={calledAt(trip, stop)} /> : null}
       {takesTicks(trip) && stop.ride ? (
         <ThumbButton strong className="my-1 min-h-14 text-lg" onClick={() => toggle({ trip, phone }, together)}>
           {t("phone.ticked", { who, boards: String(boards) })}

@@ -83,6 +83,14 @@ export function DriverPage() {
           ) : (
             <p className={`${CARD} m-0`}>{t("phone.nothing")}</p>
           )}
+          {shown ? (
+            <TroubleReport
+              tripId={shown.id}
+              phone={phone}
+              isUnsent={unsent.some((deed) => "note" in deed)}
+              isOnline={offline.online}
+            />
+          ) : null}
           <ul className="m-0 flex list-none flex-col gap-2 p-0">
             {inOrder(trips.filter((trip) => trip !== shown)).map((trip) => (
               <TripLine
@@ -97,9 +105,6 @@ export function DriverPage() {
               />
             ))}
           </ul>
-          {shown ? (
-            <TroubleReport tripId={shown.id} phone={phone} isUnsent={unsent.some((deed) => "note" in deed)} />
-          ) : null}
         </>
       ) : null}
     </OfflineFrame>

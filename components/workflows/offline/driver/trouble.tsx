@@ -9,8 +9,10 @@ import { CARD, type Phone } from "./trip-cards"
 
 const LATE_MINUTES = [10, 20, 30, 60, 90]
 
+type Props = { tripId: string; phone: Phone; isUnsent: boolean; isOnline: boolean }
+
 /** Tells the dispatcher of a breakdown, an illness or a delay. `isUnsent`: such a report is still on the phone. */
-export function TroubleReport({ tripId, phone, isUnsent }: { tripId: string; phone: Phone; isUnsent: boolean }) {
+export function TroubleReport({ tripId, phone, isUnsent, isOnline }: Props) {
   const t = useTranslations("carAccounts")
   const [note, setNote] = useDraft(`trouble ${tripId}`)
   const [phase, setPhase] = useState<"closed" | "open" | "reported">(note === "" ? "closed" : "open")
@@ -20,8 +22,12 @@ export function TroubleReport({ tripId, phone, isUnsent }: { tripId: string; pho
     setPhase("reported")
   }
   return (
-    <div className="mt-auto flex flex-col gap-2">
-      {isUnsent ? (
+    <div className="flex flex-col gap-2">
+      {isUnsent && isOnline ? (
+        <p role="status" className="m-0 text-ink-2">
+          {t("phone.reportSending")}
+        </p>
+      ) : isUnsent ? (
         <Callout tone="amber" title={t("phone.reportUnsent")} />
       ) : phase === "reported" ? (
         <Callout tone="pine" title={t("phone.reported")} />

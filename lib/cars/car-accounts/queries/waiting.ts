@@ -1,7 +1,7 @@
 import { maySeeTrips } from "@/lib/cars/cars/policy"
 import type { Waiting, WaitingInput, WaitingItem } from "@/lib/core/contracts/waiting"
-import { fromMinutes } from "@/lib/kernel/interval"
-import { dayAndTime, daysLater, midnightOf } from "@/lib/kernel/zoned"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { dayAndTime, dayOf, daysLater, midnightOf, timeOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { allowancesOf } from "../rules/allowance"
@@ -17,6 +17,8 @@ import { openReports } from "./reports"
 const DAYS = 60
 /** An allowance is named for so many days after something was charged to it. */
 const WARNED_DAYS = 7
+/** A trip is named when it has not set out so many minutes after its time. */
+const GRACE_MINUTES = 15
 const marks = "cars"
 
 async function reports({ now, locale, zone }: WaitingInput): Promise<WaitingItem[]> {
@@ -31,6 +33,45 @@ async function reports({ now, locale, zone }: WaitingInput): Promise<WaitingItem
     detail: [dayAndTime(fromMinutes(at), zone, locale), note, phone].filter(Boolean).join(" · "),
     href: `/cars?day=${day}&report=${encodeURIComponent(nonce)}`,
     button: t("toDo.replan"),
+    marks,
+  }))
+}
+
+/** Today's trips of which nothing is reported after their time. That says something only of a driver who records trips by a link. */
+async function notOut({ now, locale, zone }: WaitingInput, since: Date): Promise<WaitingItem[]> {
+  const t = wordsFor(locale, "carAccounts")
+  const trips = await db().trip.findMany({
+    where: {
+      state: "PLANNED",
+      startsAt: { lte: fromMinutes(toMinutes(now) - GRACE_MINUTES) },
+      endsAt: { gte: midnightOf(now, zone) },
+      ticks: { none: {} },
+      reports: { none: { settledAt: null } },
+      driver: {
+        person: { standingLinks: { some: { revokedAt: null } } },
+        trips: { some: { startsAt: { gte: since }, reports: { some: { kind: "out" } } } },
+      },
+    },
+    select: {
+      id: true,
+      startsAt: true,
+      vehicle: { select: { name: true } },
+      driver: { select: { person: { select: { name: true, phone: true } } } },
+    },
+  })
+  return trips.map(({ id, startsAt, vehicle, driver }) => ({
+    code: "trip_not_out",
+    id,
+    due: startsAt,
+    kind: t("toDo.kind"),
+    sentence: t("toDo.notOut", {
+      vehicle: vehicle.name,
+      time: timeOf(startsAt, zone),
+      name: driver?.person.name ?? "",
+    }),
+    detail: driver?.person.phone ?? "",
+    href: `/cars?day=${dayOf(startsAt, zone)}`,
+    button: t("toDo.open"),
     marks,
   }))
 }
@@ -101,7 +142,7 @@ async function warnings({ now, locale, zone }: WaitingInput, today: string): Pro
     }))
 }
 
-/** For the dispatcher: what drivers report, and readings that are missing or doubted. For those who keep the accounts: allowances that will not last. */
+/** For the dispatcher: what drivers report, trips that have not set out, and readings that are missing or doubted. For those who keep the accounts: allowances that will not last. */
 export const waiting: Waiting = async (input) => {
   const since = daysLater(input.now, -DAYS, input.zone)
   if (!maySeeTrips(input.actor)) return []
@@ -110,7 +151,7 @@ export const waiting: Waiting = async (input) => {
   if (!access?.mayKeep) return []
   return (
     await Promise.all([
-      ...(access.mayRecord ? [reports(input), readings(input, since)] : []),
+      ...(access.mayRecord ? [reports(input), notOut(input, since), readings(input, since)] : []),
       warnings(input, access.today),
     ])
   ).flat()

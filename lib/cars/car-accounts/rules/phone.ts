@@ -168,3 +168,12 @@ export function newsSince(
     })
     .sort((a, b) => a.from - b.from)
 }
+
+/** Whose the number of a stop is. A request's contact need not ride. */
+export function calledAt(
+  { calls }: Pick<DriverTrip, "calls">,
+  { phone = "", who }: Pick<DriverStop, "phone" | "who">,
+): string {
+  const name = calls.find((call) => call.phone === phone)?.name ?? ""
+  return name.replace(phone, "").trim() || who
+}

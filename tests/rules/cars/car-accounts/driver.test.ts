@@ -1,5 +1,13 @@
 import { expect, it } from "vitest"
-import { doorsPassedBy, knownOf, newsSince, nextDoor, nextTrip, withDeeds } from "@/lib/cars/car-accounts/rules/phone"
+import {
+  calledAt,
+  doorsPassedBy,
+  knownOf,
+  newsSince,
+  nextDoor,
+  nextTrip,
+  withDeeds,
+} from "@/lib/cars/car-accounts/rules/phone"
 import type { DriverTrip } from "@/lib/cars/car-accounts/schema/driver"
 
 const trip = (id: string, from: number, more: Partial<DriverTrip> = {}, who = "高远"): DriverTrip => ({
@@ -96,4 +104,12 @@ it("says of a shared trip only who is no longer fetched, who is added and whose 
     { kind: "dropped", who: "乙", at: null },
     { kind: "added", who: "戊", at: 600 },
   ])
+})
+
+it("names the number of a stop by its holder, who need not ride", () => {
+  const calls = [
+    { name: "小何 13800000001", phone: "13800000001" },
+    { name: "13800000002", phone: "13800000002" },
+  ]
+  expect(calls.map(({ phone }) => calledAt({ calls }, { phone, who: "高远" }))).toEqual(["小何", "高远"])
 })
