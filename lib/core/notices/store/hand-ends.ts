@@ -28,7 +28,7 @@ export async function endHandLines(
   for (const { key, personId, toldAt, ...row } of rows) {
     const words = handWords.parse(row.words)
     const lines = words.lines.map((line) => {
-      const end = endsOf.get(line.about ?? "")?.find((one) => (one.personId ?? personId) === personId)
+      const end = endsOf.get(line.about ?? "")?.find((asked) => (asked.personId ?? personId) === personId)
       return end && (line.until ?? Infinity) > minute ? { ...line, until: end.until } : line
     })
     if (isSame(lines, words.lines)) continue
