@@ -7,6 +7,7 @@ import { FileLink } from "@/components/ui/file-link"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, EmptyState, Panel } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
+import { progressOfItems } from "@/lib/deputies/replies/queries/progress"
 import { mayRunDesk } from "@/lib/deputies/suggestions/policy"
 import { type DeskList, deskPage, intakeSources } from "@/lib/deputies/suggestions/queries/pages"
 import { deskLineOf } from "@/lib/deputies/suggestions/rules/desk-steps"
@@ -17,12 +18,13 @@ import {
   authorWords,
   countWords,
   numberWords,
+  stateBadge,
   titleWords,
   unitWords,
   type Words,
 } from "@/lib/deputies/suggestions/rules/words"
-import { deskView } from "@/lib/deputies/suggestions/schema/inputs"
-import { ITEM_STATES, type Item } from "@/lib/deputies/suggestions/schema/item"
+import { DESK_TABS, deskView } from "@/lib/deputies/suggestions/schema/inputs"
+import type { Item } from "@/lib/deputies/suggestions/schema/item"
 import { clauses } from "@/lib/kernel/listed"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
@@ -38,7 +40,7 @@ export async function generateMetadata() {
   return { title: (await getTranslations("suggestions"))("title") }
 }
 
-function rowOf(item: Item, { rows, counts, numbers }: DeskList, words: Words): DeskRow {
+function rowOf(item: Item, { rows, counts, numbers, progress }: DeskList, words: Words): DeskRow {
   const { t, locale } = words
   const count = counts.get(item.id)
   const mainNumber = numbers.get(item.mergedIntoId ?? "")
@@ -55,6 +57,7 @@ function rowOf(item: Item, { rows, counts, numbers }: DeskList, words: Words): D
   ]
   return {
     line: deskLineOf(item, { isMerged, isShort }),
+    badge: stateBadge(item.state, progress?.get(item.id), words),
     number: numberWords(item, words),
     title: titleWords(item, words),
     author: authorWords(item, words),
@@ -124,10 +127,10 @@ function ReportGaps({
 export default async function SuggestionsPage({ searchParams }: { searchParams: SearchParams }) {
   const actor = await requireActor()
   const view = deskView.parse(await searchParams)
-  const desk = await deskPage(actor, view, clock.now())
+  const locale = await getLocale()
+  const desk = await deskPage(actor, view, clock.now(), (intakeId) => progressOfItems({ intakeId }, locale))
   if (!desk) return <NotAtDesk />
   const t = await getTranslations("suggestions")
-  const locale = await getLocale()
   const words = { t, locale }
   const { intakes, choices, list } = desk
   const dialog = {
@@ -151,13 +154,13 @@ export default async function SuggestionsPage({ searchParams }: { searchParams: 
   const time = (at: Date) => ({ time: dayAndTime(at, choices.zone, locale) })
   const total = [...byState.values()].reduce((sum, count) => sum + count, 0)
   const address = (state: string): string => addressWith("/suggestions", { intake: intake.id, state, q: view.q })
-  const tabs = (["", ...ITEM_STATES] as const)
-    .filter((state) => state === "" || state === view.state || byState.has(state))
-    .map((state) => ({
-      href: address(state),
-      label: `${state ? t(`states.${state}`) : t("desk.all")} ${state ? (byState.get(state) ?? 0) : total}`,
-      here: state === view.state,
-    }))
+  const handed = (byState.get("handedOver") ?? 0) - list.closed
+  const inTab = new Map([...byState, ["", total], ["handedOver", handed], ["closed", list.closed]])
+  const tabs = DESK_TABS.filter((state) => state === "" || state === view.state || inTab.get(state)).map((state) => ({
+    href: address(state),
+    label: `${t(state === "" ? "desk.all" : state === "closed" ? "desk.closed" : `states.${state}`)} ${inTab.get(state) ?? 0}`,
+    here: state === view.state,
+  }))
   const lead = [
     intake.title,
     intake.motionDeadline

@@ -19,6 +19,7 @@ export const replyTables = {
       signedBy: prose(),
       contact: contact(),
       answeredOn: anyDay,
+      correctedOn: anyDay,
       dueOn: anyDay,
       ...rated,
     },

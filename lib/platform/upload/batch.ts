@@ -17,6 +17,8 @@ function zipOf(bytes: Uint8Array): Zip | null {
   }
 }
 
+const byName = new Intl.Collator("zh-CN", { numeric: true }).compare
+
 /** The files of a .zip by name, or any other file by itself. Null when they are too many. */
 function filesIn(file: SpreadsheetFile, room: number): SpreadsheetFile[] | null {
   if (!/\.zip$/i.test(file.name)) return room > 0 ? [file] : null
@@ -24,22 +26,20 @@ function filesIn(file: SpreadsheetFile, room: number): SpreadsheetFile[] | null 
   const names = [...zip.names].filter((name) => !NO_DOCUMENT.test(name))
   if (names.length > room) return null
   if (zip.size > MAX_UNPACKED_BYTES) throw new Unreadable(UNPACKS_TOO_BIG)
-  return names
-    .sort((a, b) => a.localeCompare(b, "zh-CN", { numeric: true }))
-    .map((name) => ({ name, bytes: zip.bytes(name) ?? new Uint8Array() }))
+  return names.sort(byName).map((name) => ({ name, bytes: zip.bytes(name) ?? new Uint8Array() }))
 }
 
 const UNPACKS_TOO_BIG = { code: "file_unpacks_too_big", limitMb: MAX_UNPACKED_BYTES / 2 ** 20 } as const
 
 /**
- * These files with each .zip replaced by what it holds. A zip inside another stays packed. Refusals: batch_too_many, file_empty,
+ * These files by name, with each .zip replaced by what it holds. A zip inside another stays packed. Refusals: batch_too_many, file_empty,
  * file_unpacks_too_big when the documents together unpack to more than one file may, and those of a damaged or encrypted zip.
  */
 export async function unpackedFiles(sent: readonly SpreadsheetFile[]): Promise<Outcome<SpreadsheetFile[]>> {
   const files: SpreadsheetFile[] = []
   let size = 0
   try {
-    for (const file of sent) {
+    for (const file of sent.toSorted((a, b) => byName(a.name, b.name))) {
       const own = filesIn(file, MAX_BATCH_FILES - files.length)
       if (!own) return refuse({ code: "batch_too_many", most: MAX_BATCH_FILES })
       for (const { bytes } of own) size += Math.max(bytes.length, zipOf(bytes)?.size ?? 0)

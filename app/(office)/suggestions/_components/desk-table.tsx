@@ -2,18 +2,20 @@
 
 import { useTranslations } from "next-intl"
 import type { ReactNode } from "react"
-import { Badge } from "@/components/ui/badge"
+import { Badge, type Tone } from "@/components/ui/badge"
 import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
 import { type Paged, useChosenRows } from "@/components/ui/list/tools"
 import { Panel } from "@/components/ui/panel"
 import type { DeskChoices } from "@/lib/deputies/suggestions/queries/pages"
 import type { DeskLine } from "@/lib/deputies/suggestions/rules/desk-steps"
-import { STATE_TONES } from "@/lib/deputies/suggestions/rules/words"
 import { DeskSteps } from "./desk-steps"
 
 /** An item with the words of its cells. */
-export type DeskRow = { line: DeskLine } & Record<"number" | "title" | "author" | "units" | "remark", string>
+export type DeskRow = { line: DeskLine; badge: { text: string; tone: Tone } } & Record<
+  "number" | "title" | "author" | "units" | "remark",
+  string
+>
 
 const COLUMNS = ["number", "title", "author", "subject", "units", "state"] as const
 
@@ -34,7 +36,7 @@ function ChosenSteps({ rows, choices }: Props): ReactNode {
 export function DeskTable({ rows, choices, paged }: Props & { paged: Paged }) {
   const t = useTranslations("suggestions")
 
-  const cellsOf = ({ line, number, title, author, units, remark }: DeskRow) => [
+  const cellsOf = ({ line, badge, number, title, author, units, remark }: DeskRow) => [
     <span key="number" className="whitespace-nowrap">
       {number}
     </span>,
@@ -47,8 +49,8 @@ export function DeskTable({ rows, choices, paged }: Props & { paged: Paged }) {
     author,
     line.subject,
     units,
-    <Badge key="state" mark={line.isShort} tone={line.isShort ? "amber" : STATE_TONES[line.state]}>
-      {line.isShort ? t("desk.short") : t(`states.${line.state}`)}
+    <Badge key="state" mark={line.isShort} tone={line.isShort ? "amber" : badge.tone}>
+      {line.isShort ? t("desk.short") : badge.text}
     </Badge>,
   ]
   return (

@@ -6,7 +6,7 @@ import { SIGNED } from "@/lib/deputies/suggestions/queries/filters"
 import { ITEM_KINDS, UNIT_PARTS } from "@/lib/deputies/suggestions/schema/item"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Tx } from "@/lib/platform/db"
-import { countedDeadline } from "../rules/state"
+import { countedDeadline, isReplaced } from "../rules/state"
 import type { HandledItem, Handling, HandlingRecord, Reply } from "../schema/handling"
 import { DECISIONS, RATINGS, type Rating, REPLY_CLASSES, REQUEST_KINDS } from "../schema/kinds"
 
@@ -61,13 +61,16 @@ function itemOf(row: Prisma.SuggestionGetPayload<{ select: typeof ITEM }>): Hand
   }
 }
 
-const replyOf = ({ promise, ...row }: Prisma.SuggestionReplyGetPayload<{ include: typeof REPLY }>): Reply => ({
+type ReplyRow = Prisma.SuggestionReplyGetPayload<{ include: typeof REPLY }>
+
+const replyOf = ({ promise, ...row }: ReplyRow, all: readonly ReplyRow[]): Reply => ({
   ...row,
   replyClass: REPLY_CLASSES.find((letter) => letter === row.replyClass) ?? null,
   attitude: ratingOf(row.attitude),
   result: ratingOf(row.result),
   promise: promise && {
     ...promise,
+    isReplaced: isReplaced(row, promise.reports, all),
     dueOn: promise.followUp?.due ?? promise.promisedBy,
     reports: promise.reports.map((report) => ({ ...report, attitude: null, result: ratingOf(report.result) })),
   },
@@ -104,7 +107,7 @@ export async function handlingsWhere(tx: Tx, where: Prisma.SuggestionAssignmentW
       unitName: row.unit?.name ?? row.unitName,
       handedAs: row.unitName,
       leadRepliedOn: answered.map(({ answeredOn }) => answeredOn).sort()[0] ?? null,
-      replies: row.replies.map(replyOf),
+      replies: row.replies.map((reply) => replyOf(reply, row.replies)),
       requests: row.requests.map((request) => ({ ...request, ...requestChoices.parse(request) })),
       followed: [row.followUp, ...row.replies.map(({ promise }) => promise?.followUp)].flatMap((item) => item ?? []),
     }

@@ -4,8 +4,9 @@ import { AT_WORK } from "@/lib/follow-up/follow-up/schema/item"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { db } from "@/lib/platform/db"
 import { asEntries } from "../rules/merged"
-import { awaitsRatingBy, isLateOpinion, owesReply } from "../rules/state"
+import { awaitsRatingBy, isLateOpinion, owesReply, stateOf } from "../rules/state"
 import type { Handling, SignerActor, UnitActor } from "../schema/handling"
+import type { HandlingState } from "../schema/kinds"
 import { isUnit, openTo, REPLYING } from "./access"
 import { handlingsWhere, mergedParts } from "./handlings"
 
@@ -47,6 +48,9 @@ export type UnitHandling = {
   readonly others: readonly (Pick<Handling, "id" | "unitName" | "part" | "dueOn"> & {
     opinion: string | null
     isLate: boolean
+    state: HandlingState
+    /** The day of its latest reply or opinion. */
+    answeredOn: string | undefined
   })[]
 }
 
@@ -80,6 +84,8 @@ async function asUnitReads(handling: Handling): Promise<UnitHandling> {
       unitName: other.unitName,
       part: other.part,
       dueOn: other.dueOn,
+      state: stateOf(other),
+      answeredOn: other.replies.at(-1)?.answeredOn,
       opinion: handling.part === "lead" && other.part === "assisting" ? (other.replies[0]?.text ?? null) : null,
       isLate: handling.part === "lead" && isLateOpinion(other),
     })),

@@ -30,7 +30,9 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
     AND assignment.part <> 'assisting' AND assignment."endedOn" = '' AND reply.text <> ''
     AND CASE WHEN signer.position = 0
       THEN reply.result = '' OR (
-        SELECT report.result = '' FROM "ReplyPromise" promise JOIN "PromiseReport" report ON report."promiseId" = promise.id
+        SELECT report.result = '' AND (report."isKept" OR NOT EXISTS (
+          SELECT FROM "SuggestionReply" later WHERE later."assignmentId" = assignment.id AND later.round > reply.round))
+        FROM "ReplyPromise" promise JOIN "PromiseReport" report ON report."promiseId" = promise.id
         WHERE promise."replyId" = reply.id ORDER BY report.round DESC LIMIT 1)
       ELSE reply."answeredOn"::date + ${NEW_FOR}::int >= (${now}::timestamptz AT TIME ZONE e.zone)::date END
   GROUP BY assignment.id, item.title, reply."unitName", signer.position

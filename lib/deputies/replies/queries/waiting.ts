@@ -10,7 +10,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { isClosableBy } from "../rules/closing"
 import { samePromiseKey, sameRequestKey } from "../rules/merged"
-import { isOverdue, isRejected, isReplying, keptOn, promisesOf, stateOf } from "../rules/state"
+import { isOverdue, isRejected, isReplaced, isReplying, keptOn, promisesOf, stateOf } from "../rules/state"
 import { itemText } from "../rules/words"
 import { type Handling, handlingPath } from "../schema/handling"
 import { urgeOverdue } from "../store/chase"
@@ -66,15 +66,18 @@ async function unratedByYear(today: string): Promise<Map<number, number>> {
 /** How many open promises still belong to a year that is over, and in the fourth quarter how many have no report from it. */
 async function openPromises(today: string): Promise<{ uncarried: number; unreported: number }> {
   const year = Number(today.slice(0, 4))
-  const rows = await db().replyPromise.findMany({
+  const answered = { round: true, answeredOn: true } as const
+  const replies = { select: answered, orderBy: { round: "asc" } } as const
+  const unkept = await db().replyPromise.findMany({
     where: { reply: { assignment: REPLYING }, reports: { none: { isKept: true, result: { not: "dissatisfied" } } } },
     select: {
       text: true,
       carriedTo: true,
-      reports: { select: { reportedOn: true } },
-      reply: { select: { answeredOn: true, assignment: ofItem } },
+      reports: { select: { reportedOn: true, isKept: true, result: true, ratedOn: true } },
+      reply: { select: { ...answered, assignment: { select: { ...ofItem.select, replies } } } },
     },
   })
+  const rows = unkept.filter(({ reply, reports }) => !isReplaced(reply, reports, reply.assignment.replies))
   const quarter = `${year}-10-01`
   const silent = rows.filter(
     ({ reply, reports }) => reply.answeredOn < quarter && reports.every(({ reportedOn }) => reportedOn < quarter),

@@ -2,7 +2,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { HandledItem, Handling, ReplyPromise } from "../schema/handling"
 import { RATINGS, type Rating, REPLY_CLASSES, type ReplyClass } from "../schema/kinds"
 import { samePromiseKey } from "./merged"
-import { isOverdue, isRejected, isReplying, keptOn, promisesOf, ratingIn, standsInYear } from "./state"
+import { isOverdue, isRejected, isReplying, keptOn, promisesOf, ratingIn, standsInYear, stateOf } from "./state"
 
 type Bar<Key> = { readonly key: Key; readonly count: number }
 /** `alsoTo`: the merged items to which the unit has made the same promise. Each has a line, because each rates it. */
@@ -17,7 +17,7 @@ type UnitFigures = Record<"handed" | "answered" | "due" | "inTime" | "overdue" |
 /** The figures of a year's report. Items count once; replies count once for each unit that replies, by its latest. */
 export type YearFigures = {
   readonly items: Record<"all" | "motions" | "answered" | "givenBack", number>
-  readonly replies: UnitFigures & { readonly rated: number }
+  readonly replies: UnitFigures & Record<"rated" | "toRate", number>
   readonly bySubject: readonly Bar<string>[]
   readonly byUnit: readonly (UnitFigures & { readonly unit: string })[]
   /** The key null: no class was given, or no rating. */
@@ -83,7 +83,11 @@ export function yearFigures(all: readonly Handling[], year: number, today: strin
       answered: countOf(items, (parts) => parts.every(({ replies }) => replies.length > 0)),
       givenBack: new Set(givenBack.map(({ item }) => item.id)).size,
     },
-    replies: { ...unitFigures(replying, today), rated: countOf(replying, latestRating) },
+    replies: {
+      ...unitFigures(replying, today),
+      rated: countOf(replying, latestRating),
+      toRate: countOf(replying, (handling) => stateOf(handling) === "toRate"),
+    },
     bySubject: [...groupedBy(items, ([first]) => first?.item.subject ?? "")]
       .map(([key, some]) => ({ key, count: some.length }))
       .sort((a, b) => b.count - a.count),

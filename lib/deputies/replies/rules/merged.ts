@@ -1,12 +1,12 @@
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Handling, HandlingRequest, Reply } from "../schema/handling"
 import type { RequestKind } from "../schema/kinds"
-import { possibleRequests, stateOf } from "./state"
+import { possibleRequests, stateOf, takesReply } from "./state"
 import { sharedText } from "./typed-letter"
 
 // Merged items reach a unit as one, until a deputy's rating parts their ways.
 
-const takesFirstReply = (handling: Handling): boolean => ["handling", "moot"].includes(stateOf(handling))
+const takesFirstReply = (handling: Handling): boolean => takesReply(handling) && handling.replies.length === 0
 
 /** Of the `merged` parts, those that get a part's new reply too, or the correction of `reply`. A second reply goes to one deputy. */
 export function sharingReply(handling: Handling, merged: readonly Handling[], reply?: Reply): Handling[] {

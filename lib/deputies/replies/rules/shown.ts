@@ -1,5 +1,6 @@
 import { clauses, listed } from "@/lib/kernel/listed"
 import type { Handling, PromiseReport, Rated, Reply, ReplyPromise } from "../schema/handling"
+import { letterDay } from "./corrected"
 import { isHard, isLateOpinion, owesReply } from "./state"
 import { classText, promiseDueText, promiseStateText, type ReplyWords, ratingText } from "./words"
 
@@ -40,6 +41,7 @@ export function replyFacts(reply: Reply, isOpinion: boolean, words: ReplyWords):
   const { answeredOn, dueOn, replyClass } = reply
   return filled([
     [t("fields.answeredOn"), answeredOn > dueOn ? t("reply.late", { day: answeredOn, due: dueOn }) : answeredOn],
+    [t("reply.correctedOn"), letterDay(reply) === answeredOn ? "" : letterDay(reply)],
     [t("fields.replyClass"), replyClass ? classText(replyClass, words) : ""],
     [t(isOpinion ? "reply.opinion" : "reply.text"), reply.text || t("reply.fromLedger")],
     [t("reply.number"), reply.number],

@@ -2,7 +2,7 @@ import { countPeriod } from "@/lib/core/office/rules/count-period"
 import type { OwnDays } from "@/lib/core/office/schema"
 import type { Counted } from "@/lib/core/office/schema/period"
 import type { SuggestionSettings } from "@/lib/deputies/suggestions/schema/settings"
-import type { Handling, HandlingRecord, HandlingRequest, Rated, ReplyPromise } from "../schema/handling"
+import type { Handling, HandlingRecord, HandlingRequest, Rated, Reply, ReplyPromise } from "../schema/handling"
 import { type HandlingState, RATINGS, type Rating, type RequestKind } from "../schema/kinds"
 
 /** The worse of attitude and result; null while there is no rating. */
@@ -18,13 +18,41 @@ export const isHard = ({ requests }: HandlingRecord): boolean =>
 export const waitingRequest = ({ requests, endedOn }: HandlingRecord): HandlingRequest | undefined =>
   endedOn === "" ? requests.find(({ decision }) => decision === "waiting") : undefined
 
+type Answered = Pick<Reply, "round" | "answeredOn">
+
+/** The latest of a part's replies replaces each earlier promise that did not stand as kept on its day. */
+export function isReplaced(
+  { round }: Answered,
+  reports: readonly { isKept: boolean; result: string | null; ratedOn: string }[],
+  replies: readonly Answered[],
+): boolean {
+  const last = replies.at(-1)
+  if (!last || last.round === round) return false
+  return !reports.some(
+    ({ isKept, result, ratedOn }) => isKept && (result !== "dissatisfied" || ratedOn > last.answeredOn),
+  )
+}
+
+/** The promises that hold, kept or open. */
 export const promisesOf = ({ replies }: HandlingRecord): ReplyPromise[] =>
-  replies.map(({ promise }) => promise).filter((promise) => promise !== null)
+  replies.flatMap(({ promise }) => (promise && !promise.isReplaced ? promise : []))
 
 /** The day on which the unit reported a promise as kept; null while it is open, or when the first signer disagrees. */
 export function keptOn({ reports }: ReplyPromise): string | null {
   const last = reports.at(-1)
   return last?.isKept && !isRejected(last) ? last.reportedOn : null
+}
+
+export const isOpenPromise = (promise: ReplyPromise): boolean => !promise.isReplaced && keptOn(promise) === null
+
+/** What a new reply would replace, as its form offers it for repeating. Null when no promise is open. */
+export function promiseToRepeat(handling: HandlingRecord): Pick<ReplyPromise, "text" | "promisedBy"> | null {
+  const open = promisesOf(handling).filter(isOpenPromise)
+  const promisedBy = open
+    .map(({ dueOn }) => dueOn)
+    .sort()
+    .at(-1)
+  return promisedBy ? { text: open.map(({ text }) => text).join("\n"), promisedBy } : null
 }
 
 export const isClosed = ({ followed }: HandlingRecord): boolean =>
@@ -46,9 +74,35 @@ export function stateOf(handling: HandlingRecord): HandlingState {
   if (handling.endedOn !== "") return "ended"
   if (handling.part === "assisting" && last) return "opined"
   // Without a follow-up item it is known only from a ledger, which does not tell whether its opinion was given.
-  if (handling.part === "assisting" && (handling.leadRepliedOn !== null || handling.followUpId === null)) return "moot"
+  if (handling.part === "assisting" && handling.followUpId === null) return "unrecorded"
+  if (handling.part === "assisting" && handling.leadRepliedOn !== null) return "moot"
   if (!last) return waitingRequest(handling)?.kind === "giveBack" ? "givingBack" : "handling"
   return isRejected(last) ? "again" : answeredState(handling, last)
+}
+
+/** A reply or an opinion can be given now, whether or not it is owed. */
+export const takesReply = (handling: HandlingRecord): boolean =>
+  ["handling", "again", "moot", "unrecorded"].includes(stateOf(handling))
+
+export const isSettled = (state: HandlingState): boolean => state === "done" || state === "closedUnrated"
+
+/** The states of a unit that replies, the least advanced first. */
+const PROGRESS: readonly HandlingState[] = [
+  "givingBack",
+  "again",
+  "handling",
+  "toRate",
+  "promised",
+  "keptToRate",
+  "toClose",
+  "closedUnrated",
+  "done",
+]
+
+/** An item is as far as the last of the units that reply to it. */
+export function stateOfItem(parts: readonly HandlingRecord[]): HandlingState | undefined {
+  const states = parts.filter(isReplying).map(stateOf)
+  return PROGRESS.find((state) => states.includes(state))
 }
 
 /** The opinion came after the lead unit's reply. On the same day its follow-up item tells, which that reply has withdrawn. */

@@ -1,5 +1,6 @@
 import { officialDay } from "@/lib/kernel/official/dates"
 import { paragraphsOf } from "@/lib/kernel/official/text"
+import { dayAfter } from "@/lib/kernel/when/days"
 
 // Units paste whole letters into the form. What the letter's frame prints anyway must not stand twice.
 
@@ -65,4 +66,16 @@ export function promiseSaid(paragraphs: readonly string[], words: string, day: s
   const saying = paragraphs.filter((paragraph) => bare(paragraph).includes(bare(words)))
   const inYear = new RegExp(`(?<!\\d)${officialDay(day).slice(5)}`)
   return saying.some((paragraph) => inYear.test(paragraph)) ? "whole" : saying.length > 0 ? "words" : "nothing"
+}
+
+/** Whether a promise names its own day, also as the end of a month or a year. In the year of the letter it need not name the year. */
+export function namesDay(words: string, day: string, writtenOn: string): boolean {
+  const year = day.slice(0, 4)
+  const next = dayAfter(day, 1)
+  const inYear = [officialDay(day).slice(5)]
+  if (next.endsWith("-01")) inYear.push(`${Number(day.slice(5, 7))}月份?[底末]`)
+  if (next.endsWith("-01-01")) inYear.push("年?[底末内]")
+  const dated = `${year}年(?:${inYear.join("|")})`
+  const undated = `(?<![\\d年明后])(?:今年)?(?=[\\d年])(?:${inYear.join("|")})`
+  return new RegExp(writtenOn.startsWith(year) ? `${dated}|${undated}` : dated, "u").test(words.replace(/\s/gu, ""))
 }

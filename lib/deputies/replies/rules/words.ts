@@ -49,6 +49,7 @@ export const replyTitle = ({ round }: Pick<Reply, "round">, isOpinion: boolean, 
   isOpinion ? t("reply.opinion") : t("reply.nth", { round })
 
 export function promiseStateText(promise: ReplyPromise, today: string, t: Say<"replies">): string {
+  if (promise.isReplaced) return t("promise.replaced")
   if (keptOn(promise)) return t(promise.reports.at(-1)?.result ? "promise.kept" : "promise.keptUnrated")
   return t(promise.dueOn < today ? "promise.overdue" : "promise.open")
 }

@@ -32,6 +32,8 @@ export type ReplyPromise = {
   readonly carriedTo: number | null
   readonly followUpId: string | null
   readonly reports: readonly PromiseReport[]
+  /** A later reply has taken its place. Only its own reply still shows it. */
+  readonly isReplaced: boolean
 }
 
 export type Reply = Rated & {
@@ -41,6 +43,8 @@ export type Reply = Rated & {
   readonly signedBy: string
   readonly contact: string
   readonly answeredOn: string
+  /** The day on which the unit last changed what it says; "" = never. */
+  readonly correctedOn: string
   readonly dueOn: string
   readonly promise: ReplyPromise | null
 }

@@ -21,8 +21,8 @@ export type RequestKind = (typeof REQUEST_KINDS)[number]
 export const DECISIONS = ["waiting", "granted", "refused"] as const
 
 /**
- * Where one unit's part stands. `opined` and `moot` are an assisting unit's: it has given its opinion, or none is
- * awaited. `promised`: the reply is accepted, and a promise is open. `keptToRate`: all promises are reported as kept, and
+ * Where one unit's part stands. `opined`, `moot` and `unrecorded` are an assisting unit's: it has given its opinion, none is
+ * awaited, or a ledger does not tell. `promised`: the reply is accepted, and a promise is open. `keptToRate`: all promises are reported as kept, and
  * a report is not rated. `done`: the supervisor has closed it, or a ledger has left nothing to follow.
  */
 export type HandlingState =
@@ -37,6 +37,7 @@ export type HandlingState =
   | "done"
   | "opined"
   | "moot"
+  | "unrecorded"
   | "ended"
 
 /** Characters of a reply or a report; of a promise or a reason; of a name, a number or a contact. Items of one import. */

@@ -5,6 +5,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { setTextAnnex } from "@/lib/session/letters/queries/scans"
 import { REPLYING } from "../queries/access"
 import { handlingsWhere } from "../queries/handlings"
+import { letterDay } from "../rules/corrected"
 import { replyVersion } from "../rules/scan"
 import { owesReply } from "../rules/state"
 import { itemText } from "../rules/words"
@@ -21,7 +22,7 @@ export const archivePart: NounArchive["archivePart"] = async ({ actor, event, no
   const papers: ArchivePaper[] = []
   for (const { item, replies } of handlings)
     for (const reply of replies.filter(({ text }) => text !== "")) {
-      const { id, round, number, unitName, answeredOn } = reply
+      const { id, round, number, unitName } = reply
       const print = (format: "pdf" | "text") => () => printReply(actor, { reply: id, format }, { now })
       papers.push({
         key: id,
@@ -29,7 +30,7 @@ export const archivePart: NounArchive["archivePart"] = async ({ actor, event, no
         title: t("archive.reply", { item: itemText(item, t), round }),
         number,
         author: unitName,
-        day: answeredOn,
+        day: letterDay(reply),
         file: print("pdf"),
         annexes: await setTextAnnex(replyVersion(reply), print("text")),
       })

@@ -12,11 +12,15 @@ import { handlingsWhere } from "../queries/handlings"
 import { isClosableBy, leftToClose, unratedIn } from "../rules/closing"
 import { isClosed, isReplying } from "../rules/state"
 import type { closeInput, partInput } from "../schema/inputs"
+import { followPromises } from "./follow"
 import { auditHandling, beginWrite, type OpenHandling, onHandling } from "./open"
 
 /** Closes the follow-up items of a part and of its promises, and with those of a lead unit the opinions that it was given. */
 async function writeClosing(open: OpenHandling): Promise<Outcome<null>> {
   const { tx, actor, now, handling } = open
+  // Stored data may still have the item of a replaced promise at work.
+  const followed = await followPromises(open)
+  if (!followed.ok) return followed
   const assisting = await handlingsWhere(tx, { suggestionId: handling.item.id, part: "assisting" })
   const opinions = assisting.flatMap(leftToClose).filter(({ supervisorId }) => supervisorId === actorId(actor))
   for (const { id } of [...leftToClose(handling), ...opinions]) {

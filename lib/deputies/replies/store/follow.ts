@@ -148,6 +148,10 @@ export async function followPromise(open: OpenHandling, promise: ReplyPromise, m
   const { tx, actor, words } = open
   const { t } = words
   const item = await followed(open, promise.followUpId)
+  if (promise.isReplaced)
+    return item && isStillOpen(item.state)
+      ? enter(open, actor, item, { kind: "withdraw", text: t("follow.promiseReplaced") })
+      : NOTHING
   const title = gist(t("follow.promise", { text: promise.text.replace(/\s+/gu, " ") }), ITEM_LIMITS.title)
   const report = promise.reports.at(-1)
   const isKept = keptOn(promise) !== null
@@ -167,7 +171,8 @@ export async function followPromise(open: OpenHandling, promise: ReplyPromise, m
   if (item.demand !== promise.text)
     await tx.followUpItem.update({ where: { id: item.id }, data: { title, demand: promise.text } })
   if (!isKept && !isAtWork(item.state)) {
-    const text = report && isRejected(report) ? ratingText(report, words) : t("follow.reportChanged")
+    const why = t(item.state === "withdrawn" ? "follow.promiseRestored" : "follow.reportChanged")
+    const text = report && isRejected(report) ? ratingText(report, words) : why
     return enter(open, actor, item, { kind: "reopen", text })
   }
   if (!report || !isAtWork(item.state) || !(isKept || progress)) return NOTHING
@@ -178,6 +183,15 @@ export async function followPromise(open: OpenHandling, promise: ReplyPromise, m
     item,
     isKept ? { ...move, kind: "done", reply: t("follow.toSigners") } : { ...move, kind: "progress" },
   )
+}
+
+/** Follows all promises of a part: a later reply replaces some, and its removal restores them. */
+export async function followPromises(open: OpenHandling): Done {
+  for (const { promise, answeredOn } of open.handling.replies) {
+    const done = promise ? await followPromise(open, promise, answeredOn) : NOTHING
+    if (!done.ok) return done
+  }
+  return NOTHING
 }
 
 /** Removes a promise that was entered by mistake, and withdraws its follow-up item. */

@@ -24,7 +24,7 @@ async function writeReport(open: OpenHandling, input: ReportInput): Promise<Outc
   const { tx, handling } = open
   const { rowId: id, promiseId, text } = input
   const reply = handling.replies.find(({ promise }) => promise?.id === promiseId)
-  if (!reply?.promise) return refuse({ code: "reply_changed" })
+  if (!reply?.promise || reply.promise.isReplaced) return refuse({ code: "reply_changed" })
   const { reports } = reply.promise
   const known = reports.find((report) => report.id === id)
   const isKept = input.progress === "kept"

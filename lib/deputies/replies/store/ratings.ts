@@ -1,6 +1,6 @@
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { isSigner, speaksForUnit } from "../queries/access"
-import { ratingIn } from "../rules/state"
+import { promisesOf, ratingIn } from "../rules/state"
 import type { Handling, HandlingActor, Rated } from "../schema/handling"
 import type { RatingInput, RowInput } from "../schema/inputs"
 import { REPLY_LIMITS } from "../schema/kinds"
@@ -11,12 +11,11 @@ type Ratable = { rated: Rated; givenOn: string; promiseId: string | null }
 type RatingColumns = Record<"attitude" | "result" | "ratingReason" | "ratedOn" | "ratingBy", string>
 
 /** What can be rated, or have its rating changed: the latest reply, and the latest report on each promise. */
-function ratable({ replies, part }: Handling, id: string): Ratable | undefined {
+function ratable(handling: Handling, id: string): Ratable | undefined {
+  const { replies, part } = handling
   if (part === "assisting") return undefined
-  const reports = replies.flatMap(({ promise }) =>
-    (promise?.reports ?? [])
-      .slice(-1)
-      .map((rated) => ({ rated, givenOn: rated.reportedOn, promiseId: promise?.id ?? null })),
+  const reports = promisesOf(handling).flatMap((promise) =>
+    promise.reports.slice(-1).map((rated) => ({ rated, givenOn: rated.reportedOn, promiseId: promise.id })),
   )
   const last = replies.slice(-1).map((rated) => ({ rated, givenOn: rated.answeredOn, promiseId: null }))
   return [...last, ...reports].find(({ rated }) => rated.id === id)

@@ -3,13 +3,14 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { newId } from "@/lib/platform/new-id"
 import { handlingsWhere, mergedParts } from "../queries/handlings"
+import { correctionDay, promisesTheSame } from "../rules/corrected"
 import { opinionsMissingIn, sharingReply, textFor } from "../rules/merged"
 import { owesReply, waitingRequest } from "../rules/state"
 import { classesOf } from "../rules/words"
 import type { HandlingActor, Reply } from "../schema/handling"
 import type { ReplyInput, RowInput } from "../schema/inputs"
 import { PROMISING_CLASS, REPLY_LIMITS } from "../schema/kinds"
-import { correctDeadline, dropPromise, followPromise, followReply } from "./follow"
+import { correctDeadline, dropPromise, followPromise, followPromises, followReply } from "./follow"
 import { auditHandling, checkTexts, dayOfEntry, type OpenHandling, onHandling } from "./open"
 import { tellAbout, tellOfLateOpinions } from "./tell"
 
@@ -21,8 +22,7 @@ const forPart = ({ handling }: OpenHandling, input: ReplyInput): ReplyInput =>
 
 const saysTheSame = (known: Reply, input: ReplyInput): boolean =>
   WRITTEN.every((field) => (known[field] ?? "") === input[field]) &&
-  (known.promise?.text ?? "") === input.promise &&
-  (input.promise === "" || known.promise?.promisedBy === input.promisedBy) &&
+  promisesTheSame(known, input) &&
   (input.day === "" || input.day === known.answeredOn)
 
 /** Refusals: reply_class_missing, reply_signer_missing, reply_promise_missing, reply_promise_day, and those of `checkTexts`. */
@@ -80,7 +80,7 @@ async function writePromise(
   const { replyId } = input
   const row = await open.tx.replyPromise.upsert({ where: { replyId }, create: { ...data, replyId }, update: data })
   await correctDeadline(open, row.followUpId, row.promisedBy, open.words.t("follow.promiseCorrected"))
-  return followPromise(open, { ...row, dueOn: row.promisedBy, reports: [] }, day)
+  return followPromise(open, { ...row, dueOn: row.promisedBy, reports: [], isReplaced: false }, day)
 }
 
 /** Follows a change of a part's replies. An assisting unit owes its opinion only until the lead unit has replied. */
@@ -89,7 +89,8 @@ async function followParts(open: OpenHandling, due?: string): Promise<Outcome<un
   const assisting = part === "lead" ? [{ suggestionId: item.id, part: "assisting", endedOn: "" }] : []
   for (const handling of await handlingsWhere(open.tx, { OR: [{ id }, ...assisting] })) {
     const followed = await followReply({ ...open, handling }, handling.id === id ? due : undefined)
-    if (!followed.ok) return followed
+    const promised = followed.ok ? await followPromises({ ...open, handling }) : followed
+    if (!promised.ok) return promised
   }
   return accept(null)
 }
@@ -112,7 +113,9 @@ async function writeReply(
   if (!known && missing.length > 0 && !input.withoutOpinions)
     return refuse({ code: "reply_opinions_missing", input: "withoutOpinions", names: missing })
   const answeredOn = day.ok ? day.value : today
-  const data = { ...pick(input, WRITTEN), answeredOn }
+  // The desk only mends what it has copied from a letter, which keeps its date.
+  const correctedOn = isLinkHolder(open.actor) ? correctionDay(known, input, today) : known?.correctedOn
+  const data = { ...pick(input, WRITTEN), answeredOn, correctedOn }
   const id = input.replyId
   if (known) await tx.suggestionReply.update({ where: { id }, data: { ...data, revision: { increment: 1 } } })
   else {

@@ -6,7 +6,7 @@ import { officialDay } from "@/lib/kernel/official/dates"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportPaper } from "@/lib/session/documents/schema/report"
 import type { PromiseLine } from "../rules/figures"
-import { isRejected, isReplying, ratingIn, shownDue, stateOf } from "../rules/state"
+import { isReplying, ratingIn, shownDue, stateOf } from "../rules/state"
 import {
   listedNumber,
   numberText,
@@ -50,17 +50,24 @@ function printedCells(handling: Handling, { t }: ReplyWords): string[] {
   ]
 }
 
-/** The same as the import reads it: all of the first reply. After 不满意 the state, which is not read, has the deadline that holds. */
+/** The same as the import reads it: all of the first reply. */
 function exportedCells(handling: Handling, { t }: ReplyWords): string[] {
   const [first] = handling.replies
-  const due = isRejected(first) ? [`${t("due")} ${shownDue(handling)}`] : []
   return [
     first?.dueOn ?? handling.dueOn,
     first?.answeredOn ?? "",
     first?.replyClass ?? "",
     ratingOf(first, t),
-    [t(`states.${stateOf(handling)}`), ...due].join("\n"),
+    t(`states.${stateOf(handling)}`),
   ]
+}
+
+const LATEST_COLUMNS = ["dueOn", "answeredOn", "replyClass", "rating"] as const
+
+/** What the screen shows: the deadline that holds, and the latest reply. */
+function latestCells(handling: Handling, { t }: ReplyWords): string[] {
+  const last = handling.replies.at(-1)
+  return [shownDue(handling), last?.answeredOn ?? "", last?.replyClass ?? "", ratingOf(last, t)]
 }
 
 /** A line for each reply after the first. */
@@ -105,11 +112,12 @@ export function ledgerPaper(
       ...(kept ? exportedCells : printedCells)(handling, words),
       ...(kept ? [enumerated(item.signers.slice(1).map(({ name }) => name))] : []),
       ...further.map(({ cell }) => cell({ keptColumns: kept?.get(item.id) ?? [] })),
-      ...(kept ? [laterReplies(handling, words)] : []),
+      ...(kept ? [laterReplies(handling, words), ...latestCells(handling, words)] : []),
     ]
   })
   const columns = LEDGER_WIDTHS.map(([field, width]) => [t(`fields.${field}`), width] as const)
-  const headers = kept ? [t("fields.coSigners"), ...further.map(({ header }) => header), t("paper.laterReplies")] : []
+  const derived = [t("paper.laterReplies"), ...LATEST_COLUMNS.map((column) => t(`paper.latest.${column}`))]
+  const headers = kept ? [t("fields.coSigners"), ...further.map(({ header }) => header), ...derived] : []
   return {
     title: t("paper.ledger", { year: String(year) }),
     subtitle: t("paper.asOf", { day: officialDay(today, locale) }),

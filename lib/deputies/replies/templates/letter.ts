@@ -4,7 +4,8 @@ import { officialDay } from "@/lib/kernel/official/dates"
 import { paragraphsOf, withFullStop } from "@/lib/kernel/official/text"
 import { titleLines } from "@/lib/kernel/official/title"
 import type { LetterPaper } from "@/lib/session/letters/schema/paper"
-import { promiseSaid, typedLetter } from "../rules/typed-letter"
+import { letterDay } from "../rules/corrected"
+import { namesDay, promiseSaid, typedLetter } from "../rules/typed-letter"
 import { numberText, type ReplyWords } from "../rules/words"
 import type { Handling, Reply, ReplyPromise } from "../schema/handling"
 import { RATINGS } from "../schema/kinds"
@@ -12,7 +13,7 @@ import { RATINGS } from "../schema/kinds"
 /** What a letter says of a reply, which need not be stored yet. */
 type WrittenReply = Pick<
   Reply,
-  "round" | "unitName" | "text" | "replyClass" | "number" | "signedBy" | "contact" | "answeredOn"
+  "round" | "unitName" | "text" | "replyClass" | "number" | "signedBy" | "contact" | "answeredOn" | "correctedOn"
 > & {
   readonly promise: Pick<ReplyPromise, "text" | "promisedBy"> | null
 }
@@ -43,10 +44,13 @@ function ratingForm({ item }: Handling, reply: WrittenReply, { t }: ReplyWords):
 function promiseText(
   { text, promisedBy }: NonNullable<WrittenReply["promise"]>,
   paragraphs: readonly string[],
+  writtenOn: string,
   { t }: ReplyWords,
 ): string {
   const covered = promiseSaid(paragraphs, text, promisedBy)
   const day = officialDay(promisedBy)
+  if (namesDay(text, promisedBy, writtenOn))
+    return covered === "nothing" ? t("letter.promiseDated", { text: withFullStop(text) }) : ""
   if (covered === "nothing") return t("letter.promise", { text: withFullStop(text), day })
   return covered === "words" ? t("letter.promiseDay", { day }) : ""
 }
@@ -60,10 +64,12 @@ export function replyLetter(handling: Handling, reply: WrittenReply, office: str
   const issuer = unitWithPlace(reply.unitName, office)
   const deputies = item.signers.map(({ name }) => name)
   const typed = typedLetter(reply.text, reply.unitName, deputies[0] ?? "")
+  const day = letterDay(reply)
   const paragraphs = [
     typed.opens ? "" : t("letter.opening", { count: deputies.length, title: item.title, round }),
     ...typed.text,
-    promise ? promiseText(promise, typed.text, words) : "",
+    promise ? promiseText(promise, typed.text, day, words) : "",
+    day === reply.answeredOn ? "" : t("letter.corrected", { day: officialDay(reply.answeredOn) }),
     ...(typed.hasThanked ? typed.thanks : [t("letter.closing", { count: deputies.length })]),
   ]
   const title = t("letter.title", { session: item.intakeTitle, number: numberText(item.number, t), kind, round })
@@ -81,7 +87,7 @@ export function replyLetter(handling: Handling, reply: WrittenReply, office: str
     sealed: true,
     number: [reply.number, replyClass && t("letter.class", { letter: replyClass })].filter(Boolean).join("\u3000"),
     signedBy: reply.signedBy,
-    date: officialDay(reply.answeredOn),
+    date: officialDay(day),
     title: titleLines(title),
     body: paragraphs.flatMap(paragraphsOf),
     tables: [ratingForm(handling, reply, words)],

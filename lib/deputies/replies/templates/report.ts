@@ -58,7 +58,8 @@ function results({ items, replies, byClass, byRating }: YearFigures, words: Repl
   }
   const letter = byClass[0]?.key
   const rating = byRating[0]?.key
-  return charted(t("report.results"), t("report.resultsText", { ...replies, ...rates, items: items.answered }), [
+  const counts = { ...replies, items: items.answered, differs: String(replies.answered !== items.answered) }
+  return charted(t("report.results"), t("report.resultsText", { ...counts, ...rates }), [
     {
       title: t("report.byClass"),
       bars: byClass.map(({ key, count }) => ({ label: key ? classText(key, words) : t("report.noClass"), count })),
@@ -131,7 +132,7 @@ export function reportSections(figures: YearFigures, words: ReplyWords): ReportS
       t("report.next"),
       t("report.nextText", {
         unanswered: replies.handed - replies.answered,
-        unrated: replies.answered - replies.rated,
+        unrated: replies.toRate,
         rejected: replies.rated - replies.satisfied,
         promises: promises.open,
       }),

@@ -16,7 +16,7 @@ import { coSignersOf, fallsShort, leadOf } from "../rules/signers"
 import { handlingYearOf } from "../rules/year"
 import type { DeskView } from "../schema/inputs"
 import type { Intake } from "../schema/intake"
-import type { Signer } from "../schema/item"
+import type { Progress, Signer } from "../schema/item"
 import { deputiesOf, motionCounts } from "./deputies"
 import { atDesk, deskSupervisors, deskUserIds, suggestionSettingsOf, unitsWithLiaison } from "./desk"
 import { AT_DESK, titleHas } from "./filters"
@@ -76,8 +76,11 @@ export async function intakeSources(actor: Actor): Promise<{ value: string; name
   ]
 }
 
+/** By item, how far the handling of an intake's items is. The replies know that. */
+export type ProgressOf = (intakeId: string) => Promise<ReadonlyMap<string, Progress>>
+
 /** The list of one intake. Null for those who do not work at the desk; without `list` while there is no intake. */
-export async function deskPage(actor: Actor, view: DeskView, now: Date) {
+export async function deskPage(actor: Actor, view: DeskView, now: Date, progressOf?: ProgressOf) {
   if (!(await atDesk(actor))) return null
   const intakes = await allIntakes()
   const intake = chosenIntake(intakes, view.intake)
@@ -93,7 +96,10 @@ export async function deskPage(actor: Actor, view: DeskView, now: Date) {
     { signers: { some: { name: q } } },
     { id: { in: q ? await idsKeeping(db(), "Suggestion", q) : [] } },
   ]
-  const where = { AND: [ofIntake, state ? { state } : {}, q ? { OR: found } : {}] }
+  const progress = await progressOf?.(intake.id)
+  const closed = [...(progress ?? [])].flatMap(([id, { isClosed }]) => (isClosed ? id : []))
+  const inTab = state === "closed" ? { id: { in: closed } } : { state, id: { notIn: closed } }
+  const where = { AND: [ofIntake, state ? inTab : {}, q ? { OR: found } : {}] }
   const total = await db().suggestion.count({ where })
   const pages = Math.max(1, Math.ceil(total / PAGE))
   const page = Math.min(view.page, pages)
@@ -114,6 +120,8 @@ export async function deskPage(actor: Actor, view: DeskView, now: Date) {
     page,
     pages,
     motions,
+    progress,
+    closed: closed.length,
     endedOn: await sessionEndedOn(intake, choices.today),
     byState: new Map(groups.map((group) => [group.state, group._count])),
     counts: await motionCounts(db(), [...motions, ...rows], now),

@@ -14,7 +14,7 @@ import type { Intake, ListedDeputy } from "../schema/intake"
 import { ITEM_KINDS, ITEM_LIMITS, type Item, type ItemKind, type ItemText } from "../schema/item"
 import type { ReadItem } from "./from-document"
 import { deputyLabel, splitNames } from "./names"
-import { isSameText, lengthFault, partFault } from "./text"
+import { isInOnePiece, isSameText, lengthFault, partFault } from "./text"
 import { plainNumber } from "./written-number"
 
 const KIND_WORDS = { suggestion: "建议", motion: "议案" } as const
@@ -120,7 +120,7 @@ function signerFinder(deputies: Situation["deputies"]): (row: DocumentRow) => Si
   }
 }
 
-/** Settles the row of each document under the rules for one item. One that lacks a part becomes a draft of the desk. */
+/** Settles the row of each document under the rules for one item. A motion that lacks a part, or a suggestion without text, becomes a draft of the desk. */
 export function planDocuments(
   rows: readonly DocumentRow[],
   documents: readonly ReadDocument[],
@@ -164,7 +164,9 @@ export function planDocuments(
     } else if (bearer !== undefined) row.note("number", "document_number_taken", "error", { number, title: bearer })
     else {
       if (number !== "") titles.set(`${own} ${number}`, title)
-      const isWhole = partFault(own, text) === null
+      const isWhole = partFault(own, text) === null || isInOnePiece(own, text)
+      if (isInOnePiece(own, text)) row.note(null, "document_whole", "warning")
+      else if (read?.value.isSplit && read.value.plan === plan) row.note("plan", "document_split", "note")
       if (!isWhole) row.note(null, "document_draft", "warning")
       if (known.length > 0) row.note("title", "document_title_known", "warning")
       added.set(row, { kind: own, number, state: isWhole ? "handedIn" : "draft", text, signers, contact, rest })

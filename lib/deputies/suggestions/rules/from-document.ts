@@ -1,6 +1,7 @@
 import { enumerated } from "@/lib/kernel/listed"
 import { ITEM_LIMITS, type ItemKind, type ItemText } from "../schema/item"
 import { bylinesIn, namesInByline } from "./byline"
+import { splitUndivided } from "./undivided"
 import { takeNumber } from "./written-number"
 
 /** What a document says. `rest`: its lines that belong in no field, so that the user sees that nothing was lost. */
@@ -12,6 +13,8 @@ export type ReadItem = ItemText & {
   readonly signers: string
   readonly contact: string
   readonly rest: readonly string[]
+  /** No heading told where the proposal begins, so that was guessed. */
+  readonly isSplit: boolean
 }
 
 /** What offices call the fields of their sheet. "other" is a field that the product does not keep. */
@@ -127,6 +130,7 @@ export function itemOfLines(written: readonly string[]): ReadItem {
     }
   }
   const [cause = "", grounds = "", plan = ""] = [found.cause, found.grounds, found.plan].map((some) => some.join("\n"))
+  const split = plan === "" ? splitUndivided(grounds) : null
   const [lead = "", ...further] = found.lead.map(
     (text) => (text.includes("代表") && enumerated(namesInByline(text) ?? [])) || text,
   )
@@ -138,8 +142,8 @@ export function itemOfLines(written: readonly string[]): ReadItem {
     number: numbered.number,
     title,
     cause: isMotion || cause !== title ? cause : "",
-    grounds,
-    plan,
+    ...(split ?? { grounds, plan }),
+    isSplit: split !== null,
     lead,
     signers: [...further, ...found.signers].join("\n"),
     contact,

@@ -39,6 +39,10 @@ const partsOf = (kind: ItemKind): readonly (typeof TEXT_PARTS)[number][] =>
 export const shownParts = (kind: ItemKind, text: ItemText): readonly (typeof TEXT_PARTS)[number][] =>
   text.cause === "" ? partsOf(kind) : TEXT_PARTS
 
+/** A suggestion on paper is taken in one piece, as its deputy wrote it. Only a motion needs its parts by law. */
+export const isInOnePiece = (kind: ItemKind, { title, grounds, plan }: ItemText): boolean =>
+  kind === "suggestion" && title !== "" && (grounds === "") !== (plan === "")
+
 /** The first part that a text lacks to be handed in; null when it is whole. */
 export function partFault(kind: ItemKind, text: ItemText): Refusal | null {
   if (text.title === "") return { code: "suggestion_without_title", input: "title" }

@@ -6,6 +6,7 @@ import {
   type ItemKind,
   type ItemState,
   type MotionCount,
+  type Progress,
   type Signer,
   type TEXT_PARTS,
   UNIT_PARTS,
@@ -22,6 +23,16 @@ export const STATE_TONES = {
   handedOver: "pine",
   withdrawn: "neutral",
 } as const satisfies Record<ItemState, string>
+
+/** The one state that the desk sees of an item. */
+export function stateBadge(
+  state: ItemState,
+  progress: Progress | undefined,
+  { t }: Words,
+): { text: string; tone: (typeof STATE_TONES)[ItemState] } {
+  if (!progress) return { text: t(`states.${state}`), tone: STATE_TONES[state] }
+  return { text: progress.text, tone: progress.isClosed ? "pine" : "blue" }
+}
 
 /** 建议第12号, or the kind alone. A number that is not plain figures stands as it was written. */
 export function numberWords({ kind, number }: Pick<Item, "kind" | "number">, { t }: Words): string {

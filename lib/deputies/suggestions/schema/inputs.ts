@@ -3,7 +3,7 @@ import { calendarDay, idInput } from "@/lib/core/events/schema"
 import { importAnswers } from "@/lib/core/imports/schema/preview"
 import type { LinkHolder } from "@/lib/kernel/actor"
 import { reportFormat } from "@/lib/session/documents/schema/report"
-import { ITEM_KINDS, ITEM_LIMITS, ITEM_STATES, MOTION_PROPOSALS } from "./item"
+import { ITEM_KINDS, ITEM_LIMITS, MOTION_PROPOSALS } from "./item"
 import { suggestionSettings } from "./settings"
 
 /** A deputy behind a link that opens motions and suggestions. */
@@ -125,9 +125,12 @@ export const handOverInput = planInput.extend({ day: calendarDay, supervisorId: 
 
 const lenient = (most: number) => z.string().trim().max(most).catch("")
 /** The address of the desk's list. What cannot be read is ignored. */
+/** `closed`: those that are handed over and 办结. The tab `handedOver` has the others. */
+export const DESK_TABS = ["", "draft", "handedIn", "sentBack", "accepted", "handedOver", "closed", "withdrawn"] as const
+
 export const deskView = z.object({
   intake: lenient(64),
-  state: z.enum(["", ...ITEM_STATES]).catch(""),
+  state: z.enum(DESK_TABS).catch(""),
   q: lenient(60),
   page: z.coerce.number().int().min(1).max(100_000).catch(1),
 })

@@ -90,3 +90,6 @@ export type MotionCount = {
   /** The deadline has passed. */
   readonly isFinal: boolean
 }
+
+/** How far the handling of an item is. It is shown in place of 已交办. */
+export type Progress = { readonly text: string; readonly isClosed: boolean }

@@ -47,9 +47,11 @@ export async function enterItems(
   enteredBy: string,
   items: readonly EnteredItem[],
 ): Promise<{ id: string; assignmentIds: string[] }[]> {
-  const rows = items.map((item) => ({
+  // Drafts are listed by id, and ids of one millisecond come in no order.
+  const ids = items.map(() => newId()).sort()
+  const rows = items.map((item, at) => ({
     ...item,
-    id: newId(),
+    id: ids[at] ?? newId(),
     text: { cause: "", grounds: "", plan: "", ...item.text },
     units: item.units.map((unit) => ({ ...unit, id: newId() })),
   }))

@@ -8,7 +8,7 @@ import { suggestionSettingsOf } from "../queries/desk"
 import { intakeOf, lockItems } from "../queries/items"
 import { deputyNamed, splitNames } from "../rules/names"
 import { coSignersOf, leadOf, signedBy } from "../rules/signers"
-import { lengthFault, partFault, textOf } from "../rules/text"
+import { isInOnePiece, lengthFault, partFault, textOf } from "../rules/text"
 import type { DeskItemInput } from "../schema/inputs"
 import type { ListedDeputy } from "../schema/intake"
 import { ITEM_LIMITS, ITEM_STATES, type Item } from "../schema/item"
@@ -135,7 +135,8 @@ export const saveAtDesk = (actor: Actor, input: DeskItemInput, now: Date) =>
     const isOpen = !before || before.state === "draft"
     const isDraft = isOpen && input.asDraft
     const kind = isOpen || (before.enteredBy !== "" && before.number === "") ? input.kind : before.kind
-    const isWhole = !isDraft && (row.kind !== "ledger" || text.title === "")
+    const staysInOnePiece = !isOpen && isInOnePiece(before.kind, before.text) && isInOnePiece(kind, text)
+    const isWhole = !isDraft && !staysInOnePiece && (row.kind !== "ledger" || text.title === "")
     const longest =
       before && !changesText(before, text) ? ITEM_LIMITS.text : (await suggestionSettingsOf(tx)).longestText
     const fault =

@@ -15,3 +15,23 @@ test.each([
   const words = { t: wordsFor("zh-CN", "replies"), locale: "zh-CN" }
   expect(replyLetter({ item }, reply, office, words).issuer).toBe(issuer)
 })
+
+test.each([
+  ["2028年6月底前完成硬化", "2028-06-30", false],
+  ["2028年6月30日前完成硬化", "2028-06-30", false],
+  ["2028年底前完成硬化", "2028-12-31", false],
+  ["9月底前完成硬化", "2027-09-30", false],
+  ["6月底前完成硬化", "2028-06-30", true],
+  ["2027年6月底前开工", "2028-06-30", true],
+  ["2028年6月10日前开工", "2028-06-30", true],
+  ["完成硬化", "2028-06-30", true],
+])("to the promise %s, the letter adds the day %s: %s", (text, promisedBy, isAdded) => {
+  const item = { kind: "suggestion", number: "1", title: "修路", intakeTitle: "", signers: [{ name: "田大山" }] }
+  const words = { t: wordsFor("zh-CN", "replies"), locale: "zh-CN" }
+  for (const typed of ["已列入计划。", `我局将${text}。`]) {
+    const reply = { round: 1, unitName: "交通局", text: typed, answeredOn: "2027-03-15", promise: { text, promisedBy } }
+    const body = JSON.stringify(replyLetter({ item }, reply, "", words).body)
+    expect(body).toContain(text)
+    expect(/于\d+年\d+月\d+日前完成/.test(body)).toBe(isAdded)
+  }
+})

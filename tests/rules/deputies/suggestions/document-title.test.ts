@@ -30,3 +30,15 @@ test.each([
   expect(item).toMatchObject({ number, title: "关于修桥的建议", lead: "郝守仁", grounds: "第3号桥已损坏。" })
   expect(item.rest.join()).toContain("21")
 })
+
+test.each([
+  [["路已损坏。建议多次未果。", "建议县政府修复。", "并加装护栏。"], "建议县政府修复。\n并加装护栏。"],
+  [["路已损坏。为此，请尽快修复。", "并加装护栏。"], "为此，请尽快修复。\n并加装护栏。"],
+  [["路已损坏。", "因此，群众出行不便。", "特提出以下意见。"], "特提出以下意见。"],
+  [["路已损坏。", "希望小学的学生出行不便。"], ""],
+  [["建议修路。建议加装护栏。"], ""],
+])("the proposal in the undivided text %j is %j", (lines, plan) => {
+  const item = itemOfLines(["关于修路的建议", ...lines])
+  expect(item.plan).toBe(plan)
+  expect((item.grounds + item.plan).replaceAll("\n", "")).toBe(lines.join(""))
+})

@@ -275,7 +275,7 @@ test("a ledger is imported as it is, again without harm, and comes out with the 
   expect(await imported(ledgerOf(""))).toMatchObject([[], { refusal: { code: "nothing_to_import" } }])
   const parts = async () => (await yearAtDesk(desk, 2025, now)).handlings
   expect((await parts()).map((part) => `${part.unitName} ${stateOf(part)} ${part.followUpId !== null}`).sort()).toEqual(
-    ["交通局 done false", "城管局 again true", "水利局 again true", "水利局 handling true", "财政局 moot false"],
+    ["交通局 done false", "城管局 again true", "水利局 again true", "水利局 handling true", "财政局 unrecorded false"],
   )
   expect((await parts())[0].item.signers).toEqual([{ personId: wang.personId, name: "王伟" }])
   expect(await imported(ledgerOf("2025.6.10"))).toMatchObject([[], { value: { update: 1, unchanged: 2 } }])

@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from "vitest"
 import { previewLedger } from "@/lib/deputies/replies/queries/import"
 import { handlingList, yearAtDesk } from "@/lib/deputies/replies/queries/pages"
+import { progressOfItems } from "@/lib/deputies/replies/queries/progress"
 import { waiting } from "@/lib/deputies/replies/queries/waiting"
 import { promisesInYear, yearFigures } from "@/lib/deputies/replies/rules/figures"
 import { stateOf } from "@/lib/deputies/replies/rules/state"
@@ -11,7 +12,10 @@ import { closePart } from "@/lib/deputies/replies/store/close"
 import { printYearPaper } from "@/lib/deputies/replies/store/papers"
 import { reportOnPromise } from "@/lib/deputies/replies/store/promises"
 import { ledgerPaper, promisesPaper } from "@/lib/deputies/replies/templates/ledgers"
+import { replyLetter } from "@/lib/deputies/replies/templates/letter"
 import { reportSections } from "@/lib/deputies/replies/templates/report"
+import { deskPage } from "@/lib/deputies/suggestions/queries/pages"
+import { deskView } from "@/lib/deputies/suggestions/schema/inputs"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -19,7 +23,7 @@ import { newId } from "@/lib/platform/new-id"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
-import { deputy, handed, on, partOf, rated, reply } from "./office"
+import { deputy, handed, on, partOf, rated, reply, unitLink } from "./office"
 
 freshDatabase()
 
@@ -107,7 +111,10 @@ test("a row of the workbook tells of one reply, and the second has a column that
   const now = on("2026-07-01")
   const paper = JSON.stringify(ledgerPaper(await partsOf("民政局"), 2026, "2026-07-01", words, new Map()))
   expect(paper).toContain('"2026-06-10","2026-04-01","C","不满意"')
-  expect(paper).toMatch(/"第 2 次答复 2026-04-10[^"]*A类"]/)
+  expect(paper).toMatch(/"第 2 次答复 2026-04-10[^"]*A类"/)
+  const [{ replies }] = await partsOf("民政局")
+  expect(paper).toContain('"不满意","已答复，待评价"')
+  expect(paper).toContain(`"${replies[1].dueOn}","2026-04-10","A",""]`)
   for (const locale of ["zh-CN", "en"] as const) {
     const { bytes } = accepted(
       await printYearPaper(desk, { paper: "ledger", year: 2026, format: "xlsx" }, { now, locale }),
@@ -129,4 +136,61 @@ test("one press reminds of every overdue part, in one message to a liaison and o
   const mails = await db().outboxMessage.findMany()
   expect(mails.map(({ payload }) => (payload as { text: string }).text.match(/催办/g)?.length)).toEqual([2])
   expect((await onToday("2026-06-15", "replies_overdue")).press).toBeUndefined()
+})
+
+test("a letter that its unit has corrected bears the day of the correction, and the reply stays in time", async () => {
+  const id = await handedTo("林业局")
+  const unit = await unitLink(desk, "林业局")
+  const replyId = newId()
+  const letter = async () => {
+    const part = await partOf(id)
+    return replyLetter(part, part.replies[0], "", words)
+  }
+  accepted(await reply(unit, id, "2026-04-01", { replyId }))
+  accepted(await reply(unit, id, "2026-04-02", { replyId, revision: 0, number: "林函1号" }))
+  accepted(await reply(desk, id, "2026-04-03", { replyId, revision: 1, text: "已经修复。" }))
+  expect((await letter()).date).toBe("2026年4月1日")
+  accepted(await reply(unit, id, "2026-07-06", { replyId, revision: 2, ...PROMISE }))
+  expect((await letter()).date).toBe("2026年7月6日")
+  expect(JSON.stringify((await letter()).body)).toContain("2026年4月1日")
+  expect(yearFigures(await partsOf("林业局"), 2026, "2026-07-06").replies.inTime).toBe(1)
+})
+
+test("the report asks for no rating of what is closed, and gives an equal figure once", async () => {
+  const ids = [await handedTo("文旅局"), await handedTo("文旅局")]
+  for (const id of ids) accepted(await reply(desk, id, "2026-04-01"))
+  const unrated = (await partOf(ids[0])).replies[0].id
+  accepted(await closePart(desk, { assignmentId: ids[0], unrated }, on("2026-05-08")))
+  const sections = reportSections(yearFigures(await partsOf("文旅局"), 2026, "2026-07-01"), words)
+  expect(sections.at(-1).text).toContain("尚未评价的1件次")
+  expect(sections[1].text.match(/已答复2件/g)).toHaveLength(1)
+})
+
+test("the desk's list shows an item as far as its last unit, and moves it from 已交办 to 已办结", async () => {
+  const parts = await handed(
+    desk,
+    [wang],
+    { name: "气象局", part: "separately" },
+    { name: "邮政局", part: "separately" },
+  )
+  const { item } = await partOf(parts[0])
+  const shown = () =>
+    Promise.all(
+      ["handedOver", "closed"].map(async (state) => {
+        const progressOf = (intakeId: string) => progressOfItems({ intakeId }, "zh-CN")
+        const { list } = await deskPage(desk, deskView.parse({ state, q: item.title }), on("2026-05-08"), progressOf)
+        return list.rows.map(({ id }) => list.progress.get(id).text).join()
+      }),
+    )
+  const seen = []
+  for (const assignmentId of parts) {
+    accepted(await reply(desk, assignmentId, "2026-04-01"))
+    accepted(await rated(wang, assignmentId, "2026-04-02"))
+    accepted(await closePart(desk, { assignmentId, unrated: "" }, on("2026-05-08")))
+    seen.push(await shown())
+  }
+  expect(seen).toEqual([
+    ["办理中", ""],
+    ["", "已办结"],
+  ])
 })

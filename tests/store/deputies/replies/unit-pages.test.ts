@@ -110,3 +110,19 @@ test.each([
   const mails = (await db().outboxMessage.findMany()).map(({ payload }) => JSON.stringify(payload))
   expect(mails).toEqual(isLate ? [expect.stringMatching(/财政局.*答复之后才提交/)] : [])
 })
+
+test("an assisting unit reads whether the lead unit has replied, and a ledger claims nothing of its opinion", async () => {
+  const desk = await makeUser(newId(), "ADMINISTRATOR")
+  const [lead, helper] = await handed(desk, [], { name: "林业局", part: "lead" }, { name: "税务局", part: "assisting" })
+  await unitLink(desk, "税务局")
+  const [{ path }] = await standingLinksFor(desk, { unit: "税务局" })
+  const page = async () => {
+    const params = Promise.resolve({ token: path.slice(3), assignmentId: helper })
+    return (await partPage(new Request(`http://localhost${path}/handling/${helper}`), { params })).text()
+  }
+  expect(await page()).toContain("尚未答复，期限为 2026-06-10")
+  accepted(await reply(desk, lead, "2026-04-01", { withoutOpinions: "on" }))
+  expect(await page()).toMatch(/不再催要会办意见.*已于 2026-04-01 答复/s)
+  await db().suggestionAssignment.update({ where: { id: helper }, data: { followUpId: null } })
+  expect(await page()).toMatch(/台账未载明会办意见.*填写会办意见/s)
+})

@@ -42,7 +42,7 @@ test("a zip and a single file are previewed, entered by one confirmation, known 
   const { tables, digest } = accepted(await previewDocuments(organiser, input, EARLY))
   expect(
     tables[0].rows.map(({ status, problems = [] }) => [status, ...problems.map(({ code }) => code)].join(" ")),
-  ).toEqual(["create", "create document_draft", "error document_signer_unknown", "error document_unread", "create"])
+  ).toEqual(["create", "create document_whole", "error document_signer_unknown", "error document_unread", "create"])
   expect(await db().suggestion.count()).toBe(0)
   expect(codeOf(await importDocuments(await makeUser("clerk", "CLERK"), { ...input, digest }, EARLY))).toBe(
     "not_allowed",
@@ -57,8 +57,8 @@ test("a zip and a single file are previewed, entered by one confirmation, known 
       text: { title: "关于修路的建议", grounds: "群众反映强烈。", plan: "为此，建议如下：\n1.尽快办理。" },
       signers: [{ personId: deputy(0).personId }, { personId: deputy(1).personId, onPaper: true }],
     },
+    { state: "handedIn", text: { grounds: "群众反映强烈。", plan: "" }, enteredBy: organiser.name },
     { state: "handedIn", text: { title: "关于通车的建议" } },
-    { state: "draft", handedInAt: null, enteredBy: organiser.name },
   ])
   expect(accepted(await previewDocuments(organiser, input, EARLY)).counts).toMatchObject({ create: 0, unchanged: 3 })
   accepted(await acceptItems(organiser, { itemIds: [items[0].id], subject: "" }, EARLY))
@@ -88,6 +88,28 @@ test("an item keeps the number that its file gives it, unless another has that",
   expect((await readItems(db(), { intakeId })).map(({ number }) => number).sort()).toEqual(["21", "7"])
   const again = accepted(await previewDocuments(organiser, input, EARLY))
   expect(again.counts).toMatchObject({ unchanged: 2, error: 1 })
+})
+
+test.each([
+  ["c", "建议", "handedIn", "document_split"],
+  ["d", "议案", "draft", "document_draft"],
+])("files without headings are split, and keep the order of their names (%s, %s)", async (key, kind, state, code) => {
+  const { intakeId, organiser, deputy } = await sessionWithIntake(key)
+  const name = `岳${kind}`
+  await db().person.update({ where: { id: deputy(0).personId }, data: { name } })
+  const titles = Array.from({ length: 12 }, (_, at) => `关于修${at + 1}号路的${kind}`)
+  const sent = titles.map(
+    (title, at) =>
+      new File([wordFile([title, `领衔代表：${name}`, "路面破损。", "建议县政府修复。"])], `${at + 1}.docx`),
+  )
+  const files = accepted(await importUploads(sent.toReversed(), async (all) => accept(all)))
+  const input = { intakeId, name: "建议", files, answers: {} }
+  const { tables, digest } = accepted(await previewDocuments(organiser, input, EARLY))
+  expect(tables[0].rows[0].problems.map((problem) => problem.code)).toContain(code)
+  accepted(await importDocuments(organiser, { ...input, digest }, EARLY))
+  expect(await readItems(db(), { intakeId })).toMatchObject(
+    titles.map((title) => ({ state, text: { title, grounds: "路面破损。", plan: "建议县政府修复。" } })),
+  )
 })
 
 test("each file of a zip is checked for marks of secrecy, and a zip keeps its limits", async () => {

@@ -8,7 +8,14 @@ import { Panel } from "@/components/ui/panel"
 import { type DeskPart, type ItemParts, itemParts } from "@/lib/deputies/replies/queries/pages"
 import { copiesOfRequest } from "@/lib/deputies/replies/rules/merged"
 import { handlingFacts } from "@/lib/deputies/replies/rules/shown"
-import { isReplying, owesReply, possibleRequests, stateOf, waitingRequest } from "@/lib/deputies/replies/rules/state"
+import {
+  isReplying,
+  owesReply,
+  possibleRequests,
+  stateOf,
+  takesReply,
+  waitingRequest,
+} from "@/lib/deputies/replies/rules/state"
 import { mergedText, requestLines } from "@/lib/deputies/replies/rules/words"
 import type { Handling } from "@/lib/deputies/replies/schema/handling"
 import type { DeskChoices } from "@/lib/deputies/suggestions/queries/pages"
@@ -82,7 +89,6 @@ async function Part({ part, page: { parts, units, today, classes }, choices }: P
   const t = await getTranslations("replies")
   const words = { t, classes, locale: await getLocale() }
   const state = stateOf(handling)
-  const takesReply = state === "handling" || state === "again" || state === "moot"
   const isFirst = part === parts[0]
   const supervisor = followed.at(-1)?.supervisor
   const facts = handlingFacts(handling, words, { ofUnitOnly: !isFirst })
@@ -94,7 +100,7 @@ async function Part({ part, page: { parts, units, today, classes }, choices }: P
         <p className="mt-3 mb-0 text-ink-2">{t(`next.${state}`)}</p>
         {owesReply(handling) && !part.hasLiaison ? <NoLiaison className="mt-3" units={[unitName]} /> : null}
         <div className="mt-3 flex flex-wrap gap-2 empty:hidden">
-          {takesReply ? <ReplyDialog {...replyTarget(part, t)} classes={classes} today={today} /> : null}
+          {takesReply(handling) ? <ReplyDialog {...replyTarget(part, t)} classes={classes} today={today} /> : null}
           {possibleRequests(handling).map((kind) => (
             <RequestDialog key={kind} assignmentId={id} kind={kind} />
           ))}

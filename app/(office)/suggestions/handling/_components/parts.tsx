@@ -24,6 +24,7 @@ const TONES: Readonly<Record<HandlingState, Tone>> = {
   done: "pine",
   opined: "pine",
   moot: "neutral",
+  unrecorded: "neutral",
   ended: "neutral",
 }
 

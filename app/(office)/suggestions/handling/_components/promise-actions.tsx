@@ -1,4 +1,4 @@
-import { keptOn, yearToCarryInto } from "@/lib/deputies/replies/rules/state"
+import { isOpenPromise, yearToCarryInto } from "@/lib/deputies/replies/rules/state"
 import type { Handling, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { CarryDialog, ReportDialog } from "./promise-dialogs"
 
@@ -12,7 +12,7 @@ export function PromiseActions({
   promise: ReplyPromise
   today: string
 }) {
-  if (keptOn(promise) !== null || handling.endedOn !== "") return null
+  if (!isOpenPromise(promise) || handling.endedOn !== "") return null
   const { id, text, dueOn, carriedTo } = promise
   const given = { assignmentId: handling.id, promise: { id, text, dueOn, carriedTo } }
   return (

@@ -7,7 +7,7 @@ import { CheckField, SelectField, TextAreaField, TextField } from "@/components/
 import { optionsFor } from "@/components/ui/field-group"
 import { DayField } from "@/components/ui/when-field"
 import { classesOf, classText, type ReplyWords } from "@/lib/deputies/replies/rules/words"
-import type { Handling, Rated, Reply } from "@/lib/deputies/replies/schema/handling"
+import type { Handling, Rated, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { RATINGS, REPLY_LIMITS } from "@/lib/deputies/replies/schema/kinds"
 import { listed } from "@/lib/kernel/listed"
 import { enterRatingAction, enterReplyAction } from "../actions"
@@ -20,6 +20,8 @@ export type ReplyTarget = {
   sharing: readonly { id: string; item: string; number?: string }[]
   /** The assisting units whose opinion has not come. */
   missing: readonly string[]
+  /** The open promise that a new reply replaces. */
+  earlier: Pick<ReplyPromise, "text" | "promisedBy"> | null
 }
 
 type ReplyProps = ReplyTarget & {
@@ -30,11 +32,12 @@ type ReplyProps = ReplyTarget & {
 }
 
 /** Enters a unit's reply or opinion from paper, or corrects one. */
-export function ReplyDialog({ handling, sharing, missing, classes, today, reply }: ReplyProps) {
+export function ReplyDialog({ handling, sharing, missing, earlier, classes, today, reply }: ReplyProps) {
   const t = useTranslations("replies")
   const words = { t, classes, locale: useLocale() }
   const [newId, setNewId] = useState(() => crypto.randomUUID())
   const isOpinion = handling.part === "assisting"
+  const promise = reply?.promise ?? earlier
   const required = reply?.text !== ""
   const line = (name: "number" | "signedBy" | "contact") => (
     <TextField
@@ -103,11 +106,11 @@ export function ReplyDialog({ handling, sharing, missing, classes, today, reply 
             name="promise"
             rows={2}
             label={t("promise.text")}
-            hint={t("promise.hint")}
-            defaultValue={reply?.promise?.text}
+            hint={t(earlier ? "promise.replaces" : "promise.hint")}
+            defaultValue={promise?.text}
           />
           <div className={PAIR}>
-            <DayField name="promisedBy" label={t("promise.due")} defaultValue={reply?.promise?.promisedBy} />
+            <DayField name="promisedBy" label={t("promise.due")} defaultValue={promise?.promisedBy} />
             {line("signedBy")}
             {line("number")}
             {line("contact")}

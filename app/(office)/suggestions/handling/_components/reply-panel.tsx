@@ -10,7 +10,7 @@ import type { DeskPart, HandlingContext } from "@/lib/deputies/replies/queries/p
 import { copiesOfReply, opinionsMissingIn, sharingReply } from "@/lib/deputies/replies/rules/merged"
 import { replyVersion } from "@/lib/deputies/replies/rules/scan"
 import { promiseFacts, replyFacts, reportFacts } from "@/lib/deputies/replies/rules/shown"
-import { keptOn } from "@/lib/deputies/replies/rules/state"
+import { isOpenPromise, promiseToRepeat } from "@/lib/deputies/replies/rules/state"
 import { itemText, mergedText, type ReplyWords, replyTitle } from "@/lib/deputies/replies/rules/words"
 import type { Handling, Rated, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import type { RowInput } from "@/lib/deputies/replies/schema/inputs"
@@ -65,6 +65,7 @@ export function replyTarget({ handling, merged }: DeskPart, t: ReplyWords["t"], 
   return {
     handling: { id, part, unitName },
     sharing: sharing.map(({ id, item, replies }) => ({ id, item: itemText(item, t), number: replies[0]?.number })),
+    earlier: reply ? null : promiseToRepeat(handling),
     missing: reply ? [] : opinionsMissingIn([handling, ...sharing]),
   }
 }
@@ -88,14 +89,14 @@ function PromisePart({ part, promise, today, words }: PartProps & { promise: Rep
   const { id: assignmentId, endedOn, item } = handling
   const { id, text, dueOn, carriedTo } = promise
   const given = { assignmentId, promise: { id, text, dueOn, carriedTo } }
-  const last = endedOn === "" ? promise.reports.at(-1) : undefined
+  const last = endedOn === "" && !promise.isReplaced ? promise.reports.at(-1) : undefined
   return (
     <div className="mt-4 border-line border-t pt-4">
       <FactList rows={promiseFacts(promise, today, words)} />
       <Buttons>
         <PromiseActions handling={handling} promise={promise} today={today} />
-        <ChaseButtons size="sm" part={part} followUpId={promise.followUpId} />
-        {carriedTo && endedOn === "" && keptOn(promise) === null ? (
+        {promise.isReplaced ? null : <ChaseButtons size="sm" part={part} followUpId={promise.followUpId} />}
+        {carriedTo && endedOn === "" && isOpenPromise(promise) ? (
           <>
             <CarryDialog {...given} year={carriedTo} />
             <FormDialog

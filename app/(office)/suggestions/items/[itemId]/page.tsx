@@ -9,6 +9,7 @@ import { List } from "@/components/ui/list/list"
 import { PageHead } from "@/components/ui/page-head"
 import { Callout, Panel } from "@/components/ui/panel"
 import { withReplyGists } from "@/lib/deputies/replies/queries/gists"
+import { progressOfItems } from "@/lib/deputies/replies/queries/progress"
 import { type DeskItem, deskItem } from "@/lib/deputies/suggestions/queries/pages"
 import { similarLines } from "@/lib/deputies/suggestions/queries/similar"
 import { deskLineOf } from "@/lib/deputies/suggestions/rules/desk-steps"
@@ -18,8 +19,8 @@ import {
   countWords,
   numberWords,
   partWords,
-  STATE_TONES,
   signerWords,
+  stateBadge,
   titleWords,
   unitWords,
   type Words,
@@ -83,10 +84,12 @@ export default async function SuggestionPage({ params }: { params: Promise<{ ite
   const similar = await similarLines(actor, { ...item.text, itemId }, words)
   const isShort = count !== undefined && fallsShort(count)
   const listAddress = `/suggestions?intake=${item.intake.id}`
+  const progress = await progressOfItems({ id: item.id }, words.locale)
+  const badge = stateBadge(item.state, progress.get(item.id), words)
   const lead = (
     <span className="flex flex-wrap items-center gap-2">
       {`${item.intake.title} · ${numberWords(item, words)}`}
-      <Badge tone={STATE_TONES[item.state]}>{t(`states.${item.state}`)}</Badge>
+      <Badge tone={badge.tone}>{badge.text}</Badge>
       {item.wasMotion ? <Badge>{t("wasMotion")}</Badge> : null}
       {item.isOpen ? <Badge>{t("isOpen")}</Badge> : null}
     </span>

@@ -4,6 +4,7 @@ import { LINK } from "@/app/_link/parts"
 import { Card } from "@/app/p/[link]/replies/link-parts"
 import { Fold, Hidden, marksOf, Send, Tick, Upload } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
+import { correctionDay } from "@/lib/deputies/replies/rules/corrected"
 import { copiesOfReply, sharingReply, textFor } from "@/lib/deputies/replies/rules/merged"
 import { replyVersion } from "@/lib/deputies/replies/rules/scan"
 import { mergedText } from "@/lib/deputies/replies/rules/words"
@@ -32,6 +33,7 @@ export function letterPreview(
     round: reply?.round ?? handling.replies.length + 1,
     unitName: reply?.unitName ?? handling.unitName,
     answeredOn: reply?.answeredOn ?? words.today,
+    correctedOn: correctionDay(reply, input, words.today),
     replyClass: input.replyClass || null,
     promise: input.promise ? { text: input.promise, promisedBy: input.promisedBy } : null,
   }

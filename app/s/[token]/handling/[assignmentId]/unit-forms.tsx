@@ -4,6 +4,7 @@ import { optionsFor } from "@/components/ui/field-group"
 import { Choice, DayOrTime, Fold, Hidden, Line, LongText, marksOf, Send, Tick } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
 import { opinionsMissingIn, sharingReply, sharingRequest } from "@/lib/deputies/replies/rules/merged"
+import { promiseToRepeat } from "@/lib/deputies/replies/rules/state"
 import { classesOf, classText, itemText, mergedText } from "@/lib/deputies/replies/rules/words"
 import type { Handling, PromiseReport, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { REPLY_LIMITS, type RequestKind } from "@/lib/deputies/replies/schema/kinds"
@@ -38,6 +39,8 @@ export function replyForm({ handling, merged, words, typedFor, refused }: UnitFo
   const isOpinion = handling.part === "assisting"
   const sharing = sharingReply(handling, merged, reply)
   const missing = reply ? [] : opinionsMissingIn([handling, ...sharing])
+  const earlier = reply ? null : promiseToRepeat(handling)
+  const promise = reply?.promise ?? earlier
   const line = (name: "number" | "signedBy" | "contact") => (
     <Line
       {...marksOf(typed && refused, name)}
@@ -86,14 +89,14 @@ export function replyForm({ handling, merged, words, typedFor, refused }: UnitFo
             <LongText
               {...marksOf(typed && refused, "promise")}
               label={t("promise.text")}
-              hint={t("promise.hint")}
-              value={typed?.promise ?? reply?.promise?.text ?? ""}
+              hint={t(earlier ? "promise.replaces" : "promise.hint")}
+              value={typed?.promise ?? promise?.text ?? ""}
             />
             <DayOrTime
               type="date"
               {...marksOf(typed && refused, "promisedBy")}
               label={t("promise.due")}
-              value={typed?.promisedBy ?? reply?.promise?.promisedBy}
+              value={typed?.promisedBy ?? promise?.promisedBy}
             />
             {line("signedBy")}
             {line("number")}

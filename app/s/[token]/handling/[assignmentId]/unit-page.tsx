@@ -12,11 +12,12 @@ import { type UnitHandling, unitHandling } from "@/lib/deputies/replies/queries/
 import { replyVersion } from "@/lib/deputies/replies/rules/scan"
 import { type Facts, handlingFacts, promiseFacts, replyFacts, reportFacts } from "@/lib/deputies/replies/rules/shown"
 import {
+  isOpenPromise,
   isOverdue,
-  keptOn,
   owesReply,
   possibleRequests,
   stateOf,
+  takesReply,
   waitingRequest,
 } from "@/lib/deputies/replies/rules/state"
 import { itemText, replyTitle, requestLines } from "@/lib/deputies/replies/rules/words"
@@ -67,6 +68,15 @@ function mergedCard(other: UnitHandling, forms: UnitForms): ReactNode {
   )
 }
 
+/** How far another unit is. Its rating is not told. */
+function otherUnitText(other: UnitHandling["others"][number], { words: { t } }: UnitForms): string {
+  const { part, opinion, isLate, answeredOn, state, dueOn } = other
+  if (opinion !== null) return isLate ? `${t("reply.afterLead")}\n${opinion}` : opinion
+  if (part !== "assisting")
+    return answeredOn ? t("link.answeredOn", { day: answeredOn }) : t("link.notAnswered", { day: dueOn })
+  return state === "handling" || state === "givingBack" ? t("link.noOpinion", { day: dueOn }) : t(`states.${state}`)
+}
+
 function itemCards(own: UnitHandling & { merged: UnitHandling[] }, forms: UnitForms): ReactNode {
   const { handling, phone, others, merged } = own
   const { words } = forms
@@ -100,12 +110,9 @@ function itemCards(own: UnitHandling & { merged: UnitHandling[] }, forms: UnitFo
       {others.length > 0 ? (
         <Card title={t("otherUnits")}>
           <Shown
-            facts={others.map(({ unitName, part, opinion, isLate, dueOn }) => [
-              `${unitName} · ${t(`parts.${part}`)}`,
-              isLate
-                ? `${t("reply.afterLead")}\n${opinion}`
-                : (opinion ??
-                  (handling.part === "lead" && owesReply(handling) ? t("link.noOpinion", { day: dueOn }) : "")),
+            facts={others.map((other) => [
+              `${other.unitName} · ${t(`parts.${other.part}`)}`,
+              otherUnitText(other, forms),
             ])}
           />
         </Card>
@@ -119,7 +126,7 @@ function replyCard(forms: UnitForms, reply: Reply, scan: AttachedScan | null): R
   const { t, today } = words
   const { promise } = reply
   const isOpinion = handling.part === "assisting"
-  const lastReport = promise?.reports.at(-1)
+  const lastReport = promise?.isReplaced ? undefined : promise?.reports.at(-1)
   return (
     <Card key={reply.id} title={replyTitle(reply, isOpinion, t)}>
       <Shown facts={replyFacts(reply, isOpinion, words)} />
@@ -142,7 +149,7 @@ function replyCard(forms: UnitForms, reply: Reply, scan: AttachedScan | null): R
           {report === lastReport && report.result === null ? reportForm(forms, promise, report) : null}
         </div>
       ))}
-      {promise && !keptOn(promise) ? reportForm(forms, promise) : null}
+      {promise && isOpenPromise(promise) ? reportForm(forms, promise) : null}
     </Card>
   )
 }
@@ -210,7 +217,7 @@ export async function unitPage(
       {itemCards(found, forms)}
       {requestsCard(forms)}
       {handling.replies.map((reply, at) => replyCard(forms, reply, scans[at] ?? null))}
-      {state === "handling" || state === "again" || state === "moot" ? replyForm(forms) : null}
+      {takesReply(handling) ? replyForm(forms) : null}
       {requests.map((kind) => requestForm(forms, kind))}
       {isTooLate ? (
         <p className="m-0 text-ink-2">

@@ -97,9 +97,13 @@ const isExportedState = (all: readonly ToldColumn[], at: number): boolean =>
   /^(?:状态|State)$/u.test(all[at]?.heading ?? "") &&
   BEFORE_STATE.every((field, place) => all[at - BEFORE_STATE.length + place]?.known.includes(field))
 
-/** So are the later replies, which our export adds after all other columns. */
+const EXPORTED_LAST =
+  /^(?:再次答复情况|当前期限|最近答复日期|最近办理类别|最近满意度|Later replies|Present deadline|Latest (?:reply|class|rating))$/u
+
+/** So are the later replies and the latest, which our export adds after all other columns. */
 const isExportedLater = (all: readonly ToldColumn[], at: number): boolean =>
-  at === all.findLastIndex(({ heading }) => /^(?:再次答复情况|Later replies)$/u.test(heading)) &&
+  EXPORTED_LAST.test(all[at]?.heading ?? "") &&
+  at === all.findLastIndex(({ heading }) => heading === all[at]?.heading) &&
   all.some((_, other) => isExportedState(all, other))
 
 /** An office's own ledger of motions and suggestions. */

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "SuggestionReply" ADD COLUMN     "correctedOn" TEXT NOT NULL DEFAULT '';
