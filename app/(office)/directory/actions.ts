@@ -10,6 +10,7 @@ import {
   bodySettingsInput,
   createBodyInput,
   endMemberInput,
+  liaisonsInput,
   linkHolder,
   mergeInput,
   mergeUnitsInput,
@@ -33,7 +34,7 @@ import { addMembers, endMember, removeMember, replaceMember, updateMember } from
 import { mergePersons, splitPersons } from "@/lib/core/directory/store/merge"
 import { addPerson, updatePerson } from "@/lib/core/directory/store/people"
 import { issueLinksToMembers, issueStandingLink, revokeStandingLink } from "@/lib/core/directory/store/standing-links"
-import { deleteUnit, mergeUnits, saveUnit } from "@/lib/core/directory/store/units"
+import { deleteUnit, mergeUnits, saveUnit, setOfferedLiaisons } from "@/lib/core/directory/store/units"
 import { importAnswers } from "@/lib/core/imports/schema/preview"
 import { bodyRulesInput } from "@/lib/day/absence-rules/schema/inputs"
 import { saveBodyRules } from "@/lib/day/absence-rules/store/decide"
@@ -84,6 +85,7 @@ export const removeOtherPhoneAction = timedAction(
 )
 
 export const saveUnitAction = formAction("directory.unit_save", unitInput, saveUnit)
+export const setLiaisonsAction = timedAction("directory.unit_liaisons", liaisonsInput, setOfferedLiaisons, refresh)
 export const mergeUnitsAction = timedAction("directory.unit_merge", mergeUnitsInput, mergeUnits)
 export const deleteUnitAction = timedAction("directory.unit_delete", oneUnitInput, deleteUnit)
 

@@ -1,17 +1,47 @@
 import { notFound } from "next/navigation"
 import { getLocale, getTranslations } from "next-intl/server"
+import { FormDialog } from "@/components/ui/action-form"
+import { CheckField } from "@/components/ui/field"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
+import { liaisonOffers } from "@/lib/core/directory/queries/liaison-offers"
 import { unitsPage } from "@/lib/core/directory/queries/units"
+import type { DirectoryPerson } from "@/lib/core/directory/schema/body"
 import { directoryView } from "@/lib/core/directory/schema/inputs"
 import { listed } from "@/lib/kernel/listed"
 import { requireActor } from "@/lib/platform/auth"
 import { exportAddress, NameLink, PersonLink, type SearchParams, unitAddress } from "../_components/frame"
 import { UnitDialog } from "../_components/going-dialogs"
 import { DirectoryHead } from "../_components/head"
+import { setLiaisonsAction } from "../actions"
 
 export async function generateMetadata() {
   return { title: (await getTranslations("directory"))("parts.units") }
+}
+
+async function LiaisonsDialog({ offers }: { offers: readonly DirectoryPerson[] }) {
+  if (offers.length === 0) return null
+  const t = await getTranslations("directory")
+  return (
+    <FormDialog
+      label={t("unit.setLiaisons")}
+      lead={t("unit.setLiaisonsLead")}
+      submit={t("save")}
+      done={t("saved")}
+      action={setLiaisonsAction}
+      fixed={{}}
+    >
+      {offers.map(({ personId, name, unit, post }) => (
+        <CheckField
+          key={personId}
+          name="personIds[]"
+          value={personId}
+          label={[unit, name, post].filter(Boolean).join(" · ")}
+          defaultChecked
+        />
+      ))}
+    </FormDialog>
+  )
 }
 
 export default async function UnitsPage({ searchParams }: { searchParams: SearchParams }) {
@@ -22,7 +52,15 @@ export default async function UnitsPage({ searchParams }: { searchParams: Search
   const locale = await getLocale()
   return (
     <>
-      <DirectoryHead part="units" actions={<UnitDialog />} />
+      <DirectoryHead
+        part="units"
+        actions={
+          <>
+            <LiaisonsDialog offers={await liaisonOffers(actor)} />
+            <UnitDialog />
+          </>
+        }
+      />
 
       <Panel>
         <List

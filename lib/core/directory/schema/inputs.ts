@@ -116,6 +116,7 @@ export const unitInput = z.object({
   /** Without them, those that it has stay. */
   otherNames: z.array(FIELDS.unit.input.min(1)).max(100).optional(),
 })
+export const liaisonsInput = z.object({ personIds: z.array(idInput).max(5000).default([]) })
 /** The unit `gone` becomes part of the unit `kept`. */
 export const mergeUnitsInput = z.object({ kept: FIELDS.unit.input.min(1), gone: FIELDS.unit.input.min(1) })
 export const otherUnitNameInput = z.object({ name: FIELDS.unit.input.min(1), otherName: FIELDS.unit.input.min(2) })

@@ -8,10 +8,11 @@ import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { db, type Precondition, type Tx } from "@/lib/platform/db"
 import { mayOpenDirectory, mayRunDirectory } from "../policy"
+import { liaisonOffers } from "../queries/liaison-offers"
 import { personFor, readOnlyPersons } from "../queries/person"
 import { isUnitInUse, UNIT_NAME_REFERENCES, unitReferences } from "../queries/references"
 import { unitFor } from "../queries/units"
-import type { mergeUnitsInput, oneUnitInput, unitInput } from "../schema/inputs"
+import type { liaisonsInput, mergeUnitsInput, oneUnitInput, unitInput } from "../schema/inputs"
 import { passOver } from "./merge"
 import { inDirectory } from "./open"
 import { endStandingLinks } from "./standing-links"
@@ -97,6 +98,26 @@ export const saveUnit = (
       after: { name, shortName, otherNames: otherNames ?? old?.otherNames ?? [], liaison: liaison?.name ?? "" },
     })
     return accept({ name })
+  })
+
+/** Makes these of the offered people the liaisons of their units. Returns how many. Refusals: not_allowed, changed_meanwhile. */
+export const setOfferedLiaisons = (actor: Actor, { personIds }: z.output<typeof liaisonsInput>) =>
+  inDirectory<Outcome<number>>(actor, async (tx) => {
+    if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
+    await lockUnits(tx)
+    const chosen = (await liaisonOffers(actor, tx)).filter(({ personId }) => personIds.includes(personId))
+    if (chosen.length < new Set(personIds).size) return refuse({ code: "changed_meanwhile" })
+    for (const { personId, name, unit } of chosen) {
+      const { id } = await keepUnit(tx, unit)
+      await tx.unit.update({ where: { id }, data: { liaisonId: personId } })
+      await writeAudit(tx, actor, {
+        action: "directory.unit_save",
+        subject: { kind: "unit", id, title: unit },
+        before: { liaison: "" },
+        after: { liaison: name },
+      })
+    }
+    return accept(chosen.length)
   })
 
 /**

@@ -131,13 +131,14 @@ test("merged suggestions get one text and a letter each, and only the dissatisfi
 
   accepted(await rated(wang, first, "2026-04-04"))
   accepted(await rated(li, second, "2026-04-04", { result: "dissatisfied", reason: "太慢" }))
-  accepted(await reply(desk, second, "2026-04-10", { text: "提前完工。" }))
+  accepted(await reply(desk, second, "2026-04-10", { text: "提前完工。", promise: "修路", promisedBy: "2026-09-30" }))
   expect(await texts()).toEqual([["已开工。"], ["已开工。", "提前完工。"]])
 
   const promiseId = (await partOf(first)).replies[0].promise.id
   const report = { assignmentId: first, promiseId, rowId: newId(), progress: "kept", text: "已通车" }
   accepted(await reportOnPromise(roads, reportInput.parse(report), on("2026-09-01")))
-  expect((await partOf(second)).replies[0].promise.reports).toMatchObject([{ text: "已通车", isKept: true }])
+  const reports = (await partOf(second)).replies.map(({ promise }) => promise.reports)
+  expect(reports).toMatchObject([[], [{ text: "已通车", isKept: true }]])
 })
 
 test("no way closes a part unawares whose second reply is not rated", async () => {

@@ -2,7 +2,7 @@ import { type NormalisedPhone, normalisePhone } from "@/lib/core/names/rules/pho
 import { withoutEnd } from "@/lib/kernel/gaps"
 import type { CellAt, Kind } from "../../schema/list"
 
-const MOBILE = /^1[3-9]\d{9}$/
+export const MOBILE = /^1[3-9]\d{9}$/
 /** What parts two numbers: a mark, a space between two long ones, or the label of the second. */
 const BETWEEN =
   /[/／、,，;；|\n]|(?<=\d{7})\s(?=\D{0,5}\d{7})|(?<=\d[)）]?)\s?(?=(?:手机|电话|座机|办公|短号|内线|宅)\S{0,2}[:：])/u
