@@ -32,7 +32,7 @@ export const directoryInputs: Record<string, Trial> = {
   tellUnitsApartAction: { input: { first: unit, second: otherUnit } },
   removeOtherPhoneAction: { input: { personId, phone: "13800000000" } },
   saveUnitAction: { input: { before: unit, name: "县档案局" } },
-  setLiaisonsAction: { input: { personIds: [] }, allowedFor: ["other_organiser"] },
+  setLiaisonsAction: { input: { personIds: [personId] }, mayRefuse: ["changed_meanwhile"] },
   mergeUnitsAction: { input: { kept: otherUnit, gone: unit } },
   deleteUnitAction: { input: { name: unit } },
   issueStandingLinkAction: { input: { holder: { personId } } },

@@ -100,13 +100,14 @@ export const saveUnit = (
     return accept({ name })
   })
 
-/** Makes these of the offered people the liaisons of their units. Returns how many. Refusals: not_allowed, changed_meanwhile. */
+/** Makes these of the offered people the liaisons of their units. Returns how many. Refusals: not_allowed, no_such_person, changed_meanwhile. */
 export const setOfferedLiaisons = (actor: Actor, { personIds }: z.output<typeof liaisonsInput>) =>
   inDirectory<Outcome<number>>(actor, async (tx) => {
     if (!mayOpenDirectory(actor)) return refuse({ code: "not_allowed" })
     await lockUnits(tx)
     const chosen = (await liaisonOffers(actor, tx)).filter(({ personId }) => personIds.includes(personId))
-    if (chosen.length < new Set(personIds).size) return refuse({ code: "changed_meanwhile" })
+    const other = personIds.find((id) => !chosen.some(({ personId }) => personId === id))
+    if (other) return refuse({ code: (await personFor(actor, other, tx)) ? "changed_meanwhile" : "no_such_person" })
     for (const { personId, name, unit } of chosen) {
       const { id } = await keepUnit(tx, unit)
       await tx.unit.update({ where: { id }, data: { liaisonId: personId } })
