@@ -20,7 +20,7 @@ import { ITEM_KINDS, type ItemKind, type ItemText } from "@/lib/deputies/suggest
 import { findSimilarSuggestionsAction, readSuggestionFileAction, saveSuggestionAction } from "../actions"
 import { SimilarLines } from "./similar-lines"
 
-export type ItemValues = Omit<ReadItem, "rest" | "number"> & {
+export type ItemValues = Omit<ReadItem, "rest" | "number" | "isSplit"> & {
   readonly delegation: string
   readonly receivedAt: string
 }
@@ -98,7 +98,7 @@ export function ItemForm({ intakeId, stored, kinds, deputies, longestText }: Pro
   const [last, setLast] = useState<{ itemId: string; title: string } | null>(null)
   const itemId = stored?.id ?? newId
   const similar = useSimilar(itemId, values)
-  const fill = ({ rest: unread, kind, ...read }: ReadItem) => {
+  const fill = ({ rest: unread, isSplit: _, kind, ...read }: ReadItem) => {
     const filled = {
       lead: read.lead || values.lead,
       signers: read.signers || values.signers,
