@@ -8,171 +8,34 @@ import { takeDriverEntry } from "@/lib/cars/car-accounts/store/driver"
 import { carryOutAndSettle } from "@/lib/cars/car-accounts/store/reports"
 import { breakText, stopText } from "@/lib/cars/car-accounts/templates/words"
 import { boardFor } from "@/lib/cars/cars/queries/board"
-import { previewLine } from "@/lib/cars/cars/queries/choices"
-import { strandedBy, unknownWaysOn, withOutage, withStandIns } from "@/lib/cars/cars/rules/breakdown"
-import { placeRide, planShown, withDelay } from "@/lib/cars/cars/rules/moves"
+import { strandedBy, unknownWaysOn, withOutage } from "@/lib/cars/cars/rules/breakdown"
+import { planShown, withDelay } from "@/lib/cars/cars/rules/moves"
 import { isShuttled, offersFor, waitingDraft } from "@/lib/cars/cars/rules/offers"
-import { rivalsOf } from "@/lib/cars/cars/rules/precedence"
-import { problemAfter, proposalOf } from "@/lib/cars/cars/rules/replan"
-import { planSeen, requestIn, stopsOf, tripOf, tripsWith, unservedOn, whoOf } from "@/lib/cars/cars/rules/rides"
+import { planSeen, requestIn, stopsOf, tripOf, tripsWith } from "@/lib/cars/cars/rules/rides"
 import { driveIn, metresOf } from "@/lib/cars/cars/rules/roads"
 import { placeInput } from "@/lib/cars/cars/schema/fleet"
-import { type CarPlan, type ChangeKind, type Draft, NO_CHANGE } from "@/lib/cars/cars/schema/trip"
-import { markEssential } from "@/lib/cars/cars/store/ask"
+import type { CarPlan } from "@/lib/cars/cars/schema/trip"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { enterDistance, removeDistance } from "@/lib/cars/cars/store/keep-fleet"
 import { savePlace } from "@/lib/cars/cars/store/places"
 import { markTrip } from "@/lib/cars/cars/store/trip-state"
-import { planDay } from "@/lib/cars/dispatch/rules/plan"
 import { accept } from "@/lib/kernel/outcome"
 import { db, inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
-import { at, type CarOffice, carOf, carOffice, ZONE } from "@/tests/support/cars/desk"
+import { at, type CarOffice, carOf, ZONE } from "@/tests/support/cars/desk"
+import { ALL_MORNING, mails, morningOf, rankedOffice } from "@/tests/support/cars/morning"
 import { freshDatabase } from "@/tests/support/database"
-import { makeUser } from "@/tests/support/users"
 
 freshDatabase()
 
 let office: CarOffice
 beforeAll(async () => {
-  office = await carOffice()
-  await db().leaderRank.createMany({ data: office.leaderIds.map((personId, nth) => ({ personId, position: nth + 1 })) })
+  office = await rankedOffice()
 })
-
-const ALL_MORNING = { shape: "WAIT", backTime: "12:00", alone: true }
-const mails = async (): Promise<string> =>
-  JSON.stringify(await db().outboxMessage.findMany({ select: { payload: true } }))
-
-function morning(day: string) {
-  const desk = office.deskOf(day)
-  const { span } = desk
-  /** A request of the nth leader, with all its ways in `car` if one is named. */
-  async function ask(nth: number, car: string | null, fields: object = ALL_MORNING): Promise<string> {
-    const { requestId } = accepted(await desk.ask({ riderIds: [office.leaderIds[nth]], ...fields }))
-    while (car) {
-      const plan = await desk.read()
-      const ride = unservedOn(plan, day).find((other) => other.requestId === requestId)
-      if (!ride) break
-      accepted(await desk.carry(plan, accepted(placeRide(plan, ride, { vehicleId: carOf(plan, car) }))))
-    }
-    return requestId
-  }
-  function proposal(plan: CarPlan, kind: ChangeKind, first: Draft): Draft {
-    const posed = problemAfter({ plan, day, span }, kind, first)
-    return posed ? proposalOf({ plan, day, span }, kind, first, posed, planDay(posed.problem).trips) : first
-  }
-  const outage = (plan: CarPlan, subjectId: string): Draft =>
-    withStandIns(plan, withOutage(plan, { subjectId, from: plan.now, to: span.to - 1, reason: "" }))
-  const without = (plan: CarPlan): string[] => [...new Set(unservedOn(plan, day).map(({ request }) => whoOf(request)))]
-  const grounds = (plan: CarPlan): string[] =>
-    rivalsOf(plan, unservedOn(plan, day)[0]).map(({ request, ground }) => `${whoOf(request)} ${ground}`)
-  return { ...desk, ask, proposal, outage, without, grounds }
-}
-
-test("after a breakdown the lowest goes without, unless that ride is essential", async () => {
-  const { ask, read, carry, proposal, outage, without, grounds } = morning("2027-03-09")
-  await ask(0, "1号车")
-  await ask(3, "2号车")
-  const requestId = await ask(7, "3号车")
-  const afterBreakdown = async (): Promise<CarPlan> => {
-    const plan = await read("08:00")
-    return planShown(plan, proposal(plan, "outage", outage(plan, carOf(plan, "1号车"))))
-  }
-  expect(without(await afterBreakdown())).toEqual(["何秀珍"])
-  expect(grounds(await afterBreakdown())).toEqual(["崔毅 rank", "黎桂莉 rank"])
-
-  accepted(await markEssential(office.approver, { requestId, revision: 0, essential: true }))
-  const plan = await read("08:00")
-  accepted(await carry(plan, proposal(plan, "outage", outage(plan, carOf(plan, "1号车")))))
-  expect(without(await read("08:01"))).toEqual(["黎桂莉"])
-  expect(grounds(await read("08:01"))).toEqual(["何秀珍 essential", "崔毅 rank"])
-})
-
-test("one higher leader goes before several rides of the next, but takes no ride that has begun", async () => {
-  const { ask, read, proposal, outage, without } = morning("2027-03-10")
-  await ask(2, "1号车")
-  await ask(0, "2号车")
-  for (const time of ["09:00", "10:05", "11:10"]) await ask(3, "3号车", { time })
-  const early = await read("08:00")
-  expect(without(planShown(early, proposal(early, "outage", outage(early, carOf(early, "1号车")))))).toEqual(["黎桂莉"])
-
-  const next = morning("2027-03-11")
-  await next.ask(1, "1号车")
-  await next.ask(0, "2号车")
-  await next.ask(7, "3号车", { time: "07:00", shape: "RETURN", backTime: "10:00" })
-  const plan = await next.read("08:30")
-  const after = planShown(plan, next.proposal(plan, "outage", next.outage(plan, carOf(plan, "1号车"))))
-  expect(next.grounds(after)).toEqual(["崔毅 rank", "何秀珍 begun"])
-})
-
-test("a higher request is not asked to give way, unless the lower one is essential", async () => {
-  const day = "2027-04-20"
-  const { ask, read, span } = morning(day)
-  const higher = await ask(0, "1号车", { alone: true })
-  await ask(1, "2号车")
-  const four = { groupName: "调研组", groupCount: 3 }
-  await ask(2, "3号车", { ...ALL_MORNING, ...four })
-  const requestId = await ask(7, null, { time: "09:30", ...four })
-  const key = { requestId, leg: "OUT" } as const
-  const asked = async () =>
-    offersFor({ plan: await read(), day, span }, key).offers.flatMap(({ way }) => way.other ?? [])
-  expect(await asked()).toEqual([])
-
-  accepted(await markEssential(office.approver, { requestId, revision: 0, essential: true }))
-  expect(await asked()).not.toEqual([])
-  const rival = rivalsOf(await read(), key).find(({ request }) => request.id === higher)
-  expect(rival).toMatchObject({ ground: "lower", belowEssential: true })
-})
-
-test("a stranded rider whose way back has a car takes no higher one's", async () => {
-  const { ask, read, proposal, without } = morning("2027-03-22")
-  await ask(7, "1号车", { shape: "RETURN", backTime: "15:00", alone: true })
-  await ask(0, "2号车", { ...ALL_MORNING, time: "09:30" })
-  await ask(1, "3号车", { ...ALL_MORNING, time: "09:30" })
-  const placeId = office.places.get("开发区")
-  const plan = await read("09:15", [placeId])
-  const outage = { subjectId: carOf(plan, "1号车"), from: plan.now, to: plan.now + 180, reason: "" }
-  expect(without(planShown(plan, proposal(plan, "outage", withOutage(plan, outage, placeId))))).toEqual(["何秀珍"])
-})
-
-test("a new request leaves promises alone, and is offered a lower one's car with what that one gets instead", async () => {
-  const day = "2027-03-12"
-  const { ask, read, carry, span, proposal, without } = morning(day)
-  await ask(1, "1号车")
-  await ask(2, "2号车")
-  const errand = await ask(7, "3号车", { time: "11:00", alone: true })
-  await ask(0, null)
-  const plan = await read()
-  expect(proposal(plan, "auto", NO_CHANGE)).toMatchObject(NO_CHANGE)
-  const taken = offersFor({ plan, day, span }, unservedOn(plan, day)[0]).offers.find(({ takenFrom }) => takenFrom)
-  expect(taken.takenFrom).toEqual([errand])
-  accepted(await carry(plan, taken.draft))
-  expect(without(await read())).toEqual([])
-
-  await ask(6, null, { ...ALL_MORNING, backTime: "10:30" })
-  const full = await read()
-  expect(
-    offersFor({ plan: full, day, span }, unservedOn(full, day)[0]).offers.filter(({ takenFrom }) => takenFrom),
-  ).toEqual([])
-})
-
-test("only the dispatcher and the approver mark a request as essential, also in a line", async () => {
-  const desk = office.deskOf("2027-03-15")
-  const clerk = await makeUser("keyuan", "CLERK")
-  const group = { riderIds: [], groupName: "调研组", groupCount: 2, essential: true }
-  expect(codeOf(await desk.ask(group, clerk))).toBe("car_essential_not_yours")
-  const { requestId } = accepted(await desk.ask(group))
-  expect(codeOf(await markEssential(clerk, { requestId, revision: 0, essential: false }))).toBe("no_such_car_request")
-  accepted(await markEssential(office.dispatcher, { requestId, revision: 0, essential: false }))
-  accepted(await desk.undo())
-  expect(requestIn(await desk.read(), requestId).essential).toBe(true)
-  const line = { line: "明天9点 崔毅 去东山镇，必须保障" }
-  const read = accepted(await previewLine(office.dispatcher, line, at("2027-03-15", "08:00")))
-  expect(read).toMatchObject({ form: { essential: true }, doubts: [] })
-})
+const morning = (day: string) => morningOf(office, day)
 
 test("a sick driver's trip keeps its car and slip, with the driver of a car that has broken down", async () => {
   const { ask, read, carry, proposal, outage } = morning("2027-03-16")
