@@ -12,8 +12,9 @@ import {
 } from "../schema/trip"
 import { driverUnfit } from "./fitness"
 import { holdsBeside, judgeDraft, placeWithoutDrive } from "./judge"
+import { minutesAt } from "./needs"
 import { isDriven, isOnRoad, stopsPassed } from "./progress"
-import { dayIn, hasStarted, isRide, pickUpsOf, type Ride, ridesWith, tripOf, withPut } from "./rides"
+import { dayIn, hasStarted, isRide, pickUpsOf, type Ride, requestIn, ridesWith, tripOf, withPut } from "./rides"
 import { driveIn } from "./roads"
 import { driven, insertions, stopsFor, tripThrough } from "./timing"
 import { withWaysBack } from "./way-back"
@@ -201,14 +202,26 @@ export function moveTrip(
   return isOneRide && !driverId ? placeRide(plan, first, { vehicleId, at: first.at + minutes }) : moved
 }
 
-/** A trip is late: all that it has yet to do is later. Trips to come that it then runs into lose their riders. */
+/** The minutes for which a car stands idle before a stop. */
+function idleBefore(plan: CarPlan, last: Stop, stop: Stop): number {
+  const door = minutesAt(requestIn(plan, last.requestId), last)
+  const drive = driveIn(plan, last.placeId, stop.placeId)?.minutes ?? 0
+  return stop.kind === "PICK_UP" ? Math.max(0, stop.at - last.at - door - drive) : 0
+}
+
+/** A trip is late: all that it has yet to do is later, until it makes that up where it would have stood. Trips to come that it then runs into lose their riders. */
 export function withDelay(plan: CarPlan, tripId: string, minutes: number): Draft {
   const trip = plan.trips.find(({ id }) => id === tripId)
   if (!trip) return NO_CHANGE
   const passed = trip.ticks?.length ? stopsPassed(trip, plan.now) : trip.stops.filter(({ at }) => at < plan.now).length
-  const stops = trip.stops.map((stop, nth) => (nth < passed ? stop : { ...stop, at: stop.at + minutes }))
+  let behind = minutes
+  const stops = trip.stops.map((stop, nth) => {
+    const last = trip.stops[nth - 1]
+    if (last && nth > passed) behind = Math.max(0, behind - idleBefore(plan, last, stop))
+    return nth < passed ? stop : { ...stop, at: stop.at + behind }
+  })
   const from = hasStarted(trip, plan.now) ? trip.from : trip.from + minutes
-  const late = { ...trip, from, to: trip.to + minutes, stops }
+  const late = { ...trip, from, to: trip.to + behind, stops }
   const hit = plan.trips.filter(
     (other) =>
       other !== trip &&

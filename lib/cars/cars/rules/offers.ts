@@ -8,11 +8,22 @@ import type { CarPlan, Draft, RideKey } from "../schema/trip"
 import { judgeDraft } from "./judge"
 import { lateSeat } from "./late-seat"
 import { joined, planAfter, takeOff } from "./moves"
-import { mayAskToYield, rivalsOf } from "./precedence"
+import { hasBegun, mayAskToYield, rivalsOf } from "./precedence"
 import { draftOf, type Posed, poseProblem, ridesToDispatch, type Tariffs } from "./problem"
 import { isAboutToLeave, presumedProgress } from "./progress"
 import type { PlannedDay } from "./replan"
-import { dayIn, hasStarted, isRide, requestIn, rideOf, sharingClass, stopsOf, tripOf, tripsAfter } from "./rides"
+import {
+  dayIn,
+  hasStarted,
+  isRide,
+  requestIn,
+  rideOf,
+  sharingClass,
+  stopsOf,
+  strandedAt,
+  tripOf,
+  tripsAfter,
+} from "./rides"
 import { driveIn, metresOf } from "./roads"
 import { driven, stopsFor, tripThrough } from "./timing"
 
@@ -53,10 +64,13 @@ function withInstead(
   return instead?.trips ?? previous
 }
 
-/** The car of the lowest request that makes room, or else of all the lower ones in one car. */
+/** The car of the lowest request that makes room, or else of all the lower ones in one car. For somebody at the roadside the dispatcher may ask anybody. */
 function takeOffer(plan: CarPlan, posed: Posed, key: RideKey): Offer | null {
   const lower = rivalsOf(plan, key)
-    .filter(({ ground, request }) => ground === "lower" && posed.rides.get(request.id)?.length)
+    .filter(({ request }) => !hasBegun(plan, request.id))
+    .filter(
+      ({ ground, request }) => (ground === "lower" || strandedAt(plan, key)) && posed.rides.get(request.id)?.length,
+    )
     .reverse()
   const byCar = [...groupedBy(lower, ({ vehicleId }) => vehicleId).values()].filter(({ length }) => length > 1)
   for (const rivals of [...lower.slice(0, ASKED).map((rival) => [rival]), ...byCar]) {

@@ -32,10 +32,11 @@ import {
   seatsOf,
   sharingClass,
   stopsOf,
+  strandedAt,
   tripOf,
   unservedOn,
 } from "./rides"
-import { driveIn } from "./roads"
+import { driveIn, drivesOf } from "./roads"
 import { withWaysBack } from "./way-back"
 
 // Between the plan of the office and the search of lib/cars/dispatch.
@@ -166,6 +167,16 @@ function rideRequestOf(plan: CarPlan, request: CarRequest, [first, second]: read
 }
 
 /**
+ * The trip has the way back of somebody who is stranded, and leaves too late to be in the way of their relief. It stays as it is,
+ * because the search serves both ways of a request or neither.
+ */
+function bringsBack(plan: CarPlan, trip: Trip, ride: Ride): boolean {
+  if (!strandedAt(plan, ride) || !trip.stops.some(isRide({ requestId: ride.requestId, leg: "BACK" }))) return false
+  const relief = drivesOf(plan, [{ placeId: ride.fromId }, { placeId: ride.toId }])
+  return trip.from >= relief.reduce((until, drive) => until + (drive?.minutes ?? 0), plan.now)
+}
+
+/**
  * The problem of giving these rides a car within a span of time. Trips that have not begun and are not `pinned` may give way, as little as possible.
  * `patience`: these riders wait so many minutes longer than the office's rule allows.
  */
@@ -190,6 +201,7 @@ export function poseProblem(
     (trip) =>
       !hasStarted(trip, plan.now) &&
       !pinned.includes(trip.id) &&
+      !unserved.some((ride) => bringsBack(plan, trip, ride)) &&
       overlaps(trip, span) &&
       owned.some(({ id }) => id === trip.vehicleId && driverIds.get(id) === trip.driverId),
   )

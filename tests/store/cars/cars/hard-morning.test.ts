@@ -121,6 +121,21 @@ test("a ride that can join a car on the road in time does so, though another car
   expect((await read("08:52")).trips.map(({ stops }) => stops.length)).toEqual([4])
 })
 
+test("a delay is made up while the car waits", async () => {
+  const day = "2027-05-17"
+  const { ask, read } = morning(day)
+  await ask(0, "1号车", { shape: "WAIT", backTime: "10:30" })
+  const plan = await read("09:10")
+  const [trip] = plan.trips
+  const wait = trip.stops[2].at - trip.stops[1].at
+  const shifts = (minutes: number) => {
+    const [late] = withDelay(plan, trip.id, minutes).put
+    return [...late.stops.map(({ at }, nth) => at - trip.stops[nth].at), late.to - trip.to]
+  }
+  expect(shifts(30)).toEqual([0, 30, 0, 0, 0])
+  expect(shifts(wait + 10)).toEqual([0, wait + 10, 10, 10, 10])
+})
+
 test("a reported breakdown is replanned from where the riders are, and papers and messages say so", async () => {
   const day = "2027-03-17"
   const { ask, read, undo, proposal, span } = morning(day)
@@ -154,7 +169,7 @@ test("a reported breakdown is replanned from where the riders are, and papers an
   ])
   expect(await mails()).toMatch(/行程中断，已另派车接续：3月17日 周三 09:51 在开发区上车/)
   const calls = (await untoldFor(office.dispatcher, now)).matters.filter(({ round }) => round.startsWith("cars:"))
-  expect(JSON.stringify(calls)).toContain("本趟任务在开发区中断，崔毅改由其他车辆接送")
+  expect(JSON.stringify(calls)).toContain("本趟任务在开发区中断，崔毅由调度员另行安排车辆")
   expect(JSON.stringify(calls)).toContain("接送崔毅，接续中断的行程")
   accepted(await undo())
   expect(await today()).toHaveLength(1)

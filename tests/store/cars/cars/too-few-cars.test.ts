@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "vitest"
 import { previewLine } from "@/lib/cars/cars/queries/choices"
 import { withOutage } from "@/lib/cars/cars/rules/breakdown"
-import { planShown } from "@/lib/cars/cars/rules/moves"
+import { placeRide, planShown } from "@/lib/cars/cars/rules/moves"
 import { offersFor } from "@/lib/cars/cars/rules/offers"
 import { rivalsOf } from "@/lib/cars/cars/rules/precedence"
 import { requestIn, unservedOn } from "@/lib/cars/cars/rules/rides"
@@ -85,6 +85,27 @@ test("a stranded rider whose way back has a car takes no higher one's", async ()
   const plan = await read("09:15", [placeId])
   const outage = { subjectId: carOf(plan, "1号车"), from: plan.now, to: plan.now + 180, reason: "" }
   expect(without(planShown(plan, proposal(plan, "outage", withOutage(plan, outage, placeId))))).toEqual(["何秀珍"])
+})
+
+test("a stranded rider keeps their way back, and is offered a later car or even that of an essential ride", async () => {
+  const day = "2027-03-23"
+  const { ask, read, carry, proposal, span } = morning(day)
+  const requestId = await ask(0, "1号车", { shape: "RETURN", backTime: "15:00", alone: true })
+  const first = await read()
+  const back = { requestId, leg: "BACK" } as const
+  accepted(await carry(first, accepted(placeRide(first, back, { vehicleId: carOf(first, "2号车") }))))
+  const essential = await ask(7, "2号车", { time: "09:30", alone: true })
+  accepted(await markEssential(office.approver, { requestId: essential, revision: 0, essential: true }))
+  await ask(1, "3号车", { ...ALL_MORNING, time: "08:00" })
+  const placeId = office.places.get("开发区")
+  const plan = await read("09:15", [placeId])
+  const outage = { subjectId: carOf(plan, "1号车"), from: plan.now, to: span.to - 1, reason: "" }
+  const after = planShown(plan, proposal(plan, "outage", withOutage(plan, outage, placeId)))
+  expect(unservedOn(after, day)).toMatchObject([{ requestId, leg: "OUT" }])
+  const { offers } = offersFor({ plan: after, day, span }, { requestId, leg: "OUT" })
+  expect(offers.map(({ way, takenFrom }) => takenFrom ?? way.kind)).toEqual(
+    expect.arrayContaining([[essential], "shift"]),
+  )
 })
 
 test("a new request leaves promises alone, and is offered a lower one's car with what that one gets instead", async () => {
