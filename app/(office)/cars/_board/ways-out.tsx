@@ -8,6 +8,7 @@ import { classNames } from "@/components/ui/class-names"
 import { isSecondClick } from "@/components/ui/pointer/double-click"
 import { useRefusalWords } from "@/components/ui/refusal-words"
 import { useList } from "@/components/ui/use-list"
+import { whyIdle } from "@/lib/cars/cars/rules/fitness"
 import { judgeDraft } from "@/lib/cars/cars/rules/judge"
 import { type Offer, offersFor } from "@/lib/cars/cars/rules/offers"
 import { CAR_TO_HIRE } from "@/lib/cars/cars/rules/problem"
@@ -30,7 +31,8 @@ function Why({ desk, ride, reason, withoutOwnDriver }: WhyProps) {
   const cars = useTranslations("cars")
   const list = useList()
   const locale = useLocale()
-  const { plan } = desk.board
+  const refusalWords = useRefusalWords()
+  const { plan, day } = desk.board
   const words = useBoardWords(desk.board)
   const names = { place: (id: string) => placeName(plan, id), request: words.who }
   // The search also keeps apart those who may share but leave at different times.
@@ -58,6 +60,18 @@ function Why({ desk, ride, reason, withoutOwnDriver }: WhyProps) {
                   : text(obstacle)}
             </li>
           ))}
+          {plan.vehicles
+            .filter(
+              ({ id, retired, hired }) => !retired && !hired && !reason.cars.some(({ vehicle }) => vehicle === id),
+            )
+            .map((vehicle) => {
+              const why = whyIdle(plan, vehicle, day)
+              return why ? (
+                <li key={vehicle.id}>
+                  {vehicle.name} · {refusalWords(why)}
+                </li>
+              ) : null
+            })}
         </ul>
       ) : null}
     </div>

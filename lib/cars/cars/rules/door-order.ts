@@ -4,7 +4,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { PRIVATE_ORIGIN } from "../schema/request"
 import type { Stop } from "../schema/trip"
 import { houseAndPhone } from "./contact"
-import { minutesAt } from "./needs"
+import { isOwnDoor, minutesAt } from "./needs"
 import { isRide, type Ride } from "./rides"
 import { strainOf } from "./timing"
 
@@ -13,7 +13,7 @@ type Door = { readonly stop: Stop; readonly ride: Ride; readonly house: string }
 /** The stop as the door of a veteran; null for any other. */
 function doorAt(stop: Stop, rides: readonly Ride[]): Door | null {
   const ride = rides.find(isRide(stop))
-  if (ride?.request.originKind !== PRIVATE_ORIGIN || (stop.leg === "OUT") !== (stop.kind === "PICK_UP")) return null
+  if (ride?.request.originKind !== PRIVATE_ORIGIN || !isOwnDoor(ride.request, stop)) return null
   return { stop, ride, house: houseAndPhone(ride.request.contact).house.normalize("NFKC").replace(/\s/g, "") }
 }
 

@@ -36,3 +36,12 @@ export function driverUnfit(driver: Driver, vehicle: Vehicle, day: string): Refu
   if (mayDrive(licence, vehicle.licence)) return null
   return { code: "licence_too_low", name, licence, vehicle: vehicle.name, needed: vehicle.licence }
 }
+
+/** Why a vehicle cannot go with its own driver on this ISO day; null when it can. */
+export function whyIdle({ drivers }: { drivers: readonly Driver[] }, vehicle: Vehicle, day: string): Refusal | null {
+  const driver = drivers.find(({ id }) => id === vehicle.driverId)
+  const ofDriver: Refusal | null = driver
+    ? driverUnfit(driver, vehicle, day)
+    : { code: "car_without_driver", name: vehicle.name }
+  return vehicleUnfit(vehicle, day) ?? ofDriver
+}

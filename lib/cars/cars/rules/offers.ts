@@ -3,8 +3,9 @@ import { waysOut, wayWithout } from "@/lib/cars/dispatch/rules/ways-out"
 import type { DispatchProblem, PromisedTrip, UnservedReason, WayOut } from "@/lib/cars/dispatch/schema"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { isSame } from "@/lib/kernel/same"
-import { type CarRequest, OWN_ORIGINS } from "../schema/request"
+import { type CarRequest, OWN_ORIGINS, PRIVATE_ORIGIN } from "../schema/request"
 import type { CarPlan, Draft, RideKey } from "../schema/trip"
+import { rideChanges } from "./effects"
 import { judgeDraft } from "./judge"
 import { lateSeat } from "./late-seat"
 import { joined, planAfter, takeOff } from "./moves"
@@ -49,6 +50,14 @@ const offerOf = (posed: Posed, way: WayOut): Offer => ({
   way,
   draft: { ...draftOf(posed, way.trips), sharingAgreed: way.kind === "share" },
 })
+
+/** A veteran cannot be asked to leave before their examination has ended. */
+const cutsCheckUp = (plan: CarPlan, { draft }: Offer): boolean =>
+  rideChanges(plan, draft).some(({ before, after, ...key }) => {
+    const { request, due, wanted } = rideOf(plan, key)
+    const isEarly = after !== null && after.pickUp.at < Math.min(wanted, before?.pickUp.at ?? wanted)
+    return request.originKind === PRIVATE_ORIGIN && due === null && isEarly
+  })
 
 /** The trips with a request that has lost its car, if it can ride without troubling a third one or hiring. */
 function withInstead(
@@ -149,6 +158,7 @@ export function offersFor({ plan, day, span }: PlannedDay, key: RideKey, tariffs
   const usual = waysOut(posed.problem, requestId)
     .filter(({ other }) => mayAskToYield(plan, requestId, other))
     .map((way) => offerOf(posed, way))
+    .filter((offer) => !cutsCheckUp(plan, offer))
   const taken = usual[0]?.way.kind === "as_asked" ? null : takeOffer(plan, posed, key)
   const shuttles = usual.length === 0 || usual.some(({ draft }) => !isOnOneTrip(plan, draft, requestId))
   const waiting = shuttles && isFarReturn(plan, requestIn(plan, requestId)) ? waitOffers(plan, posed, requestId) : []

@@ -2,9 +2,9 @@ import { fingerprint } from "@/lib/kernel/fingerprint"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { enumerated } from "@/lib/kernel/listed"
 import { dayOf } from "@/lib/kernel/zoned"
-import { type CarRequest, type Leg, OWN_ORIGINS, type Wish } from "../schema/request"
+import { type CarRequest, type Leg, OWN_ORIGINS, PRIVATE_ORIGIN, type Wish } from "../schema/request"
 import type { CarPlan, Draft, PlannedTrip, RideKey, Stop, Trip } from "../schema/trip"
-import { extraSeats, minutesAt } from "./needs"
+import { extraSeats, minutesAt, onlyLeaves } from "./needs"
 import { lastPlaceOf } from "./onward"
 import { driveIn } from "./roads"
 
@@ -80,7 +80,8 @@ export function rideOf(plan: CarPlan, key: RideKey): Ride {
     return { ...ride, wanted, earliest, latest: wanted, due: request.at }
   }
   const wanted = isBack ? (request.backAt ?? request.at) : request.at
-  return { ...ride, wanted, earliest: wanted - (isBack ? 0 : earlyMinutes), latest: wanted + lateMinutes, due: null }
+  const early = isBack || request.originKind === PRIVATE_ORIGIN ? 0 : earlyMinutes
+  return { ...ride, wanted, earliest: wanted - early, latest: wanted + lateMinutes, due: null }
 }
 
 /** The ways that go by one car: both, when it waits. */
@@ -116,7 +117,6 @@ type Journey = Pick<CarRequest, "shape" | "arrive" | "fromId" | "toId">
 
 /** A request for the way home alone: it names a time of leaving, from where another request of the same stop has led. `kin` has cancelled ones too. */
 export function isWayHome(request: Journey, kin: readonly Journey[]): boolean {
-  const onlyLeaves = ({ shape, arrive }: Journey): boolean => shape === "ONE_WAY" && !arrive
   return onlyLeaves(request) && kin.some((other) => !onlyLeaves(other) && other.toId === request.fromId)
 }
 

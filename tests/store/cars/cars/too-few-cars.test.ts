@@ -1,12 +1,16 @@
 import { beforeAll, expect, test } from "vitest"
 import { previewLine } from "@/lib/cars/cars/queries/choices"
 import { withOutage } from "@/lib/cars/cars/rules/breakdown"
+import { whyIdle } from "@/lib/cars/cars/rules/fitness"
 import { placeRide, planShown } from "@/lib/cars/cars/rules/moves"
+import { minutesAt } from "@/lib/cars/cars/rules/needs"
 import { offersFor } from "@/lib/cars/cars/rules/offers"
 import { rivalsOf } from "@/lib/cars/cars/rules/precedence"
-import { requestIn, unservedOn } from "@/lib/cars/cars/rules/rides"
+import { requestIn, rideOf, stopsOf, tripOf, unservedOn } from "@/lib/cars/cars/rules/rides"
+import { PRIVATE_ORIGIN } from "@/lib/cars/cars/schema/request"
 import { type CarPlan, NO_CHANGE } from "@/lib/cars/cars/schema/trip"
 import { markEssential } from "@/lib/cars/cars/store/ask"
+import { db } from "@/lib/platform/db"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at, type CarOffice, carOf } from "@/tests/support/cars/desk"
 import { ALL_MORNING, morningOf, rankedOffice } from "@/tests/support/cars/morning"
@@ -106,6 +110,34 @@ test("a stranded rider keeps their way back, and is offered a later car or even 
   expect(offers.map(({ way, takenFrom }) => takenFrom ?? way.kind)).toEqual(
     expect.arrayContaining([[essential], "shift"]),
   )
+})
+
+test("a veteran is offered no car home before they are ready, and their door takes its minutes at home", async () => {
+  const day = "2027-03-24"
+  const { ask, read, span } = morning(day)
+  for (const nth of [0, 1, 2]) await ask(nth, `${nth + 1}号车`, { ...ALL_MORNING, time: "10:00" })
+  const requestId = await ask(7, null, { time: "10:00", toId: office.places.get("县政府") })
+  await db().carRequest.update({ where: { id: requestId }, data: { originKind: PRIVATE_ORIGIN, doorMinutes: 5 } })
+  const plan = await read()
+  const key = { requestId, leg: "OUT" } as const
+  const { wanted, earliest, request } = rideOf(plan, key)
+  const pickUps = offersFor({ plan, day, span }, key).offers.map(
+    ({ draft }) => stopsOf(tripOf(draft.put, key), key).pickUp.at,
+  )
+  expect.soft([earliest, Math.min(...pickUps)]).toEqual([wanted, wanted])
+  expect((["PICK_UP", "DROP_OFF"] as const).map((kind) => minutesAt(request, { ...key, kind }))).toEqual([0, 5])
+})
+
+test("a car that nobody may drive says why it stands idle", async () => {
+  const plan = await morning("2027-03-25").read()
+  const [car] = plan.vehicles
+  const why = (changed: object) => whyIdle(plan, { ...car, ...changed }, "2027-03-25")?.code
+  expect([{}, { licence: "A1" }, { driverId: null }, { insuranceUntil: "2027-03-24" }].map(why)).toEqual([
+    undefined,
+    "licence_too_low",
+    "car_without_driver",
+    "insurance_expired",
+  ])
 })
 
 test("a new request leaves promises alone, and is offered a lower one's car with what that one gets instead", async () => {
