@@ -10,7 +10,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { isClosableBy } from "../rules/closing"
 import { samePromiseKey, sameRequestKey } from "../rules/merged"
-import { isOverdue, isRejected, isReplaced, isReplying, keptOn, promisesOf, stateOf } from "../rules/state"
+import { isDisputed, isOverdue, isOverduePromise, isReplaced, isReplying, promisesOf, stateOf } from "../rules/state"
 import { itemText } from "../rules/words"
 import { type Handling, handlingPath } from "../schema/handling"
 import { urgeOverdue } from "../store/chase"
@@ -135,11 +135,8 @@ async function chores(userId: string, today: string): Promise<(readonly [Chore, 
   return [
     ["overdue", parts.filter((part) => isOverdue(part, today))],
     ["again", parts.filter((part) => stateOf(part) === "again")],
-    ["promisesAgain", parts.filter((part) => promisesOf(part).some(({ reports }) => isRejected(reports.at(-1))))],
-    [
-      "promisesOverdue",
-      parts.filter((part) => promisesOf(part).some((promise) => !keptOn(promise) && promise.dueOn < today)),
-    ],
+    ["promisesAgain", parts.filter((part) => promisesOf(part).some(isDisputed))],
+    ["promisesOverdue", parts.filter((part) => promisesOf(part).some((promise) => isOverduePromise(promise, today)))],
     ["toClose", parts.filter((part) => isClosableBy(part, userId))],
     ["unsupervised", parts.filter(isUnsupervised)],
   ]

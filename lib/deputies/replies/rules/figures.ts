@@ -2,7 +2,18 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import type { HandledItem, Handling, ReplyPromise } from "../schema/handling"
 import { RATINGS, type Rating, REPLY_CLASSES, type ReplyClass } from "../schema/kinds"
 import { samePromiseKey } from "./merged"
-import { isOverdue, isRejected, isReplying, keptOn, promisesOf, ratingIn, standsInYear, stateOf } from "./state"
+import {
+  isDisputed,
+  isOverdue,
+  isOverduePromise,
+  isRejected,
+  isReplying,
+  keptOn,
+  promisesOf,
+  ratingIn,
+  standsInYear,
+  stateOf,
+} from "./state"
 
 type Bar<Key> = { readonly key: Key; readonly count: number }
 /** `alsoTo`: the merged items to which the unit has made the same promise. Each has a line, because each rates it. */
@@ -17,13 +28,14 @@ type UnitFigures = Record<"handed" | "answered" | "due" | "inTime" | "overdue" |
 /** The figures of a year's report. Items count once; replies count once for each unit that replies, by its latest. */
 export type YearFigures = {
   readonly items: Record<"all" | "motions" | "answered" | "givenBack", number>
-  readonly replies: UnitFigures & Record<"rated" | "toRate", number>
+  /** `toRateAgain`: the deputy was dissatisfied, and has not rated the new reply. */
+  readonly replies: UnitFigures & Record<"rated" | "toRate" | "toRateAgain", number>
   readonly bySubject: readonly Bar<string>[]
   readonly byUnit: readonly (UnitFigures & { readonly unit: string })[]
   /** The key null: no class was given, or no rating. */
   readonly byClass: readonly Bar<ReplyClass | null>[]
   readonly byRating: readonly Bar<Rating | null>[]
-  readonly promises: Record<"all" | "brought" | "kept" | "open", number>
+  readonly promises: Record<"all" | "brought" | "kept" | "open" | "disputed" | "overdue", number>
   readonly keyItems: readonly Handling[]
   readonly overdue: readonly Handling[]
 }
@@ -87,6 +99,7 @@ export function yearFigures(all: readonly Handling[], year: number, today: strin
       ...unitFigures(replying, today),
       rated: countOf(replying, latestRating),
       toRate: countOf(replying, (handling) => stateOf(handling) === "toRate"),
+      toRateAgain: countOf(replying, (handling) => handling.replies.some(isRejected) && !latestRating(handling)),
     },
     bySubject: [...groupedBy(items, ([first]) => first?.item.subject ?? "")]
       .map(([key, some]) => ({ key, count: some.length }))
@@ -101,6 +114,8 @@ export function yearFigures(all: readonly Handling[], year: number, today: strin
       brought: countOf(promises, (copies) => copies.some(({ handling }) => handling.item.year < year)),
       kept,
       open: promises.length - kept,
+      disputed: countOf(promises, (copies) => copies.some(({ promise }) => isDisputed(promise))),
+      overdue: countOf(promises, (copies) => copies.some(({ promise }) => isOverduePromise(promise, today))),
     },
     keyItems: replying.filter(({ item }) => item.key),
     overdue: replying.filter((handling) => isOverdue(handling, today)),

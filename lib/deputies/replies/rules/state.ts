@@ -45,6 +45,13 @@ export function keptOn({ reports }: ReplyPromise): string | null {
 
 export const isOpenPromise = (promise: ReplyPromise): boolean => !promise.isReplaced && keptOn(promise) === null
 
+/** The first signer has rejected the latest report on it. */
+export const isDisputed = (promise: ReplyPromise): boolean =>
+  isOpenPromise(promise) && isRejected(promise.reports.at(-1))
+
+export const isOverduePromise = (promise: ReplyPromise, today: string): boolean =>
+  isOpenPromise(promise) && promise.dueOn < today
+
 /** What a new reply would replace, as its form offers it for repeating. Null when no promise is open. */
 export function promiseToRepeat(handling: HandlingRecord): Pick<ReplyPromise, "text" | "promisedBy"> | null {
   const open = promisesOf(handling).filter(isOpenPromise)

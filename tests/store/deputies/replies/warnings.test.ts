@@ -1,0 +1,100 @@
+import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest"
+import { POST, GET as partPage } from "@/app/s/[token]/handling/[assignmentId]/route"
+import { GET as listPage } from "@/app/s/[token]/handling/route"
+import { GET as repliesPage } from "@/app/s/[token]/replies/route"
+import { GET as homePage } from "@/app/s/[token]/route"
+import type { LinkHolder } from "@/lib/core/directory/schema/inputs"
+import { yearFigures } from "@/lib/deputies/replies/rules/figures"
+import { handlingFacts } from "@/lib/deputies/replies/rules/shown"
+import type { SignerActor } from "@/lib/deputies/replies/schema/handling"
+import { chaseInput, reportInput } from "@/lib/deputies/replies/schema/inputs"
+import { chaseUnit } from "@/lib/deputies/replies/store/chase"
+import { reportOnPromise } from "@/lib/deputies/replies/store/promises"
+import { ledgerPaper } from "@/lib/deputies/replies/templates/ledgers"
+import { reportSections } from "@/lib/deputies/replies/templates/report"
+import type { UserActor } from "@/lib/kernel/actor"
+import { clock } from "@/lib/platform/clock"
+import { db } from "@/lib/platform/db"
+import { wordsFor } from "@/lib/platform/messages"
+import { newId } from "@/lib/platform/new-id"
+import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
+import { accepted } from "@/tests/store/workflows/publishing/flow"
+import { freshDatabase } from "@/tests/support/database"
+import { makeUser } from "@/tests/support/users"
+import { deputy, handed, on, partOf, rated, reply, unitLink } from "./office"
+
+vi.hoisted(() => vi.resetModules())
+afterAll(() => {
+  vi.resetModules()
+})
+afterEach(() => {
+  vi.restoreAllMocks()
+})
+vi.mock("next/headers", () => ({ cookies: async () => new Map(), headers: async () => new Headers() }))
+
+freshDatabase()
+
+const words = { t: wordsFor("zh-CN", "replies"), locale: "zh-CN", classes: "ABC" } as const
+const PROMISE = { replyClass: "B", promise: "年内修路", promisedBy: "2026-09-30" }
+const REJECTION = { result: "dissatisfied", reason: "没有解决" }
+let desk: UserActor
+let wang: SignerActor
+
+beforeAll(async () => {
+  desk = await makeUser("desk", "ADMINISTRATOR")
+  wang = await deputy(desk, "王伟", "13900000001")
+})
+
+const handedTo = async (name: string): Promise<string> => (await handed(desk, [wang], { name, part: "alone" }))[0]
+const promiseOf = async (id: string) => (await partOf(id)).replies.at(-1).promise
+
+async function answered(unit: string, more: object = {}, rating: object = {}): Promise<string> {
+  const id = await handedTo(unit)
+  await unitLink(desk, unit)
+  accepted(await reply(desk, id, "2026-06-20", more))
+  accepted(await rated(wang, id, "2026-06-22", rating))
+  return id
+}
+
+async function report(assignmentId: string, day: string, more: object = {}): Promise<string> {
+  const promiseId = (await promiseOf(assignmentId)).id
+  const input = reportInput.parse({
+    assignmentId,
+    promiseId,
+    rowId: newId(),
+    progress: "kept",
+    text: "已完工",
+    ...more,
+  })
+  accepted(await reportOnPromise(desk, input, on(day)))
+  return input.rowId
+}
+
+async function disputed(unit: string): Promise<string> {
+  const id = await answered(unit, PROMISE)
+  accepted(await rated(wang, id, "2026-08-02", { ...REJECTION, rowId: await report(id, "2026-08-01") }))
+  return id
+}
+
+async function pageOf(handler, holder: LinkHolder, day: string, assignmentId = "", init = {}): Promise<string> {
+  vi.spyOn(clock, "now").mockReturnValue(on(day))
+  const [{ path }] = await standingLinksFor(desk, holder)
+  const request = new Request(`http://localhost${path}?${assignmentId && `id=${assignmentId}`}`, init)
+  return (await handler(request, { params: Promise.resolve({ token: path.slice(3), assignmentId }) })).text()
+}
+
+const ledgerOf = async (id: string, day: string, kept = null): Promise<string> =>
+  JSON.stringify(ledgerPaper([await partOf(id)], 2026, day, words, kept))
+
+test("the report says beside its rates who is still dissatisfied, and which promises are rejected or overdue", async () => {
+  const again = await answered("交通局", {}, REJECTION)
+  accepted(await reply(desk, again, "2026-07-01"))
+  const ids = [again, await disputed("交通局")]
+  const textOn = async (day: string) =>
+    JSON.stringify(reportSections(yearFigures(await Promise.all(ids.map(partOf)), 2026, day), words))
+  expect(await textOn("2026-09-30")).toContain("满意率100%。另有1件次代表曾表示不满意，对再次答复尚未评价")
+  expect(await textOn("2026-09-30")).toContain("尚在落实1项，其中代表对落实情况不满意1项。")
+  expect(await textOn("2026-10-01")).toContain("其中代表对落实情况不满意1项，已逾期1项。")
+  accepted(await rated(wang, again, "2026-07-02"))
+  expect(await textOn("2026-10-01")).not.toContain("曾表示不满意")
+})
