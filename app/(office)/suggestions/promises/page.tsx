@@ -5,7 +5,7 @@ import { PageHead } from "@/components/ui/page-head"
 import { Panel } from "@/components/ui/panel"
 import { yearAtDesk } from "@/lib/deputies/replies/queries/pages"
 import { promisesInYear } from "@/lib/deputies/replies/rules/figures"
-import { keptOn } from "@/lib/deputies/replies/rules/state"
+import { isDisputed, isOverduePromise, keptOn } from "@/lib/deputies/replies/rules/state"
 import {
   itemText,
   promiseDueText,
@@ -63,8 +63,12 @@ export default async function PromisesPage({ searchParams }: { searchParams: Sea
         ) : (
           t("promise.noReport")
         ),
-        <Badge key="state" mark tone={keptOn(promise) ? "pine" : promise.dueOn < today ? "seal" : "neutral"}>
-          {promiseStateText(promise, today, t)}
+        <Badge
+          key="state"
+          mark
+          tone={keptOn(promise) ? "pine" : isOverduePromise(promise, today) || isDisputed(promise) ? "seal" : "neutral"}
+        >
+          {promiseStateText(promise, today, words)}
         </Badge>,
         <div key="actions" className="flex flex-wrap gap-1">
           <PromiseActions handling={handling} promise={promise} today={today} />

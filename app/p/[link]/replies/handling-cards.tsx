@@ -1,8 +1,8 @@
 import { CARD, Section } from "@/app/_link/parts"
-import { isOverdue, owesReply, stateOf } from "@/lib/deputies/replies/rules/state"
+import { owesReply, stateOf } from "@/lib/deputies/replies/rules/state"
 import { itemText } from "@/lib/deputies/replies/rules/words"
 import type { Handling } from "@/lib/deputies/replies/schema/handling"
-import type { LinkWords } from "./link-parts"
+import { type LinkWords, Warnings } from "./link-parts"
 
 type Props = {
   title: string
@@ -13,7 +13,8 @@ type Props = {
 }
 
 /** Parts of items under a heading, each leading to its page. */
-export function HandlingCards({ title, entries, hrefOf, words: { t, today } }: Props) {
+export function HandlingCards({ title, entries, hrefOf, words }: Props) {
+  const { t } = words
   if (entries.length === 0) return null
   return (
     <Section title={title}>
@@ -38,7 +39,7 @@ export function HandlingCards({ title, entries, hrefOf, words: { t, today } }: P
               </span>
             ))}
             <span className="text-ink-2">{line.filter(Boolean).join(" · ")}</span>
-            {isOverdue(handling, today) ? <span className="block font-semibold text-seal">{t("overdue")}</span> : null}
+            <Warnings parts={entry} words={words} />
           </a>
         )
       })}

@@ -5,8 +5,9 @@ import { CARD, type FormResult } from "@/app/_link/parts"
 import { fileAnswer } from "@/app/api/events/[eventId]/documents/answer"
 import { contextOf } from "@/lib/deputies/replies/queries/pages"
 import type { Facts } from "@/lib/deputies/replies/rules/shown"
+import { warningsOf } from "@/lib/deputies/replies/rules/state"
 import type { ReplyWords } from "@/lib/deputies/replies/rules/words"
-import type { SignerActor, UnitActor } from "@/lib/deputies/replies/schema/handling"
+import type { Handling, SignerActor, UnitActor } from "@/lib/deputies/replies/schema/handling"
 import { letterInput } from "@/lib/deputies/replies/schema/inputs"
 import { printReply } from "@/lib/deputies/replies/store/papers"
 import { clock } from "@/lib/platform/clock"
@@ -55,6 +56,14 @@ export const Card = ({ title, children }: { title: string; children: ReactNode }
     {children}
   </section>
 )
+
+/** What is overdue or rejected in any of these parts. */
+export const Warnings = ({ parts, words: { t, today } }: { parts: readonly Handling[]; words: LinkWords }) =>
+  [...new Set(parts.flatMap((part) => warningsOf(part, today)))].map((warning) => (
+    <span key={warning} className="block font-semibold text-seal">
+      {t(warning)}
+    </span>
+  ))
 
 type LastForm = { done?: string | null; refused?: RefusedForm; isFormShown?: boolean }
 

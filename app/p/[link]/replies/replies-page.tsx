@@ -19,7 +19,7 @@ import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { scanOf } from "@/lib/session/letters/queries/scans"
 import { HandlingCards } from "./handling-cards"
-import { Card, type LinkWords, lastFormWords, letterAnswer, linkWords, Shown } from "./link-parts"
+import { Card, type LinkWords, lastFormWords, letterAnswer, linkWords, Shown, Warnings } from "./link-parts"
 
 /** Whose page it is, and the address of the link that has opened it. */
 export type RepliesReader = { readonly signer: SignerActor; readonly home: string }
@@ -100,6 +100,7 @@ async function replyPage(
     { ...frame, title: itemText(handling.item, t), ...lastFormWords({ done, refused, isFormShown }, words) },
     <>
       <Card title={t(`states.${stateOf(handling)}`)}>
+        <Warnings parts={[handling]} words={words} />
         <Shown facts={handlingFacts(handling, words)} />
         {isOwn ? (
           <a href={`${home}/suggestions/${handling.item.id}`} className={LINK}>

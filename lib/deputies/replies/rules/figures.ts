@@ -27,6 +27,7 @@ type UnitFigures = Record<"handed" | "answered" | "due" | "inTime" | "overdue" |
 
 /** The figures of a year's report. Items count once; replies count once for each unit that replies, by its latest. */
 export type YearFigures = {
+  readonly today: string
   readonly items: Record<"all" | "motions" | "answered" | "givenBack", number>
   /** `toRateAgain`: the deputy was dissatisfied, and has not rated the new reply. */
   readonly replies: UnitFigures & Record<"rated" | "toRate" | "toRateAgain", number>
@@ -89,6 +90,7 @@ export function yearFigures(all: readonly Handling[], year: number, today: strin
       .map((key) => ({ key, count: countOf(answered, (handling) => keyOf(handling) === key) }))
       .filter(({ count }) => count > 0)
   return {
+    today,
     items: {
       all: items.length,
       motions: countOf(items, ([first]) => first?.item.kind === "motion"),

@@ -54,7 +54,7 @@ export function replyFacts(reply: Reply, isOpinion: boolean, words: ReplyWords):
 export const promiseFacts = (promise: ReplyPromise, today: string, words: ReplyWords): Facts => [
   [words.t("promise.text"), promise.text],
   [words.t("promise.due"), promiseDueText(promise, words)],
-  [words.t("state"), promiseStateText(promise, today, words.t)],
+  [words.t("state"), promiseStateText(promise, today, words)],
 ]
 
 export const reportFacts = (report: PromiseReport, words: ReplyWords): Facts => [

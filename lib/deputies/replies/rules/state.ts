@@ -128,6 +128,23 @@ export const owesReply = (handling: HandlingRecord): boolean =>
 
 export const isOverdue = (handling: Handling, today: string): boolean => owesReply(handling) && handling.dueOn < today
 
+export type Warning = "overdue" | "promise.disputed" | "promise.late"
+
+/** What is wrong with the promises of a part. */
+export function promiseWarningsOf(handling: HandlingRecord, today: string): Warning[] {
+  const promises = isReplying(handling) ? promisesOf(handling) : []
+  const warnings: Warning[] = []
+  if (promises.some(isDisputed)) warnings.push("promise.disputed")
+  if (promises.some((promise) => isOverduePromise(promise, today))) warnings.push("promise.late")
+  return warnings
+}
+
+/** What stands beside the state of a part, on screen and on paper. Each is the key of its words. */
+export function warningsOf(handling: Handling, today: string): Warning[] {
+  const ofPromises = promiseWarningsOf(handling, today)
+  return isOverdue(handling, today) ? ["overdue", ...ofPromises] : ofPromises
+}
+
 /** The deadline that a ledger shows: that of the reply which is owed, or else of the latest. */
 export const shownDue = (handling: Handling): string =>
   owesReply(handling) ? handling.dueOn : (handling.replies.at(-1)?.dueOn ?? handling.dueOn)

@@ -4,7 +4,7 @@ import { clauses, listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import type { HandledItem, Handling, HandlingRequest, Rated, Reply, ReplyPromise } from "../schema/handling"
 import { REPLY_CLASSES, type ReplyClass } from "../schema/kinds"
-import { keptOn } from "./state"
+import { isDisputed, isOverduePromise, keptOn, stateOf, warningsOf } from "./state"
 
 /** The noun's messages in one language, with the classes that the office uses. */
 export type ReplyWords = {
@@ -48,10 +48,15 @@ export function ratingText({ attitude, result, ratingReason }: Rated, { t, local
 export const replyTitle = ({ round }: Pick<Reply, "round">, isOpinion: boolean, t: Say<"replies">): string =>
   isOpinion ? t("reply.opinion") : t("reply.nth", { round })
 
-export function promiseStateText(promise: ReplyPromise, today: string, t: Say<"replies">): string {
+/** The state of a part with its warnings, where there is no room for badges. */
+export const stateText = (handling: Handling, today: string, { t, locale }: ReplyWords): string =>
+  clauses([t(`states.${stateOf(handling)}`), ...warningsOf(handling, today).map((warning) => t(warning))], locale)
+
+export function promiseStateText(promise: ReplyPromise, today: string, { t, locale }: ReplyWords): string {
   if (promise.isReplaced) return t("promise.replaced")
   if (keptOn(promise)) return t(promise.reports.at(-1)?.result ? "promise.kept" : "promise.keptUnrated")
-  return t(promise.dueOn < today ? "promise.overdue" : "promise.open")
+  const state = t(isOverduePromise(promise, today) ? "promise.overdue" : "promise.open")
+  return clauses([state, isDisputed(promise) ? t("promise.disputed") : ""], locale)
 }
 
 /** The mark of a promise that merged items share; "" for any other. */

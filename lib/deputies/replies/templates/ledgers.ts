@@ -6,7 +6,7 @@ import { officialDay } from "@/lib/kernel/official/dates"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportPaper } from "@/lib/session/documents/schema/report"
 import type { PromiseLine } from "../rules/figures"
-import { isReplying, ratingIn, shownDue, stateOf } from "../rules/state"
+import { isReplying, ratingIn, shownDue } from "../rules/state"
 import {
   listedNumber,
   numberText,
@@ -15,6 +15,7 @@ import {
   ratingText,
   replyTitle,
   sharedPromiseText,
+  stateText,
 } from "../rules/words"
 import type { Handling, Reply, ReplyPromise } from "../schema/handling"
 
@@ -36,7 +37,7 @@ const ratingOf = (reply: Reply | undefined, t: ReplyWords["t"]): string => {
   return rating ? t(`ratings.${rating}`) : ""
 }
 
-/** From the deadline to the state, on paper: a line for each reply. */
+/** From the deadline to the rating, on paper: a line for each reply. */
 function printedCells(handling: Handling, { t }: ReplyWords): string[] {
   const { replies } = handling
   const lines = (cell: (reply: Reply) => string): string =>
@@ -46,20 +47,13 @@ function printedCells(handling: Handling, { t }: ReplyWords): string[] {
     lines(({ answeredOn }) => answeredOn),
     lines(({ replyClass }) => replyClass ?? ""),
     lines((reply) => ratingOf(reply, t)),
-    t(`states.${stateOf(handling)}`),
   ]
 }
 
 /** The same as the import reads it: all of the first reply. */
 function exportedCells(handling: Handling, { t }: ReplyWords): string[] {
   const [first] = handling.replies
-  return [
-    first?.dueOn ?? handling.dueOn,
-    first?.answeredOn ?? "",
-    first?.replyClass ?? "",
-    ratingOf(first, t),
-    t(`states.${stateOf(handling)}`),
-  ]
+  return [first?.dueOn ?? handling.dueOn, first?.answeredOn ?? "", first?.replyClass ?? "", ratingOf(first, t)]
 }
 
 const LATEST_COLUMNS = ["dueOn", "answeredOn", "replyClass", "rating"] as const
@@ -110,6 +104,7 @@ export function ledgerPaper(
       enumerated((assisting.get(item.id) ?? []).map(({ unitName }) => unitName)),
       handling.handedOn,
       ...(kept ? exportedCells : printedCells)(handling, words),
+      stateText(handling, today, words),
       ...(kept ? [enumerated(item.signers.slice(1).map(({ name }) => name))] : []),
       ...further.map(({ cell }) => cell({ keptColumns: kept?.get(item.id) ?? [] })),
       ...(kept ? [laterReplies(handling, words), ...latestCells(handling, words)] : []),
@@ -122,7 +117,7 @@ export function ledgerPaper(
     title: t("paper.ledger", { year: String(year) }),
     subtitle: t("paper.asOf", { day: officialDay(today, locale) }),
     landscape: true,
-    blocks: [reportTable("", [...columns, [t("state"), 6], ...headers.map((header) => [header, 9] as const)], rows)],
+    blocks: [reportTable("", [...columns, [t("state"), 8], ...headers.map((header) => [header, 9] as const)], rows)],
   }
 }
 
@@ -153,7 +148,7 @@ export function promisesPaper(
       dueOnPaper(promise, words),
       report ? officialDay(report.reportedOn, locale) + colonOf(locale) + report.text : "",
       report ? ratingText(report, words) : "",
-      promiseStateText(promise, today, t),
+      promiseStateText(promise, today, words),
     ]
   })
   const columns = [

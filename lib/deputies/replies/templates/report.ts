@@ -4,8 +4,7 @@ import { gapMark } from "@/lib/kernel/official/text"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportBars, ReportPaper, ReportTable } from "@/lib/session/documents/schema/report"
 import type { YearFigures } from "../rules/figures"
-import { stateOf } from "../rules/state"
-import { classText, listedNumber, type ReplyWords } from "../rules/words"
+import { classText, listedNumber, type ReplyWords, stateText } from "../rules/words"
 
 /** The units with most items that the chart shows. The table has them all. */
 const UNITS_CHARTED = 15
@@ -76,7 +75,7 @@ function results({ items, replies, byClass, byRating }: YearFigures, words: Repl
 /** A section with nothing to report is left out. */
 export function reportSections(figures: YearFigures, words: ReplyWords): ReportSection[] {
   const { t } = words
-  const { keyItems, overdue, promises, byUnit, replies } = figures
+  const { today, keyItems, overdue, promises, byUnit, replies } = figures
   const head = [
     [t("fields.number"), 4],
     [t("fields.title"), 18],
@@ -100,7 +99,13 @@ export function reportSections(figures: YearFigures, words: ReplyWords): ReportS
           [...head, [t("key.leader"), 5], [t("state"), 6]],
           keyItems.map((handling) => {
             const { item, unitName } = handling
-            return [listedNumber(item, t), item.title, unitName, item.key?.name ?? "", t(`states.${stateOf(handling)}`)]
+            return [
+              listedNumber(item, t),
+              item.title,
+              unitName,
+              item.key?.name ?? "",
+              stateText(handling, today, words),
+            ]
           }),
         ),
       ),

@@ -98,3 +98,16 @@ test("the report says beside its rates who is still dissatisfied, and which prom
   accepted(await rated(wang, again, "2026-07-02"))
   expect(await textOn("2026-10-01")).not.toContain("曾表示不满意")
 })
+
+test("print, workbook and the unit's list say that a promise is rejected or overdue, or a reply overdue", async () => {
+  const [id, silent] = [await disputed("水利局"), await handedTo("林业局")]
+  for (const kept of [null, new Map()]) {
+    expect(await ledgerOf(id, "2026-09-30", kept)).toContain('"承诺落实中；落实情况不满意"')
+    expect(await ledgerOf(id, "2026-10-01", kept)).toContain('"承诺落实中；落实情况不满意；承诺逾期"')
+    expect(await ledgerOf(silent, "2026-06-10", kept)).toContain('"办理中"')
+    expect(await ledgerOf(silent, "2026-06-11", kept)).toContain('"办理中；已逾期"')
+  }
+  expect(await pageOf(listPage, { unit: "水利局" }, "2026-10-01")).toMatch(/落实情况不满意.*承诺逾期/)
+  await report(id, "2026-10-02")
+  expect(await ledgerOf(id, "2026-10-03")).toContain('"已落实，待评价"')
+})

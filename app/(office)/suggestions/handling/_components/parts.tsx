@@ -6,7 +6,7 @@ import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { List } from "@/components/ui/list/list"
 import type { Paged } from "@/components/ui/list/tools"
-import { isHard, isOverdue, ratingIn, shownDue, stateOf, waitingRequest } from "@/lib/deputies/replies/rules/state"
+import { isHard, ratingIn, shownDue, stateOf, waitingRequest, warningsOf } from "@/lib/deputies/replies/rules/state"
 import { listedNumber } from "@/lib/deputies/replies/rules/words"
 import { type Handling, handlingPath } from "@/lib/deputies/replies/schema/handling"
 import type { HandlingState } from "@/lib/deputies/replies/schema/kinds"
@@ -40,11 +40,11 @@ export function StateBadges({ handling, today }: { handling: Handling; today: st
       <Badge mark tone={TONES[state]}>
         {t(`states.${state}`)}
       </Badge>
-      {isOverdue(handling, today) ? (
-        <Badge mark tone="seal">
-          {t("overdue")}
+      {warningsOf(handling, today).map((warning) => (
+        <Badge key={warning} mark tone="seal">
+          {t(warning)}
         </Badge>
-      ) : null}
+      ))}
       {waitingRequest(handling)?.kind === "hard" ? (
         <Badge mark tone="amber">
           {t("request.hard")}

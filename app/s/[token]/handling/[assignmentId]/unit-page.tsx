@@ -3,7 +3,7 @@ import type { RefusedForm, Typed } from "@/app/_link/answer-form"
 import { gonePage } from "@/app/_link/document"
 import { linkPage } from "@/app/_link/frame"
 import { LINK } from "@/app/_link/parts"
-import { Card, lastFormWords, linkWords, Shown } from "@/app/p/[link]/replies/link-parts"
+import { Card, lastFormWords, linkWords, Shown, Warnings } from "@/app/p/[link]/replies/link-parts"
 import { Fold, Hidden, Send } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -13,14 +13,13 @@ import { replyVersion } from "@/lib/deputies/replies/rules/scan"
 import { type Facts, handlingFacts, promiseFacts, replyFacts, reportFacts } from "@/lib/deputies/replies/rules/shown"
 import {
   isOpenPromise,
-  isOverdue,
   owesReply,
   possibleRequests,
   stateOf,
   takesReply,
   waitingRequest,
 } from "@/lib/deputies/replies/rules/state"
-import { itemText, replyTitle, requestLines } from "@/lib/deputies/replies/rules/words"
+import { itemText, replyTitle, requestLines, stateText } from "@/lib/deputies/replies/rules/words"
 import type { Reply } from "@/lib/deputies/replies/schema/handling"
 import { partWords } from "@/lib/deputies/suggestions/rules/words"
 import { TEXT_PARTS } from "@/lib/deputies/suggestions/schema/item"
@@ -46,7 +45,7 @@ function mergedCard(other: UnitHandling, forms: UnitForms): ReactNode {
   const last = part === "assisting" ? undefined : replies.at(-1)
   const head: Facts = [
     [t("fields.firstSigner"), item.signers[0]?.name ?? ""],
-    [t("state"), t(`states.${stateOf(handling)}`)],
+    [t("state"), stateText(handling, forms.words.today, forms.words)],
   ]
   return (
     <Card key={id} title={`${t("merged.title")} · ${itemText(item, t)}`}>
@@ -87,7 +86,7 @@ function itemCards(own: UnitHandling & { merged: UnitHandling[] }, forms: UnitFo
   return (
     <>
       <Card title={t(`states.${stateOf(handling)}`)}>
-        {isOverdue(handling, words.today) ? <p className="m-0 font-semibold text-seal">{t("overdue")}</p> : null}
+        <Warnings parts={[handling]} words={words} />
         <Shown facts={handlingFacts(handling, words)} />
         {steps.length > 0 ? (
           <details>
