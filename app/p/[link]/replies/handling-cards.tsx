@@ -1,5 +1,5 @@
 import { CARD, Section } from "@/app/_link/parts"
-import { owesReply, stateOf } from "@/lib/deputies/replies/rules/state"
+import { isSecondRound, owesReply, stateOf } from "@/lib/deputies/replies/rules/state"
 import { itemText } from "@/lib/deputies/replies/rules/words"
 import type { Handling } from "@/lib/deputies/replies/schema/handling"
 import { type LinkWords, Warnings } from "./link-parts"
@@ -29,7 +29,8 @@ export function HandlingCards({ title, entries, hrefOf, words }: Props) {
           entry.length > 1 && t("merged.title"),
           item.key && t("key.badge"),
           t(`states.${stateOf(handling)}`),
-          owesReply(handling) && t("command.due", { due: dueOn }),
+          owesReply(handling) &&
+            (isSecondRound(handling) ? `${t("dueAgain")} ${dueOn}` : t("command.due", { due: dueOn })),
         ]
         return (
           <a key={id} href={hrefOf(handling)} className={CARD}>

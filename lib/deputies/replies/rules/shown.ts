@@ -1,7 +1,7 @@
 import { clauses, listed } from "@/lib/kernel/listed"
 import type { Handling, PromiseReport, Rated, Reply, ReplyPromise } from "../schema/handling"
 import { letterDay } from "./corrected"
-import { isHard, isLateOpinion, owesReply } from "./state"
+import { isHard, isLateOpinion, isSecondRound, owesReply } from "./state"
 import { classText, promiseDueText, promiseStateText, type ReplyWords, ratingText } from "./words"
 
 /** Labels with their values, as the desk, the unit and the deputy all read them. What is empty is left out. */
@@ -24,6 +24,8 @@ export function handlingFacts(handling: Handling, { t, locale }: ReplyWords, { o
     part === "alone" ? "" : t(`parts.${part}`),
     handedAs === unitName ? "" : t("handedAs", { unit: handedAs }),
   ]
+  const isAgain = isSecondRound(handling)
+  const due = clauses([dueOn, !isAgain && isHard(handling) ? t("hard") : ""], locale)
   return filled([
     [t("fields.firstSigner"), first ?? ""],
     [t("fields.coSigners"), listed(others, locale)],
@@ -32,7 +34,7 @@ export function handlingFacts(handling: Handling, { t, locale }: ReplyWords, { o
     [t("fields.handedOn"), handedOn],
     [t("endedOn"), endedOn],
     [t("reply.opinion"), isLateOpinion(handling) ? t("reply.afterLead") : ""],
-    [t("due"), owesReply(handling) ? clauses([dueOn, isHard(handling) ? t("hard") : ""], locale) : ""],
+    [t(isAgain ? "dueAgain" : "due"), owesReply(handling) ? due : ""],
   ])
 }
 

@@ -149,6 +149,9 @@ export function warningsOf(handling: Handling, today: string): Warning[] {
 export const shownDue = (handling: Handling): string =>
   owesReply(handling) ? handling.dueOn : (handling.replies.at(-1)?.dueOn ?? handling.dueOn)
 
+/** The deadline that is shown runs from a 不满意, whatever extension the first reply had. */
+export const isSecondRound = ({ replies }: HandlingRecord): boolean => replies.some(isRejected)
+
 /** The unit that replies to the deputy, as against one that assists or has lost the item. */
 export const isReplying = ({ part, endedOn }: HandlingRecord): boolean => part !== "assisting" && endedOn === ""
 

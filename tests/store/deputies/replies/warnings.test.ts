@@ -111,3 +111,10 @@ test("print, workbook and the unit's list say that a promise is rejected or over
   await report(id, "2026-10-02")
   expect(await ledgerOf(id, "2026-10-03")).toContain('"已落实，待评价"')
 })
+
+test("the deadline of a second reply has its own name, also for a hard item", async () => {
+  const part = await partOf(await answered("民政局", {}, REJECTION))
+  const hard = { ...part, requests: [{ kind: "hard", decision: "granted" }] } as never
+  expect(handlingFacts(hard, words).at(-1)).toEqual(["重新办理期限", part.dueOn])
+  expect(await pageOf(listPage, { unit: "民政局" }, "2026-06-23")).toContain(`重新办理期限 ${part.dueOn}`)
+})

@@ -6,7 +6,15 @@ import { LinkButton } from "@/components/ui/button"
 import { FileLink } from "@/components/ui/file-link"
 import { List } from "@/components/ui/list/list"
 import type { Paged } from "@/components/ui/list/tools"
-import { isHard, ratingIn, shownDue, stateOf, waitingRequest, warningsOf } from "@/lib/deputies/replies/rules/state"
+import {
+  isHard,
+  isSecondRound,
+  ratingIn,
+  shownDue,
+  stateOf,
+  waitingRequest,
+  warningsOf,
+} from "@/lib/deputies/replies/rules/state"
 import { listedNumber } from "@/lib/deputies/replies/rules/words"
 import { type Handling, handlingPath } from "@/lib/deputies/replies/schema/handling"
 import type { HandlingState } from "@/lib/deputies/replies/schema/kinds"
@@ -77,7 +85,7 @@ export function HandlingTable({ rows, today, paged }: { rows: readonly Handling[
       </div>,
       <div key="due" className="whitespace-nowrap">
         {shownDue(handling)}
-        <Aside>{isHard(handling) && t("hard")}</Aside>
+        <Aside>{isSecondRound(handling) ? t("dueAgain") : isHard(handling) && t("hard")}</Aside>
       </div>,
       last ? (
         <div key="reply">
