@@ -6,7 +6,7 @@ import { officialDay } from "@/lib/kernel/official/dates"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportPaper } from "@/lib/session/documents/schema/report"
 import type { PromiseLine } from "../rules/figures"
-import { isReplying, ratingIn, shownDue } from "../rules/state"
+import { isReplying, owesReply, ratingIn, shownDue } from "../rules/state"
 import {
   listedNumber,
   numberText,
@@ -37,13 +37,14 @@ const ratingOf = (reply: Reply | undefined, t: ReplyWords["t"]): string => {
   return rating ? t(`ratings.${rating}`) : ""
 }
 
-/** From the deadline to the rating, on paper: a line for each reply. */
+/** From the deadline to the rating, on paper: a line for each reply, and for the one that is owed. */
 function printedCells(handling: Handling, { t }: ReplyWords): string[] {
   const { replies } = handling
+  const dues = [...replies.map(({ dueOn }) => dueOn), ...(owesReply(handling) ? [handling.dueOn] : [])]
   const lines = (cell: (reply: Reply) => string): string =>
-    replies.map((reply) => cell(reply) || (replies.length > 1 ? "—" : "")).join("\n")
+    dues.map((_, at) => (replies[at] && cell(replies[at])) || (dues.length > 1 ? "—" : "")).join("\n")
   return [
-    shownDue(handling),
+    dues.join("\n"),
     lines(({ answeredOn }) => answeredOn),
     lines(({ replyClass }) => replyClass ?? ""),
     lines((reply) => ratingOf(reply, t)),

@@ -98,12 +98,12 @@ test("Today names a dissatisfied deputy's item, and its unit that has no liaison
   expect(await onToday("2026-04-03", "replies_again")).toMatchObject({ detail: expect.stringContaining("民政局") })
 })
 
-test("the printed ledger has each reply's day with its own class, and the deadline that holds", async () => {
+test("the printed ledger has each reply's day with its own class and deadline", async () => {
   const [{ id, dueOn }] = await partsOf("民政局")
   const printed = async () => JSON.stringify(ledgerPaper(await partsOf("民政局"), 2026, "2026-07-01", words, null))
-  expect(await printed()).toContain(`"${dueOn}","2026-04-01","C"`)
+  expect(await printed()).toContain(`"2026-06-10\\n${dueOn}","2026-04-01\\n—","C\\n—"`)
   accepted(await reply(desk, id, "2026-04-10"))
-  expect(await printed()).toContain(`"${dueOn}","2026-04-01\\n2026-04-10","C\\nA"`)
+  expect(await printed()).toContain(`"2026-06-10\\n${dueOn}","2026-04-01\\n2026-04-10","C\\nA"`)
   expect(await onToday("2026-04-11", "replies_again")).toBeUndefined()
 })
 

@@ -118,3 +118,11 @@ test("the deadline of a second reply has its own name, also for a hard item", as
   expect(handlingFacts(hard, words).at(-1)).toEqual(["重新办理期限", part.dueOn])
   expect(await pageOf(listPage, { unit: "民政局" }, "2026-06-23")).toContain(`重新办理期限 ${part.dueOn}`)
 })
+
+test("the printed ledger has a deadline for each reply, and for the one that is owed", async () => {
+  const id = await answered("卫健局", {}, REJECTION)
+  const { dueOn } = await partOf(id)
+  expect(await ledgerOf(id, "2026-06-23")).toContain(`"2026-06-10\\n${dueOn}","2026-06-20\\n—"`)
+  accepted(await reply(desk, id, "2026-07-01"))
+  expect(await ledgerOf(id, "2026-07-02")).toContain(`"2026-06-10\\n${dueOn}","2026-06-20\\n2026-07-01"`)
+})
