@@ -71,7 +71,7 @@ export default async function PromisesPage({ searchParams }: { searchParams: Sea
           {promiseStateText(promise, today, words)}
         </Badge>,
         <div key="actions" className="flex flex-wrap gap-1">
-          <PromiseActions handling={handling} promise={promise} today={today} />
+          <PromiseActions parts={found.handlings} handling={handling} promise={promise} today={today} />
         </div>,
       ],
     }

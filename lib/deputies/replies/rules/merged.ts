@@ -1,7 +1,7 @@
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Handling, HandlingRequest, Reply } from "../schema/handling"
+import type { Handling, HandlingRequest, Reply, ReplyPromise } from "../schema/handling"
 import type { RequestKind } from "../schema/kinds"
-import { possibleRequests, stateOf, takesReply } from "./state"
+import { isOpenPromise, isReplying, possibleRequests, promisesOf, stateOf, takesReply } from "./state"
 import { sharedText } from "./typed-letter"
 
 // Merged items reach a unit as one, until a deputy's rating parts their ways.
@@ -64,3 +64,21 @@ export const asEntries = (handlings: readonly Handling[]): Handling[][] => [
 /** The same for the copies of one promise that a unit has made to merged items. */
 export const samePromiseKey = (mergeId: string, unitId: string | null, text: string): string =>
   `${mergeId} ${unitId} ${text}`
+
+/** `isLikely`: it is the copy of a promise that a second reply has replaced in the part which is reported on. */
+export type OtherPromise = { readonly handling: Handling; readonly promise: ReplyPromise; readonly isLikely: boolean }
+
+/** Among `parts`, the unit's different open promises to merged items. A new report on `promise` can be used for them too. */
+export function otherPromises(handling: Handling, promise: ReplyPromise, parts: readonly Handling[]): OtherPromise[] {
+  const { id, item, unitId, replies } = handling
+  const replaced = replies.flatMap((reply) => (reply.promise?.isReplaced ? reply.promise.text : []))
+  return parts
+    .filter(
+      (part) => part.id !== id && part.item.mergeId === item.mergeId && part.unitId === unitId && isReplying(part),
+    )
+    .flatMap((part) =>
+      promisesOf(part)
+        .filter((other) => isOpenPromise(other) && other.text !== promise.text)
+        .map((other) => ({ handling: part, promise: other, isLikely: replaced.includes(other.text) })),
+    )
+}

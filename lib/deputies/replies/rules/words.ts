@@ -4,6 +4,7 @@ import { clauses, listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import type { HandledItem, Handling, HandlingRequest, Rated, Reply, ReplyPromise } from "../schema/handling"
 import { REPLY_CLASSES, type ReplyClass } from "../schema/kinds"
+import type { OtherPromise } from "./merged"
 import { isDisputed, isOverduePromise, keptOn, stateOf, warningsOf } from "./state"
 
 /** The noun's messages in one language, with the classes that the office uses. */
@@ -69,6 +70,16 @@ export const sharedPromiseText = (alsoTo: readonly HandledItem[], { t, locale }:
           locale,
         ),
       })
+
+/** The box by which a report is used for another promise too. */
+export type ReportTick = { readonly name: string; readonly label: string; readonly isTicked: boolean }
+
+export const reportTicks = (others: readonly OtherPromise[], t: Say<"replies">): ReportTick[] =>
+  others.map(({ handling, promise, isLikely }) => ({
+    name: `alsoFor.${promise.id}`,
+    label: t("merged.alsoFor", { item: numberText(listedNumber(handling.item, t), t), promise: promise.text }),
+    isTicked: isLikely,
+  }))
 
 /** When a promise is due, with the day first named and the year into which it was carried. */
 export const promiseDueText = ({ dueOn, promisedBy, carriedTo }: ReplyPromise, { t, locale }: ReplyWords): string =>

@@ -66,8 +66,10 @@ export const decisionInput = rowInput.extend({
   addsUnit: z.boolean().default(false),
 })
 
+/** `alsoFor`: by their ids, the different promises to merged items that get a new report too. */
 export const reportInput = rowInput.extend({
   promiseId: id,
+  alsoFor: z.record(id, tick).default({}),
   revision,
   progress: z.enum(["underWay", "kept"]),
   text: typed,

@@ -51,7 +51,8 @@ async function writeReport(open: OpenHandling, input: ReportInput): Promise<Outc
 
 /**
  * Takes a unit's report on a promise, or a correction of its latest while that is not rated. The same promise to merged items gets it
- * too. Refusals: reply_changed, reply_rated, promise_kept, and those of open.ts.
+ * too, and a different one that is ticked. A correction reaches the copies that are not rated.
+ * Refusals: reply_changed, reply_rated, promise_kept, and those of open.ts.
  */
 export const reportOnPromise = (actor: HandlingActor, input: ReportInput, now: Date) =>
   onHandling<"reported">(actor, "unit", input.assignmentId, now, async (open) => {
@@ -60,12 +61,17 @@ export const reportOnPromise = (actor: HandlingActor, input: ReportInput, now: D
     const written = await writeReport(open, input)
     if (!written.ok) return written
     for (const handling of await mergedParts(open.tx, open.handling)) {
-      const same = promisesOf(handling).find(({ text }) => text === promise?.text)
-      const copy = known && same?.reports.at(-1)
-      if (!same || (known ? copy?.result !== null || copy.text !== known.text : keptOn(same))) continue
-      const own = { ...input, promiseId: same.id, rowId: copy?.id ?? newId(), revision: copy?.revision }
-      const copied = await writeReport({ ...open, handling }, own)
-      if (!copied.ok) return copied
+      for (const other of promisesOf(handling)) {
+        const isSame = other.text === promise?.text
+        const copy = known && other.reports.at(-1)
+        const isReached = known
+          ? copy?.result === null && copy.text === known.text && (isSame || copy.reportedOn === known.reportedOn)
+          : !keptOn(other) && (isSame || input.alsoFor[other.id])
+        if (!isReached) continue
+        const own = { ...input, promiseId: other.id, rowId: copy?.id ?? newId(), revision: copy?.revision }
+        const copied = await writeReport({ ...open, handling }, own)
+        if (!copied.ok) return copied
+      }
     }
     return accept("reported" as const)
   })

@@ -126,3 +126,29 @@ test("the printed ledger has a deadline for each reply, and for the one that is 
   accepted(await reply(desk, id, "2026-07-01"))
   expect(await ledgerOf(id, "2026-07-02")).toContain(`"2026-06-10\\n${dueOn}","2026-06-20\\n2026-07-01"`)
 })
+
+test("a report on a promise of a merged item is offered for the other's different promise", async () => {
+  const [first, second] = [await handedTo("教育局"), await handedTo("教育局")]
+  const unit = { unit: "教育局" }
+  await unitLink(desk, unit.unit)
+  const [main, merged] = [(await partOf(first)).item, (await partOf(second)).item]
+  await db().suggestion.update({ where: { id: merged.id }, data: { mergedIntoId: main.id } })
+  accepted(await reply(desk, first, "2026-04-01", PROMISE))
+  accepted(await rated(wang, first, "2026-04-02", REJECTION))
+  accepted(await reply(desk, first, "2026-04-10", { ...PROMISE, promise: "六月修路" }))
+  const [own, copy] = [await promiseOf(first), await promiseOf(second)]
+  const tickOn = async (id: string) =>
+    (await pageOf(partPage, unit, "2026-05-01", id)).match(/<input[^>]*name="alsoFor.*?<\/label>/)?.[0] ?? ""
+  expect(await tickOn(first)).toMatch(new RegExp(`checked.*同时用于第${merged.number}号`))
+  expect(await tickOn(second)).toContain(`同时用于第${main.number}号`)
+  expect(await tickOn(second)).not.toContain("checked")
+  await report(first, "2026-05-01", { progress: "underWay", text: "已开工" })
+  expect((await promiseOf(second)).reports).toEqual([])
+  const body = new URLSearchParams(
+    `form=report:${own.id}&promiseId=${own.id}&rowId=report-1&progress=kept&text=已通车&alsoFor.${copy.id}=on`,
+  )
+  await pageOf(POST, unit, "2026-06-01", first, { method: "POST", body })
+  expect((await promiseOf(second)).reports).toMatchObject([{ isKept: true, text: "已通车" }])
+  await report(first, "2026-06-02", { rowId: "report-1", revision: 0, text: "已验收通车" })
+  expect((await promiseOf(second)).reports).toMatchObject([{ isKept: true, text: "已验收通车" }])
+})

@@ -3,16 +3,19 @@
 import { useTranslations } from "next-intl"
 import { useState } from "react"
 import { FormDialog } from "@/components/ui/action-form"
-import { SelectField, TextAreaField } from "@/components/ui/field"
+import { CheckField, SelectField, TextAreaField } from "@/components/ui/field"
 import { optionsFor } from "@/components/ui/field-group"
 import { DayField } from "@/components/ui/when-field"
+import type { ReportTick } from "@/lib/deputies/replies/rules/words"
 import type { PromiseReport, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { carryPromiseAction, enterPromiseReportAction } from "../actions"
 
 type Props = { assignmentId: string; promise: Pick<ReplyPromise, "id" | "text" | "dueOn" | "carriedTo">; today: string }
 
+type ReportProps = Props & { report?: PromiseReport; ticks?: readonly ReportTick[] }
+
 /** Enters a unit's report on a promise from paper, or corrects `report`. */
-export function ReportDialog({ assignmentId, promise, today, report }: Props & { report?: PromiseReport }) {
+export function ReportDialog({ assignmentId, promise, today, report, ticks = [] }: ReportProps) {
   const t = useTranslations("replies")
   const [newId, setNewId] = useState(() => crypto.randomUUID())
   return (
@@ -31,6 +34,9 @@ export function ReportDialog({ assignmentId, promise, today, report }: Props & {
       </SelectField>
       <TextAreaField name="text" rows={5} label={t("promise.report")} defaultValue={report?.text} required />
       <DayField name="day" label={t("promise.reportedOn")} defaultValue={report?.reportedOn ?? today} required />
+      {ticks.map(({ name, label, isTicked }) => (
+        <CheckField key={name} name={name} label={label} defaultChecked={isTicked} />
+      ))}
     </FormDialog>
   )
 }

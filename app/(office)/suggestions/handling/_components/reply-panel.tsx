@@ -94,7 +94,7 @@ function PromisePart({ part, promise, today, words }: PartProps & { promise: Rep
     <div className="mt-4 border-line border-t pt-4">
       <FactList rows={promiseFacts(promise, today, words)} />
       <Buttons>
-        <PromiseActions handling={handling} promise={promise} today={today} />
+        <PromiseActions parts={part.merged} handling={handling} promise={promise} today={today} />
         {promise.isReplaced ? null : <ChaseButtons size="sm" part={part} followUpId={promise.followUpId} />}
         {carriedTo && endedOn === "" && isOpenPromise(promise) ? (
           <>

@@ -14,7 +14,7 @@ import { delegateForm } from "@/lib/platform/delegate-form"
 import { route } from "@/lib/platform/route"
 import { LARGEST_SCAN_MB } from "@/lib/session/letters/schema/scan"
 import { unitReader } from "../reader"
-import { numbersIn } from "./unit-forms"
+import { groupIn } from "./unit-forms"
 import { previewPage, unitPage } from "./unit-page"
 
 type Context = { params: Promise<{ token: string; assignmentId: string }> }
@@ -72,7 +72,8 @@ export const POST = checkedRoute("/handling/[assignmentId]", LIMITS, async (requ
   // An upload without its file must not remove the scan.
   const sent = fields.get("file")
   const file = kind === "scan" ? (sent instanceof File ? sent : new File([], "")) : undefined
-  return answerForm(request, await take(reader.unit, { ...typed, assignmentId, file, numbers: numbersIn(typed) }), {
+  const ofMerged = { numbers: groupIn(typed, "numbers"), alsoFor: groupIn(typed, "alsoFor") }
+  return answerForm(request, await take(reader.unit, { ...typed, assignmentId, file, ...ofMerged }), {
     next: (done) => `${reader.home}/handling/${assignmentId}?said=${done}`,
     again: (refused) => unitPage(reader, assignmentId, null, { ...refused, typed }),
   })

@@ -3,9 +3,9 @@ import type { LinkWords } from "@/app/p/[link]/replies/link-parts"
 import { optionsFor } from "@/components/ui/field-group"
 import { Choice, DayOrTime, Fold, Hidden, Line, LongText, marksOf, Send, Tick } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
-import { opinionsMissingIn, sharingReply, sharingRequest } from "@/lib/deputies/replies/rules/merged"
+import { opinionsMissingIn, otherPromises, sharingReply, sharingRequest } from "@/lib/deputies/replies/rules/merged"
 import { promiseToRepeat } from "@/lib/deputies/replies/rules/state"
-import { classesOf, classText, itemText, mergedText } from "@/lib/deputies/replies/rules/words"
+import { classesOf, classText, itemText, mergedText, reportTicks } from "@/lib/deputies/replies/rules/words"
 import type { Handling, PromiseReport, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { REPLY_LIMITS, type RequestKind } from "@/lib/deputies/replies/schema/kinds"
 import { listed } from "@/lib/kernel/listed"
@@ -23,11 +23,11 @@ export type UnitForms = {
 
 const NUMBER_OF = "numbers."
 
-/** The 文号 that a form gives to the letters of merged items. */
-export const numbersIn = (typed: Typed): Typed =>
+/** What a form says of each merged item, in fields that are named "group.id". */
+export const groupIn = (typed: Typed, group: "numbers" | "alsoFor"): Typed =>
   Object.fromEntries(
     Object.entries(typed).flatMap(([name, value]) =>
-      name.startsWith(NUMBER_OF) ? [[name.slice(NUMBER_OF.length), value]] : [],
+      name.startsWith(`${group}.`) ? [[name.slice(group.length + 1), value]] : [],
     ),
   )
 
@@ -161,12 +161,13 @@ export function requestForm({ handling, merged, words, typedFor, refused }: Unit
 
 /** A new report on a promise, or the correction of `report`. */
 export function reportForm(
-  { words: { t }, typedFor, refused }: UnitForms,
+  { handling, merged, words: { t }, typedFor, refused }: UnitForms,
   promise: ReplyPromise,
   report?: PromiseReport,
 ) {
   const form = `report:${report?.id ?? promise.id}`
   const typed = typedFor(form)
+  const ticks = report ? [] : reportTicks(otherPromises(handling, promise, merged), t)
   return (
     <div className="mt-2">
       <Fold title={t(report ? "promise.correctReport" : "link.report")} open={typed !== undefined}>
@@ -186,6 +187,11 @@ export function reportForm(
             label={t("promise.report")}
             value={typed?.text ?? report?.text ?? ""}
           />
+          {ticks.map(({ name, label, isTicked }) => (
+            <Tick key={name} name={name} isTicked={typed ? typed[name] === "on" : isTicked}>
+              {label}
+            </Tick>
+          ))}
           <Send>{t("link.sendReport")}</Send>
         </LinkForm>
       </Fold>
