@@ -16,9 +16,10 @@ export async function ownHandlings(actor: UnitActor | SignerActor, id?: string):
   return where ? handlingsWhere(db(), { AND: [where, { id }] }) : []
 }
 
+type Counts = { all: number; waiting: number }
+
 /** How many parts the holder of a link has, and how many of them wait: for a unit's reply, or for a first signer's rating. */
-export async function countOwnHandlings(actor: UnitActor | SignerActor): Promise<{ all: number; waiting: number }> {
-  const all = await ownHandlings(actor)
+export function countsOf(actor: UnitActor | SignerActor, all: readonly Handling[]): Counts {
   const waiting = all.filter((handling) =>
     isUnit(actor) ? owesReply(handling) : awaitsRatingBy(handling, actor.personId),
   )
@@ -26,6 +27,9 @@ export async function countOwnHandlings(actor: UnitActor | SignerActor): Promise
   const rest = all.filter((handling) => !waiting.includes(handling))
   return { all: countOf(waiting) + countOf(rest), waiting: countOf(waiting) }
 }
+
+export const countOwnHandlings = async (actor: UnitActor | SignerActor): Promise<Counts> =>
+  countsOf(actor, await ownHandlings(actor))
 
 /** The requests to give an item back that the desk has granted lately. The unit sees no more of such an item than its title. */
 export const givenBackBy = ({ unitId }: UnitActor, since: string) =>

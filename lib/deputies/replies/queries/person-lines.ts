@@ -10,6 +10,7 @@ const news = z.array(
     unit: z.string(),
     toRate: z.boolean(),
     owed: z.number(),
+    overdue: z.number(),
     due: z.string(),
   }),
 )
@@ -22,7 +23,7 @@ const NEW_FOR = 30
  * On the page to which reminders lead, also what the units owe whose liaison the person is.
  */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
-  (SELECT assignment.id, item.title, reply."unitName" AS unit, signer.position = 0 AS "toRate", 0 AS owed, '' AS due
+  (SELECT assignment.id, item.title, reply."unitName" AS unit, signer.position = 0 AS "toRate", 0 AS owed, '' AS due, 0 AS overdue
   FROM "SuggestionSigner" signer JOIN "Suggestion" item ON item.id = signer."suggestionId"
     JOIN "SuggestionAssignment" assignment ON assignment."suggestionId" = item.id
     JOIN "SuggestionReply" reply ON reply."assignmentId" = assignment.id
@@ -37,7 +38,8 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
       ELSE reply."answeredOn"::date + ${NEW_FOR}::int >= (${now}::timestamptz AT TIME ZONE e.zone)::date END
   GROUP BY assignment.id, item.title, reply."unitName", signer.position
   ORDER BY max(reply."answeredOn") DESC, assignment.id LIMIT 3)
-  UNION ALL SELECT unit.id, '', unit.name, false, count(DISTINCT followed."sourceId")::int, min(followed.due)
+  UNION ALL SELECT unit.id, '', unit.name, false, count(DISTINCT followed."sourceId")::int, min(followed.due),
+    (count(DISTINCT followed."sourceId") FILTER (WHERE followed.due::date < (${now}::timestamptz AT TIME ZONE e.zone)::date))::int
   FROM "Unit" unit JOIN "FollowUpItem" followed ON followed."unitId" = unit.id
   WHERE e.id = ${OFFICE_ID} AND unit."liaisonId" = place."personId" AND followed."answerPath" <> ''
     AND followed.state IN ('assigned', 'accepted')
@@ -47,13 +49,13 @@ export const isOfPerson = true
 
 export const lines: PersonLines["lines"] = (found) =>
   news.parse(found).map(
-    ({ id, title, unit, toRate, owed, due }): PersonLine =>
+    ({ id, title, unit, toRate, owed, overdue, due }): PersonLine =>
       owed > 0
         ? {
             at: null,
             section: "toDo",
-            urgency: "planned",
-            sentence: { key: "personLines.ofUnit", values: { unit, count: owed, due } },
+            urgency: overdue > 0 ? "late" : "planned",
+            sentence: { key: "personLines.ofUnit", values: { unit, count: owed, overdue, due } },
           }
         : {
             at: null,

@@ -152,3 +152,22 @@ test("a report on a promise of a merged item is offered for the other's differen
   await report(first, "2026-06-02", { rowId: "report-1", revision: 0, text: "已验收通车" })
   expect((await promiseOf(second)).reports).toMatchObject([{ isKept: true, text: "已验收通车" }])
 })
+
+test("a unit's home asks for overdue replies, and for promises that are chased, rejected or overdue", async () => {
+  const assignmentId = await answered("住建局", PROMISE)
+  const homeOn = (day: string) => pageOf(homePage, { unit: "住建局" }, day)
+  expect(await homeOn("2026-07-01")).not.toContain("请您办理")
+  const urge = { assignmentId, rowId: (await promiseOf(assignmentId)).followUpId, stepId: "urge-1", kind: "urge" }
+  accepted(await chaseUnit(desk, chaseInput.parse(urge), on("2026-07-01")))
+  expect(await homeOn("2026-07-01")).toMatch(/请您办理.*的承诺事项：已被催办/s)
+  const rowId = await report(assignmentId, "2026-07-01", { progress: "underWay" })
+  expect(await homeOn("2026-07-02")).not.toContain("请您办理")
+  accepted(await rated(wang, assignmentId, "2026-07-03", { ...REJECTION, rowId }))
+  expect(await homeOn("2026-07-03")).toContain("的承诺事项：落实情况不满意")
+  await handedTo("住建局")
+  expect(await homeOn("2026-10-01")).toContain("落实情况不满意；承诺逾期")
+  expect(await homeOn("2026-10-01")).toContain("有 1 件代表建议待答复，其中 1 件已逾期")
+  const { personId } = await deputy(desk, "周联", "13900000003")
+  await db().unit.update({ where: { name: "住建局" }, data: { liaisonId: personId } })
+  expect(await pageOf(homePage, { personId }, "2026-09-30")).toContain("有 2 件代表建议待办理，其中 1 件已逾期")
+})
