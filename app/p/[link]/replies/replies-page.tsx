@@ -35,6 +35,7 @@ type FormProps = {
 }
 
 function RatingForm({ handling, rated, ofReport, action, typed, refused, words: { t } }: FormProps) {
+  const what = ofReport ? t("link.ofPromise") : replyTitle(rated, false, t)
   const choice = (name: "attitude" | "result"): ReactNode => (
     <Choice {...marksOf(typed && refused, name)} label={t(`rating.${name}`)} value={typed?.[name] ?? rated[name] ?? ""}>
       <option value="">{t("choose")}</option>
@@ -43,7 +44,7 @@ function RatingForm({ handling, rated, ofReport, action, typed, refused, words: 
   )
   return (
     <Fold
-      title={t(rated.result ? "link.changeRating" : "link.rate")}
+      title={t("link.rateOf", { isRated: String(rated.result !== null), what })}
       open={rated.result === null || typed !== undefined}
     >
       <LinkForm name={`rating ${rated.id}`} action={action}>

@@ -62,6 +62,9 @@ export function promiseToRepeat(handling: HandlingRecord): Pick<ReplyPromise, "t
   return promisedBy ? { text: open.map(({ text }) => text).join("\n"), promisedBy } : null
 }
 
+/** Whom to call, as the form of a new reply starts with it. */
+export const lastContact = ({ replies }: HandlingRecord): string => replies.at(-1)?.contact ?? ""
+
 export const isClosed = ({ followed }: HandlingRecord): boolean =>
   followed.some(({ state }) => state === "closed") &&
   followed.every(({ state }) => state === "closed" || state === "withdrawn")

@@ -171,3 +171,12 @@ test("a unit's home asks for overdue replies, and for promises that are chased, 
   await db().unit.update({ where: { name: "住建局" }, data: { liaisonId: personId } })
   expect(await pageOf(homePage, { personId }, "2026-09-30")).toContain("有 2 件代表建议待办理，其中 1 件已逾期")
 })
+
+test("the second reply's form keeps whom to call, and each form for a rating says what it rates", async () => {
+  const id = await answered("文旅局", { ...PROMISE, contact: "刘洋 8123456" }, REJECTION)
+  expect(await pageOf(partPage, { unit: "文旅局" }, "2026-06-23", id)).toContain('value="刘洋 8123456"')
+  accepted(await reply(desk, id, "2026-07-01", PROMISE))
+  await report(id, "2026-08-01")
+  const page = await pageOf(repliesPage, { personId: wang.personId }, "2026-08-02", id)
+  expect(page.match(/作出评价[^<]*/g)).toEqual(["作出评价：第 2 次答复", "作出评价：承诺落实情况"])
+})

@@ -22,6 +22,8 @@ export type ReplyTarget = {
   missing: readonly string[]
   /** The open promise that a new reply replaces. */
   earlier: Pick<ReplyPromise, "text" | "promisedBy"> | null
+  /** Whom to call, by the latest reply. */
+  contact: string
 }
 
 type ReplyProps = ReplyTarget & {
@@ -32,7 +34,7 @@ type ReplyProps = ReplyTarget & {
 }
 
 /** Enters a unit's reply or opinion from paper, or corrects one. */
-export function ReplyDialog({ handling, sharing, missing, earlier, classes, today, reply }: ReplyProps) {
+export function ReplyDialog({ handling, sharing, missing, earlier, contact, classes, today, reply }: ReplyProps) {
   const t = useTranslations("replies")
   const words = { t, classes, locale: useLocale() }
   const [newId, setNewId] = useState(() => crypto.randomUUID())
@@ -43,7 +45,7 @@ export function ReplyDialog({ handling, sharing, missing, earlier, classes, toda
     <TextField
       name={name}
       label={t(`reply.${name}`)}
-      defaultValue={reply?.[name]}
+      defaultValue={reply?.[name] ?? (name === "contact" ? contact : "")}
       maxLength={REPLY_LIMITS.line}
       required={required && name === "signedBy"}
     />

@@ -10,7 +10,7 @@ import type { DeskPart, HandlingContext } from "@/lib/deputies/replies/queries/p
 import { copiesOfReply, opinionsMissingIn, sharingReply } from "@/lib/deputies/replies/rules/merged"
 import { replyVersion } from "@/lib/deputies/replies/rules/scan"
 import { promiseFacts, replyFacts, reportFacts } from "@/lib/deputies/replies/rules/shown"
-import { isOpenPromise, promiseToRepeat } from "@/lib/deputies/replies/rules/state"
+import { isOpenPromise, lastContact, promiseToRepeat } from "@/lib/deputies/replies/rules/state"
 import { itemText, mergedText, type ReplyWords, replyTitle } from "@/lib/deputies/replies/rules/words"
 import type { Handling, Rated, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import type { RowInput } from "@/lib/deputies/replies/schema/inputs"
@@ -66,6 +66,7 @@ export function replyTarget({ handling, merged }: DeskPart, t: ReplyWords["t"], 
     handling: { id, part, unitName },
     sharing: sharing.map(({ id, item, replies }) => ({ id, item: itemText(item, t), number: replies[0]?.number })),
     earlier: reply ? null : promiseToRepeat(handling),
+    contact: lastContact(handling),
     missing: reply ? [] : opinionsMissingIn([handling, ...sharing]),
   }
 }

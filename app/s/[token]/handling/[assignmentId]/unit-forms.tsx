@@ -4,7 +4,7 @@ import { optionsFor } from "@/components/ui/field-group"
 import { Choice, DayOrTime, Fold, Hidden, Line, LongText, marksOf, Send, Tick } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
 import { opinionsMissingIn, otherPromises, sharingReply, sharingRequest } from "@/lib/deputies/replies/rules/merged"
-import { promiseToRepeat } from "@/lib/deputies/replies/rules/state"
+import { lastContact, promiseToRepeat } from "@/lib/deputies/replies/rules/state"
 import { classesOf, classText, itemText, mergedText, reportTicks } from "@/lib/deputies/replies/rules/words"
 import type { Handling, PromiseReport, Reply, ReplyPromise } from "@/lib/deputies/replies/schema/handling"
 import { REPLY_LIMITS, type RequestKind } from "@/lib/deputies/replies/schema/kinds"
@@ -45,7 +45,7 @@ export function replyForm({ handling, merged, words, typedFor, refused }: UnitFo
     <Line
       {...marksOf(typed && refused, name)}
       label={t(`reply.${name}`)}
-      value={typed?.[name] ?? reply?.[name] ?? ""}
+      value={typed?.[name] ?? reply?.[name] ?? (name === "contact" ? lastContact(handling) : "")}
       max={REPLY_LIMITS.line}
       required={name === "signedBy"}
     />
