@@ -39,7 +39,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   GROUP BY assignment.id, item.title, reply."unitName", signer.position
   ORDER BY max(reply."answeredOn") DESC, assignment.id LIMIT 3)
   UNION ALL SELECT unit.id, '', unit.name, false, count(DISTINCT followed."sourceId")::int, min(followed.due),
-    (count(DISTINCT followed."sourceId") FILTER (WHERE followed.due::date < (${now}::timestamptz AT TIME ZONE e.zone)::date))::int
+    (count(DISTINCT followed."sourceId") FILTER (WHERE followed.due < to_char(${now}::timestamptz AT TIME ZONE e.zone, 'YYYY-MM-DD')))::int
   FROM "Unit" unit JOIN "FollowUpItem" followed ON followed."unitId" = unit.id
   WHERE e.id = ${OFFICE_ID} AND unit."liaisonId" = place."personId" AND followed."answerPath" <> ''
     AND followed.state IN ('assigned', 'accepted')

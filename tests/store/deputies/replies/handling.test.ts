@@ -169,7 +169,7 @@ test("a promise is reported, rated again and carried into the next year", async 
   const figuresOf2027 = async (day: string) =>
     yearFigures((await yearAtDesk(desk, 2027, on(day))).handlings, 2027, day).promises
   expect(await figuresOf2027("2026-12-01")).toMatchObject({ all: 0 })
-  expect(await figuresOf2027("2027-01-05")).toEqual({ all: 1, brought: 1, kept: 0, open: 1 })
+  expect(await figuresOf2027("2027-01-05")).toEqual({ all: 1, brought: 1, kept: 0, open: 1, disputed: 1, overdue: 1 })
 
   const carried = { assignmentId: id, rowId: promiseId, year: 2027, dueOn: "2027-06-30", reason: "冬季停工" }
   accepted(await carryPromise(desk, carried, on("2027-01-05")))
@@ -178,7 +178,7 @@ test("a promise is reported, rated again and carried into the next year", async 
   accepted(await rated(wang, id, "2027-05-11", { rowId: await report("2027-05-10") }))
   expect([stateOf(await partOf(id)), await figuresOf2027("2027-05-12")]).toEqual([
     "toClose",
-    { all: 1, brought: 1, kept: 1, open: 0 },
+    { all: 1, brought: 1, kept: 1, open: 0, disputed: 0, overdue: 0 },
   ])
 })
 
