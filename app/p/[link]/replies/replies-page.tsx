@@ -19,7 +19,7 @@ import { clock } from "@/lib/platform/clock"
 import { delegateForm } from "@/lib/platform/delegate-form"
 import { scanOf } from "@/lib/session/letters/queries/scans"
 import { HandlingCards } from "./handling-cards"
-import { Card, type LinkWords, lastFormWords, letterAnswer, linkWords, Shown } from "./link-parts"
+import { Card, type LinkWords, lastFormWords, letterAnswer, linkWords, Shown, Warnings } from "./link-parts"
 
 /** Whose page it is, and the address of the link that has opened it. */
 export type RepliesReader = { readonly signer: SignerActor; readonly home: string }
@@ -35,6 +35,7 @@ type FormProps = {
 }
 
 function RatingForm({ handling, rated, ofReport, action, typed, refused, words: { t } }: FormProps) {
+  const what = ofReport ? t("link.ofPromise") : replyTitle(rated, false, t)
   const choice = (name: "attitude" | "result"): ReactNode => (
     <Choice {...marksOf(typed && refused, name)} label={t(`rating.${name}`)} value={typed?.[name] ?? rated[name] ?? ""}>
       <option value="">{t("choose")}</option>
@@ -43,7 +44,7 @@ function RatingForm({ handling, rated, ofReport, action, typed, refused, words: 
   )
   return (
     <Fold
-      title={t(rated.result ? "link.changeRating" : "link.rate")}
+      title={t("link.rateOf", { isRated: String(rated.result !== null), what })}
       open={rated.result === null || typed !== undefined}
     >
       <LinkForm name={`rating ${rated.id}`} action={action}>
@@ -100,6 +101,7 @@ async function replyPage(
     { ...frame, title: itemText(handling.item, t), ...lastFormWords({ done, refused, isFormShown }, words) },
     <>
       <Card title={t(`states.${stateOf(handling)}`)}>
+        <Warnings parts={[handling]} words={words} />
         <Shown facts={handlingFacts(handling, words)} />
         {isOwn ? (
           <a href={`${home}/suggestions/${handling.item.id}`} className={LINK}>

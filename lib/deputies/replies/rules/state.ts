@@ -45,6 +45,13 @@ export function keptOn({ reports }: ReplyPromise): string | null {
 
 export const isOpenPromise = (promise: ReplyPromise): boolean => !promise.isReplaced && keptOn(promise) === null
 
+/** The first signer has rejected the latest report on it. */
+export const isDisputed = (promise: ReplyPromise): boolean =>
+  isOpenPromise(promise) && isRejected(promise.reports.at(-1))
+
+export const isOverduePromise = (promise: ReplyPromise, today: string): boolean =>
+  isOpenPromise(promise) && promise.dueOn < today
+
 /** What a new reply would replace, as its form offers it for repeating. Null when no promise is open. */
 export function promiseToRepeat(handling: HandlingRecord): Pick<ReplyPromise, "text" | "promisedBy"> | null {
   const open = promisesOf(handling).filter(isOpenPromise)
@@ -54,6 +61,9 @@ export function promiseToRepeat(handling: HandlingRecord): Pick<ReplyPromise, "t
     .at(-1)
   return promisedBy ? { text: open.map(({ text }) => text).join("\n"), promisedBy } : null
 }
+
+/** Whom to call, as the form of a new reply starts with it. */
+export const lastContact = ({ replies }: HandlingRecord): string => replies.at(-1)?.contact ?? ""
 
 export const isClosed = ({ followed }: HandlingRecord): boolean =>
   followed.some(({ state }) => state === "closed") &&
@@ -121,9 +131,29 @@ export const owesReply = (handling: HandlingRecord): boolean =>
 
 export const isOverdue = (handling: Handling, today: string): boolean => owesReply(handling) && handling.dueOn < today
 
+export type Warning = "overdue" | "promise.disputed" | "promise.late"
+
+/** What is wrong with the promises of a part. */
+export function promiseWarningsOf(handling: HandlingRecord, today: string): Warning[] {
+  const promises = isReplying(handling) ? promisesOf(handling) : []
+  const warnings: Warning[] = []
+  if (promises.some(isDisputed)) warnings.push("promise.disputed")
+  if (promises.some((promise) => isOverduePromise(promise, today))) warnings.push("promise.late")
+  return warnings
+}
+
+/** What stands beside the state of a part, on screen and on paper. Each is the key of its words. */
+export function warningsOf(handling: Handling, today: string): Warning[] {
+  const ofPromises = promiseWarningsOf(handling, today)
+  return isOverdue(handling, today) ? ["overdue", ...ofPromises] : ofPromises
+}
+
 /** The deadline that a ledger shows: that of the reply which is owed, or else of the latest. */
 export const shownDue = (handling: Handling): string =>
   owesReply(handling) ? handling.dueOn : (handling.replies.at(-1)?.dueOn ?? handling.dueOn)
+
+/** The deadline that is shown runs from a 不满意, whatever extension the first reply had. */
+export const isSecondRound = ({ replies }: HandlingRecord): boolean => replies.some(isRejected)
 
 /** The unit that replies to the deputy, as against one that assists or has lost the item. */
 export const isReplying = ({ part, endedOn }: HandlingRecord): boolean => part !== "assisting" && endedOn === ""
