@@ -29,13 +29,14 @@ export default async function CarsPage({ searchParams }: { searchParams: SearchP
   const asked = await searchParams
   const now = clock.now()
   const board = (await boardFor(actor, askedDay.parse(asked.day), now, await currentLocale())) ?? notFound()
-  const reports = board.mayDispatch && asked.report ? await openReports(now) : []
+  const reports = board.mayDispatch ? await openReports(now) : []
   return (
     <>
       <KeepFresh seconds={30} />
       <DispatchBoard
         key={board.day}
         board={board}
+        reports={reports}
         report={reports.find(({ nonce, day }) => nonce === asked.report && day === board.day) ?? null}
         calls={
           board.mayDispatch && asked.calls ? (

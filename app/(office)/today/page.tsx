@@ -3,8 +3,10 @@ import { getTranslations } from "next-intl/server"
 import { AreasForm } from "@/components/core/office/areas-form"
 import { officerHome } from "@/components/shell/pages"
 import { LinkButton } from "@/components/ui/button"
+import { KeepFresh } from "@/components/ui/keep-fresh"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
+import { getsDriverReports } from "@/lib/cars/car-accounts/queries/reports"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { mayEditOffice } from "@/lib/core/office/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -41,12 +43,13 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   ])
   if (isOfficer(actor.role)) redirect(officerHome(actor))
   const now = clock.now()
-  const [found, items, steps, settings, decidedIn] = await Promise.all([
+  const [found, items, steps, settings, decidedIn, getsReports] = await Promise.all([
     todayFor(actor, now, locale),
     waitingFor(actor, now, locale),
     firstSteps(actor, now),
     officeSettingsOf(),
     lastEventWithStep(actor, "leave"),
+    getsDriverReports(actor),
   ])
   const { zone, events, isEmpty } = found
   const mayCreate = mayCreateEvent(actor)
@@ -69,6 +72,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
   const waitingLeads = items.some(({ goesFirst }) => goesFirst)
   return (
     <>
+      {getsReports ? <KeepFresh seconds={30} /> : null}
       <PageHead
         serif
         title={dayLabel(now, zone, locale)}

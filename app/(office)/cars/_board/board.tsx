@@ -18,7 +18,7 @@ import { dayAfter } from "@/lib/kernel/when/days"
 import { dayLabel } from "@/lib/kernel/zoned"
 import { OutageDialog } from "./outage-dialog"
 import { Preview, Searching } from "./preview"
-import { ReportNote } from "./report-note"
+import { OtherReports, ReportNote } from "./report-note"
 import { RequestLine } from "./request-line"
 import { RequestList } from "./request-list"
 import { RidePanel } from "./ride-panel"
@@ -128,6 +128,7 @@ function Side({ desk }: { desk: Desk }) {
 export function DispatchBoard({
   board,
   prices,
+  reports,
   report,
   steps,
   calls,
@@ -135,6 +136,7 @@ export function DispatchBoard({
 }: {
   board: Board
   prices: readonly Price[]
+  reports: readonly OpenReport[]
   report: OpenReport | null
   steps: ReactNode
   calls: ReactNode
@@ -142,7 +144,7 @@ export function DispatchBoard({
 }) {
   const t = useTranslations("cars")
   const locale = useLocale()
-  const desk = useDesk(board, prices, report)
+  const desk = useDesk(board, prices, reports, report)
   const { plan, day, span } = board
   const requests = plan.requests.filter(({ at, backAt }) =>
     [at, backAt ?? at].some((minute) => dayIn(plan, minute) === day),
@@ -171,6 +173,7 @@ export function DispatchBoard({
         <div className="flex min-w-0 flex-col gap-3">
           <FirstSteps board={board} />
           {report ? <ReportNote key={report.nonce} desk={desk} report={report} /> : null}
+          <OtherReports desk={desk} />
           {calls}
           {plan.holidays.includes(day) ? <Callout tone="amber" title={t("board.sealed")} /> : null}
           {plan.rule.baseId ? <RequestLine choices={board.choices} /> : null}

@@ -11,6 +11,7 @@ import { keyOf, tripOf, unservedOn } from "@/lib/cars/cars/rules/rides"
 import { placeName } from "@/lib/cars/cars/rules/roads"
 import { sentenceText } from "@/lib/kernel/sentence"
 import { LeftWithout } from "./left-without"
+import { ReportWarnings } from "./report-note"
 import { PLAIN_LIST, SidePanel } from "./side"
 import type { Desk, Pending } from "./use-desk"
 import { useBoardWords } from "./use-words"
@@ -73,6 +74,7 @@ export function Preview({ desk, pending }: { desk: Desk; pending: Pending }) {
           {t("outage.line", { name: subject.name, from: words.time(outage.from), to: words.time(outage.to) })}
         </p>
       ) : null}
+      <ReportWarnings desk={desk} draft={draft} />
       {stranded.map(({ requestId, leg, placeId }) => (
         <p key={keyOf({ requestId, leg })} className="m-0">
           {t("outage.brokenOff", { who: words.who(requestId), place: placeName(plan, placeId) })}

@@ -1,14 +1,16 @@
 "use client"
 
-import { useTranslations } from "next-intl"
+import { useLocale, useTranslations } from "next-intl"
 import { useEffect, useEffectEvent, useState } from "react"
-import { Button } from "@/components/ui/button"
+import { Button, LinkButton } from "@/components/ui/button"
 import { Callout } from "@/components/ui/panel"
-import { outageOf } from "@/lib/cars/car-accounts/rules/report"
+import { outageOf, replanPath, reportsAgainst } from "@/lib/cars/car-accounts/rules/report"
 import type { OpenReport } from "@/lib/cars/car-accounts/schema/driver"
 import { strandedBy } from "@/lib/cars/cars/rules/breakdown"
 import { withDelay } from "@/lib/cars/cars/rules/moves"
-import { NO_CHANGE } from "@/lib/cars/cars/schema/trip"
+import { type Draft, NO_CHANGE } from "@/lib/cars/cars/schema/trip"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import { OutageDialog, proposeOutage } from "./outage-dialog"
 import type { Desk } from "./use-desk"
 import { useBoardWords } from "./use-words"
@@ -51,4 +53,39 @@ export function ReportNote({ desk, report }: { desk: Desk; report: OpenReport })
       {outage ? <OutageDialog desk={desk} given={outage} open={open} onClose={() => setOpen(false)} /> : null}
     </>
   )
+}
+
+/** The open reports that are not being answered, of whatever day. They begin nothing, so one that comes in leaves the work in hand alone. */
+export function OtherReports({ desk }: { desk: Desk }) {
+  const t = useTranslations("cars")
+  const locale = useLocale()
+  return desk.reports
+    .filter(({ nonce }) => nonce !== desk.report?.nonce)
+    .map((report) => {
+      const { nonce, kind, vehicle, name, minutes, at, note, phone } = report
+      const title = t(`report.${kind}`, { vehicle, name, minutes: minutes ?? 0 })
+      const link = (
+        <LinkButton size="sm" href={replanPath(report)} aria-label={`${t("report.replan")} · ${title}`}>
+          {t("report.replan")}
+        </LinkButton>
+      )
+      return (
+        <Callout key={nonce} tone="amber" title={title} action={link}>
+          {[dayAndTime(fromMinutes(at), desk.board.plan.zone, locale), note, phone].filter(Boolean).join(" · ")}
+        </Callout>
+      )
+    })
+}
+
+/** Says that a draft gives work to a driver who has reported ill, or to a vehicle that is reported broken down. */
+export function ReportWarnings({ desk, draft }: { desk: Desk; draft: Draft }) {
+  const t = useTranslations("cars")
+  const warnings = reportsAgainst(desk.board.plan, draft, desk.reports).map(({ kind, name, vehicle }) =>
+    t("report.stillGiven", { kind, name, vehicle }),
+  )
+  return [...new Set(warnings)].map((warning) => (
+    <p key={warning} className="m-0 text-seal">
+      ▲ {warning}
+    </p>
+  ))
 }

@@ -35,8 +35,13 @@ type Search = {
   readonly shown: Board
 }
 
-/** What the dispatcher has chosen and is about to do. `report`: the driver's report that has led here. */
-export function useDesk(board: Board, prices: readonly Price[], report: OpenReport | null) {
+/** What the dispatcher has chosen and is about to do. `reports`: the drivers' open ones. `report`: the one that has led here. */
+export function useDesk(
+  board: Board,
+  prices: readonly Price[],
+  reports: readonly OpenReport[],
+  report: OpenReport | null,
+) {
   const { plan, day, seen } = board
   const t = useTranslations("cars")
   const done = useDone()
@@ -93,6 +98,7 @@ export function useDesk(board: Board, prices: readonly Price[], report: OpenRepo
   return {
     board,
     prices,
+    reports,
     report,
     tariffs,
     subject,

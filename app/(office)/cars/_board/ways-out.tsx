@@ -19,6 +19,7 @@ import type { UnservedReason } from "@/lib/cars/dispatch/schema"
 import { sentenceText } from "@/lib/kernel/sentence"
 import { approveCarRequestAction, referCarRequestAction } from "../actions"
 import { NUMBERS, OfferWords } from "./offer-words"
+import { ReportWarnings } from "./report-note"
 import { PLAIN_LIST } from "./side"
 import type { Desk } from "./use-desk"
 import { useBoardWords } from "./use-words"
@@ -142,6 +143,7 @@ export function WaysOut({ desk, ride }: { desk: Desk; ride: Ride }) {
           <OfferWords desk={desk} plan={board.plan} requestId={requestId} offer={other} number={NUMBERS[index] ?? ""} />
         </button>
       ))}
+      {offer ? <ReportWarnings desk={desk} draft={offer.draft} /> : null}
       {offer ? (
         <TakeOffer desk={desk} ride={ride} offer={offer} number={NUMBERS[at] ?? ""} />
       ) : (

@@ -1,6 +1,9 @@
 import { z } from "zod"
+import { mayDispatch } from "@/lib/cars/cars/policy"
 import { fleetDetailsOf } from "@/lib/cars/cars/queries/fleet"
+import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import type { Actor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
@@ -37,3 +40,7 @@ export async function openReports(now: Date): Promise<OpenReport[]> {
     }
   })
 }
+
+/** Whether a driver's report may come in for the actor at any moment: they dispatch, and the office has drivers. */
+export const getsDriverReports = async (actor: Actor): Promise<boolean> =>
+  mayDispatch(actor, await carRuleOf()) && (await db().driver.count()) > 0

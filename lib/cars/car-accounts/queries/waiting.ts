@@ -6,6 +6,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { allowancesOf } from "../rules/allowance"
 import { openDoubts } from "../rules/readings"
+import { replanPath } from "../rules/report"
 import { payerKey } from "../schema/money"
 import { warningText } from "../templates/words"
 import { carAccountAccessOf } from "./access"
@@ -31,7 +32,7 @@ async function reports({ now, locale, zone }: WaitingInput): Promise<WaitingItem
     kind: t("toDo.kind"),
     sentence: t(`toDo.${kind}`, { vehicle, name, minutes: minutes ?? 0 }),
     detail: [dayAndTime(fromMinutes(at), zone, locale), note, phone].filter(Boolean).join(" · "),
-    href: `/cars?day=${day}&report=${encodeURIComponent(nonce)}`,
+    href: replanPath({ day, nonce }),
     button: t("toDo.replan"),
     marks,
   }))

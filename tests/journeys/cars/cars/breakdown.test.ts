@@ -42,6 +42,8 @@ test("a driver's report of a breakdown leads from Today to the list of calls, an
   await seeText(phone, "已报告调度员")
 
   const reliefLink = await linkOf("吴一帆")
+  await page.goto("/cars")
+  await page.getByRole("link", { name: "改派 · 贺志刚报告1号车发生故障" }).waitFor()
   await page.goto("/")
   const replan = page.getByRole("link", { name: "改派" })
   expect((await replan.boundingBox()).y).toBeLessThan(500)
