@@ -8,6 +8,7 @@ import { Button } from "@/components/ui/button"
 import { Dialog } from "@/components/ui/dialog"
 import { Callout } from "@/components/ui/panel"
 import { useRefusalWords } from "@/components/ui/refusal-words"
+import { useToast } from "@/components/ui/toasts"
 import { useAction } from "@/components/ui/use-action"
 import type { LinePreview, RequestChoices } from "@/lib/cars/cars/queries/choices"
 import { RIDERS_HOME, requestFormInput } from "@/lib/cars/cars/schema/request"
@@ -110,6 +111,7 @@ export function RequestLine({ choices }: { choices: RequestChoices }) {
   const id = useId()
   const router = useRouter()
   const refusalWords = useRefusalWords()
+  const tell = useToast()
   const [line, setLine] = useState(unsent.line)
   const [entered, setEntered] = useState(unsent.entered)
   const begun = useRef<object | null>(null)
@@ -136,6 +138,10 @@ export function RequestLine({ choices }: { choices: RequestChoices }) {
     const read = await reading.run({ line: text })
     if (!read?.ok) return giveBack(text)
     const { form, doubts } = read.value
+    if (doubts.some(({ code }) => code === "notNew")) {
+      tell(t("doubts.notNew"), "refused")
+      return giveBack(text)
+    }
     const input = requestFormInput.safeParse({ ...form, riderIds: form.riders.map(({ personId }) => personId) })
     const saved = doubts.length === 0 && input.success ? await saving.run(input.data) : null
     if (saved?.ok) move(() => router.push(`/cars?day=${saved.value.day}`))

@@ -62,7 +62,6 @@ export function formOfLine(
             ?.words.slice(0, 60) ?? "")
         : "",
     riders: riderIds.flatMap((id) => people.filter(({ personId }) => personId === id)),
-    day: out?.day ?? "",
     time: out ? clockText(out.minute) : "",
     timeIs: arrive ? "arrive" : "leave",
     backDay: back && back.day !== out?.day ? back.day : "",

@@ -5,6 +5,7 @@ import { BEGINS_PURPOSE } from "./line-purpose"
 
 type KnownPerson = { readonly personId: string; readonly name: string; readonly post?: string }
 export type KnownNames = {
+  readonly baseId: string | null
   readonly people: readonly KnownPerson[]
   readonly places: readonly { readonly id: string; readonly name: string; readonly otherNames: readonly string[] }[]
 }
@@ -32,7 +33,7 @@ export class Rest {
 
 const POSTS = /副?(?:主任|秘书长|书记|主席|主委|委员|调研员|巡视员|[省市县区镇乡厅局处科股部院组]长|检察长)/g
 const TITLE = new RegExp(`^(?:${POSTS.source}|同志)`)
-const BEFORE_PLACE = /(从|由|自|前往|赶到|到达|抵达|去|到|至|赴|往|回)? ?$/
+const BEFORE_PLACE = /(?:返(?=回))?(从|由|自|前往|赶到|到达|抵达|去|到|至|赴|往|回)? ?$/
 /** Whoever is named after this is called on, and does not ride. */
 const CALLING_ON = new RegExp(`(?:看望|探望|慰问|走访|拜访)[^ ,;。、${NAME_MARK}]*$|(?:看|会?见|找)$`)
 const HOME = new RegExp(
@@ -71,8 +72,10 @@ function addressedIn(rest: Rest, people: readonly KnownPerson[]): FoundPerson[] 
   })
 }
 
-const SHORT_PLACE = new RegExp(`(从|前往|赶到|到达|抵达|去|到|赴|在)([^ ,;。、${NAME_MARK}]{2,})`, "y")
-const ENDS_PLACE = new RegExp(`^(?:$|[ ,;。、${NAME_MARK}接送去到带\\d]|出发)`)
+const SHORT_PLACE = new RegExp(`(从|前往|赶到|到达|抵达|去|到|赴|在|返?回)([^ ,;。、${NAME_MARK}]{2,})`, "y")
+/** What the office calls its base, whatever its name is. */
+const OWN_OFFICE = /^(?:机关|单位)$/
+const ENDS_PLACE = new RegExp(`^(?:$|[ ,;。、${NAME_MARK}接送去到带\\d]|出发|返?回)`)
 
 /** The one place that has these words in its name, if they are its end (党校) or lack only its kind (青石). 县委 is not 县委党校. */
 function placeCalled(words: string, places: KnownNames["places"]): string | undefined {
@@ -84,7 +87,7 @@ function placeCalled(words: string, places: KnownNames["places"]): string | unde
 }
 
 /** Marks out the places that are named by a short form. */
-function shortenedIn(rest: Rest, places: KnownNames["places"]): FoundStop[] {
+function shortenedIn(rest: Rest, { places, baseId }: Omit<KnownNames, "people">): FoundStop[] {
   const stops: FoundStop[] = []
   for (let at = 0; at < rest.text.length; at++) {
     SHORT_PLACE.lastIndex = at
@@ -93,9 +96,10 @@ function shortenedIn(rest: Rest, places: KnownNames["places"]): FoundStop[] {
       const words = run.slice(0, length)
       const end = at + lead.length + length
       const after = rest.text.slice(end)
-      const placeId = (ENDS_PLACE.test(after) || BEGINS_PURPOSE.test(after)) && placeCalled(words, places)
+      const base = OWN_OFFICE.test(words) ? baseId : null
+      const placeId = (ENDS_PLACE.test(after) || BEGINS_PURPOSE.test(after)) && (placeCalled(words, places) ?? base)
       if (!placeId) continue
-      stops.push({ words, placeId, at, end, lead })
+      stops.push({ words, placeId, at, end, lead: lead.replace("返", "") })
       rest.mark(at, end)
       break
     }
@@ -104,7 +108,10 @@ function shortenedIn(rest: Rest, places: KnownNames["places"]): FoundStop[] {
 }
 
 /** Marks people and places out: whole names first, the longest before the others, then posts, the rider's home, and short forms. */
-export function namesIn(rest: Rest, { people, places }: KnownNames): { persons: FoundPerson[]; stops: FoundStop[] } {
+export function namesIn(
+  rest: Rest,
+  { people, places, baseId }: KnownNames,
+): { persons: FoundPerson[]; stops: FoundStop[] } {
   const names = new Set(people.map(({ name }) => name))
   const known = [
     ...[...names].map((name) => ({ name, placeId: "" })),
@@ -138,7 +145,7 @@ export function namesIn(rest: Rest, { people, places }: KnownNames): { persons: 
     stops.push({ words, placeId: RIDERS_HOME, at, end: at + whole.length, lead })
     rest.mark(at, at + whole.length)
   }
-  stops.push(...shortenedIn(rest, places))
+  stops.push(...shortenedIn(rest, { places, baseId }))
   const inOrder = (a: Found, b: Found): number => a.at - b.at
   return { persons: persons.sort(inOrder), stops: stops.sort(inOrder) }
 }

@@ -1,6 +1,6 @@
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { enumerated } from "@/lib/kernel/listed"
-import { type FoundTime, timesIn } from "@/lib/kernel/when/find"
+import { type FoundTime, phraseOf, timesIn } from "@/lib/kernel/when/find"
 import { minutesMeant, readingsOf, type WhenContext } from "@/lib/kernel/when/meaning"
 import { NAME_MARK } from "@/lib/kernel/when/time-words"
 import { dayOf, instantOf, minuteOfDay } from "@/lib/kernel/zoned"
@@ -8,7 +8,7 @@ import { type RequestShape, RIDERS_HOME } from "../schema/request"
 import { type FoundPerson, type FoundStop, type KnownNames, namesIn, Rest } from "./line-names"
 import { BEGINS_PURPOSE, NAMES_OCCASION, NAMES_PLACE, OCCASION } from "./line-purpose"
 
-export type LineContext = WhenContext & KnownNames & { readonly baseId: string | null }
+export type LineContext = WhenContext & KnownNames
 
 /** What keeps a line from being a request as it stands. `words` are those of the line, and `among` the persons whom they may mean. */
 export type LineDoubt = {
@@ -16,7 +16,7 @@ export type LineDoubt = {
     | ("noRider" | "namesakes" | "fetcher")
     | ("noPlace" | "unknownPlace" | "severalPlaces" | "unknownStart" | "whoseHome" | "noHome")
     | ("noTime" | "unclearTime" | "leaveOrArrive" | "noBack" | "vagueBack")
-    | ("unread" | "unused" | "perhapsPurpose")
+    | ("unread" | "unused" | "perhapsPurpose" | "notNew")
   readonly words: string
   readonly among?: readonly string[]
 }
@@ -31,6 +31,8 @@ export type ReadLine = {
   readonly fromId: string
   readonly toId: string
   readonly shape: RequestShape
+  /** The day of the way there, which may be clear though its time is not. */
+  readonly day: string
   readonly out: Clock | null
   readonly arrive: boolean
   readonly back: Clock | null
@@ -43,6 +45,11 @@ const ARRIVING = ["赶到", "到达", "抵达", "到"]
 const FILLER =
   /^(?:[和与及同跟于在接送陪他她请]|[接送][站机]|申请|[用要派坐]车|出发|需要|一起|单程|一[趟下]|麻烦|安排|派?一?[辆台部个]车|谢谢|带队|随行|同行|一同|必须|务必|[要须需得])+$/
 const BRINGS = /(?:带[上着]?|[叫捎]上|还有)$/
+/** 给赵主任安排个车: what stands before and after the rider. */
+const ORDERED_FOR = { before: /[给为帮替]$/, after: /^[^ ,;。]*?(?:安排|申请|[派要订叫][一个辆台部]*车)/ }
+/** What calls off or changes a request that there is. */
+const NOT_NEW =
+  /不[再用]?去|不(?:用|要|需要)派?车|不用[派接送]了|(?:^|[ ,;。请])(?:取消|撤销)|(?:取消|撤销)(?:了|[用派]车|行程|申请|$|[ ,;。])|(?<![整修技棚])改(?:[到成为在去]|期)|(?:推迟|延期|提前)[到至](?=[\d今明后周上下晚])/
 /** What follows a time of being there, and one of leaving, without a place of its own. */
 const THERE = new RegExp(
   `^ ?(?:必须|务必|一定|需?要|[须需得]|准时)*(?:赶到|到达|抵达|到会?场?)(?=$|[ ,;。${NAME_MARK}])`,
@@ -89,6 +96,24 @@ function clockOf(times: readonly FoundTime[], context: WhenContext, after: Clock
   if (minute === undefined || other !== undefined) return null
   // A time that has passed today may be tomorrow's.
   return dated.length === 0 && !after && minute < minuteOfDay(context.now, context.zone) ? null : { day, minute }
+}
+
+/** Words behind a day that make only its time unclear: 明天下班后, 周五9点多. */
+const WITHIN_DAY = /(?:[上下]班|[早午晚]?饭)[以之]?[前后]$|(?<=[点半])(?:多钟?|[以之]?后)$/
+
+/** The one day that some times name, whatever they say of the hour; "" when there is none or several. */
+function dayNamed(times: readonly FoundTime[], context: WhenContext): string {
+  const days = times.flatMap(({ words, phrase: whole }) => {
+    const phrase = whole ?? phraseOf(words.replace(WITHIN_DAY, ""))
+    if (!phrase || !(phrase.from.origin || phrase.from.shift)) return []
+    // 明天以后 is no day, and neither is 下周.
+    const { origin, time } = phrase.from
+    const isPeriod = origin?.kind === "week" || (origin?.kind === "month" && origin.date === "whole")
+    if (isPeriod || (phrase.bound && !time)) return [""]
+    return readingsOf({ words, phrase }, context).flatMap(({ from, to }) => [from.day, to?.day ?? from.day])
+  })
+  const [day = ""] = days
+  return days.every((other) => other === day) ? day : ""
 }
 
 /** The end of a span such as 9点到11点. */
@@ -177,6 +202,7 @@ function sayingOf(
 /** Reads a request such as "明天上午9点 徐主任 去市人大 下午4点回". A name or a place counts only when it is known, whole and unique. */
 export function readLine(line: string, context: LineContext): ReadLine {
   const written = line.normalize("NFKC")
+  if (NOT_NEW.test(written)) return { ...readLine("", context), doubts: [{ code: "notNew", words: "" }] }
   const rest = new Rest(written)
   for (const { 0: words, index } of written.matchAll(IN_TURN)) rest.mark(index, index + words.length)
   const { persons, stops } = namesIn(rest, context)
@@ -185,6 +211,9 @@ export function readLine(line: string, context: LineContext): ReadLine {
     rest.mark(at - words.length, at)
     return words !== ""
   })
+  for (const { at, end } of persons)
+    if (ORDERED_FOR.before.test(rest.text.slice(0, at)) && ORDERED_FOR.after.test(rest.text.slice(end)))
+      rest.mark(at - 1, at)
   const alone = rest.take(/不拼车|不合乘|专车|单独用车/) !== null
   const waits = rest.take(/(?:车辆?|司机)?(?:原地)?(?:等候|等待)|车等着?/) !== null
   const isRound = rest.take(/往返|来回/) !== null
@@ -273,5 +302,6 @@ export function readLine(line: string, context: LineContext): ReadLine {
   const purpose = occasion.slice(0, LONGEST_PURPOSE)
   if (purpose !== occasion) doubt("unused", [{ words: occasion.slice(LONGEST_PURPOSE) }])
   const arrive = saying === "arrive"
-  return { riderIds, ...group, fromId, toId, shape, out, arrive, back, alone, purpose, doubts }
+  const day = out?.day ?? dayNamed(earlier, context)
+  return { riderIds, ...group, fromId, toId, shape, day, out, arrive, back, alone, purpose, doubts }
 }

@@ -28,8 +28,8 @@ const CONTEXT: LineContext = {
     .map((name) => place(name)),
 }
 
-function summary(line: string): string {
-  const read = readLine(line, CONTEXT)
+function summary(line: string, context: LineContext = CONTEXT): string {
+  const read = readLine(line, context)
   return [
     ...read.riderIds,
     read.groupCount > 0 && `${read.groupName}×${read.groupCount}`,
@@ -180,4 +180,44 @@ test.each([
 ])("in %s only a span counts from the time of the ride", (line, day, time) => {
   const { back, doubts } = readLine(line, CONTEXT)
   expect([back?.day, back && clockText(back.minute), doubts]).toEqual([day, time, []])
+})
+
+test.each([
+  ["明天下班后5点半送孙主任回家", "2027-03-10"],
+  ["明天送孙主任去市人大", "2027-03-10"],
+  ["后天上午孙主任去市人大，大后天回", "2027-03-11"],
+  ["周五9点多孙主任去市人大", "2027-03-12"],
+  ["明天或后天9点孙主任去市人大", ""],
+  ["明天以后孙主任去市人大", ""],
+  ["下周孙主任去市人大", ""],
+])("the form of %s keeps the day only if that is clear", (line, day) => {
+  expect(formOfLine(readLine(line, CONTEXT), [])).toMatchObject({ day, time: "" })
+})
+
+test.each([
+  ["明天9点孙主任从党校回机关", "孙立军 09:00 县委党校>base"],
+  ["明天9点孙主任从党校返回单位", "孙立军 09:00 县委党校>base"],
+  ["明天9点孙主任从党校回青石", "孙立军 09:00 县委党校>青石镇"],
+  ["明天9点孙主任去党校，11点回机关", "孙立军 09:00 base>县委党校 RETURN 11:00"],
+  ["明天9点孙主任从省政府回机关", "孙立军 09:00 >base ?unknownStart:省政府"],
+  ["明天9点孙主任去青石镇回访", "孙立军 09:00 base>青石镇 回访 ?perhapsPurpose:回访"],
+  ["给欧阳秘书长安排个车，明天9点去市人大", "欧阳平 09:00 base>市人大"],
+  ["麻烦帮高远派辆车明天9点去市人大", "高远 09:00 base>市人大"],
+])("%s is read where the base has a longer name", (line, expected) => {
+  const places = [...CONTEXT.places.slice(1), { id: "base", name: "县人大机关大院", otherNames: [] }]
+  expect(summary(line, { ...CONTEXT, baseId: "base", places })).toBe(expected)
+})
+
+test.each([
+  "不去青石镇了",
+  "孙主任明天9点不用车了",
+  "取消明天9点孙主任去市人大的车",
+  "明天9点孙主任去市人大取消了",
+  "孙主任去市人大改到明天10点",
+])("%s asks for no new request", (line) => {
+  expect(summary(line)).toBe("机关> ?notNew")
+})
+
+test("a purpose may speak of a change", () => {
+  expect(summary("明天9点孙主任去青石镇检查整改到位情况")).not.toContain("notNew")
 })
