@@ -9,7 +9,7 @@ import { useAction } from "@/components/ui/use-action"
 import type { Price } from "@/lib/cars/car-accounts/rules/price"
 import type { OpenReport } from "@/lib/cars/car-accounts/schema/driver"
 import type { Board } from "@/lib/cars/cars/queries/board"
-import { firstToCall } from "@/lib/cars/cars/rules/arrangements"
+import { firstToCall, leadsToCalls } from "@/lib/cars/cars/rules/arrangements"
 import { tripChanges } from "@/lib/cars/cars/rules/effects"
 import { judgeDraft } from "@/lib/cars/cars/rules/judge"
 import { followedBy } from "@/lib/cars/cars/rules/moves"
@@ -130,11 +130,11 @@ export function useDesk(
     /** `answered`: the driver's report that the draft settles. A delay of the reported trip settles that by itself. */
     async carryOut(draft: Draft, answered?: string): Promise<void> {
       if (saving.busy) return
-      const kind = pending?.draft === draft ? pending.kind : null
+      const kind = pending?.draft === draft ? pending.kind : "wayOut"
       const isReported = kind === "delay" && report?.kind === "delay" && search?.first.put[0]?.id === report.tripId
       const outcome = await saving.run({ day, seen, ...draft, report: isReported ? report.nonce : answered })
       if (outcome && !outcome.ok) router.refresh()
-      else if (outcome && (kind === "outage" || kind === "delay"))
+      else if (outcome && leadsToCalls(plan, kind, draft))
         router.replace(`/cars?day=${day}&calls=${plan.now}&first=${firstToCall(plan, draft)}`)
     },
   }

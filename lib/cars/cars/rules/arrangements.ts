@@ -1,6 +1,6 @@
-import { fromMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import type { Sentence } from "@/lib/kernel/sentence"
-import { timeOf } from "@/lib/kernel/zoned"
+import { daysLater, midnightOf, timeOf, type Zone } from "@/lib/kernel/zoned"
 import {
   type Arrangement,
   type Arrangements,
@@ -8,13 +8,14 @@ import {
   type Difference,
   differencesOf,
 } from "@/lib/session/itineraries/rules/arrangements"
-import type { CarPlan, Draft, PlannedTrip, Stop } from "../schema/trip"
+import type { CarPlan, ChangeKind, Draft, PlannedTrip, RideKey, Stop } from "../schema/trip"
 import { failureNote } from "./breakdown"
+import { rideChanges } from "./effects"
 import { handoverValues } from "./handover"
 import { ridersOn } from "./judge"
 import { USUAL_DOOR_MINUTES } from "./needs"
 import { wayThrough } from "./onward"
-import { isLive, keyOf, pickUpsOf, requestIn, stopsOf, strandedAt, tripOf, tripsAfter, whoOf } from "./rides"
+import { isLive, keyOf, legsOf, pickUpsOf, requestIn, stopsOf, strandedAt, tripOf, tripsAfter, whoOf } from "./rides"
 import { placeName } from "./roads"
 import { vehicleTitle } from "./vehicle-title"
 
@@ -123,7 +124,26 @@ function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: Plan
 export const tripArrangements = (context: TripContext, trips: readonly PlannedTrip[]): Arrangements =>
   byPerson(trips.flatMap((trip) => partsOf(context, trips, trip)))
 
-/** What each person is told once the trips are these. A ride that still has its trip is over and not cancelled, although it is no longer ahead. */
+export const endOfDayAt = (minute: number, zone: Zone): number =>
+  toMinutes(midnightOf(daysLater(fromMinutes(minute), 1, zone), zone))
+
+/** A rider who has lost the car of a request that stands may be waiting for it, so that is news until the day ends. */
+function withRequestKept({ requests, zone }: TripContext, personId: string, difference: Difference): Difference {
+  const { news, key, at, until = at, sentence } = difference
+  const stands = (request: TripContext["requests"][number]): boolean =>
+    isLive(request) &&
+    request.riderIds.includes(personId) &&
+    legsOf(request).some((leg) => keyOf({ requestId: request.id, leg }) === key)
+  if (news !== "lost" || !["mail.ride", "mail.resumedRide"].includes(sentence.key) || !requests.some(stands))
+    return difference
+  const kept = { key: "mail.rideSought", values: sentence.values }
+  return { ...difference, news: "changed", until: Math.max(until, endOfDayAt(at, zone)), sentence: kept }
+}
+
+/**
+ * What each person is told once the trips are these. A ride that still has its trip is over and not cancelled, although it is no longer ahead.
+ * The context also has the requests that have lost their trips.
+ */
 export function tripNews(
   before: Arrangements,
   context: TripContext,
@@ -134,14 +154,35 @@ export function tripNews(
   )
   const all = [...differencesOf(before, tripArrangements(context, trips))].map(
     ([personId, own]) =>
-      [personId, own.filter(({ news, key }) => news !== "lost" || !rides.get(key)?.includes(personId))] as const,
+      [
+        personId,
+        own
+          .filter(({ news, key }) => news !== "lost" || !rides.get(key)?.includes(personId))
+          .map((difference) => withRequestKept(context, personId, difference)),
+      ] as const,
   )
   return new Map(all.filter(([, own]) => own.length > 0))
 }
 
+/** The rides that were broken off earlier, and to which a draft sends a car. */
+const relievedBy = (plan: CarPlan, draft: Draft): RideKey[] =>
+  rideChanges(plan, draft).filter((ride) => ride.after && strandedAt(plan, ride))
+
+/** Whether the list of calls follows a change: after an outage or a delay, for a ride that was broken off, and when one ride takes another's car. */
+export function leadsToCalls(plan: CarPlan, kind: ChangeKind, draft: Draft): boolean {
+  if (kind === "outage" || kind === "delay" || relievedBy(plan, draft).length > 0) return true
+  const takesCar = rideChanges(plan, draft).some(
+    ({ before, after }) =>
+      before &&
+      (after?.vehicleId !== before.vehicleId || Math.abs(after.pickUp.at - before.pickUp.at) > plan.rule.lateMinutes),
+  )
+  return takesCar && (kind === "wayOut" || kind === "auto")
+}
+
 /** The ids of the persons who must hear of a draft before all others: the drivers who fetch stranded riders, and then those riders. */
-export function firstToCall(plan: CarPlan, { put }: Draft): string[] {
-  const stranded = put.flatMap(pickUpsOf).filter(({ brokenOff }) => brokenOff)
+export function firstToCall(plan: CarPlan, draft: Draft): string[] {
+  const { put } = draft
+  const stranded = [...put.flatMap(pickUpsOf).filter(({ brokenOff }) => brokenOff), ...relievedBy(plan, draft)]
   const reliefs = stranded.map(({ requestId, leg }) => tripOf(put, { requestId, leg })?.driverId)
   return [
     ...plan.drivers.filter(({ id }) => reliefs.includes(id)).map(({ personId }) => personId),

@@ -20,7 +20,7 @@ import { wishRefusal } from "../rules/wish"
 import { type CarRequest, LEGS, type Wish } from "../schema/request"
 import type { CarPlan } from "../schema/trip"
 import { lockCars } from "./lock"
-import { withTripsTold } from "./tell"
+import { noteGivenUp, withTripsTold } from "./tell"
 import { holdRiders, writeDraft } from "./write"
 
 // These run in the caller's transaction, who has checked the right.
@@ -244,22 +244,20 @@ export async function cancelRequest(
   if (!request) return refuse({ code: "no_such_car_request" })
   if (request.state === "CANCELLED") return accept({ toCall: [] })
   const plan = await planAround(tx, [request], now)
-  const written = await writeDraft(
-    tx,
-    actor,
-    plan,
-    takeOff(
-      plan,
-      LEGS.map((leg) => ({ requestId, leg })),
-    ),
-    untold,
-  )
-  if (!written.ok) return written
-  await tx.carRequest.update({
-    where: { id: requestId },
-    data: { state: reason ? "RETURNED" : "CANCELLED", returnReason: reason ?? "", revision: { increment: 1 } },
+  const ways = LEGS.map((leg) => ({ requestId, leg }))
+  // Riders are told once the request is cancelled too, or they would hear that it is kept.
+  return withTripsTold({ tx, actor, now }, async (): Promise<Changed> => {
+    const written = await writeDraft(tx, actor, plan, takeOff(plan, ways), untold)
+    if (!written.ok) return written
+    await tx.carRequest.update({
+      where: { id: requestId },
+      data: { state: reason ? "RETURNED" : "CANCELLED", returnReason: reason ?? "", revision: { increment: 1 } },
+    })
+    const action = reason ? "car_request.return" : "car_request.cancel"
+    await writeAudit(tx, actor, { action, subject: requestSubject(request), after: reason ? { reason } : null })
+    const rides = ways.filter((ride) => !tripOf(plan.trips, ride))
+    // A request that is sent back has its own message.
+    const toCall = await noteGivenUp(tx, request, { rides, untold: reason ? request.riderIds : untold }, now)
+    return accept({ toCall: [...written.value.toCall, ...toCall] })
   })
-  const action = reason ? "car_request.return" : "car_request.cancel"
-  await writeAudit(tx, actor, { action, subject: requestSubject(request), after: reason ? { reason } : null })
-  return accept({ toCall: written.value.toCall })
 }

@@ -17,10 +17,11 @@ import { fleetDetailsOf } from "../queries/fleet"
 import { holdsIn } from "../queries/plan"
 import { requestsOf } from "../queries/requests"
 import { tripsOf } from "../queries/trips"
-import { type TripContext, tripArrangements, tripNews } from "../rules/arrangements"
+import { endOfDayAt, type TripContext, tripArrangements, tripNews } from "../rules/arrangements"
 import { wayThrough } from "../rules/onward"
 import { keyOf } from "../rules/rides"
-import type { Trip } from "../schema/trip"
+import type { CarRequest } from "../schema/request"
+import type { RideKey, Trip } from "../schema/trip"
 import { lockCars } from "./lock"
 
 const NOUN = "cars"
@@ -66,9 +67,30 @@ export async function noteFinished(tx: Tx, { id, stops }: Pick<Trip, "id" | "sto
   await endHandLines(tx, { kind: NOUN, ends }, now)
 }
 
+/**
+ * Ends what was still to be said of these rides, which have no car and are no longer wanted. Whoever has not yet heard that their car
+ * is lost hears instead that none will come, unless they are `untold`. Returns the names of those whom no channel reaches.
+ */
+export async function noteGivenUp(
+  tx: Tx,
+  request: CarRequest,
+  { rides, untold }: { rides: readonly RideKey[]; untold: readonly string[] },
+  now: Date,
+): Promise<string[]> {
+  const ends = rides.map((ride) => ({ about: keyOf(ride), until: toMinutes(now) }))
+  const unaware = await endHandLines(tx, { kind: NOUN, ends }, now)
+  const personIds = request.riderIds.filter((id) => unaware.includes(id) && !untold.includes(id))
+  if (personIds.length === 0) return []
+  const { zone } = await officeSettingsOf(tx)
+  const sentence = { key: "mail.givenUp", values: { when: { dayAndTime: request.at } } }
+  const lines = (locale: Locale): string[] => [differenceWords("cars", zone)({ sentence, news: "lost" }, locale)]
+  const until = endOfDayAt(Math.max(request.backAt ?? request.at, toMinutes(now)), zone)
+  return tellAboutCars(tx, { personIds, lines, until }, now)
+}
+
 type StoredTrips = { readonly context: TripContext; readonly trips: readonly Trip[] }
 
-/** The trips that riders and drivers have been promised, as they are stored. Those of `earlier` are read even if they are over. */
+/** The trips that riders and drivers have been promised, as they are stored. Those of `earlier` are read even if they are over, and so are their requests. */
 async function storedTrips(tx: Tx, zone: Zone, now: Date, earlier: readonly Trip[] = []): Promise<StoredTrips> {
   const broken = await tx.tripStop.findMany({
     where: { brokenOff: true, trip: { startsAt: { gt: fromMinutes(toMinutes(now) - 2 * DAY) } } },
@@ -78,10 +100,11 @@ async function storedTrips(tx: Tx, zone: Zone, now: Date, earlier: readonly Trip
   const again = { id: { in: earlier.map(({ id }) => id) } }
   const trips = await tripsOf(tx, { state: { not: "CANCELLED" }, OR: [{ endsAt: { gt: now } }, ofBroken, again] })
   const time = { zone, now: toMinutes(now) }
-  if (trips.length === 0)
+  if (trips.length + earlier.length === 0)
     return { trips, context: { ...time, requests: [], places: [], holds: [], vehicles: [], drivers: [] } }
   const stops = trips.flatMap((trip) => trip.stops)
-  const requests = await requestsOf(tx, { id: { in: stops.map(({ requestId }) => requestId) } })
+  const asked = [...stops, ...earlier.flatMap((trip) => trip.stops)].map(({ requestId }) => requestId)
+  const requests = await requestsOf(tx, { id: { in: asked } })
   const passed = wayThrough({ requests }, stops).map(({ placeId }) => placeId)
   const places = await tx.place.findMany({ where: { id: { in: passed } } })
   const failures = stops.filter(({ brokenOff }) => brokenOff).map(({ at }) => ({ from: at, to: at + 1 }))

@@ -11,20 +11,22 @@ type Row = { key: string; personId: string; words: unknown; toldAt: Date | null 
 
 /**
  * Gives lines on the list 待通知 another end, in the caller's transaction. One that is over stays over. `knownAt`: their readers knew of
- * it then, so later messages are left alone, and one that says nothing else counts as confirmed.
+ * it then, so later messages are left alone, and one that says nothing else counts as confirmed. Returns the ids of the persons
+ * who had not been told of a line that is changed.
  */
 export async function endHandLines(
   tx: Tx,
   { kind, ends, knownAt }: { kind: string; ends: readonly HandEnd[]; knownAt?: Date },
   now: Date,
-): Promise<void> {
-  if (ends.length === 0) return
+): Promise<string[]> {
+  if (ends.length === 0) return []
   const minute = toMinutes(now)
   const endsOf = groupedBy(ends, ({ about }) => about)
   const rows = await tx.$queryRaw<Row[]>`
     SELECT m.key, place."personId", m.words, m."toldAt" FROM "HandMessage" m JOIN "Participation" place ON place.id = m."participationId"
     WHERE m.kind = ${kind} AND m."createdAt" <= ${knownAt ?? now} AND EXISTS (SELECT FROM jsonb_array_elements(m.words->'lines') line
       WHERE line->>'about' = ANY(${[...endsOf.keys()]}) AND coalesce((line->>'until')::float8 > ${minute}, true))`
+  const unaware: string[] = []
   for (const { key, personId, toldAt, ...row } of rows) {
     const words = handWords.parse(row.words)
     const lines = words.lines.map((line) => {
@@ -35,5 +37,7 @@ export async function endHandLines(
     const isKnown = knownAt && !toldAt && lines.every(({ until = Infinity }) => until <= minute)
     const data = { words: { ...words, lines }, ...(isKnown && { toldAt: knownAt, how: "receipt" }) }
     await tx.handMessage.updateMany({ where: { key }, data })
+    if (!toldAt) unaware.push(personId)
   }
+  return unaware
 }

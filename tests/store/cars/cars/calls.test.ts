@@ -6,7 +6,8 @@ import { setDriverLink } from "@/lib/cars/car-accounts/store/driver-links"
 import { placeRide, withDelay } from "@/lib/cars/cars/rules/moves"
 import { tripsWith, unservedOn } from "@/lib/cars/cars/rules/rides"
 import { NO_CHANGE } from "@/lib/cars/cars/schema/trip"
-import { db } from "@/lib/platform/db"
+import { cancelRequest } from "@/lib/cars/cars/store/requests"
+import { db, inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { recordFor, untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { sayTo } from "@/lib/workflows/by-hand/rules/texts"
@@ -47,18 +48,20 @@ function morning(day: string) {
   return { ...desk, ride, toSay, press }
 }
 
-test("news of what is over is not told, and neither is its cancellation", async () => {
+test("news of what is over is not told, and a request that is given up promises no other car", async () => {
   const { ride, read, carry, toSay } = morning("2027-03-09")
   await ride(0, "08:00")
-  const { id } = await ride(1, "11:00")
+  const { id, requestId } = await ride(1, "11:00")
   await ride(0, "15:00")
   accepted(await carry(await read(), { ...NO_CHANGE, cancel: [id] }))
   expect(await toSay("崔毅", "07:00")).toMatch(/15:00.*08:00/s)
   expect(await toSay("徐兰毅", "11:05")).toContain("已取消")
+  const now = at("2027-03-09", "07:00")
+  accepted(await inTransaction((tx) => cancelRequest(tx, office.dispatcher, { requestId }, now)))
+  expect(await toSay("徐兰毅", "11:05")).toMatch(/^[^\n]*申请已取消，不再另行派车[^\n]*$/)
 
   expect(await toSay("崔毅", "13:00")).toMatch(/^[^\n]*15:00[^\n]*$/)
   expect(await toSay(DRIVER, "13:00")).toMatch(/^出车任务[^\n]*15:00[^\n]*$/)
-  expect(await toSay("徐兰毅", "13:00")).toBe("")
   expect((await untoldFor(office.dispatcher, at("2027-03-10", "07:00"))).matters).toEqual([])
 })
 
@@ -115,4 +118,29 @@ test("Today names a trip that has not set out, if its driver has a link and has 
   await link(true)
   await press(second, "out", 2040, "12:16")
   expect(await named("12:17")).toEqual([])
+})
+
+test("whoever has lost their car while their request stands is to be told until the day ends, or they have another", async () => {
+  const day = "2027-06-16"
+  const { ride, read, carry, toSay } = morning(day)
+  const trips = [await ride(0, "08:00"), await ride(1, "11:00")]
+  accepted(await carry(await read(), { ...NO_CHANGE, cancel: trips.map(({ id }) => id) }))
+  expect(await toSay("崔毅", "23:50")).toMatch(/^[^\n]*派车已取消。用车申请仍然保留，正在另行安排车辆[^\n]*$/)
+  expect(await toSay(DRIVER, "13:00")).toBe("")
+
+  const plan = await read()
+  accepted(await carry(plan, accepted(placeRide(plan, unservedOn(plan, day)[1], { vehicleId: carOf(plan, "2号车") }))))
+  expect(await toSay("徐兰毅", "10:00")).not.toContain("另行安排")
+  expect(await toSay("徐兰毅", "13:00")).toBe("")
+  expect((await untoldFor(office.dispatcher, at("2027-06-17", "00:01"))).matters).toEqual([])
+})
+
+test("news of a ride that is cancelled with its request ends with that ride", async () => {
+  const day = "2027-06-17"
+  const { ride, toSay } = morning(day)
+  const { requestId } = await ride(0, "11:00")
+  const now = at(day, "07:00")
+  accepted(await inTransaction((tx) => cancelRequest(tx, office.dispatcher, { requestId }, now)))
+  expect(await toSay("崔毅", "11:05")).toMatch(/^[^\n]*派车已取消。$/)
+  expect(await toSay("崔毅", "13:00")).toBe("")
 })

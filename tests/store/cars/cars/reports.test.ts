@@ -3,7 +3,10 @@ import { getsDriverReports, openReports } from "@/lib/cars/car-accounts/queries/
 import { reportsAgainst } from "@/lib/cars/car-accounts/rules/report"
 import { driverDeed } from "@/lib/cars/car-accounts/schema/driver"
 import { takeDriverEntry } from "@/lib/cars/car-accounts/store/driver"
+import { firstToCall, leadsToCalls } from "@/lib/cars/cars/rules/arrangements"
+import { withOutage } from "@/lib/cars/cars/rules/breakdown"
 import { placeRide, withDelay } from "@/lib/cars/cars/rules/moves"
+import { offersFor } from "@/lib/cars/cars/rules/offers"
 import { unservedOn } from "@/lib/cars/cars/rules/rides"
 import type { Draft } from "@/lib/cars/cars/schema/trip"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
@@ -41,4 +44,31 @@ test("a draft that gives a further ride to a reported driver or vehicle meets th
   expect(met(put("2号车"))).toEqual([])
   expect(met(withDelay(plan, id, 10))).toEqual([])
   expect(await getsDriverReports(office.dispatcher)).toBe(true)
+})
+
+test("a way out leads to the list of calls if it takes another's car, and not if a car is free", async () => {
+  const day = "2027-03-17"
+  const { ask, read, span } = morningOf(office, day)
+  const key = { requestId: await ask(0, null), leg: "OUT" } as const
+  const free = await read()
+  expect(leadsToCalls(free, "wayOut", offersFor({ plan: free, day, span }, key).offers[0].draft)).toBe(false)
+  for (const nth of [1, 2, 3]) await ask(nth, `${nth}号车`)
+  const plan = await read()
+  const { draft } = offersFor({ plan, day, span }, key).offers.find(({ takenFrom }) => takenFrom)
+  expect(leadsToCalls(plan, "wayOut", draft)).toBe(true)
+})
+
+test("a car that is found later for a ride that was broken off leads to the calls, its driver and rider first", async () => {
+  const day = "2027-03-18"
+  const { ask, read, carry, span } = morningOf(office, day)
+  const requestId = await ask(0, "1号车", { toId: office.places.get("西河镇") })
+  const placeId = office.places.get("开发区")
+  const first = await read("09:15", [placeId])
+  const broken = { subjectId: carOf(first, "1号车"), from: first.now, to: first.now + 200, reason: "" }
+  accepted(await carry(first, withOutage(first, broken, placeId)))
+  const plan = await read("09:16")
+  const [{ draft }] = offersFor({ plan, day, span }, { requestId, leg: "OUT" }).offers
+  expect(leadsToCalls(plan, "wayOut", draft)).toBe(true)
+  const relief = plan.drivers.find(({ id }) => id === draft.put[0].driverId)
+  expect(firstToCall(plan, draft)).toEqual([relief.personId, office.leaderIds[0]])
 })
