@@ -1,10 +1,11 @@
 import { clockText, DAY } from "@/lib/kernel/day-minutes"
 import { enumerated } from "@/lib/kernel/listed"
-import { type FoundTime, phraseOf, timesIn } from "@/lib/kernel/when/find"
+import { type FoundTime, timesIn } from "@/lib/kernel/when/find"
 import { minutesMeant, readingsOf, type WhenContext } from "@/lib/kernel/when/meaning"
 import { NAME_MARK } from "@/lib/kernel/when/time-words"
 import { dayOf, instantOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { type RequestShape, RIDERS_HOME } from "../schema/request"
+import { dayNamed } from "./line-day"
 import { type FoundPerson, type FoundStop, type KnownNames, namesIn, Rest } from "./line-names"
 import { BEGINS_PURPOSE, NAMES_OCCASION, NAMES_PLACE, OCCASION } from "./line-purpose"
 
@@ -96,24 +97,6 @@ function clockOf(times: readonly FoundTime[], context: WhenContext, after: Clock
   if (minute === undefined || other !== undefined) return null
   // A time that has passed today may be tomorrow's.
   return dated.length === 0 && !after && minute < minuteOfDay(context.now, context.zone) ? null : { day, minute }
-}
-
-/** Words behind a day that make only its time unclear: 明天下班后, 周五9点多. */
-const WITHIN_DAY = /(?:[上下]班|[早午晚]?饭)[以之]?[前后]$|(?<=[点半])(?:多钟?|[以之]?后)$/
-
-/** The one day that some times name, whatever they say of the hour; "" when there is none or several. */
-function dayNamed(times: readonly FoundTime[], context: WhenContext): string {
-  const days = times.flatMap(({ words, phrase: whole }) => {
-    const phrase = whole ?? phraseOf(words.replace(WITHIN_DAY, ""))
-    if (!phrase || !(phrase.from.origin || phrase.from.shift)) return []
-    // 明天以后 is no day, and neither is 下周.
-    const { origin, time } = phrase.from
-    const isPeriod = origin?.kind === "week" || (origin?.kind === "month" && origin.date === "whole")
-    if (isPeriod || (phrase.bound && !time)) return [""]
-    return readingsOf({ words, phrase }, context).flatMap(({ from, to }) => [from.day, to?.day ?? from.day])
-  })
-  const [day = ""] = days
-  return days.every((other) => other === day) ? day : ""
 }
 
 /** The end of a span such as 9点到11点. */
