@@ -9,7 +9,7 @@ import { useAction } from "@/components/ui/use-action"
 import type { Price } from "@/lib/cars/car-accounts/rules/price"
 import type { OpenReport } from "@/lib/cars/car-accounts/schema/driver"
 import type { Board } from "@/lib/cars/cars/queries/board"
-import { firstToCall } from "@/lib/cars/cars/rules/arrangements"
+import { firstToCall, leadsToCalls } from "@/lib/cars/cars/rules/arrangements"
 import { tripChanges } from "@/lib/cars/cars/rules/effects"
 import { judgeDraft } from "@/lib/cars/cars/rules/judge"
 import { followedBy } from "@/lib/cars/cars/rules/moves"
@@ -35,8 +35,13 @@ type Search = {
   readonly shown: Board
 }
 
-/** What the dispatcher has chosen and is about to do. `report`: the driver's report that has led here. */
-export function useDesk(board: Board, prices: readonly Price[], report: OpenReport | null) {
+/** What the dispatcher has chosen and is about to do. `reports`: the drivers' open ones. `report`: the one that has led here. */
+export function useDesk(
+  board: Board,
+  prices: readonly Price[],
+  reports: readonly OpenReport[],
+  report: OpenReport | null,
+) {
   const { plan, day, seen } = board
   const t = useTranslations("cars")
   const done = useDone()
@@ -93,6 +98,7 @@ export function useDesk(board: Board, prices: readonly Price[], report: OpenRepo
   return {
     board,
     prices,
+    reports,
     report,
     tariffs,
     subject,
@@ -124,11 +130,11 @@ export function useDesk(board: Board, prices: readonly Price[], report: OpenRepo
     /** `answered`: the driver's report that the draft settles. A delay of the reported trip settles that by itself. */
     async carryOut(draft: Draft, answered?: string): Promise<void> {
       if (saving.busy) return
-      const kind = pending?.draft === draft ? pending.kind : null
+      const kind = pending?.draft === draft ? pending.kind : "wayOut"
       const isReported = kind === "delay" && report?.kind === "delay" && search?.first.put[0]?.id === report.tripId
       const outcome = await saving.run({ day, seen, ...draft, report: isReported ? report.nonce : answered })
       if (outcome && !outcome.ok) router.refresh()
-      else if (outcome && (kind === "outage" || kind === "delay"))
+      else if (outcome && leadsToCalls(plan, kind, draft))
         router.replace(`/cars?day=${day}&calls=${plan.now}&first=${firstToCall(plan, draft)}`)
     },
   }

@@ -5,10 +5,11 @@ import { minutesMeant, readingsOf, type WhenContext } from "@/lib/kernel/when/me
 import { NAME_MARK } from "@/lib/kernel/when/time-words"
 import { dayOf, instantOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { type RequestShape, RIDERS_HOME } from "../schema/request"
+import { dayNamed } from "./line-day"
 import { type FoundPerson, type FoundStop, type KnownNames, namesIn, Rest } from "./line-names"
 import { BEGINS_PURPOSE, NAMES_OCCASION, NAMES_PLACE, OCCASION } from "./line-purpose"
 
-export type LineContext = WhenContext & KnownNames & { readonly baseId: string | null }
+export type LineContext = WhenContext & KnownNames
 
 /** What keeps a line from being a request as it stands. `words` are those of the line, and `among` the persons whom they may mean. */
 export type LineDoubt = {
@@ -16,7 +17,7 @@ export type LineDoubt = {
     | ("noRider" | "namesakes" | "fetcher")
     | ("noPlace" | "unknownPlace" | "severalPlaces" | "unknownStart" | "whoseHome" | "noHome")
     | ("noTime" | "unclearTime" | "leaveOrArrive" | "noBack" | "vagueBack")
-    | ("unread" | "unused" | "perhapsPurpose")
+    | ("unread" | "unused" | "perhapsPurpose" | "notNew")
   readonly words: string
   readonly among?: readonly string[]
 }
@@ -31,6 +32,8 @@ export type ReadLine = {
   readonly fromId: string
   readonly toId: string
   readonly shape: RequestShape
+  /** The day of the way there, which may be clear though its time is not. */
+  readonly day: string
   readonly out: Clock | null
   readonly arrive: boolean
   readonly back: Clock | null
@@ -43,6 +46,11 @@ const ARRIVING = ["赶到", "到达", "抵达", "到"]
 const FILLER =
   /^(?:[和与及同跟于在接送陪他她请]|[接送][站机]|申请|[用要派坐]车|出发|需要|一起|单程|一[趟下]|麻烦|安排|派?一?[辆台部个]车|谢谢|带队|随行|同行|一同|必须|务必|[要须需得])+$/
 const BRINGS = /(?:带[上着]?|[叫捎]上|还有)$/
+/** 给赵主任安排个车: what stands before and after the rider. */
+const ORDERED_FOR = { before: /[给为帮替]$/, after: /^[^ ,;。]*?(?:安排|申请|[派要订叫][一个辆台部]*车)/ }
+/** What calls off or changes a request that there is. */
+const NOT_NEW =
+  /不[再用]?去|不(?:用|要|需要)派?车|不用[派接送]了|(?:^|[ ,;。请])(?:取消|撤销)|(?:取消|撤销)(?:了|[用派]车|行程|申请|$|[ ,;。])|(?<![整修技棚])改(?:[到成为在去]|期)|(?:推迟|延期|提前)[到至](?=[\d今明后周上下晚])/
 /** What follows a time of being there, and one of leaving, without a place of its own. */
 const THERE = new RegExp(
   `^ ?(?:必须|务必|一定|需?要|[须需得]|准时)*(?:赶到|到达|抵达|到会?场?)(?=$|[ ,;。${NAME_MARK}])`,
@@ -177,6 +185,7 @@ function sayingOf(
 /** Reads a request such as "明天上午9点 徐主任 去市人大 下午4点回". A name or a place counts only when it is known, whole and unique. */
 export function readLine(line: string, context: LineContext): ReadLine {
   const written = line.normalize("NFKC")
+  if (NOT_NEW.test(written)) return { ...readLine("", context), doubts: [{ code: "notNew", words: "" }] }
   const rest = new Rest(written)
   for (const { 0: words, index } of written.matchAll(IN_TURN)) rest.mark(index, index + words.length)
   const { persons, stops } = namesIn(rest, context)
@@ -185,6 +194,9 @@ export function readLine(line: string, context: LineContext): ReadLine {
     rest.mark(at - words.length, at)
     return words !== ""
   })
+  for (const { at, end } of persons)
+    if (ORDERED_FOR.before.test(rest.text.slice(0, at)) && ORDERED_FOR.after.test(rest.text.slice(end)))
+      rest.mark(at - 1, at)
   const alone = rest.take(/不拼车|不合乘|专车|单独用车/) !== null
   const waits = rest.take(/(?:车辆?|司机)?(?:原地)?(?:等候|等待)|车等着?/) !== null
   const isRound = rest.take(/往返|来回/) !== null
@@ -273,5 +285,6 @@ export function readLine(line: string, context: LineContext): ReadLine {
   const purpose = occasion.slice(0, LONGEST_PURPOSE)
   if (purpose !== occasion) doubt("unused", [{ words: occasion.slice(LONGEST_PURPOSE) }])
   const arrive = saying === "arrive"
-  return { riderIds, ...group, fromId, toId, shape, out, arrive, back, alone, purpose, doubts }
+  const day = out?.day ?? dayNamed(earlier, context)
+  return { riderIds, ...group, fromId, toId, shape, day, out, arrive, back, alone, purpose, doubts }
 }
