@@ -95,3 +95,9 @@ test("a number in an address with a relative behind it is the family's", () => {
   const [{ person, details }] = readRoll([sheetOf("姓名|住址及电话\n郝守仁|桂花巷6号↵13500005003（儿子）")]).writes
   expect([person.phone, details.address, details.household]).toEqual([undefined, "桂花巷6号", "13500005003（儿子）"])
 })
+
+test("a word of a typed line for which the roll has no field joins the remark", () => {
+  const lines = ["何立秋 男 回族", "罗小雪 女"]
+  const { writes } = readRoll([{ sheet: "", rows: lines.map((line) => [line]), lines }])
+  expect(writes[0].details).toMatchObject({ remark: "回族" })
+})

@@ -37,7 +37,7 @@ async function enter(open: OpenVisit, side: Side, person: PersonValues, at?: num
   return completed.ok ? accept(id) : completed
 }
 
-/** Adds people of the directory, or pasted ones. Refusals: visit_nobody_named, visit_line_unreadable, visit_person_listed. */
+/** Adds people of the directory, or pasted ones. Refusals: visit_nobody_named, visit_line_unreadable, visit_words_unplaced, visit_person_listed. */
 export const addVisitPeople = (actor: UserActor, input: z.output<typeof addPeopleInput>, now: Date) =>
   inVisit(actor, input.eventId, now, async (open) => {
     const { tx, visit } = open

@@ -5,8 +5,9 @@ import { phones } from "@/lib/core/imports/rules/kinds/phone"
 import { label, personName, prose, words } from "@/lib/core/imports/rules/kinds/text"
 import type { Columns, Kind, List, Reshaped } from "@/lib/core/imports/schema/list"
 import { PEOPLE_COLUMNS } from "@/lib/core/people/rules/import/columns"
-import { isNameList, readNameLines } from "@/lib/core/people/rules/import/name-lines"
+import { isNameList, type PersonRecord, readNameLines } from "@/lib/core/people/rules/import/name-lines"
 import { FIELDS, NAME_LIMIT } from "@/lib/core/people/schema/fields"
+import { phrases } from "@/lib/kernel/listed"
 import { isBlank, linesOf, type Table } from "@/lib/kernel/sheets/sheet"
 import { LONGEST_HEALTH, MOST_DOOR_MINUTES, MOST_VETERANS, RETIREMENTS, TEXT_LIMITS } from "../../schema/veteran"
 import { birthOf } from "../roll"
@@ -187,6 +188,12 @@ export type RollColumns = typeof columns
 
 const OF_LINES = ["name", "sex", "phone", "unit", "post", "remark"]
 
+/** What a line says beyond the roll's fields joins the remark. */
+function remarkOf(cells: PersonRecord["cells"]): string {
+  const others = Object.keys(cells).filter((field) => !OF_LINES.includes(field))
+  return phrases([...others.map((field) => cells[field]), cells.remark], "zh-CN")
+}
+
 /** Names without headings, one in a line or many. */
 function nameLines(table: Table): Reshaped | null {
   const lines = linesOf(table)
@@ -195,7 +202,7 @@ function nameLines(table: Table): Reshaped | null {
   if (!isNameList(read) || (hasColumns && read.people.some(({ problems = [] }) => problems.length > 0))) return null
   const people = read.people.map(({ row, cells, problems = [] }) => ({
     row,
-    cells: OF_LINES.map((field) => cells[field] ?? (field === "post" ? cells.unitAndPost : null) ?? null),
+    cells: OF_LINES.map((field) => (field === "remark" ? remarkOf(cells) : cells[field]) || null),
     ...(problems.some(({ severity }) => severity === "error") && { isNote: true as const }),
   }))
   const notes = read.remarks.map(({ row }) => ({

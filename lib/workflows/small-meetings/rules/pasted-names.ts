@@ -1,7 +1,7 @@
 import { plainWord, wordMeanings } from "@/lib/core/meetings/rules/scope-words"
 import { nameKey, splitAnnotation } from "@/lib/core/names/rules/normalise"
 import type { Entry } from "@/lib/core/people/rules/import/entry"
-import { readPasted } from "@/lib/core/people/rules/import/pasted"
+import { readPasted, unplacedWords } from "@/lib/core/people/rules/import/pasted"
 import { kindOfWord } from "@/lib/core/people/rules/import/words"
 import { textOf } from "@/lib/kernel/sheets/sheet"
 import type { PastedName } from "../schema/people"
@@ -17,7 +17,7 @@ function doubtOf({ row: { problems }, values, isAway }: Entry): PastedName["doub
   return isAway ? "away" : null
 }
 
-/** Reads names as offices paste them, with the reader of imported lists. Every line gives names or is listed as `unread`. */
+/** Reads names as offices paste them, with the reader of imported lists. Every line gives names or is listed as `unread`, as is a word that has no field. */
 export function readPastedNames(text: string): { names: PastedName[]; unread: string[] } {
   const lines = text.split(/\r\n?|\n/)
   const { entries, unread } = readPasted(
@@ -50,5 +50,7 @@ export function readPastedNames(text: string): { names: PastedName[]; unread: st
     counts.set(same, count)
     return { ...person, key: `${same} ${count}`, doubt: person.doubt ?? (count > 1 ? "repeated" : null) }
   })
-  return { names, unread: unread.map((line) => line.slice(0, SHOWN)) }
+  // A remark in brackets tells namesakes apart, and whoever is away is asked about.
+  const words = entries.flatMap((entry, at) => unplacedWords(entry).filter((word) => word !== people[at]?.remark))
+  return { names, unread: [...unread, ...new Set(words)].map((line) => line.slice(0, SHOWN)) }
 }

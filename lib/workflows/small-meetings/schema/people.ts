@@ -35,5 +35,5 @@ export type Invitee = Pick<PastedName, "key" | "name" | "unit" | "post" | "phone
   duty?: string
 }
 
-/** `people` in the order of rank. `unread`: pasted lines that name nobody, such as a heading. */
+/** `people` in the order of rank. `unread`: pasted lines that name nobody, such as a heading, and words that have no field. */
 export type Invited = { people: Invitee[]; questions: NameQuestion[]; unread: string[] }

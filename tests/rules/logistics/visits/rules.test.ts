@@ -39,6 +39,15 @@ test.each([
       ["叶文清", "FEMALE", "", ""],
     ],
   ],
+  ["孙桂香 女 石桥镇 村支书", [["孙桂香", "FEMALE", "石桥镇", "村支书"]]],
+  ["孙桂香 女 村支书", [["孙桂香", "FEMALE", "", "村支书"]]],
+  ["孙桂香 女 石桥镇 种植大户", [["孙桂香", "FEMALE", "石桥镇", "种植大户"]]],
+  ["孙桂香 女 东关村 书记 主任", [["孙桂香", "FEMALE", "东关村", "书记，主任"]]],
+  ["孙桂香 女 东关村 主任 下午到", "visit_words_unplaced"],
+  ["孙桂香 女 52 石桥镇 镇长", "visit_words_unplaced"],
+  ["孙桂香（下午到） 女 东关村 主任", "visit_words_unplaced"],
+  ["孙桂香 女 东关村 请假", "visit_words_unplaced"],
+  ["财政局：孙桂香 预算科 科长", "visit_words_unplaced"],
   ["顾明远\n13800138000\n？？？", "visit_line_unreadable"],
 ])("the pasted list %j is read whole or refused", (text, people) => {
   expect(read(text)).toEqual(people)

@@ -106,14 +106,20 @@ function addDetail({ cells, problems }: LinePerson, { text, kind }: Word): void 
   }
 }
 
+/** The number before a name. Before a word that only may be one, it opens the line or counts on: 52 in 女 52 石桥镇 is a detail. */
+function isRunningNumber(words: readonly Word[], index: number): boolean {
+  const [word, next] = words.slice(index, index + 2)
+  if (word?.kind !== "listNumber" || !next || !isNameLike(next)) return false
+  const countsOn = words.slice(0, index).some(({ text }) => Number(text) + 1 === Number(word.text))
+  return next.kind === "name" || index === 0 || countsOn
+}
+
 /**
  * The people of one line. What stands behind a name belongs to it, unless the line begins with such a word and ends with a
  * name: then each belongs to the names behind it. `onePerLine`: most lines of the list have one person with details.
  */
 export function peopleIn(written: readonly Word[], onePerLine: boolean): LinePerson[] {
-  const words = separated(written).filter(
-    ({ kind }, index, all) => kind !== "listNumber" || !isNameLike(all[index + 1] ?? { kind }),
-  )
+  const words = separated(written).filter((_, index, all) => !isRunningNumber(all, index))
   const plain = words.filter(({ label }) => !label)
   const sure = plain.filter(({ kind }) => kind === "name").length
   const enumeration = plain.every(isNameLike) && (sure > 2 || !onePerLine) && (plain.length > 2 || sure !== 1)

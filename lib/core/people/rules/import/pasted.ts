@@ -1,10 +1,32 @@
 import { Doubts } from "@/lib/core/imports/rules/doubts"
 import { readList } from "@/lib/core/imports/rules/read-list"
+import { phrases } from "@/lib/kernel/listed"
 import type { Category } from "../../schema"
+import { needsFrom } from "../needs"
 import { type Entry, entriesOf } from "./entry"
+import { isNameLike } from "./line"
 import { EVENT_PEOPLE, type PeopleList } from "./list"
-import { readNameLines } from "./name-lines"
+import { type PersonRecord, readNameLines } from "./name-lines"
 import { asRows } from "./reshape"
+import { kindOfWord } from "./words"
+
+/** A form has no remark. So a further post joins the first, and an unknown word is the post of somebody who has a unit and none. */
+function withPosts(person: PersonRecord): PersonRecord {
+  const { remark, ...cells } = person.cells
+  const rest: string[] = []
+  for (const word of remark?.split("，") ?? []) {
+    const kind = kindOfWord(word)
+    const isNeed = Object.values(needsFrom(word)).some(Boolean)
+    const mayBePost = (isNameLike({ kind }) || kind === "other") && /^\p{Script=Han}+$/u.test(word) && !isNeed
+    if (kind === "post" || (mayBePost && cells.unit && !cells.post)) cells.post = phrases([cells.post, word], "zh-CN")
+    else rest.push(word)
+  }
+  return { ...person, cells: rest.length > 0 ? { ...cells, remark: phrases(rest, "zh-CN") } : cells }
+}
+
+/** What was written of somebody and has no field. A form has no preview of it, and so has to name it. */
+export const unplacedWords = ({ values, kept, furtherPhones }: Entry): string[] =>
+  [values.remark, ...kept.map(({ text }) => text), ...furtherPhones].filter(Boolean)
 
 /** The people in the lines of a form's field, read as an import reads them, and the lines that are nobody. */
 export function readPasted(lines: readonly string[], usual: Category): { entries: Entry[]; unread: string[] } {
@@ -13,7 +35,8 @@ export function readPasted(lines: readonly string[], usual: Category): { entries
   const list: PeopleList = {
     ...EVENT_PEOPLE,
     most: Number.POSITIVE_INFINITY,
-    reshape: () => asRows(read, "", context, Object.keys(EVENT_PEOPLE.columns)),
+    reshape: () =>
+      asRows({ ...read, people: read.people.map(withPosts) }, "", context, Object.keys(EVENT_PEOPLE.columns)),
     isGone: () => false,
     leaving: undefined,
   }

@@ -29,7 +29,7 @@ const UNIT = new RegExp(
   "u",
 )
 const POST_END = new RegExp(
-  `(?:${POST}|.长|[科职专党团队组成]员|干部|干事|农民|工人|司机|老师|会计|负责人|召集人|联络员)$`,
+  `(?:${POST}|.长|[科职专党团队组成]员|支书|干部|干事|农民|工人|司机|老师|会计|负责人|召集人|联络员)$`,
   "u",
 )
 const KNOWN_POST = new RegExp(`${POST}$`, "u")
