@@ -1,5 +1,6 @@
 import { z } from "zod"
 import { type ServedRequest, servedRequests } from "@/lib/cars/cars/queries/requests"
+import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { LEGS, type Leg, PRIVATE_ORIGIN } from "@/lib/cars/cars/schema/request"
 import { travelOf } from "@/lib/cars/dispatch/rules/travel"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -50,7 +51,7 @@ function rideOf(requests: readonly ServedRequest[], zone: string): Ride | null {
   const cars = LEGS.flatMap((leg): Car[] => {
     const car = carOf(leg)
     if (!car) return []
-    const vehicle = [car.vehicleName, car.plate].filter(Boolean).join(" ")
+    const vehicle = vehicleTitle({ name: car.vehicleName, plate: car.plate })
     const minute = minuteOfDay(fromMinutes(car.pickUpAt), zone)
     return [{ leg, minute, vehicle, driver: car.driverName, phone: car.driverPhone }]
   })

@@ -92,6 +92,7 @@ function wayOf({ round, today }: RoundFacts, line: Pick<RoundLine, "veteran" | "
     ownWay: stop.ownWay,
     ownLeg: stop.ownLeg,
     isPast: (stop.day || round.untilDay) < today,
+    isUnplanned: stop.day === "",
     out: tripOf("OUT")?.progress ?? null,
     back: tripOf("BACK")?.progress ?? null,
     implied: LEGS.filter((leg) => tripOf(leg)?.isDone && tripOf(leg)?.ticked === "ahead"),

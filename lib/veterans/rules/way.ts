@@ -15,7 +15,8 @@ export function stageOf(way: Way, result: StopResult): Stage {
   const hasLeft = (out !== null && out !== "ahead") || back === "aboard"
   if (hasLeft && (isTakenHome || result === "")) return "fetched"
   if (result !== "") return "off"
-  return way.isPast ? "lapsed" : isByCar(way, "OUT") ? "toFetch" : "ownWay"
+  if (way.isPast) return "lapsed"
+  return way.isUnplanned ? "unplanned" : isByCar(way, "OUT") ? "toFetch" : "ownWay"
 }
 
 /** They are still expected at the check-up. */
@@ -116,11 +117,26 @@ export function offersOf({ way, result, day }: Offered, today: string, minute: n
   return [...plain("fetched"), ...plain("home"), ...longer, ...others]
 }
 
+/** For a whole group the clerk may report the way home without the examination, which a single row offers first. */
+export const canBeHome = ({ way, result }: Pick<Offered, "way" | "result">): boolean =>
+  way.byCar && way.back !== null && isAway(stageOf(way, result))
+
 export type StageTally = Readonly<Record<(typeof FIGURES)[number], number>>
 
 /** Everybody is in one stage. Those without a car are counted once more. */
 export function stageTallyOf(people: readonly Pick<Offered, "way" | "result">[]): StageTally {
-  const tally = { toFetch: 0, ownWay: 0, fetched: 0, examined: 0, homeward: 0, home: 0, off: 0, lapsed: 0, carless: 0 }
+  const tally = {
+    toFetch: 0,
+    ownWay: 0,
+    fetched: 0,
+    examined: 0,
+    homeward: 0,
+    home: 0,
+    off: 0,
+    lapsed: 0,
+    unplanned: 0,
+    carless: 0,
+  }
   for (const { way, result } of people) {
     tally[way.back === "aboard" ? "homeward" : stageOf(way, result)] += 1
     if (legsWithoutCar(way, result).length > 0) tally.carless += 1

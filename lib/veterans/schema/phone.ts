@@ -18,8 +18,8 @@ export type Car = {
   readonly phone: string
 }
 
-/** Where somebody of a check-up is. `examined`: and not yet home. `off`: they do not come, and are at home. `lapsed`: their day has passed without a report. */
-export type Stage = "toFetch" | "ownWay" | "fetched" | "examined" | "home" | "off" | "lapsed"
+/** Where somebody of a check-up is. `examined`: and not yet home. `off`: they do not come, and are at home. `lapsed`: their day has passed without a report. `unplanned`: they have no day yet. */
+export type Stage = "toFetch" | "ownWay" | "fetched" | "examined" | "home" | "off" | "lapsed" | "unplanned"
 
 /** What the head of a check-up counts. It shows those in the car home apart, and those without a car once more. */
 export const FIGURES = [
@@ -31,6 +31,7 @@ export const FIGURES = [
   "home",
   "off",
   "lapsed",
+  "unplanned",
   "carless",
 ] as const
 
@@ -58,6 +59,8 @@ export type Way = {
   readonly ownLeg?: Leg
   /** Their day is over, or the round's last if they have none. */
   readonly isPast?: boolean
+  /** They have no day. */
+  readonly isUnplanned?: boolean
   /** Null: that leg has no car. */
   readonly out: Progress | null
   readonly back: Progress | null

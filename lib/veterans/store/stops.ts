@@ -14,6 +14,7 @@ import { moveStop, shareOut, unplanned } from "../rules/share-out"
 import type { arrangeStopInput, markStopInput, Placement, pickPeopleInput, shareOutInput } from "../schema/round"
 import { type OpenRoll, onRound, roundSubject } from "./open"
 import { syncRides } from "./rides"
+import { setDown, undoSetDown } from "./set-down"
 
 /** Writes a change of the plan. */
 export async function replan(tx: Tx, { facts }: RoundPageData, changed: readonly Placement[]): Promise<void> {
@@ -110,18 +111,21 @@ const RESULT_ACTIONS = {
 
 /** Writes what came of a stop, or takes that back. Refusals: as `lineOf`; stop_changed when somebody else has reported otherwise. */
 export async function writeResult(
-  { tx, actor }: OpenRoll,
+  open: OpenRoll,
   pageData: RoundPageData,
   { personId, result, was, note }: Omit<z.output<typeof markStopInput>, "roundId">,
 ): Promise<Outcome<null>> {
+  const { tx, actor } = open
   const line = lineOf(pageData, personId)
   if (!line.ok) return line
-  const { veteran, stop } = line.value
+  const { veteran, stop, way } = line.value
   if (stop.result !== was && stop.result !== result) return refuse({ code: "stop_changed", name: veteran.name })
   if (stop.result === result && (stop.result !== was || stop.note === note)) return accept(null)
   const key = { roundId: pageData.facts.round.id, personId }
   const data = { result, note: result === "" ? "" : note, resultBy: result === "" ? "" : actor.name }
   await tx.roundStop.upsert({ where: { roundId_personId: key }, create: { ...key, ...data }, update: data })
+  if (result === "visited") await setDown(open, line.value)
+  else if (stop.result === "visited" && way?.back !== "over") await undoSetDown(open, line.value)
   await writeAudit(tx, actor, {
     action: RESULT_ACTIONS[result],
     subject: roundSubject(pageData.facts.round),

@@ -10,11 +10,12 @@ import { rollFor } from "../queries/roll"
 import { type RoundPageData, roundPageData } from "../queries/round"
 import { minutesOf } from "../rules/days"
 import { awaitingCars, type RoundLine } from "../rules/lines"
-import { isHomeward, offersOf, ownWayAfter } from "../rules/way"
+import { canBeHome, isHomeward, offersOf, ownWayAfter } from "../rules/way"
 import type { WayChange } from "../schema/phone"
 import type { changeWayInput, oneRoundInput, tickSeveralInput } from "../schema/round"
 import { type OpenRoll, onRound, roundSubject } from "./open"
 import { dispatchLines, syncRides } from "./rides"
+import { setDown, undoSetDown } from "./set-down"
 import { lineOf, writeResult } from "./stops"
 
 // The day of a check-up: who has been fetched or is home, and what changes for them.
@@ -93,6 +94,8 @@ export async function writeWay(
   if (!line.way || line.stop.day !== day) return refuse({ code: "way_other_day", name })
   const written = await (isTick(change) ? tick(open, line, change, at) : changeNeed(open, round.id, line, change, time))
   if (!written.ok) return written
+  if (change === "home") await setDown(open, line)
+  if (change === "notHome" && line.stop.result !== "visited") await undoSetDown(open, line)
   const after = change === "longer" ? { name, time } : { name }
   await writeAudit(open.tx, open.actor, { action: ACTIONS[change], subject: roundSubject(round), after })
   return accept(null)
@@ -115,7 +118,8 @@ export const tickSeveral = (actor: Actor, { roundId, personIds, step }: z.output
         stop: { day, result },
       } = line.value
       const offers = way ? offersOf({ way, result, day }, open.today, 0) : []
-      if (step === "visited" ? result !== "" : !offers.some(({ change }) => change === step)) {
+      const isHome = step === "home" && way !== null && day <= open.today && canBeHome({ way, result })
+      if (step === "visited" ? result !== "" : !isHome && !offers.some(({ change }) => change === step)) {
         skipped.push(veteran.name)
         continue
       }

@@ -30,14 +30,14 @@ test("who is on the way home is counted as that", () => {
   expect(tally).toMatchObject({ homeward: 2, fetched: 0, examined: 0 })
 })
 
-test("once a check-up's days are over, somebody without a day is missing, but neither to be fetched nor without a car", () => {
+test("somebody without a day is missing and counted apart, neither to be fetched nor without a car", () => {
   const on = (today: string) => {
     const [line] = linesOf({ ...roundFacts(1, { kind: "checkUp" }), today })
-    const { toFetch, carless } = stageTallyOf([{ way: line.way, result: "" }])
-    return [line.state, toFetch, carless]
+    const { toFetch, carless, unplanned, lapsed } = stageTallyOf([{ way: line.way, result: "" }])
+    return [line.state, toFetch, carless, unplanned, lapsed]
   }
-  expect(on("2027-01-27")).toEqual(["missing", 1, 1])
-  expect(on("2027-01-28")).toEqual(["missing", 0, 0])
+  expect(on("2027-01-27")).toEqual(["missing", 0, 0, 1, 0])
+  expect(on("2027-01-28")).toEqual(["missing", 0, 0, 0, 1])
 })
 
 test("each way that is still to be driven can be given up", () => {

@@ -345,6 +345,44 @@ test("the driver and the companion tick the same rows, and each sees the other's
   expect(await door()).toMatchObject({ boards: false, place: "县医院" })
 })
 
+test("who is examined has got out, and so the driver's next door is no longer the hospital", async () => {
+  const { id } = await tripOf("赵一", "OUT")
+  const door = async () => nextDoor(driverTripOf((await sheetsOf(db(), { id }))[0]))
+  const arrival = await door()
+  const examinedByMistake = async () => {
+    await mark("赵一", "visited", "09:00")
+    expect.soft((await tripOf("赵一", "OUT")).progress).toBe("over")
+    expect.soft(await door()).not.toMatchObject({ boards: false, place: "县医院", at: arrival.at })
+    accepted(
+      await markStop(clerk, { roundId, personId: ids.赵一, result: "", was: "visited", note: "" }, at(DAY, "09:01")),
+    )
+    return (await tripOf("赵一", "OUT")).progress
+  }
+  expect([await examinedByMistake(), await door()]).toEqual(["aboard", arrival])
+
+  const byDriver = { ...(await lineOf("赵一")).ride.legs.OUT.key, tripId: id, kind: "DROP_OFF" }
+  await db().stopTick.create({ data: { ...byDriver, at: new Date(+at(DAY, "07:31") + 12_345) } })
+  expect(await examinedByMistake()).toBe("over")
+  await db().stopTick.deleteMany({ where: byDriver })
+})
+
+test("several are ticked home although no examination was reported", async () => {
+  const input = { roundId, personIds: [ids.赵一, ids.郑七], step: "home" as const }
+  expect(accepted(await tickSeveral(clerk, input, at(DAY, "07:18")))).toEqual({ count: 1, skipped: ["郑七"] })
+  expect(await lineOf("赵一")).toMatchObject({ stage: "home", stop: { result: "" }, way: { out: "over" } })
+  await undoAt("07:19")
+})
+
+test("a car that is named by its plate has it once", async () => {
+  const { vehicle } = await db().trip.findUniqueOrThrow({
+    where: { id: (await tripOf("赵一", "OUT")).id },
+    include: { vehicle: true },
+  })
+  await db().vehicle.update({ where: { id: vehicle.id }, data: { name: "豫K10001", plate: "豫K10001" } })
+  expect.soft((await lineOf("赵一")).ride.cars[0].vehicle).toBe("豫K10001")
+  await db().vehicle.update({ where: { id: vehicle.id }, data: { name: vehicle.name, plate: vehicle.plate } })
+})
+
 test("needs longer, goes by himself and not today change only what is not driven", async () => {
   const there = await tripOf("赵一", "OUT")
   expect(await change("赵一", "longer", "07:20", { time: "07:00" })).toBe("way_back_too_early")

@@ -35,9 +35,19 @@ export function doorsPassedBy(trip: DriverTrip): DriverStop[] {
   return trip.stops.filter((stop, nth) => nth < passed && stop.boards && stop.ride && !isMade(trip, stop))
 }
 
+/** Riders who get out together have all arrived once one of them has, and do not hold up a later pick-up. */
+const hasArrived = ({ stops }: DriverTrip, { boards, ownDoor, place, at }: DriverStop): boolean =>
+  !boards &&
+  !ownDoor &&
+  stops.some((other) => other.boards && other.at > at) &&
+  stops.some((other) => other.ticked && !other.boards && !other.ownDoor && other.place === place && other.at === at)
+
 function openStops(trip: DriverTrip): DriverStop[] {
   const left = doorsPassedBy(trip)
-  return trip.stops.filter((stop) => stop.ride && !isMade(trip, stop) && !left.some(({ ride }) => isOfRide(stop, ride)))
+  return trip.stops.filter(
+    (stop) =>
+      stop.ride && !isMade(trip, stop) && !hasArrived(trip, stop) && !left.some(({ ride }) => isOfRide(stop, ride)),
+  )
 }
 
 /** The first stop that is still to be made. A trip that was broken off has none. */

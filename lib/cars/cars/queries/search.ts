@@ -8,6 +8,7 @@ import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { maySeeTrips } from "../policy"
 import { ticketOf, whoOf } from "../rules/rides"
+import { vehicleTitle } from "../rules/vehicle-title"
 import { carReaderOf } from "./reader"
 import { requestsOf } from "./requests"
 
@@ -42,7 +43,13 @@ export async function search({ actor, query, locale, best }: SearchQuestion): Pr
       ...onDay(trip.startsAt),
     })),
     ...best(vehicles, ({ name, plate }) => `${name} ${plate}`).map(({ id, name, plate }) => {
-      return { kind: "vehicle", key: id, text: `${name} ${plate}`.trim(), aside: t("tabs.fleet"), href: "/cars/fleet" }
+      return {
+        kind: "vehicle",
+        key: id,
+        text: vehicleTitle({ name, plate }),
+        aside: t("tabs.fleet"),
+        href: "/cars/fleet",
+      }
     }),
     ...best(requests, whoOf, 3).map((request) => {
       return { kind: "carRequest", key: request.id, text: whoOf(request), ...onDay(fromMinutes(request.at)) }

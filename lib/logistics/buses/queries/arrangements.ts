@@ -1,4 +1,5 @@
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
+import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import type { EventHead } from "@/lib/core/events/schema"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -22,7 +23,7 @@ const ridesIn = (shuttles: readonly Shuttle[], { context }: EventBuses, now: num
     .map(({ from, start, end, leg, meeting, run: { bus, riders } }) => {
       const leader = (leg === "out" && bus.leaderId && listedAs(context.participants, bus.leaderId)?.name) || ""
       const way = { time: { dayAndTime: from }, start, end }
-      const values = { ...way, bus: `${bus.name} ${bus.plate}`.trim(), leader, led: String(leader !== "") }
+      const values = { ...way, bus: vehicleTitle(bus), leader, led: String(leader !== "") }
       return [{ key: `ride ${meeting.id} ${leg}`, at: from, sentence: { key: "mail.ride", values } }, riders]
     })
 

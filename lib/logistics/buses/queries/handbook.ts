@@ -1,3 +1,4 @@
+import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import type { HandbookInput, HandbookPart, HandbookTable } from "@/lib/core/contracts/handbook"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { displayNames } from "@/lib/core/people/rules/display-names"
@@ -38,7 +39,7 @@ export function handbookParts(
     rows: loads.map(({ bus, riders }) => ({
       key: bus.id,
       cells: [
-        `${bus.name} ${bus.plate}`.trim(),
+        vehicleTitle(bus),
         bus.stop,
         listedAs(participants, bus.leaderId)?.name ?? "",
         partiesOn(riders),

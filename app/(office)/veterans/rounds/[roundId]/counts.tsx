@@ -29,9 +29,11 @@ const Figures = ({ label, figures }: { label: string; figures: readonly Figure[]
 async function Stages({ label, lines }: { label: string; lines: readonly RoundLine[] }) {
   const t = await getTranslations("veterans")
   const tally = stageTallyOf(lines.flatMap(({ way, stop }) => (way ? [{ way, result: stop.result }] : [])))
-  const figures = FIGURES.filter((stage) => stage !== "lapsed" || tally.lapsed > 0).map((stage) => {
-    return { name: t(`stages.${stage}`), count: tally[stage], warns: stage === "carless" }
-  })
+  const figures = FIGURES.filter((stage) => (stage !== "lapsed" && stage !== "unplanned") || tally[stage] > 0).map(
+    (stage) => {
+      return { name: t(`stages.${stage}`), count: tally[stage], warns: stage === "carless" }
+    },
+  )
   return (
     <div>
       <p className="m-0 mb-1 text-ink-2 text-sm">{`${label} · ${t("paper.people", { count: lines.length })}`}</p>

@@ -3,6 +3,7 @@
 import { useTranslations } from "next-intl"
 import { Button } from "@/components/ui/button"
 import { useChosenRows } from "@/components/ui/list/tools"
+import { useToast } from "@/components/ui/toasts"
 import { useAction } from "@/components/ui/use-action"
 import { useList } from "@/components/ui/use-list"
 import type { DAY_STEPS } from "@/lib/veterans/schema/round"
@@ -12,10 +13,17 @@ import { dispatchRoundAction, tickRoundStopsAction } from "../../actions"
 export function TickChosen({ roundId, step }: { roundId: string; step: (typeof DAY_STEPS)[number] }) {
   const t = useTranslations("veterans")
   const list = useList()
+  const tell = useToast()
   const { keys, clear } = useChosenRows()
   const { run, busy } = useAction(tickRoundStopsAction, {
-    done: ({ count, skipped }) => t("way.ticked", { count, skipped: skipped.length, names: list(skipped) }),
-    onDone: clear,
+    onDone: ({ count, skipped }) => {
+      // Who was left out stays on the screen until it is closed.
+      tell(
+        t("way.ticked", { count, skipped: skipped.length, names: list(skipped) }),
+        skipped.length > 0 ? "refused" : "done",
+      )
+      clear()
+    },
   })
   return (
     <Button size="sm" busy={busy} onClick={() => run({ roundId, personIds: [...keys], step })}>

@@ -7,6 +7,7 @@ import { Link } from "@/components/ui/link"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import type { ServedRequest } from "@/lib/cars/cars/queries/requests"
+import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { dayAndTime, dayOf, timeOf } from "@/lib/kernel/zoned"
@@ -222,7 +223,7 @@ export function PickUps({
         ? t("arrivals.returned", { reason: returnReason })
         : t(state === "WAITING" ? "arrivals.toApprove" : "arrivals.noCar")
     const car = ride
-      ? `✓ ${timeOf(fromMinutes(ride.pickUpAt), zone)} ${ride.vehicleName} ${ride.plate} ${ride.driverName} ${ride.driverPhone}`
+      ? `✓ ${timeOf(fromMinutes(ride.pickUpAt), zone)} ${vehicleTitle({ name: ride.vehicleName, plate: ride.plate })} ${ride.driverName} ${ride.driverPhone}`
       : `▲ ${open}`
     return {
       key,
