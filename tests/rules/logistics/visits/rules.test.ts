@@ -47,7 +47,8 @@ test.each([
   ["孙桂香 女 52 石桥镇 镇长", "visit_words_unplaced"],
   ["孙桂香（下午到） 女 东关村 主任", "visit_words_unplaced"],
   ["孙桂香 女 东关村 请假", "visit_words_unplaced"],
-  ["财政局：孙桂香 预算科 科长", "visit_words_unplaced"],
+  ["孙桂香 女 河西镇 东关村 村支书", [["孙桂香", "FEMALE", "河西镇东关村", "村支书"]]],
+  ["副主任：\n孙桂香 女 县人大 委员", [["孙桂香", "FEMALE", "县人大", "委员，副主任"]]],
   ["顾明远\n13800138000\n？？？", "visit_line_unreadable"],
 ])("the pasted list %j is read whole or refused", (text, people) => {
   expect(read(text)).toEqual(people)

@@ -1,4 +1,5 @@
 import type { FileNote } from "@/lib/kernel/file-note"
+import { phrases } from "@/lib/kernel/listed"
 import type { CellProblem } from "@/lib/kernel/sheets/import"
 import { isRemark } from "@/lib/kernel/sheets/records"
 import { isChain } from "@/lib/kernel/words"
@@ -113,6 +114,9 @@ class LineReader {
     const labels = new Set(words.filter(({ label }) => label).map(({ text }) => text))
     for (const person of found) {
       const cells = { ...this.above, ...this.label, ...person.cells }
+      // A label on the line above gives way to the person's own word, and is kept as a remark.
+      const overruled = Object.entries(this.label).flatMap(([field, text]) => (cells[field] === text ? [] : text))
+      if (overruled.length > 0) cells.remark = phrases([...overruled, cells.remark], "zh-CN")
       const labelled = "unit" in this.label || labels.has(cells.unit ?? "")
       this.people.push({ row, cells, problems: person.problems, labelled })
       const counted = this.counted.at(-1)

@@ -10,7 +10,7 @@ import { type PersonRecord, readNameLines } from "./name-lines"
 import { asRows } from "./reshape"
 import { kindOfWord } from "./words"
 
-/** A form has no remark. So a further post joins the first, and an unknown word is the post of somebody who has a unit and none. */
+/** A form has no remark. So a further unit or post joins the first, and an unknown word is the post of somebody who has a unit and none. */
 function withPosts(person: PersonRecord): PersonRecord {
   const { remark, ...cells } = person.cells
   const rest: string[] = []
@@ -18,7 +18,9 @@ function withPosts(person: PersonRecord): PersonRecord {
     const kind = kindOfWord(word)
     const isNeed = Object.values(needsFrom(word)).some(Boolean)
     const mayBePost = (isNameLike({ kind }) || kind === "other") && /^\p{Script=Han}+$/u.test(word) && !isNeed
-    if (kind === "post" || (mayBePost && cells.unit && !cells.post)) cells.post = phrases([cells.post, word], "zh-CN")
+    if (kind === "unit") cells.unit = `${cells.unit ?? ""}${word}`
+    else if (kind === "post" || (mayBePost && cells.unit && !cells.post))
+      cells.post = phrases([cells.post, word], "zh-CN")
     else rest.push(word)
   }
   return { ...person, cells: rest.length > 0 ? { ...cells, remark: phrases(rest, "zh-CN") } : cells }
