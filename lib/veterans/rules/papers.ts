@@ -93,7 +93,10 @@ export function routesPaper(
     return [
       { kind: index === 0 ? "heading" : "page", text: heading.filter(Boolean).join(" · ") },
       { kind: "facts", rows: facts.filter(([, value]) => value !== "") },
-      routeTable(round, ofDay, words),
+      {
+        ...routeTable(round, ofDay, words),
+        continued: t("paper.continued", { team: team.name, day: dayWords(day, locale) }),
+      },
     ]
   })
   return { title: t("paper.routes", { title: round.title }), subtitle: t("paper.keepSafe"), landscape: true, blocks }

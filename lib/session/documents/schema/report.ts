@@ -11,6 +11,8 @@ export type ReportTable = {
   readonly rows: readonly (readonly (string | number)[])[]
   /** Rows are high enough to be written in by hand. */
   readonly handwritten?: boolean
+  /** Stands above the table on each page after its first. */
+  readonly continued?: string
 }
 
 /** A hall in seat units, with a label on each seat, named places, and ways that end in an arrow. */

@@ -15,16 +15,19 @@
   let first = part.rows.slice(0, calc.min(5, part.rows.len()))
   let amounts = range(part.columns.len()).map(x => first.any(row => is-amount(row.at(x))))
   set text(size: 9.5pt)
-  let piece(rows, headed) = table(
+  let continued = part.at("continued", default: "")
+  // The repeated header carries it, and puts it into the margin above.
+  let running(first) = context if here().page() > first { place(top + left, dy: -22pt, box(width: 170mm, text(size: 11pt, weight: "bold", continued))) }
+  let piece(rows, headed, lead: none) = table(
     columns: part.columns.map(column => column.width * 1fr),
     inset: (x, y) => (x: 4pt, y: if tall and (y > 0 or not headed) { 10pt } else { 5pt }),
     stroke: hair,
     fill: (x, y) => if y == 0 and headed { rgb("#0000000d") },
     align: (x, y) => horizon + if amounts.at(x) { right } else if counts.at(x) { center } else { left },
-    ..if headed { (table.header(..part.columns.map(column => text(weight: "bold", column.header))),) },
+    ..if headed { (table.header(..part.columns.enumerate().map(((x, column)) => if x == 0 { lead } + text(weight: "bold", column.header))),) },
     ..rows.flatten().map(value => table.cell(breakable: str(value).len() > 900, if value == "" and tall { hide[0] } else { str(value) })),
   )
-  if kept == 0 { piece(part.rows, true) } else {
+  if kept == 0 and continued != "" { context piece(part.rows, true, lead: running(here().page())) } else if kept == 0 { piece(part.rows, true) } else {
     block(below: 0pt, piece(part.rows.slice(0, -kept), true))
     block(above: 0pt, sticky: true, breakable: false, piece(part.rows.slice(-kept), false))
   }
