@@ -12,7 +12,8 @@ import { kindOfWord } from "./words"
 
 /** A form has no remark. So a further unit or post joins the first, and an unknown word is the post of somebody who has a unit and none. */
 function withPosts(person: PersonRecord): PersonRecord {
-  const { remark, ...cells } = person.cells
+  const { remark, ...others } = person.cells
+  const cells: Record<string, string> = { ...others }
   const rest: string[] = []
   for (const word of remark?.split("，") ?? []) {
     const kind = kindOfWord(word)
