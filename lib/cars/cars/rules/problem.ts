@@ -10,12 +10,10 @@ import {
 import { DAY } from "@/lib/kernel/day-minutes"
 import { type Interval, overlaps, uncovered } from "@/lib/kernel/interval"
 import type { Refusal } from "@/lib/kernel/outcome"
-import { isSame } from "@/lib/kernel/same"
 import type { Driver, Vehicle } from "../schema/fleet"
 import type { CarRequest } from "../schema/request"
-import { type CarPlan, type Draft, OUTAGE, type PlannedTrip, type RideKey, type Stop, type Trip } from "../schema/trip"
+import { type CarPlan, OUTAGE, type RideKey, type Trip } from "../schema/trip"
 import { approvalLacking } from "./approval"
-import { doorByDoor } from "./door-order"
 import { driverUnfit, vehicleUnfit } from "./fitness"
 import { placeWithoutDrive } from "./judge"
 import { type Loan, loansFor, needOf } from "./loans"
@@ -266,40 +264,4 @@ export function poseProblem(
     forHire: hired.length > 0 ? hired : [{ ...duty, id: CAR_TO_HIRE, seats, tariff: tariffs[CAR_TO_HIRE] }],
   }
   return { problem, driverIds, rides, movable, withoutOwnDriver: loans.map(({ vehicle }) => vehicle.id) }
-}
-
-/** The trips that the search has found, as a draft. A trip that keeps some of its riders keeps its number. */
-export function draftOf({ driverIds, rides, movable }: Posed, found: readonly PromisedTrip[]): Draft {
-  const searched = found.map(
-    ({ vehicle, leaves, returns, stops }): PlannedTrip => ({
-      id: "",
-      vehicleId: vehicle,
-      driverId: driverIds.get(vehicle) ?? null,
-      from: leaves,
-      to: Math.max(returns, leaves + 1),
-      stops: stops.map(
-        ({ request, leg, kind, place, begin }): Stop => ({
-          requestId: request,
-          leg: rides.get(request)?.[leg === "out" ? 0 : 1]?.leg ?? "OUT",
-          kind: kind === "pickUp" ? "PICK_UP" : "DROP_OFF",
-          placeId: place,
-          at: begin,
-        }),
-      ),
-    }),
-  )
-  const unpromised = [...rides.values()].flat().filter((ride) => !tripOf(movable, ride))
-  const trips = searched.map((trip) => ({ ...trip, stops: doorByDoor(trip.stops, unpromised) }))
-  const isKept = (trip: PlannedTrip, old: PlannedTrip): boolean =>
-    trip.vehicleId === old.vehicleId && isSame(trip.stops, old.stops)
-  const spare = new Set(movable.filter((old) => !trips.some((trip) => isKept(trip, old))))
-  const put = trips
-    .filter((trip) => !movable.some((old) => isKept(trip, old)))
-    .map((trip) => {
-      const kin = [...spare].filter(({ stops }) => stops.some((stop) => trip.stops.some(isRide(stop))))
-      const old = kin.find(({ vehicleId }) => vehicleId === trip.vehicleId) ?? kin[0]
-      if (old) spare.delete(old)
-      return { ...trip, id: old?.id ?? "" }
-    })
-  return { put, cancel: [...spare].map(({ id }) => id) }
 }

@@ -1,10 +1,11 @@
 import type { PromisedTrip } from "@/lib/cars/dispatch/schema"
 import type { Interval } from "@/lib/kernel/interval"
 import type { CarPlan, ChangeKind, Draft } from "../schema/trip"
+import { draftOf } from "./found-trips"
 import { lateSeat } from "./late-seat"
 import { followedBy, joined, planAfter, planShown } from "./moves"
 import { standingOf } from "./precedence"
-import { draftOf, type Posed, poseProblem, ridesToDispatch, type Tariffs } from "./problem"
+import { type Posed, poseProblem, ridesToDispatch, type Tariffs } from "./problem"
 import { type Ride, tripOf } from "./rides"
 
 export type PlannedDay = { readonly plan: CarPlan; readonly day: string; readonly span: Interval }
