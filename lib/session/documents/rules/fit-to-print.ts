@@ -17,6 +17,7 @@ const inWords = (cell: string, locale: Locale): string => weekdaysInWords(stored
 const withOfficialHeads = (table: ReportTable): ReportTable => ({
   ...table,
   title: weekdaysInWords(table.title),
+  ...(table.continued && { continued: weekdaysInWords(table.continued) }),
   columns: table.columns.map((column) => ({ ...column, header: weekdaysInWords(column.header) })),
 })
 
