@@ -1,4 +1,4 @@
-import { readdirSync } from "node:fs"
+import { readdirSync, readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { describe, expect, test } from "vitest"
 import { chainFrom, NEEDS } from "./support/architecture/areas"
@@ -296,4 +296,15 @@ test("imports are found in every form they are written in", () => {
       .map(({ specifier, typeOnly }) => `${specifier}${typeOnly ? " (type)" : ""}`)
       .sort(),
   ).toEqual(["./side", "a (type)", "b (type)", "d", "g", "h", "i", "j (type)"])
+})
+
+test("a test that replaces a module loads the modules anew, before and after, because files share them", () => {
+  const replacing = readdirSync(`${root}/tests`, { recursive: true, encoding: "utf8" })
+    .filter((file) => /\.tsx?$/.test(file))
+    .map((file) => ({ file, source: readFileSync(`${root}/tests/${file}`, "utf8") }))
+    .filter(({ source }) => /^vi\.mock\(/m.test(source))
+  expect(replacing.length).toBeGreaterThan(10)
+  expect(
+    replacing.filter(({ source }) => source.split("vi.resetModules()").length < 3).map(({ file }) => file),
+  ).toEqual([])
 })

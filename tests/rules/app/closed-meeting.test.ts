@@ -1,10 +1,14 @@
 import { type ComponentProps, createElement } from "react"
-import { expect, it, vi } from "vitest"
+import { afterAll, expect, it, vi } from "vitest"
 import { PlaceFields } from "@/app/(office)/events/[eventId]/change/_components/place-fields"
 import { DeskDialogs } from "@/components/schedule/board/desk-dialogs"
 import { indexRoster } from "@/lib/core/meetings/rules/roster-index"
 import { htmlIn } from "@/tests/support/html"
 
+vi.hoisted(() => vi.resetModules())
+afterAll(() => {
+  vi.resetModules()
+})
 vi.mock("@/components/ui/dialog", () => ({
   Dialog: ({ children, footer }: Record<string, never>) => createElement("div", null, children, footer),
   ConfirmDialog: () => null,

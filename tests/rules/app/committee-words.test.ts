@@ -1,5 +1,5 @@
 import { createElement, type ReactElement } from "react"
-import { expect, it, vi } from "vitest"
+import { afterAll, expect, it, vi } from "vitest"
 import { JoinsFields } from "@/app/(office)/events/[eventId]/change/_components/happened-fields"
 import { AssemblyProvider } from "@/components/core/events/assembly"
 import { ReceiptFilter } from "@/components/core/notices/receipt-filter"
@@ -12,6 +12,10 @@ import { WHOLE_LIST } from "@/lib/core/people/schema/roster-view"
 import { seatingSettings } from "@/lib/seating/schema"
 import { htmlIn } from "@/tests/support/html"
 
+vi.hoisted(() => vi.resetModules())
+afterAll(() => {
+  vi.resetModules()
+})
 vi.mock("next/navigation", async (original) => ({ ...(await original()), useParams: () => ({ eventId: "e" }) }))
 
 const htmlOf = (element: ReactElement, assembly: Assembly): string =>

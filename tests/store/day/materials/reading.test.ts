@@ -1,4 +1,4 @@
-import { expect, test, vi } from "vitest"
+import { afterAll, expect, test, vi } from "vitest"
 import { GET as look } from "@/app/p/[link]/look/route"
 import { GET as original } from "@/app/p/[link]/materials/[materialId]/original/route"
 import { GET as paper } from "@/app/p/[link]/materials/[materialId]/route"
@@ -13,6 +13,10 @@ import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { pdfFile, readablePaper } from "./papers"
 
+vi.hoisted(() => vi.resetModules())
+afterAll(() => {
+  vi.resetModules()
+})
 vi.mock("next/headers", () => ({
   cookies: async () => new Map([["huiwu-size", { value: "huge" }]]),
   headers: async () => new Headers(),
