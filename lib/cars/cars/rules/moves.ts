@@ -12,11 +12,10 @@ import {
 } from "../schema/trip"
 import { driverUnfit } from "./fitness"
 import { holdsBeside, judgeDraft, placeWithoutDrive } from "./judge"
-import { minutesAt } from "./needs"
 import { isDriven, isOnRoad, stopsPassed } from "./progress"
-import { dayIn, hasStarted, isRide, pickUpsOf, type Ride, requestIn, ridesWith, tripOf, withPut } from "./rides"
+import { dayIn, hasStarted, isRide, pickUpsOf, type Ride, ridesWith, tripOf, withPut } from "./rides"
 import { driveIn } from "./roads"
-import { driven, insertions, stopsFor, tripThrough } from "./timing"
+import { driven, insertions, leaves, stopsFor, tripThrough } from "./timing"
 import { withWaysBack } from "./way-back"
 
 const judged = (plan: CarPlan, draft: Draft): Outcome<Draft> => {
@@ -204,9 +203,8 @@ export function moveTrip(
 
 /** The minutes for which a car stands idle before a stop. */
 function idleBefore(plan: CarPlan, last: Stop, stop: Stop): number {
-  const door = minutesAt(requestIn(plan, last.requestId), last)
   const drive = driveIn(plan, last.placeId, stop.placeId)?.minutes ?? 0
-  return stop.kind === "PICK_UP" ? Math.max(0, stop.at - last.at - door - drive) : 0
+  return stop.kind === "PICK_UP" ? Math.max(0, stop.at - leaves(plan, last) - drive) : 0
 }
 
 /** A trip is late: all that it has yet to do is later, until it makes that up where it would have stood. Trips to come that it then runs into lose their riders. */

@@ -7,7 +7,7 @@ import { driveIn, drivesOf, metresOf } from "./roads"
 export const STEP = 5
 
 /** When the car drives on from a stop. */
-function leaves(plan: CarPlan, stop: Stop | undefined): number {
+export function leaves(plan: CarPlan, stop: Stop | undefined): number {
   return stop ? stop.at + minutesAt(plan.requests.find(({ id }) => id === stop.requestId) ?? {}, stop) : 0
 }
 

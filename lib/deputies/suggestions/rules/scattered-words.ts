@@ -1,3 +1,4 @@
+import { groupedBy } from "@/lib/kernel/grouped"
 import { type ItemText, TEXT_PARTS } from "../schema/item"
 import { piecesOf } from "./terms"
 
@@ -8,10 +9,11 @@ type Handed = { readonly text: ItemText; readonly units: readonly string[] }
 
 /** The pairs in the titles that go with all units alike, as the name of a township does. */
 export function scatteredPairs(past: readonly Handed[]): Set<string> {
-  const holders = new Map<string, Handed[]>()
-  for (const item of past)
-    for (const pair of new Set(piecesOf(item.text.title))) holders.set(pair, [...(holders.get(pair) ?? []), item])
-  const isScattered = (items: readonly Handed[]): boolean =>
+  const holders = groupedBy(
+    past.flatMap(({ text, units }) => [...new Set(piecesOf(text.title))].map((pair) => ({ pair, units }))),
+    ({ pair }) => pair,
+  )
+  const isScattered = (items: readonly Pick<Handed, "units">[]): boolean =>
     items.length >= SCATTERED.titles &&
     items
       .flatMap(({ units }) => units)
