@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto"
 import type { Actor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { accept, refuse } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { db, type Tx } from "@/lib/platform/db"
@@ -14,13 +15,7 @@ export type LinkRefusal =
 
 export type IssuedLink = { readonly participationId: string; readonly path: string }
 
-type Row = {
-  id: string
-  tokenHash: string
-  seenVersion: number
-  language: string | null
-  standingLinkId: string | null
-}
+type Row = { id: string; tokenHash: string; standingLinkId: string | null }
 export type LinkHolder = { id: string; person: { name: string }; links: readonly Row[] }
 
 const key = (): Buffer => derivedKey("personal-link")
@@ -31,7 +26,7 @@ const HOLDER = {
   links: {
     where: { revokedAt: null },
     orderBy: { createdAt: "asc" },
-    select: { id: true, tokenHash: true, seenVersion: true, language: true, standingLinkId: true },
+    select: { id: true, tokenHash: true, standingLinkId: true },
   },
 } as const
 
@@ -71,14 +66,21 @@ export function printableLink(holder: LinkHolder, standingLinkId: string | null 
 /** Creates a link for each of these people. Acknowledged changes and the chosen language stay. */
 export async function makeLinks(
   tx: Tx,
-  holders: readonly Omit<LinkHolder, "person">[],
+  holders: readonly { id: string }[],
   standingLinkId: string | null = null,
 ): Promise<IssuedLink[]> {
   const secret = key()
+  const earlier = await tx.personalLink.findMany({
+    where: { participationId: { in: holders.map(({ id }) => id) } },
+    orderBy: { createdAt: "asc" },
+    select: { participationId: true, seenVersion: true, language: true },
+  })
+  const linksOf = groupedBy(earlier, ({ participationId }) => participationId)
   const made = holders.map((holder) => {
     const id = randomUUID()
-    const seenVersion = Math.max(0, ...holder.links.map((link) => link.seenVersion))
-    const language = holder.links.findLast((link) => link.language !== null)?.language ?? null
+    const links = linksOf.get(holder.id) ?? []
+    const seenVersion = Math.max(0, ...links.map((link) => link.seenVersion))
+    const language = links.findLast((link) => link.language !== null)?.language ?? null
     return { id, participationId: holder.id, seenVersion, language, standingLinkId, token: linkToken(id, secret) }
   })
   await tx.personalLink.createMany({
@@ -107,11 +109,7 @@ export async function makeMissingLinks(tx: Tx, eventId: string, participationIds
   const without = await tx.$queryRaw<{ id: string }[]>`
     SELECT unnest(${participationIds}::text[]) AS id
     EXCEPT SELECT "participationId" FROM "PersonalLink" WHERE "participationId" = ANY(${participationIds}) AND "revokedAt" IS NULL`
-  if (without.length > 0)
-    await makeLinks(
-      tx,
-      without.map(({ id }) => ({ id, links: [] })),
-    )
+  if (without.length > 0) await makeLinks(tx, without)
 }
 
 /** The path of the page to which a standing link leads this person. Callers check that it may lead there. */
@@ -131,7 +129,7 @@ export async function endPersonalLinks(tx: Tx, ids: string[], renew: boolean, no
   const where = { links: { some: { id: { in: ids } } } }
   for (const { eventId } of await tx.participation.groupBy({ by: ["eventId"], where, orderBy: { eventId: "asc" } }))
     await lockLinks(tx, eventId)
-  const holders = await tx.participation.findMany({ where, select: HOLDER })
+  const holders = await tx.participation.findMany({ where, select: { id: true } })
   await tx.personalLink.updateMany({ where: { id: { in: ids }, revokedAt: null }, data: { revokedAt: now } })
   if (renew) await makeLinks(tx, holders)
 }
