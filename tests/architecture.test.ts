@@ -255,6 +255,11 @@ describe("each law notices an offender, and lets the honest one pass", () => {
       { "lib/a.ts": plain },
     ]),
     [
+      "nothing is in the source for tests alone",
+      { "lib/a.ts": "/** Like a. */\nexport const a = 1\nexport const b = 2", "lib/b.ts": `import { b } from "./a"` },
+      { "lib/a.ts": "export const a = 1\nexport const b = a", "lib/b.ts": `import { b } from "./a"` },
+    ],
+    [
       "related rows are counted by groupBy or count",
       { "lib/core/people/queries/a.ts": `select: { _count: { select: { rooms: true } } }` },
       { "lib/core/people/queries/a.ts": `groupBy({ by: ["venueId"], where, _count: true })` },

@@ -6,8 +6,6 @@ import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { hashPassword } from "@/lib/platform/password-hash"
 import { derivedKey } from "@/lib/platform/secret"
-import { DEMO_TITLE, loadSession } from "./demo/load-session"
-import { ordinaryWeek } from "./demo/ordinary-week"
 
 export type DemoAccess = {
   readonly accounts: readonly { readonly loginName: string; readonly password: string; readonly role: string }[]
@@ -56,15 +54,6 @@ export async function demoUsers(): Promise<Map<Role, UserActor>> {
   if ((await db().user.count()) === 0) await chooseSharing(THE_PROGRAM, { on: true, restricted: [] })
   for (const account of ACCOUNTS) users.set(account.role, await demoUser(account))
   return users
-}
-
-/** Loads the sample session on its fixed days, through the product's own stores. Can be repeated without effect. */
-export async function loadDemo(): Promise<DemoAccess> {
-  const users = await demoUsers()
-  const known = await db().event.findFirst({ where: { title: DEMO_TITLE } })
-  const event = known ?? (await loadSession(users))
-  if (!known) await ordinaryWeek(users, event.id)
-  return demoAccess(users, event.id)
 }
 
 /** Joins the accounts to their people on the session's list, and says how to sign in. */

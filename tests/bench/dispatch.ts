@@ -1,10 +1,9 @@
-import { judgePlacement } from "@/lib/cars/dispatch/rules/judge"
-import { propose } from "@/lib/cars/dispatch/rules/propose"
 import { planTours } from "@/lib/cars/dispatch/rules/tours/plan"
 import { OFFICE_DAY, randomRound } from "../support/dispatch/days"
 import { faultsOf } from "../support/dispatch/evaluate"
 import { faultsOfDay, faultsOfTours } from "../support/dispatch/evaluate-day"
 import { generatedInstance, type Instance, instanceOf } from "../support/dispatch/instances"
+import { propose } from "../support/dispatch/propose"
 import { solved } from "../support/dispatch/solve"
 import { foreignFile, foreignPath } from "../support/foreign-data"
 import { peerResult } from "./dispatch/peer"
@@ -102,9 +101,6 @@ function officeLines(): BenchLine[] {
       ...(waysOut[0].ways.length === 3 ? [] : ["no three ways out"]),
     ],
   )
-  const board = { ...OFFICE_DAY, previous: propose(OFFICE_DAY).trips }
-  const placements = board.requests.flatMap(({ id }) => board.vehicles.map((car) => ({ request: id, vehicle: car.id })))
-  const judging = timed(() => placements.map((placement) => judgePlacement(board, placement)))
   const round = randomRound(400, 6, 5, 1)
   const tours = overSeeds(
     "Tours of 400 veterans, 6 teams, 5 days",
@@ -112,7 +108,7 @@ function officeLines(): BenchLine[] {
     (seed) => planTours(round, { seed }),
     (plan) => [...faultsOfTours(round, plan), ...plan.unplaced.map(({ stop }) => `${stop} is left out`)],
   )
-  return [day, ms("Judging a placement on that day", judging.cpu / placements.length, 8, "processor time"), tours]
+  return [day, tours]
 }
 
 /** Each figure is the median of five seeds, and each plan is checked. A race ends early when it reaches the best value. */

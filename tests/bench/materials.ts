@@ -1,4 +1,4 @@
-import { issueLinks } from "@/lib/core/accounts/store/links"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { db } from "@/lib/platform/db"
 import { readablePaper } from "../store/day/materials/papers"
 import { accepted } from "../store/workflows/publishing/flow"
@@ -17,7 +17,9 @@ export async function bench(): Promise<BenchLine[]> {
     const { eventId } = await largeEvent(actor, { people: READERS, delegations: 10, meetings: 3, seated: 0 })
     const materialId = await readablePaper(actor, { eventId, form: "screen" }, new Date())
     const ids = (await db().participation.findMany({ where: { eventId } })).map(({ id }) => id)
-    return accepted(await issueLinks(actor, eventId, ids)).map(({ path }) => `${path}/materials/${materialId}/picture`)
+    return accepted(await linkTokensFor(actor, eventId, ids)).map(
+      ({ path }) => `${path}/materials/${materialId}/picture`,
+    )
   })
   const product = await startProduct(data, await freePort())
   try {

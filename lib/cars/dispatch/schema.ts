@@ -168,19 +168,6 @@ export type DispatchPlan = DayTrips & {
   readonly unserved: readonly { readonly request: string; readonly reason: UnservedReason }[]
 }
 
-/** A request, or one of its legs, put into a car by hand. `shift` moves its windows by so many minutes. */
-export type Placement = {
-  readonly request: string
-  readonly vehicle: string
-  readonly leg?: LegName
-  readonly shift?: number
-}
-
-/** `request` is the request as it must be stored if the placement is taken. */
-export type Verdict =
-  | ({ readonly ok: true; readonly request: RideRequest } & DayTrips)
-  | { readonly ok: false; readonly why: RequestFault | Obstacle | { readonly code: "not_found" | "trip_fixed" } }
-
 /**
  * A way to serve a request after all. `as_asked`: it fits without a concession. `share`: with `sharesWith`, perhaps at another
  * time. `shift`: at another time. `shift_other`: `other` rides at another time. `release`: the car does not wait for it, or for

@@ -202,14 +202,6 @@ export const setAgendaInput = z.object({
 })
 export type SetAgenda = z.output<typeof setAgendaInput>
 
-/** Moves the meeting under another one (null = top level) before `beforeId` (null = last). */
-const placeMeetingInput = z.object({
-  ...oneMeeting,
-  parentId: idInput.nullable(),
-  beforeId: idInput.nullable().default(null),
-})
-export type PlaceMeeting = z.output<typeof placeMeetingInput>
-
 /** Refusals of the stores of meetings. `from`, `until` and `now` are formatted times in the event's zone. */
 export type MeetingRefusal =
   | { readonly code: "meeting_has_register" }

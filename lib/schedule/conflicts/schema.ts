@@ -1,31 +1,10 @@
 import type { MealTime } from "@/lib/core/events/schema"
-import type { MeetingPlan, ScopeRole } from "@/lib/core/meetings/schema"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { OwnDays } from "@/lib/core/office/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import type { PlainSaid } from "@/lib/core/presence/rules/plain"
 import type { RoomDto, TravelMinutes } from "@/lib/core/venues/schema"
 import type { Severity, SeverityChoice } from "@/lib/kernel/severity"
-
-const SUBJECT_KINDS = ["ROOM", "PERSON", "CAR", "BED"] as const
-type SubjectKind = (typeof SUBJECT_KINDS)[number]
-
-/**
- * One row of the ledger: who or what is taken, when and why. Minutes since the epoch, including set-up and clear-away.
- */
-export type Occupancy = {
-  subjectKind: SubjectKind
-  /** A room id, or the participation id of a person of the plan. */
-  subjectId: string
-  from: number
-  to: number
-  cause: "MEETING" | "BOOKING" | "CLOSURE" | "APPOINTMENT"
-  causeId: string
-  title: string
-  role: ScopeRole | ""
-  exclusive: boolean
-  setUpMinutes: number
-  clearAwayMinutes: number
-}
 
 /**
  * Holds of this plan's rooms and people by other events, bookings, closures and appointments. ROOM: subjectId = room

@@ -1,9 +1,9 @@
 import { DEMO_TITLE } from "@/lib/cli/demo/load-session"
-import { loadDemo } from "@/lib/cli/demo-data"
 import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { standingAddresses } from "@/lib/core/directory/store/standing-addresses"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { loadDemo } from "@/tests/support/fixed-sample"
 import { prepared } from "../prepared"
 
 export type Stage = {

@@ -6,6 +6,7 @@ import { OWN_TABLES, withOwnTable } from "./own-tables"
 import { FIRST_TO_ASK, floorOf, type Place, PURE_ROOMS, placeOf, ROOMS } from "./place"
 import type { Import, Module } from "./scan"
 import { STILL_TOO_LONG } from "./still-too-long"
+import { unusedValues } from "./unused"
 
 type Law = { readonly name: string; readonly broken: (modules: readonly Module[]) => string[] }
 
@@ -182,6 +183,8 @@ const cycles: Law = {
 
 const homes: Law = { name: "what has one home is not written twice", broken: secondCopies }
 
+const unused: Law = { name: "nothing is in the source for tests alone", broken: unusedValues }
+
 const names: Law = { name: "variables, parameters and functions say what they are", broken: vagueNames }
 
 /** `_count: { select }` groups the whole table of the relation, however few rows are asked for. */
@@ -223,6 +226,7 @@ export const LAWS: readonly Law[] = [
   homes,
   lists,
   names,
+  unused,
   counts,
   cycles,
 ]

@@ -28,12 +28,6 @@ export function priceFor(prices: readonly Price[], trip: Omit<PricedTrip, keyof 
 const drivingFen = (price: Price, { metres }: Use): number => price.tripFen + Math.round((price.kmFen * metres) / 1000)
 const waitingFen = (price: Price, { waitingMinutes }: Use): number => Math.round((price.waitFen * waitingMinutes) / 60)
 
-/** What a trip costs, in fen; null when the list has no price for it. */
-export function tripPrice(prices: readonly Price[], trip: PricedTrip): number | null {
-  const price = priceFor(prices, trip)
-  return price && drivingFen(price, trip) + waitingFen(price, trip)
-}
-
 /**
  * Each ride's share, in fen. The drive and `extraFen` (tolls) are split by how far each rode, and the waiting by how long the car
  * waited for each. The shares add up to the whole exactly. Without a price only the tolls are split.

@@ -105,8 +105,7 @@ export class Obstacles {
     return { code: "no_car", cars: vehicles.map((car) => ({ vehicle: car.id, obstacle: this.of(job, car) })) }
   }
 
-  /** `ride`: only this one has to be in the car. */
-  of(job: Job, vehicle: Vehicle, ride?: number): Obstacle {
+  private of(job: Job, vehicle: Vehicle): Obstacle {
     const { model } = this.routes
     const { request } = job
     if (request.vehicles && !request.vehicles.includes(vehicle.id)) return { code: "not_allowed" }
@@ -116,8 +115,7 @@ export class Obstacles {
       const trial = this.trials.get(name)
       if (!trial) return null
       const own = trial.model.jobs[model.jobOfRide[job.firstRide] as number] as Job
-      const allows = (tried: number, shift: number): boolean =>
-        (ride !== undefined && tried !== ride) || trial.model.shifts[shift]?.vehicle === vehicle
+      const allows = (_ride: number, shift: number): boolean => trial.model.shifts[shift]?.vehicle === vehicle
       const met = new Inserter(trial).insert(own, allows) ? metBy(trial, own) : null
       trial.rollBack()
       return met

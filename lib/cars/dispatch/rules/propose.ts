@@ -1,5 +1,4 @@
 import type { DispatchPlan, DispatchProblem, Proposal } from "../schema"
-import { type Effort, planDay } from "./plan"
 import { waysOut } from "./ways-out"
 
 /** A proposal has ways out for this many unserved requests. Those of the others are asked for one by one. */
@@ -10,7 +9,3 @@ export function withWaysOut(problem: DispatchProblem, plan: DispatchPlan): Propo
   const open = plan.unserved.filter(({ reason }) => reason.code !== "duplicate_id").slice(0, MOST_WITH_WAYS_OUT)
   return { ...plan, waysOut: open.map(({ request }) => ({ request, ways: waysOut(planned, request) })) }
 }
-
-/** Plans the day, and finds the ways out for what it cannot serve. */
-export const propose = (problem: DispatchProblem, effort?: Effort): Proposal =>
-  withWaysOut(problem, planDay(problem, effort))

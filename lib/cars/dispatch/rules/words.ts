@@ -1,10 +1,10 @@
 import type { Sentence, SentenceValue } from "@/lib/kernel/sentence"
-import type { Obstacle, RequestFault, Verdict } from "../schema"
+import type { Obstacle, RequestFault } from "../schema"
 
 /** What the caller calls a place and a request, such as by its passenger. */
 export type DispatchNames = { readonly place: (id: string) => string; readonly request: (id: string) => string }
 
-type Why = RequestFault | Obstacle | (Verdict & { readonly ok: false })["why"] | { readonly code: "no_car" }
+type Why = RequestFault | Obstacle | { readonly code: "no_car" }
 
 const rounded = (minutes: number): number => Math.round(minutes * 100) / 100
 
@@ -19,7 +19,7 @@ function valuesOf(why: Why, names: DispatchNames): Record<string, SentenceValue>
 }
 
 /**
- * The sentence (messages `dispatch`) for a fault, an obstacle or a verdict's "why not". That of `no_car` is a heading for the
+ * The sentence (messages `dispatch`) for a fault or an obstacle. That of `no_car` is a heading for the
  * obstacles of the cars. Times are read as minutes since the epoch.
  */
 export function whySentence(why: Why, names: DispatchNames): Sentence {

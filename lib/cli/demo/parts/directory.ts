@@ -9,7 +9,7 @@ import { accept } from "@/lib/kernel/outcome"
 import { db, inTransaction } from "@/lib/platform/db"
 import { must } from "../must"
 import { type DemoOffice, type Listed, listedIn } from "../office"
-import { roomId } from "../ordinary-week"
+import { roomId } from "../own-room"
 import { COMMITTEE_ROOM } from "./premises"
 
 const TERM = "第十九届"

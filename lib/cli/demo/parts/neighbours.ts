@@ -15,7 +15,7 @@ import { writeIcs } from "@/lib/platform/ics"
 import { at, workingDayAfter } from "../days"
 import { must } from "../must"
 import { bodyIdOf, type DemoOffice } from "../office"
-import { roomId } from "../ordinary-week"
+import { roomId } from "../own-room"
 import { callMeeting } from "../steps/small-meeting"
 import { COMMITTEE_ROOM } from "./premises"
 

@@ -5,7 +5,7 @@ import { saveRoom } from "@/lib/core/venues/store/room"
 import { db } from "@/lib/platform/db"
 import { must } from "../must"
 import type { DemoOffice } from "../office"
-import { OFFICE_NAME, ownRoom } from "../ordinary-week"
+import { OFFICE_NAME, ownRoom } from "../own-room"
 
 /** It is always open, so that a meeting can be in session at whatever hour the demo is loaded. */
 export const COMMITTEE_ROOM = "常委会会议室"

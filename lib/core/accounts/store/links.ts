@@ -1,6 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { noteKnownPages } from "./known-links"
@@ -25,39 +25,6 @@ const record = (tx: Tx, actor: Actor, eventId: string, action: string, holders: 
     },
     after: { people: holders.length },
   })
-
-/**
- * Issues new links and revokes the old ones (e.g. after a lost slip). Requires the area people or notices. The returned
- * paths are for showing once; use linkTokensFor for printing.
- */
-export function issueLinks(
-  actor: Actor,
-  eventId: string,
-  participationIds: readonly string[],
-): Promise<Outcome<IssuedLink[], LinkRefusal>> {
-  return inTransaction(async (tx) => {
-    const holders = await lockLinkHolders(tx, actor, eventId, participationIds)
-    if (!holders.ok) return holders
-    const participationId = { in: holders.value.map((holder) => holder.id) }
-    await tx.personalLink.updateMany({ where: { participationId, revokedAt: null }, data: { revokedAt: clock.now() } })
-    const links = await makeLinks(tx, holders.value)
-    await record(tx, actor, eventId, "link.issue", holders.value)
-    await noteKnownPages(tx, actor, participationIds)
-    return accept(links)
-  })
-}
-
-/** Issues one new link; see issueLinks. */
-export async function issueLink(
-  actor: Actor,
-  eventId: string,
-  participationId: string,
-): Promise<Outcome<IssuedLink, LinkRefusal>> {
-  const links = await issueLinks(actor, eventId, [participationId])
-  if (!links.ok) return links
-  const link = links.value[0]
-  return link ? accept(link) : refuse({ code: "no_such_person" })
-}
 
 /**
  * The current links of these people, for slips and messages. Creates missing ones. Printing again gives the same links.

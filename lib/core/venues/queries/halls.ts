@@ -25,6 +25,3 @@ export const hallOf = async (actor: Actor, roomId: string): Promise<HallDto | nu
 
 /** A hall by id, for seating and documents inside a transaction. No permission check. */
 export const plainHall = (hallId: string, tx: Tx = db()): Promise<HallDto | null> => findHall({ id: hallId }, tx)
-
-/** The hall of a room, for rules and stores. No permission check. */
-export const plainHallOfRoom = (roomId: string, tx: Tx = db()): Promise<HallDto | null> => findHall({ roomId }, tx)

@@ -1,6 +1,5 @@
 import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
-import { db, type Tx } from "@/lib/platform/db"
-import { mayReadVenues } from "../policy"
+import type { Tx } from "@/lib/platform/db"
 
 /**
  * What depends on a room. `meetings`: the number of all meetings. `titles`: up to ten titles from events the actor may
@@ -38,7 +37,3 @@ export async function plainUsage(tx: Tx, actor: Actor, roomId: string): Promise<
   const otherHolds = bookings + series + blocks
   return { meetings, titles: named.map((meeting) => meeting.title), otherHolds, plans, hasHall: halls > 0 }
 }
-
-/** What depends on a room, shown before it is deleted; null for delegates. */
-export const roomUsage = async (actor: Actor, roomId: string): Promise<RoomUsage | null> =>
-  mayReadVenues(actor) ? plainUsage(db(), actor, roomId) : null

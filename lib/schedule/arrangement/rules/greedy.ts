@@ -1,10 +1,9 @@
 import { chance, type Dice, whole } from "@/lib/kernel/dice"
-import type { Arranged, Assignment, Problem } from "../schema"
-import { type Compiled, compile } from "./compile"
+import type { Assignment } from "../schema"
+import type { Compiled } from "./compile"
 import { HARD } from "./packed"
-import { scoreOf } from "./score"
 import { softAlone } from "./soft"
-import { assignmentsOf, judge, judgeRoom, judgeTimes, put, type State, stateOf } from "./state"
+import { judge, judgeRoom, judgeTimes, put, type State } from "./state"
 
 /** Orders meetings by difficulty: pinned, then those with few places, long ones and large ones. */
 function inOrder(c: Compiled, dice: Dice): number[] {
@@ -82,12 +81,4 @@ export function layOut(s: State, dice: Dice, from: readonly (Assignment | null)[
     if (isLarge && isLate?.()) putQuickly(s, m, dice)
     else putBest(s, m, times)
   }
-}
-
-/** Creates a plan without a search. Deterministic for a seed. Needs at least one room and one grain. */
-export function greedy(problem: Problem, seed: number): Arranged {
-  const s = stateOf(compile(problem))
-  layOut(s, { state: seed })
-  const assignments = assignmentsOf(s)
-  return { score: scoreOf(problem, assignments), assignments }
 }

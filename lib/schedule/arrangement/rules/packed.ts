@@ -5,5 +5,3 @@
 export const HARD = 2 ** 26
 
 export const hardOf = (packed: number): number => Math.round(packed / HARD)
-
-export const mediumOf = (packed: number): number => packed - HARD * Math.round(packed / HARD)

@@ -69,17 +69,6 @@ function link({ first, next, previous }: State, m: number, start: number): void 
   first[start] = m
 }
 
-/** Removes a meeting from the plan. */
-export function lift(s: State, m: number): void {
-  const start = s.start[m] as number
-  if (start < 0) return
-  countPeople(s, m, start, start + (s.c.duration[m] as number), 0, 0)
-  countHold(s.c, s.held, m, start, s.room[m] as number, -1)
-  unlink(s, m)
-  s.start[m] = -1
-  s.room[m] = -1
-}
-
 /** Places a meeting, wherever it was before. The overlap with its old time needs no update. */
 export function put(s: State, m: number, start: number, room: number): void {
   const was = s.start[m] as number

@@ -31,13 +31,6 @@ export const blockShift = (delegations: number, turn: Turn, step: number | null)
 /** The list from index `shift` on, followed by its beginning. */
 export const movedOn = <T>(list: readonly T[], shift: number): T[] => [...list.slice(shift), ...list.slice(0, shift)]
 
-/** List positions (0 first) in the order in which people sit at this session. */
-export const rotatedOrder = (members: number, session: number, sessionsInTerm: number): number[] =>
-  movedOn(
-    Array.from({ length: members }, (_, index) => index),
-    memberShift(members, { session, sessionsInTerm }),
-  )
-
 /**
  * Delegations (0 first, in their fixed order) by distance from the centre at this session. The middle ones move to the
  * sides, and those at the sides back to the middle.

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { allowanceOf, statementsOf } from "@/lib/cars/car-accounts/rules/allowance"
 import { entriesToReach, standingEntries } from "@/lib/cars/car-accounts/rules/entries"
-import { type Price, tripPrice, tripShares } from "@/lib/cars/car-accounts/rules/price"
+import { type Price, tripShares } from "@/lib/cars/car-accounts/rules/price"
 import { doubtsAbout, impossibleReadings, odometerOf, openDoubts } from "@/lib/cars/car-accounts/rules/readings"
 import type { Entry, EntryKind, NamedPayer, Posting } from "@/lib/cars/car-accounts/schema/money"
 import { pickerOf, randomOf } from "@/tests/support/random"
@@ -23,10 +23,12 @@ const PRICES = [
   price("2027-01-01", 250, { hired: true, tripFen: 12_000 }),
 ]
 const TRIP = { day: "2027-03-09", kind: "SEDAN", hired: false, metres: 48_000, waitingMinutes: 0 }
+/** What a trip with one ride costs. */
+const tripPrice = (prices, trip) => tripShares(prices, { ...trip, extraFen: 0, rides: [trip] })[0]
 
 it.each([
   [{}, 7200],
-  [{ day: "2026-12-31" }, null],
+  [{ day: "2026-12-31" }, 0],
   [{ day: "2027-07-01" }, 7680],
   [{ kind: "VAN" }, 9600],
   [{ kind: "VAN", day: "2027-02-28" }, 7200],
@@ -135,8 +137,7 @@ it("keeps every balance the sum of its entries, and every month continuous, over
         rides,
       }
       const shares = tripShares(PRICES, trip)
-      if (rides.length > 0)
-        expect(shares.reduce((sum, fen) => sum + fen)).toBe((tripPrice(PRICES, trip) ?? 0) + trip.extraFen)
+      if (rides.length > 0) expect(shares.reduce((sum, fen) => sum + fen)).toBe(tripPrice(PRICES, trip) + trip.extraFen)
       const wanted = shares.map((fen, ride) => ({
         payer: leader(pick(names)),
         day: trip.day,

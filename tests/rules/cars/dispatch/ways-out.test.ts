@@ -1,13 +1,12 @@
 import { describe, expect, test } from "vitest"
 import { type SearchNews, searchLoop } from "@/components/cars/dispatch/search-loop"
-import { judgePlacement, whyUnserved } from "@/lib/cars/dispatch/rules/judge"
+import { whyUnserved } from "@/lib/cars/dispatch/rules/judge"
 import { planDay } from "@/lib/cars/dispatch/rules/plan"
-import { propose } from "@/lib/cars/dispatch/rules/propose"
 import { waysOut } from "@/lib/cars/dispatch/rules/ways-out"
-import type { DispatchProblem, Placement, RideRequest } from "@/lib/cars/dispatch/schema"
+import type { DispatchProblem, RideRequest } from "@/lib/cars/dispatch/schema"
 import { at, car, dayOf, leg, OFFICE_DAY, outing, randomDay, ride } from "@/tests/support/dispatch/days"
 import { faultsOfDay } from "@/tests/support/dispatch/evaluate-day"
-import { diceOf } from "@/tests/support/dispatch/instances"
+import { propose } from "@/tests/support/dispatch/propose"
 
 /** The problem once these requests are stored, with the cars for hire. */
 const storing = (problem: DispatchProblem, changed: readonly RideRequest[]): DispatchProblem => ({
@@ -110,69 +109,6 @@ describe("ways out", () => {
     expect([...kinds]).toEqual(
       expect.arrayContaining(["share", "shift", "shift_other", "release", "hire", "longer_ride"]),
     )
-  })
-})
-
-describe("a placement by hand", () => {
-  const requests = [
-    outing("a", "east", "9:00", "16:00", { vehicles: ["1", "2"] }),
-    ride("b", leg("city", "office", "9:30"), { vehicles: ["3"] }),
-  ]
-  const day = dayOf(requests, { vehicles: [car("1"), car("2"), car("3")], rules: { longestIdle: 90 } })
-  const { trips } = planDay({ ...day, vehicles: [car("1"), car("3")] })
-  const board = { ...day, previous: trips, requests: requests.map((request) => ({ ...request, vehicles: undefined })) }
-  const judged = (placement: Placement, more: Partial<DispatchProblem> = {}) => {
-    const verdict = judgePlacement({ ...board, ...more }, placement)
-    return verdict.ok
-      ? verdict.changes.map(({ request, leg: name, after }) => `${request} ${name} ${after?.vehicle} ${after?.pickUp}`)
-      : verdict.why.code
-  }
-
-  test.each<[Placement, string[] | string]>([
-    [{ request: "a", vehicle: "2" }, ["a out 2 540", "a back 2 960"]],
-    [{ request: "a", vehicle: "3", leg: "back" }, ["a back 3 960"]],
-    [{ request: "a", vehicle: "1", leg: "back", shift: 30 }, ["a back 1 990"]],
-    [{ request: "a", vehicle: "1" }, []],
-    [{ request: "a", vehicle: "3" }, "busy"],
-    [{ request: "a", vehicle: "1", leg: "back", shift: -420 }, "back_before_out"],
-    [{ request: "b", vehicle: "3", shift: 800 }, "off_duty"],
-    [{ request: "gone", vehicle: "1" }, "not_found"],
-  ])("%j", (placement, outcome) => expect(judged(placement)).toEqual(outcome))
-
-  test("a fixed trip does not move, and nothing moves into the past", () => {
-    expect(judged({ request: "b", vehicle: "2" }, { previous: trips.map((trip) => ({ ...trip, fixed: true })) })).toBe(
-      "trip_fixed",
-    )
-    expect(judged({ request: "a", vehicle: "1", shift: -90 }, { now: at("8:00") })).toBe("in_the_past")
-  })
-
-  test("a trip of a broken car can be moved, and is left as it is when another is moved", () => {
-    const vehicles = [car("1"), car("2"), car("3", { away: [{ from: 0, to: 1440 }] })]
-    expect(judged({ request: "b", vehicle: "2" }, { vehicles })).toEqual(["b out 2 570"])
-    expect(judged({ request: "a", vehicle: "2" }, { vehicles })).toEqual(["a out 2 540", "a back 2 960"])
-  })
-
-  test("on random days what is allowed keeps every rule, and changes nobody else's car", () => {
-    const reached = { allowed: 0, refused: 0 }
-    for (let seed = 1; seed <= 60; seed++) {
-      const { between } = diceOf(seed)
-      const problem = randomDay(seed)
-      const plan = planDay(problem, { steps: 10 })
-      for (const { id } of problem.requests) {
-        const vehicle = String(between(1, problem.vehicles.length))
-        const verdict = judgePlacement(
-          { ...problem, previous: plan.trips },
-          { request: id, vehicle, shift: 15 * between(-1, 1) },
-        )
-        reached[verdict.ok ? "allowed" : "refused"]++
-        if (!verdict.ok) continue
-        const left = plan.unserved.map(({ request }) => request).filter((other) => other !== id)
-        expect(faultsOfDay(storing(problem, [verdict.request]), verdict.trips, left), `seed ${seed}, ${id}`).toEqual([])
-        for (const { request, before, after } of verdict.changes)
-          expect(after?.vehicle).toBe(request === id ? vehicle : before?.vehicle)
-      }
-    }
-    expect(Math.min(reached.allowed, reached.refused)).toBeGreaterThan(50)
   })
 })
 

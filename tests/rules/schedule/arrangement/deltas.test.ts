@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
 import { compile } from "@/lib/schedule/arrangement/rules/compile"
 import { draw, judgeMove, judgeMoveSoft, make, noMove } from "@/lib/schedule/arrangement/rules/moves"
-import { hardOf, mediumOf } from "@/lib/schedule/arrangement/rules/packed"
+import { HARD, hardOf } from "@/lib/schedule/arrangement/rules/packed"
 import { scoreOf } from "@/lib/schedule/arrangement/rules/score"
-import { assignmentsOf, judge, lift, put, stateOf } from "@/lib/schedule/arrangement/rules/state"
+import { assignmentsOf, put, stateOf } from "@/lib/schedule/arrangement/rules/state"
 import type { Problem } from "@/lib/schedule/arrangement/schema"
 import { realProblem, smallProblem } from "@/tests/support/arrangement/random-problem"
 import { randomOf } from "@/tests/support/random"
@@ -38,7 +38,7 @@ describe.each([
     for (let n = 0; n < 200; n++) {
       if (!draw(s, dice, move)) continue
       const packed = judgeMove(s, move)
-      const judged = [hardOf(packed), mediumOf(packed), judgeMoveSoft(s, move)]
+      const judged = [hardOf(packed), packed - HARD * hardOf(packed), judgeMoveSoft(s, move)]
       make(s, move)
       const after = scoreOf(problem, assignmentsOf(s))
       expect(judged.map((one) => Math.round(one * 1e6) / 1e6 + 0)).toEqual(
@@ -49,21 +49,4 @@ describe.each([
     }
     expect(two).toBeGreaterThan(0)
   })
-})
-
-test("every penalty between two meetings is judged by both; what is lifted leaves nothing behind", () => {
-  for (const seed of seeds) {
-    const problem = realProblem(seed)
-    const { c, s } = laidOut(problem, seed)
-    const empty = stateOf(c)
-    for (let m = 0; m < c.meetings; m++) {
-      const at = { start: s.start[m] as number, room: s.room[m] as number }
-      const standing = judge(s, m, at.start, at.room)
-      lift(s, m)
-      expect(judge(s, m, at.start, at.room)).toBe(standing)
-      put(s, m, at.start, at.room)
-    }
-    for (let m = 0; m < c.meetings; m++) lift(s, m)
-    expect(s).toEqual({ ...empty, next: s.next, previous: s.previous })
-  }
 })

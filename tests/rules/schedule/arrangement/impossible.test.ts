@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest"
-import { greedy } from "@/lib/schedule/arrangement/rules/greedy"
 import { impossible } from "@/lib/schedule/arrangement/rules/impossible/find"
 import { withoutOthers } from "@/lib/schedule/arrangement/rules/impossible/only"
 import { conflictOf, inTrouble } from "@/lib/schedule/arrangement/rules/impossible/stuck"
 import { scoreOf } from "@/lib/schedule/arrangement/rules/score"
 import { search } from "@/lib/schedule/arrangement/rules/search"
 import type { Problem, RealRules } from "@/lib/schedule/arrangement/schema"
+import { greedy } from "@/tests/support/arrangement/greedy"
 import { realProblem, smallProblem } from "@/tests/support/arrangement/random-problem"
 
 /** Two days of eight grains; rooms for 10, 4 and 2. */

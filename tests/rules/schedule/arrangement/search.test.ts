@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
-import { greedy } from "@/lib/schedule/arrangement/rules/greedy"
 import { compareScores } from "@/lib/schedule/arrangement/rules/penalty"
 import { scoreOf } from "@/lib/schedule/arrangement/rules/score"
 import { search } from "@/lib/schedule/arrangement/rules/search"
 import type { Arranged, Assignment, Problem, Score } from "@/lib/schedule/arrangement/schema"
+import { greedy } from "@/tests/support/arrangement/greedy"
 import { realProblem, smallProblem } from "@/tests/support/arrangement/random-problem"
 
 function searched(problem: Problem, seed: number, steps = 20_000, from?: readonly (Assignment | null)[]): Arranged {

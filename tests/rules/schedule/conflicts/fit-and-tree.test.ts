@@ -1,8 +1,7 @@
 import { describe, expect, test } from "vitest"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
-import { deriveOccupancy } from "@/lib/schedule/conflicts/rules/ledger"
 import type { ConflictPlan } from "@/lib/schedule/conflicts/schema"
-import { at, meeting, person, room, who } from "./plans"
+import { meeting, room, who } from "./plans"
 import { told } from "./told"
 
 const slow = (id: string, setUpMinutes: number, clearAwayMinutes: number) =>
@@ -146,30 +145,4 @@ describe("会中会", () => {
       ["child_outside_parent 1/2 60 p"],
     ],
   ])("%s", (_, meetings, more, expected) => expect(told(meetings, more)).toEqual(expected))
-})
-
-test("the ledger as rows: one hold for a family, everybody once in the foremost role", () => {
-  const scopes = [...who("p q"), ...who("p", "CHAIR")]
-  const meetings = [
-    meeting("1", "08:00-10:00", "S", "", { scopes }),
-    meeting("1.1", "10:00-10:30", "S", "q", { parentId: "1" }),
-    meeting("2", "08:00-09:00", "A", "r", { cancelled: true }),
-  ]
-  const rows = deriveOccupancy(meetings, [person("p"), person("q"), person("r")], [slow("S", 20, 10), room("A")])
-  expect(
-    rows.map((row) => [
-      row.subjectKind,
-      row.subjectId,
-      row.causeId,
-      row.role,
-      row.from - at("00:00"),
-      row.to - at("00:00"),
-      row.exclusive,
-    ]),
-  ).toEqual([
-    ["ROOM", "S", "1", "", 460, 640, true],
-    ["PERSON", "p", "1", "CHAIR", 480, 600, false],
-    ["PERSON", "q", "1", "ATTEND", 480, 600, false],
-    ["PERSON", "q", "1.1", "ATTEND", 600, 630, false],
-  ])
 })

@@ -1,5 +1,12 @@
 import { describe, expect, it } from "vitest"
-import { blockOrder, blockShift, memberShift, rotatedOrder, turnOf } from "@/lib/seating/rules/rotation/turn"
+import { blockOrder, blockShift, memberShift, movedOn, turnOf } from "@/lib/seating/rules/rotation/turn"
+
+/** List positions (0 first) in the order in which people sit at this session. */
+const rotatedOrder = (members: number, session: number, sessionsInTerm: number): number[] =>
+  movedOn(
+    Array.from({ length: members }, (_, index) => index),
+    memberShift(members, { session, sessionsInTerm }),
+  )
 
 const sessions = [1, 2, 3, 4, 5]
 

@@ -1,9 +1,10 @@
 import { beforeEach, describe, expect, it } from "vitest"
 import { acknowledgeVersion, delegateByToken } from "@/lib/core/accounts/store/delegates"
-import { issueLink, issueLinks, linkTokensFor, revokeLink } from "@/lib/core/accounts/store/links"
+import { linkTokensFor, revokeLink } from "@/lib/core/accounts/store/links"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { emptyTables, freshDatabase } from "@/tests/support/database"
+import { newLink } from "@/tests/support/new-link"
 import { makeEvent, makeUser } from "./office"
 
 freshDatabase()
@@ -31,9 +32,8 @@ const pathsOf = async (actor: UserActor, eventId: string, ids: string[]) => {
 describe("personal links", () => {
   it("sign their delegate in, as nobody else, and are stored as hashes", async () => {
     const { actor, eventId, first } = await office()
-    const link = await issueLink(actor, eventId, first)
-    if (!link.ok) throw new Error(link.refusal.code)
-    const token = tokenOf(link.value.path)
+    const link = await newLink(actor, eventId, first)
+    const token = tokenOf(link)
     expect(await delegateByToken(token)).toMatchObject({
       kind: "delegate",
       participationId: first,
@@ -77,9 +77,7 @@ describe("personal links", () => {
     if (!delegate) throw new Error("no delegate")
     await acknowledgeVersion(delegate, 3)
     await acknowledgeVersion(delegate, 2)
-    const renewed = await issueLinks(actor, eventId, [first])
-    if (!renewed.ok) throw new Error(renewed.refusal.code)
-    const token = tokenOf(renewed.value[0]?.path ?? "")
+    const token = tokenOf(await newLink(actor, eventId, first))
     expect(await delegateByToken(old)).toBeNull()
     expect(await delegateByToken(token)).toMatchObject({ participationId: first, seenVersion: 3 })
     expect(await revokeLink(actor, eventId, first)).toEqual({ ok: true, value: { revoked: 1 } })
@@ -125,7 +123,7 @@ describe("personal links", () => {
     })
     const other = await makeEvent("另一活动", [{ userId: outsider.user.id }], 1)
     const foreign = other.participations[0]?.id ?? ""
-    expect(await issueLinks(outsider.actor, eventId, ids)).toMatchObject({ refusal: { code: "no_such_event" } })
+    expect(await linkTokensFor(outsider.actor, eventId, ids)).toMatchObject({ refusal: { code: "no_such_event" } })
     expect(await linkTokensFor(outsider.actor, other.event.id, [first])).toMatchObject({
       refusal: { code: "no_such_person" },
     })

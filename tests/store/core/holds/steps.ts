@@ -3,8 +3,8 @@ import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
 import { copyMeeting } from "@/lib/core/meetings/store/copy"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { moveMeeting } from "@/lib/core/meetings/store/move"
-import { placeMeeting } from "@/lib/core/meetings/store/place"
 import { deleteMeeting } from "@/lib/core/meetings/store/remove"
+import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { roomInput } from "@/lib/core/venues/schema"
 import { saveRoom } from "@/lib/core/venues/store/room"
 import type { UserActor } from "@/lib/kernel/actor"
@@ -117,7 +117,12 @@ async function meetingSteps(
     () => restoreMeeting(organiser, one),
     () => copyMeeting(organiser, { ...one, title: `抄${n}`, day: "2027-01-12", keepRoom: true }),
     () => deleteMeeting(organiser, { ...one, confirmed: true }),
-    () => placeMeeting(organiser, { ...one, parentId: oneOf(meetings, random)?.id ?? null, beforeId: null }),
+    () =>
+      updateMeeting(organiser, {
+        ...ask(eventId, `改${n}`, times, roomId),
+        ...one,
+        parentId: oneOf(meetings, random)?.id ?? null,
+      }),
     () => fromSchedule(organiser, eventId, told),
     () => fromCalendar(organiser, eventId, told),
     () => applyArrangement(organiser, { eventId, moves: [{ ...one, roomId, from, to }] }),

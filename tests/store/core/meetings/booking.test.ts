@@ -3,7 +3,6 @@ import { cancelMeeting, restoreMeeting } from "@/lib/core/meetings/store/cancel"
 import { copyMeeting } from "@/lib/core/meetings/store/copy"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { moveMeeting } from "@/lib/core/meetings/store/move"
-import { placeMeeting } from "@/lib/core/meetings/store/place"
 import { deleteMeeting } from "@/lib/core/meetings/store/remove"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
 import { db } from "@/lib/platform/db"
@@ -126,7 +125,9 @@ test("a child in its parent's room rides on the parent's hold, moves with it and
   })
   expect(moved.ok).toBe(true)
   expect([await ledger(one), await ledger(two)]).toEqual([[], ["大会 840-930"]])
-  expect((await placeMeeting(actor, { eventId, meetingId: child, parentId: null, beforeId: null })).ok).toBe(true)
+  const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: child } })
+  const alone = ask(eventId, "主席团", "15:00-15:30", two, { scopeText: "主席团" })
+  expect((await updateMeeting(actor, { ...alone, meetingId: child, revision })).ok).toBe(true)
   expect(await ledger(two)).toEqual(["大会 840-900", "主席团 900-930"])
 })
 

@@ -7,7 +7,6 @@ import { copyMeeting } from "@/lib/core/meetings/store/copy"
 import { createMeeting } from "@/lib/core/meetings/store/create"
 import { moveMeeting } from "@/lib/core/meetings/store/move"
 import { openMeetings } from "@/lib/core/meetings/store/open"
-import { placeMeeting } from "@/lib/core/meetings/store/place"
 import { deleteMeeting } from "@/lib/core/meetings/store/remove"
 import { updateMeeting } from "@/lib/core/meetings/store/update"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -46,10 +45,6 @@ test("the plan a transaction keeps is the one the database has, whatever changed
     [
       "update",
       async () => updateMeeting(actor, { ...ask(eventId, "二", "14:00-15:00", roomId), ...(await one("二")) }),
-    ],
-    [
-      "place",
-      async () => placeMeeting(actor, { ...(await one("四")), parentId: await parent(), beforeId: await idOf("二") }),
     ],
     ["cancel", async () => cancelMeeting(actor, await one("二"), new Date())],
     ["restore", async () => restoreMeeting(actor, await one("二"))],

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from "vitest"
 import { delegateByToken } from "@/lib/core/accounts/store/delegates"
 import { chooseDelegateLanguage, chooseUserLanguage } from "@/lib/core/accounts/store/language"
-import { issueLinks } from "@/lib/core/accounts/store/links"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { inboxOf } from "@/lib/core/notices/queries/inbox"
 import { audience, noticeInput } from "@/lib/core/notices/schema"
 import { remindOpen } from "@/lib/core/notices/store/remind"
@@ -25,7 +25,7 @@ async function mails(kind: string): Promise<Record<string, Mail>> {
 const idOf = (session: SmallSession, name: string): string => session.people[name] ?? ""
 
 async function pageOf(session: SmallSession, name: string) {
-  const [link] = accepted(await issueLinks(session.organiser, session.eventId, [idOf(session, name)]))
+  const [link] = accepted(await linkTokensFor(session.organiser, session.eventId, [idOf(session, name)]))
   const delegate = await delegateByToken(link?.path.slice(3) ?? "")
   if (!delegate) throw new Error(name)
   return delegate

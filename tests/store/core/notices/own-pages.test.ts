@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto"
 import { readFileSync } from "node:fs"
 import { beforeEach, expect, it, vi } from "vitest"
-import { issueLinks, linkTokensFor, revokeLink } from "@/lib/core/accounts/store/links"
+import { linkTokensFor, revokeLink } from "@/lib/core/accounts/store/links"
 import { drainOutbox } from "@/lib/core/notices/store/drain"
 import { purgeOutbox } from "@/lib/core/notices/store/outbox"
 import type { Mail } from "@/lib/platform/channels/sender"
@@ -11,6 +11,7 @@ import { holderAt } from "@/lib/workflows/personal-page/store"
 import { accepted, NOW, published } from "@/tests/store/workflows/publishing/flow"
 import { type SmallSession, smallSession } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
+import { newLink } from "@/tests/support/new-link"
 import { rowsWithTokens } from "@/tests/support/stored-tokens"
 import { ask } from "@/tests/support/whole-state"
 
@@ -50,10 +51,10 @@ it("without a standing link, a link renewed before the mail leaves is sent; with
   const { personId } = await db().participation.findUniqueOrThrow({ where: { id: li() } })
   const revoked = { tokenHash: "revoked", createdById: "system", createdAt: NOW, revokedAt: NOW }
   await db().standingLink.create({ data: { personId, ...revoked } })
-  const [fresh] = accepted(await issueLinks(session.organiser, session.eventId, [li()]))
+  const fresh = await newLink(session.organiser, session.eventId, li())
   accepted(await revokeLink(session.organiser, session.eventId, session.people.张三 ?? ""))
   const { ligong, zhangsan } = await sent()
-  expect(addressIn(ligong)).toBe(fresh?.path)
+  expect(addressIn(ligong)).toBe(fresh)
   expect(zhangsan).not.toMatch(/您的日程和座位：|\{@/)
   expect(zhangsan).toContain("张三：")
 })

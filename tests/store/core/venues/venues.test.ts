@@ -1,9 +1,8 @@
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
-import { plainHallOfRoom } from "@/lib/core/venues/queries/halls"
+import { hallOf } from "@/lib/core/venues/queries/halls"
 import { previewVenues } from "@/lib/core/venues/queries/import"
 import { roomsFor, travelMinutes, venuesFor } from "@/lib/core/venues/queries/rooms"
-import { roomUsage } from "@/lib/core/venues/queries/usage"
 import { changePart, withStableIds } from "@/lib/core/venues/rules/edit/parts"
 import { insertRow } from "@/lib/core/venues/rules/edit/rows"
 import { removeSeats } from "@/lib/core/venues/rules/edit/seats"
@@ -156,7 +155,6 @@ describe("who may", () => {
     const { roomId } = await aRoom()
     expect(await roomsFor(delegate)).toEqual([])
     expect(await travelMinutes(delegate)).toEqual({})
-    expect(await roomUsage(delegate, roomId)).toBeNull()
     expect(code(await deleteRoom(delegate, { roomId }))).toBe("not_allowed")
   })
 })
@@ -205,8 +203,9 @@ describe("rooms and venues", () => {
       refusal: { code: "room_in_use", count: 1, titles: ["南坪团审议"] },
     })
     const stranger = await userAs("ORGANISER")
-    expect(await roomUsage(stranger, roomId)).toMatchObject({ meetings: 1, titles: [] })
-    expect(code(await deleteRoom(stranger, { roomId }))).toBe("room_in_use_elsewhere")
+    const refused = await deleteRoom(stranger, { roomId })
+    expect(code(refused)).toBe("room_in_use_elsewhere")
+    expect(JSON.stringify(refused)).not.toContain("南坪团审议")
   })
 
   test("a booked room is not deleted, and its bookings keep their margins with the room's", async () => {
@@ -245,7 +244,7 @@ describe("rooms and venues", () => {
     const { roomId } = await aRoom()
     must(await saveHall(program, roomId, hall))
     const { id } = must(await copyRoom(program, { roomId, name: "二号厅" }))
-    expect((await plainHallOfRoom(id))?.description).toEqual(hall)
+    expect((await hallOf(program, id))?.description).toEqual(hall)
     expect((await roomsFor(program)).find((room) => room.id === id)?.capacity).toBe(40)
   })
 
@@ -271,7 +270,7 @@ describe("halls", () => {
   test("with something wrong are not saved", async () => {
     const { roomId } = await aRoom()
     expect(code(await saveHall(program, roomId, { name: "空", sections: [] }))).toBe("hall_has_problems")
-    expect(await plainHallOfRoom(roomId)).toBeNull()
+    expect(await hallOf(program, roomId)).toBeNull()
     expect(code(await saveHall(program, "nowhere", hall))).toBe("no_such_room")
   })
 
@@ -279,7 +278,7 @@ describe("halls", () => {
     const { roomId } = await aRoom()
     must(await saveHall(program, roomId, hall, { readAt: null }))
     expect(code(await saveHall(program, roomId, hall, { readAt: null }))).toBe("changed_meanwhile")
-    const read = await plainHallOfRoom(roomId)
+    const read = await hallOf(program, roomId)
     expect(code(await saveHall(program, roomId, hall, { readAt: read?.updatedAt }))).toBe("ok")
   })
 
@@ -327,7 +326,7 @@ describe("halls", () => {
     const wider = insertRow(fixed, "0", 0, "特", () => "vip")
     const renumbered = changePart(wider, "0", (part) => ({ ...part, numbering: { scheme: "left-to-right" } }))
     expect(must(await saveHall(program, roomId, renumbered)).unseated).toBe(0)
-    const stored = await plainHallOfRoom(roomId)
+    const stored = await hallOf(program, roomId)
     const seat = stored && hallGeometry(stored.description).seats.find((one) => one.id === "0/0/0")
     expect(seat).toMatchObject({ rowIndex: 1, rowLabel: "1", label: "1" })
     expect(await saveHall(program, roomId, removeSeats(renumbered, ["0/0/0"]))).toMatchObject({

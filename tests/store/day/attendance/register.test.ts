@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto"
 import { beforeEach, describe, expect, it } from "vitest"
 import { linkTokenHash } from "@/lib/core/accounts/rules/link-token"
-import { issueLink } from "@/lib/core/accounts/store/links"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
 import { attendanceSettings } from "@/lib/core/events/schema/attendance"
 import { leaveMarks } from "@/lib/core/leave/queries/marks"
@@ -28,6 +27,7 @@ import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { newLink } from "@/tests/support/new-link"
 import { makeUser } from "@/tests/support/users"
 import { APPROVAL, DEPUTIES, MORNING, type OpeningDay, onTheDay, openingDay, requestLeave } from "./day"
 
@@ -62,8 +62,8 @@ describe("devices", () => {
     const first = accepted(await day.send(token, [])).feed
     expect(accepted(await day.send(token, [], { stamp: first?.stamp })).feed?.roll).toBeUndefined()
     accepted(await decidePresence(day.organiser, await requestLeave(day, "张三"), APPROVAL, MORNING))
-    const old = accepted(await issueLink(day.organiser, day.eventId, day.idOf("王伟"))).path
-    const fresh = accepted(await issueLink(day.organiser, day.eventId, day.idOf("王伟"))).path
+    const old = await newLink(day.organiser, day.eventId, day.idOf("王伟"))
+    const fresh = await newLink(day.organiser, day.eventId, day.idOf("王伟"))
     const answer = accepted(await day.send(token, [], { stamp: first?.stamp }))
     const { roll, index } = answer.feed as Required<RegisterFeed>
     expect(JSON.stringify(answer)).not.toMatch(

@@ -2,7 +2,7 @@ import { afterAll, expect, test, vi } from "vitest"
 import { GET as look } from "@/app/p/[link]/look/route"
 import { GET as original } from "@/app/p/[link]/materials/[materialId]/original/route"
 import { GET as paper } from "@/app/p/[link]/materials/[materialId]/route"
-import { issueLinks } from "@/lib/core/accounts/store/links"
+import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { endAllReading } from "@/lib/day/materials/store/edit"
 import { jobs } from "@/lib/day/materials/store/jobs"
 import { addVersion } from "@/lib/day/materials/store/versions"
@@ -28,7 +28,7 @@ test("the current version is read as text under the reader's name, by its reader
   const { eventId, organiser } = session
   const materialId = await readablePaper(organiser, { eventId, title: "政府工作报告", form: "screen" }, later(0))
   const linkOf = async (name: string): Promise<string> =>
-    accepted(await issueLinks(organiser, eventId, [idOf(name)]))[0]?.path.slice("/p/".length) ?? ""
+    accepted(await linkTokensFor(organiser, eventId, [idOf(name)]))[0]?.path.slice("/p/".length) ?? ""
   const wang = await linkOf("王伟")
   const open = (view: typeof paper, search: string, link = wang) =>
     view(new Request(`http://localhost/?${search}`), { params: Promise.resolve({ link, materialId }) })

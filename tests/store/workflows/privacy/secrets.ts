@@ -1,5 +1,4 @@
 import { createFeedLink } from "@/lib/core/accounts/store/feed-links"
-import { issueLink } from "@/lib/core/accounts/store/links"
 import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { countHeads } from "@/lib/day/attendance/store/head-count"
 import { reportIncidentInput } from "@/lib/day/incidents/schema"
@@ -13,6 +12,7 @@ import { draftLetter } from "@/lib/session/letters/store/letters"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { readablePaper } from "@/tests/store/day/materials/papers"
 import { makeSuggestionsWorld } from "@/tests/support/actions/suggestions-world"
+import { newLink } from "@/tests/support/new-link"
 import { makeUser } from "@/tests/support/users"
 import { lateDesk, later } from "../late-change/desk"
 import { accepted } from "../publishing/flow"
@@ -141,7 +141,7 @@ export async function eventWithSecrets() {
     otherOrganiser: session.outsider,
   }
   const tokenIn = (path: string | null): string => /[\w-]{40,}/.exec(path ?? "")?.[0] ?? ""
-  const linkOf = async (name: string) => tokenIn(accepted(await issueLink(organiser, eventId, idOf(name))).path)
+  const linkOf = async (name: string) => tokenIn(await newLink(organiser, eventId, idOf(name)))
   await db().unitAgent.create({ data: { eventId, unit: "别的单位", role: "liaison", participationId: idOf("张三") } })
   await db().dutyShift.create({
     data: {
