@@ -16,7 +16,7 @@ import { cloneDatabase } from "../support/clone-database"
 import { killWhileRunning, runScript, said } from "../support/crash"
 import type { Trial } from "../support/crash-rounds"
 import { rosterFile } from "../support/roster-file"
-import { importTrial, publishTrial, trialOf } from "../support/trials"
+import { importTrial, publishTrial, trialOf, undoTrial } from "../support/trials"
 import { ask, wholeState } from "../support/whole-state"
 import type { Bounds } from "./main"
 import { timed } from "./served"
@@ -131,7 +131,7 @@ async function mailLines(server: string, rounds: number): Promise<BenchLine[]> {
   ]
 }
 
-/** Kills the program `times` times: during an import, a publication, an upgrade, a back-up and the sending of mail. */
+/** Kills the program `times` times: during an import, its undo, a publication, an upgrade, a back-up and the sending of mail. */
 export async function drill({ times }: Bounds): Promise<BenchLine[]> {
   const data = mkdtempSync(path.join(tmpdir(), "huiwu-drill-"))
   chmodSync(data, 0o711)
@@ -146,14 +146,16 @@ export async function drill({ times }: Bounds): Promise<BenchLine[]> {
   writeFileSync(roster, await rosterFile(1000))
   const file = path.join(data, "struck.huiwu")
   const importing = await importTrial({ server, from: "fresh", template: "importing" }, roster)
+  const undoing = await undoTrial({ server, from: "fresh", template: "undoing" }, roster)
   const publishing = await publishTrial({ server, from: "fresh", template: "publishing" })
   const upgrading = await trialOf("migrate", { server, from: "outdated", template: "upgrading" }, async () => ({}))
   const saving = await trialOf("back-up", { server, from: "publishing", template: "saving" }, async () => ({
     FILE: file,
   }))
-  const rounds = Math.ceil(times / 5)
+  const rounds = Math.ceil(times / 6)
   return [
     await strike("an import: half written", importing, rounds, wholeState),
+    await strike("the undo of an import: half taken back", undoing, rounds, wholeState),
     await strike("publishing: half written", publishing, rounds, wholeState),
     await strike("an upgrade: not finished by the next start", upgrading, rounds, upgraded, { mayBeUndone: false }),
     await strike("a back-up: a file that is not whole", saving, rounds, () => backedUp(file)),

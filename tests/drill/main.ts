@@ -18,6 +18,7 @@ const PARTS = [
   { name: "sockets", times: 1500, built: true },
   { name: "soak", times: 1, built: true },
   { name: "kills", times: 100, built: false },
+  { name: "instances", times: 1, built: true },
   { name: "doors", times: 20, built: true },
   { name: "files", times: 10_000, built: false },
   { name: "restore", times: 200, built: false },

@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs"
+import { importRosterFile } from "@/lib/core/people/store/import"
 import { closeDb } from "@/lib/platform/db"
 import { cloneDatabase } from "./clone-database"
 import type { Trial } from "./crash-rounds"
@@ -24,6 +26,15 @@ export const importTrial = (where: Where, roster: string): Promise<Trial> =>
   trialOf("import-roster", where, async () => {
     const organiser = await makeUser("organiser", "ORGANISER")
     return { ROSTER: roster, EVENT_ID: await makeEvent(organiser), USER_ID: organiser.id }
+  })
+
+/** An event into which the file `roster` has just been imported, which is then undone. */
+export const undoTrial = (where: Where, roster: string): Promise<Trial> =>
+  trialOf("undo-newest", where, async () => {
+    const organiser = await makeUser("organiser", "ORGANISER")
+    const outcome = await importRosterFile(organiser, await makeEvent(organiser), readFileSync(roster), "roster.xlsx")
+    if (!outcome.ok) throw new Error(outcome.refusal.code)
+    return { USER_ID: organiser.id }
   })
 
 /** The sample session, whose first version is checked and then published. */
