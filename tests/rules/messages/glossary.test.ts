@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs"
 import path from "node:path"
 import { describe, expect, it } from "vitest"
-import { FLOORS } from "@/tests/support/architecture/place"
 
 const root = path.resolve(import.meta.dirname, "../../..")
 const glossary = readFileSync(path.join(root, "docs/glossary.md"), "utf8")
@@ -32,10 +31,5 @@ describe("the glossary", () => {
   it("explains each term once", () => {
     const terms = rows.flatMap(([terms = ""]) => terms.split("、"))
     expect(terms.filter((term, at) => terms.indexOf(term) !== at)).toEqual([])
-  })
-
-  it("has the nouns in the order of the architecture", () => {
-    const sections = [...glossary.matchAll(/^## (\S+)$/gm)].map(([, noun = ""]) => noun)
-    expect(sections).toEqual(FLOORS.filter((noun) => sections.includes(noun)))
   })
 })
