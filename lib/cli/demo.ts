@@ -25,6 +25,8 @@ export async function run(argv: string[]): Promise<number> {
   return launch({
     ...asked,
     mode: "start",
+    // Today then says what to try.
+    extra: { HUIWU_DEMO: "1" },
     prepare: async (databaseUrl, stopped) => {
       stopped.throwIfAborted()
       process.env.NEXTAUTH_SECRET = sessionSecret(asked.data)

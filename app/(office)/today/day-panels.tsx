@@ -4,6 +4,7 @@ import { PhaseBadge } from "@/components/core/meeting-state/phase-badge"
 import { Link } from "@/components/ui/link"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { useList } from "@/components/ui/use-list"
+import { clockText } from "@/lib/kernel/day-minutes"
 import { fromMinutes } from "@/lib/kernel/interval"
 import { timeOf } from "@/lib/kernel/zoned"
 import type { Today } from "@/lib/workflows/today/queries/today"
@@ -73,7 +74,10 @@ export function LeadersPanel({ found: { leaders, span, zone } }: { found: Today 
   const percent = (minute: number) => (100 * (Math.min(last, Math.max(first, minute)) - first)) / (last - first)
   const time = (minute: number) => timeOf(fromMinutes(minute), zone)
   return (
-    <Panel title={t("leaders.title")} aside={all.length > 0 ? `${time(first)}–${time(last)}` : null}>
+    <Panel
+      title={t("leaders.title")}
+      aside={all.length > 0 ? `${clockText(first - span.from)}–${clockText(last - span.from)}` : null}
+    >
       {all.length === 0 ? (
         <EmptyState title={t("leaders.none")} />
       ) : (

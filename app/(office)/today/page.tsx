@@ -26,6 +26,7 @@ import { StepButtons } from "../history/step-buttons"
 import { FirstStepsPanel } from "./_set-up/first-steps"
 import { EventsPanel, WeekStrip } from "./ahead-panels"
 import { LeadersPanel, MeetingsPanel } from "./day-panels"
+import { DemoGuide } from "./demo-guide"
 import { SharingQuestion } from "./sharing-question"
 import { UntoldPanel } from "./untold/untold-panel"
 import { WaitingPanel } from "./waiting-panel"
@@ -85,6 +86,7 @@ export default async function TodayPage({ searchParams }: { searchParams: Promis
           </>
         }
       />
+      {process.env.HUIWU_DEMO ? <DemoGuide organises={mayCreate} sessionId={next?.id} /> : null}
       {waitingLeads ? <div className="mb-4">{waiting}</div> : null}
       {mayEditOffice(actor) && settings.sharing === "unasked" ? <SharingQuestion /> : null}
       <UntoldPanel actor={actor} now={now} />

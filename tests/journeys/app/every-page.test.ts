@@ -11,12 +11,14 @@ import { ALL_ROUNDS } from "@/tests/support/rounds"
 import { addressOf } from "@/tests/support/routes/page-addresses"
 import { pageRoutes } from "@/tests/support/routes/page-routes"
 import { doorOf } from "../steps/door"
+import { lookAt, seeText } from "../steps/look"
 import { fitsWidth, signedIn } from "../steps/sign-in"
 
 let link = ""
 
 // The office of `huiwu demo` has something to show on every page.
 useBrowser({
+  settings: () => ({ HUIWU_DEMO: "1" }),
   database: async () => {
     const demo = await makeDatabase(null)
     const settings = { ...inject("sampleSettings"), DATABASE_URL: demo.url, HUIWU_URL: "http://localhost" }
@@ -107,6 +109,21 @@ describe.each(ALL_ROUNDS ? ["en", "zh-CN"] : ["en"])("in %s, on a phone and on a
     },
     900_000,
   )
+})
+
+test("the first screen of the demo says what to try, and each step leads to its page", async () => {
+  const page = await signedIn("zuzhi", "/today")
+  await lookAt(page, "demo")
+  for (const [step, heading] of [
+    ["开一个会", "开一个会"],
+    ["查看大会座次", "座次"],
+    ["办理临时变动", "临时变动"],
+  ]) {
+    await page.goto("/today")
+    await page.getByRole("status").filter({ hasText: "示例数据" }).getByRole("link", { name: step }).click()
+    await page.getByRole("heading", { level: 1, name: heading }).waitFor()
+  }
+  await seeText(await signedIn("mengang", "/today"), "建议以会务负责人 zuzhi 登录")
 })
 
 test("the page at a door speaks the language of its tablet, on screens of any width", async () => {

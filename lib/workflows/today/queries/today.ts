@@ -68,7 +68,8 @@ export async function todayFor(actor: UserActor, now: Date, locale: Locale = DEF
   ])
   const week = Array.from({ length: 7 }, (_, index) => {
     const day = spanOf(index - sinceMonday, 1)
-    const lines = foldParallel(calendar.filter((entry) => !entry.isMeal && !entry.elsewhere && overlaps(entry, day)))
+    const shown = calendar.filter((entry) => !entry.isMeal && !entry.elsewhere && overlaps(entry, day))
+    const lines = foldParallel(shown.map((entry) => ({ ...entry, from: Math.max(entry.from, day.from) })))
     return { day: dayAfter(today, index - sinceMonday), from: day.from, lines }
   })
   return {

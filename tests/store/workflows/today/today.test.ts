@@ -4,7 +4,7 @@ import { todayFor } from "@/lib/workflows/today/queries/today"
 import { freshDatabase } from "@/tests/support/database"
 import { smallSession } from "../publishing/session"
 
-freshDatabase()
+freshDatabase({ forEachTest: true })
 
 const at = (time: string) => new Date(`2027-01-${time}+08:00`)
 
@@ -44,4 +44,16 @@ it("shows each reader the day, the leaders and the week of their own events, and
   const onFriday = await todayFor(clerk, at("15T23:30"))
   expect(onFriday.week[4]).toMatchObject({ day: "2027-01-15", lines: [{ title: secret.title }] })
   expect(await todayFor(outsider, at("13T09:00"))).toMatchObject({ meetings: [], leaders: [], isEmpty: true })
+})
+
+it("shows what runs past midnight from the beginning of its second day", async () => {
+  const { clerk } = await smallSession()
+  const { id: roomId } = await db().room.findFirstOrThrow()
+  const night = { roomId, title: "防汛调度", bookedById: clerk.id, bookedByName: clerk.name }
+  await db().booking.create({ data: { ...night, startsAt: at("18T22:10"), endsAt: at("19T01:10") } })
+  const { week } = await todayFor(clerk, at("18T09:00"))
+  expect(week.slice(0, 2).map(({ from, lines }) => lines.map((line) => line.from - from))).toEqual([
+    [22 * 60 + 10],
+    [0],
+  ])
 })
