@@ -2,6 +2,7 @@ import fc from "fast-check"
 import { expect, test } from "vitest"
 import { DECLARED } from "@/tests/support/imports/declared"
 import { DISGUISES, type Disguise, disguised } from "@/tests/support/imports/disguises"
+import { rounds } from "@/tests/support/rounds"
 
 const picker = (numbers: number[]) => {
   let at = 0
@@ -34,7 +35,7 @@ test.each(DECLARED)("a disguised table of $title gives the same records or a que
       silent += 1
       expect(sorted(declared.stored(read)), shown).toEqual(sorted(declared.stored(clean)))
     }),
-    { seed: 45, numRuns: 700, endOnFailure: true },
+    { seed: 45, numRuns: rounds(200, 700), endOnFailure: true },
   )
-  expect(silent).toBeGreaterThan(150)
+  expect(silent).toBeGreaterThan(rounds(40, 150))
 })

@@ -9,6 +9,7 @@ import { readPeople } from "@/tests/support/imports/lists/people"
 import { readScheduleTables } from "@/tests/support/imports/lists/schedule"
 import { readVenues } from "@/tests/support/imports/lists/venues"
 import { randomOf } from "@/tests/support/random"
+import { rounds } from "@/tests/support/rounds"
 
 const context = {
   zone: "Asia/Shanghai",
@@ -70,7 +71,7 @@ function lengthened(rows: readonly string[], seed: number): (size: number) => Ta
 }
 
 test.each(FILES)("%s: a long cell takes as long as it is", (_, read, rows) => {
-  const slow = Array.from({ length: 60 }, (_, seed) => seed).filter((seed) => {
+  const slow = Array.from({ length: rounds(15, 60) }, (_, seed) => seed).filter((seed) => {
     const file = lengthened(rows, seed)
     return growsTooFast((size) => read(file(size)), 8000)
   })
