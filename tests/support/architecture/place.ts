@@ -41,7 +41,7 @@ const ACROSS = [
 ]
 
 /** From the ground up; an import may point down this list only. */
-export const FLOORS: readonly string[] = [
+const FLOORS: readonly string[] = [
   ...NOUN_FOLDERS.map((folder) => nounIn(folder.split("/").slice(1))),
   ...ACROSS,
 ]
