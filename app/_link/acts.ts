@@ -47,6 +47,7 @@ export const ACTS = {
   "/tasks": FORMS["finish-task"],
   "/bulletins": FORMS["write-bulletin"],
   "/materials": FORMS["save-note"],
+  "/[eventId]": "asks",
   "/cars": "asks",
   "/follow-up": "asks",
   "/record": "asks",

@@ -63,12 +63,13 @@ async function changeNotice({ link, delegate, part }: OwnEvent, words: OwnWords,
   return <ChangeNotice key={link} {...{ words, link, changes }} {...about} starts={startsOf(entries)} />
 }
 
-/** What cannot wait, then the changes of the plan and other news, then the rest. `news`: how many come before the rest. Opening the home counts as knowing those, so they are never folded. */
+/** What cannot wait, then the changes of the plan and other news, then the rest. `most`: how many are not folded. Opening the home counts as knowing the news, so it never is, and nor is a rating that is due. */
 async function toDoRows(
   home: Home,
   cards: readonly LinkCard[],
   words: OwnWords,
-): Promise<{ rows: ReactNode[]; news: number }> {
+  size: TextSize,
+): Promise<{ rows: ReactNode[]; most: number }> {
   const { events, zone } = home
   const ofUnit = cards
     .flatMap(({ toDo = [] }) => toDo)
@@ -90,7 +91,10 @@ async function toDoRows(
   const changes = await Promise.all(events.map((event) => changeNotice(event, words, isNamed)))
   const pressing = lines.filter(({ urgency }) => urgency === "now").length
   const news = [...rows.slice(0, pressing), ...changes.filter(Boolean), ...messages]
-  return { rows: [...news, ...rows.slice(pressing)], news: news.length }
+  const ratings = rows.filter((_, at) => lines[at]?.button === "rate")
+  const others = [...news, ...rows.slice(pressing).filter((row) => !ratings.includes(row))]
+  const shown = Math.max(MOST_TO_DO[size], news.length)
+  return { rows: others.toSpliced(shown, 0, ...ratings), most: shown + ratings.length }
 }
 
 async function meetingCard({ event, entry }: Meeting, words: OwnWords, now: Date): Promise<ReactNode> {
@@ -161,7 +165,7 @@ export async function firstTab(home: Home, words: OwnWords, size: TextSize): Pro
   const cards = standing ? await (hasMeeting ? currentCardsOf : cardsOfLink)(standing, { locale, now }) : []
   const main = meeting && "event" in meeting ? meeting.event : (events.find(({ current }) => current) ?? events.at(-1))
   const [toDo, card, contact] = await Promise.all([
-    toDoRows(home, cards, words),
+    toDoRows(home, cards, words, size),
     next && "entry" in next ? meetingCard(next, words, now) : null,
     contactFor(main?.delegate.participationId ?? null, standing?.personId ?? null),
   ])
@@ -170,7 +174,7 @@ export async function firstTab(home: Home, words: OwnWords, size: TextSize): Pro
   const pages = hasMeeting ? [] : await Promise.all(events.map((event) => pagesOfEvent(home, event, words)))
   return (
     <>
-      <ToDoList words={words} rows={toDo.rows} most={Math.max(MOST_TO_DO[size], toDo.news)} />
+      <ToDoList words={words} {...toDo} />
       {next && "line" in next ? <LineCard {...{ words, now }} line={next.line} /> : card}
       {next ? null : <NothingNext home={home} words={words} />}
       {requests.length > 0 ? (

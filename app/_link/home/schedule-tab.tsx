@@ -7,11 +7,13 @@ import { LineRow } from "@/components/session/itinerary/person-lines"
 import { ReceiptForms } from "@/components/session/itinerary/receipt-forms"
 import { PLAIN_BUTTON } from "@/components/ui/link-fields"
 import { eventsOfLink, type OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { isCalledOff } from "@/lib/core/events/queries/closed"
 import { isSmallMeeting } from "@/lib/core/events/schema"
 import { inboxOf, planReceipt } from "@/lib/core/notices/queries/inbox"
 import { dayOf } from "@/lib/kernel/zoned"
 import { baseUrl } from "@/lib/platform/base-url"
 import { wordsFor } from "@/lib/platform/messages"
+import { membersOfLink } from "@/lib/session/unit-receipts/queries/units"
 import { LINK, Section } from "../parts"
 import type { Home, OwnEvent } from "./data"
 import { CardList, pagesOfEvent, papersOf } from "./own-tab"
@@ -56,24 +58,37 @@ async function eventPart(event: OwnEvent, words: OwnWords, now: Date): Promise<R
 }
 
 /** The events of a standing link that its home does not show in full. */
-async function otherEvents(standing: OpenedLink, { home, events, now }: Home, { locale }: OwnWords) {
+async function otherEvents(
+  standing: OpenedLink,
+  { home, events: shown, now }: Home,
+  { t: ownWords, locale }: OwnWords,
+) {
   const t = wordsFor(locale, "directory")
-  const others = (await eventsOfLink(standing)).filter(({ id }) => !events.some(({ part }) => part.event.id === id))
-  const list = (what: "coming" | "past") => {
-    const cards = others
-      .filter(({ endsOn, zone }) => endsOn < dayOf(now, zone) === (what === "past"))
-      .map(({ id, title, startsOn, endsOn, participationId }) => ({
+  const events = (await eventsOfLink(standing)).filter(({ id }) => !shown.some(({ part }) => part.event.id === id))
+  const others = await Promise.all(
+    events.map(async (event) => {
+      const { id, title, startsOn, endsOn, zone, participationId } = event
+      const isPast = endsOn < dayOf(now, zone)
+      const opens = participationId !== null || (!isPast && (await membersOfLink(standing, event)).length > 0)
+      const path = standing.personId ? `?tab=schedule&event=${id}` : opens ? `/${id}` : undefined
+      const off = (await isCalledOff(id)) ? [{ text: ownWords("cancelled"), isWarning: true }] : []
+      return {
         title,
-        path: standing.personId ? `?tab=schedule&event=${id}` : participationId ? `/${id}` : undefined,
-        lines: [{ text: startsOn === endsOn ? startsOn : `${startsOn} – ${endsOn}` }],
-      }))
+        path,
+        isPast,
+        lines: [{ text: startsOn === endsOn ? startsOn : `${startsOn} – ${endsOn}` }, ...off],
+      }
+    }),
+  )
+  const list = (what: "coming" | "past") => {
+    const cards = others.filter(({ isPast }) => isPast === (what === "past"))
     return cards.length === 0 ? null : (
       <Section title={t(`page.${what}`)}>
         <CardList address={home} cards={what === "past" ? cards : cards.reverse()} />
       </Section>
     )
   }
-  const lacksLiaison = others.some(({ participationId }) => !participationId)
+  const lacksLiaison = others.some(({ path, isPast }) => !path && !isPast)
   return (
     <>
       {list("coming")}

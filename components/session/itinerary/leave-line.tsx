@@ -1,3 +1,4 @@
+import { Fold, Send } from "@/components/ui/link-fields"
 import type { Asked } from "@/lib/core/presence/queries/asked"
 import { isOpen, receiptStateOf } from "@/lib/core/presence/rules/answer"
 import { leaveWords } from "@/lib/core/presence/rules/leave-words"
@@ -29,9 +30,16 @@ export function LeaveLine({ words, link, leave, what }: Props) {
       {leave.decisionNote === "" ? null : <span>{t("decisionNote", { note: leave.decisionNote })}</span>}
       {isOpen(standing) ? null : (
         <PostForm link={link} name="withdraw-leave" fields={{ presenceId: leave.id }} className="no-print">
-          <button type="submit" className="min-h-7 border-0 bg-transparent px-1 text-blue underline">
-            {t("leave.withdraw")}
-          </button>
+          {leave.decision === "APPROVED" ? (
+            <Fold title={t("leave.withdraw")}>
+              <p className="mt-0 mb-2">{t("leave.withdrawApproved")}</p>
+              <Send>{t("leave.confirmWithdraw")}</Send>
+            </Fold>
+          ) : (
+            <button type="submit" className="min-h-7 border-0 bg-transparent px-1 text-blue underline">
+              {t("leave.withdraw")}
+            </button>
+          )}
         </PostForm>
       )}
     </div>

@@ -53,6 +53,7 @@ export const ROUTES: Readonly<Record<string, RouteRow>> = {
   "POST /directory/units/names": { stranger: 401 },
   "GET /directory/export": { stranger: 404 },
   "GET /s/[token]": { stranger: 404, params: { token: link } },
+  "POST /s/[token]/[eventId]": { stranger: 404, params: { token: link, eventId } },
   "GET /s/[token]/[eventId]": { stranger: 404, params: { token: link, eventId } },
   "GET /s/[token]/teams/[teamId]": { stranger: 404, params: { token: link, teamId: "none" } },
   "POST /s/[token]/teams/[teamId]": { stranger: 404, params: { token: link, teamId: "none" } },

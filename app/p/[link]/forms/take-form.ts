@@ -16,7 +16,7 @@ export async function takeForm(
   fields: () => Promise<unknown>,
 ): Promise<Response> {
   const take = FORMS.get(form)
-  const delegate = take && (await delegateByToken(link))
+  const delegate = take && (await delegateByToken(link, { polled: PAGE_OF_FORM[form] === "/unit" }))
   if (!take || !delegate) return gonePage()
   const given = await fields()
   const outcome = await followingAbsences(take)(delegate, given)

@@ -8,6 +8,7 @@ import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
 import { answerBulletinInput, writeBulletinInput } from "@/lib/follow-up/minutes/schema/bulletin"
 import { answerBulletin, writeBulletin } from "@/lib/follow-up/minutes/store/bulletins"
+import type { LinkHolder } from "@/lib/kernel/actor"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept } from "@/lib/kernel/outcome"
 import { clock } from "@/lib/platform/clock"
@@ -23,19 +24,20 @@ import {
 import { endorseLeave, setUnitAgent } from "@/lib/session/unit-receipts/store/agents"
 import { replyToNotice, takeReplies } from "@/lib/session/unit-receipts/store/replies"
 
+type InEvent = LinkHolder & { readonly eventId: string }
+
 /** A form for a store that the office's pages use too. The event is that of the link. */
-const staffForm = <Input>(
+const staffForm = <Input, Holder extends InEvent = LinkedDelegate>(
   name: string,
   schema: z.ZodType<Input>,
-  store: (actor: LinkedDelegate, input: Input, now: Date) => Promise<Outcome<unknown>>,
+  store: (actor: NoInfer<Holder>, input: Input, now: Date) => Promise<Outcome<unknown>>,
   reply = "noted",
 ) => {
-  const take = delegateForm(`delegate.${name}`, schema, async (delegate: LinkedDelegate, input) => {
+  const take = delegateForm(`delegate.${name}`, schema, async (delegate: Holder, input) => {
     const outcome = await store(delegate, input, clock.now())
     return outcome.ok ? accept(reply) : outcome
   })
-  return (delegate: LinkedDelegate, fields: unknown) =>
-    take(delegate, Object.assign({}, fields, { eventId: delegate.eventId }))
+  return (delegate: Holder, fields: unknown) => take(delegate, Object.assign({}, fields, { eventId: delegate.eventId }))
 }
 
 export const DAY_FORMS = {
@@ -69,15 +71,26 @@ function parsed(text: unknown): unknown {
   }
 }
 
-export const UNIT_FORMS = {
-  "unit-reply": staffForm("unit_reply", replyLine, (actor, line, now) =>
+const replyForm = <Input>(
+  name: string,
+  schema: z.ZodType<Input>,
+  store: (actor: InEvent, input: Input, now: Date) => Promise<Outcome<unknown>>,
+) => staffForm<Input, InEvent>(name, schema, store)
+
+/** A unit's own link sends these too. */
+export const REPLY_FORMS = {
+  "unit-reply": replyForm("unit_reply", replyLine, (actor, line, now) =>
     takeReplies(actor, { eventId: actor.eventId, lines: [line] }, now),
   ),
-  "unit-replies": staffForm("unit_replies", z.object({ lines: z.string() }), async (actor, { lines }, now) => {
+  "unit-replies": replyForm("unit_replies", z.object({ lines: z.string() }), async (actor, { lines }, now) => {
     const input = readInput(repliesInput, { eventId: actor.eventId, lines: parsed(lines) })
     return input.ok ? takeReplies(actor, input.value, now) : input
   }),
-  "notice-reply": staffForm("notice_reply", noticeReplyInput, replyToNotice),
+  "notice-reply": replyForm("notice_reply", noticeReplyInput, replyToNotice),
+}
+
+export const UNIT_FORMS = {
+  ...REPLY_FORMS,
   endorse: staffForm("endorse", endorseInput, endorseLeave),
   "name-approver": staffForm("name_approver", unitAgentInput, setUnitAgent),
 }

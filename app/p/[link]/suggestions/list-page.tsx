@@ -1,6 +1,8 @@
 import { linkPage } from "@/app/_link/frame"
 import { CARD, Section } from "@/app/_link/parts"
 import { CONTROL, MAIN_BUTTON, PLAIN_BUTTON } from "@/components/ui/link-fields"
+import { repliesToItems } from "@/lib/deputies/replies/queries/own"
+import { stateOf } from "@/lib/deputies/replies/rules/state"
 import { ownOverview } from "@/lib/deputies/suggestions/queries/own"
 import { ownSteps } from "@/lib/deputies/suggestions/rules/own-steps"
 import { fallsShort, takesMotions } from "@/lib/deputies/suggestions/rules/signers"
@@ -10,6 +12,7 @@ import type { Intake } from "@/lib/deputies/suggestions/schema/intake"
 import type { Item, ItemKind } from "@/lib/deputies/suggestions/schema/item"
 import { dayAndTime } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
+import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { doneWords, ItemCard, pageWords } from "./parts"
 import type { SuggestionsReader } from "./reader"
@@ -50,11 +53,18 @@ export async function listPage({ author, home }: SuggestionsReader, search: URLS
   const { q, page } = deskView.parse(Object.fromEntries(search))
   const { own, open, hasMore, counts, intakes, zone } = await ownOverview(author, { q, page }, now)
   const toSign = own.filter((item) => ownSteps(item, author.personId, now).includes("sign"))
-  const others = own.filter((item) => !toSign.includes(item))
+  const isOnlyInvited = ({ signers }: Item): boolean =>
+    signers.some(
+      ({ personId, position, answer }) => personId === author.personId && position > 0 && answer === "invited",
+    )
+  const others = own.filter((item) => !isOnlyInvited(item))
+  const handlings = await repliesToItems(others.map(({ id }) => id))
+  const replyWords = wordsFor(words.locale, "replies")
   const card = (item: Item) => {
     const count = counts.get(item.id)
+    const states = new Set(handlings.get(item.id)?.map((part) => replyWords(`states.${stateOf(part)}`)))
     return (
-      <ItemCard key={item.id} item={item} home={home} words={words}>
+      <ItemCard key={item.id} item={item} home={home} words={words} state={[...states].join(" · ")}>
         {count ? (
           <span className={fallsShort(count) ? "block text-amber" : "block"}>{countWords(count, words)}</span>
         ) : null}
@@ -72,6 +82,11 @@ export async function listPage({ author, home }: SuggestionsReader, search: URLS
       ))}
       {intakes.length === 0 ? <p className="m-0">{t("own.noIntake")}</p> : null}
       <Section title={t("own.own")}>
+        {handlings.size > 0 ? (
+          <a href={`${home}/replies`} className={PLAIN_BUTTON}>
+            {replyWords("link.replies")}
+          </a>
+        ) : null}
         {others.length > 0 ? others.map(card) : <p className="m-0 text-ink-2">{t("own.none")}</p>}
       </Section>
       {open.length > 0 || q !== "" ? (

@@ -18,16 +18,16 @@ export function doneWords(done: string | null, { t }: Words): string | undefined
   return step && t(`own.said.${step}`)
 }
 
-type CardProps = { item: Item; home: string; words: Words; isBeside?: boolean; children?: ReactNode }
+type CardProps = { item: Item; home: string; words: Words; isBeside?: boolean; state?: string; children?: ReactNode }
 
-/** An item in a list. `isBeside`: it opens in a window of its own, so that what is being typed stays. */
-export const ItemCard = ({ item, home, words, isBeside, children }: CardProps) => (
+/** An item in a list. `isBeside`: it opens in a window of its own, so that what is being typed stays. `state`: how its handling stands. */
+export const ItemCard = ({ item, home, words, isBeside, state, children }: CardProps) => (
   <a href={`${home}/suggestions/${item.id}`} target={isBeside ? "_blank" : undefined} className={`${CARD} text-ink`}>
     <span className="block font-semibold text-blue">{titleWords(item, words)}</span>
     <span className="text-[0.9em] text-ink-2">
       {[item.intake.year, numberWords(item, words), authorWords(item, words)].join(" · ")}
     </span>{" "}
-    <Badge tone={STATE_TONES[item.state]}>{words.t(`states.${item.state}`)}</Badge>
+    <Badge tone={STATE_TONES[item.state]}>{state || words.t(`states.${item.state}`)}</Badge>
     {children}
   </a>
 )

@@ -1,24 +1,28 @@
+import type { ReactNode } from "react"
 import { LINK } from "@/app/_link/parts"
 import { PeopleFilter, peopleOptions } from "@/app/_link/people-filter"
 import type { OwnWords } from "@/components/session/itinerary/own-words"
-import { PostForm } from "@/components/session/itinerary/post-form"
+import { type FormName, PostForm } from "@/components/session/itinerary/post-form"
 import { Badge } from "@/components/ui/badge"
 import { optionsFor } from "@/components/ui/field-group"
-import { Choice, Fold, Line, LongText, Send, Tick, Upload } from "@/components/ui/link-fields"
+import { Choice, Fold, Hidden, Line, LongText, Send, Tick, Upload } from "@/components/ui/link-fields"
 import { LinkForm } from "@/components/ui/link-form"
-import { isOpen, mayBeRepresented } from "@/lib/core/presence/rules/answer"
+import { isOpen } from "@/lib/core/presence/rules/answer"
 import { leaveWords } from "@/lib/core/presence/rules/leave-words"
 import { partOf, scopeOf } from "@/lib/core/presence/rules/scope"
 import { ANSWERS } from "@/lib/core/presence/schema"
 import { LIST_ENDINGS } from "@/lib/kernel/sheets/list-files"
 import { wordsFor } from "@/lib/platform/messages"
 import type { OpenNotice } from "@/lib/session/unit-receipts/queries/open-notices"
+import type { Occasion, ReplyMarks } from "@/lib/session/unit-receipts/queries/unit-page"
 import type { headPageData } from "@/lib/session/unit-receipts/queries/units"
 import { needsOfReply, replyText, unitTotals } from "@/lib/session/unit-receipts/rules/replies"
 import type { ReplyLine, UnitMember } from "@/lib/session/unit-receipts/schema"
-import { COUNTED_FIELDS } from "@/lib/session/unit-receipts/schema"
+import { COUNTED_FIELDS, REPLY_FIELDS } from "@/lib/session/unit-receipts/schema"
 
-type Props = { link: string; words: OwnWords }
+/** `page`: the address of the unit's page. `forms`: what stands before the name of a form in its address. */
+export type UnitPlace = { readonly page: string; readonly forms: string }
+type Props = { at: UnitPlace; words: OwnWords }
 const LONGEST = {
   reason: 500,
   substituteName: 50,
@@ -29,16 +33,30 @@ const LONGEST = {
   remark: 200,
 }
 
+type FormProps = { at: UnitPlace; name: FormName; about?: string; fields: Record<string, string>; children: ReactNode }
+
+const ReplyForm = ({ at, name, about, fields, children }: FormProps) => (
+  <LinkForm name={about ? `${name} ${about}` : name} action={at.forms + name}>
+    <Hidden values={fields} />
+    {children}
+  </LinkForm>
+)
+
 /** The receipt of one person. */
-export function MemberForm({ link, words, member: { id, category, reply } }: Props & { member: UnitMember }) {
+export function MemberForm({
+  at,
+  words,
+  member: { id, reply },
+  occasion: { asks },
+  represented,
+}: Props & { member: UnitMember; occasion: Occasion; represented: boolean }) {
   const t = wordsFor(words.locale, "unitReceipts")
-  const represented = mayBeRepresented(category)
   const lines = (...names: (keyof typeof LONGEST)[]) =>
     names.map((name) => (
       <Line key={name} name={name} label={t(`fields.${name}`)} value={reply?.[name] ?? ""} max={LONGEST[name]} />
     ))
   return (
-    <PostForm link={link} name="unit-reply" fields={{ participationId: id }}>
+    <ReplyForm at={at} name="unit-reply" about={id} fields={{ participationId: id }}>
       <Choice name="answer" label={t("fields.answer")} value={reply?.answer}>
         {optionsFor(
           ANSWERS.filter((answer) => represented || answer !== "SUBSTITUTE"),
@@ -49,7 +67,7 @@ export function MemberForm({ link, words, member: { id, category, reply } }: Pro
       {represented ? lines("substituteName", "substitutePost", "substitutePhone") : null}
       <div className="grid grid-cols-2 gap-x-3">
         {lines("arrival", "plate")}
-        {COUNTED_FIELDS.map((name) => (
+        {COUNTED_FIELDS.filter((name) => name !== "nights" || asks.nights || reply?.nights).map((name) => (
           <Line
             key={name}
             digits
@@ -59,40 +77,42 @@ export function MemberForm({ link, words, member: { id, category, reply } }: Pro
             max={name === "nights" ? 2 : 1}
           />
         ))}
-        <Choice optional name="diet" label={t("fields.diet")} value={reply?.diet}>
-          <option value="">—</option>
-          {optionsFor(["halal", "vegetarian"] as const, (diet) => t(`values.${diet}`))}
-        </Choice>
+        {asks.diet || reply?.diet ? (
+          <Choice optional name="diet" label={t("fields.diet")} value={reply?.diet}>
+            <option value="">—</option>
+            {optionsFor(["halal", "vegetarian"] as const, (diet) => t(`values.${diet}`))}
+          </Choice>
+        ) : null}
         <Tick name="wheelchair" isTicked={reply?.wheelchair}>
           {t("fields.wheelchair")}
         </Tick>
       </div>
       {lines("remark")}
       <Send>{t("save")}</Send>
-    </PostForm>
+    </ReplyForm>
   )
 }
 
 /** Sends lines that the liaison has seen. */
 export const LinesForm = ({
-  link,
+  at,
   lines,
   label,
 }: {
-  link: string
+  at: UnitPlace
   lines: readonly Partial<ReplyLine>[]
   label: string
 }) => (
-  <PostForm link={link} name="unit-replies" fields={{ lines: JSON.stringify(lines, (_, value) => value || undefined) }}>
+  <ReplyForm at={at} name="unit-replies" fields={{ lines: JSON.stringify(lines, (_, value) => value || undefined) }}>
     <Send>{label}</Send>
-  </PostForm>
+  </ReplyForm>
 )
 
 /** It is named like the form that confirms its lines, so that a pasted text is kept until then. */
-export function UploadForm({ link, words, text }: Props & { text?: string }) {
+export function UploadForm({ at, words, text }: Props & { text?: string }) {
   const t = wordsFor(words.locale, "unitReceipts")
   return (
-    <LinkForm name="unit-replies" action={`/p/${link}/unit`} withFiles>
+    <LinkForm name="unit-replies" action={at.page} withFiles>
       <Upload name="file" label={t("file")} accept={LIST_ENDINGS} />
       <LongText isTable name="text" rows={4} label={wordsFor(words.locale, "import")("paste.instead")} value={text} />
       <Send>{t("preview")}</Send>
@@ -101,42 +121,69 @@ export function UploadForm({ link, words, text }: Props & { text?: string }) {
 }
 
 /** A unit's people. Of their own answers a liaison sees where they stand, not their reasons. */
-export function MemberList({ link, words, members }: Props & { members: readonly UnitMember[] }) {
+export function MemberList({
+  at,
+  words,
+  members,
+  marks,
+}: Props & { members: readonly UnitMember[]; marks: ReplyMarks }) {
   const t = wordsFor(words.locale, "unitReceipts")
-  const silent = members.filter(({ standing }) => standing === "unanswered").slice(0, 500)
+  const silent = members
+    .filter(({ id, standing }) => standing === "unanswered" || (standing === "attends" && marks.get(id)?.isBeforeMove))
+    .slice(0, 500)
+  const detailsOf = ({ id, post, reply, disputed }: UnitMember): string => {
+    const { isBeforeMove, refusal } = marks.get(id) ?? {}
+    // The badge says the answer, unless the two answers differ.
+    const fields = REPLY_FIELDS.filter((field) => disputed || field !== "answer")
+    return [
+      (reply && replyText(reply, t, fields)) || post,
+      refusal && words.t("decisionNote", { note: refusal }),
+      isBeforeMove && words.notices("list.beforeMove"),
+    ]
+      .filter(Boolean)
+      .join(" · ")
+  }
   return (
     <>
       <p className="m-0">{t("summary", unitTotals(members))}</p>
       <p className="m-0 text-[0.9em] text-ink-2">{t("wholeEventHint")}</p>
       <Fold title={t("byFile")}>
         <p className="m-0 flex justify-between">
-          <a className={LINK} href={`/p/${link}/unit?format=xlsx`}>
+          <a className={LINK} href={`${at.page}?format=xlsx`}>
             {t("download")}
           </a>
-          <a className={LINK} href={`/p/${link}/unit?format=pdf`}>
+          <a className={LINK} href={`${at.page}?format=pdf`}>
             {t("onPaper")}
           </a>
         </p>
-        <UploadForm link={link} words={words} />
+        <UploadForm at={at} words={words} />
       </Fold>
-      {members.map(({ id, name, post, standing, reply, disputed }) => (
+      {members.map((member) => (
         <a
-          key={id}
-          href={`/p/${link}/unit?person=${id}`}
+          key={member.id}
+          href={`${at.page}?person=${member.id}`}
           className="block border-line-2 border-t pt-2 text-ink no-underline"
         >
           <span className="flex items-center justify-between gap-2">
-            <b className="text-blue">{name}</b>
-            <Badge tone={disputed ? "seal" : isOpen(standing) ? "amber" : "neutral"}>
-              {disputed ? t("disputed") : wordsFor(words.locale, "notices")(`standing.${standing}`)}
+            <b className="text-blue">{member.name}</b>
+            <Badge
+              tone={
+                member.disputed
+                  ? "seal"
+                  : isOpen(member.standing) || marks.get(member.id)?.isBeforeMove
+                    ? "amber"
+                    : "neutral"
+              }
+            >
+              {member.disputed ? t("disputed") : words.notices(`standing.${member.standing}`)}
             </Badge>
           </span>
-          <span className="text-[0.9em] text-ink-2">{reply ? replyText(reply, t) : post}</span>
+          <span className="text-[0.9em] text-ink-2">{detailsOf(member)}</span>
         </a>
       ))}
       {silent.length > 0 ? (
         <LinesForm
-          link={link}
+          at={at}
           label={t("restAttend", { count: silent.length })}
           lines={silent.map(({ id, reply }) => ({
             ...(reply && needsOfReply(reply)),
@@ -154,7 +201,11 @@ export function HeadPart({
   link,
   words,
   pageData: { event, led, requests },
-}: Props & { pageData: NonNullable<Awaited<ReturnType<typeof headPageData>>> }) {
+}: {
+  link: string
+  words: OwnWords
+  pageData: NonNullable<Awaited<ReturnType<typeof headPageData>>>
+}) {
   const t = wordsFor(words.locale, "unitReceipts")
   return (
     <>
@@ -212,11 +263,12 @@ export function HeadPart({
 }
 
 /** A notice about one meeting or one question that some of the unit have not answered. */
-export function NoticeReplyForm({ link, words, notice: { id, title, silent } }: Props & { notice: OpenNotice }) {
+export function NoticeReplyForm({ at, words, notice: { id, title, body, silent } }: Props & { notice: OpenNotice }) {
   const t = wordsFor(words.locale, "unitReceipts")
   return (
     <Fold title={`${title} · ${t("totals.open")} ${silent.length}`}>
-      <PostForm link={link} name="notice-reply" fields={{ noticeId: id }}>
+      <p className="mt-0 whitespace-pre-wrap">{body}</p>
+      <ReplyForm at={at} name="notice-reply" about={id} fields={{ noticeId: id }}>
         <PeopleFilter count={silent.length} words={words}>
           <Choice name="participationId" label={t("fields.name")}>
             {peopleOptions(silent)}
@@ -230,7 +282,7 @@ export function NoticeReplyForm({ link, words, notice: { id, title, silent } }: 
           <Line key={name} name={name} label={t(`fields.${name}`)} value="" max={LONGEST[name]} />
         ))}
         <Send>{t("save")}</Send>
-      </PostForm>
+      </ReplyForm>
     </Fold>
   )
 }

@@ -11,10 +11,14 @@ import { type OpenReport, TROUBLES } from "../schema/driver"
 
 const kindOf = z.enum(TROUBLES)
 
-/** What drivers have reported and nobody has settled, earliest first. The caller checks that the reader dispatches. */
+/** What drivers have reported and nobody has settled, earliest first. A delay ends with its trip. The caller checks that the reader dispatches. */
 export async function openReports(now: Date): Promise<OpenReport[]> {
   const rows = await db().driverReport.findMany({
-    where: { settledAt: null, kind: { in: [...TROUBLES] } },
+    where: {
+      settledAt: null,
+      kind: { in: [...TROUBLES] },
+      NOT: { kind: "delay", trip: { state: { in: ["DONE", "CANCELLED"] } } },
+    },
     include: { trip: true },
     orderBy: { at: "asc" },
   })

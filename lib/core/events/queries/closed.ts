@@ -35,3 +35,7 @@ export async function publishedWith(tx: Tx, eventId: string, people: readonly st
 /** Callers check permissions. */
 export const isArchived = async (eventId: string, tx: Tx): Promise<boolean> =>
   (await tx.event.count({ where: { id: eventId, archivedAt: { not: null } } })) > 0
+
+/** Whether the event carries a small meeting that has been called off. Callers check permissions. */
+export const isCalledOff = async (eventId: string, tx: Tx = db()): Promise<boolean> =>
+  (await tx.meeting.count({ where: { eventId, event: { kind: "meeting" }, cancelledAt: { not: null } } })) > 0

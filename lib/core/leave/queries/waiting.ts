@@ -32,7 +32,8 @@ export const waiting: Waiting = async (input) => {
   if (eventIds.length === 0) return []
   const requests = await db().$queryRaw<Request[]>`
     SELECT p.id, pa."eventId", person.name, p.answer::text, p.reason, p."substituteName", p."saidById", p."meetingId",
-      m.title AS meeting, m."startsAt", p."from", p."to"
+      m.title AS meeting, p."from", p."to", coalesce(m."startsAt", p."from", (
+        SELECT min("startsAt") FROM "Meeting" WHERE "eventId" = pa."eventId" AND "cancelledAt" IS NULL AND "endsAt" > ${input.now})) AS "startsAt"
     FROM "Presence" p JOIN "Participation" pa ON pa.id = p."participationId" JOIN "Person" person ON person.id = pa."personId"
       LEFT JOIN "Meeting" m ON m.id = p."meetingId"
     WHERE p.decision = 'PENDING' AND p."endedAt" IS NULL AND pa."eventId" = ANY(${eventIds})
@@ -56,7 +57,7 @@ async function itemsOf(input: WaitingInput, eventId: string, requests: readonly 
     return {
       code: "leave_to_decide",
       id,
-      due: request.startsAt ?? request.from ?? eventIn(input.events, eventId).due,
+      due: request.startsAt ?? eventIn(input.events, eventId).due,
       kind: t("toDo.leave"),
       sentence:
         request.answer === "SUBSTITUTE"

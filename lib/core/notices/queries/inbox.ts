@@ -6,7 +6,7 @@ import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { db, PREPARED } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { publishedWords } from "../rules/published"
-import { ANSWER_COLUMNS, saidAbout } from "./receipts"
+import { ANSWER_BY, ANSWER_COLUMNS, saidAbout } from "./receipts"
 
 export type InboxItem = {
   recipientId: string
@@ -38,7 +38,7 @@ type Raw = Omit<InboxItem, "standing"> & { ofSmallMeeting: boolean; presenceId: 
 export async function inboxOf(delegate: DelegateActor, locale: Locale): Promise<InboxItem[]> {
   const rows = await db().$queryRaw<Raw[]>`
     ${PREPARED} SELECT r.id AS "recipientId", n.kind::text, n.title, n.body, n."createdAt", v.number AS "versionNumber",
-      n."wantsAnswer", n."asksAbout"::text, n."meetingId", n."answerBy", r."readAt", ${ANSWER_COLUMNS},
+      n."wantsAnswer", n."asksAbout"::text, n."meetingId", ${ANSWER_BY} AS "answerBy", r."readAt", ${ANSWER_COLUMNS},
       (SELECT kind = 'meeting' FROM "Event" WHERE id = n."eventId") AS "ofSmallMeeting"
     FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId" LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
     LEFT JOIN "Presence" said ON ${saidAbout}

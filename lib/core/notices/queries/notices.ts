@@ -1,10 +1,11 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import { mayDecidePresence, mayReadPresence } from "@/lib/core/presence/policy"
+import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { maySendNotices } from "../policy"
 import { mailPayload } from "../schema"
-import { REACH, saidAbout } from "./receipts"
+import { beforeMove, REACH, saidAbout } from "./receipts"
 
 export type NoticeHead = {
   id: string
@@ -19,6 +20,7 @@ export type NoticeHead = {
   recipients: number
   /** Of them, those whom nothing has reached yet. */
   unreached: number
+  /** Without the answers from before a move that this notice or an earlier one tells of. */
   answered: number
 }
 
@@ -51,7 +53,7 @@ export async function noticeBoard(actor: Actor, eventId: string): Promise<Notice
   const notices = await db().$queryRaw<NoticeHead[]>`
     SELECT n.id, n.kind::text, v.number AS "versionNumber", n.title, n.body, n."wantsAnswer", n."answerBy", n."authorName",
       n."createdAt", count(r.id)::int AS recipients, (count(r.id) FILTER (WHERE r."mailedAt" IS NULL AND ${REACH} = 'none'))::int AS unreached,
-      count(said.id)::int AS answered
+      (count(said.id) FILTER (WHERE NOT ${beforeMove(Prisma.sql`v.number`)}))::int AS answered
     FROM "Notice" n LEFT JOIN "NoticeRecipient" r ON r."noticeId" = n.id LEFT JOIN "PlanVersion" v ON v.id = n."versionId"
     LEFT JOIN "Presence" said ON ${saidAbout}
     WHERE n."eventId" = ${eventId}

@@ -3,7 +3,7 @@ import type { PersonLine, PersonLines, PersonNow } from "@/lib/core/contracts/pe
 import { Prisma } from "@/lib/generated/prisma/client"
 import { inMinutes } from "@/lib/platform/sql-minutes"
 import { news, newsLines, newsRows } from "./news-lines"
-import { saidAbout } from "./receipts"
+import { ANSWER_BY, saidAbout } from "./receipts"
 
 const notices = z.array(
   z.object({
@@ -22,7 +22,7 @@ const NEW_FOR = 14
 /** Notices that the person has not answered, and new ones that they have not read. One about the published plan is named by its event. */
 const noticeRows = (now: Date): Prisma.Sql => Prisma.sql`
   SELECT r.id, CASE n.kind WHEN 'PUBLISHED' THEN e."shortTitle" ELSE n.title END AS title, open.asks, n."asksAbout" AS about,
-    n."meetingId", ${inMinutes(Prisma.sql`n."answerBy"`)} AS by
+    n."meetingId", ${inMinutes(ANSWER_BY)} AS by
   FROM "NoticeRecipient" r JOIN "Notice" n ON n.id = r."noticeId", LATERAL (SELECT n."wantsAnswer" AND NOT EXISTS (
     SELECT FROM "Presence" said WHERE ${saidAbout} AND (said."noticeId" IS NULL OR said.decision IS DISTINCT FROM 'REFUSED')) AS asks) open
   WHERE r."participationId" = place.id AND (open.asks

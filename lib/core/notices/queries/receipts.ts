@@ -102,9 +102,21 @@ export const TAKES_PART = Prisma.sql`NOT EXISTS (
   WHERE gone.id = r."participationId" AND gone."eventId" = n."eventId"
     AND (gone.category = 'AUDITOR' OR gone.category = 'STAFF' AND n."asksAbout" <> 'NOTICE'))`
 
-const BEFORE_MOVE = Prisma.sql`EXISTS (SELECT FROM "Itinerary" own JOIN "PlanVersion" later ON later.id = own."versionId"
-  WHERE own."participationId" = r."participationId" AND later.number > said."seenVersion"
+/**
+ * SQL condition: the time or the room of one of the person's meetings has changed since the answer `said`, in a version `upTo` that
+ * number. Answers of earlier releases that somebody else entered name no version.
+ */
+export const beforeMove = (upTo: Prisma.Sql = Prisma.sql`later.number`): Prisma.Sql => Prisma.sql`EXISTS (
+  SELECT FROM "Itinerary" own JOIN "PlanVersion" later ON later.id = own."versionId"
+  WHERE own."participationId" = said."participationId" AND later.number <= ${upTo}
+    AND coalesce(later.number > said."seenVersion", later."publishedAt" > said."saidAt")
     AND (own.changes @> '[{"code": "time_changed"}]' OR own.changes @> '[{"code": "room_changed"}]'))`
+
+/** SQL: until when the recipient `r` is to answer notice `n`. A version of the plan that names no deadline keeps the one that they had. */
+export const ANSWER_BY = Prisma.sql`coalesce(n."answerBy", (
+  SELECT earlier."answerBy" FROM "NoticeRecipient" had JOIN "Notice" earlier ON earlier.id = had."noticeId"
+  WHERE n.kind = 'PUBLISHED' AND had."participationId" = r."participationId" AND earlier.kind = 'PUBLISHED' AND earlier.id < n.id
+    AND earlier."answerBy" IS NOT NULL ORDER BY earlier.id DESC LIMIT 1))`
 
 /** SQL: the copies `r` of a notice `n`, or everybody's latest about the plan with its version's `number`, and the answer `said`. */
 export const answeredCopies = (eventId: string, noticeId: string | null, only?: readonly string[]) => Prisma.sql`(
@@ -151,7 +163,7 @@ export async function receiptRows(
 ): Promise<ReceiptRow[]> {
   const rows = await tx.$queryRaw<Raw[]>`
     SELECT ${LINE_COLUMNS}, ${ANSWER_COLUMNS}, r.id AS "recipientId", n.id AS "noticeId", n.title AS "noticeTitle",
-      r.number AS "noticeVersion", n."answerBy", pa.category::text, pa.duty, pa.rank, r."readAt", ${BEFORE_MOVE} AS "isBeforeMove",
+      r.number AS "noticeVersion", n."answerBy", pa.category::text, pa.duty, pa.rank, r."readAt", ${beforeMove()} AS "isBeforeMove",
       said."seenVersion" AS "answeredVersion", u."displayName" AS "enteredBy", said."decidedByName", p.phone,
       coalesce(said."enteredByName", '') AS "enteredByName", coalesce(said."selfApproved", false) AS "selfApproved"
     FROM ${copiesOf(eventId, noticeId, only)} LEFT JOIN "User" u ON u.id = said."saidById" ${IN_ORDER}`

@@ -49,11 +49,7 @@ export async function enterAnswerIn(
   const access = copy && (await eventFor(actor, copy.notice.eventId, tx))
   if (!copy || !access) return refuse({ code: "no_such_notice" })
   if (!maySendNotices(actor, access.membership)) return refuse({ code: "not_allowed" })
-  const { _max: newest } = await tx.planVersion.aggregate({
-    where: { eventId: access.event.id, status: "PUBLISHED" },
-    _max: { number: true },
-  })
-  return answer(tx, actor, copy, fields, newest.number, now)
+  return answer(tx, actor, copy, fields, null, now)
 }
 
 /** What an answer to a notice is about. Two notices about one meeting, or about the event, ask only once. */

@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { absenceListener } from "@/lib/core/contracts/absences"
+import { isCalledOff } from "@/lib/core/events/queries/closed"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { removeSubstitute } from "@/lib/core/people/store/substitute"
 import type { Presence } from "@/lib/generated/prisma/client"
@@ -39,6 +40,7 @@ type Row = Pick<Presence, "id" | "answer" | "decision" | "substituteId">
 
 export type Answered = { eventId: string; presenceId: string; changed: boolean }
 
+/** `seenVersion`: the published version that the answer is to. Null: the newest, as when somebody else enters it. */
 type AnswerInput = { about: About; fields: AnswerFields; seenVersion: number | null }
 
 /**
@@ -53,6 +55,7 @@ export async function sayPresence(
   now: Date,
 ): Promise<Outcome<Answered, AnswerRefusal>> {
   const { about } = input
+  if (about.noticeId === null && (await isCalledOff(person.eventId, tx))) return refuse({ code: "called_off" })
   if (about.noticeId === null && (await isSettledByMandate(tx, person.id, scopeOf(columnsOf(about)), now)))
     return refuse({ code: "settled_by_mandate" })
   return writeAnswer(tx, actor, person, input, now)
@@ -72,8 +75,10 @@ export async function writeAnswer(
   const decided = decideAnswer(before, input.fields, person.category, person.event)
   if (!decided.ok) return decided
   const { receipt, changed } = decided.value
+  const seenVersion =
+    input.seenVersion ?? (await tx.planVersion.aggregate({ where: { eventId }, _max: { number: true } }))._max.number
   if (before && !changed) {
-    await tx.presence.update({ where: { id: before.id }, data: { seenVersion: input.seenVersion } })
+    await tx.presence.update({ where: { id: before.id }, data: { seenVersion } })
     // Said again, it is no longer only their unit's word, which the unit could change.
     await tx.unitReply.updateMany({ where: { participationId, presenceId: before.id }, data: { presenceId: "" } })
     return accept({ eventId, presenceId: before.id, changed })
@@ -81,7 +86,7 @@ export async function writeAnswer(
   if (before) await end(tx, actor, eventId, before, now)
   const by = { saidAt: now, saidById: actorId(actor), saidByName: actor.name }
   const { id: presenceId } = await tx.presence.create({
-    data: { participationId, ...about, ...receipt, ...by, seenVersion: input.seenVersion },
+    data: { participationId, ...about, ...receipt, ...by, seenVersion },
     select: { id: true },
   })
   await writeAudit(tx, actor, {

@@ -12,7 +12,7 @@ import type { ReplyInput, RowInput } from "../schema/inputs"
 import { PROMISING_CLASS, REPLY_LIMITS } from "../schema/kinds"
 import { correctDeadline, dropPromise, followPromise, followPromises, followReply } from "./follow"
 import { auditHandling, checkTexts, dayOfEntry, type OpenHandling, onHandling } from "./open"
-import { tellAbout, tellOfLateOpinions } from "./tell"
+import { noteAnswered, tellAbout, tellOfLateOpinions } from "./tell"
 
 const WRITTEN = ["replyClass", "text", "number", "signedBy", "contact"] as const
 
@@ -131,6 +131,7 @@ async function writeReply(
   const promised = await writePromise(open, input, answeredOn, known)
   const followed = promised.ok ? await followParts(open) : promised
   if (!followed.ok) return followed
+  if (!known) await noteAnswered(open)
   await auditHandling(open, known ? "replies.correct" : "replies.reply", { after: { unit: handling.unitName } })
   if (handling.part !== "assisting" && input.text !== "") await tellAbout(open, known ? "corrected" : "replied")
   return accept(null)

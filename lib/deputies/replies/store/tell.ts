@@ -1,6 +1,8 @@
+import { endHandLines } from "@/lib/core/notices/store/hand-ends"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { tellSigners } from "@/lib/deputies/suggestions/store/tell"
+import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { wordsFor } from "@/lib/platform/messages"
@@ -49,4 +51,12 @@ export async function tellOfLateOpinions({ tx, now, handling }: OpenHandling, pa
   }
   const topic = wordsFor(DEFAULT_LOCALE, "suggestions")("title")
   await tellPersons(tx, { noun: "suggestions", topic, personIds, words }, now)
+}
+
+/** A unit that has answered knows what it was asked, so nobody has to tell its liaison any more. */
+export async function noteAnswered({ tx, now, handling: { unitId, followUpId } }: OpenHandling): Promise<void> {
+  const unit = unitId ? await tx.unit.findUnique({ where: { id: unitId } }) : null
+  if (!unit?.liaisonId || !followUpId) return
+  const ends = [{ about: followUpId, until: toMinutes(now), personId: unit.liaisonId }]
+  await endHandLines(tx, { kind: "suggestions", ends, knownAt: now }, now)
 }

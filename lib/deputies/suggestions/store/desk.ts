@@ -6,7 +6,10 @@ import { inTransaction, type Tx } from "@/lib/platform/db"
 import { atDesk } from "../queries/desk"
 import { AT_DESK } from "../queries/filters"
 import { lockItems } from "../queries/items"
+import { isOpenToSign } from "../rules/signers"
 import type { Item, ItemState } from "../schema/item"
+import { ITEM_STATES } from "../schema/item"
+import { endCallsToSign } from "./tell"
 
 /** One write, with who makes it and when. */
 export type Writing = { readonly tx: Tx; readonly actor: Actor; readonly now: Date }
@@ -46,13 +49,16 @@ export const itemSubject = ({ id, text }: Pick<Item, "id" | "text">): AuditRecor
 
 /** Gives items the same values, with an audit row for each. */
 export async function changeItems(
-  { tx, actor }: Writing,
+  { tx, actor, now }: Writing,
   action: string,
   items: readonly Item[],
   data: Prisma.SuggestionUncheckedUpdateManyInput,
   after: Prisma.InputJsonObject | null = null,
 ): Promise<void> {
   await tx.suggestion.updateMany({ where: { id: { in: items.map(({ id }) => id) } }, data })
+  const state = ITEM_STATES.find((known) => known === data.state)
+  const settled = items.filter((item) => state && isOpenToSign(item, now) && !isOpenToSign({ ...item, state }, now))
+  await endCallsToSign({ tx, now }, settled)
   await writeAudits(
     tx,
     actor,

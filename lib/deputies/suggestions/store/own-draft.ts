@@ -12,7 +12,7 @@ import type { LinkedAuthor, OwnDraftInput } from "../schema/inputs"
 import type { ListedDeputy } from "../schema/intake"
 import type { Item } from "../schema/item"
 import { movedOn, type Writing } from "./desk"
-import { tellSigners } from "./tell"
+import { callToSign, endCallsToSign } from "./tell"
 import { changesText, insertDraft, overwritesOthers, signerData, writeText } from "./texts"
 
 /** Items that one deputy may bring in one intake, drafts included. */
@@ -81,7 +81,7 @@ async function rewriteDraft(writing: Writing, item: Item, input: OwnDraftInput):
   const lapsed = coSignersOf(item).filter(
     ({ answer, personId }) => answer === "signed" && input.invited?.includes(personId ?? ""),
   )
-  await tellSigners(writing, { ...item, text: textOf(input) }, lapsed, ({ t }) => t("mail.signAgain"))
+  await callToSign(writing, { ...item, kind: input.kind, text: textOf(input) }, lapsed, ({ t }) => t("mail.signAgain"))
 }
 
 /**
@@ -125,7 +125,11 @@ export const saveOwnDraft = (author: LinkedAuthor, input: OwnDraftInput, now: Da
     })
     const asked = invited ? await writeInvited(tx, item ?? { id, signers: [] }, invited, deputies) : accept([])
     if (!asked.ok) return asked
-    await tellSigners(writing, { intake, text }, asked.value, ({ t }) => t("mail.invited", { name: lead.name }))
+    const dropped = item?.signers.filter(({ personId }) => invited?.includes(personId ?? "") === false)
+    await endCallsToSign(writing, [{ id }], { signers: dropped ?? [] })
+    await callToSign(writing, { id, kind, intake, text }, asked.value, ({ t }) =>
+      t("mail.invited", { name: lead.name }),
+    )
     // Those who read the log do not read drafts, so it names no title.
     if (!item || asked.value.length > 0)
       await writeAudit(tx, author, { action: "suggestion.draft", subject: { kind: "suggestion", id, title: "" } })

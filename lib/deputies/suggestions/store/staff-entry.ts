@@ -13,7 +13,7 @@ import type { DeskItemInput } from "../schema/inputs"
 import type { ListedDeputy } from "../schema/intake"
 import { ITEM_LIMITS, ITEM_STATES, type Item } from "../schema/item"
 import { itemSubject, leaveMerges, movedOn, onDesk, onItems, type Writing } from "./desk"
-import { tellSigners } from "./tell"
+import { callToSign, tellSigners } from "./tell"
 import { changesText, insertDraft, type NamedSigner, overwritesOthers, signerData, twinFault, writeText } from "./texts"
 
 /**
@@ -106,7 +106,7 @@ async function correctText(writing: Writing, item: Item, input: DeskItemInput): 
     where: { id: { in: lapsed.map(({ id }) => id) } },
     data: { answer: "invited" },
   })
-  await tellSigners(writing, { ...item, text }, lapsed, ({ t }) => t("mail.signAgain"))
+  await callToSign(writing, { ...item, text }, lapsed, ({ t }) => t("mail.signAgain"))
   const others = byLink.filter((signer) => !lapsed.includes(signer))
   await tellSigners(writing, { ...item, text }, others, ({ t }) => t("mail.corrected"))
 }

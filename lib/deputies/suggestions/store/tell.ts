@@ -1,5 +1,7 @@
+import { endHandLines } from "@/lib/core/notices/store/hand-ends"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import type { Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -11,6 +13,8 @@ type News = {
   readonly item: Pick<Item, "intake" | "text">
   readonly signers: readonly Pick<Signer, "personId">[]
   readonly sentence: (words: Words) => string
+  readonly about?: string
+  readonly until?: number
 }
 
 /**
@@ -26,10 +30,17 @@ async function tellNews({ tx, now }: Moment, news: readonly News[]): Promise<voi
     const byPerson = groupedBy(addressed, ({ personId }) => personId)
     const words = (locale: Locale, personId: string) => {
       const t = wordsFor(locale, "suggestions")
-      const lines = (byPerson.get(personId) ?? []).map(({ item, sentence }) =>
+      const own = byPerson.get(personId) ?? []
+      const lines = own.map(({ item, sentence }) =>
         t("mail.line", { title: item.text.title || t("untitled"), news: sentence({ t, locale }) }),
       )
-      return { title: t("mail.title"), body: "", lines }
+      return {
+        title: t("mail.title"),
+        body: "",
+        lines,
+        about: own.map(({ about }) => about),
+        until: own.map(({ until }) => until),
+      }
     }
     await tellPersons(tx, { noun: "suggestions", topic, personIds: [...byPerson.keys()], words, eventId }, now)
   }
@@ -53,3 +64,30 @@ export const tellFirstSigners = (
     moment,
     items.map((item) => ({ item, signers: item.signers.slice(0, 1), sentence: (words) => sentence(words, item) })),
   )
+
+const callAbout = (itemId: string): string => `sign ${itemId}`
+
+/** Asks these signers for their signature. The call to sign a motion ends with the deadline. */
+export function callToSign(
+  moment: Moment,
+  item: News["item"] & Pick<Item, "id" | "kind">,
+  signers: News["signers"],
+  sentence: News["sentence"],
+): Promise<void> {
+  const deadline = item.kind === "motion" ? item.intake.motionDeadline : null
+  const until = deadline ? toMinutes(deadline) : undefined
+  return tellNews(moment, [{ item, signers, sentence, about: callAbout(item.id), until }])
+}
+
+/** Takes the calls to sign these items off the homes and the list 待通知: those to these signers, or else all. */
+export async function endCallsToSign(
+  { tx, now }: Moment,
+  items: readonly Pick<Item, "id">[],
+  { signers, haveAnswered }: { signers?: News["signers"]; haveAnswered?: boolean } = {},
+): Promise<void> {
+  const personIds = signers?.flatMap(({ personId }) => personId ?? []) ?? [undefined]
+  const ends = items.flatMap(({ id }) =>
+    personIds.map((personId) => ({ about: callAbout(id), until: toMinutes(now), personId })),
+  )
+  await endHandLines(tx, { kind: "suggestions", ends, knownAt: haveAnswered ? now : undefined }, now)
+}

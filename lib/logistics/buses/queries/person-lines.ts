@@ -1,6 +1,9 @@
 import { z } from "zod"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { meetingTree } from "@/lib/core/meetings/rules/tree"
+import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
+import { isAway as isExcused } from "@/lib/core/presence/rules/answer"
+import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { toMinutes } from "@/lib/kernel/interval"
 import { inMinutes } from "@/lib/platform/sql-minutes"
@@ -53,15 +56,18 @@ const ROLL_CALL = 120
 /** A pick-up is shown for so many minutes after the arrival. */
 const STILL_FETCHED = 90
 
-/** The coming departures of the person's buses, by the published times. */
-function comingRides(
+/** The coming departures of the person's buses, by the published times and the leave that they have now. */
+async function comingRides(
   runs: readonly z.output<typeof ownRun>[],
   { plan, participationId, now }: PublishedNow,
-): PersonLine[] {
+): Promise<PersonLine[]> {
   if (!plan || runs.length === 0) return []
   const tree = meetingTree(plan.meetings)
-  const isAway = ({ away = [] }: SnapshotMeeting): boolean =>
-    away.some((absence) => absence.participationId === participationId)
+  const { presence } = (await presenceOfPeople([participationId]))(participationId)
+  const isAway = ({ id: meetingId, startsAt }: SnapshotMeeting): boolean => {
+    const away = awayFrom(presence, participationId, { meetingId, startsAt: startsAt ? new Date(startsAt) : null })
+    return isExcused(away?.standing ?? "attends")
+  }
   const attended = plan.meetings.filter(
     (meeting) =>
       !meeting.cancelled &&
@@ -92,29 +98,31 @@ function comingRides(
     })
 }
 
-export const lines: PersonLines<PublishedNow>["lines"] = (found, person) =>
-  own.parse(found).flatMap(({ runs, leads, arrival }): PersonLine[] => {
-    const ride = comingRides(runs, person)
-    const leading = { key: "personLines.leads", values: { bus: leads ?? "" } }
-    const fetching = arrival && {
-      key: arrival.car === "" ? "personLines.fetchAsked" : "personLines.fetched",
-      values: { station: arrival.station, car: arrival.car, driver: arrival.driver, time: { dayAndTime: arrival.at } },
-    }
-    return [
-      ...(leads === null
-        ? []
-        : [
-            {
-              at: ride[0]?.at ?? null,
-              section: ride[0] && ride[0].at !== null && ride[0].at <= person.now + ROLL_CALL ? "toDo" : "own",
-              urgency: "planned",
-              sentence: leading,
-              path: "/bus",
-            } as const,
-          ]),
-      ...ride,
-      ...(fetching && arrival.at + STILL_FETCHED > person.now
-        ? [{ at: arrival.at, section: "next", urgency: "planned", sentence: fetching } as const]
-        : []),
-    ]
-  })
+export const lines: PersonLines<PublishedNow>["lines"] = async (found, person) => {
+  const [mine] = own.parse(found)
+  if (!mine) return []
+  const { runs, leads, arrival } = mine
+  const ride = await comingRides(runs, person)
+  const leading = { key: "personLines.leads", values: { bus: leads ?? "" } }
+  const fetching = arrival && {
+    key: arrival.car === "" ? "personLines.fetchAsked" : "personLines.fetched",
+    values: { station: arrival.station, car: arrival.car, driver: arrival.driver, time: { dayAndTime: arrival.at } },
+  }
+  return [
+    ...(leads === null
+      ? []
+      : [
+          {
+            at: ride[0]?.at ?? null,
+            section: ride[0] && ride[0].at !== null && ride[0].at <= person.now + ROLL_CALL ? "toDo" : "own",
+            urgency: "planned",
+            sentence: leading,
+            path: "/bus",
+          } as const,
+        ]),
+    ...ride,
+    ...(fetching && arrival.at + STILL_FETCHED > person.now
+      ? [{ at: arrival.at, section: "next", urgency: "planned", sentence: fetching } as const]
+      : []),
+  ]
+}

@@ -18,7 +18,7 @@ export async function openNoticesOf(eventId: string, members: readonly UnitMembe
       recipients: { some: { participationId: { in: ids } } },
       OR: [{ meetingId: null }, { meeting: { id: { notIn: [...closedIds] }, cancelledAt: null, endsAt: { gt: now } } }],
     },
-    select: { id: true, title: true, asksAbout: true, meetingId: true },
+    select: { id: true, title: true, body: true, asksAbout: true, meetingId: true },
     orderBy: { id: "desc" },
     take: NEWEST,
   })

@@ -2,8 +2,8 @@ import { z } from "zod"
 import { OWN_ROLES } from "@/lib/core/accounts/queries/own-roles"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
-import { unansweredFor } from "./to-do"
-import { headPageData } from "./units"
+import { owedFor } from "./to-do"
+import { headPageData, ofLiaison } from "./units"
 
 /** For somebody who acts for a unit in an event that has asked for receipts and is not over: a sum that changes with every answer. */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
@@ -15,14 +15,11 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
 
 export const lines: PersonLines["lines"] = async (found, { eventId, participationId }) => {
   if (z.array(z.unknown()).parse(found).length === 0) return []
-  const place = { eventId, participationId }
-  const counts = {
-    unanswered: await unansweredFor(place),
-    toEndorse: (await headPageData(place))?.requests.length ?? 0,
-  }
-  return Object.entries(counts)
-    .filter(([, count]) => count > 0)
-    .map(([what, count]): PersonLine => {
+  const owed = await owedFor(eventId, (await ofLiaison(eventId, participationId))?.members ?? [])
+  const toEndorse = (await headPageData({ eventId, participationId }))?.requests.length ?? 0
+  return [...owed, { what: "toEndorse", count: toEndorse }]
+    .filter(({ count }) => count > 0)
+    .map(({ what, count }): PersonLine => {
       const sentence = { key: `personLines.${what}`, values: { count } }
       return { at: null, section: "toDo", urgency: "planned", sentence, path: "/unit" }
     })

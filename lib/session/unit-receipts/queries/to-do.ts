@@ -1,13 +1,17 @@
-import type { DelegateActor } from "@/lib/kernel/actor"
-import { unitAgentsOf, unitMembersOf } from "./units"
+import { isCalledOff } from "@/lib/core/events/queries/closed"
+import type { UnitMember } from "../schema"
+import { replyMarksOf } from "./unit-page"
 
-/** How many of the people for whom a liaison answers have not been answered for, by themselves or by their unit. Callers check permissions. */
-export async function unansweredFor(liaison: Pick<DelegateActor, "eventId" | "participationId">): Promise<number> {
-  const own = (await unitAgentsOf(liaison.eventId))
-    .filter(({ role, participationId }) => role === "liaison" && participationId === liaison.participationId)
-    .map(({ unit }) => unit)
-  const members = own.length > 0 ? await unitMembersOf(liaison.eventId) : []
-  return members.filter(
-    ({ standing, reply, units }) => standing === "unanswered" && !reply && units.some((unit) => own.includes(unit)),
-  ).length
+type Owed = { readonly what: "unanswered" | "beforeMove" | "refused"; readonly count: number }
+
+/** For how many of these people a liaison has yet to answer, or to answer again. Callers check permissions. */
+export async function owedFor(eventId: string, members: readonly UnitMember[]): Promise<Owed[]> {
+  if (members.length === 0 || (await isCalledOff(eventId))) return []
+  const marks = [...(await replyMarksOf(members)).values()]
+  const owed: Owed[] = [
+    { what: "refused", count: marks.filter(({ refusal }) => refusal !== null).length },
+    { what: "beforeMove", count: marks.filter(({ isBeforeMove }) => isBeforeMove).length },
+    { what: "unanswered", count: members.filter(({ standing, reply }) => standing === "unanswered" && !reply).length },
+  ]
+  return owed.filter(({ count }) => count > 0)
 }

@@ -1,3 +1,4 @@
+import { actorOfLink, limitsOf, type OpenedLink } from "@/lib/core/directory/queries/standing-links"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { type KeptColumns, keptColumns } from "@/lib/core/imports/schema/kept"
@@ -10,13 +11,16 @@ import { isHead } from "@/lib/core/people/rules/heads"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { Prisma } from "@/lib/generated/prisma/client"
-import type { Actor, DelegateActor } from "@/lib/kernel/actor"
+import type { Actor, DelegateActor, LinkActor } from "@/lib/kernel/actor"
 import { isLinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
 import { unitMembers } from "../rules/members"
 import { type WaitingReplies, waitingReplies } from "../rules/waiting"
 import type { UnitMember } from "../schema"
+
+type Answering = { readonly units: string[]; readonly members: UnitMember[] }
+
 /** The people of an event whom a unit can answer for, or `only` those. Callers check permissions. */
 export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: string[]): Promise<UnitMember[]> {
   const participation = { eventId, id: only && { in: only } }
@@ -39,22 +43,60 @@ export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: strin
   )
 }
 
-/** Whom an actor answers for: the office for everybody, a liaison for their units. Null for anybody else. */
-export async function answerableBy(actor: Actor, eventId: string, tx: Tx = db()) {
-  const access = await eventFor(actor.kind === "delegate" ? THE_PROGRAM : actor, eventId, tx)
-  const own =
-    actor.kind === "delegate"
-      ? await tx.unitAgent.findMany({
-          where: { eventId, participationId: actor.participationId, role: "liaison" },
-          orderBy: { unit: "asc" },
-        })
-      : null
-  if (!access || (own ? own.length === 0 : !maySendNotices(actor, access.membership))) return null
-  const units = own?.map(({ unit }) => unit)
-  const members = (await unitMembersOf(eventId, tx)).filter(
-    (member) => !units || member.units.some((unit) => units.includes(unit)),
+/** The people of the units for which an event has named this liaison. Null when there are no such units. Callers check permissions. */
+export async function ofLiaison(eventId: string, participationId: string, tx: Tx = db()): Promise<Answering | null> {
+  const own = await tx.unitAgent.findMany({
+    where: { eventId, participationId, role: "liaison" },
+    orderBy: { unit: "asc" },
+  })
+  if (own.length === 0) return null
+  const units = own.map(({ unit }) => unit)
+  const members = await unitMembersOf(eventId, tx)
+  return { units, members: members.filter((member) => member.units.some((unit) => units.includes(unit))) }
+}
+
+/** For a unit that has a contact in the directory: its people who have been sent a notice, and for whom the event has named no liaison. */
+async function ofContact({ linkId }: LinkActor, eventId: string, tx: Tx = db()): Promise<Answering | null> {
+  const link = await tx.standingLink.findFirst({ where: { id: linkId, revokedAt: null }, include: { unit: true } })
+  if (!link?.unit?.liaisonId || (await limitsOf(link, tx)).reach?.includes(eventId) === false) return null
+  const told = await tx.participation.findMany({
+    where: { eventId, event: { archivedAt: null }, person: { unit: link.unit.name }, receipts: { some: {} } },
+    select: { id: true },
+  })
+  if (told.length === 0) return null
+  const named = (await unitAgentsOf(eventId, tx)).filter(({ role }) => role === "liaison")
+  const all = await unitMembersOf(
+    eventId,
+    tx,
+    told.map(({ id }) => id),
   )
-  return { ...access, members, units: units ?? [] }
+  const members = all.filter(({ units }) => !named.some(({ unit }) => units.includes(unit)))
+  return members.length > 0 ? { units: [link.unit.name], members } : null
+}
+
+/** For whom a unit's link answers in one of its events (`eventsOfLink`). */
+export async function membersOfLink(
+  link: OpenedLink,
+  { id, participationId }: { id: string; participationId: string | null },
+): Promise<UnitMember[]> {
+  return (await (participationId ? ofLiaison(id, participationId) : ofContact(actorOfLink(link), id)))?.members ?? []
+}
+
+/** Whom an actor answers for: the office for everybody, a liaison or a unit's link for their units. Null for anybody else. */
+export async function answerableBy(actor: Actor, eventId: string, tx: Tx = db()) {
+  const access = await eventFor(isLinkHolder(actor) ? THE_PROGRAM : actor, eventId, tx)
+  if (!access) return null
+  const own: Answering | null =
+    actor.kind === "delegate"
+      ? await ofLiaison(eventId, actor.participationId, tx)
+      : actor.kind === "standingLink"
+        ? await ofContact(actor, eventId, tx)
+        : maySendNotices(actor, access.membership)
+          ? { units: [], members: await unitMembersOf(eventId, tx) }
+          : null
+  if (!own) return null
+  const gathering = await tx.event.findUniqueOrThrow({ where: { id: eventId }, select: { kind: true, bodyId: true } })
+  return { ...access, ...own, gathering }
 }
 
 /** Which receipts of these members wait for the office. Callers check permissions. */

@@ -40,6 +40,10 @@ export const replyText = (
 ): string =>
   fields
     .filter((field) => reply[field])
+    // A form keeps what was typed for an earlier answer.
+    .filter((field) =>
+      field === "reason" ? reply.answer !== "ATTEND" : !field.startsWith("substitute") || reply.answer === "SUBSTITUTE",
+    )
     .map((field) =>
       field === "answer" ? replyCell(reply, field, t) : `${t(`fields.${field}`)} ${replyCell(reply, field, t)}`,
     )

@@ -1,6 +1,7 @@
 import type { z } from "zod"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
+import { isCalledOff } from "@/lib/core/events/queries/closed"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { KEPT_LIMITS, keptColumns } from "@/lib/core/imports/schema/kept"
@@ -11,7 +12,7 @@ import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { AnswerFields } from "@/lib/core/presence/schema"
 import type { About } from "@/lib/core/presence/store/say"
 import { lockPresence, sayPresence } from "@/lib/core/presence/store/say"
-import type { Actor } from "@/lib/kernel/actor"
+import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
@@ -26,6 +27,7 @@ import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { handOutReport } from "@/lib/session/documents/store/report"
 import { workerIn } from "@/lib/session/tasks/store/worker"
 import { openNoticesOf } from "../queries/open-notices"
+import { replyMarksOf } from "../queries/unit-page"
 import { answerableBy, keptOfReplies, unitMembersOf, waitingRepliesOf } from "../queries/units"
 import { memberSeen, needsOfReply } from "../rules/replies"
 import { replyTable } from "../rules/sheet"
@@ -40,6 +42,10 @@ import {
 } from "../schema"
 
 const aboutEvent = { ...WHOLE_EVENT, noticeId: null }
+
+/** Locks the event. What a unit's link may do there is decided by `answerableBy`. */
+const lockFor = (tx: Tx, actor: Actor, eventId: string): ReturnType<typeof workerIn> =>
+  workerIn(tx, actor.kind === "standingLink" ? THE_PROGRAM : actor, eventId)
 
 async function sayForMember(
   tx: Tx,
@@ -64,14 +70,20 @@ export async function writeReplies(
 ): Promise<Outcome<number>> {
   const found = await answerableBy(actor, eventId, tx)
   if (!found) return refuse({ code: "not_allowed" })
+  if (await isCalledOff(eventId, tx)) return refuse({ code: "called_off" })
+  const marks = await replyMarksOf(found.members, tx)
   for (const { participationId, keptColumns: further = [], ...content } of lines) {
     const member = found.members.find(({ id }) => id === participationId)
     if (!member) return refuse({ code: "no_such_person" })
-    const sound = decideAnswer(null, content, member.category)
+    const sound = decideAnswer(null, content, member.category, found.gathering)
     if (!sound.ok) return sound
     const { reply } = member
-    // The same file sent again asks for nothing again, also after a refusal.
-    const isRepeated = reply && member.presenceId !== "" && isSame(unitReply.parse(reply), content)
+    // The same file sent again asks for nothing again, also after a refusal. After a move it is the answer to that.
+    const isRepeated =
+      reply &&
+      member.presenceId !== "" &&
+      isSame(unitReply.parse(reply), content) &&
+      !marks.get(member.id)?.isBeforeMove
     const stored = further.length > 0 ? await tx.unitReply.findUnique({ where: { participationId } }) : null
     const { kept, changes } = updateKept(keptColumns.parse(stored?.keptColumns), further)
     const keeps = changes.length > 0 ? { keptColumns: kept.slice(0, KEPT_LIMITS.columns) } : null
@@ -108,11 +120,11 @@ export async function writeReplies(
 
 /**
  * Takes a unit's receipt, all lines or none. It becomes the answer of those who have given none themselves; an answer of their own
- * is never overwritten. Refusals: not_allowed, no_such_person, and those of `decideAnswer` and `lockForDay`.
+ * is never overwritten. Refusals: not_allowed, called_off, no_such_person, and those of `decideAnswer` and `lockForDay`.
  */
 export const takeReplies = (actor: Actor, input: z.output<typeof repliesInput>, now: Date) =>
   inTransaction<Outcome<number>>(async (tx) => {
-    const worker = await workerIn(tx, actor, input.eventId)
+    const worker = await lockFor(tx, actor, input.eventId)
     return worker.ok ? writeReplies(tx, actor, input, now) : worker
   })
 
@@ -221,7 +233,7 @@ export const replyToNotice = (
   now: Date,
 ) =>
   inTransaction<Outcome<number>>(async (tx) => {
-    const worker = await workerIn(tx, actor, eventId)
+    const worker = await lockFor(tx, actor, eventId)
     if (!worker.ok) return worker
     const found = await answerableBy(actor, eventId, tx)
     if (!found) return refuse({ code: "not_allowed" })

@@ -9,7 +9,7 @@ const CODES: Readonly<Record<number, string>> = {
     meeting_called_off meeting_is_over meeting_not_published event_archived number_taken name_known person_known person_has_records
     member_already unit_known unit_name_taken unit_has_people unit_in_use car_request_changed car_request_known car_request_driven webhook_exists
     external_id_taken idempotency_key_in_use not_small_meeting rule_refuses_saving item_moved_on item_answered_elsewhere
-    item_has_work item_in_circular item_due_fixed meeting_closed`,
+    item_has_work item_in_circular item_due_fixed meeting_closed called_off`,
   415: "json_expected",
   422: "no_such_time no_such_day",
   429: "rate_limited",

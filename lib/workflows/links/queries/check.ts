@@ -50,6 +50,9 @@ async function isNumberShown(tx: Tx, { id, phone }: CheckedHolder): Promise<bool
       UNION ALL SELECT "substitutePhone" FROM "Presence" WHERE "participationId" IN (SELECT id FROM place)
       UNION ALL SELECT reply.content->>'substitutePhone' FROM "UnitAgent" agent JOIN place ON place.id = agent."participationId"
         JOIN "Participation" member ON member."eventId" = agent."eventId" JOIN "UnitReply" reply ON reply."participationId" = member.id
+      UNION ALL SELECT reply.content->>'substitutePhone' FROM "Unit" unit JOIN "Person" person ON person.unit = unit.name
+        JOIN "Participation" member ON member."personId" = person.id JOIN "UnitReply" reply ON reply."participationId" = member.id
+        WHERE unit."liaisonId" = ${id}
       UNION ALL SELECT reply.contact FROM "SuggestionReply" reply JOIN "SuggestionAssignment" part ON part.id = reply."assignmentId"
         JOIN "Unit" unit ON unit.id = part."unitId" WHERE unit."liaisonId" = ${id}
       UNION ALL SELECT ${phone}::text FROM "Driver" driver JOIN "CarRider" USING ("personId") WHERE driver."personId" = ${id}

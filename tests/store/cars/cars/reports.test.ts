@@ -44,6 +44,16 @@ test("a draft that gives a further ride to a reported driver or vehicle meets th
   expect(met(put("2号车"))).toEqual([])
   expect(met(withDelay(plan, id, 10))).toEqual([])
   expect(await getsDriverReports(office.dispatcher)).toBe(true)
+
+  for (const deed of [
+    { kind: "out", km: 100 },
+    { kind: "in", km: 110, extraFen: 0 },
+  ]) {
+    const when = at(day, deed.kind === "out" ? "09:00" : "10:00")
+    const entry = { nonce: deed.kind, at: when, deed: driverDeed.parse({ ...deed, tripId: id }) }
+    accepted(await takeDriverEntry({ id: driverId, name: "贺志刚", linkId: "link" }, entry, when))
+  }
+  expect((await openReports(now)).map(({ kind }) => kind).sort()).toEqual(["breakdown", "ill"])
 })
 
 test("a way out leads to the list of calls if it takes another's car, and not if a car is free", async () => {

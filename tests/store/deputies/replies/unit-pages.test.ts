@@ -3,13 +3,16 @@ import { GET as oldPage } from "@/app/s/[token]/follow-up/route"
 import { POST, GET as partPage } from "@/app/s/[token]/handling/[assignmentId]/route"
 import { GET as listPage } from "@/app/s/[token]/handling/route"
 import { GET as homePage } from "@/app/s/[token]/route"
+import { GET as ownItems } from "@/app/s/[token]/suggestions/route"
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { handlingFacts } from "@/lib/deputies/replies/rules/shown"
 import { chaseInput } from "@/lib/deputies/replies/schema/inputs"
 import { chaseUnit } from "@/lib/deputies/replies/store/chase"
 import { clock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
@@ -125,4 +128,42 @@ test("an assisting unit reads whether the lead unit has replied, and a ledger cl
   expect(await page()).toMatch(/不再催要会办意见.*已于 2026-04-01 答复/s)
   await db().suggestionAssignment.update({ where: { id: helper }, data: { followUpId: null } })
   expect(await page()).toMatch(/台账未载明会办意见.*填写会办意见/s)
+})
+
+test("a unit that has replied is no longer to be told, and the deputy sees the rating that is due", async () => {
+  const desk = await makeUser("desk9", "ADMINISTRATOR")
+  const [lead, other] = [await deputy(desk, "孙九", "13900000091"), await deputy(desk, "钱十", "13900000092")]
+  const [id] = await handed(desk, [lead, other], { name: "民政局", part: "lead" })
+  const { item, followUpId } = await partOf(id)
+  await db().suggestionSigner.updateMany({ where: { personId: other.personId }, data: { answer: "invited" } })
+  const liaison = await db().person.create({ data: { name: "吴联" } })
+  await db().unit.update({ where: { name: "民政局" }, data: { liaisonId: liaison.id } })
+  const now = on("2026-04-01")
+  const tell = (noun: string, personId: string) => {
+    const words = () => ({ title: noun, body: "", lines: ["请办理"], about: [followUpId] })
+    return transaction((tx) => tellPersons(tx, { noun, topic: noun, personIds: [personId], words }, now))
+  }
+  await tell("suggestions", liaison.id)
+  await db().person.update({ where: { id: lead.personId }, data: { email: "" } })
+  for (const noun of ["cars", "record", "veterans"]) await tell(noun, lead.personId)
+  const untold = async () => (await untoldFor(desk, now)).matters.flatMap(({ open }) => open.map(({ name }) => name))
+  expect(await untold()).toContain("吴联")
+  accepted(await reply(await unitLink(desk, "民政局"), id, "2026-04-01"))
+  expect.soft(await untold()).not.toContain("吴联")
+
+  const stopped = vi.spyOn(clock, "now").mockReturnValue(now)
+  const pageOf = async (handler, { personId }): Promise<string> => {
+    const [{ path }] = await standingLinksFor(desk, { personId })
+    const params = Promise.resolve({ token: path.slice(3) })
+    return (await handler(new Request(`http://localhost${path}`), { params })).text()
+  }
+  const [home, list, ofOther] = [
+    await pageOf(homePage, lead),
+    await pageOf(ownItems, lead),
+    await pageOf(ownItems, other),
+  ]
+  stopped.mockRestore()
+  expect.soft(home.slice(home.indexOf('id="to-do"')).split("<details")[0]).toContain("去评价")
+  expect.soft(list).toMatch(/建议的答复和评价.*已答复，待评价/s)
+  expect.soft(ofOther).not.toContain(item.title)
 })

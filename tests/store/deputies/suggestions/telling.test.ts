@@ -3,11 +3,12 @@ import { expect, test } from "vitest"
 import { handOverInput } from "@/lib/deputies/suggestions/schema/inputs"
 import { acceptItems } from "@/lib/deputies/suggestions/store/check"
 import { handOver } from "@/lib/deputies/suggestions/store/hand-over"
+import { saveOwnDraft } from "@/lib/deputies/suggestions/store/own-draft"
 import { db } from "@/lib/platform/db"
 import { recordSummaryFor, untoldFor } from "@/lib/workflows/by-hand/queries/list"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
-import { handedIn, LATE, sessionWithIntake } from "./session"
+import { draftOf, EARLY, handedIn, LATE, sessionWithIntake, step } from "./session"
 
 freshDatabase()
 
@@ -43,4 +44,23 @@ test("a hand-over is one record for the deputies and one for the units, and says
 
   expect(await recordSummaryFor(organiser, LATE)).toEqual({ lapsed: 0 })
   expect(await recordSummaryFor(organiser, addDays(LATE, 15))).toEqual({ lapsed: 3 })
+})
+
+test("a call to sign ends with the signature, and for the others when nobody can sign any more", async () => {
+  const session = await sessionWithIntake("2")
+  const { organiser, deputy } = session
+  await db().person.updateMany({ data: { email: "" } })
+  const draft = draftOf(session, { invited: [1, 2].map((at) => deputy(at).personId) })
+  accepted(await saveOwnDraft(deputy(0), draft, EARLY))
+  const called = async (): Promise<string[]> =>
+    (await untoldFor(organiser, EARLY)).matters
+      .flatMap(({ open }) => open)
+      .filter(({ words }) => words.lines.some(({ text }) => text.includes("邀请您联名")))
+      .map(({ personId }) => personId)
+  expect(await called()).toHaveLength(2)
+  accepted(await step(deputy(1), draft.itemId, "sign"))
+  expect(await called()).toEqual([deputy(2).personId])
+  accepted(await step(deputy(0), draft.itemId, "handIn"))
+  accepted(await acceptItems(organiser, { itemIds: [draft.itemId], subject: "" }, EARLY))
+  expect(await called()).toEqual([])
 })

@@ -207,6 +207,24 @@ test("leave for a later time stays on the home, and a day of approved leave has 
   expect(await meals()).toEqual(["午餐"])
 })
 
+test("approved leave is withdrawn only after a question, and the bus is back although the plan still has the leave", async () => {
+  await publishUnchecked(busy.organiser, busy.eventId, MORNING)
+  const schedule = `${home}?tab=schedule`
+  expect(await textAt(schedule)).not.toContain("1号车")
+  await db().presence.updateMany({ where: { participationId: busy.id, answer: "LEAVE" }, data: { endedAt: MORNING } })
+  expect(await textAt(schedule)).toContain("07:50 在云溪宾馆乘1号车")
+  await db().presence.updateMany({ where: { participationId: busy.id, answer: "LEAVE" }, data: { endedAt: null } })
+  expect(await htmlAt(schedule)).toMatch(/<summary[^>]*>撤回请假申请<.*确认撤回/s)
+})
+
+test("the deadline of a reply stays when a later version names none", async () => {
+  const { eventId, people, organiser } = busy
+  await db().notice.updateMany({ where: { eventId }, data: { answerBy: at("2027-01-13", "08:00") } })
+  await db().meeting.update({ where: { id: busy.opening }, data: { startsAt: at("2027-01-13", "08:40") } })
+  await publishUnchecked(organiser, eventId, at("2027-01-13", "07:31"))
+  expect(await textAt(await addressOf(people.赵四))).toMatch(/请回执：[^ ]*（08:00 前）/)
+})
+
 test("between events it is still the home, and a revoked standing link is not made again", async () => {
   setClock(at("2027-06-01", "09:00"))
   expect(await textAt(home)).toMatch(/近期没有会议安排.*我的用车/s)

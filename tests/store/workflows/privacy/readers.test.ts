@@ -32,7 +32,7 @@ const NOT_OPENED: Readonly<Record<string, string>> = {
   "app/page.tsx": "it only leads elsewhere",
   "app/(office)/rooms/blocks/page.tsx": "it only leads elsewhere",
   "app/(office)/events/[eventId]/cars/page.tsx": "it only leads elsewhere",
-  "GET /s/[token]/[eventId]": "it only leads elsewhere",
+  "GET /s/[token]/[eventId]": "it leads a person elsewhere, and shows a unit the page of /p/[link]/unit",
   "GET /p/[link]/look": "it only leads elsewhere",
   "GET /s/[token]/look": "it only leads elsewhere",
   "GET /api/auth/[...nextauth]": "the library of signing in",

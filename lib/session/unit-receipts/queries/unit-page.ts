@@ -1,0 +1,62 @@
+import { isCalledOff } from "@/lib/core/events/queries/closed"
+import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import { beforeMove } from "@/lib/core/notices/queries/receipts"
+import { db, type Tx } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
+import { placeOf } from "@/lib/session/itineraries/rules/diff"
+import type { UnitMember } from "../schema"
+
+/** What has become of an answer that is the unit's word. `refusal`: the office's reason; null unless it was refused. */
+type ReplyMark = { readonly id: string; readonly isBeforeMove: boolean; readonly refusal: string | null }
+export type ReplyMarks = ReadonlyMap<string, ReplyMark>
+
+/** The marks of these members, by their id. An answer of their own has none. Callers check permissions. */
+export async function replyMarksOf(members: readonly UnitMember[], tx: Tx = db()): Promise<ReplyMarks> {
+  const ids = members.flatMap(({ reply, presenceId }) =>
+    presenceId && reply?.presenceId === presenceId ? presenceId : [],
+  )
+  if (ids.length === 0) return new Map()
+  const marks = await tx.$queryRaw<ReplyMark[]>`
+    SELECT said."participationId" AS id, ${beforeMove()} AS "isBeforeMove",
+      CASE WHEN said.decision = 'REFUSED' THEN said."decisionNote" END AS refusal
+    FROM "Presence" said WHERE said.id = ANY(${ids})`
+  return new Map(marks.map((mark) => [mark.id, mark]))
+}
+
+/** What a unit answers about: the published hours and places of its people, and the latest notice that asks them. Callers check permissions. */
+export async function occasionFor(event: EventHead, members: readonly UnitMember[]) {
+  const ids = members.map(({ id }) => id)
+  const eventId = event.id
+  const isSmall = isSmallMeeting(event)
+  const [published, notice, isOff, hotels, sittings] = await Promise.all([
+    latestPublished(db(), eventId),
+    db().notice.findFirst({
+      where: { eventId, wantsAnswer: true, asksAbout: "EVENT", recipients: { some: { participationId: { in: ids } } } },
+      select: { title: true, body: true },
+      orderBy: { id: "desc" },
+    }),
+    isCalledOff(eventId),
+    db().hotel.count({ where: { eventId } }),
+    db().sitting.count({ where: { eventId } }),
+  ])
+  const { meetings = [], rooms = [] } = published?.snapshot ?? {}
+  const own = new Set(ids)
+  const theirs = meetings.filter(
+    ({ cancelled, attend, chair, speak }) =>
+      isSmall || (!cancelled && [...attend, ...chair, ...speak].some((id) => own.has(id))),
+  )
+  const times = theirs.flatMap(({ startsAt, endsAt }) => (startsAt && endsAt ? [startsAt, endsAt].map(Date.parse) : []))
+  const places = rooms
+    .filter(({ id }) => theirs.some(({ roomId }) => roomId === id))
+    .map(({ venueName, name }) => (isSmall ? placeOf({ venue: venueName, room: name }) : venueName))
+  return {
+    event,
+    isCalledOff: isOff,
+    notice: isOff ? null : notice,
+    hours: times.length > 0 ? { from: new Date(Math.min(...times)), to: new Date(Math.max(...times)) } : null,
+    places: [...new Set(places)].filter(Boolean),
+    // A session asks for receipts before it has booked either.
+    asks: { nights: !isSmall || hotels > 0, diet: !isSmall || sittings > 0 },
+  }
+}
+export type Occasion = Awaited<ReturnType<typeof occasionFor>>
