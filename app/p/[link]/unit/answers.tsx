@@ -3,6 +3,7 @@ import { gonePage } from "@/app/_link/document"
 import { linkPage } from "@/app/_link/frame"
 import { ownWords, resultIn } from "@/app/_link/words"
 import { fileAnswer } from "@/app/api/events/[eventId]/documents/answer"
+import { mayTakeFiles } from "@/lib/core/events/policy"
 import { mayBeRepresented } from "@/lib/core/presence/rules/answer"
 import { actorId, type LinkHolder } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
@@ -70,7 +71,7 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
       {(await openNoticesOf(eventId, members, clock.now())).map((notice) => (
         <NoticeReplyForm key={notice.id} {...{ at, words, notice }} />
       ))}
-      <MemberList {...{ at, words, members, marks }} />
+      <MemberList {...{ at, words, members, marks }} hasFiles={mayTakeFiles(actor)} />
     </>,
   )
 }

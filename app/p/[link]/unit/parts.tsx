@@ -126,7 +126,8 @@ export function MemberList({
   words,
   members,
   marks,
-}: Props & { members: readonly UnitMember[]; marks: ReplyMarks }) {
+  hasFiles,
+}: Props & { members: readonly UnitMember[]; marks: ReplyMarks; hasFiles: boolean }) {
   const t = wordsFor(words.locale, "unitReceipts")
   const silent = members
     .filter(({ id, standing }) => standing === "unanswered" || (standing === "attends" && marks.get(id)?.isBeforeMove))
@@ -148,14 +149,16 @@ export function MemberList({
       <p className="m-0">{t("summary", unitTotals(members))}</p>
       <p className="m-0 text-[0.9em] text-ink-2">{t("wholeEventHint")}</p>
       <Fold title={t("byFile")}>
-        <p className="m-0 flex justify-between">
-          <a className={LINK} href={`${at.page}?format=xlsx`}>
-            {t("download")}
-          </a>
-          <a className={LINK} href={`${at.page}?format=pdf`}>
-            {t("onPaper")}
-          </a>
-        </p>
+        {hasFiles ? (
+          <p className="m-0 flex justify-between">
+            <a className={LINK} href={`${at.page}?format=xlsx`}>
+              {t("download")}
+            </a>
+            <a className={LINK} href={`${at.page}?format=pdf`}>
+              {t("onPaper")}
+            </a>
+          </p>
+        ) : null}
         <UploadForm at={at} words={words} />
       </Fold>
       {members.map((member) => (

@@ -99,9 +99,9 @@ async function comingRides(
 }
 
 export const lines: PersonLines<PublishedNow>["lines"] = async (found, person) => {
-  const [mine] = own.parse(found)
-  if (!mine) return []
-  const { runs, leads, arrival } = mine
+  const [ownBuses] = own.parse(found)
+  if (!ownBuses) return []
+  const { runs, leads, arrival } = ownBuses
   const ride = await comingRides(runs, person)
   const leading = { key: "personLines.leads", values: { bus: leads ?? "" } }
   const fetching = arrival && {

@@ -59,16 +59,16 @@ export async function ofLiaison(eventId: string, participationId: string, tx: Tx
 async function ofContact({ linkId }: LinkActor, eventId: string, tx: Tx = db()): Promise<Answering | null> {
   const link = await tx.standingLink.findFirst({ where: { id: linkId, revokedAt: null }, include: { unit: true } })
   if (!link?.unit?.liaisonId || (await limitsOf(link, tx)).reach?.includes(eventId) === false) return null
-  const told = await tx.participation.findMany({
+  const recipients = await tx.participation.findMany({
     where: { eventId, event: { archivedAt: null }, person: { unit: link.unit.name }, receipts: { some: {} } },
     select: { id: true },
   })
-  if (told.length === 0) return null
+  if (recipients.length === 0) return null
   const named = (await unitAgentsOf(eventId, tx)).filter(({ role }) => role === "liaison")
   const all = await unitMembersOf(
     eventId,
     tx,
-    told.map(({ id }) => id),
+    recipients.map(({ id }) => id),
   )
   const members = all.filter(({ units }) => !named.some(({ unit }) => units.includes(unit)))
   return members.length > 0 ? { units: [link.unit.name], members } : null

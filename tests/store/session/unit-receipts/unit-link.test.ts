@@ -102,7 +102,7 @@ test("the directory's contact reads the notice and answers for the unit's people
   const list = await textOf(await page())
   expect(list).toMatch(/公路座谈会.*3月9日.*9:00.*第二会议室.*请带书面材料10份.*王甲.*李乙/s)
   expect(list).not.toContain("外人")
-  expect((await page("?format=xlsx")).headers.get("content-type")).toContain("spreadsheet")
+  expect(list, "a standing link takes no files").not.toContain("下载回执表")
   const form = await textOf(await page(`?person=${(await rowOf("王甲")).participationId}`))
   expect(form).toMatch(/公路座谈会.*受托人/s)
   expect(form).not.toMatch(/住宿|饮食/)
