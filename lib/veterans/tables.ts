@@ -62,7 +62,7 @@ export const veteranTables = {
     {
       ...office,
       unique: [["roundId", "personId"]],
-      internal: "position minute backMinute ownWay ownLeg result asked counted",
+      internal: "position minute backMinute ownWay ownLeg result visitedOn asked counted",
     },
   ),
   VeteranWish: localTable(

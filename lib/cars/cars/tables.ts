@@ -81,7 +81,7 @@ export const carsTables = {
   ),
   StopTick: localTable(
     { tripId: of("Trip"), requestId: of("CarRequest") },
-    { belongsTo, key: ["tripId", "requestId", "leg", "kind"], internal: "leg kind at" },
+    { belongsTo, key: ["tripId", "requestId", "leg", "kind"], internal: "leg kind at inferred" },
   ),
   CarChange: localTable({ byName: account() }, { belongsTo, internal: "id day kind record at undoneAt" }),
 }

@@ -82,6 +82,7 @@ export const costTables = {
       quantity: whole,
       fen: whole,
       estimated: flag,
+      ofTrips: flag,
       participationId: somebody,
       at: instant,
       byName: account(),
