@@ -63,6 +63,8 @@ export type CostLine = {
   readonly participationId?: string | null
   /** A settlement took it from the plan, for want of a bill, a count or a register. */
   readonly estimated?: boolean
+  /** A correction that makes up for what the trips cost more or less since the settlement. */
+  readonly ofTrips?: boolean
 }
 
 /** A budget or a settlement, signed or as things stand. */

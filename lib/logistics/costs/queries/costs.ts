@@ -16,7 +16,7 @@ import type { KeptRegister, OpenRegister } from "../rules/days"
 import { plannedCosts, realCosts } from "../rules/figures"
 import { billDifference } from "../rules/sums"
 import { quotasOf } from "./quotas"
-import { costItemsOf, statementOf } from "./statements"
+import { costItemsOf, faresDifferBy, statementOf } from "./statements"
 
 async function registersOf(
   { id: eventId, zone }: EventHead,
@@ -69,6 +69,7 @@ export async function costsOf(event: EventHead, tx: Tx = db()) {
     /** Somebody was checked in, or days were entered from a register on paper. */
     hasRegister: registers.length > 0 || account.personDays !== null || claims.some(({ days }) => days !== null),
     billDiffersFen: signed.settlement ? billDifference(signed.settlement.lines, present.settlement.lines) : 0,
+    faresDifferFen: await faresDifferBy(event.id, signed.settlement, tx),
   }
 }
 export type EventCosts = NonNullable<Awaited<ReturnType<typeof costsOf>>>

@@ -1,5 +1,7 @@
 import { z } from "zod"
+import { carCostsOfEvent } from "@/lib/cars/car-accounts/queries/event-costs"
 import { db, type Tx } from "@/lib/platform/db"
+import { fareDifference } from "../rules/sums"
 import { COST_PARTS, type CostItem, type CostStatement, LINE_KINDS, type Stage } from "../schema"
 
 const part = z.enum(COST_PARTS)
@@ -20,6 +22,13 @@ export async function statementOf(eventId: string, stage: Stage, tx: Tx = db()):
     lines: row.lines.map((line) => ({ ...line, part: part.parse(line.part), kind: kind.parse(line.kind) })),
   }
 }
+
+/** By how much the event's trips cost more than its settlement says. 0 without one. Callers check permissions. */
+export const faresDifferBy = async (
+  eventId: string,
+  settlement: CostStatement | null,
+  tx: Tx = db(),
+): Promise<number> => (settlement ? fareDifference(settlement.lines, await carCostsOfEvent(eventId, tx)) : 0)
 
 export const isSettled = async (eventId: string, tx: Tx): Promise<boolean> =>
   (await tx.costStatement.count({ where: { eventId, stage: "settlement" } })) > 0

@@ -1,3 +1,4 @@
+import { sumOf } from "@/lib/cars/car-accounts/rules/entries"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { type CostFigures, type CostLine, type CostPart, type CostsPart, MEETING_PARTS, QUOTA_PARTS } from "../schema"
 import { dailyFen } from "./quotas"
@@ -53,3 +54,9 @@ export function billDifference(settled: readonly CostLine[], present: readonly C
   const booked = settled.filter(({ kind }) => kind === "nights" || kind === "correction")
   return officeFenOf(nightsOf(present)) - fenIn(booked, ["lodging"])
 }
+
+/** By how much the trips now cost more than a settlement and its corrections for them say. Negative: they cost less. */
+export const fareDifference = (
+  settled: readonly Pick<CostLine, "kind" | "fen" | "ofTrips">[],
+  trips: readonly { readonly fen: number }[],
+): number => sumOf(trips) - sumOf(settled.filter(({ kind, ofTrips }) => kind === "trips" || ofTrips))

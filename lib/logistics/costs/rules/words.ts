@@ -104,3 +104,9 @@ export function subsidyRows(
 /** That the hotels' bills are no longer what was settled, and by how much. */
 export const billDiffersText = (fen: number, t: Say<"costs">, locale: Locale): string =>
   t("bill.differs", { more: String(fen > 0), amount: yuanText(Math.abs(fen), locale, { withFen: true }) })
+
+/** That the trips no longer cost what was settled, and by how much. "" while they do. */
+export const faresDifferText = (fen: number, t: Say<"costs">, locale: Locale): string =>
+  fen === 0
+    ? ""
+    : t("fares.differ", { more: String(fen > 0), amount: yuanText(Math.abs(fen), locale, { withFen: true }) })

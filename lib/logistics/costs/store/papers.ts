@@ -21,6 +21,7 @@ import { dailyFen } from "../rules/quotas"
 import { againstQuota, fenIn, figuresMark, officeFenOf, signedLines } from "../rules/sums"
 import {
   billDiffersText,
+  faresDifferText,
   isShownSum,
   lineWords,
   markedEstimate,
@@ -120,6 +121,7 @@ function statementBlocks(
     [t(`signed.${stage}`), signed ? signedText(signed, event.zone, writer) : ""],
     [t("stages.budget"), budgetText(costs, stage, writer)],
     [t("bill.title"), billFen === 0 ? "" : billDiffersText(billFen, t, locale)],
+    [t("fares.title"), stage === "settlement" ? faresDifferText(costs.faresDifferFen, t, locale) : ""],
     [
       t(
         againstQuota(signed ? { ...signed, lines: signedLines(lines) } : figuresOf(stage)).over > 0

@@ -7,7 +7,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { MOST_FEN } from "@/lib/kernel/money"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { statementOf } from "../queries/statements"
+import { faresDifferBy, statementOf } from "../queries/statements"
 import { officeFenOf } from "../rules/sums"
 import { type CostFigures, MOST_CORRECTIONS, type Stage } from "../schema"
 import type { correctCostsInput } from "../schema/inputs"
@@ -57,7 +57,8 @@ export const correctCosts = (
     const participationId = part === "subsidy" ? input.participationId : null
     if (participationId !== null && (await tx.participation.count({ where: { id: participationId, eventId } })) === 0)
       return refuse({ code: "subsidy_needs_person", input: "participationId" })
-    const line = { part, kind: "correction", title: reason, quantity: 0, fen, participationId }
+    const ofTrips = (part === "other" || part === "guests") && fen === (await faresDifferBy(eventId, settled, tx))
+    const line = { part, kind: "correction", title: reason, quantity: 0, fen, participationId, ofTrips }
     const { id } = await tx.costLine.create({
       data: { ...line, statementId: settled.id, number: input.after + 1, at: now, byName: actor.name },
     })

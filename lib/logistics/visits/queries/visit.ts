@@ -12,6 +12,7 @@ import { participantsOf } from "@/lib/core/people/queries/participants"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { costItemsOf, statementOf } from "@/lib/logistics/costs/queries/statements"
+import { fareDifference } from "@/lib/logistics/costs/rules/sums"
 import { costTables } from "@/lib/logistics/costs/tables"
 import { bedsOf } from "@/lib/logistics/lodging/queries/lodging"
 import { mealTables } from "@/lib/logistics/meals/tables"
@@ -94,6 +95,7 @@ export async function visitFor(actor: UserActor, eventId: string, now: Date) {
     requests,
     items,
     settlement,
+    faresDifferFen: settlement ? fareDifference(settlement.lines, visit.trips) : 0,
     choices,
     busLeaderId: bus?.leaderId ?? "",
     departures: bus?.leaderId ? await calledDepartures(event, visit, requests) : [],

@@ -97,6 +97,8 @@ export const visitRideInput = visitInput.extend({
   day: calendarDay,
   time: clockTime,
   backTime: blankOr(clockTime),
+  /** How many of the guests ride. Without it, all do. */
+  guests: z.int().min(0).max(1000).optional(),
   attendeeIds: people,
 })
 export const busLeaderInput = visitInput.extend({ leaderId: blankOr(idInput) })

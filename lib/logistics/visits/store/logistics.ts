@@ -1,15 +1,17 @@
 import type { z } from "zod"
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
+import type { CarRequest } from "@/lib/cars/cars/schema/request"
 import { placeNamed } from "@/lib/cars/cars/store/places"
 import { absentRider, cancelRequest, changeRequest, makeRequest } from "@/lib/cars/cars/store/requests"
 import type { UserActor } from "@/lib/kernel/actor"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { instantOf } from "@/lib/kernel/zoned"
 import { lodgeGuest, unlodgeGuest } from "@/lib/logistics/lodging/store/guest"
 import { handlerToRing } from "../queries/handler"
-import { MOST_VISIT_RIDES, RIDE_ORIGIN } from "../schema"
+import { MOST_VISIT_RIDES, RIDE_ORIGIN, type Visit } from "../schema"
 import type { cancelRideInput, visitPersonInput, visitRideInput, visitRoomInput } from "../schema/inputs"
 import { inVisit, type OpenVisit } from "./open"
 
@@ -17,6 +19,13 @@ import { inVisit, type OpenVisit } from "./open"
 const GROUP_NAME = 40
 
 const ridesOf = ({ tx, event }: OpenVisit) => requestsOfOrigin(tx, RIDE_ORIGIN, [event.id])
+const guestsOf = ({ kind, visitors }: Visit): number => (kind === "reception" ? visitors.length : 0)
+const guestsIn = (rides: readonly CarRequest[]): number => rides.reduce((sum, { groupCount }) => sum + groupCount, 0)
+const wayOf = ({ at, fromId, toId }: Pick<CarRequest, "at" | "fromId" | "toId">): string => `${at} ${fromId} ${toId}`
+const groupOf = ({ unit }: Visit, groupCount: number): Pick<CarRequest, "groupName" | "groupCount"> => ({
+  groupName: groupCount > 0 ? [...unit].slice(0, GROUP_NAME).join("") : "",
+  groupCount,
+})
 
 /** Gives a visitor a bed, or another one. They may come the evening before. Refusals: those of `lodgeGuest`, visit_day_outside. */
 export const saveVisitRoom = (actor: UserActor, input: z.output<typeof visitRoomInput>, now: Date) =>
@@ -38,7 +47,10 @@ export const removeVisitRoom = (actor: UserActor, input: z.output<typeof visitPe
       : refuse({ code: "changed_meanwhile" }),
   )
 
-/** Asks the dispatcher for a car for all guests, or changes that request. Refusals: those of `makeRequest`, visit_day_outside. */
+/**
+ * Asks the dispatcher for a car, or changes that request. Requests for the same way share the party. Refusals: those of `makeRequest`,
+ * visit_day_outside, visit_ride_guests, visit_ride_exists.
+ */
 export const saveVisitRide = (actor: UserActor, input: z.output<typeof visitRideInput>, now: Date) =>
   inVisit(actor, input.eventId, now, async (open) => {
     const { tx, event, visit } = open
@@ -55,8 +67,10 @@ export const saveVisitRide = (actor: UserActor, input: z.output<typeof visitRide
     const to = await placeNamed(tx, actor, input.toId)
     if (!to.ok) return to
     const back = instantOf(day, input.backTime, event.zone)
-    const guests = visit.kind === "reception" ? visit.visitors.length : 0
-    const riders = [...visit.hosts, ...(guests > 0 ? [] : visit.visitors)].filter(({ id }) => attendeeIds.includes(id))
+    const most = guestsOf(visit)
+    const guests = input.guests ?? most
+    if (guests > most) return refuse({ code: "visit_ride_guests", most, input: "guests" })
+    const riders = [...visit.hosts, ...(most > 0 ? [] : visit.visitors)].filter(({ id }) => attendeeIds.includes(id))
     const wish = {
       fromId: from.value.placeId,
       toId: to.value.placeId,
@@ -64,18 +78,18 @@ export const saveVisitRide = (actor: UserActor, input: z.output<typeof visitRide
       shape: back ? "WAIT" : "ONE_WAY",
       backAt: back && toMinutes(back),
       riderIds: riders.map(({ personId }) => personId),
-      groupName: guests > 0 ? [...visit.unit].slice(0, GROUP_NAME).join("") : "",
-      groupCount: guests,
+      ...groupOf(visit, guests),
       purpose: event.shortTitle,
       contact: (await handlerToRing(tx, actor, event, visit.handlerName)) ?? visit.handlerName,
       alone: true,
       payer: { kind: "event", id: event.id },
     } as const
+    const beside = rides.filter(
+      (ride) => ride.id !== requestId && ride.state !== "RETURNED" && wayOf(ride) === wayOf(wish),
+    )
     if (
-      rides.some(
-        (ride) =>
-          ride.id !== requestId && ride.at === wish.at && ride.fromId === wish.fromId && ride.toId === wish.toId,
-      )
+      guestsIn(beside) + guests > most ||
+      beside.some(({ riderIds }) => riderIds.some((id) => wish.riderIds.includes(id)))
     )
       return refuse({ code: "visit_ride_exists" })
     return requestId
@@ -101,19 +115,27 @@ export async function refitRides(
   { without, joining = [] }: { without?: string; joining?: readonly string[] } = {},
 ): Promise<Outcome<null>> {
   const { tx, actor, now, visit } = open
-  const groupCount = visit.kind === "reception" ? guests : 0
-  const groupName = groupCount > 0 ? [...visit.unit].slice(0, GROUP_NAME).join("") : ""
-  for (const ride of await ridesOf(open)) {
-    const riderIds = ride.riderIds.filter((id) => id !== without)
-    const hasBegun = ride.at < toMinutes(now) || ride.rides.some(({ state }) => state !== "PLANNED")
-    if (hasBegun || ride.state === "RETURNED") continue
-    for (const id of joining) if (!(await absentRider(tx, { riderIds: [id], at: ride.at }, []))) riderIds.push(id)
-    if (ride.groupCount === groupCount && riderIds.length === ride.riderIds.length) continue
-    const changed =
-      groupCount + riderIds.length === 0
-        ? await cancelRequest(tx, actor, { requestId: ride.id }, now)
-        : await changeRequest(tx, actor, { requestId: ride.id, groupName, groupCount, riderIds }, now)
-    if (!changed.ok) return changed
+  const coming = (await ridesOf(open)).filter(
+    ({ at, state, rides }) =>
+      at >= toMinutes(now) && state !== "RETURNED" && rides.every((ride) => ride.state === "PLANNED"),
+  )
+  for (const cars of groupedBy(coming, wayOf).values()) {
+    // The car with the most guests takes the change. A way for only some of the guests keeps their number.
+    const seated = guestsIn(cars)
+    let more = visit.kind !== "reception" ? 0 : (seated < guestsOf(visit) ? Math.min(seated, guests) : guests) - seated
+    for (const [nth, ride] of cars.toSorted((a, b) => b.groupCount - a.groupCount).entries()) {
+      const groupCount = Math.max(0, ride.groupCount + more)
+      more -= groupCount - ride.groupCount
+      const riderIds = ride.riderIds.filter((id) => id !== without)
+      for (const id of nth === 0 ? joining : [])
+        if (!(await absentRider(tx, { riderIds: [id], at: ride.at }, []))) riderIds.push(id)
+      if (ride.groupCount === groupCount && riderIds.length === ride.riderIds.length) continue
+      const changed =
+        groupCount + riderIds.length === 0
+          ? await cancelRequest(tx, actor, { requestId: ride.id }, now)
+          : await changeRequest(tx, actor, { requestId: ride.id, ...groupOf(visit, groupCount), riderIds }, now)
+      if (!changed.ok) return changed
+    }
   }
   return accept(null)
 }

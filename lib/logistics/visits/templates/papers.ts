@@ -5,6 +5,7 @@ import { yuanText } from "@/lib/kernel/money"
 import { officialClock, officialDays } from "@/lib/kernel/official/dates"
 import { shortDay } from "@/lib/kernel/zoned"
 import { fenIn, officeFenOf } from "@/lib/logistics/costs/rules/sums"
+import { faresDifferText } from "@/lib/logistics/costs/rules/words"
 import { COST_PARTS } from "@/lib/logistics/costs/schema"
 import { capitalsFact, linesTable, signedText } from "@/lib/logistics/costs/store/papers"
 import { reportTable } from "@/lib/session/documents/rules/report"
@@ -211,6 +212,7 @@ function listBlocks(source: VisitPaperSource): ReportBlock[] {
       capitalsFact(t("costs.office"), officeFenOf(lines), costs.t),
       [t("approval.title"), !settlement && outgrewApproval(visit) ? "" : approvedText(source)],
       [t("states.settled"), settlement ? signedText(settlement, event.zone, costs) : ""],
+      [costs.t("fares.title"), faresDifferText(source.faresDifferFen, costs.t, locale)],
       [costs.t("note"), settlement?.note ?? ""],
     ]),
     { kind: "signatures", labels: [t("signs.handler"), t("signs.leader")] },

@@ -21,6 +21,7 @@ import { newId } from "@/lib/platform/new-id"
 import { eventFileOf } from "@/lib/workflows/event-file/store/export"
 import { importEvent } from "@/lib/workflows/event-file/store/import"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
+import { chargedTrip } from "@/tests/support/cars/charged-trip"
 import { freshDatabase } from "@/tests/support/database"
 import { expectFileAgrees } from "@/tests/support/file-agrees"
 import { textInFile } from "@/tests/support/readers/file-text"
@@ -161,6 +162,8 @@ test("a settlement takes the bill, asks before it signs estimates, and marks the
   const forBill = { eventId, after: 7, part: "lodging", amount: "40", reason: "补录账单" }
   must("correction", await correctCosts(admin, correctCostsInput.parse(forBill), AFTER))
   expect((await costs()).billDiffersFen).toBe(0)
+  await (await chargedTrip(eventId, "2027-01-12"))(2000)
+  expect(await text("settlement")).toContain("车费比已结算的多20.00元")
   must("deleting", await deleteEvent(admin, eventId))
 })
 

@@ -38,6 +38,7 @@ import { linesOfPerson } from "@/lib/workflows/personal-page/queries"
 import { erasePerson } from "@/lib/workflows/privacy/store/erase"
 import { searchFor } from "@/lib/workflows/search/queries/search"
 import { officeEntries } from "@/lib/workflows/today/queries/calendar"
+import { chargedTrip } from "@/tests/support/cars/charged-trip"
 import { freshDatabase } from "@/tests/support/database"
 import { expectFileAgrees } from "@/tests/support/file-agrees"
 import { markedPdf } from "@/tests/support/marked-files"
@@ -299,4 +300,56 @@ test("a scan that is marked as secret, in its name or on a page, is refused with
   for (const file of [new File(["%PDF-1.7"], "机密函.pdf"), markedPdf()])
     expect(codeOf(await saveLetter(clerk, { ...letter, file }, BEFORE))).toBe("file_marked_secret")
   expect(await db().visitLetter.count({ where: { eventId } })).toBe(0)
+})
+
+test("a fare that changes after the settlement is named until a correction makes up for it", async () => {
+  const { eventId, letter } = await reception("东江县人大常委会")
+  must("letter", await saveLetter(clerk, letter, BEFORE))
+  const charge = await chargedTrip(eventId, DAY)
+  await charge(14_000)
+  const onPaper = { ...(await seen(eventId)), approverName: "王建国", decidedOn: DAY }
+  must("approval", await enterPaperApproval(clerk, onPaper, AFTER))
+  must("settlement", await settleVisit(clerk, await seen(eventId), AFTER))
+  const correct = async (part: string, amount: string) => {
+    const after = (await read(eventId)).settlement?.lines.length
+    must(
+      part,
+      await correctCosts(clerk, correctCostsInput.parse({ eventId, after, part, amount, reason: "补记" }), AFTER),
+    )
+  }
+  const list = async () => {
+    const printed = await printVisit(clerk, { eventId, paper: "list", format: "pdf" }, { now: AFTER, locale: "zh-CN" })
+    return (await textInFile(Buffer.from(must("list", printed).bytes))).replace(/\s/g, "")
+  }
+  await correct("collected", "380")
+  expect(await waits(clerk, eventId, AFTER)).toEqual([])
+  await charge(2000)
+  expect(await waits(clerk, eventId, AFTER)).toEqual(["visit_to_correct"])
+  await correct("guests", "-5")
+  expect(await list()).toContain("车费比已结算的多20.00元")
+  await correct("guests", "20")
+  expect(await list()).not.toContain("尚未更正")
+  expect(await waits(clerk, eventId, AFTER)).toEqual(["visit_to_collect"])
+  await charge(-16_000)
+  expect(await list()).toContain("车费比已结算的少160.00元")
+})
+
+test("a party that is too large for one car asks for two, and keeps its parts when people come and go", async () => {
+  const { eventId, hostIds } = await reception("西江县人大常委会")
+  const way = { eventId, fromId: "机关", toId: "东山镇", day: DAY, time: "14:00" }
+  const ask = async (guests: number, attendeeIds: string[]) =>
+    codeOf(await saveVisitRide(clerk, visitRideInput.parse({ ...way, guests, attendeeIds }), BEFORE))
+  const seats = async () =>
+    (await read(eventId)).requests.map(({ groupCount, riders }) => `${groupCount}+${riders.length}`).sort()
+  expect([await ask(5, []), await ask(3, hostIds.slice(0, 2))]).toEqual(["visit_ride_guests", "ok"])
+  expect([await ask(2, []), await ask(1, hostIds.slice(1))]).toEqual(["visit_ride_exists", "visit_ride_exists"])
+  expect(await ask(1, hostIds.slice(2))).toBe("ok")
+  must("guest", await addPeople(eventId, "guest", "倪建业"))
+  must("host", await addPeople(eventId, "host", "孙立军"))
+  expect(await seats()).toEqual(["1+2", "4+3"])
+  const participationId = (await read(eventId)).visit.visitors[0].id
+  must("removal", await removeVisitPerson(clerk, { eventId, participationId }, BEFORE))
+  expect(await seats()).toEqual(["1+2", "3+3"])
+  const printed = await printVisit(clerk, { eventId, paper: "plan", format: "pdf" }, { now: BEFORE, locale: "zh-CN" })
+  expect((await textInFile(Buffer.from(must("plan", printed).bytes))).match(/东山镇/g)).toHaveLength(2)
 })

@@ -1,5 +1,9 @@
 import { useLocale, useTranslations } from "next-intl"
-import { CorrectionDialog, Corrections } from "@/app/(office)/events/[eventId]/costs/_components/corrections"
+import {
+  CorrectionDialog,
+  Corrections,
+  FaresDiffer,
+} from "@/app/(office)/events/[eventId]/costs/_components/corrections"
 import { ItemDialogs } from "@/app/(office)/events/[eventId]/costs/_components/items-panel"
 import { LinesTable, useYuan, YuanField } from "@/app/(office)/events/[eventId]/costs/_components/money"
 import { correctCostsAction, saveCostItemAction } from "@/app/(office)/events/[eventId]/costs/actions"
@@ -110,6 +114,15 @@ export function CostsPanel({ pageData, today }: { pageData: VisitPageData; today
   return (
     <div id="costs" className="min-w-0">
       <Panel title={t("title")} aside={signed ?? later} actions={<CostDialogs pageData={pageData} today={today} />}>
+        {settlement ? (
+          <FaresDiffer
+            eventId={event.id}
+            settlement={settlement}
+            parts={[visit.kind === "reception" ? "guests" : "other"]}
+            fen={pageData.faresDifferFen}
+            mayCorrect={pageData.mayRun}
+          />
+        ) : null}
         <LinesTable label={t("title")} lines={(settlement ?? visit).lines} />
         <div className="px-4 py-3">
           <Sums pageData={pageData} />

@@ -69,6 +69,17 @@ function RideDialog({
           hint={t("rides.backHint")}
           defaultValue={clock(ride?.backAt)}
         />
+        {visit.kind === "reception" ? (
+          <TextField
+            name="guests"
+            type="number"
+            min={0}
+            max={visit.visitors.length}
+            label={t("rides.guests")}
+            defaultValue={ride?.groupCount ?? visit.visitors.length}
+            required
+          />
+        ) : null}
       </FieldGroup>
       <AttendeeTicks
         legend={t("rides.riders")}

@@ -7,7 +7,7 @@ import { Callout } from "@/components/ui/panel"
 import { searchablePeople } from "@/lib/core/people/queries/search-keys"
 import { momentLabel, type Zone } from "@/lib/kernel/zoned"
 import type { CostPageData } from "@/lib/logistics/costs/queries/costs"
-import { billDiffersText } from "@/lib/logistics/costs/rules/words"
+import { billDiffersText, faresDifferText } from "@/lib/logistics/costs/rules/words"
 import type { CostPart, CostStatement } from "@/lib/logistics/costs/schema"
 import { correctCostsAction } from "../actions"
 import { useYuan, YuanField } from "./money"
@@ -74,5 +74,20 @@ export function BillDiffers({ pageData: { event, costs, maySign } }: { pageData:
     <Callout tone="amber" title={billDiffersText(fen, t, locale)} action={correction}>
       {t("bill.mend")}
     </Callout>
+  )
+}
+
+/** Says that the trips no longer cost what was settled, and offers the correction to whoever may enter it. */
+export function FaresDiffer({ fen, mayCorrect, ...correction }: Props & { fen: number; mayCorrect: boolean }) {
+  const t = useTranslations("costs")
+  const locale = useLocale()
+  if (fen === 0) return null
+  const dialog = mayCorrect ? <CorrectionDialog key={fen} {...correction} fen={fen} /> : null
+  return (
+    <div className="p-3">
+      <Callout tone="amber" title={faresDifferText(fen, t, locale)} action={dialog}>
+        {t("fares.mend")}
+      </Callout>
+    </div>
   )
 }

@@ -14,7 +14,7 @@ import { againstQuota, figuresMark, officeFenOf } from "@/lib/logistics/costs/ru
 import { sumRows } from "@/lib/logistics/costs/rules/words"
 import { MEETING_PARTS, type Stage } from "@/lib/logistics/costs/schema"
 import { signCostsAction } from "../actions"
-import { BillDiffers, CorrectionDialog, Corrections } from "./corrections"
+import { BillDiffers, CorrectionDialog, Corrections, FaresDiffer } from "./corrections"
 import { LinesTable, useYuan } from "./money"
 
 type Props = { pageData: CostPageData; costs: EventCosts; stage: Stage; today: string }
@@ -112,6 +112,15 @@ export function StagePanel({ pageData, costs, stage, today }: Props) {
         <div className="p-3">
           <BillDiffers pageData={pageData} />
         </div>
+      ) : null}
+      {stage === "settlement" && signed ? (
+        <FaresDiffer
+          eventId={pageData.event.id}
+          settlement={signed}
+          parts={["other"]}
+          fen={costs.faresDifferFen}
+          mayCorrect={pageData.maySign}
+        />
       ) : null}
       <LinesTable label={title} lines={shown.lines} />
       <div className="pt-2">
