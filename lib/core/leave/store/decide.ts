@@ -4,6 +4,7 @@ import type { Writing } from "@/lib/core/contracts/change"
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { EventHead } from "@/lib/core/events/schema"
 import { raiseDraft } from "@/lib/core/events/store/draft"
+import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import type { OwnApprovalRefusal } from "@/lib/core/office/queries/own-approval"
 import type { ValueRefusal } from "@/lib/core/people/rules/clean"
 import { putSubstitute, removeSubstitute } from "@/lib/core/people/store/substitute"
@@ -191,6 +192,7 @@ export async function applyDecision<R extends Refusal>(
   if (former !== null) await unnoted(tx, () => removeSubstitute(tx, former))
   if (wasAway !== willBeAway) await raiseDraft(tx, event.id)
   if (!wasAway && willBeAway) await unnoted(tx, async () => absenceListener()?.leaveBegan(writing, row.id))
+  await withdrawRounds(tx, [`leave:${row.id}`])
   const { participationId, participation } = row
   const about = { participationId, note, requestId: row.id }
   if (!isToldLater) await tellDecision(tx, event, { ...about, body: wordsOf(row, decision, event.zone) }, now)

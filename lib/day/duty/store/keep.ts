@@ -2,6 +2,7 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import type { Actor } from "@/lib/kernel/actor"
 import { THE_PROGRAM } from "@/lib/kernel/actor"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
@@ -19,7 +20,7 @@ import { dutyNow, dutyPeople, handOverSeen, RINGS_AFTER } from "../rules/on-duty
 import type { Shift } from "../schema"
 import { type answerSwapInput, type askSwapInput, DUTY_ROLES, type shiftNoteInput, type takeOverInput } from "../schema"
 import type { OpenDuty } from "./write"
-import { dutyRecord, inRoster, shiftLine, writeShifts } from "./write"
+import { dutyRecord, inRoster, roundsAbout, shiftLine, writeShifts } from "./write"
 
 /** What the holder of a shift does, or a planner enters for them. Other people's shifts read as no_such_shift. */
 const asHolder = <T>(
@@ -45,10 +46,16 @@ async function setSwap(open: OpenDuty, step: "asked" | "declined", shift: Shift,
     body: "",
     lines: [shift, other].map((swapped) => `${nameOf(swapped.holderId)} ${shiftLine(swapped, event, locale)}`),
   })
+  const asks = roundsAbout("swap", shift.id)
+  await withdrawRounds(tx, [asks])
   const { toCall } = await tellPeople(
     tx,
     event,
-    { key: `duty:${newId()}`, to: [shift.holderId, other.holderId].filter((id) => id !== open.id), words },
+    {
+      key: `${step === "asked" ? asks : "duty:"}${newId()}`,
+      to: [shift.holderId, other.holderId].filter((id) => id !== open.id),
+      words,
+    },
     now,
   )
   return accept({ shifts: 0, toCall })
@@ -110,6 +117,7 @@ export const takeOverShift = (actor: Actor, input: z.output<typeof takeOverInput
       where: { id: shift.id },
       data: { takenAt: now, incidentIds: incidents.map(({ id }) => id) },
     })
+    await withdrawRounds(open.tx, [roundsAbout("late", shift.id)])
     await writeAudit(open.tx, actor, {
       ...dutyRecord(open, "duty.take_over", shift),
       after: { ownerId: shift.holderId },
@@ -135,13 +143,14 @@ export async function ringLateShifts(now: Date): Promise<void> {
             title: t("late"),
             body: t("stays"),
             lines: [`${nameOf(late.holderId)} ${shiftLine(late, event, locale)}`],
+            until: [late.to],
           }
         }
         await tellPeople(
           tx,
           event,
           {
-            key: `duty:${late.id}:${RINGS.findLast((after) => late.from + after <= minute)}`,
+            key: `${roundsAbout("late", late.id)}${RINGS.findLast((after) => late.from + after <= minute)}`,
             to: dutyPeople(all, minute),
             urgentBy: THE_PROGRAM.name,
             words,

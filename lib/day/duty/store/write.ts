@@ -2,6 +2,7 @@ import type { AuditRecord } from "@/lib/core/audit/store"
 import { writeAudits } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -59,6 +60,10 @@ export const dutyRecord = ({ event }: OpenDuty, action: string, shift?: Shift): 
 export const shiftLine = (shift: Shift, { zone }: EventHead, locale: Locale): string =>
   `${wordsFor(locale, "duty")(`roles.${shift.role}`)} ${shiftTime(shift, zone, locale)}`
 
+/** Begins the keys of the rounds that say that nobody has taken a shift over, or that its holder asks to swap it. */
+export const roundsAbout = (what: "late" | "swap", shiftId: string): string =>
+  what === "late" ? `duty:${shiftId}:` : `duty:swap:${shiftId}:`
+
 export const MOST_SHIFTS = 6000
 const audited = (shift?: Shift) =>
   shift && {
@@ -108,6 +113,14 @@ export async function writeShifts(
     where: { eventId: event.id, OR: [{ id: { in: passed } }, { swapWithId: { in: passed } }] },
     data: { swapWithId: null },
   })
+  const unasked = facts.shifts.filter(
+    ({ id, swapWithId }) => swapWithId && (passed.includes(id) || passed.includes(swapWithId)),
+  )
+  const begun = changes.flatMap(({ was }) => (was && fromMinutes(was.from) <= now ? was : []))
+  await withdrawRounds(tx, [
+    ...unasked.map(({ id }) => roundsAbout("swap", id)),
+    ...begun.map(({ id }) => roundsAbout("late", id)),
+  ])
   await writeAudits(
     tx,
     actor,

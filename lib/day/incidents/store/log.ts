@@ -6,6 +6,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { inEventOrOfficeAs } from "@/lib/core/events/store/lock"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import { presenceOf } from "@/lib/core/presence/queries/presence"
 import { whoComes } from "@/lib/core/presence/rules/at-meeting"
 import { dutyFactsOf, shiftsOf } from "@/lib/day/duty/queries"
@@ -233,6 +234,7 @@ export async function addIncidentEntry(
       data: { ...line, incidentId, photo, at: at.value, authorName: actor.name },
       select: { id: true },
     })
+    if (closes) await withdrawRounds(tx, [`incident:${incidentId}`])
     // What was learnt belongs to the next version of the plan.
     const plan =
       line.kind === "lesson" && (await tx.contingencyPlan.findFirst({ where: { eventId, title: incident.title } }))

@@ -45,7 +45,8 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
   const byPerson = groupedBy(due, ({ to }) => to)
   const words = (locale: Locale, id: string) => {
     const t = wordsFor(locale, "tasks")
-    const lines = [...groupedBy(byPerson.get(id) ?? [], ({ task }) => task)].map(([task, reasons]) => {
+    const byTask = [...groupedBy(byPerson.get(id) ?? [], ({ task }) => task)]
+    const lines = byTask.map(([task, reasons]) => {
       const owner = task.ownerId === id ? "" : people.find((person) => person.id === task.ownerId)?.name
       const why = listed(
         reasons.map((reason) => t(`remind.${reason.why}`)),
@@ -55,7 +56,7 @@ async function remindIn(tx: Tx, event: EventHead, now: Date): Promise<number> {
         .filter(Boolean)
         .join(" · ")
     })
-    return { title: t("remind.title"), body: t("remind.body"), lines }
+    return { title: t("remind.title"), body: t("remind.body"), lines, about: byTask.map(([task]) => task.id) }
   }
   for (const { told, mark } of due) told[mark] = now.getTime()
   const marks = JSON.stringify(Object.fromEntries(due.map(({ task, told }) => [task.id, told])))

@@ -3,8 +3,10 @@ import { linkTokensFor } from "@/lib/core/accounts/store/links"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
 import { recountLeadTimes } from "@/lib/core/events/store/lead-times"
+import { endHandLines } from "@/lib/core/notices/store/hand-ends"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, UserActor } from "@/lib/kernel/actor"
+import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { db, inTransaction, type Tx } from "@/lib/platform/db"
@@ -117,6 +119,10 @@ async function acceptTaskFile(actor: Actor, input: TaskInput, file: File): Promi
   return open.ok ? acceptUpload(file, { limitMb: TASK_FILE_LIMITS.limitMb, kind: "any" }) : open
 }
 
+/** Nobody has to pass on the reminders of these tasks any more. */
+const endReminders = (tx: Tx, ids: readonly string[], now: Date): Promise<unknown> =>
+  endHandLines(tx, { kind: "task", ends: ids.map((about) => ({ about, until: toMinutes(now) })) }, now)
+
 /** 办结, with what the task asks for. Refuses changed_meanwhile, and as `acceptUpload`, `checkResult` and `checkEvidence`. */
 export async function finishTask(
   actor: Actor,
@@ -131,6 +137,7 @@ export async function finishTask(
     if (!sound.ok) return sound
     const kept = upload && (await keepFile(tx, actor, input, upload.value))
     if (kept && !kept.ok) return kept
+    await endReminders(tx, [input.taskId], now)
     return accept({ status: "DONE", doneAt: now, doneBy: actor.name, result })
   })
 }
@@ -147,6 +154,7 @@ export async function finishTasksIn(
     where: { eventId, id: { in: [...ids] }, status: { not: "DONE" } },
     data: { status: "DONE", doneAt: now, doneBy: actor.name, revision: { increment: 1 } },
   })
+  await endReminders(tx, ids, now)
   await writeAudits(
     tx,
     actor,

@@ -8,6 +8,7 @@ import { requestRow, writeDecision } from "@/lib/core/leave/store/decide"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Actor } from "@/lib/kernel/actor"
@@ -81,6 +82,7 @@ export const endorseLeave = (
         ? refuse({ code: "refusal_needs_reason" })
         : writeDecision(tx, actor, event, row, { ...endorsement, decidedBy }, now)
     await tx.presence.update({ where: { id: presenceId }, data: { endorsedBy: decidedBy } })
+    await withdrawRounds(tx, [`leave:${presenceId}`])
     await writeAudit(tx, actor, {
       eventId,
       action: "leave.check",

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { dutyFactsOf, shiftsOf } from "@/lib/day/duty/queries"
 import { dutyLedger } from "@/lib/day/duty/rules/fairness"
 import { openSwaps, swapChoices } from "@/lib/day/duty/rules/fit"
@@ -106,4 +107,27 @@ test("next year's event has this year's shifts, and goes on from this year's cou
   const facts = await dutyFactsOf({ ...event, id: clone.eventId })
   expect(facts.shifts).toHaveLength(before.shifts.length)
   expect([...dutyLedger({ ...facts, shifts: [] }, "staff").values()]).toEqual([...dutyLedger(before, "staff").values()])
+})
+
+test("an alarm and a request to swap are no longer passed on once they are settled", async () => {
+  const { event, eventId, byLink, first } = await sessionOnDuty()
+  const morning = at("2027-01-13", "08:06")
+  const take = async ({ id, holderId }: Shift) =>
+    accepted(
+      await takeOverShift(byLink(holderId), { eventId, shiftId: id, seen: handOverSeen(undefined, []) }, morning),
+    )
+  const untold = async () => (await handMessages(db(), stillWaits(morning), morning)).map(({ words }) => words.title)
+  await db().handMessage.deleteMany()
+  const other = swapChoices(await dutyFactsOf(event), first, 0).at(-1) as Shift
+  const swap = { eventId, shiftId: other.id, otherId: first.id, answer: "no" } as const
+  accepted(await askSwap(byLink(other.holderId), swap, EVE))
+  expect(await untold()).toEqual(["换班申请待答复"])
+  accepted(await answerSwap(byLink(first.holderId), swap, EVE))
+  expect.soft(await untold()).toEqual(["换班未成，仍按原安排值班"])
+  await db().handMessage.deleteMany()
+  await ringLateShifts(morning)
+  await take(first)
+  expect.soft(await untold()).toEqual(["逾时未接班", "逾时未接班"])
+  await take((await shiftsOf(event)).find(({ role }) => role === "leader") as Shift)
+  expect(await untold()).toEqual([])
 })

@@ -206,6 +206,11 @@ test("closing asks about open tasks, and a mistyped name is corrected by a new l
     "changed_meanwhile",
     "incident_tasks_open",
   ])
+  const alarms = async () =>
+    (await db().handMessage.count({ where: { kind: "incident" } })) +
+    (await db().outboxMessage.count({ where: { kind: "incident" } }))
+  expect(await alarms()).toBeGreaterThan(0)
   accepted(await add({ kind: "ended", openTasks: "finish" }))
+  expect(await alarms()).toBe(0)
   expect((await read()).tasks?.map(({ status }) => status)).toEqual(plan.steps.map(() => "DONE"))
 })

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { GET as feed } from "@/app/p/[link]/tasks.ics/route"
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
+import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { db } from "@/lib/platform/db"
 import { ownTasks, taskPageData } from "@/lib/session/tasks/queries/tasks"
 import { printTasks } from "@/lib/session/tasks/store/papers"
@@ -98,4 +99,18 @@ test("the owner hears once that a task is called off, and once that it is back",
     expect(await news()).toContain("会议已恢复，请继续办理 · 摆放桌牌")
     expect(await news()).toBe("[]")
   }
+})
+
+test("the reminder of a task is not passed on once the task is finished", async () => {
+  const { eventId, actor, openId } = await withTasks()
+  await db().person.updateMany({ data: { email: "" } })
+  await remindOfTasks(LATER)
+  const untold = async () =>
+    JSON.stringify(
+      (await handMessages(db(), stillWaits(LATER), LATER)).filter((message) => message.eventId === eventId),
+    )
+  expect(await untold()).toContain("摆放桌牌")
+  accepted(await finishTask(actor, { eventId, taskId: openId, result: "已摆" }, LATER))
+  expect(await untold()).not.toContain("摆放桌牌")
+  expect(await untold()).toContain("预订车辆")
 })

@@ -144,6 +144,18 @@ describe("leave goes to the head of delegation first", () => {
   const endorse = (name: string, note = "") =>
     endorseLeave(as(name), { eventId, presenceId, note, decision: note ? "REFUSED" : "APPROVED" }, now)
 
+  it.each(["endorsed", "decided"])("the head is no longer asked once it is %s", async (how) => {
+    const asks = () => db().outboxMessage.count({ where: { round: `leave:${presenceId}` } })
+    await chaseTheSilent(now)
+    expect(await asks()).toBe(1)
+    accepted(
+      await (how === "endorsed"
+        ? endorse("李龚")
+        : decidePresence(session.organiser, presenceId, { decision: "REFUSED", note: "不准" }, now)),
+    )
+    expect(await asks()).toBe(0)
+  })
+
   it("who is told once, and may hand it on, though nobody agrees to their own", async () => {
     for (const later of [1, 2]) await chaseTheSilent(minute(later))
     expect(await db().outboxMessage.findMany()).toMatchObject([{ payload: { name: "李龚" } }])
