@@ -8,6 +8,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { longWaits } from "../rules/alarms"
+import { realDayOf } from "../rules/days"
 import { type Tally, tallyOf } from "../rules/lines"
 import { nextRound } from "../rules/repeat"
 import { isOnRoll, livingSpouse } from "../rules/roll"
@@ -81,7 +82,8 @@ export async function veteranPage(actor: Actor, personId: string, now: Date) {
     today: dayOf(now, zone),
     places: await placeNames(),
     wishes: await wishesOf(db(), zone, { personId }),
-    stops: stops.map(({ round, day, result, note }) => {
+    stops: stops.map(({ round, day: planned, result, visitedOn, note }) => {
+      const day = realDayOf({ day: planned, result, visitedOn })
       return { round: roundOf(round), day, note, result: STOP_RESULTS.find((known) => known === result) ?? "" }
     }),
     health: {

@@ -21,6 +21,7 @@ export function cardsOf(
       ...pick(line, ["address", "area", "number", "minute"]),
       ...pick(stop, ["day", "result"]),
       spouse: livingSpouse(veteran, dead),
+      survives: veteran.standing === "spouse" ? veteran.spouse : undefined,
       teamCar: teamCars && (teamCars[stop.day] ?? null),
       bring: [
         round.bring,

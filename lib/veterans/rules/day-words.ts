@@ -4,8 +4,10 @@ import type { TransportNeeds } from "@/lib/cars/cars/schema/request"
 import { clockText } from "@/lib/kernel/day-minutes"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayLabel } from "@/lib/kernel/zoned"
-import type { Car, StopResult, Way } from "../schema/phone"
+import type { Car, StopCard, StopResult, Way } from "../schema/phone"
 import type { Round } from "../schema/round"
+import { realDayOf } from "./days"
+import type { RoundLine } from "./lines"
 import { doubtfulLeg, legsWithoutCar, stageOf } from "./way"
 
 /** "1月12日 周二" for an ISO day; "" for none. */
@@ -17,6 +19,22 @@ export const daysWords = ({ fromDay, untilDay }: Pick<Round, "fromDay" | "untilD
 /** "1月12日 周二 09:30". */
 export const whenWords = (day: string, minute: number | null, locale: Locale): string =>
   [dayWords(day, locale), minute === null ? "" : clockText(minute)].join(" ").trim()
+
+/** When somebody is planned. Of a visit that was made, and of a check-up on another day, only the day is known. */
+export const stopWhenWords = ({ stop, minute, way }: RoundLine, locale: Locale): string =>
+  whenWords(
+    realDayOf(stop),
+    stop.result === "visited" && !(way && realDayOf(stop) === stop.day) ? null : minute,
+    locale,
+  )
+
+/** Who lives with somebody, or whose surviving spouse they are. */
+export const spouseWords = ({ spouse, survives }: StopCard, t: Say<"veterans">): string =>
+  survives === undefined
+    ? spouse && t("phone.withSpouse", { name: spouse })
+    : survives
+      ? t("phone.survives", { name: survives })
+      : t("standings.spouse")
 
 /** The cars that somebody has, and which leg that they still need has none. */
 export function carWords(cars: readonly Car[], way: Way | undefined, result: StopResult, t: Say<"veterans">): string[] {

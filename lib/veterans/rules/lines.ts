@@ -60,6 +60,7 @@ export const blankStop = (personId: string): Stop => ({
   address: "",
   note: "",
   resultBy: "",
+  visitedOn: "",
   counted: false,
   backMinute: null,
   ownWay: false,

@@ -11,7 +11,7 @@ import type { StopCard } from "../schema/phone"
 import type { Round, Team, WishLine } from "../schema/round"
 import { TEXT_FIELDS, TRANSPORT_TICKS, type Veteran } from "../schema/veteran"
 import { countWords } from "./calls"
-import { carWords, dayWords, resultWords, stageWords, transportWords, whenWords } from "./day-words"
+import { carWords, dayWords, resultWords, spouseWords, stageWords, stopWhenWords, transportWords } from "./day-words"
 import { apartFrom, type RoundFacts, type RoundLine, type Tally, tallyOf } from "./lines"
 import { teamCarWords } from "./team-car"
 import { goneWords, rideWords, stateWords } from "./words"
@@ -34,26 +34,12 @@ function routeTable(round: Round, cards: readonly StopCard[], { t, locale }: Pap
     [t(isCheckUp ? "ride.title" : "fields.bring"), isCheckUp ? 15 : 9],
     [t("stop.result"), 8, "byHand"],
   ]
-  const rows = cards.map(
-    ({
-      number,
-      minute,
-      name,
-      spouse,
-      address,
-      phone,
-      wishes,
-      household,
-      lastWish,
-      bring,
-      cars,
-      result,
-      way,
-      needs,
-    }) => [
+  const rows = cards.map((card) => {
+    const { number, minute, name, address, phone, wishes, household, lastWish, bring, cars, result, way, needs } = card
+    return [
       number,
       minute === null ? "" : clockText(minute),
-      lines(name, spouse && t("phone.withSpouse", { name: spouse })),
+      lines(name, spouseWords(card, t)),
       lines(address, phone),
       lines(wishes, household, lastWish && t("phone.lastWish", { text: lastWish.text, done: String(lastWish.done) })),
       isCheckUp
@@ -63,8 +49,8 @@ function routeTable(round: Round, cards: readonly StopCard[], { t, locale }: Pap
           )
         : listed(bring, locale),
       result && resultWords(result, isCheckUp, t),
-    ],
-  )
+    ]
+  })
   return reportTable("", columns, rows)
 }
 
@@ -117,7 +103,7 @@ export function roundPaper(facts: RoundFacts, roll: readonly RoundLine[], { t, l
     [t("stop.note"), 10],
   ]
   const rows = roll.map((line) => {
-    const { veteran, stop, team, address, minute } = line
+    const { veteran, stop, team, address } = line
     return [
       lines(veteran.name, veteran.diedOn && diedText(veteran.diedOn, { t, locale })),
       lines(
@@ -125,7 +111,7 @@ export function roundPaper(facts: RoundFacts, roll: readonly RoundLine[], { t, l
         line.why && t(`why.${line.why}`),
         !round.closed && line.way && line.stage !== "off" && stageWords(line.way, stop.result, t),
       ),
-      whenWords(stop.day, minute, locale),
+      stopWhenWords(line, locale),
       team?.name ?? "",
       team?.leader?.name ?? "",
       address,

@@ -1,6 +1,6 @@
 // The rules that a team's phone runs itself. They import no schema at run time.
 
-import type { StopCard } from "../schema/phone"
+import type { StopCard, StopResult } from "../schema/phone"
 import type { TeamDeed } from "../schema/round"
 import { isAway, stageOf, wayAfter } from "./way"
 
@@ -32,14 +32,14 @@ export function nextStop(cards: readonly StopCard[], today: string): StopCard | 
 
 type AtCall = Pick<StopCard, "personId" | "address" | "day" | "number" | "result">
 
-/** The others of a team's call who are visited with somebody: those of the same door of whom nothing else is settled. A check-up has none. */
-export const visitedWith = <Card extends AtCall>(card: AtCall, ofTeam: readonly Card[]): Card[] =>
-  card.result === "visited" || card.number === 0 || card.address === ""
+/** The others of a team's call who are visited, or not met, with somebody: those of the same door of whom nothing else is settled. A check-up has none. */
+export const reportedWith = <Card extends AtCall>(card: AtCall, ofTeam: readonly Card[], report: StopResult): Card[] =>
+  (report !== "visited" && report !== "notMet") || card.result === report || card.number === 0 || card.address === ""
     ? []
     : ofTeam.filter(
         ({ personId, day, number, result }) =>
           personId !== card.personId &&
           day === card.day &&
           number === card.number &&
-          (result === "" || result === "notMet"),
+          (result === "" || (result === "notMet" && report === "visited")),
       )

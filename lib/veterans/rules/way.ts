@@ -105,8 +105,10 @@ export function offersOf({ way, result, day }: Offered, today: string, minute: n
     notFetched: stage === "fetched" && way.out !== null && !way.implied.includes("OUT") && !isHomeward(way),
     notHome: way.back === "over" && isHomeward(way),
   }
+  // Who is examined and has no car gets home by themselves, and is reported like everybody else.
+  const ownWayWord = isDue && stage === "examined" && way.back === null ? "home" : "ownWayHome"
   const plain = (change: keyof typeof offered): Offer[] => {
-    const word = change === "ownWay" && stage !== "toFetch" ? "ownWayHome" : change
+    const word = change === "ownWay" && stage !== "toFetch" ? ownWayWord : change
     return offered[change] ? [{ change, word, time: "", minutes: 0 }] : []
   }
   const from = Math.max(way.backMinute ?? 0, Math.ceil(minute / STEP) * STEP)

@@ -76,6 +76,8 @@ export type StopCard = {
   readonly name: string
   /** A living spouse. */
   readonly spouse: string
+  /** Only of a surviving spouse: the name of the one who died, or "". */
+  readonly survives?: string
   readonly phone: string
   readonly address: string
   readonly area: string

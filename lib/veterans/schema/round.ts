@@ -36,10 +36,10 @@ export const WISH_DAYS = 7
 
 /** What a new round of each kind starts with. */
 export const USUAL_ROUND = {
-  festival: { scope: "all", repeat: "spring", start: "09:00", end: "17:00", stopMinutes: 20 },
-  papers: { scope: "readers", repeat: "week", start: "09:00", end: "17:00", stopMinutes: 5 },
+  festival: { scope: "all", repeat: "none", start: "09:00", end: "17:00", stopMinutes: 20 },
+  papers: { scope: "readers", repeat: "none", start: "09:00", end: "17:00", stopMinutes: 5 },
   sick: { scope: "picked", repeat: "none", start: "09:00", end: "17:00", stopMinutes: 30 },
-  checkUp: { scope: "veterans", repeat: "quarter", start: "07:30", end: "09:30", stopMinutes: 120 },
+  checkUp: { scope: "veterans", repeat: "none", start: "07:30", end: "09:30", stopMinutes: 120 },
 } as const satisfies Record<RoundKind, { scope: RoundScope; repeat: Repeat; [more: string]: unknown }>
 
 /** Its fields are described in prisma/schema/veterans.prisma. */
@@ -85,6 +85,8 @@ export type Stop = Placement & {
   readonly address: string
   readonly note: string
   readonly resultBy: string
+  /** The day on which they were visited; "" = the planned one. */
+  readonly visitedOn: string
   readonly counted: boolean
   readonly backMinute: number | null
   readonly ownWay: boolean
@@ -173,7 +175,8 @@ export const arrangeStopInput = oneStopInput.extend({
 })
 /** `was`: the result that the user saw. */
 const mark = { result: z.enum(STOP_RESULTS), was: z.enum(STOP_RESULTS), note: text(LONGEST_NOTE) }
-export const markStopInput = oneStopInput.extend(mark)
+/** `day`: that of a visit, where the user names it. */
+export const markStopInput = oneStopInput.extend({ ...mark, day: z.union([z.literal(""), calendarDay]).optional() })
 
 /** `day`: the stop's day as the user saw it. */
 const way = { day: calendarDay, change: z.enum(WAY_CHANGES), time: z.union([z.literal(""), clockTime]).default("") }

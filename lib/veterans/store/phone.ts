@@ -3,6 +3,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import type { Received } from "@/lib/kernel/offline"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { dayAfter } from "@/lib/kernel/when/days"
+import { dayOf } from "@/lib/kernel/zoned"
 import { teamOfLink } from "../queries/own"
 import { roundPageData } from "../queries/round"
 import { type TeamDeed, WISH_DAYS } from "../schema/round"
@@ -36,6 +37,7 @@ export async function takeDeed(
     if (deed.kind === "wish")
       return writeWish(open, veteran, { text: deed.text, ownerId, roundId, dueDay: dayAfter(open.today, WISH_DAYS) })
     if (round.closed) return refuse({ code: "round_closed" })
-    return deed.kind === "way" ? writeWay(open, pageData, deed, at) : writeResult(open, pageData, deed)
+    if (deed.kind === "way") return writeWay(open, pageData, deed, at)
+    return writeResult(open, pageData, { ...deed, day: dayOf(at < now ? at : now, pageData.zone) })
   })
 }

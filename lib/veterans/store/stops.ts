@@ -6,9 +6,9 @@ import type { Tx } from "@/lib/platform/db"
 import type { RoundPageData } from "../queries/round"
 import { areaOf } from "../rules/address"
 import { cardsOf } from "../rules/cards"
-import { minutesOf } from "../rules/days"
+import { likelyDayOf, minutesOf } from "../rules/days"
 import type { RoundLine } from "../rules/lines"
-import { visitedWith } from "../rules/phone"
+import { reportedWith } from "../rules/phone"
 import { isOnRoll } from "../rules/roll"
 import { moveStop, shareOut, unplanned } from "../rules/share-out"
 import type { arrangeStopInput, markStopInput, Placement, pickPeopleInput, shareOutInput } from "../schema/round"
@@ -25,6 +25,7 @@ export async function replan(tx: Tx, { facts }: RoundPageData, changed: readonly
       "ownWay" = stop."ownWay" AND given.day = stop.day,
       "ownLeg" = CASE WHEN given.day = stop.day THEN stop."ownLeg" ELSE '' END,
       "backMinute" = CASE WHEN (given.day, given.minute) = (stop.day, stop.minute) THEN stop."backMinute" END,
+      "visitedOn" = CASE WHEN given.day IN (stop.day, '') THEN stop."visitedOn" ELSE '' END,
       note = CASE WHEN given.result = stop.result THEN stop.note ELSE '' END,
       "resultBy" = CASE WHEN given.result = stop.result THEN stop."resultBy" ELSE '' END
     FROM jsonb_populate_recordset(NULL::"RoundStop", ${JSON.stringify(changed)}::jsonb) given
@@ -38,12 +39,13 @@ export function lineOf({ facts, lines }: RoundPageData, personId: string): Outco
   return line ? accept(line) : diedOn ? refuse({ code: "veteran_dead", name }) : refuse({ code: "not_in_round" })
 }
 
-/** Shares the stops among teams and days. Refusals: round_without_teams, round_days_over, nothing_to_share_out, round_without_time. */
+/** Shares the stops among teams and days. Refusals: round_without_teams, round_days_over, round_days_off, nothing_to_share_out, round_without_time. */
 export const shareOutRound = (actor: Actor, { roundId, anew }: z.output<typeof shareOutInput>, now: Date) =>
   onRound<null>(actor, roundId, now, async ({ tx }, pageData) => {
     const { facts, lines, days } = pageData
     if (!facts.teams.some(({ leader }) => leader)) return refuse({ code: "round_without_teams" })
-    if (days.length === 0) return refuse({ code: "round_days_over" })
+    if (days.length === 0)
+      return refuse({ code: facts.round.untilDay < facts.today ? "round_days_over" : "round_days_off" })
     const changed = shareOut(facts, lines, days, anew)
     if (changed.length === 0)
       return lines.some(({ why }) => why === "unplanned")
@@ -109,20 +111,23 @@ const RESULT_ACTIONS = {
   notMet: "round.not_met",
 } as const
 
-/** Writes what came of a stop, or takes that back. Refusals: as `lineOf`; stop_changed when somebody else has reported otherwise. */
+/** Writes what came of a stop, or takes that back. Refusals: as `lineOf`; stop_changed when somebody else has reported otherwise; time_in_future. */
 export async function writeResult(
   open: OpenRoll,
   pageData: RoundPageData,
-  { personId, result, was, note }: Omit<z.output<typeof markStopInput>, "roundId">,
+  { personId, result, was, note, day }: Omit<z.output<typeof markStopInput>, "roundId">,
 ): Promise<Outcome<null>> {
   const { tx, actor } = open
   const line = lineOf(pageData, personId)
   if (!line.ok) return line
   const { veteran, stop, way } = line.value
   if (stop.result !== was && stop.result !== result) return refuse({ code: "stop_changed", name: veteran.name })
-  if (stop.result === result && (stop.result !== was || stop.note === note)) return accept(null)
+  const visitedOn = result === "visited" ? day || likelyDayOf(stop, open.today) : ""
+  if (visitedOn > open.today) return refuse({ code: "time_in_future", input: "day" })
+  const isSame = stop.note === note && (!day || stop.visitedOn === visitedOn)
+  if (stop.result === result && (stop.result !== was || isSame)) return accept(null)
   const key = { roundId: pageData.facts.round.id, personId }
-  const data = { result, note: result === "" ? "" : note, resultBy: result === "" ? "" : actor.name }
+  const data = { result, visitedOn, note: result === "" ? "" : note, resultBy: result === "" ? "" : actor.name }
   await tx.roundStop.upsert({ where: { roundId_personId: key }, create: { ...key, ...data }, update: data })
   if (result === "visited") await setDown(open, line.value)
   else if (stop.result === "visited" && way?.back !== "over") await undoSetDown(open, line.value)
@@ -134,17 +139,17 @@ export async function writeResult(
   return accept(null)
 }
 
-/** A visit counts for the others at that door too. Any other result, and taking one back, is for one person. */
+/** A visit, or finding nobody at home, counts for the others at that door too. Declining, and taking a result back, is for one person. */
 export const markStop = (actor: Actor, input: z.output<typeof markStopInput>, now: Date) =>
   onRound<null>(actor, input.roundId, now, async (open, pageData) => {
     const written = await writeResult(open, pageData, input)
-    if (!written.ok || input.result !== "visited") return written
+    if (!written.ok) return written
     const { facts, lines } = pageData
     const teamId = lines.find(({ stop }) => stop.personId === input.personId)?.stop.teamId
     const cards = teamId ? cardsOf(facts, lines, teamId) : []
     const card = cards.find(({ personId }) => personId === input.personId)
-    for (const { personId, result: was } of card ? visitedWith(card, cards) : []) {
-      const also = await writeResult(open, pageData, { personId, was, result: "visited", note: "" })
+    for (const { personId, result: was } of card ? reportedWith(card, cards, input.result) : []) {
+      const also = await writeResult(open, pageData, { ...input, personId, was, note: "" })
       if (!also.ok) return also
     }
     return written

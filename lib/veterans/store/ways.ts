@@ -119,13 +119,14 @@ export const tickSeveral = (actor: Actor, { roundId, personIds, step }: z.output
       } = line.value
       const offers = way ? offersOf({ way, result, day }, open.today, 0) : []
       const isHome = step === "home" && way !== null && day <= open.today && canBeHome({ way, result })
-      if (step === "visited" ? result !== "" : !isHome && !offers.some(({ change }) => change === step)) {
+      const offer = offers.find(({ word }) => word === step)
+      if (step === "visited" ? result !== "" : !isHome && !offer) {
         skipped.push(veteran.name)
         continue
       }
       const written = await (step === "visited"
         ? writeResult(open, pageData, { personId, was: result, result: step, note: "" })
-        : writeWay(open, pageData, { personId, day, change: step, time: "" }, now))
+        : writeWay(open, pageData, { personId, day, change: offer?.change ?? step, time: "" }, now))
       if (!written.ok) return written
     }
     return accept({ count: chosen.size - skipped.length, skipped })

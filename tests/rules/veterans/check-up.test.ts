@@ -4,7 +4,7 @@ import { freeTeamName } from "@/lib/veterans/rules/calls"
 import { cardsOf } from "@/lib/veterans/rules/cards"
 import { linesOf } from "@/lib/veterans/rules/lines"
 import { routesPaper } from "@/lib/veterans/rules/papers"
-import { offersOf, stageTallyOf } from "@/lib/veterans/rules/way"
+import { offersOf, stageOf, stageTallyOf, wayAfter } from "@/lib/veterans/rules/way"
 import type { Way } from "@/lib/veterans/schema/phone"
 import { DAYS, roundFacts, withStops } from "./facts"
 
@@ -50,4 +50,12 @@ test("each way that is still to be driven can be given up", () => {
 
 test("the name that is proposed for a team is free", () => {
   expect(freeTeamName([{ name: "第2组" }], t)).toBe("第3组")
+})
+
+test("somebody who was examined and has no car home can be reported as home", () => {
+  const way = { byCar: true, ownWay: false, out: null, back: null, implied: [], backMinute: 600 }
+  const home = offersOf({ way, result: "visited", day: "2027-01-25" }, "2027-01-25", 660).find(
+    ({ word }) => word === "home",
+  )
+  expect(home && stageOf(wayAfter(way, home.change, 0), "visited")).toBe("home")
 })

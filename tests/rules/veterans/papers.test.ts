@@ -1,8 +1,9 @@
 import { expect, test } from "vitest"
 import { wordsFor } from "@/lib/platform/messages"
+import { cardsOf } from "@/lib/veterans/rules/cards"
 import { linesOf, tallyOf } from "@/lib/veterans/rules/lines"
-import { rollPaper, roundsPaper, wishesPaper } from "@/lib/veterans/rules/papers"
-import { roundFacts, veteran } from "./facts"
+import { rollPaper, roundsPaper, routesPaper, wishesPaper } from "@/lib/veterans/rules/papers"
+import { roundFacts, veteran, withStops } from "./facts"
 
 const words = { t: wordsFor("zh-CN", "veterans"), locale: "zh-CN" } as const
 const column = ({ blocks: [{ columns, rows }] }, heading: string) =>
@@ -30,4 +31,20 @@ test("the list of wishes says whose they are, where they were made and which are
     "截至2027年1月20日",
     "春节慰问",
   ])
+})
+
+test("a route says whose surviving spouse somebody is", () => {
+  const veterans = [
+    veteran(0, { standing: "spouse", spouse: "赵德厚" }),
+    veteran(1, { standing: "spouse" }),
+    veteran(2),
+  ]
+  const stops = veterans.map(({ personId }, position) => ({ personId, position, teamId: "a", day: "2027-01-25" }))
+  const facts = withStops({ ...roundFacts(0), veterans }, stops)
+  const { blocks } = routesPaper(
+    facts.round,
+    [{ team: facts.teams[0], cards: cardsOf(facts, linesOf(facts), "a") }],
+    words,
+  )
+  expect(column({ blocks: blocks.slice(2) }, "姓名")).toEqual(["老干部0\n赵德厚的遗属", "老干部1\n遗属", "老干部2"])
 })

@@ -196,7 +196,8 @@ test("rounds that are over are skipped, and a single round has no next", () => {
 test.each([
   ["2027-01-20", 0, DAYS[1], [DAYS[0], DAYS[2]]],
   [DAYS[0], 600, "", DAYS.slice(1)],
-  [DAYS[2], 600, DAYS[2], [DAYS[2]]],
+  [DAYS[2], 600, "", [DAYS[2]]],
+  [DAYS[2], 600, DAYS[2], []],
   ["2027-01-28", 0, "", []],
 ])("on %s at minute %i with %j off, stops go on %j", (today, minute, off, days) => {
   expect(daysToPlan(roundFacts(0).round, { today, minute }, (day) => day !== off)).toEqual(days)

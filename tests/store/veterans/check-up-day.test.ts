@@ -24,9 +24,10 @@ import { db, inTransaction, transaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { newId } from "@/lib/platform/new-id"
 import { teamView } from "@/lib/veterans/queries/own"
-import { roundPage } from "@/lib/veterans/queries/pages"
+import { roundPage, veteranPage } from "@/lib/veterans/queries/pages"
 import { waiting } from "@/lib/veterans/queries/waiting"
 import { tallyOf } from "@/lib/veterans/rules/lines"
+import { roundPaper } from "@/lib/veterans/rules/papers"
 import { withDeeds } from "@/lib/veterans/rules/phone"
 import { doubtfulLeg, stageOf } from "@/lib/veterans/rules/way"
 import { arrangeStopInput, changeWayInput, roundInput, teamDeed, USUAL_ROUND } from "@/lib/veterans/schema/round"
@@ -361,7 +362,7 @@ test("who is examined has got out, and so the driver's next door is no longer th
   expect([await examinedByMistake(), await door()]).toEqual(["aboard", arrival])
 
   const byDriver = { ...(await lineOf("赵一")).ride.legs.OUT.key, tripId: id, kind: "DROP_OFF" }
-  await db().stopTick.create({ data: { ...byDriver, at: new Date(+at(DAY, "07:31") + 12_345) } })
+  await db().stopTick.create({ data: { ...byDriver, at: at(DAY, "07:31") } })
   expect(await examinedByMistake()).toBe("over")
   await db().stopTick.deleteMany({ where: byDriver })
 })
@@ -485,4 +486,56 @@ test("a visit counts for the whole household, and is taken back for one", async 
   expect(await visitedAfter("赵一", "", "visited")).toEqual(["孙三", "赵一"])
   expect(await visitedAfter("孙三", "visited", "")).toEqual(["赵一"])
   expect(await visitedAfter("赵一", "visited", "visited")).toEqual(["赵一"])
+})
+
+test("a household is not met together, and a visit has the day on which it was made", async () => {
+  const days = { fromDay: "2027-03-15", untilDay: "2027-03-15" }
+  const key = accepted(
+    await saveRound(
+      clerk,
+      roundInput.parse({ ...USUAL_ROUND.festival, ...days, kind: "festival", title: "走访" }),
+      EVE,
+    ),
+  )
+  const { leaderId } = await db().roundTeam.findFirstOrThrow()
+  accepted(await saveTeam(clerk, { ...key, teamId: "", name: "第1组", others: "", leaderIds: [leaderId] }, EVE))
+  accepted(await shareOutRound(clerk, { ...key, anew: false }, EVE))
+  const later = at("2027-03-18", "10:00")
+  const report = (name: string, result: "visited" | "notMet", more = {}, now = later) =>
+    markStop(clerk, { ...key, personId: ids[name], was: "", result, note: "", ...more }, now)
+  accepted(await report("赵一", "notMet"))
+  const { lines } = await roundPage(clerk, key.roundId, later)
+  expect
+    .soft(lines.flatMap(({ why, veteran }) => (why === "notMet" ? veteran.name : [])).sort())
+    .toEqual(["孙三", "赵一"])
+  accepted(await report("赵一", "visited", { was: "notMet" }))
+  const deed = teamDeed.parse({ kind: "mark", personId: ids.钱二, was: "", result: "visited" })
+  const team = await db().roundTeam.findFirstOrThrow({ where: key })
+  accepted(await takeDeed(link, team.id, { nonce: "late", at: at("2027-03-16", "10:00"), deed }, later))
+  accepted(await report("李四", "visited"))
+  accepted(await report("周五", "visited"))
+  accepted(await report("周五", "visited", { was: "visited", day: "2027-03-17" }))
+  accepted(await report("吴六", "visited", {}, at("2027-03-12", "10:00")))
+  expect.soft(codeOf(await report("郑七", "visited", { day: "2027-03-19" }))).toBe("time_in_future")
+  const after = await roundPage(clerk, key.roundId, later)
+  const [{ rows }] = roundPaper(after.facts, after.lines, { t: wordsFor("zh-CN", "veterans"), locale: "zh-CN" }).blocks
+  expect(Object.fromEntries(rows.map(([name, , when]) => [name, when]))).toMatchObject({
+    赵一: "3月18日 周四",
+    孙三: "3月18日 周四",
+    钱二: "3月16日 周二",
+    李四: "3月15日 周一",
+    周五: "3月17日 周三",
+    吴六: "3月12日 周五",
+  })
+  expect((await veteranPage(clerk, ids.钱二, later)).stops[0].day).toBe("2027-03-16")
+})
+
+test("a round of days off is not shared out unless it says so, and no round repeats unasked", async () => {
+  const days = { fromDay: "2027-03-20", untilDay: "2027-03-21" }
+  const round = roundInput.parse({ ...USUAL_ROUND.festival, ...days, kind: "festival", title: "中秋节慰问" })
+  const key = accepted(await saveRound(clerk, round, EVE))
+  const { leaderId } = await db().roundTeam.findFirstOrThrow()
+  accepted(await saveTeam(clerk, { ...key, teamId: "", name: "第1组", others: "", leaderIds: [leaderId] }, EVE))
+  expect.soft(codeOf(await shareOutRound(clerk, { ...key, anew: false }, EVE))).toBe("round_days_off")
+  expect((await roundPage(clerk, key.roundId, EVE)).next).toBeNull()
 })

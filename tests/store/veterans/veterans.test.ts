@@ -96,6 +96,7 @@ const rides = async () =>
 async function makeRound(kind: "festival" | "checkUp", title: string) {
   const input = roundInput.parse({
     ...USUAL_ROUND[kind],
+    repeat: kind === "festival" ? "spring" : "quarter",
     kind,
     title,
     fromDay: "2027-01-11",

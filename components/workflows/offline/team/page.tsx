@@ -5,7 +5,7 @@ import { Callout } from "@/components/ui/panel"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { DEFAULT_ZONE, dayOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { dayWords, resultWords } from "@/lib/veterans/rules/day-words"
-import { nextStop, visitedWith, withDeeds } from "@/lib/veterans/rules/phone"
+import { nextStop, reportedWith, withDeeds } from "@/lib/veterans/rules/phone"
 import { teamCarWords } from "@/lib/veterans/rules/team-car"
 import { legsWithoutCar, stageOf, stageTallyOf } from "@/lib/veterans/rules/way"
 import { FIGURES, type StopCard, type TeamView } from "@/lib/veterans/schema/phone"
@@ -76,11 +76,12 @@ export function TeamPage() {
       return `${name} ${deed.change === "longer" ? t("way.back", { time: deed.time }) : t(`way.${deed.change}`)}`
     return `${name} ${deed.kind === "wish" ? deed.text : resultWords(deed.result, checkUp, t)}`
   }
-  const household = current ? visitedWith(current, stops) : []
+  const household = current ? reportedWith(current, stops, "visited") : []
   const record = async (deed: TeamDeed): Promise<void> => {
     await offline.record(deed)
-    if (deed.kind === "mark" && deed.result === "visited")
-      for (const { personId, result: was } of household) await offline.record({ ...deed, personId, was })
+    if (deed.kind === "mark" && current)
+      for (const { personId, result: was } of reportedWith(current, stops, deed.result))
+        await offline.record({ ...deed, personId, was })
     const isStep =
       deed.kind === "way" ? ["fetched", "home"].includes(deed.change) : deed.kind === "mark" && deed.result !== ""
     setChosen(isStep ? "" : deed.personId)

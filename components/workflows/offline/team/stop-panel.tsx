@@ -4,7 +4,14 @@ import { TextField } from "@/components/ui/field"
 import { ThumbButton } from "@/components/ui/thumb-button"
 import { clockText } from "@/lib/kernel/day-minutes"
 import { listed } from "@/lib/kernel/listed"
-import { carWords, dayWords, resultWords, stageWords, transportWords } from "@/lib/veterans/rules/day-words"
+import {
+  carWords,
+  dayWords,
+  resultWords,
+  spouseWords,
+  stageWords,
+  transportWords,
+} from "@/lib/veterans/rules/day-words"
 import { isByCar, stageOf } from "@/lib/veterans/rules/way"
 import { LONGEST_NOTE, LONGEST_WISH, type StopCard, type StopResult } from "@/lib/veterans/schema/phone"
 import type { TeamDeed } from "@/lib/veterans/schema/round"
@@ -78,10 +85,7 @@ export function StopPanel({ card, household, checkUp, today, minuteNow, record }
       <div>
         <p className="m-0 text-ink-2 text-sm">{when.filter(Boolean).join(" · ")}</p>
         <h2 className="m-0 font-bold text-3xl leading-tight">
-          {card.name}{" "}
-          {card.spouse ? (
-            <span className="font-normal text-ink-2 text-sm">{t("phone.withSpouse", { name: card.spouse })}</span>
-          ) : null}
+          {card.name} <span className="font-normal text-ink-2 text-sm">{spouseWords(card, t)}</span>
         </h2>
         <p className="m-0 text-base">{card.address}</p>
         <p className="m-0 font-semibold text-amber empty:hidden">{transportWords(card.needs, t).join(" · ")}</p>

@@ -26,7 +26,7 @@ export function WayButtons({ card: { personId, day, result }, way, today, minute
   const offers = offersOf({ way, result, day }, today, minute)
   const first = Math.ceil(minute / STEP)
   const times = Array.from({ length: DAY / STEP - first }, (_, nth) => clockText((first + nth) * STEP))
-  const step = offers.find(({ change }) => change === "fetched" || change === "home")
+  const step = offers.find(({ word }) => word === "fetched" || word === "home")
   const button = ({ change, word, time, minutes }: Offer, isStep = false) => (
     <ThumbButton
       key={`${change} ${minutes}`}

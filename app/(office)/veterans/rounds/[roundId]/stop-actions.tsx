@@ -39,7 +39,7 @@ export function StopActions(props: StopProps) {
     },
   })
   const offers = way ? offersOf({ way, result: was, day }, today, minute) : []
-  const tick = offers.find(({ change }) => change === "fetched" || change === "home")
+  const tick = offers.find(({ word }) => word === "fetched" || word === "home")
   const isOpen = was === "" || was === "notMet"
   const visited = mark(t("stop.markVisited", { checkUp: String(checkUp) }), "visited")
   const arrange = ask(t("stop.arrange"), "arrange")

@@ -6,6 +6,7 @@ import { SelectField, TextField } from "@/components/ui/field"
 import { FieldGroup, namedOptions } from "@/components/ui/field-group"
 import { DayField, TimeField } from "@/components/ui/when-field"
 import { clockText } from "@/lib/kernel/day-minutes"
+import { likelyDayOf } from "@/lib/veterans/rules/days"
 import { LONGEST_NOTE, type Way } from "@/lib/veterans/schema/phone"
 import type { Stop } from "@/lib/veterans/schema/round"
 import { TEXT_LIMITS } from "@/lib/veterans/schema/veteran"
@@ -62,6 +63,7 @@ export function StopDialog({
           <option value="visited">{t("states.visited", { checkUp })}</option>
           <option value="">{t("stop.noResult")}</option>
         </SelectField>
+        <DayField name="day" label={t("stop.visitedOn", { checkUp })} defaultValue={likelyDayOf(stop, today)} />
         <TextField
           name="note"
           label={t("stop.reason")}

@@ -3,9 +3,11 @@ import { Badge, type Tone } from "@/components/ui/badge"
 import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import { clockText } from "@/lib/kernel/day-minutes"
+import { daysBetween } from "@/lib/kernel/when/days"
 import { examinedNotHome } from "@/lib/veterans/rules/alarms"
 import { countWords } from "@/lib/veterans/rules/calls"
-import { dayWords, stageWords, transportWords, whenWords } from "@/lib/veterans/rules/day-words"
+import { dayWords, stageWords, stopWhenWords, transportWords } from "@/lib/veterans/rules/day-words"
+import { realDayOf } from "@/lib/veterans/rules/days"
 import { apartFrom, type RoundLine, toursOf } from "@/lib/veterans/rules/lines"
 import { transportNeedsOf } from "@/lib/veterans/rules/roll"
 import { teamCarWords } from "@/lib/veterans/rules/team-car"
@@ -38,7 +40,7 @@ async function StopTable({ shown: { facts, days, minute: minuteNow }, title, asi
     checkUp,
     today,
     teams,
-    firstDay: days[0] ?? today,
+    firstDay: days[0] ?? (daysBetween(today, round.fromDay) > 0 ? round.fromDay : today),
     firstMinute: round.startMinute,
     minute: minuteNow,
   }
@@ -56,7 +58,7 @@ async function StopTable({ shown: { facts, days, minute: minuteNow }, title, asi
           <Aside>{veteran.diedOn && goneWords(veteran, today, t)}</Aside>
         </div>,
         <div key="when">
-          {isTour && minute !== null ? clockText(minute) : whenWords(stop.day, minute, locale)}
+          {isTour && minute !== null && realDayOf(stop) === stop.day ? clockText(minute) : stopWhenWords(line, locale)}
           <Aside>{isLate ? t("stop.afterHours") : isTour ? "" : line.team?.name}</Aside>
           <Aside>
             {way &&
