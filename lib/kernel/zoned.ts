@@ -88,6 +88,10 @@ export function fullDayLabel(instant: Date, zone: Zone, locale: Locale): string 
   return (dayWords(locale).weekdayFirst ? parts.reverse() : parts).join(" ")
 }
 
+/** Whether an instant lies in the year of `now`, so that its day needs no year. */
+export const isOfYear = (instant: Date, now: Date, zone: Zone): boolean =>
+  dayOf(instant, zone).slice(0, 4) === dayOf(now, zone).slice(0, 4)
+
 /** "1月12日 周二 08:30" / "Tue 12 Jan 08:30". */
 export const dayAndTime = (instant: Date, zone: Zone, locale: Locale): string =>
   `${dayLabel(instant, zone, locale)} ${timeOf(instant, zone)}`

@@ -5,7 +5,7 @@ import { LinkButton } from "@/components/ui/button"
 import { Link } from "@/components/ui/link"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import type { Locale } from "@/lib/kernel/locale"
-import { shortDay, timeOf } from "@/lib/kernel/zoned"
+import { isOfYear, officialDate, shortDay, timeOf } from "@/lib/kernel/zoned"
 import type { ListedItem } from "@/lib/workflows/inbox/queries/waiting"
 import { type Urgency, urgencyOf } from "@/lib/workflows/inbox/rules"
 import { settleWaitingAction } from "./actions"
@@ -33,13 +33,17 @@ export function WaitingPanel({ items, showsAll, now, zone, locale }: Props) {
       <ul className="m-0 list-none p-0">
         {shown.map(({ code, id, due, kind, sentence, detail, event, href, button, leadsTo, press }) => {
           const urgency = urgencyOf(due, now, zone)
-          const when = { time: timeOf(due ?? now, zone), day: shortDay(due ?? now, zone, locale) }
+          const at = due ?? now
+          const when = {
+            time: timeOf(at, zone),
+            day: (isOfYear(at, now, zone) ? shortDay : officialDate)(at, zone, locale),
+          }
           return (
             <li
               key={`${code} ${id}`}
               className="flex flex-wrap items-center gap-x-3 gap-y-1 border-line-2 border-b px-4 py-2.5 last:border-b-0 sm:flex-nowrap"
             >
-              <span className="flex w-full shrink-0 items-center gap-2 sm:w-36">
+              <span className="flex w-full shrink-0 items-center gap-2 sm:w-auto sm:min-w-36">
                 <span style={{ minWidth: 72 }}>
                   <Badge tone={TONES[urgency]}>{t("due", { urgency, ...when })}</Badge>
                 </span>

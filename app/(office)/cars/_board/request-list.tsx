@@ -67,7 +67,7 @@ function Cars({ desk, request }: Props) {
 
 function Buttons({ desk, request }: Props) {
   const t = useTranslations("cars")
-  const { plan, choices, changeable, behind, approvable } = desk.board
+  const { plan, choices, changeable, behind, approvable, mayApprove } = desk.board
   const about = whoOf(request)
   const isOver = legsOf(request).every((leg) => tripOf(plan.trips, { requestId: request.id, leg })?.state === "DONE")
   const mayChange = changeable.includes(request.id) && !isOver
@@ -76,6 +76,8 @@ function Buttons({ desk, request }: Props) {
     <div className="flex flex-wrap gap-1.5">
       {approvable.includes(request.id) && request.state === "WAITING" ? (
         <ApproveButton request={request} size="sm" />
+      ) : mayApprove && request.state === "WAITING" ? (
+        <p className="m-0 w-full whitespace-normal text-ink-2 text-sm">{t("request.ownApproval")}</p>
       ) : null}
       {mayChange && behind.includes(request.id) ? (
         <ActionButton

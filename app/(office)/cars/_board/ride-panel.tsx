@@ -53,6 +53,9 @@ export function RidePanel({ desk, rideKey }: { desk: Desk; rideKey: RideKey }) {
       {board.approvable.includes(request.id) && (request.state === "WAITING" || hindrance?.code === "car_sealed") ? (
         <ApproveButton request={request} />
       ) : null}
+      {mayApprove && request.state === "WAITING" && !board.approvable.includes(request.id) ? (
+        <p className="m-0 text-ink-2">{t("request.ownApproval")}</p>
+      ) : null}
       {!trip && !hindrance ? <Rivals plan={plan} day={board.day} ride={ride} /> : null}
       {mayDispatch && !trip && !hindrance && !desk.pending ? <WaysOut desk={desk} ride={ride} /> : null}
       {mayDispatch && !desk.pending ? <WaitOffer desk={desk} request={request} /> : null}

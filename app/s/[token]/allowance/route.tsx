@@ -6,7 +6,7 @@ import { Callout } from "@/components/ui/panel"
 import { statementsOfMonth } from "@/lib/cars/car-accounts/queries/allowances"
 import { allowanceOfLink } from "@/lib/cars/car-accounts/queries/links"
 import { monthInput, payerKey } from "@/lib/cars/car-accounts/schema/money"
-import { statementLines } from "@/lib/cars/car-accounts/templates/accounts"
+import { statementLines } from "@/lib/cars/car-accounts/templates/statement-lines"
 import { warningText } from "@/lib/cars/car-accounts/templates/words"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { yuanText } from "@/lib/kernel/money"
@@ -42,11 +42,11 @@ async function allowancePage(token: string, asked: string | undefined): Promise<
       </div>
       <Section title={t("statement.paper", { month: officialMonth(month, locale) })}>
         {lines.length === 0 ? <p className="m-0">{t("statement.noLines")}</p> : null}
-        {lines.map(({ entry, text, balance }) => (
+        {lines.map(({ entry, fen, text, balance }) => (
           <div key={entry.id} className={CARD}>
             <span className="flex justify-between gap-2 font-semibold">
               <span>{entry.day}</span>
-              <span>{yuan(entry.fen)}</span>
+              <span>{yuan(fen)}</span>
             </span>
             <span className="block">{text}</span>
             <span className="text-ink-2">{t("allowances.left", { yuan: yuan(balance) })}</span>

@@ -12,8 +12,8 @@ import type { ReportBlock, ReportPaper, ReportTable } from "@/lib/session/docume
 import type { AllowanceYear, Statements } from "../queries/allowances"
 import type { Register } from "../queries/register"
 import type { VehicleAccounts } from "../queries/vehicle-accounts"
-import type { Statement } from "../rules/allowance"
-import { costOf, standingEntries } from "../rules/entries"
+import { isCost, type Statement } from "../rules/allowance"
+import { costOf } from "../rules/entries"
 import { routeOf } from "../rules/phone"
 import type { Price } from "../rules/price"
 import { hasTimes, metresDriven, purposeOf, whoRides } from "../rules/sheet"
@@ -21,7 +21,8 @@ import type { VehicleAccount } from "../rules/vehicle-account"
 import { EXPENSE_KINDS } from "../schema/money"
 import type { TripSheet } from "../schema/register"
 import { clockOn, type Wording } from "./slips"
-import { breakText, entryText, payerName, pricedVehicles, sharesText, warningText } from "./words"
+import { statementLines } from "./statement-lines"
+import { breakText, payerName, pricedVehicles, sharesText, warningText } from "./words"
 
 /** In a spreadsheet amounts are numbers, so that they can be added. */
 export type TableWording = Wording & { readonly format: "pdf" | "xlsx" }
@@ -111,11 +112,11 @@ export function registerPaper({ trips, period }: Register, wording: TableWording
   const widths = {
     day: isSheet ? 9.5 : 5,
     ticket: 6.4,
-    vehicle: 4,
+    vehicle: 7,
     driver: 4.4,
     riders: 5,
     purpose: 6,
-    route: 12,
+    route: 10,
     outAt: 3.8,
     inAt: 3.8,
     outKm: 4.6,
@@ -123,7 +124,7 @@ export function registerPaper({ trips, period }: Register, wording: TableWording
     km: 4,
     fare: 5.2,
     extra: 4.4,
-    shares: 8,
+    shares: 7,
     state: 4.4,
     ...(isSheet && { inDay: 6.5 }),
   }
@@ -137,22 +138,6 @@ export function registerPaper({ trips, period }: Register, wording: TableWording
     landscape: true,
     blocks: [tableWithKept(wording, widths, rows, trips)],
   }
-}
-
-/** The lines of one payer's month, each with the balance after it. The screen, the paper and the personal page show the same. */
-export function statementLines(
-  { entries, opening }: Statement,
-  trips: Statements["trips"],
-  { t, locale }: Pick<Wording, "t" | "locale">,
-) {
-  const standing = new Set(standingEntries(entries))
-  let balance = opening
-  return entries.map((entry) => {
-    const trip = trips.get(entry.tripId ?? "")
-    const stands = standing.has(entry)
-    balance += entry.fen
-    return { entry, stands, balance, ticket: trip?.ticket ?? "", text: entryText(t, entry, trip, stands, locale) }
-  })
 }
 
 /** 月度对账单: the sums of all payers, and then each one's lines: on paper a page to sign for each, in a spreadsheet one sheet for all. */
@@ -173,13 +158,14 @@ export function statementPaper({ month, statements, trips }: Statements, wording
   const heads = columnsOf(wording, { payer: 8, opening: 6, added: 6, spent: 6, closing: 6 })
   const total = [t("total"), "", "", amount(sumBy(statements, ({ used }) => used)), ""]
   const summary = reportTable(t("statement.summary"), heads, [...statements.map(sums), total])
-  const widths = { day: 6.5, ticket: 5, text: 15, amount: 5.5, balance: 5.5 }
+  const amounts = format === "xlsx" ? { amount: 5.5 } : { credit: 5.5, debit: 5.5 }
+  const widths = { day: 6.5, ticket: 5, text: 15, ...amounts, balance: 5.5 }
   const lines = (own: Statement) =>
-    statementLines(own, trips, wording).map(({ entry, ticket, text, balance }) => [
+    statementLines(own, trips, wording).map(({ entry, fen, ticket, text, balance }) => [
       entry.day,
       ticket,
       text,
-      amount(entry.fen),
+      ...(format === "xlsx" ? [amount(fen)] : isCost(entry) ? ["", amount(0 - fen)] : [amount(fen), ""]),
       own.hasAllowance ? amount(balance) : "",
     ])
   const [only, other] = statements

@@ -6,7 +6,7 @@ import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { dayAfter } from "@/lib/kernel/when/days"
-import { dayAndTime, dayLabel, dayOf, instantOf } from "@/lib/kernel/zoned"
+import { dayAndTime, dayLabel, dayOf, fullDayLabel, instantOf, isOfYear, timeOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { mayApproveCars, mayChangeRequest, mayDispatch, maySeeTrips } from "../policy"
@@ -127,6 +127,7 @@ async function fleetItems({ vehicles, drivers }: Fleet, { now, zone, locale }: W
 /**
  * For the approver, requests to approve; for the dispatcher, those without a car or during leave, and the fleet's papers; for whoever asked, what was
  * sent back. Administrators get what nobody is named for, and the approver's own requests.
+ * A request that nobody may approve says so.
  */
 export const waiting: Waiting = async (input) => {
   const { actor, now, zone, locale } = input
@@ -135,7 +136,6 @@ export const waiting: Waiting = async (input) => {
   if (!rule.baseId) return []
   const t = wordsFor(locale, "cars")
   const dispatches = mayDispatch(actor, rule) && (rule.dispatcherId ?? actor.id) === actor.id
-  const approves = mayApproveCars(actor, rule) && (rule.approverId ?? actor.id) === actor.id
   const since = { gt: new Date(+now - 3_600_000) }
   const concern = [{ askedById: actor.id }, ...(mayApproveCars(actor, rule) ? [{ state: "WAITING" }] : [])]
   const found = await servedRequests(db(), {
@@ -145,32 +145,29 @@ export const waiting: Waiting = async (input) => {
   if (found.length === 0 && !dispatches) return []
   const reader = await carReaderOf(actor, locale)
   const requests = found.map(reader.shown)
-  const approver = rule.approverId ? await db().user.findUnique({ where: { id: rule.approverId } }) : null
-  const account = await db().user.findUnique({ where: { id: actor.id }, select: { id: true, personId: true } })
-  // By the requests as they are stored, since the reader may not see who rides.
-  const ownOf = (owner: typeof account): string[] =>
-    found.filter((request) => isOwnRequest(request, owner)).map(({ id }) => id)
-  const readersOwn = ownOf(account)
-  const approversOwn = ownOf(approver)
   const { selfApproval } = await officeSettingsOf()
-  const toApprove = ({ id }: ServedRequest): boolean =>
-    selfApproval
-      ? approves
-      : !readersOwn.includes(id) && (approversOwn.includes(id) ? mayApproveCars(actor, rule) : approves)
+  const approvers = (
+    await db().user.findMany({ where: { disabledAt: null }, select: { id: true, role: true, personId: true } })
+  ).filter(({ id, role }) => mayApproveCars({ kind: "user", id, role, name: "" }, rule))
+  // By the requests as they are stored, since the reader may not see who rides.
+  const askedOf = new Map(
+    found.map((request) => {
+      const ids = approvers.filter((user) => selfApproval || !isOwnRequest(request, user)).map(({ id }) => id)
+      return [request.id, rule.approverId && ids.includes(rule.approverId) ? [rule.approverId] : ids]
+    }),
+  )
+  const unapproved = requests.filter(({ state }) => state === "WAITING")
   const slots = await slotsOf(
     db(),
     requests.map(({ meetingId }) => meetingId),
   )
+  const when = ({ at }: ServedRequest): string =>
+    `${(isOfYear(fromMinutes(at), now, zone) ? dayLabel : fullDayLabel)(fromMinutes(at), zone, locale)} ${timeOf(fromMinutes(at), zone)}`
   const about = (request: ServedRequest) => ({
     id: `${request.id} ${request.revision}`,
     due: fromMinutes(request.at),
     kind: t("title"),
-    detail: [
-      dayAndTime(fromMinutes(request.at), zone, locale),
-      request.purpose,
-      request.holidayReason,
-      request.returnReason,
-    ]
+    detail: [when(request), request.purpose, request.holidayReason, request.returnReason]
       .filter((part, at, all) => part !== "" && all.indexOf(part) === at)
       .join(" · "),
     href: `/cars?day=${dayOf(fromMinutes(request.at), zone)}`,
@@ -179,8 +176,18 @@ export const waiting: Waiting = async (input) => {
   const seen = ({ id, revision }: ServedRequest) => ({ requestId: id, revision })
   const goalOf = ({ toId, toName }: ServedRequest): string => reader.placeName(toId, toName)
   return [
-    ...requests
-      .filter((request) => request.state === "WAITING" && toApprove(request))
+    ...unapproved
+      .filter(({ id }) => askedOf.get(id)?.length === 0)
+      .map((request) => ({
+        ...about(request),
+        code: "car_without_approver",
+        sentence: t("toDo.noApprover", { who: whoOf(request) }),
+        detail: `${when(request)} · ${t("request.ownApproval")}`,
+        href: "/cars/places",
+        button: t("toDo.open"),
+      })),
+    ...unapproved
+      .filter(({ id }) => askedOf.get(id)?.includes(actor.id))
       .map((request) => ({
         ...about(request),
         code: "car_to_approve",

@@ -262,6 +262,32 @@ test("the approver's own car goes to an administrator, unless the office allows 
   expect(await textInFile(Buffer.from(bytes))).toContain("zhuren（自行批准）")
 })
 
+test("a request that nobody may approve is on Today of the administrator, with the way out", async () => {
+  const day = "2027-05-03"
+  const chief = await makeUser("weiyi", "ADMINISTRATOR")
+  const { requestId } = accepted(await deskOf(day).ask({ holidayReason: "防汛检查" }, chief))
+  const items = async (actor: UserActor) =>
+    (await waiting({ actor, now: at("2026-12-30", "06:00"), zone: ZONE, locale: "zh-CN", events: new Map() })).filter(
+      ({ id }) => id.startsWith(requestId),
+    )
+  expect(await items(chief)).toEqual([])
+  const others = {
+    id: { not: chief.id },
+    disabledAt: null,
+    OR: [{ role: "ADMINISTRATOR" as const }, { id: approver.id }],
+  }
+  const ids = (await db().user.updateManyAndReturn({ where: others, data: { disabledAt: new Date() } })).map(
+    ({ id }) => id,
+  )
+  const alone = await items(chief)
+  const ofSecond = await items(await makeUser("dier", "ADMINISTRATOR"))
+  await db().user.updateMany({ where: { id: { in: ids } }, data: { disabledAt: null } })
+  expect(alone).toMatchObject([
+    { code: "car_without_approver", detail: expect.stringMatching(/2027年5月3日.*用车规定/) },
+  ])
+  expect(ofSecond).toMatchObject([{ code: "car_to_approve" }])
+})
+
 test("a typed destination stays with its request until the dispatcher keeps it, and is dispatched meanwhile", async () => {
   const day = "2027-05-11"
   const group = { riderIds: [], groupName: "办公室", groupCount: 1 }

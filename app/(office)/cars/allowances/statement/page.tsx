@@ -10,9 +10,9 @@ import { Panel } from "@/components/ui/panel"
 import { DayField } from "@/components/ui/when-field"
 import { type Statements, statementsFor } from "@/lib/cars/car-accounts/queries/allowances"
 import { payersFor } from "@/lib/cars/car-accounts/queries/payers"
-import type { Statement } from "@/lib/cars/car-accounts/rules/allowance"
+import { isCost, type Statement } from "@/lib/cars/car-accounts/rules/allowance"
 import { monthInput, type NamedPayer, payerKey } from "@/lib/cars/car-accounts/schema/money"
-import { statementLines } from "@/lib/cars/car-accounts/templates/accounts"
+import { statementLines } from "@/lib/cars/car-accounts/templates/statement-lines"
 import { payerName } from "@/lib/cars/car-accounts/templates/words"
 import { officialMonth } from "@/lib/kernel/official/dates"
 import { requireActor } from "@/lib/platform/auth"
@@ -79,7 +79,7 @@ async function Summary({ shown: { statements, month } }: { shown: Statements }) 
 
 async function Lines({ statement, trips }: { statement: Statement; trips: Statements["trips"] }) {
   const { t, locale, yuan } = await accountWords()
-  const rows = statementLines(statement, trips, { t, locale }).map(({ entry, stands, balance, ticket, text }) => ({
+  const rows = statementLines(statement, trips, { t, locale }).map(({ entry, stands, fen, balance, ticket, text }) => ({
     key: entry.id,
     cells: [
       <span key="day" className="whitespace-nowrap">
@@ -93,9 +93,16 @@ async function Lines({ statement, trips }: { statement: Statement; trips: Statem
       <span key="text" className={stands ? undefined : "text-ink-2"}>
         {text}
       </span>,
-      <Figure key="amount" label={t("columns.amount")}>
-        {yuan(entry.fen)}
-      </Figure>,
+      !isCost(entry) && (
+        <Figure key="credit" label={t("columns.credit")}>
+          {yuan(fen)}
+        </Figure>
+      ),
+      isCost(entry) && (
+        <Figure key="debit" label={t("columns.debit")}>
+          {yuan(0 - fen)}
+        </Figure>
+      ),
       statement.hasAllowance && (
         <Figure key="balance" label={t("columns.balance")}>
           {yuan(balance)}
@@ -116,7 +123,7 @@ async function Lines({ statement, trips }: { statement: Statement; trips: Statem
       ),
     ],
   }))
-  const columns = (["day", "ticket", "text", "amount", "balance", "change"] as const).map((column) => ({
+  const columns = (["day", "ticket", "text", "credit", "debit", "balance", "change"] as const).map((column) => ({
     title: t(`columns.${column}`),
     actions: column === "change",
   }))
