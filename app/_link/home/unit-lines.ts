@@ -1,5 +1,6 @@
 import type { HomeLine } from "@/components/session/itinerary/person-lines"
 import { eventsOfLink, type OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { toMinutes } from "@/lib/kernel/interval"
 import { dayOf, type Zone } from "@/lib/kernel/zoned"
 import { unitFeed } from "@/lib/session/itineraries/queries/feeds/unit"
@@ -13,7 +14,8 @@ export async function unitMeetings(link: OpenedLink | null, zone: Zone, now: Dat
   if (eventIds.length === 0) return []
   const { parts } = await unitFeed(link.id, link.name, eventIds)
   const entries = parts.flatMap((part) => part.entries)
-  return ownDays(entries, zone, now).ahead.map((entry): HomeLine => {
+  const stateOf = await meetingStates({ meetingIds: entries.map(({ meetingId }) => meetingId) })
+  return ownDays(entries, zone, now, stateOf).ahead.map((entry): HomeLine => {
     const from = new Date(entry.startsAt)
     const words = { text: entry.title, brief: [entry.title, placeOf(entry)] }
     return { ...words, at: toMinutes(from), day: dayOf(from, zone), zone, section: "next", urgency: "planned" }

@@ -104,6 +104,12 @@ export function Picker(props: PickerProps) {
           <input
             {...control}
             {...offer.handlers}
+            onInvalid={(event) => {
+              // The browser's bubble would cover the offer to make a new record.
+              if (newName === undefined || offer.query === "") return
+              event.preventDefault()
+              event.currentTarget.focus()
+            }}
             ref={field}
             role="combobox"
             autoComplete="off"

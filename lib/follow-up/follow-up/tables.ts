@@ -61,7 +61,7 @@ export const followUpTables = {
     {
       ...office,
       key: ["month"],
-      internal: "month day number issuedAt authorIds selfApproved countsSuggestions revision",
+      internal: "month day number issuedAt authorIds selfApproved countsSuggestions excusedIds revision",
     },
   ),
 }

@@ -54,11 +54,12 @@ export function DraftButton({ month, label }: { month: string; label: string }) 
   return <ActionButton label={label} action={draftCircularAction} input={{ month }} onDone={useOpenCircular()} />
 }
 
+/** `months`: this month first. The month before is chosen, as in the ledger. */
 export function DraftForm({ months }: { months: readonly { id: string; name: string }[] }) {
   const t = useTranslations("followUp")
   return (
     <ActionForm action={draftCircularAction} fixed={{}} submit={t("circular.draft")} onDone={useOpenCircular()}>
-      <SelectField name="month" label={t("circular.ofMonth")} className="max-w-xs">
+      <SelectField name="month" defaultValue={months[1]?.id} label={t("circular.ofMonth")} className="max-w-xs">
         {namedOptions(months)}
       </SelectField>
     </ActionForm>

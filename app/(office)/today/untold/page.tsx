@@ -1,12 +1,15 @@
 import { notFound } from "next/navigation"
 import { getTranslations } from "next-intl/server"
 import { KeepFresh } from "@/components/ui/keep-fresh"
+import { Link } from "@/components/ui/link"
 import { PageHead } from "@/components/ui/page-head"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { storable } from "@/lib/kernel/storable"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
 import { matterFor, recordFor, recordSummaryFor, untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { MatterPage } from "./matter-page"
 import { MatterRows } from "./matter-rows"
 
@@ -34,11 +37,24 @@ export default async function UntoldPage({ searchParams }: Props) {
   const { matters, people } = await untoldFor(actor, now)
   const record = await recordFor(actor, now, matters)
   const summary = people === 0 ? await recordSummaryFor(actor, now) : null
+  const items = (await waitingFor(actor, now, await currentLocale())).filter(({ code }) => code === "follow_up_untold")
   return (
     <>
       <KeepFresh seconds={FRESH.counts} />
       <PageHead title={t("title")} lead={t("lead")} />
       <div className="flex flex-col gap-4">
+        {items.length > 0 ? (
+          <Panel title={t("untoldUnits")}>
+            {items.map(({ id, href, sentence, detail }) => (
+              <p key={id} className="my-1">
+                <Link href={href} className="text-blue">
+                  {sentence}
+                </Link>{" "}
+                {detail}
+              </p>
+            ))}
+          </Panel>
+        ) : null}
         <Panel title={t("left", { count: people, lapsed: summary?.lapsed ?? 0 })}>
           {people > 0 ? <MatterRows matters={matters} /> : <EmptyState title={t("none")} />}
         </Panel>

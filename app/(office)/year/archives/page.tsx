@@ -9,6 +9,7 @@ import { officeDay } from "@/lib/core/directory/queries/today"
 import { mayCreateEvent, mayReadOfficeDuty } from "@/lib/core/events/policy"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
 import { archivesOfYear } from "@/lib/workflows/archive/queries/list"
 import { archiveRulesOf } from "@/lib/workflows/archive/queries/stored"
 import { archiveView } from "@/lib/workflows/archive/schema"
@@ -24,19 +25,20 @@ export default async function ArchivesPage({ searchParams }: { searchParams: Sea
   if (!mayReadOfficeDuty(actor)) notFound()
   const t = await getTranslations("archive")
   const asked = archiveView.parse(await searchParams).year
-  const { years, year, rows } = await archivesOfYear(actor, await officeDay(clock.now()), asked)
+  const when = { now: clock.now(), locale: await currentLocale() }
+  const { years, year, rows } = await archivesOfYear(actor, await officeDay(when.now), when, asked)
   const tabs = years.map((own) => ({ href: `/year/archives?year=${own}`, label: String(own), here: own === year }))
-  const lines = rows.map(({ id, title, startsOn, isMade, items, missing }) => ({
+  const lines = rows.map(({ id, title, startsOn, state, items, missing }) => ({
     key: id,
     cells: [
       <NameLink key="title" href={`/events/${id}/archive`}>
         {title}
       </NameLink>,
       startsOn,
-      <Badge key="state" mark tone={isMade ? "pine" : "amber"}>
-        {isMade ? t("filed", { count: items }) : t("notFiled")}
+      <Badge key="state" mark tone={state === "filed" ? "pine" : "amber"}>
+        {state === "filed" ? t("filed", { count: items }) : t(state)}
       </Badge>,
-      isMade ? missing : "",
+      missing ?? "",
     ],
   }))
   return (

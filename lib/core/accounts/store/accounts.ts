@@ -50,7 +50,7 @@ async function insertAccount(
   if (!(await personExists(tx, input.personId))) return refuse({ code: "no_such_person" })
   if (await isTooMuch(tx, input.role)) return refuse({ code: "administration_divided" })
   const after = { ...input, loginName }
-  const user = await tx.user.create({ data: { ...after, passwordHash } })
+  const user = await tx.user.create({ data: { ...after, passwordHash, createdAt: clock.now() } })
   const subject = { kind: "account", id: user.id, title: loginName }
   await writeAudit(tx, actor, { action: "account.create", subject, after })
   return accept({ userId: user.id, loginName, password })

@@ -62,7 +62,14 @@ export async function claimAdministrator(input: Claim): Promise<Outcome<{ userId
     if (taken.count !== 1 || (await tx.user.count()) > 0) return refuse({ code: "claim_not_valid" })
     const { loginName, displayName } = input
     const user = await tx.user.create({
-      data: { loginName, displayName, role: "ADMINISTRATOR", passwordHash, mustChangePassword: false },
+      data: {
+        loginName,
+        displayName,
+        role: "ADMINISTRATOR",
+        passwordHash,
+        mustChangePassword: false,
+        createdAt: clock.now(),
+      },
     })
     await beginNewOffice(tx)
     const actor = { kind: "user", id: user.id, name: displayName, role: "ADMINISTRATOR" } as const

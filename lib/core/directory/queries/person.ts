@@ -3,6 +3,7 @@ import { knownEvents, visibleEvents } from "@/lib/core/events/queries/list"
 import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { joinablePersons, keptBodies, personsNamed, SHARED_PERSONS } from "@/lib/core/people/queries/joinable"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
+import { TAKEN_OFF } from "@/lib/core/people/rules/taken-off"
 import { personData } from "@/lib/core/people/store/person-data"
 import type { Person } from "@/lib/generated/prisma/client"
 import { type Actor, isLinkHolder } from "@/lib/kernel/actor"
@@ -59,7 +60,11 @@ export async function readOnlyPersons(
 
 /** The events of a person that the actor may see and whose title holds `q`, latest first. */
 async function eventsPage(actor: Actor, personId: string, page: number, q: string) {
-  const where = { personId, event: { ...visibleEvents(actor), kind: { not: "office" }, title: { contains: q } } }
+  const where = {
+    personId,
+    NOT: TAKEN_OFF,
+    event: { ...visibleEvents(actor), kind: { not: "office" }, title: { contains: q } },
+  }
   const { skip, take, ...paging } = pageOf(await db().participation.count({ where }), page)
   const rows = await db().participation.findMany({
     where,

@@ -2,6 +2,7 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { officeShares } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
+import { clock } from "@/lib/platform/clock"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import { mayCreateEvent } from "../policy"
 import { type DaysRefusal, decideDays } from "../rules/days"
@@ -17,7 +18,9 @@ async function insertEvent(tx: Tx, actor: Actor, details: EventDetails, settings
   const shortTitle = details.shortTitle || details.title.slice(0, 40)
   const members = actor.kind === "user" ? { create: { userId: actor.id } } : undefined
   const shared = await officeShares(tx)
-  const event = await tx.event.create({ data: { ...details, shortTitle, settings, members, shared } })
+  const event = await tx.event.create({
+    data: { ...details, shortTitle, settings, members, shared, createdAt: clock.now() },
+  })
   await writeAudit(tx, actor, {
     eventId: event.id,
     action: "event.create",

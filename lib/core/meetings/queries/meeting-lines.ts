@@ -1,9 +1,12 @@
 import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
+import { isTakenOff } from "@/lib/core/people/rules/taken-off"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
+import { itemsOf, listed } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
 import type { PlanPart } from "../checks"
+import { isOfficeOnly } from "../rules/calling"
 
 /** The room and the agenda. */
 export function meetingLines(
@@ -18,6 +21,13 @@ export function meetingLines(
   const action = mayEditArea(actor, membership, "meetings") ? { label: t("change"), href } : null
   const count = meeting.agenda.length
   const minutes = meeting.agenda.reduce((sum, item) => sum + (item.minutes ?? 0), 0)
+  const people = plan.participants.filter((person) => !isTakenOff(event, person))
+  const isListed = (speaker: string): boolean =>
+    people.some(({ name, unit }) => speaker.includes(name) || speaker === unit)
+  const unlisted = (isSmallMeeting(event) ? meeting.agenda : [])
+    .flatMap(({ speaker }) => itemsOf(speaker))
+    .filter((speaker) => speaker !== "" && !isOfficeOnly(speaker) && !isListed(speaker))
+  const warning = unlisted.length > 0 ? ` · ${t("unlisted", { names: listed([...new Set(unlisted)], locale) })}` : ""
   return [
     {
       stage: "before",
@@ -35,11 +45,11 @@ export function meetingLines(
       label: t("agenda"),
       text:
         count > 0
-          ? t("items", { count, minutes })
+          ? t("items", { count, minutes }) + warning
           : meeting.note
             ? t("noteOnly", { note: meeting.note })
             : t("noAgenda"),
-      state: count > 0 ? "done" : "none",
+      state: warning ? "attention" : count > 0 ? "done" : "none",
       action,
     },
   ]

@@ -36,6 +36,7 @@ export type ReceiptRow = {
   reach: Reach
   /** Whether they said that they know of it, and did not only look. */
   acknowledged: boolean
+  onlyInGroup: boolean
   answer: AnswerState
   answeredAt: Date | null
   answeredVersion: number | null
@@ -77,8 +78,12 @@ export const REACH = Prisma.sql`CASE
   WHEN r."readAt" IS NOT NULL OR ${OPENED_SINCE} THEN 'seen'
   WHEN r."mailedAt" IS NOT NULL THEN 'mailed' ELSE 'none' END`
 
+/** SQL: all that reached them is a text in their group. */
+const ONLY_IN_GROUP = Prisma.sql`(r."readAt" IS NOT NULL AND NOT ${OPENED_SINCE} AND EXISTS (SELECT FROM "HandMessage" hand
+  WHERE hand."participationId" = r."participationId" AND hand.how = 'group' AND hand."toldAt" = r."readAt"))`
+
 /** SQL: they answered since the notice, pressed 已知悉 for its version, or were told by telephone, which needs no page. */
-const ACKNOWLEDGED = Prisma.sql`(coalesce(said."saidAt" >= n."createdAt", false) OR r."readAt" IS NOT NULL AND (NOT ${OPENED_SINCE}
+const ACKNOWLEDGED = Prisma.sql`(coalesce(said."saidAt" >= n."createdAt", false) OR r."readAt" IS NOT NULL AND (NOT ${OPENED_SINCE} AND NOT ${ONLY_IN_GROUP}
   OR EXISTS (SELECT 1 FROM "PersonalLink" page WHERE page."participationId" = r."participationId" AND page."seenVersion" >= r.number)))`
 
 /** The columns of an answer as a receipt shows them. */
@@ -121,13 +126,13 @@ const copiesOf: typeof answeredCopies = (...which) => Prisma.sql`${answeredCopie
   LEFT JOIN "Group" g ON g.id = pa."groupId"`
 const IN_ORDER = Prisma.sql`ORDER BY g.kind NULLS LAST, g.position NULLS LAST, pa.category, pa."listNumber", r."participationId"`
 const LINE_COLUMNS = Prisma.sql`r."participationId", p.name, p.unit, pa."groupId", coalesce(g.name, '') AS "groupName", ${REACH} AS reach,
-  ${ACKNOWLEDGED} AS acknowledged,
+  ${ACKNOWLEDGED} AS acknowledged, ${ONLY_IN_GROUP} AS "onlyInGroup",
   CASE WHEN n."asksAbout" = 'MEETING' THEN n."meetingId" END AS "askedMeetingId"`
 
 /** Of `receiptRows` only what thousands are counted and searched by. Callers check permissions. */
 export async function receiptLines(tx: Tx, eventId: string, noticeId: string | null) {
   type Line = Answered &
-    Pick<Raw, "name" | "unit" | "groupId" | "groupName" | "reach" | "acknowledged" | "askedMeetingId">
+    Pick<Raw, "name" | "unit" | "groupId" | "groupName" | "reach" | "acknowledged" | "onlyInGroup" | "askedMeetingId">
   const [found] = await tx.$queryRaw<{ lines: string | null }[]>`
     SELECT json_agg(line)::text AS lines FROM (
       SELECT ${LINE_COLUMNS}, coalesce(said.answer::text, 'NONE') AS answer, said.decision

@@ -4,12 +4,12 @@
  */
 export type Reach = "seen" | "mailed" | "none"
 
-/** The same as it is shown, where `seen` is kept for those who said that they know, and the others have `viewed` their page. */
+/** The same as it is shown, where `seen` is kept for those who said that they know, and the others have `viewed` their page. A text in the group is only a message. */
 export type ShownReach = Reach | "viewed"
-type Reached = { readonly reach: Reach; readonly acknowledged: boolean }
+type Reached = { readonly reach: Reach; readonly acknowledged: boolean; readonly onlyInGroup: boolean }
 
-export const shownReach = ({ reach, acknowledged }: Reached): ShownReach =>
-  reach === "seen" && !acknowledged ? "viewed" : reach
+export const shownReach = ({ reach, acknowledged, onlyInGroup }: Reached): ShownReach =>
+  reach === "seen" && !acknowledged ? (onlyInGroup ? "mailed" : "viewed") : reach
 
 export type ReachTally = Readonly<Record<ShownReach, number>>
 

@@ -11,6 +11,7 @@ import { strokePlaces } from "../rules/name-order"
 import { openPart } from "../rules/open-part"
 import { inView, type RosterPage, rosterPage } from "../rules/roster-page"
 import { columnsInUse, type RosterColumn } from "../rules/roster-view"
+import { isTakenOff } from "../rules/taken-off"
 import type { GroupRow, RosterPerson, RosterRow } from "../schema"
 import type { RosterView } from "../schema/roster-view"
 import { withHanging } from "./hanging"
@@ -28,13 +29,15 @@ export type Roster = {
 
 /**
  * The whole list of people. Personal data only for actors who may see it. Null when the actor may not see the event.
+ * `alsoId` is among them even if taken off, for their own page, where they are erased.
  */
-export async function rosterFor(actor: Actor, eventId: string): Promise<Roster | null> {
+export async function rosterFor(actor: Actor, eventId: string, alsoId?: string): Promise<Roster | null> {
   const access = await eventFor(actor, eventId)
   if (!access) return null
   const { event, membership } = access
   const maySeePersonal = maySeePersonalData(actor, membership)
-  const [groups, listed] = await Promise.all([groupsOf(eventId), groupedPeople(eventId)])
+  const [groups, all] = await Promise.all([groupsOf(eventId), groupedPeople(eventId)])
+  const listed = all.filter((person) => person.id === alsoId || !isTakenOff(event, person))
   const kept = maySeePersonal ? await keptInEvent(db(), eventId) : null
   const places = strokePlaces(listed, event.settings)
   const names = displayNames(listed)
@@ -92,7 +95,7 @@ export async function rosterPersonFor(
   eventId: string,
   id: string,
 ): Promise<(Omit<Roster, "rows"> & { person: RosterRow; columns: RosterColumn[] }) | null> {
-  const roster = await rosterFor(actor, eventId)
+  const roster = await rosterFor(actor, eventId, id)
   const found = roster?.rows.filter((person) => person.id === id) ?? []
   const [person] = await withHanging(eventId, found)
   return roster && person ? { ...roster, person, columns: columnsInUse(roster.rows) } : null

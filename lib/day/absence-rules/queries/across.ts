@@ -3,6 +3,7 @@ import { personFor } from "@/lib/core/directory/queries/person"
 import { mayCreateEvent } from "@/lib/core/events/policy"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { joinablePersons } from "@/lib/core/people/queries/joinable"
+import { TAKEN_OFF } from "@/lib/core/people/rules/taken-off"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { inOrderOfRank } from "@/lib/core/rank/rules/order"
@@ -85,7 +86,10 @@ export async function bodyAttendance(
   const body = mayCreateEvent(actor) ? await bodyFor(actor, bodyId) : null
   if (!body) return null
   const ofYear = { bodyId, startsOn: { lte: `${year}-12-31` }, endsOn: { gte: `${year}-01-01` } }
-  const concerned = [{ memberships: { some: { bodyId } } }, { participations: { some: { event: ofYear } } }]
+  const concerned = [
+    { memberships: { some: { bodyId } } },
+    { participations: { some: { event: ofYear, NOT: TAKEN_OFF } } },
+  ]
   const persons = await db().person.findMany({
     where: { OR: concerned, AND: await joinablePersons(db(), actor) },
     select: { id: true, name: true, memberships: { where: { bodyId }, orderBy: { fromDay: "desc" }, take: 1 } },

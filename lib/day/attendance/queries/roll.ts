@@ -6,6 +6,7 @@ import { closedAt } from "@/lib/core/meeting-state/rules"
 import type { MeetingState } from "@/lib/core/meeting-state/schema"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
+import { withoutTakenOff } from "@/lib/core/people/rules/taken-off"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
 import { Prisma } from "@/lib/generated/prisma/client"
@@ -34,7 +35,8 @@ export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date
   ])
   if (!event || !latest) return null
   const version = register?.versionNumber ?? latest.number
-  const plan = version === latest.number ? latest.snapshot : await publishedPlan(tx, eventId, version)
+  const frozen = version === latest.number ? latest.snapshot : await publishedPlan(tx, eventId, version)
+  const plan = frozen && withoutTakenOff(event, frozen)
   const settings = eventSettings.parse(event.settings)
   const assembly = assemblyOf({ kind: event.kind, settings })
   const endedAt = closedAt(state)

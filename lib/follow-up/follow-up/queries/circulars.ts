@@ -20,7 +20,8 @@ export async function circularOf(
 ): Promise<{ circular: Circular; ledger: Ledger } | null> {
   const circular = await tx.followUpCircular.findUnique({ where: { month } })
   if (!circular) return null
-  const ledger = await ledgerOn(tx, { day: circular.day, countsSuggestions: circular.countsSuggestions }, now)
+  const { day, countsSuggestions, issuedAt, excusedIds } = circular
+  const ledger = await ledgerOn(tx, { day, countsSuggestions, excusedIds: issuedAt ? excusedIds : undefined }, now)
   const demands = fittedDemands(circular, ledger, wordsFor(DEFAULT_LOCALE, "followUp"))
   return { circular: { ...circular, demands }, ledger }
 }

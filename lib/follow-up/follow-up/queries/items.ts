@@ -20,6 +20,7 @@ import {
   type Who,
   type WholeItem,
 } from "../schema/item"
+import { withExcuses } from "./excuses"
 
 /** A filter for the items that 督办 shows. The others only keep the deadline of a suggestion, which has its own page. */
 export const IN_LEDGER = { answerPath: "" } as const satisfies Prisma.FollowUpItemWhereInput
@@ -82,7 +83,7 @@ const BY_NUMBER: Selection = { orderBy: [{ year: "asc" }, { number: "asc" }] }
 
 /** Items as they stand, by their numbers unless another order is given. Callers check permissions. */
 export async function itemsWhere(tx: Tx, where: Prisma.FollowUpItemWhereInput, some: Selection = {}): Promise<Item[]> {
-  return (await tx.followUpItem.findMany({ where, include: ITEM, ...BY_NUMBER, ...some })).map(itemOf)
+  return withExcuses(tx, (await tx.followUpItem.findMany({ where, include: ITEM, ...BY_NUMBER, ...some })).map(itemOf))
 }
 
 /** The same with their steps. */
@@ -90,7 +91,8 @@ export async function wholeItemsWhere(tx: Tx, where: Prisma.FollowUpItemWhereInp
   const include = { ...ITEM, steps: { include: STEP, orderBy: { position: "asc" } } } as const
   const rows = await tx.followUpItem.findMany({ where, include, ...BY_NUMBER })
   const { zone } = await officeSettingsOf(tx)
-  return rows.map((row) => ({ ...itemOf(row), steps: row.steps.map((step) => stepOf(step, zone)) }))
+  const items = rows.map((row) => ({ ...itemOf(row), steps: row.steps.map((step) => stepOf(step, zone)) }))
+  return withExcuses(tx, items)
 }
 
 export const wholeItem = async (tx: Tx, id: string): Promise<WholeItem | null> =>

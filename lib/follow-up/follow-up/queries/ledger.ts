@@ -7,13 +7,20 @@ import type { Tx } from "@/lib/platform/db"
 import { type Ledger, linesOf } from "../rules/figures"
 import { itemStateOf } from "../rules/standing"
 import { type Item, SOURCE_KINDS, type Step } from "../schema/item"
+import { withExcuses } from "./excuses"
 import { IN_LEDGER, stepKind } from "./items"
 
 const sourceKind = z.enum(SOURCE_KINDS)
 /** Later than any day of a step. */
 const FOR_EVER = "9999"
 
-type Scope = { readonly day: string; readonly scope?: "year" | "all"; readonly countsSuggestions?: boolean }
+/** `excusedIds`: the items that a circular excused when it went out. */
+type Scope = {
+  readonly day: string
+  readonly scope?: "year" | "all"
+  readonly countsSuggestions?: boolean
+  readonly excusedIds?: readonly string[]
+}
 
 /** The last day whose steps count in a ledger that is asked for. */
 const cutOffOf = (day: string): string => day || FOR_EVER
@@ -24,7 +31,7 @@ const cutOffOf = (day: string): string => day || FOR_EVER
  */
 export async function ledgerOn(
   tx: Tx,
-  { day: asked, scope = "year", countsSuggestions }: Scope,
+  { day: asked, scope = "year", countsSuggestions, excusedIds }: Scope,
   now: Date,
 ): Promise<Ledger> {
   const { zone, ownDays } = await officeSettingsOf(tx)
@@ -92,10 +99,13 @@ export async function ledgerOn(
       })),
     }
   })
+  const excused = excusedIds
+    ? items.map((own): Item => (excusedIds.includes(own.id) ? { ...own, excuse: "issued" } : own))
+    : await withExcuses(tx, items, cutOff)
   return {
     day,
     lines: linesOf(
-      items.filter(({ endedOn }) => endedOn === null || endedOn >= since),
+      excused.filter(({ endedOn }) => endedOn === null || endedOn >= since),
       day,
       ownDays,
     ),

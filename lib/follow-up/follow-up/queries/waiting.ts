@@ -12,7 +12,7 @@ import { itemsOfTheGone } from "./gone"
 import { CAN_SUPERVISE, itemsWhere } from "./items"
 import { currentOn } from "./pages"
 
-type Wait = "close" | "extension" | "lookAgain" | "chase" | "accept" | "work" | "orphan" | "personGone"
+type Wait = "close" | "extension" | "lookAgain" | "chase" | "untold" | "accept" | "work" | "orphan" | "personGone"
 
 function waitOfSupervisor(line: Line, today: string, ofTheGone: ReadonlySet<string>): Wait | null {
   if (line.state === "done") return "close"
@@ -21,14 +21,15 @@ function waitOfSupervisor(line: Line, today: string, ofTheGone: ReadonlySet<stri
   // An owner who has died has to be replaced, and the lamp says so until they are.
   if (ofTheGone.has(line.id) && !line.ownerGone) return "personGone"
   const { colour, why } = line.lamp ?? {}
-  return colour === "red" || why === "unaccepted" || why === "ownerGone" ? "chase" : null
+  if (colour === "red" || why === "unaccepted" || why === "ownerGone") return "chase"
+  return line.excuse === "nobody" || (line.excuse === "untold" && line.assignedOn < today) ? "untold" : null
 }
 
 /** So many of one sort are named one by one. More become one line. */
 const NAMED = 5
 
 /** What a supervisor has to decide or chase, what an owner has to accept or hurry, and items whose supervisor's account is gone. */
-export const waiting: Waiting = async ({ actor, now, zone, locale, personId }) => {
+const itemsWaiting: Waiting = async ({ actor, now, zone, locale, personId }) => {
   if (!mayReadFollowUp(actor)) return []
   const today = dayOf(now, zone)
   const concerned = [
@@ -68,3 +69,25 @@ export const waiting: Waiting = async ({ actor, now, zone, locale, personId }) =
     return [{ ...first, id: "several", sentence: t(`waiting.${wait}`, { title }), detail: "", href }]
   })
 }
+
+/** The drafts of circulars, for those who can issue them. */
+const circularsWaiting: Waiting = async ({ actor, locale }) => {
+  if (!mayRunFollowUp(actor)) return []
+  const drafts = await db().followUpCircular.findMany({ where: { issuedAt: null }, orderBy: { month: "asc" } })
+  const t = wordsFor(locale, "followUp")
+  return drafts
+    .filter(({ authorIds }) => `${authorIds}` !== actor.id)
+    .map(({ month, title }) => ({
+      code: "circular_to_issue",
+      id: month,
+      due: null,
+      kind: t("circular.title"),
+      sentence: t("waiting.circular", { title }),
+      detail: "",
+      href: `/follow-up/circulars/${month}`,
+      button: t("open"),
+      marks: "followUpLedger",
+    }))
+}
+
+export const waiting: Waiting = async (input) => [...(await itemsWaiting(input)), ...(await circularsWaiting(input))]

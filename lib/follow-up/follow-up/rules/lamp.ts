@@ -24,7 +24,7 @@ function workingDaysBetween(from: string, to: string, ownDays: OwnDays, most = N
 
 export type LampFacts = Standing &
   Pick<Item, "helpers" | "checkPoints" | "ownerGone"> &
-  Partial<Pick<Item, "answerPath">>
+  Partial<Pick<Item, "answerPath" | "excuse">>
 
 /** A check point is met by progress that is reported after the one before it. Returns the first that has passed without. */
 function missedCheckPoint({ checkPoints, progressOn }: LampFacts, day: string): string | undefined {
@@ -38,7 +38,7 @@ export function lampOf(item: LampFacts, day: string, ownDays: OwnDays): Lamp | n
   if (!isAtWork(state)) return null
   if (due < day) return { colour: "red", why: "overdue", days: workingDaysBetween(due, day, ownDays) }
   // Nobody has to accept a suggestion.
-  if (state === "assigned" && !item.answerPath && assignedOn < day) {
+  if (state === "assigned" && !item.answerPath && !item.excuse && assignedOn < day) {
     const isLong = workingDaysBetween(assignedOn, day, ownDays, LAMP_DAYS.unaccepted) === LAMP_DAYS.unaccepted
     return { colour: isLong ? "red" : "yellow", why: "unaccepted", days: daysBetween(assignedOn, day) }
   }

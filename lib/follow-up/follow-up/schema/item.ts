@@ -133,6 +133,7 @@ export type Item = Standing & {
   readonly owner: string
   /** The owner has died, so the item needs another. */
   readonly ownerGone: boolean
+  readonly excuse?: Excuse
   readonly handedOn: string
   readonly helpers: readonly Helper[]
   readonly checkPoints: readonly CheckPoint[]
@@ -180,3 +181,9 @@ export type Who = {
 }
 
 export const itemPath = (id: string): string => `/follow-up/items/${id}`
+
+/**
+ * Why a unit is not blamed for not having accepted an item: it has nobody to tell, its message was never passed on, or its deadline
+ * was extended. `issued`: it had one of these when a circular went out.
+ */
+export type Excuse = "nobody" | "untold" | "extended" | "issued"

@@ -111,8 +111,10 @@ export const issueCircular = (actor: Actor, input: Seen, now: Date) =>
     const inYear = { month: { startsWith: month.slice(0, 4) } }
     const { _max } = await books.tx.followUpCircular.aggregate({ where: inYear, _max: { number: true } })
     const data = { number: circular.number ?? (_max.number ?? 0) + 1, issuedAt: now, issuedBy: actor.name }
-    const { demands } = (await circularOf(month, now, books.tx))?.circular ?? circular
-    await books.tx.followUpCircular.update({ where: { month }, data: { ...data, demands, ...own.value } })
+    const draft = await circularOf(month, now, books.tx)
+    const { demands } = draft?.circular ?? circular
+    const excusedIds = draft?.ledger.lines.filter(({ excuse }) => excuse).map(({ id }) => id)
+    await books.tx.followUpCircular.update({ where: { month }, data: { ...data, demands, excusedIds, ...own.value } })
     return accept(await tellUnits(books, circular, "circular"))
   })
 

@@ -6,7 +6,7 @@ import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { displayNames } from "@/lib/core/people/rules/display-names"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import type { Participant } from "@/lib/core/people/schema"
-import { barredAbsences } from "@/lib/core/presence/queries/bars"
+import { barredAbsences, barsIn } from "@/lib/core/presence/queries/bars"
 import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
 import { comingTo, heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { scopeCovers } from "@/lib/core/presence/rules/scope"
@@ -55,12 +55,14 @@ async function checkedIn(tx: Tx, { id: meetingId, eventId }: MeetingPlan, now: D
   const { entries } = await readLog(meetingId, 0, tx)
   const roll = entries.length > 0 ? await readRoll({ eventId, meetingId }, now, tx) : null
   if (!roll) return null
-  return rollLines(roll, entries).flatMap(({ person: { name, category, expected, member }, standing }): Attender[] => {
-    const where = WHEREABOUTS[standing]
-    const was = where === "inside" || where === "out" ? "there" : where
-    const counts = category === "STAFF" ? member : expected || was === "there"
-    return counts ? [{ name, category, was }] : []
-  })
+  return rollLines(roll, entries).flatMap(
+    ({ person: { name, category, expected, member, barred }, standing }): Attender[] => {
+      const where = WHEREABOUTS[standing]
+      const was = where === "inside" || where === "out" ? "there" : where
+      const counts = category === "STAFF" ? member : expected || was === "there"
+      return counts && !barred ? [{ name, category, was }] : []
+    },
+  )
 }
 
 /** Who was called, with leave and substitutes. Whoever has no mandate is not on leave. */
@@ -71,8 +73,11 @@ async function expectedAt(tx: Tx, { meeting, ground, called, names }: InPlan): P
   const barred = [...(await barredAbsences({ eventIds: [meeting.eventId] }, tx)).values()]
     .filter(({ scope }) => scopeCovers(scope, heldOf(meeting)))
     .map(({ participationId }) => participationId)
+  const barOf = await barsIn(meeting.eventId, [...called], tx)
+  const scope = { meetingId: meeting.id, from: null, to: null }
   return participants
     .filter(({ id }) => (called.has(id) && !barred.includes(id)) || coming.has(id))
+    .filter(({ id }) => !barOf(id, scope, fromMinutes(meeting.from ?? 0)))
     .sort((a, b) => importanceOf(a) - importanceOf(b))
     .map(({ id, name, category }) => ({
       name: names.get(id) ?? name,

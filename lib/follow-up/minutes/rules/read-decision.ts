@@ -10,6 +10,8 @@ export type DecisionContext = Pick<DueContext, "saidOn" | "ownDays"> & { readonl
 /** What the sentence of a decision says. With several units or deadlines it does not say which is meant. */
 export type DecisionReading = {
   readonly units: readonly string[]
+  /** 协办 */
+  readonly helpers: readonly string[]
   readonly dues: readonly { readonly words: string; readonly due: string }[]
 }
 
@@ -58,6 +60,19 @@ function unitsIn(text: string, units: readonly Candidate[]): string[] {
   return [...new Set(meant?.map(({ name }) => name))]
 }
 
+const HELPS = /^(?:等(?:单位|部门)?)?(?:积极|密切|予以|做好|负责)?(?:配合|协助|协办)/
+
+/** The units that help (配合), or with which another acts (会同), also as one of a list. */
+function helpersIn(text: string, units: readonly Candidate[]): string[] {
+  const mentions = mentionsIn(text, units)
+  const isJoined = (first: Mention, second: Mention): boolean => JOINED.test(text.slice(first.end, second.at))
+  const helps = (own: Mention): boolean =>
+    HELPS.test(text.slice(own.end)) || mentions.some((next) => isJoined(own, next) && helps(next))
+  const isAlong = (own: Mention): boolean =>
+    text.slice(0, own.at).endsWith("会同") || mentions.some((last) => isJoined(last, own) && isAlong(last))
+  return [...new Set(mentions.filter((own) => helps(own) || isAlong(own)).map(({ name }) => name))]
+}
+
 const LEAD_IN = /^(?:请|务必|必须|须|需要?|应当?|要|争取|力争|确保)?(?:赶?在|于)?/
 
 /** The limits that the sentence sets (月底前, 两周内), or else the days for which it plans something. */
@@ -76,6 +91,7 @@ function duesIn(text: string, context: DecisionContext): DecisionReading["dues"]
 /** Reads unit and deadline from a decision. They are only proposed: nothing is stored until somebody confirms it. */
 export const readDecision = (text: string, context: DecisionContext): DecisionReading => ({
   units: unitsIn(text, context.units),
+  helpers: helpersIn(text, context.units),
   dues: duesIn(text, context),
 })
 

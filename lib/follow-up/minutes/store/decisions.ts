@@ -121,9 +121,11 @@ export const answerForDecision = (actor: Actor, input: Input, now: Date) =>
 const cut = (text: string, most: number): string =>
   text.length <= most ? text : `${text.slice(0, most - 1).replace(/\p{Cs}$/u, "")}…`
 
+const FORMULA = /^会议(?:要求|决定|议定|明确|强调|指出)[，,：:]\s*(?=\S)/
+
 /** The text of a decision as its follow-up item has it. */
 export const itemWords = (text: string): { title: string; demand: string } => ({
-  title: cut(text.trim(), ITEM_LIMITS.title),
+  title: cut(text.trim().replace(FORMULA, ""), ITEM_LIMITS.title),
   demand: text.length > ITEM_LIMITS.title ? cut(text, ITEM_LIMITS.text) : "",
 })
 
@@ -140,7 +142,9 @@ export async function handOverDecisions(
   const { participants } = ground.plan
   const chairs = resolveScope(meeting.scopes, participants, ["CHAIR"])
   const [chair, coChair] = participants.filter(({ id }) => chairs.has(id))
-  for (const decision of decisionsToHandOver(written)) {
+  const decisions = decisionsToHandOver(written)
+  const context = await decisionContext({ day, event, ground }, tx, decisions)
+  for (const decision of decisions) {
     const { id, text, unit, ownerId, owner, supervisorId, due } = decision
     const draft = {
       ...itemWords(text),
@@ -151,6 +155,9 @@ export async function handOverDecisions(
       // By name only: the decision is the meeting's, so its chair gets no right to extend it.
       askerName: chair && !coChair ? cut(chair.name, ITEM_LIMITS.name) : "",
       unit,
+      helpers: readDecision(text, context)
+        .helpers.slice(0, ITEM_LIMITS.helpers)
+        .map((name) => ({ unit: name })),
       ownerId,
       ownerName: owner,
       supervisorId: supervisorId ?? "",

@@ -111,8 +111,8 @@ export async function writeTasks(
   )
   await tx.taskHelper.deleteMany({ where: { taskId: { in: ids } } })
   await tx.$executeRaw`
-    INSERT INTO "Task" AS old ("eventId", ${columnsOf("")})
-    SELECT ${eventId}, ${columnsOf("")} FROM jsonb_populate_recordset(NULL::"Task", ${JSON.stringify(after)}::jsonb)
+    INSERT INTO "Task" AS old ("eventId", "createdAt", ${columnsOf("")})
+    SELECT ${eventId}, ${open.now}::timestamptz, ${columnsOf("")} FROM jsonb_populate_recordset(NULL::"Task", ${JSON.stringify(after)}::jsonb)
     ON CONFLICT (id) DO UPDATE SET (${columnsOf("")}) = (${columnsOf("excluded.")}), revision = old.revision + 1`
   await tx.taskHelper.createMany({
     data: after.flatMap(({ id, helperIds }) => helperIds.map((participationId) => ({ taskId: id, participationId }))),

@@ -7,6 +7,7 @@ import { maySendNotices } from "@/lib/core/notices/policy"
 import { saidAbout } from "@/lib/core/notices/queries/receipts"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { isHead } from "@/lib/core/people/rules/heads"
+import { TAKEN_OFF } from "@/lib/core/people/rules/taken-off"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
 import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { Prisma } from "@/lib/generated/prisma/client"
@@ -28,9 +29,8 @@ export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: strin
       select: { id: true, participationId: true, answer: true, decision: true, substituteName: true },
     }),
     barredAbsences({ eventIds: [eventId] }, tx),
-    // Whoever is taken off a small meeting stays on its list as an auditor.
     tx.participation.findMany({
-      where: { eventId, category: "AUDITOR", event: { kind: "meeting" } },
+      where: { eventId, ...TAKEN_OFF },
       select: { id: true },
     }),
   ])

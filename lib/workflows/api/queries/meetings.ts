@@ -1,5 +1,6 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
+import { TAKEN_OFF } from "@/lib/core/people/rules/taken-off"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Caller } from "@/lib/integration/tokens/schema"
 import type { Actor } from "@/lib/kernel/actor"
@@ -76,7 +77,7 @@ export async function participantsOf(caller: Caller, eventId: string, paging: Pa
   const event = await readOne(events, caller, eventId)
   if (!event.ok) return event
   const rows = await db().participation.findMany({
-    where: { eventId },
+    where: { eventId, NOT: TAKEN_OFF },
     select: {
       id: true,
       personId: true,

@@ -14,7 +14,7 @@ export async function archiveAccess(actor: Actor, eventId: string): Promise<Even
   return access && access.event.kind !== "office" && mayRunEvent(actor, access.membership) ? access : null
 }
 
-/** The page of an event's archive. `pending`: papers that it lacks. `outdated`: gathering again would change it. */
+/** The page of an event's archive. `pending`: papers that it lacks. `outdated`: gathering again would change those that it has. `isBehind`: either. */
 export async function archivePageData(
   actor: UserActor,
   eventId: string,
@@ -42,6 +42,9 @@ export async function archivePageData(
       !present?.staying.includes(key) && papers.find((paper) => paper.key === key)?.period !== period,
   )
   const made = row?.madeAt ? { at: row.madeAt, byName: row.madeByName, sealed: row.sealed, unmade: row.unmade } : null
+  const pending = papers.filter(({ key }) => !isFiled(key))
+  const outdated = made !== null && !made.sealed && (differs || row?.revision !== access.event.draftRevision)
+  const missing = present?.missing ?? []
   return {
     event: access.event,
     isClosed: closed > 0,
@@ -50,9 +53,11 @@ export async function archivePageData(
     made,
     items,
     rules,
-    pending: papers.filter(({ key }) => !isFiled(key)),
-    missing: present?.missing ?? [],
-    outdated: made !== null && !made.sealed && (differs || row?.revision !== access.event.draftRevision),
+    pending,
+    missing,
+    missingCount: missing.length + (made?.unmade.length ?? 0),
+    outdated,
+    isBehind: made !== null && (outdated || pending.length > made.unmade.length),
   }
 }
 export type ArchivePageData = NonNullable<Awaited<ReturnType<typeof archivePageData>>>

@@ -1,6 +1,8 @@
+import { addDays } from "date-fns"
 import type { Waiting, WaitingItem } from "@/lib/core/contracts/waiting"
 import { authorsOf, mayCheckVersion, mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn } from "@/lib/core/events/queries/current"
+import { meetingStates } from "@/lib/core/meeting-state/queries"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 
@@ -18,7 +20,18 @@ const isLatest = async ({ eventId, id, number }: { eventId: string; id: string; 
     where: { eventId, ...(number === null ? { id: { gt: id } } : { number: { gt: number } }) },
   })) === 0
 
-/** Versions to check, to publish or to propose again, and urgent changes that were published ahead of their check. */
+/** The meetings of an event that are not over, the next first. */
+async function meetingsAhead(eventId: string, now: Date): Promise<{ id: string; startsAt: Date | null }[]> {
+  const stateOf = await meetingStates({ eventId })
+  const meetings = await db().meeting.findMany({
+    where: { eventId, endsAt: { gt: now } },
+    select: { id: true, startsAt: true },
+    orderBy: { startsAt: "asc" },
+  })
+  return meetings.filter(({ id }) => stateOf(id).phase !== "closed")
+}
+
+/** Versions to check, to publish or to propose again, and urgent changes that were published ahead of their check, until the last meeting is over. */
 export const waiting: Waiting = async ({ actor, now, locale, events }) => {
   if (events.size === 0) return []
   const ahead = { status: "PUBLISHED", urgent: true } as const
@@ -41,14 +54,18 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
   const items: WaitingItem[] = []
   for (const row of rows) {
     const event = eventIn(events, row.eventId)
+    const meetings = row.urgent ? await meetingsAhead(row.eventId, now) : []
+    const next = meetings.find(({ id }) => row.meetingIds.length === 0 || row.meetingIds.includes(id))?.startsAt
+    if (row.urgent && row.status === "PUBLISHED" && meetings.length === 0) continue
+    const early = next && next >= addDays(now, 1) ? next : null
     const mayRun = mayRunEvent(actor, event.membership)
     const add = (code: keyof typeof PLACES, by: string, detail: string) =>
       items.push({
         code,
         id: row.id,
-        due: row.urgent ? now : event.due,
+        due: row.urgent ? (early ?? now) : event.due,
         kind: t("waiting.kind"),
-        sentence: t(`waiting.sentences.${code}`, { by }),
+        sentence: t(`waiting.sentences.${code}`, { by, urgent: String(!early) }),
         detail,
         href: `/events/${event.id}/${PLACES[code]}`,
         button: t(`waiting.buttons.${code}`),

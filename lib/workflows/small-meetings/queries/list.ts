@@ -35,7 +35,11 @@ export async function meetingListPage(
   { when, page, q, bodyId, now }: Listing,
 ): Promise<{ lines: MeetingLine[]; total: number; page: number; pages: number }> {
   const event = { ...knownEvents(actor), kind: "meeting", bodyId }
-  const time = when === "past" ? { endsAt: { lte: now } } : { OR: [{ endsAt: { gt: now } }, { endsAt: null }] }
+  const closed = { event: { meetingStates: { some: { phase: "closed" } } } }
+  const time =
+    when === "past"
+      ? { OR: [{ endsAt: { lte: now } }, { cancelledAt: { not: null } }, closed] }
+      : { OR: [{ endsAt: { gt: now } }, { endsAt: null }], cancelledAt: null, NOT: closed }
   const where = { event, ...time, ...(q ? { title: { contains: q } } : {}) }
   const { skip, take, ...paging } = pageOf(await db().meeting.count({ where }), page ?? 1)
   const rows = await db().meeting.findMany({
@@ -52,7 +56,7 @@ export async function meetingListPage(
       _count: true,
     }),
     db().planVersion.findMany({ where: { eventId }, select: { eventId: true, status: true } }),
-    unreachedCounts(when === "upcoming" ? eventId.in : []),
+    unreachedCounts(eventId.in),
     runByOthers(actor, eventId.in),
   ])
   const lines = rows.map(({ id, eventId: own, title, startsAt, endsAt, room, cancelledAt }): MeetingLine => {

@@ -20,6 +20,9 @@ export type Happenings = {
   readonly items: readonly (Made & { readonly lineId: string })[]
 }
 
+/** Ends the proposed title of a topic whose subject is open. */
+const TO_BE_CHOSEN = /（议题待选定）$| \(subjects? to be chosen\)$/
+
 const isLive = ({ state }: Made): boolean => state !== "calledOff"
 const distance = (a: string, b: string): number => Math.abs(Date.parse(a) - Date.parse(b))
 
@@ -108,7 +111,8 @@ export function standingLines(lines: readonly Line[], happenings: Happenings): S
     const shownDay = hasMoved ? made.day : line.day
     const lastDay = events.find(({ id }) => id === made?.id)?.lastDay
     const state = stateOf(line, made, lastDay ?? periodOfLine({ ...line, shownDay }).until, today)
-    return { ...line, made, shownDay, state, parts: { all: 0, done: 0 } }
+    const title = state === "done" ? line.title.replace(TO_BE_CHOSEN, "") : line.title
+    return { ...line, title, made, shownDay, state, parts: { all: 0, done: 0 } }
   })
   return alone.map((line) => {
     const below = alone.filter(({ parentId }) => parentId === line.id)

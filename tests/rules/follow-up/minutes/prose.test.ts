@@ -83,3 +83,14 @@ test("an election keeps the words in which it was signed, while its result is th
   const text = "会议进行了代表补选（第2次）。代表得票情况：甲8票。"
   expect([8, 9].map((votes) => proseAsSigned(told(votes), { body: [{ text }] }))).toEqual([text, told(9).prose])
 })
+
+test.each([
+  ["县财政局牵头，县教育局配合，6月底前完成。", ["县教育局"]],
+  ["由县财政局负责，县教育局、县水利局协助。", ["县教育局", "县水利局"]],
+  ["由县财政局会同县水利局排查，报县教育局。", ["县水利局"]],
+  ["县教育局配合县财政局排查。", ["县教育局"]],
+  ["县财政局完成排查。", []],
+])("the assisting units of %s", (text, expected) => {
+  const units = ["县财政局", "县教育局", "县水利局"].map((name) => searchableUnit(name))
+  expect(readDecision(text, { saidOn: "2026-12-30", ownDays: [], units }).helpers).toEqual(expected)
+})

@@ -212,3 +212,9 @@ test("two lines that need one leader at the same time name each other", () => {
     { code: "sameTime", title: "常委会会议" },
   ])
 })
+
+test("a line that is done no longer says that its topic is to be chosen", () => {
+  const title = wordsFor("zh-CN", "year")("law.inspection.title")
+  const lines = [line({ kind: "topic", title }), line({ id: "done", kind: "topic", title, doneOn: TODAY })]
+  expect(standing(lines).map((own) => own.title)).toEqual([title, "组织执法检查"])
+})

@@ -37,10 +37,9 @@ async function Progress({ event, progress: { done, total } }: ArchivePageData) {
 /** What state the archive is in, and what is to be done next. */
 async function Standing({ pageData, locale }: { pageData: ArchivePageData; locale: Locale }) {
   const t = await getTranslations("archive")
-  const { event, made, items, run, pending, outdated, isClosed } = pageData
+  const { event, made, items, run, isBehind, isClosed } = pageData
   if (run === "stopped") return <Callout tone="seal" title={t("stopped")} />
   if (!made) return null
-  const isBehind = outdated || pending.length > made.unmade.length
   const close =
     event.kind === "event" && event.endsOn <= dayOf(clock.now(), event.zone) && !isClosed && !isBehind ? (
       <ActionButton label={t("close")} action={archiveEventAction} input={{ eventId: event.id, archived: true }} />

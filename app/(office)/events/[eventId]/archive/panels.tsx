@@ -11,10 +11,9 @@ import { archiveNumber } from "@/lib/workflows/archive/rules/numbers"
 
 const ROW = "flex items-center justify-between gap-3 border-line-2 border-b px-4 py-2 last:border-b-0"
 
-export async function MissingPanel({ missing, made }: ArchivePageData) {
+export async function MissingPanel({ missing, missingCount: count, made }: ArchivePageData) {
   const t = await getTranslations("archive")
   const unmade = made?.unmade ?? []
-  const count = missing.length + unmade.length
   if (count === 0) return null
   return (
     <Panel title={t("missing")} aside={t("missingAside", { count })}>

@@ -57,7 +57,7 @@ export default async function CheckChangePage({ params }: Props) {
       <div className="grid gap-3">
         {ahead === null ? null : (
           <Callout tone="amber" title={t("check.after.title", { number })}>
-            <p className="m-0">{t("check.after.reason", { reason: ahead })}</p>
+            {ahead ? <p className="m-0">{t("check.after.reason", { reason: ahead })}</p> : null}
           </Callout>
         )}
         {changes.map(({ id, record, byName, at, undone }) => (
