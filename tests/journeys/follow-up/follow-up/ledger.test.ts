@@ -75,6 +75,7 @@ test("an item is extended, sent back, closed and reopened, another is red, and t
   await seeText(page, "重新督办，尚无新进展")
 
   await page.goto("/follow-up/circulars")
+  await page.getByLabel("月份").selectOption({ index: 0 })
   await pressButton(page, "生成通报")
   await page.getByLabel("有关情况").fill("县水利局正在抢修。")
   await pressButton(page, /^保存$/)
