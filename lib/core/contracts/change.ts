@@ -101,6 +101,8 @@ export type Told = {
   readonly words: Worded
   /** Of several lines about the same thing, a person's page shows only the latest. */
   readonly about?: string
+  /** It says itself whom it concerns, as the new time of a named bus does. */
+  readonly forAll?: boolean
 }
 
 /** The transaction of a change, or of its undo. The event is locked, and the actor runs it. */

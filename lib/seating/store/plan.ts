@@ -60,17 +60,18 @@ export async function writePlan(
 
 /**
  * Only a congress has a presidium, and not yet at its 预备会议. The rostrum of any other meeting is for its leaders. A rostrum of one row
- * cannot be kept for the executive chairs, because the rest of the presidium has no row behind them.
+ * cannot be kept for the executive chairs, because the rest of the presidium has no row behind them. The delegations of a congress with a term rotate.
  */
 function usualSettings(event: EventHead, { participants, meeting, hall }: SeatingSituation): SeatingSettings {
   const { order, rostrum } = kindRules(meeting.kind)
   const hasPresidium = isOfCongress(event) || participants.some(({ presidiumDuty }) => presidiumDuty !== "")
-  if (!hasPresidium || order === "opens") return seatingSettings.parse({ rostrum: "leaders" })
+  const turning = hasPresidium && event.settings.term !== "" ? { delegationOrder: "rotated" } : {}
+  if (!hasPresidium || order === "opens") return seatingSettings.parse({ ...turning, rostrum: "leaders" })
   const stage = hall ? rostrumSeatsOf(hall.geometry) : []
   const presidium = participants.filter(({ presidiumDuty }) => presidiumDuty !== "")
   const fitsOneRow =
     stage.every(({ rowIndex }) => rowIndex === 0) && presidium.length > 0 && presidium.length <= stage.length
-  return seatingSettings.parse(rostrum === "executive" && fitsOneRow ? { rostrum: "presidium" } : {})
+  return seatingSettings.parse(rostrum === "executive" && fitsOneRow ? { ...turning, rostrum: "presidium" } : turning)
 }
 
 /** 常用要求: the initial requirements of a new plan. The office may change them. */

@@ -15,8 +15,11 @@ function hasGaps({ plan, hall, attendIds, participants }: SeatingSituation, abse
   return !plan.hallFrom && besideHoles(hall.geometry, plan, participants).length > 0
 }
 
+const rotates = ({ plan }: SeatingSituation): boolean =>
+  plan !== null && plan.seats.length > 0 && (plan.settings.delegationOrder === "rotated" || plan.settings.rotateMembers)
+
 /**
- * Arranges the plans of next year's copy anew that have gaps from last time, when `absentIds` were away. Locked seats stay, and so
+ * Arranges the plans of next year's copy anew that rotate, or have gaps from last time, when `absentIds` were away. Locked seats stay, and so
  * do all other plans. Returns the titles of their meetings.
  */
 export async function afterCopy(
@@ -25,12 +28,14 @@ export async function afterCopy(
   eventId: string,
   absentIds: ReadonlySet<string>,
 ): Promise<Outcome<string[], SeatingRefusal>> {
-  const withGaps = (await seatingSituations(eventId, null, tx)).filter((situation) => hasGaps(situation, absentIds))
+  const outdated = (await seatingSituations(eventId, null, tx)).filter(
+    (situation) => rotates(situation) || hasGaps(situation, absentIds),
+  )
   // A plan that shares a hall comes after the plan that it follows.
-  withGaps.sort((a, b) => Number(Boolean(a.plan?.hallFrom)) - Number(Boolean(b.plan?.hallFrom)))
-  for (const plan of withGaps.flatMap((situation) => situation.plan ?? [])) {
+  outdated.sort((a, b) => Number(Boolean(a.plan?.hallFrom)) - Number(Boolean(b.plan?.hallFrom)))
+  for (const plan of outdated.flatMap((situation) => situation.plan ?? [])) {
     const arranged = await arrangeSeats(tx, actor, { eventId, planId: plan.id, settings: plan.settings })
     if (!arranged.ok) return arranged
   }
-  return accept(withGaps.map(({ meeting }) => meeting.title))
+  return accept(outdated.map(({ meeting }) => meeting.title))
 }

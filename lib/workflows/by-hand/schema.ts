@@ -1,6 +1,6 @@
 import { z } from "zod"
 import { idInput } from "@/lib/core/events/schema"
-import { HAND_WAYS, type HandMessage } from "@/lib/core/notices/schema/by-hand"
+import { HAND_WAYS, type HandMessage, type HandWords } from "@/lib/core/notices/schema/by-hand"
 
 /** One person on the list: their newest message about a subject, with those that it replaces. */
 export type HandLine = HandMessage & {
@@ -8,6 +8,8 @@ export type HandLine = HandMessage & {
   readonly keys: readonly string[]
   /** What the replaced ones said and the newest does not, oldest first. */
   readonly earlier: readonly string[]
+  /** Those of them that a text for a group has to say before it counts as telling this person. */
+  readonly owed: HandWords["lines"]
   /** What they have missed before it: nothing, a change, or the first notice and so all. */
   readonly missed: "nothing" | "change" | "all"
 }

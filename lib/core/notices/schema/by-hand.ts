@@ -1,5 +1,9 @@
 import { z } from "zod"
 
+/** all: the line says itself whom it concerns, so a group reads it without names. own: it is never said by name in a group. */
+const audience = z.enum(["all", "own"])
+export type LineAudience = z.output<typeof audience>
+
 /** What a message by hand says, in the office's language. It is stored: only add to it, with defaults. */
 export const handWords = z.object({
   /** The event's short title, or what stands in its place: 用车. */
@@ -8,7 +12,14 @@ export const handWords = z.object({
   body: z.string().default(""),
   /** `about`: a later line about the same makes this one void. `until`: the minute since the epoch from which it is not worth telling. */
   lines: z
-    .array(z.object({ text: z.string(), about: z.string().optional(), until: z.number().optional() }))
+    .array(
+      z.object({
+        text: z.string(),
+        about: z.string().optional(),
+        until: z.number().optional(),
+        audience: audience.optional(),
+      }),
+    )
     .default([]),
   /** The lines only add what is the reader's own, such as a seat. The body alone tells them what they must know. */
   isFirst: z.boolean().default(false),

@@ -36,6 +36,7 @@ export type NoticeCopy = {
   /** Title and text for this person, where those of the notice do not fit. */
   words?: NoticeDraft["words"]
   about?: ToldWords["about"]
+  audience?: ToldWords["audience"]
   afresh?: ToldWords["afresh"]
   essentials?: (locale: Locale) => ToldWords["essentials"]
   short?: (locale: Locale) => ToldWords["short"]
@@ -80,6 +81,7 @@ export async function createNotice(
       wantsAnswer: !answered(id),
       lines: copy?.lines(locale) ?? [],
       about: copy?.about,
+      audience: copy?.audience,
       afresh: copy?.afresh,
       essentials: copy?.essentials?.(locale),
       short: copy?.short?.(locale) ?? { kind: "notice" },

@@ -16,7 +16,7 @@ import { composeMail } from "../rules/compose"
 import { ownPageMark } from "../rules/own-page"
 import { UNDO_SECONDS } from "../rules/retry"
 import { shortDetail, shortLines, shortText } from "../rules/short"
-import type { HandWords } from "../schema/by-hand"
+import type { HandWords, LineAudience } from "../schema/by-hand"
 import { listByHand, type NewHandMessage } from "./by-hand"
 import type { OutgoingMail } from "./outbox"
 import { enqueue } from "./outbox"
@@ -33,6 +33,8 @@ export type ToldWords = Pick<MailInput, "title" | "body" | "lines"> &
     about?: readonly (string | undefined)[]
     /** For each of `lines`, the minute since the epoch at which that is over. The line then leaves that list. */
     until?: readonly (number | undefined)[]
+    /** Who may read each of `essentials` and then each of `lines` in a group. */
+    audience?: readonly (LineAudience | undefined)[]
     /** When it begins, which orders that list. Otherwise the event's next meeting does. */
     due?: Date
     afresh?: HandWords["afresh"]
@@ -83,7 +85,7 @@ function handWordsOf(topic: string, signature: string[], content: ToldWords): Pi
   const all = [
     ...essentials.map((text) => ({ text })),
     ...lines.map((text, at) => ({ text, about: about?.[at], until: until?.[at] })),
-  ]
+  ].map((line, at) => ({ ...line, audience: content.audience?.[at] }))
   const isFirst = short?.kind === "plan"
   return {
     due: due ?? short?.at,

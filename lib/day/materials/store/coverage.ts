@@ -16,7 +16,7 @@ import { release, supply } from "./holders"
 
 const say = wordsOf("materials")
 
-/** For each paper: who needs it, who has it, and whom the office can give it at once. Nobody is owed the paper of a past meeting. */
+/** For each paper: who needs it, who has it, and whom the office can give it at once. Nobody is owed the paper of a past meeting, but one that never went out stays open. */
 function papersOf(materials: readonly Material[], context: EventState & Calendar, now: Date) {
   return materials.map((material) => {
     const { due, holdings, lacking, outdated, leftOver } = materialStateOf(material, context)
@@ -27,7 +27,7 @@ function papersOf(materials: readonly Material[], context: EventState & Calendar
     const isBehind = hasReached(material, "handedOut")
     return {
       material,
-      due: new Set(isOver ? due.filter(has) : due),
+      due: new Set(isOver && isBehind ? due.filter(has) : due),
       has: (id: string): boolean => has(id) && (isBehind || !unsent.has(id)),
       owed: new Set(isOver ? [] : [...lacking, ...(isBehind ? outdated : [])]),
       leftOver:

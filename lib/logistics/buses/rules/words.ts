@@ -41,7 +41,7 @@ export function partiesText(
   )
 }
 
-/** Words the parties among the riders of a bus. A party is named whole only if none of it comes in another way. */
+/** Words the parties among the riders of a bus. A party is named whole only if none of it comes in another way, as staff without a bus do. */
 export function partiesAboard(
   shuttles: readonly Shuttle[],
   loads: readonly { readonly riders: readonly string[] }[],
@@ -50,7 +50,9 @@ export function partiesAboard(
 ): (riders: readonly string[]) => string {
   const unserved = shuttles.flatMap(({ ownWay, withoutBus }) => [...ownWay, ...withoutBus])
   const travelling = new Set([...unserved, ...loads.flatMap(({ riders }) => riders)])
-  const travellers = participants.filter(({ id }) => shuttles.length === 0 || travelling.has(id))
+  const travellers = participants.filter(
+    ({ id, category }) => shuttles.length === 0 || travelling.has(id) || category === "STAFF",
+  )
   const parties = [...groupedBy(travellers, (person) => partyName(person, people))]
   return (riders) => {
     const names = parties

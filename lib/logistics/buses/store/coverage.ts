@@ -9,7 +9,7 @@ import type { BusPart } from "../facts"
 import { busesOf } from "../queries/buses"
 import { offersFor } from "../rules/offers"
 import { staysAway } from "../rules/pick-ups"
-import { absentRiders, stillToCome } from "../rules/shuttles"
+import { absentRiders, lackingBus, stillToCome } from "../rules/shuttles"
 import { offerText } from "../rules/words"
 import type { BusContext } from "../schema"
 import { OWN_WAY } from "../schema/inputs"
@@ -28,6 +28,8 @@ function read(
   const coming = stillToCome(buses.shuttles, toMinutes(now))
   const shown = buses.shuttles.filter(({ meeting }) => !day || overlaps(meeting, day))
   const holes = new Set(shown.filter((shuttle) => coming.includes(shuttle)).flatMap(({ withoutBus }) => withoutBus))
+  const isOver = !shown.some((shuttle) => coming.includes(shuttle))
+  const unserved = new Set(isOver ? lackingBus(shown) : [])
   const riding = new Set(shown.flatMap(({ runs }) => runs.flatMap(({ riders }) => riders)))
   const crowded = new Set(
     shown
@@ -46,9 +48,10 @@ function read(
     ...(fetched.length > 0 ? [t("cover.pickUpsLeft", { count: fetched.length })] : []),
   ]
   return {
-    coverOf: (id) => (holes.has(id) ? "hole" : crowded.has(id) ? "waiting" : riding.has(id) ? "has" : "none"),
+    coverOf: (id) =>
+      holes.has(id) ? "hole" : crowded.has(id) || unserved.has(id) ? "waiting" : riding.has(id) ? "has" : "none",
     textOf(id) {
-      if (holes.has(id)) return t("withoutBus")
+      if (holes.has(id) || unserved.has(id)) return t("withoutBus")
       if (crowded.has(id)) return t("cover.overfull")
       const names = shown.flatMap(({ runs }) =>
         runs.filter(({ riders }) => riders.includes(id)).map(({ bus }) => bus.name),

@@ -32,7 +32,7 @@ async function registersOf(
     const { entries } = await readLog(meetingId, 0, tx)
     const came = [...replay(entries, endedAt?.getTime() ?? null)].filter(([, { arrived }]) => arrived).map(([id]) => id)
     if (!start || came.length === 0) continue
-    if (endedAt) kept.push({ day: dayOf(start, zone), came, due: memberIds })
+    if (endedAt) kept.push({ day: dayOf(start, zone), meetingId, startsAt: start, came, due: memberIds })
     else if (meeting) open.push({ meetingId, title: meeting.title })
   }
   return { kept, open }

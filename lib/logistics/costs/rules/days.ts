@@ -14,7 +14,13 @@ export type ExpectedPeople = {
 /** Participation ids by ISO day. */
 export type PeopleByDay = ReadonlyMap<string, ReadonlySet<string>>
 /** One register: who was checked in, and who had to be. */
-export type KeptRegister = { readonly day: string; readonly came: readonly string[]; readonly due: readonly string[] }
+export type KeptRegister = {
+  readonly day: string
+  readonly meetingId: string
+  readonly startsAt: Date
+  readonly came: readonly string[]
+  readonly due: readonly string[]
+}
 /** A meeting with check-ins that is not closed. Who had to be there is settled only then, so they do not count yet. */
 export type OpenRegister = { readonly meetingId: string; readonly title: string }
 
@@ -57,9 +63,17 @@ export function realDays(planned: PeopleByDay, registers: readonly KeptRegister[
   )
 }
 
-/** Who was expected on a day, without leave, and does not count for it. */
-export const uncheckedIn = (planned: PeopleByDay, real: PeopleByDay): ReadonlySet<string> =>
-  new Set([...planned].flatMap(([day, expected]) => [...expected].filter((id) => !real.get(day)?.has(id))))
+/** Who had to be at a meeting, without leave from it, and does not count for its day. */
+export const uncheckedIn = (
+  registers: readonly KeptRegister[],
+  real: PeopleByDay,
+  presence: Presence,
+): ReadonlySet<string> =>
+  new Set(
+    registers.flatMap(({ day, due, meetingId, startsAt }) =>
+      whoComes(due, presence, { meetingId, startsAt }).filter((id) => real.get(day)?.has(id) === false),
+    ),
+  )
 
 export const daysOfPerson = (days: PeopleByDay, id: string): number =>
   [...days.values()].filter((people) => people.has(id)).length

@@ -119,11 +119,11 @@ function subsidyLines(
 
 /** Those whom the registers leave out. With person-days entered by hand, only the number of people still rests on them. */
 function uncheckedLines(
-  { participants, claims, account }: CostSources,
-  planned: PeopleByDay,
+  { participants, claims, account, presence }: CostSources,
+  registers: readonly KeptRegister[],
   real: PeopleByDay,
 ): CostLine[] {
-  const unchecked = uncheckedIn(planned, real)
+  const unchecked = uncheckedIn(registers, real, presence)
   const people = participants.filter(
     ({ id }) => unchecked.has(id) && (account.personDays === null || daysOfPerson(real, id) === 0),
   )
@@ -207,7 +207,7 @@ export function realCosts(sources: CostSources, { registers, trips }: Happened):
       ...line,
       estimated: assumed.some(({ participationId }) => participationId === line.participationId),
     })),
-    ...uncheckedLines(sources, planned, days),
+    ...uncheckedLines(sources, registers, days),
   ]
   const daysEstimated = account.personDays === null && [...days.keys()].some((day) => !attended.has(day))
   return { people, personDays: account.personDays ?? personDays, daysEstimated, quota, lines }

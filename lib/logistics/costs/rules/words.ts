@@ -2,8 +2,8 @@ import type { Say } from "next-intl"
 import type { Participant } from "@/lib/core/people/schema"
 import type { Locale } from "@/lib/kernel/locale"
 import { yuanText } from "@/lib/kernel/money"
-import { type CostAccount, type CostFigures, type CostLine, type CostPart, QUOTA_PARTS } from "../schema"
-import { againstQuota, fenIn, officeFenOf, uncheckedOf } from "./sums"
+import { type CostFigures, type CostLine, type CostPart, QUOTA_PARTS } from "../schema"
+import { againstQuota, fenIn, officeFenOf } from "./sums"
 
 /** A figure or its label, with the mark of an estimate if it is one. */
 export const markedEstimate = (text: string, estimated: boolean | undefined, t: Say<"costs">): string =>
@@ -59,20 +59,6 @@ export const isShownSum = (key: string, columns: readonly CostFigures[]): boolea
   key === "outside"
     ? columns.some(({ lines }) => lines.some(({ part }) => part === key))
     : key !== "over" || columns.some((figures) => againstQuota(figures).over > 0)
-
-/** The label of a row of a summary, marked if its figure leaves out people without a check-in. `key`: that of `sumRows`, people or personDays. */
-export function markedUnchecked(
-  { key, label, estimated }: { readonly key: string; readonly label: string; readonly estimated?: boolean },
-  { lines }: CostFigures,
-  { personDays }: CostAccount,
-  t: Say<"costs">,
-): string {
-  const ofHeads = personDays === null ? ["people", "personDays", "ceiling", "left", "over"] : ["people"]
-  const part = key === "subsidy" ? key : ofHeads.includes(key) ? "other" : null
-  return part && uncheckedOf(lines, part).length > 0
-    ? t("unchecked.marked", { text: label, estimated: String(estimated === true) })
-    : markedEstimate(label, estimated, t)
-}
 
 export type SubsidyRow = {
   id: string

@@ -24,7 +24,6 @@ import {
   isShownSum,
   lineWords,
   markedEstimate,
-  markedUnchecked,
   shownLines,
   subsidyRows,
   sumRows,
@@ -110,8 +109,6 @@ function statementBlocks(
   const stages: Stage[] = stage === "budget" ? ["budget"] : ["budget", "settlement"]
   const sums = stages.map((own) => sumRows(figuresOf(own), t))
   const cell = (fen: number | null | undefined) => (typeof fen === "number" ? money(fen) : "—")
-  const marked = (key: string, label: string, estimated?: boolean): string =>
-    markedUnchecked({ key, label, estimated }, figuresOf(stage), costs.account, t)
   const facts: [string, string][] = [
     [t("preparedBy"), office],
     [t("meetingClass"), isOfClass ? t("classes", { number: costs.account.meetingClass }) : ""],
@@ -135,12 +132,10 @@ function statementBlocks(
       t("summary"),
       [[t("what"), 16], ...stages.map((own): [string, number] => [t(`stages.${own}`), 10])],
       [
-        [marked("people", t("people")), ...stages.map((own) => figuresOf(own).people)],
-        [marked("personDays", t("personDays"), daysEstimated), ...stages.map((own) => figuresOf(own).personDays)],
+        [t("people"), ...stages.map((own) => figuresOf(own).people)],
+        [markedEstimate(t("personDays"), daysEstimated, t), ...stages.map((own) => figuresOf(own).personDays)],
         ...sumRows(figuresOf(stage), t).flatMap(({ key, label }, at) =>
-          isShownSum(key, stages.map(figuresOf))
-            ? [[marked(key, label), ...sums.map((rows) => cell(rows[at]?.fen))]]
-            : [],
+          isShownSum(key, stages.map(figuresOf)) ? [[label, ...sums.map((rows) => cell(rows[at]?.fen))]] : [],
         ),
       ],
     ),

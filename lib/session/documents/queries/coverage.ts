@@ -19,6 +19,8 @@ async function read({ event, locale, day, now }: CoverageInput, { plan, stages, 
   const meetings = meetingsOnDay(plan.meetings, day)
   const shown = new Set(meetings.map(({ id }) => id))
   const toCome = new Set(meetings.flatMap(({ id, to }) => (to > toMinutes(now) ? id : [])))
+  // Once all are over, what was never printed still gets no tick.
+  const counted = toCome.size > 0 ? toCome : shown
   const [records, stale] =
     papers.withCards.length > 0 ? await Promise.all([printedRecords(event.id), staleMeetings(event)]) : [[], []]
   const printed = new Set(
@@ -28,18 +30,24 @@ async function read({ event, locale, day, now }: CoverageInput, { plan, stages, 
   )
   const unprinted = new Set(
     stages.flatMap(({ meetingId, rostrum }) =>
-      toCome.has(meetingId) && !papers.withCards.includes(meetingId) ? rostrum.map(({ id }) => id) : [],
+      counted.has(meetingId) && !papers.withCards.includes(meetingId) ? rostrum.map(({ id }) => id) : [],
     ),
   )
-  for (const { meetingId, id } of papers.withoutCard) if (toCome.has(meetingId)) unprinted.add(id)
+  for (const { meetingId, id } of papers.withoutCard) if (counted.has(meetingId)) unprinted.add(id)
   const missing = groupedBy(
     stale.flatMap(({ meetingId, title, cards }) =>
-      toCome.has(meetingId) ? cards.print.map(({ card }) => ({ id: card.id, meetingId, title })) : [],
+      counted.has(meetingId) ? cards.print.map(({ card }) => ({ id: card.id, meetingId, title })) : [],
     ),
     ({ id }) => id,
   )
   const coverOf = (id: string): Cover =>
-    missing.has(id) ? "hole" : unprinted.has(id) ? "waiting" : printed.has(id) ? "has" : "none"
+    missing.has(id) && toCome.size > 0
+      ? "hole"
+      : missing.has(id) || unprinted.has(id)
+        ? "waiting"
+        : printed.has(id)
+          ? "has"
+          : "none"
   const t = wordsFor(locale, "coverage")
   return {
     coverOf,

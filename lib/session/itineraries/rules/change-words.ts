@@ -141,8 +141,10 @@ export function changeWords(
   return t(title === "" ? "line" : "lineOfMeeting", { title, what: compared === "" ? label : `${label} ${compared}` })
 }
 
-/** A later change with the same key makes this one void. What a late change says in its own words has none. */
+/** A later change with the same key makes this one void. */
 export const changeKey = (change: Change): string | undefined =>
   "meetingId" in change
     ? `${change.code.replace(/^(seat)_\w+|^(meeting)_(?!renamed)\w+/, "$1$2")} ${change.meetingId}`
-    : undefined
+    : change.code === "late_change"
+      ? change.about
+      : undefined

@@ -71,6 +71,7 @@ const changeV1 = z.discriminatedUnion("code", [
     code: z.literal("late_change"),
     words: z.record(z.string(), z.string()),
     about: z.string().optional(),
+    forAll: z.boolean().optional(),
     changeId: z.string().optional(),
   }),
 ])

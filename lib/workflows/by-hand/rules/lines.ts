@@ -1,6 +1,6 @@
 import { stillToSay } from "@/lib/core/notices/rules/by-hand"
 import { recipientNames } from "@/lib/core/notices/rules/names"
-import type { HandCall, HandMessage } from "@/lib/core/notices/schema/by-hand"
+import type { HandCall, HandMessage, HandWords } from "@/lib/core/notices/schema/by-hand"
 import { importanceOf } from "@/lib/core/people/rules/heads"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { HandLine, Matter } from "../schema"
@@ -14,6 +14,13 @@ export const isWaiting = ({ how, hasLapsed }: HandMessage): boolean => how === n
 
 export const isLapsed = ({ how, hasLapsed }: HandMessage): boolean => how === null && hasLapsed
 
+/** A first notice to everybody is told in a group by its days (a line for all that is about no change), without anybody's seat or bed. */
+function owedOf({ lines }: HandWords, unsaid: readonly string[]): HandWords["lines"] {
+  const forAll = lines.filter(({ audience, about }) => audience === "all" && !about)
+  if (forAll.length > 0) return forAll.filter(({ text }) => unsaid.includes(text))
+  return unsaid.map((text) => lines.find((line) => line.text === text) ?? { text })
+}
+
 /** One line for each person and subject, from messages that wait, oldest first. A reminder does not replace the notice that it asks about. */
 export function linesOf(waiting: readonly HandMessage[]): HandLine[] {
   const subjects = groupedBy(waiting, ({ participationId, subject }) => `${participationId} ${subject}`)
@@ -22,13 +29,11 @@ export function linesOf(waiting: readonly HandMessage[]): HandLine[] {
     const newest = news.at(-1) ?? own.at(-1)
     if (!newest) return []
     const urgent = own.some((message) => message.urgent)
-    const earlier = newest.isWhole
-      ? []
-      : stillToSay(news.map(({ words }) => words))
-          .slice(0, -1)
-          .flat()
+    const unsaid = newest.isWhole ? [] : stillToSay(news.map(({ words }) => words)).slice(0, -1)
+    const earlier = unsaid.flat()
+    const owed = news.flatMap(({ words }, at) => owedOf(words, unsaid[at] ?? []))
     const missed = news.length < 2 ? "nothing" : news[0]?.words.isFirst ? "all" : "change"
-    return { ...newest, urgent, keys: own.map(({ key }) => key), earlier, missed }
+    return { ...newest, urgent, keys: own.map(({ key }) => key), earlier, owed, missed }
   })
 }
 

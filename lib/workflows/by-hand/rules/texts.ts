@@ -12,6 +12,7 @@ type Say = Translator<"byHand">
 const FOR_SEVERAL = ["notice", "reminder", "delay", "buses", "meals"]
 /** Characters of changes by name that a group is asked to read. */
 const MOST_BY_NAME = 1500
+const ANNOUNCES_LINES = /[：:]$/
 
 const joined = (parts: readonly string[]): string => parts.filter((part) => part !== "").join("\n")
 const textsOf = ({ lines }: HandWords): string[] => lines.map(({ text }) => text)
@@ -46,7 +47,7 @@ export function sayTo(line: HandLine, t: Say, common?: readonly string[]): strin
   return joined([
     common ? "" : bodyOf(words),
     ...textsOf(words).filter((text) => !common?.includes(text)),
-    ...line.earlier.map((text) => t("text.earlier", { text })),
+    ...line.earlier.filter((text) => !common?.includes(text)).map((text) => t("text.earlier", { text })),
   ])
 }
 
@@ -106,22 +107,39 @@ function byName(readers: readonly HandLine[], textsTo: (line: HandLine) => strin
   )
 }
 
-/** The text for a group. It has no link, and names people only for a change of their schedule or a missing answer. */
+/** The sentences that need no names, each once, and first those that concern most people. */
+function forAll(lines: HandWords["lines"]): string[] {
+  const alike = groupedBy(
+    lines.filter(({ audience }) => audience === "all"),
+    ({ text }) => text,
+  )
+  return [...alike].sort(([, a], [, b]) => b.length - a.length).map(([text]) => text)
+}
+
+/** The text for a group. It has no link, and names people only for a change of their own schedule or a missing answer. */
 export function groupText(matter: Matter, t: Say): SharedText | null {
   const shared = sharedPart(matter, t)
   if (!shared) return null
-  const { words, common, readers, ownOf } = shared
+  const { words, readers, ownOf } = shared
   const nameOf = namerOf(matter)
   const newsOf: typeof ownOf = (line) => (words.isFirst ? [] : ownOf(line))
-  const nameable = readers.filter((line) => line.earlier.length === 0 && newsOf(line).every(({ about }) => about))
-  const changes = byName(nameable, (line) => newsOf(line).map(({ text }) => text), nameOf, t)
-  const fits = changes.join("").length <= MOST_BY_NAME
-  const covers = fits ? nameable : nameable.filter((line) => newsOf(line).length === 0)
+  const common = [
+    ...new Set([...shared.common, ...forAll(readers.flatMap(newsOf)), ...forAll(readers.flatMap(({ owed }) => owed))]),
+  ]
+  const leftOf: typeof ownOf = (line) => [...line.owed, ...newsOf(line)].filter(({ text }) => !common.includes(text))
+  const nameable = (line: HandLine): string[] =>
+    leftOf(line).flatMap(({ text, about, audience }) => (about && audience !== "own" ? text : []))
+  const named = byName(readers, nameable, nameOf, t)
+  const changes = named.join("").length <= MOST_BY_NAME ? named : []
+  const covers = readers.filter((line) => leftOf(line).length === (changes.length > 0 ? nameable(line).length : 0))
+  const opening =
+    readers[0]?.kind === "reminder" ? t("text.silent", { names: namesOf(readers, nameOf) }) : bodyOf(words)
+  if (common.length + changes.length === 0 && ANNOUNCES_LINES.test(opening)) return null
   const text = joined([
     headOf(words, t),
-    readers[0]?.kind === "reminder" ? t("text.silent", { names: namesOf(readers, nameOf) }) : bodyOf(words),
+    opening,
     ...common,
-    ...(fits ? changes : []),
+    ...changes,
     covers.length < readers.length ? t("text.oneByOne") : "",
     askFor(words, "group", t),
     ...words.signature,
@@ -133,11 +151,13 @@ export function groupText(matter: Matter, t: Say): SharedText | null {
 export function unitTexts(matter: Matter, t: Say): (SharedText & { unit: string })[] {
   const shared = sharedPart(matter, t)
   if (!shared) return []
-  const { words, common, readers, ownOf } = shared
+  const { words, readers, ownOf } = shared
   const nameOf = namerOf(matter)
-  const textsTo = (line: HandLine): string[] => [...line.earlier, ...ownOf(line).map(({ text }) => text)]
   const units = [...groupedBy(readers, ({ groupName, unit }) => groupName || unit)].filter(([unit]) => unit !== "")
   return units.map(([unit, covers]) => {
+    const common = [...new Set([...shared.common, ...forAll(covers.flatMap((line) => [...ownOf(line), ...line.owed]))])]
+    const textsTo = (line: HandLine): string[] =>
+      [...line.earlier, ...ownOf(line).map(({ text }) => text)].filter((text) => !common.includes(text))
     const text = joined([
       t("text.greeting", { name: unit }),
       headOf(words, t),

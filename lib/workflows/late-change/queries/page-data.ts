@@ -5,6 +5,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { groupsOf } from "@/lib/core/people/queries/participants"
 import type { GroupRow } from "@/lib/core/people/schema"
 import type { Bar } from "@/lib/core/presence/schema"
+import { plainRooms } from "@/lib/core/venues/queries/rooms"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId } from "@/lib/kernel/actor"
@@ -33,6 +34,8 @@ export type ChangePlaces = {
   readonly meetings: readonly { readonly id: string; readonly title: string; readonly startsAt: string }[]
   /** Rooms of the event's meetings. */
   readonly rooms: readonly { readonly id: string; readonly name: string }[]
+  /** The rooms to which a meeting may move. The preview says whether one is free. */
+  readonly allRooms: ChangePlaces["rooms"]
   /** Halls with a seating plan. */
   readonly halls: readonly { readonly id: string; readonly name: string }[]
 }
@@ -121,6 +124,7 @@ async function changePlaces(eventId: string, now: Date): Promise<ChangePlaces> {
       startsAt ? { id, title, startsAt: startsAt.toISOString() } : [],
     ),
     rooms: [...rooms.values()],
+    allRooms: (await plainRooms()).map((room) => ({ id: room.id, name: roomTitle(room) })),
     halls: plans.map(({ hall }) => ({ id: hall.id, name: nameOf(hall.room) })),
   }
 }

@@ -1,12 +1,13 @@
 import { routedPeople } from "@/lib/core/channels/queries"
 import type { Told, Writing } from "@/lib/core/contracts/change"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { pick } from "@/lib/kernel/pick"
 import { isSame } from "@/lib/kernel/same"
 import { inEveryLanguage } from "@/lib/kernel/worded"
 import { db } from "@/lib/platform/db"
 import { differenceWords } from "@/lib/session/itineraries/queries/arrangements"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
-import { differencesOf } from "@/lib/session/itineraries/rules/arrangements"
+import { type Difference, differencesOf } from "@/lib/session/itineraries/rules/arrangements"
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { newsOfVersion, type VersionStep } from "../rules/addressees"
@@ -29,9 +30,23 @@ export async function movedWithMeetings(reading: Reading, before: PlanSnapshot, 
       await read({ ...reading, plan: unmoved }),
       await read({ ...reading, plan: after }),
     )
+    const sentences = groupedBy([...differences.values()].flat(), ({ key }) => key)
+    // A ride names its bus. A meal that is served in waves does not say who eats when.
+    const isAlike = ([first, ...others]: readonly Difference[]): boolean =>
+      others.every(({ sentence }) => isSame(sentence, first?.sentence))
+    const forAll = new Set(
+      [...sentences].flatMap(([key, all]) =>
+        key.startsWith("ride ") || (key.startsWith("meal ") && isAlike(all)) ? key : [],
+      ),
+    )
     for (const [id, own] of differences)
       for (const difference of known.has(id) ? own : [])
-        lines.push({ id, about: difference.key, words: inEveryLanguage((locale) => lineOf(difference, locale)) })
+        lines.push({
+          id,
+          about: difference.key,
+          forAll: forAll.has(difference.key),
+          words: inEveryLanguage((locale) => lineOf(difference, locale)),
+        })
   }
   return lines
 }

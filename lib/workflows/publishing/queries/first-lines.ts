@@ -7,7 +7,7 @@ import { type Arranged, differenceWords, type PublishedReading } from "@/lib/ses
 import type { Arrangements } from "@/lib/session/itineraries/rules/arrangements"
 import type { Change, ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { ARRANGEMENTS } from "@/lib/workflows/nouns/answers/arrangements"
-import { ownPartLines } from "../rules/first-mail"
+import { type FirstLine, ownPartLines } from "../rules/first-mail"
 
 /** So many of a noun's arrangements are named: the meals of a day, or a pick-up with the first ride and its way back. */
 const FIRST = 3
@@ -24,7 +24,7 @@ export async function arrangedInUse(tx: Tx): Promise<Arranged[]> {
 export const isInFirstLines = (change: Change): boolean =>
   change.code === "late_change" && (change.about === "bed" || change.about === "bus")
 
-type FirstLines = (participationId: string, entries: readonly ItineraryEntry[], locale: Locale) => string[]
+type FirstLines = (participationId: string, entries: readonly ItineraryEntry[], locale: Locale) => FirstLine[]
 
 /** What is personal in somebody's first notice: seat, chair, speeches, bed, bus and meals. Callers check permissions. */
 export async function firstLinesOf(reading: PublishedReading): Promise<FirstLines> {
@@ -41,10 +41,12 @@ export async function firstLinesOf(reading: PublishedReading): Promise<FirstLine
   return (id, entries, locale) => [
     ...ownPart(id, entries, wording(locale)),
     ...nouns.flatMap(({ arrangements, lineOf }) =>
-      (arrangements.get(id) ?? []).slice(0, FIRST).map(({ sentence }) => lineOf({ sentence, news: "given" }, locale)),
+      (arrangements.get(id) ?? [])
+        .slice(0, FIRST)
+        .map(({ key, sentence }) => ({ text: lineOf({ sentence, news: "given" }, locale), about: key })),
     ),
     ...(nouns.some(({ arrangements }) => (arrangements.get(id)?.length ?? 0) > FIRST)
-      ? [wording(locale).t("published.further")]
+      ? [{ text: wording(locale).t("published.further") }]
       : []),
   ]
 }

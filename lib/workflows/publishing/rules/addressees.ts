@@ -1,5 +1,8 @@
 import { addDays } from "date-fns"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
+import type { LineAudience } from "@/lib/core/notices/schema/by-hand"
+import { groupedBy } from "@/lib/kernel/grouped"
+import { dayOf } from "@/lib/kernel/zoned"
 import type { Change, PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { occasionsOf } from "./meeting-notice"
 
@@ -43,4 +46,36 @@ export function newsOfVersion(
   const toCome = new Set(meetings.filter(({ endsAt }) => endsAt && new Date(endsAt) > now).map(({ id }) => id))
   const isNews = (change: Change): boolean => !("meetingId" in change) || toCome.has(change.meetingId)
   return new Map([...changes].map(([id, own]) => [id, own.filter(isNews)] as const).filter(([, own]) => own.length > 0))
+}
+
+/** Changes of a meeting itself, which are the same for all who take part. */
+const OF_MEETING: readonly Change["code"][] = [
+  "time_changed",
+  "room_changed",
+  "meeting_cancelled",
+  "meeting_renamed",
+  "dress_changed",
+  "note_changed",
+]
+
+/** Who may read a change in a group. A title does not say who is meant where a meeting of the same title and day stays as it is. */
+export function audiencesIn({ after, changes }: VersionStep): (change: Change) => LineAudience | undefined {
+  const changed = new Set(
+    [...changes.values()]
+      .flat()
+      .flatMap((change) => ("meetingId" in change && OF_MEETING.includes(change.code) ? change.meetingId : [])),
+  )
+  const namesakes = groupedBy(
+    after.meetings,
+    ({ title, startsAt }) => `${title} ${startsAt && dayOf(new Date(startsAt), after.event.zone)}`,
+  )
+  const clear = new Set(
+    [...namesakes.values()].flatMap((all) =>
+      all.every(({ id, cancelled }) => cancelled || changed.has(id)) ? all.map(({ id }) => id) : [],
+    ),
+  )
+  return (change) => {
+    if (change.code === "late_change") return change.forAll ? "all" : "own"
+    return "meetingId" in change && OF_MEETING.includes(change.code) && clear.has(change.meetingId) ? "all" : undefined
+  }
 }

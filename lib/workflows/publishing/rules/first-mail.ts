@@ -57,13 +57,16 @@ export function firstMeetingLines(
   ]
 }
 
+/** `about`: the key of the change that would make it void. */
+export type FirstLine = { readonly text: string; readonly about?: string }
+
 type Wording = { readonly locale: Locale; readonly t: Translator<"notices">; readonly changes: Translator<"changes"> }
 
 /** Words a person's own part in the meetings to come: whom they stand in for, their first seat, and each meeting that they chair or speak at. */
 export function ownPartLines(
   plan: PlanSnapshot,
   now: Date,
-): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording) => string[] {
+): (participationId: string, entries: readonly ItineraryEntry[], wording: Wording) => FirstLine[] {
   const toCome = plan.meetings
     .flatMap((meeting) => (meeting.startsAt && !meeting.cancelled ? { meeting, from: new Date(meeting.startsAt) } : []))
     .filter(({ from }) => from > now)
@@ -76,7 +79,7 @@ export function ownPartLines(
     )
     const seat = seated?.seat && seatWords(seated.seat, changes)
     const seatLine =
-      seat && t(seated === nextEntry(entries, now) ? "meeting.seat" : "published.seatAt", { seat, title: seated.title })
+      seat && t(plan.meetings.length === 1 ? "meeting.seat" : "published.seatAt", { seat, title: seated.title })
     const own = new Map(entries.map((entry) => [entry.meetingId, entry]))
     const roles = toCome.flatMap(({ meeting, from, speeches }) => {
       const { role, away } = own.get(meeting.id) ?? {}
@@ -85,9 +88,18 @@ export function ownPartLines(
       if (away || (!speaks && role !== "CHAIR")) return []
       const values = { title: meeting.title, time: dayAndTime(from, plan.event.zone, locale) }
       return [
-        ...(role === "CHAIR" ? [t("published.chairs", values)] : []),
+        ...(role === "CHAIR" ? [{ text: t("published.chairs", values), about: `role_changed ${meeting.id}` }] : []),
         ...(speaks
-          ? [t("published.speaks", { ...values, count: items.length, items: speechWords(items, changes, locale) })]
+          ? [
+              {
+                text: t("published.speaks", {
+                  ...values,
+                  count: items.length,
+                  items: speechWords(items, changes, locale),
+                }),
+                about: `speech_changed ${meeting.id}`,
+              },
+            ]
           : []),
       ]
     })
@@ -97,6 +109,10 @@ export function ownPartLines(
     const names = [
       ...new Set(absent.flatMap(({ participationId }) => listedAs(plan.people, participationId)?.name ?? [])),
     ]
-    return [...names.map((name) => t("published.standsFor", { name })), ...(seatLine ? [seatLine] : []), ...roles]
+    return [
+      ...names.map((name) => ({ text: t("published.standsFor", { name }) })),
+      ...(seatLine ? [{ text: seatLine, about: `seat ${seated.meetingId}` }] : []),
+      ...roles,
+    ]
   }
 }

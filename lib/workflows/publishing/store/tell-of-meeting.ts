@@ -49,11 +49,12 @@ export async function tellOfMeeting({ tx, actor, event, now }: Writing, publishi
         changes: [...changes],
         afresh:
           first && !away.has(participationId)
-            ? { ...first.words, lines: first.linesOf(participationId, entries, DEFAULT_LOCALE) }
+            ? { ...first.words, lines: first.linesOf(participationId, entries, DEFAULT_LOCALE).map(({ text }) => text) }
             : undefined,
         about: firstLines ? [] : own.map(changeKey),
+        audience: firstLines ? [] : own.map(({ code }) => (code === "late_change" ? "own" : undefined)),
         lines: (locale) => [
-          ...(firstLines?.(participationId, entries, locale) ?? []),
+          ...(firstLines?.(participationId, entries, locale) ?? []).map(({ text }) => text),
           ...own.map((change) => changeWords(change, wordsFor(locale, "changes"), event.zone, locale)),
         ],
         short: (locale) =>

@@ -1,7 +1,7 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { publishedWords } from "@/lib/core/notices/rules/published"
 import { createNotice, type NoticeCopy } from "@/lib/core/notices/store/create"
-import type { Locale } from "@/lib/kernel/locale"
+import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { Recent } from "@/lib/kernel/recent"
 import { perLanguage, wordsFor } from "@/lib/platform/messages"
 import { changeKey, changeWords, startsOf } from "@/lib/session/itineraries/rules/change-words"
@@ -9,7 +9,7 @@ import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import type { PersonalVersion } from "@/lib/session/itineraries/rules/sequence"
 import type { Change, ItineraryEntry } from "@/lib/session/itineraries/schema"
 import { firstLinesOf, isInFirstLines } from "../queries/first-lines"
-import type { VersionStep } from "../rules/addressees"
+import { audiencesIn, type VersionStep } from "../rules/addressees"
 import { datesLine, firstBody, firstMeetingLines, nextEntry, openingOf } from "../rules/first-mail"
 
 /** A version that is being published. `parts`: the schedules that were written anew. */
@@ -41,6 +41,7 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
   const dates = perLanguage((locale) => datesLine(event, locale, notices(locale)))
   const firstLines = [...addressees.values()].some(isNewcomer) ? await firstLinesOf({ tx, event, plan, now }) : null
   const opening = number === 1 ? openingOf(plan, now) : undefined
+  const audienceOf = audiencesIn(publishing)
   const copies = [...addressees].map(([participationId, changes]): NoticeCopy => {
     const entries = parts.get(participationId)?.entries ?? []
     const copy = { participationId, changes: [...changes] }
@@ -49,13 +50,25 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
       return {
         ...copy,
         about: changes.map(changeKey),
+        audience: changes.map(audienceOf),
         lines: (locale) => linesOf(changes, locale),
         short: () => ({ kind: "change" }),
       }
     const next = nextEntry(entries, now)
     const remarks = changes.slice(1).filter((change) => !isInFirstLines(change))
+    const firstMeeting = (locale: Locale): string[] =>
+      next && next.meetingId !== opening?.id ? firstMeetingLines(next, event.zone, locale, notices(locale)) : []
+    const about = [
+      ...firstLines(participationId, entries, DEFAULT_LOCALE).map((line) => line.about),
+      ...remarks.map(changeKey),
+    ]
     return {
       ...copy,
+      about,
+      audience: [
+        number === 1 ? "all" : "own",
+        ...[...firstMeeting(DEFAULT_LOCALE), ...about].map(() => "own" as const),
+      ],
       // They have had no earlier version that could have changed.
       words:
         number === 1
@@ -64,11 +77,11 @@ export async function tellOfSession({ tx, actor, event, now }: Writing, publishi
               title: notices(locale)("published.joinedTitle"),
               body: notices(locale)("published.joined", { event: event.title }),
             }),
-      essentials: (locale) => [
-        dates(locale),
-        ...(next && next.meetingId !== opening?.id ? firstMeetingLines(next, event.zone, locale, notices(locale)) : []),
+      essentials: (locale) => [dates(locale), ...firstMeeting(locale)],
+      lines: (locale) => [
+        ...firstLines(participationId, entries, locale).map(({ text }) => text),
+        ...linesOf(remarks, locale),
       ],
-      lines: (locale) => [...firstLines(participationId, entries, locale), ...linesOf(remarks, locale)],
       short: (locale) =>
         next?.room
           ? {

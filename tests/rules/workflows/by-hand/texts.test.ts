@@ -133,3 +133,24 @@ test("namesakes are named with their units, and the signature stands once, at th
   )
   expect(groupText(matter, t)?.text).toMatch(/请参加。\n王建军（水利局）：3排\n请在群内[^\n]*\n办公室$/)
 })
+
+test("a group gets no text that announces changes and has none", () => {
+  const [matter] = matters(message("张", "1", ["您的房间已退"]), message("李", "1", ["张不再乘车"]))
+  expect(groupText(matter, t)).toBeNull()
+})
+
+test("a change by name names all whom it concerns, also those who have more to hear", () => {
+  const [matter] = matters(
+    message("张", "1", ["会=增加座谈会", "您的房间已退"]),
+    message("李", "1", ["会=增加座谈会"]),
+    message("王", "1", ["座=改坐3排"]),
+  )
+  const shared = groupText(matter, t)
+  expect(shared?.text).toContain("张、李：增加座谈会")
+  expect(shared?.covers.map(({ name }) => name)).toEqual(["李", "王"])
+})
+
+test("the seat at a meeting that is called off is not told", () => {
+  const lines = linesOf([message("张", "1", ["seat a=3排", "seat b=4排"]), message("张", "2", ["meeting a=取消"])])
+  expect(lines[0].earlier).toEqual(["4排"])
+})

@@ -200,9 +200,7 @@ test("people without a check-in or leave are a gap, and the signed papers mark w
     const printed = await printCosts(admin, { eventId, paper, format: "pdf" }, { now: AFTER, locale: "zh-CN" })
     return (await textInFile(Buffer.from(must(paper, printed).bytes))).replace(/\s/g, "")
   }
-  expect(await text("settlement")).toMatch(
-    /超出定额的原因房价上涨.*人数（签到不全）43.*超出定额（签到不全）[^-]*2,752\.50.*城关镇代表团1人/,
-  )
+  expect(await text("settlement")).toMatch(/超出定额的原因房价上涨.*人数43.*超出定额[^-]*2,752\.50.*城关镇代表团1人/)
   expect(await text("budget")).toContain("编制单位县人大办")
   expect(await text("subsidies")).toMatch(/孙立.*0\.00不发放.*未计补贴/)
   must("deleting", await deleteEvent(admin, eventId))
@@ -237,7 +235,7 @@ test("a missing check-in costs its own day, and a meeting that is not closed is 
     { eventId, paper: "settlement", format: "pdf" },
     { now: AFTER, locale: "zh-CN" },
   )
-  expect.soft(await textInFile(Buffer.from(must("paper", paper).bytes))).toContain("人天数（估算，签到不全）")
+  expect.soft(await textInFile(Buffer.from(must("paper", paper).bytes))).toContain("人天数（估算）")
   const unclosed = {
     sentence: "开幕会议尚未登记散会，签到未计入。",
     href: `/events/${eventId}/attendance/${meetingId}`,
@@ -344,4 +342,28 @@ test("a meeting is budgeted from its plan, settled from what happened, and then 
     claims: [{ days: null }],
   })
   expect(codeOf(await deleteEvent(admin, same.eventId))).toBe("ok")
+})
+
+test("leave from one's only meeting of a day is leave, though others meet later that day", async () => {
+  const admin = await makeUser("记账员", "ADMINISTRATOR")
+  const details = { title: "年会", shortTitle: "", startsOn: "2027-01-12", endsOn: "2027-01-14", zone: "Asia/Shanghai" }
+  const { eventId } = must("event", await createEvent(admin, details))
+  const ids = await fill(eventId, { registerOn: ["13"] })
+  const { meetingId } = await db().register.findFirstOrThrow({ where: { eventId } })
+  const at = (time: string) => new Date(`2027-01-13T${time}+08:00`)
+  await db().meeting.createMany({
+    data: [
+      { id: meetingId, eventId, title: "全体会议", kind: "plenary", startsAt: at("09:00"), endsAt: at("11:00") },
+      { eventId, title: "主席团会议", kind: "plenary", startsAt: at("15:00"), endsAt: at("16:00") },
+    ],
+  })
+  must("account", await saveCostAccount(admin, costAccountInput.parse({ eventId, meetingClass: 3, subsidy: "120" })))
+  const unchecked = async () =>
+    (await costsFor(admin, eventId)).costs.present.settlement.lines.filter(({ kind }) => kind === "unchecked")
+  expect(await unchecked()).toMatchObject([{ quantity: 1 }])
+  const said = { saidAt: AFTER, seenVersion: 1, saidById: "", saidByName: "本人" }
+  await db().presence.create({
+    data: { ...said, participationId: ids[2], meetingId, answer: "LEAVE", decision: "APPROVED" },
+  })
+  expect(await unchecked()).toEqual([])
 })

@@ -61,11 +61,18 @@ export function addMeal({ eventId }: Session, day: string, name: string, time: s
 }
 
 /** One cell of the coverage table. */
-export async function coverOf(s: Session, column: string, name: string, day = ""): Promise<Cover | undefined> {
+export async function coverOf(
+  s: Session,
+  column: string,
+  name: string,
+  day = "",
+  now = NOW,
+): Promise<Cover | undefined> {
   forgetFindings(s.eventId)
   const { id, groupId, category } = await db().participation.findUniqueOrThrow({ where: { id: s.people[name] } })
   const view = { day, group: groupId ?? category, person: "" }
-  const { columns, groups } = (await coverageFor(s.organiser, s.eventId, view, when)) ?? expect.unreachable()
+  const { columns, groups } =
+    (await coverageFor(s.organiser, s.eventId, view, { ...when, now })) ?? expect.unreachable()
   const line = groups.flatMap(({ people }) => people).find((person) => person.id === id)
   return line?.cells[columns.findIndex(({ key }) => key === column)]?.cover
 }

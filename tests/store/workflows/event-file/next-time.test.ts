@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import type { UserActor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
+import { createAndArrangePlan } from "@/lib/seating/store/plan"
 import { behindLines, previewCopy } from "@/lib/workflows/event-file/queries/parts"
 import { nextTime } from "@/lib/workflows/event-file/schema/file"
 import { NAMED_TABLES } from "@/lib/workflows/event-file/schema/named-tables"
@@ -10,7 +11,7 @@ import words from "@/messages/zh-CN/workflows/eventFile.json"
 import { freshDatabase } from "@/tests/support/database"
 import { lateDesk } from "../late-change/desk"
 import { accepted, codeOf, NOW } from "../publishing/flow"
-import { at } from "../publishing/session"
+import { at, smallSession } from "../publishing/session"
 
 freshDatabase()
 const title = "云溪县第十九届人民代表大会第三次会议"
@@ -160,4 +161,24 @@ test("a day that only a late change had filled is not copied", async () => {
   )
   const copy = accepted(await copyEvent(organiser, { eventId, title, startsOn: "2030-01-16" }, NOW))
   expect(await db().event.findUnique({ where: { id: copy.eventId } })).toMatchObject({ endsOn: "2030-01-16" })
+})
+
+test("the delegations of a session with a term rotate, also in next year's copy", async () => {
+  const { eventId, organiser, opening } = await smallSession("rotating")
+  await db().seatingPlan.deleteMany({ where: { eventId } })
+  await db().event.update({
+    where: { id: eventId },
+    data: { settings: { term: "第十九届", sessionOfTerm: 1, sessionsInTerm: 3 } },
+  })
+  accepted(await createAndArrangePlan(organiser, eventId, opening))
+  const seatsIn = async (id: string) => {
+    const seats = await db().seatAssignment.findMany({
+      where: { plan: { eventId: id } },
+      include: { participation: { include: { person: true } } },
+    })
+    return seats.map(({ seatId, participation }) => `${participation.person.name} ${seatId}`).sort()
+  }
+  const next = accepted(await copyEvent(organiser, { eventId, title, startsOn: "2028-01-12" }, NOW))
+  expect(next.reseated).toEqual(["第一次全体会议"])
+  expect(await seatsIn(next.eventId)).not.toEqual(await seatsIn(eventId))
 })

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
 import { documentInput } from "@/lib/session/documents/schema"
 import { printDocument } from "@/lib/session/documents/store/print"
+import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
 import { printChange } from "@/lib/workflows/late-change/store/papers"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
@@ -255,4 +256,12 @@ it("prints no second card for those who only move, and counts their cards as up 
   const pages = (await textOf(bytes)).map(({ boxes }) => boxes.map(({ text }) => text).join(""))
   expect(pages.slice(1)).toEqual([expect.stringMatching(/换牌单.*王伟/)])
   expect(codeOf(await cards({ only: "changed" }))).toBe("nothing_changed")
+})
+
+it("a meeting can be moved to a room that the session does not use", async () => {
+  const { eventId, organiser } = late.session
+  const { venueId } = await db().room.findFirstOrThrow()
+  const { id } = await db().room.create({ data: { venueId, name: "第三会议室", capacity: 40 } })
+  const { places } = await changePageData(organiser, eventId, null, null, later(1))
+  expect([places.rooms, places.allRooms].map((rooms) => rooms.some((room) => room.id === id))).toEqual([false, true])
 })

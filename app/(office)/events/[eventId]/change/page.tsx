@@ -70,7 +70,10 @@ async function scopesOf(event: EventHead): Promise<Choice[]> {
 }
 
 /** Days, meetings, rooms and halls as options. */
-async function placesToChoose(event: EventHead, { meetings, rooms, halls }: ChangePlaces): Promise<PlaceChoices> {
+async function placesToChoose(
+  event: EventHead,
+  { meetings, rooms, allRooms, halls }: ChangePlaces,
+): Promise<PlaceChoices> {
   const locale = await currentLocale()
   const named = ({ id, name }: { id: string; name: string }): Choice => ({ value: id, label: name })
   const dayWords = (at: Date): string => dayLabel(at, event.zone, locale)
@@ -86,6 +89,7 @@ async function placesToChoose(event: EventHead, { meetings, rooms, halls }: Chan
       label: dayWords(instantOf(iso, "12:00", event.zone) ?? new Date(iso)),
     })),
     rooms: rooms.map(named),
+    allRooms: allRooms.map(named),
     halls: halls.map(named),
   }
 }

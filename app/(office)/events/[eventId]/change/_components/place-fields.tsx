@@ -77,7 +77,7 @@ export function PlaceFields({ what, address, places, scopes, onShow }: Props) {
             required
             onChange={(value) => setOwn({ ...own, from: value })}
           />
-          {pick("roomId", t("place.room"), places.rooms, t("place.sameRoom"))}
+          {pick("roomId", t("place.room"), places.allRooms, t("place.sameRoom"))}
         </>
       ) : null}
       {what === "hall" ? (

@@ -12,7 +12,7 @@ export type UndoAction = Action<typeof undoChangeInput, unknown>
 export type Choice = { readonly value: string; readonly label: string }
 
 /** What there is to choose from when a seat, a meeting's time or a room changes. */
-export type PlaceChoices = Readonly<Record<"days" | "rooms" | "halls", readonly Choice[]>> & {
+export type PlaceChoices = Readonly<Record<"days" | "rooms" | "allRooms" | "halls", readonly Choice[]>> & {
   readonly meetings: readonly (Choice & { readonly day: string; readonly from: string })[]
 }
 

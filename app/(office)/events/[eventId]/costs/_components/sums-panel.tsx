@@ -4,14 +4,14 @@ import { Panel } from "@/components/ui/panel"
 import { Scroller } from "@/components/ui/scroller"
 import type { EventCosts } from "@/lib/logistics/costs/queries/costs"
 import { againstQuota } from "@/lib/logistics/costs/rules/sums"
-import { isShownSum, markedUnchecked, sumRows } from "@/lib/logistics/costs/rules/words"
+import { isShownSum, sumRows } from "@/lib/logistics/costs/rules/words"
 import type { CostFigures } from "@/lib/logistics/costs/schema"
 import { useYuan } from "./money"
 
 const STRONG = ["capped", "all"]
 
 /** Budget and settlement side by side, each against its ceiling. Before the first day there is nothing to settle. */
-export function SumsPanel({ costs: { account, signed, present }, hasBegun }: { costs: EventCosts; hasBegun: boolean }) {
+export function SumsPanel({ costs: { signed, present }, hasBegun }: { costs: EventCosts; hasBegun: boolean }) {
   const t = useTranslations("costs")
   const yuan = useYuan()
   const budget = signed.settlement ? (signed.budget ?? present.budget) : present.budget
@@ -28,14 +28,12 @@ export function SumsPanel({ costs: { account, signed, present }, hasBegun }: { c
       label,
       cells: sums.map((own) => own[index]?.fen).map((fen) => (typeof fen === "number" ? yuan(fen) : "—")),
     })),
-  ]
-    .filter(({ key }) =>
-      isShownSum(
-        key,
-        columns.map(([, figures]) => figures),
-      ),
-    )
-    .map((row) => ({ ...row, label: markedUnchecked(row, settlement ?? budget, account, t) }))
+  ].filter(({ key }) =>
+    isShownSum(
+      key,
+      columns.map(([, figures]) => figures),
+    ),
+  )
   const verdict = (
     <Badge tone={over > 0 ? "seal" : "pine"} mark>
       {over > 0 ? t("over", { amount: yuan(over) }) : t("within")}
