@@ -12,15 +12,16 @@ import { handOver } from "@/components/workflows/start/hand-over"
 import { type DroppedFile, useDroppedFiles } from "@/components/workflows/start/use-dropped-files"
 import type { EventDetails } from "@/lib/core/events/schema"
 import { DEFAULT_ZONE } from "@/lib/kernel/zoned"
+import { fullestTitle } from "@/lib/workflows/start/rules/title"
 import { EventFields, readEventFields } from "../events/(list)/event-fields"
 import { createSessionAction, recogniseFileAction } from "./actions"
 
-/** The first name that the files give, and the days of all their meetings. */
+/** The fullest name that the files give, and the days of all their meetings. */
 function proposalOf(files: readonly DroppedFile[]): EventDetails {
   const schedules = files.filter(({ parts }) => parts.some(({ kind }) => kind === "schedule"))
   const days = schedules.flatMap((file) => (file.days ? [file.days.startsOn, file.days.endsOn] : [])).sort()
   return {
-    title: files.find(({ title }) => title !== "")?.title ?? "",
+    title: fullestTitle(files.map(({ title }) => title)),
     shortTitle: "",
     startsOn: days[0] ?? "",
     endsOn: days[days.length - 1] ?? "",

@@ -9,8 +9,7 @@ import type { PlanPart } from "@/lib/core/meetings/checks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { beginsTogether } from "@/lib/core/meetings/schema/kinds"
 import type { PresenceFacts } from "@/lib/core/presence/facts"
-import { groupedBy } from "@/lib/kernel/grouped"
-import { fromMinutes, overlaps } from "@/lib/kernel/interval"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { allLodged } from "@/lib/logistics/lodging/rules/nights"
 import type { Beds } from "@/lib/logistics/lodging/schema"
@@ -18,7 +17,7 @@ import type { BusPart } from "./facts"
 import { staysAway, unsent } from "./rules/pick-ups"
 import { stopsAt } from "./rules/propose"
 import { isAtNight } from "./rules/read-arrival"
-import { ridesOf, stillToCome } from "./rules/shuttles"
+import { clashingRides, stillToCome } from "./rules/shuttles"
 import type { LoadedRun, Shuttle } from "./schema"
 
 type Part = BusPart & PlanPart & EventPart & NowPart & PresenceFacts & { readonly lodging: Beds }
@@ -96,10 +95,7 @@ export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", 
     ...place,
     severity: "blocksGate",
     find: (part) => {
-      const byBus = [...groupedBy(ridesOf(coming(part)), ({ run }) => run.busId).values()]
-      const clashing = byBus.flatMap((rides) =>
-        rides.filter((ride, at) => rides.slice(0, at).some((other) => overlaps(other, ride))),
-      )
+      const clashing = clashingRides(coming(part))
       return faultyRuns(part, (run) => clashing.some((ride) => ride.run === run))
     },
   },

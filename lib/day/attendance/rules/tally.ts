@@ -84,6 +84,7 @@ export function chairSentence(figures: HeadFigures, t: Say<"attendance">): strin
   const left = purpose === "opening" && judged?.met === false && tally.out > 0 ? t("sentence.left", tally) : ""
   const verdict = t("sentence.verdict", { met: judged ? String(judged.met) : "none", short: judged?.missing ?? 0 })
   const who = t(`sentence.who.${figures.quorum?.body ?? "none"}`)
+  if (purpose === "opening" && tally.came === 0) return t("sentence.nobodyYet", { ...tally, who })
   return t(`sentence.${purpose}`, { ...tally, who, verdict: left + verdict })
 }
 

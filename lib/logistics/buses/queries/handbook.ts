@@ -8,7 +8,7 @@ import { shortDay } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import type { BusPart } from "../facts"
 import { busGaps } from "../rules/gaps"
-import { lackingBus, occasionalRiders, stillToCome, usualRiders } from "../rules/shuttles"
+import { occasionalRiders, stillToCome, usualRiders } from "../rules/shuttles"
 import { departuresOf, partiesAboard } from "../rules/words"
 
 /** The buses, their timetable and who rides which. The press and the public get no names of riders, and only staff the drivers' phones. */
@@ -94,7 +94,7 @@ export function handbookParts(
     isSummary: true,
     rows: loads.length > 0 && someUnserved ? [{ key: "others", cells: [t("paper.others")] }] : [],
   }
-  const gaps = busGaps(eventId, lackingBus(stillToCome(facts.shuttles, now)), participants, { t, people, locale })
+  const gaps = busGaps(eventId, stillToCome(facts.shuttles, now), participants, { t, people, locale })
   const tables = [
     fleet,
     others,

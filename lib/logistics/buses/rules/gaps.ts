@@ -1,19 +1,26 @@
 import type { Translator } from "next-intl"
 import type { Participant } from "@/lib/core/people/schema"
+import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import type { PaperGap } from "@/lib/kernel/official/gaps"
+import type { Shuttle } from "../schema"
+import { clashingRides, lackingBus } from "./shuttles"
 import { partiesText } from "./words"
 
 type Wording = { readonly t: Translator<"buses">; readonly people: Translator<"people">; readonly locale: Locale }
 
-/** Those who need a bus and have none, as a gap of the papers that say who rides which. */
+/** Those who need a bus and have none, and rides that one bus cannot drive, as gaps of the papers that say who rides which. */
 export function busGaps(
   eventId: string,
-  lacking: readonly string[],
+  coming: readonly Shuttle[],
   participants: readonly Participant[],
   { t, people, locale }: Wording,
 ): PaperGap[] {
-  if (lacking.length === 0) return []
+  const lacking = lackingBus(coming)
+  const clashing = [...new Set(clashingRides(coming).map(({ meeting }) => meeting.title))]
   const parties = partiesText(lacking, participants, people, locale)
-  return [{ sentence: t("paper.gap", { count: lacking.length, parties }), href: `/events/${eventId}/buses` }]
+  return [
+    ...(lacking.length > 0 ? [t("paper.gap", { count: lacking.length, parties })] : []),
+    ...(clashing.length > 0 ? [t("paper.clash", { meetings: listed(clashing, locale) })] : []),
+  ].map((sentence) => ({ sentence, href: `/events/${eventId}/buses` }))
 }

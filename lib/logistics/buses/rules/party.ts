@@ -41,3 +41,15 @@ export function apartFromParty(id: string, plan: BusPlan, context: BusContext, n
   )
   return { bus: run.bus.name, seats, offers, best }
 }
+
+/** How most of the others of somebody's party come to these meetings. Null when none of them has a way yet. Leaders are with their bus, not their party. */
+export function wayOfParty(id: string, shuttles: readonly Shuttle[], context: BusContext): "bus" | "own" | null {
+  const party = partyOf(context, id)
+  const fellows = (ids: readonly string[]): number =>
+    ids.filter((other) => other !== id && partyOf(context, other) === party).length
+  const riding = fellows(
+    shuttles.flatMap(({ runs }) => runs.flatMap(({ bus, riders }) => riders.filter((rider) => rider !== bus.leaderId))),
+  )
+  const own = fellows(shuttles.flatMap(({ ownWay }) => ownWay))
+  return riding + own === 0 ? null : own > riding ? "own" : "bus"
+}

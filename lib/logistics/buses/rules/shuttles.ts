@@ -4,7 +4,7 @@ import type { MeetingPlan, ScopeRole } from "@/lib/core/meetings/schema"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { comingTo, heldOf } from "@/lib/core/presence/rules/meeting-lists"
 import { groupedBy } from "@/lib/kernel/grouped"
-import type { Interval } from "@/lib/kernel/interval"
+import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { oncePer } from "@/lib/kernel/recent"
 import {
   type Bus,
@@ -195,4 +195,22 @@ export function occasionalRiders(
       runs.map(({ bus, riders }) => ({ meeting, bus, riders: riders.filter((id) => !usual.get(bus.id)?.has(id)) })),
     )
     .filter(({ riders }) => riders.length > 0)
+}
+
+/** The rides for which their bus is still on the road. */
+export const clashingRides = (shuttles: readonly Shuttle[]): Ride[] =>
+  [...groupedBy(ridesOf(shuttles), ({ run }) => run.busId).values()].flatMap((rides) =>
+    rides.filter((ride, at) => rides.slice(0, at).some((other) => overlaps(other, ride))),
+  )
+
+/** The ids of the meetings from which a bus cannot drive back, because it is fetching people for another of them. */
+export function returnsInTheWay(
+  meetings: readonly (Interval & { readonly id: string })[],
+  times: Pick<BusRun, "before" | "after" | "minutes">,
+): string[] {
+  const outward = meetings.flatMap((meeting) => legTime(times, "out", meeting) ?? [])
+  return meetings.flatMap((meeting) => {
+    const back = legTime(times, "back", meeting)
+    return back && outward.some((out) => overlaps(out, back)) ? meeting.id : []
+  })
 }

@@ -7,6 +7,7 @@ import type { UserActor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
+import { returnsInTheWay } from "../rules/shuttles"
 import {
   MOST_BUSES,
   type removeBusInput,
@@ -96,7 +97,8 @@ export const removeBus = (actor: UserActor, { eventId, busId }: z.output<typeof 
     return accept(null)
   })
 
-/** Lets each of the buses run to each of the meetings. Refusals: run_incomplete, run_without_legs, changed_meanwhile, and those of `holdBuses`. */
+/** Lets each of the buses run to each of the meetings, without a way back that clashes with the next way out.
+ * Refusals: run_incomplete, run_without_legs, changed_meanwhile, and those of `holdBuses`. */
 export const saveRuns = (
   actor: UserActor,
   { eventId, meetingIds, busIds, ...input }: z.output<typeof saveRunsInput>,
@@ -117,6 +119,8 @@ export const saveRuns = (
       data: meetings.flatMap(({ id: meetingId }) => chosen.map((busId) => ({ ...data, meetingId, busId }))),
       skipDuplicates: true,
     })
+    const staying = { meetingId: { in: returnsInTheWay(meetings, data) }, busId: { in: chosen } }
+    await tx.busRun.updateMany({ where: staying, data: { after: null } })
     await writeAudit(tx, actor, {
       eventId,
       action: "bus.runs",

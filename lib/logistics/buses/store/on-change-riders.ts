@@ -8,7 +8,7 @@ import { accept } from "@/lib/kernel/outcome"
 import { textIn, type Worded } from "@/lib/kernel/worded"
 import { busesOf } from "../queries/buses"
 import { type Offer, offersFor } from "../rules/offers"
-import { type Apart, apartFromParty } from "../rules/party"
+import { type Apart, apartFromParty, wayOfParty } from "../rules/party"
 import { absentRiders, seatKey, shuttlesOf, stillToCome, withSeats } from "../rules/shuttles"
 import { offerText } from "../rules/words"
 import type { BusSeat, Shuttle } from "../schema"
@@ -82,12 +82,17 @@ function partyLine(change: Change, { bus, offers, best }: Apart): { line: Answer
   return { line: { key, choice, tone: "warning", words: say((t) => t("onChange.apart", { name, bus })) } }
 }
 
-/** The offer that the user chose, or else the best bus. Where all are full the line stays open. */
-function offerLine(change: Change, id: string, offers: readonly Offer[]): { line: AnswerLine; offer?: Offer } {
+/** The offer that the user chose, or else the best bus, or with `isOwnWay` none. Where all are full the line stays open. */
+function offerLine(
+  change: Change,
+  id: string,
+  offers: readonly Offer[],
+  isOwnWay: boolean,
+): { line: AnswerLine; offer?: Offer } {
   const key = `rider ${id}`
   const name = nameOf(change, id)
   const wanted = change.chosen(key)
-  const best = offers.find((offer) => offer.key !== OWN_WAY)
+  const best = offers.find((offer) => (offer.key === OWN_WAY) === isOwnWay)
   const offer = wanted === "" ? undefined : (offers.find((other) => other.key === wanted) ?? best)
   const choice = choiceOf(
     change,
@@ -166,9 +171,25 @@ export const riders: Responder = {
       const losing = leadersTold(change, subjectId, before, "changes")
       ofParty.push(...losing.filter(({ id }) => gaining.every((other) => other.id !== id)), ...gaining)
     }
+    const walks = kindsOf(change).has("regrouped") && after.some(({ ownWay }) => ownWay.includes(subjectId))
+    if (walks && wayOfParty(subjectId, after, context) === "bus")
+      lines.push({
+        key: "ownWay",
+        tone: "warning",
+        words: say((t) => t("onChange.partyRides", { name: change.subject.name })),
+      })
     const waiting: string[] = []
     for (const id of newlyWithoutBus(before, after)) {
-      const { line, offer } = offerLine(change, id, offersFor(id, withSeats(buses, put, drop), after, context))
+      const principal = listedAs(context.participants, id)?.standsForId ?? ""
+      const mayRide =
+        context.hotels.has(id) || buses.seats.some((seat) => seat.participationId === principal && seat.busId)
+      const isOwnWay = !mayRide && wayOfParty(id, after, context) === "own"
+      const { line, offer } = offerLine(
+        change,
+        id,
+        offersFor(id, withSeats(buses, put, drop), after, context),
+        isOwnWay,
+      )
       lines.push(line)
       if (offer) notices.push(...take(id, offer))
       else waiting.push(id)

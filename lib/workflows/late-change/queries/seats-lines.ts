@@ -34,7 +34,7 @@ const GENTLE = CHANGE_METHODS.filter((method) => method !== "reseat")
 
 /**
  * How the seats of each meeting change. `chosen`: the solution by meeting id; without one it is the recommended one, or once cards are
- * printed or a small meeting has told its seats, the one that moves the fewest. `compared`: where all are worked out.
+ * printed, or seats are published of a small meeting or before a newcomer, the one that moves the fewest. `compared`: where all are worked out.
  */
 export async function seatsLines(
   event: EventHead,
@@ -52,7 +52,8 @@ export async function seatsLines(
   const broken = new Set(change.broken)
   const solved = new Map<string, SolvedPlan>()
   const printed = await printedCards(event.id, tx)
-  const announced = isSmallMeeting(event) ? (await latestPublished(tx, event.id))?.snapshot.seating : []
+  const announced =
+    isSmallMeeting(event) || change.added.length > 0 ? (await latestPublished(tx, event.id))?.snapshot.seating : []
   const isKnown = (id: string): boolean =>
     printed.has(id) || (announced ?? []).some(({ meetingId, seats }) => meetingId === id && seats.length > 0)
   const problems: Record<keyof SeatProblems, SeatedMeeting[]> = { worse: [], excused: [] }

@@ -17,7 +17,7 @@ import { whenReader } from "@/lib/kernel/sheets/time-cells"
 import { DEFAULT_ZONE, dayOf, type Zone } from "@/lib/kernel/zoned"
 import type { FilePart, ListKind, RecognisedFile } from "../schema"
 import { bodyOfList } from "./body-of-list"
-import { headingsOf, titleIn } from "./title"
+import { fullestTitle, headingsOf, titleIn } from "./title"
 
 function daysOf(times: readonly Interval[], zone: Zone): RecognisedFile["days"] {
   // A meeting that ends at midnight belongs to the day before.
@@ -115,7 +115,7 @@ export function recogniseTables(tables: readonly Table[], today: string, fileNam
   })
   return {
     parts: read.map(({ part }) => part),
-    title: read.find(({ title }) => title !== "")?.title ?? "",
+    title: fullestTitle(read.map(({ title }) => title)),
     days: daysOf(
       read.flatMap(({ times }) => times),
       DEFAULT_ZONE,

@@ -24,3 +24,7 @@ export function titleIn(headings: readonly string[]): string {
 
 /** The name of the congress in the name of its session; "" when it names none. */
 export const congressIn = (title: string): string => /^.{0,50}?(?:人民代表大会|人代会|人大)/u.exec(title)?.[0] ?? ""
+
+/** Of several names of an event, the first that has the number of its session, or else the first. */
+export const fullestTitle = (titles: readonly string[]): string =>
+  titles.find((title) => OF_A_TERM.test(title)) ?? titles.find(Boolean) ?? ""

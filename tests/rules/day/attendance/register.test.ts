@@ -203,3 +203,9 @@ it("keeps a suspended deputy in office, until the duties are resumed or the mand
 it("cites no article for the quorum of a presidium, because none holds one", () => {
   expect(LEGAL_QUORUM.presidium.source).not.toMatch(/第.+条/)
 })
+
+it("nobody is called absent before the first check-in", () => {
+  const tally = { due: 240, came: 0, excused: 2, missing: 238, out: 0, inside: 0 }
+  const sentence = chairSentence({ purpose: "opening", quorum: null, tally }, wordsFor("zh-CN", "attendance"))
+  expect(sentence).toMatch(/240人，请假2人，尚无人签到。$/)
+})

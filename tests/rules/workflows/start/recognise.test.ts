@@ -4,7 +4,7 @@ import type { Cell, Table } from "@/lib/kernel/sheets/sheet"
 import { readTables } from "@/lib/platform/xlsx"
 import { importJobs } from "@/lib/workflows/start/rules/imports"
 import { recogniseDocument, recogniseTables } from "@/lib/workflows/start/rules/recognise"
-import { titleIn } from "@/lib/workflows/start/rules/title"
+import { fullestTitle, titleIn } from "@/lib/workflows/start/rules/title"
 
 const TODAY = "2026-12-01"
 const sample = (name: string): Buffer => readFileSync(`prisma/sample/county-session/${name}`)
@@ -81,4 +81,10 @@ test.each([
   [["会议日程"], ""],
 ])("the headings %j name the event %j", (headings, title) => {
   expect(titleIn(headings)).toBe(title)
+})
+
+test("of the names in several files, that with the session's number is proposed", () => {
+  const congress = "澄川县第十八届人民代表大会"
+  expect(fullestTitle(["", congress, `${congress}第二次会议`])).toBe(`${congress}第二次会议`)
+  expect(fullestTitle(["", congress])).toBe(congress)
 })

@@ -260,8 +260,8 @@ it("prints no second card for those who only move, and counts their cards as up 
 
 it("a meeting can be moved to a room that the session does not use", async () => {
   const { eventId, organiser } = late.session
-  const { venueId } = await db().room.findFirstOrThrow()
-  const { id } = await db().room.create({ data: { venueId, name: "第三会议室", capacity: 40 } })
+  const { venueId, layouts } = await db().room.findFirstOrThrow()
+  const { id } = await db().room.create({ data: { venueId, name: "第三会议室", layouts } })
   const { places } = await changePageData(organiser, eventId, null, null, later(1))
   expect([places.rooms, places.allRooms].map((rooms) => rooms.some((room) => room.id === id))).toEqual([false, true])
 })

@@ -94,6 +94,16 @@ it("moves the fewest cards once they are printed, names what that costs, and sti
   expect(problemsOf(unbound)).toEqual([])
 })
 
+it("does not reshuffle the published seats for a newcomer, though no card is printed", async () => {
+  const { groupId } = await db().participation.findUniqueOrThrow({ where: { id: late.idOf("赵四") } })
+  const joins = late.asked({ what: "joins", name: "丁一", category: "DEPUTY", groupId })
+  const cards = async (more: object = {}) =>
+    (await late.desk({ ...joins, ...more })).lines.seats.flatMap((line) => line.cards).length
+  await unprinted()
+  expect(await cards({ seats: { [session.opening]: "recommended" } })).toBeGreaterThan(1)
+  expect(await cards()).toBe(1)
+})
+
 it("says at once that a way of seating, or a substitute for a deputy, cannot be published", async () => {
   await fullRostrum()
   const gap = { ...leave("张三"), seats: { [session.opening]: "leaveGap" as const } }
