@@ -182,3 +182,15 @@ test("the delegations of a session with a term rotate, also in next year's copy"
   expect(next.reseated).toEqual(["第一次全体会议"])
   expect(await seatsIn(next.eventId)).not.toEqual(await seatsIn(eventId))
 })
+
+test("a seat that was closed for a meeting is in use again in next year's copy", async () => {
+  const { session, asked, confirm, seats } = await lateDesk()
+  const { eventId, organiser, planId } = session
+  const before = Object.values(await seats())
+  const { hallId } = await db().seatingPlan.findUniqueOrThrow({ where: { id: planId } })
+  accepted(await confirm(asked({ what: "seat", hallId, seat: "1排2座" }), { publish: false }))
+  expect(Object.values(await seats())).not.toEqual(before)
+  const next = accepted(await copyEvent(organiser, { eventId, title, startsOn: "2028-01-12" }, NOW))
+  const plan = await db().seatingPlan.findFirstOrThrow({ where: { eventId: next.eventId } })
+  expect([plan.settings, next.reseated]).toMatchObject([{ closed: [] }, ["第一次全体会议"]])
+})

@@ -95,8 +95,13 @@ it("moves the fewest cards once they are printed, names what that costs, and sti
 })
 
 it("does not reshuffle the published seats for a newcomer, though no card is printed", async () => {
-  const { groupId } = await db().participation.findUniqueOrThrow({ where: { id: late.idOf("赵四") } })
-  const joins = late.asked({ what: "joins", name: "丁一", category: "DEPUTY", groupId })
+  const { eventId, organiser, planId, opening: meetingId } = session
+  await db().meetingScope.create({ data: { meetingId, role: "ATTEND", kind: "CATEGORY", ref: "OBSERVER" } })
+  for (const name of ["高明", "黄海", "韩梅", "潘安"]) await addPerson(eventId, name, null, true, "OBSERVER")
+  const settings = seatingSettings.parse({})
+  accepted(await inTransaction((tx) => arrangeSeats(tx, organiser, { eventId, planId, settings })))
+  await published(session, later(1))
+  const joins = late.asked({ what: "joins", name: "丁一", category: "OBSERVER" })
   const cards = async (more: object = {}) =>
     (await late.desk({ ...joins, ...more })).lines.seats.flatMap((line) => line.cards).length
   await unprinted()
