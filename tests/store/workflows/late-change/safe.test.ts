@@ -97,7 +97,11 @@ it("moves the fewest cards once they are printed, names what that costs, and sti
 it("does not reshuffle the published seats for a newcomer, though no card is printed", async () => {
   const { eventId, organiser, planId, opening: meetingId } = session
   await db().meetingScope.create({ data: { meetingId, role: "ATTEND", kind: "CATEGORY", ref: "OBSERVER" } })
-  for (const name of ["高明", "黄海", "韩梅", "潘安"]) await addPerson(eventId, name, null, true, "OBSERVER")
+  // The newcomer has no unit, and so belongs in the middle of the row.
+  for (const [listNumber, unit] of ["教育局", "教育局", "", "水利局", "水利局"].entries()) {
+    const { id: personId } = await db().person.create({ data: { name: `列席${listNumber}`, unit } })
+    await db().participation.create({ data: { eventId, personId, listNumber, category: "OBSERVER" } })
+  }
   const settings = seatingSettings.parse({})
   accepted(await inTransaction((tx) => arrangeSeats(tx, organiser, { eventId, planId, settings })))
   await published(session, later(1))
