@@ -94,6 +94,25 @@ it("moves the fewest cards once they are printed, names what that costs, and sti
   expect(problemsOf(unbound)).toEqual([])
 })
 
+it("does not reshuffle the published seats for a newcomer, though no card is printed", async () => {
+  const { eventId, organiser, planId, opening: meetingId } = session
+  await db().meetingScope.create({ data: { meetingId, role: "ATTEND", kind: "CATEGORY", ref: "OBSERVER" } })
+  // The newcomer has no unit, and so belongs in the middle of the row.
+  for (const [listNumber, unit] of ["教育局", "教育局", "", "水利局", "水利局"].entries()) {
+    const { id: personId } = await db().person.create({ data: { name: `列席${listNumber}`, unit } })
+    await db().participation.create({ data: { eventId, personId, listNumber, category: "OBSERVER" } })
+  }
+  const settings = seatingSettings.parse({})
+  accepted(await inTransaction((tx) => arrangeSeats(tx, organiser, { eventId, planId, settings })))
+  await published(session, later(1))
+  const joins = late.asked({ what: "joins", name: "丁一", category: "OBSERVER" })
+  const cards = async (more: object = {}) =>
+    (await late.desk({ ...joins, ...more })).lines.seats.flatMap((line) => line.cards).length
+  await unprinted()
+  expect(await cards({ seats: { [session.opening]: "recommended" } })).toBeGreaterThan(1)
+  expect(await cards()).toBe(1)
+})
+
 it("says at once that a way of seating, or a substitute for a deputy, cannot be published", async () => {
   await fullRostrum()
   const gap = { ...leave("张三"), seats: { [session.opening]: "leaveGap" as const } }
