@@ -41,10 +41,7 @@ const ACROSS = [
 ]
 
 /** From the ground up; an import may point down this list only. */
-const FLOORS: readonly string[] = [
-  ...NOUN_FOLDERS.map((folder) => nounIn(folder.split("/").slice(1))),
-  ...ACROSS,
-]
+const FLOORS: readonly string[] = [...NOUN_FOLDERS.map((folder) => nounIn(folder.split("/").slice(1))), ...ACROSS]
 /** The lowest noun that may ask the list of nouns. */
 export const FIRST_TO_ASK = "readiness"
 
