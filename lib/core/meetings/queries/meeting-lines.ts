@@ -1,7 +1,6 @@
 import type { MeetingInput, MeetingLine } from "@/lib/core/contracts/meeting-lines"
 import { mayEditArea } from "@/lib/core/events/policy"
 import { isSmallMeeting } from "@/lib/core/events/schema"
-import { isTakenOff } from "@/lib/core/people/rules/taken-off"
 import { roomTitle } from "@/lib/core/venues/rules/room-title"
 import { itemsOf, listed } from "@/lib/kernel/listed"
 import { wordsFor } from "@/lib/platform/messages"
@@ -21,7 +20,8 @@ export function meetingLines(
   const action = mayEditArea(actor, membership, "meetings") ? { label: t("change"), href } : null
   const count = meeting.agenda.length
   const minutes = meeting.agenda.reduce((sum, item) => sum + (item.minutes ?? 0), 0)
-  const people = plan.participants.filter((person) => !isTakenOff(event, person))
+  // Auditors get no notice of a small meeting.
+  const people = plan.participants.filter(({ category }) => category !== "AUDITOR")
   const isListed = (speaker: string): boolean =>
     people.some(({ name, unit }) => speaker.includes(name) || speaker === unit)
   const unlisted = (isSmallMeeting(event) ? meeting.agenda : [])

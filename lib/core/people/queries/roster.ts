@@ -11,13 +11,13 @@ import { strokePlaces } from "../rules/name-order"
 import { openPart } from "../rules/open-part"
 import { inView, type RosterPage, rosterPage } from "../rules/roster-page"
 import { columnsInUse, type RosterColumn } from "../rules/roster-view"
-import { isTakenOff } from "../rules/taken-off"
 import type { GroupRow, RosterPerson, RosterRow } from "../schema"
 import type { RosterView } from "../schema/roster-view"
 import { withHanging } from "./hanging"
 import { keptInEvent } from "./kept-columns"
 import { groupedPeople, groupsOf } from "./participants"
 import { knownSearchKey } from "./search-keys"
+import { withoutTakenOff } from "./taken-off"
 
 export type Roster = {
   event: EventAccess["event"]
@@ -37,7 +37,9 @@ export async function rosterFor(actor: Actor, eventId: string, alsoId?: string):
   const { event, membership } = access
   const maySeePersonal = maySeePersonalData(actor, membership)
   const [groups, all] = await Promise.all([groupsOf(eventId), groupedPeople(eventId)])
-  const listed = all.filter((person) => person.id === alsoId || !isTakenOff(event, person))
+  const { people } = await withoutTakenOff(event, { people: all })
+  const shown = new Set([alsoId, ...people.map(({ id }) => id)])
+  const listed = all.filter(({ id }) => shown.has(id))
   const kept = maySeePersonal ? await keptInEvent(db(), eventId) : null
   const places = strokePlaces(listed, event.settings)
   const names = displayNames(listed)

@@ -3,8 +3,8 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { type Candidate, findCandidates } from "@/lib/core/names/rules/candidates"
 import { Recent } from "@/lib/kernel/recent"
 import { db } from "@/lib/platform/db"
-import { TAKEN_OFF } from "../rules/taken-off"
 import { withSearchKeys } from "./search-keys"
+import { TAKEN_OFF } from "./taken-off"
 
 export const order = 20
 

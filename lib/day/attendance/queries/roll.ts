@@ -6,7 +6,7 @@ import { closedAt } from "@/lib/core/meeting-state/rules"
 import type { MeetingState } from "@/lib/core/meeting-state/schema"
 import { splitAnnotation } from "@/lib/core/names/rules/normalise"
 import { knownSearchKey } from "@/lib/core/people/queries/search-keys"
-import { withoutTakenOff } from "@/lib/core/people/rules/taken-off"
+import { withoutTakenOff } from "@/lib/core/people/queries/taken-off"
 import { mandatesOf } from "@/lib/core/presence/queries/mandates"
 import { presenceOnRecord } from "@/lib/core/presence/queries/presence"
 import { Prisma } from "@/lib/generated/prisma/client"
@@ -36,7 +36,7 @@ export async function readRoll({ eventId, meetingId }: MeetingInEvent, now: Date
   if (!event || !latest) return null
   const version = register?.versionNumber ?? latest.number
   const frozen = version === latest.number ? latest.snapshot : await publishedPlan(tx, eventId, version)
-  const plan = frozen && withoutTakenOff(event, frozen)
+  const plan = frozen && (await withoutTakenOff(event, frozen, tx))
   const settings = eventSettings.parse(event.settings)
   const assembly = assemblyOf({ kind: event.kind, settings })
   const endedAt = closedAt(state)

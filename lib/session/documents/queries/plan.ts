@@ -1,5 +1,5 @@
 import { type EventAccess, eventFor } from "@/lib/core/events/queries/access"
-import { withoutTakenOff } from "@/lib/core/people/rules/taken-off"
+import { withoutTakenOff } from "@/lib/core/people/queries/taken-off"
 import type { Actor } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { db, transaction } from "@/lib/platform/db"
@@ -32,7 +32,7 @@ export async function planToPrint(
   if (!access) return refuse({ code: "no_such_event" })
   if (wanted === "draft") {
     const plan = await transaction((tx) => draftPlan(tx, access.event), { isolationLevel: "RepeatableRead" })
-    return accept({ access, plan: withoutTakenOff(access.event, plan), version: null, release: null })
+    return accept({ access, plan: await withoutTakenOff(access.event, plan), version: null, release: null })
   }
   if (typeof wanted === "object") return releaseToPrint(access, meetingId, wanted.release)
   const row = await db().planVersion.findFirst({
@@ -43,7 +43,7 @@ export async function planToPrint(
   if (!row?.number) return refuse({ code: "no_such_version" })
   return accept({
     access,
-    plan: withoutTakenOff(access.event, await storedPlan(db(), row)),
+    plan: await withoutTakenOff(access.event, await storedPlan(db(), row)),
     version: row.number,
     release: null,
   })
@@ -60,5 +60,5 @@ async function releaseToPrint(
   const snapshot = head && (await frozenRelease(db(), eventId, meetingId, number))
   if (!head || !snapshot) return refuse({ code: "no_such_version" })
   const release = { number, approved: head.status === "APPROVED" }
-  return accept({ access, plan: withoutTakenOff(access.event, planOfRelease(snapshot)), version: null, release })
+  return accept({ access, plan: await withoutTakenOff(access.event, planOfRelease(snapshot)), version: null, release })
 }

@@ -1,6 +1,6 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { meetingStates } from "@/lib/core/meeting-state/queries"
-import { TAKEN_OFF } from "@/lib/core/people/rules/taken-off"
+import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Caller } from "@/lib/integration/tokens/schema"
 import type { Actor } from "@/lib/kernel/actor"

@@ -8,7 +8,7 @@ import { enterAttendance } from "@/lib/day/attendance/store/enter"
 import { filledIn, meetingInPlan } from "@/lib/follow-up/minutes/queries/meeting"
 import type { UserActor } from "@/lib/kernel/actor"
 import { clockAhead, shareClock } from "@/lib/platform/clock"
-import { db } from "@/lib/platform/db"
+import { db, inTransaction } from "@/lib/platform/db"
 import { planToPrint } from "@/lib/session/documents/queries/plan"
 import { archivesOfYear } from "@/lib/workflows/archive/queries/list"
 import { archivePageData } from "@/lib/workflows/archive/queries/page-data"
@@ -26,6 +26,7 @@ import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce
 import { correctMeeting } from "@/lib/workflows/small-meetings/store/correct"
 import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
+import { enterPerson } from "@/lib/workflows/small-meetings/store/write-people"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 import { accepted } from "../publishing/flow"
@@ -55,9 +56,10 @@ async function sent(day: string, names: string, more = {}) {
 const listed = async (when: "past" | "upcoming", id: string, now: Date) =>
   (await meetingListPage(clerk, { when, now })).lines.find((line) => line.id === id)
 
-it("whoever is taken off a sent meeting is on none of its lists", async () => {
+it("whoever is taken off a sent meeting is on none of its lists, and a member of the public stays on them", async () => {
   const { meetingId, eventId, placeOf } = await sent("2027-04-01", "鄢永康、柯振华")
   const { id, personId } = await placeOf("柯振华")
+  accepted(await inTransaction((tx) => enterPerson(tx, clerk, eventId, { name: "路思齐", category: "AUDITOR" })))
   const small = await smallMeetingFor(clerk, meetingId)
   const form = await formOfMeeting(clerk, small)
   const without = [personId]
@@ -74,6 +76,14 @@ it("whoever is taken off a sent meeting is on none of its lists", async () => {
     expect.soft(names, list).toContain("鄢永康")
     expect.soft(names, list).not.toContain("柯振华")
   }
+  for (const list of ["papers", "drafts", "people"])
+    expect
+      .soft(
+        lists[list].map(({ name }) => name),
+        list,
+      )
+      .toContain("路思齐")
+  expect.soft((await personPage(clerk, (await placeOf("路思齐")).personId, 1)).events.rows).toHaveLength(1)
   expect((await personPage(clerk, personId, 1)).events.rows).toEqual([])
 })
 
