@@ -123,7 +123,7 @@ test("the first screen of the demo says what to try, and each step leads to its 
     await page.getByRole("status").filter({ hasText: "示例数据" }).getByRole("link", { name: step }).click()
     await page.getByRole("heading", { level: 1, name: heading }).waitFor()
   }
-  await seeText(await signedIn("mengang", "/today"), "建议以会务负责人 zuzhi 登录")
+  await seeText(await signedIn("mengang", "/today"), "建议以会务负责人的账号登录")
 })
 
 test("the page at a door speaks the language of its tablet, on screens of any width", async () => {
