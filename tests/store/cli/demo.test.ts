@@ -253,6 +253,13 @@ test("this year has a plan, and last year's session is archived whole as PDF/A",
   )
 })
 
+test("only the meeting whose people Today asks to tell is listed as not reached", async () => {
+  const lines = async (when) => (await meetingListPage(as("ORGANISER"), { when, now: clock.now() })).lines
+  const all = [...(await lines("past")), ...(await lines("upcoming"))]
+  expect(all.length).toBeGreaterThan(5)
+  expect(all.filter(({ state }) => state === "unreached")).toHaveLength(1)
+})
+
 test("nothing waits to be sent, and loading again changes nothing", async () => {
   expect(await db().outboxMessage.count()).toBe(0)
   const events = await db().event.count()
