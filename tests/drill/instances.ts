@@ -1,5 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises"
 import { ready as isReady, serve, stopServing } from "@/lib/cli/serve"
+import { limitsOf } from "@/lib/kernel/channel-limits"
+import { channelSettings } from "@/lib/kernel/channels"
 import { asProgram } from "@/lib/platform/postgres/grants"
 import { placeOf, urlOf } from "@/lib/platform/postgres/place"
 import type { BenchLine } from "../bench/line"
@@ -12,6 +14,7 @@ import { type Served, served } from "./served"
 
 const CLERKS = 8
 const MAILS = 600
+const MAIL_CONNECTIONS = limitsOf("mail", channelSettings.parse({})).connections
 const AWAY_SECONDS = 60
 const DAY = 86_400_000
 
@@ -104,10 +107,10 @@ async function interrupted({ ready: { data }, product, ask }: Served, arrived: (
       { name: "… mails lost, or sent as a second message", value: Math.abs(MAILS - distinct), ...none },
       // SMTP cannot be asked whether the mail that was under way has arrived.
       {
-        name: "… mails repeated under their Message-ID, one for each blow",
+        name: "… mails repeated under their Message-ID, one for each connection and blow",
         value: arrived().length - distinct,
         unit: "",
-        limit: 2,
+        limit: 2 * MAIL_CONNECTIONS,
       },
       { name: "… from the database's return to the next booking", value: back, unit: "s", limit: 15 },
     ]
