@@ -53,7 +53,7 @@ async function databaseAway(data: string): Promise<void> {
 }
 
 async function interrupted({ ready: { data }, product, ask }: Served, arrived: () => string[]): Promise<BenchLine[]> {
-  const place = { port: await freePort(), host: undefined }
+  const place = { port: await freePort(), host: "127.0.0.1" }
   const second = serve({
     mode: "start",
     ...place,
@@ -64,7 +64,7 @@ async function interrupted({ ready: { data }, product, ask }: Served, arrived: (
   const tally: Tally = { confirmed: new Set(), unanswered: 0, isOver: false }
   try {
     if (!(await isReady(second, place))) throw new Error("the second instance did not start")
-    const origins = [product.address, `http://localhost:${place.port}`]
+    const origins = [product.address, `http://${place.host}:${place.port}`]
     const rooms = await ask(`SELECT id FROM "Room" ORDER BY id LIMIT ${CLERKS}`)
     const clerks = (await signedInClerks(CLERKS, ask)).map((cookie, nth) =>
       keepBooking({ origin: origins[nth % 2], cookie }, rooms[nth].id, tally),
