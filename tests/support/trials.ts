@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs"
-import { importRosterFile } from "@/lib/core/people/store/import"
+import { openQuestions } from "@/lib/core/imports/schema/preview"
+import { previewImport } from "@/lib/core/people/queries/import-preview"
+import { importEventPeople } from "@/lib/core/people/store/import"
 import { closeDb } from "@/lib/platform/db"
 import { cloneDatabase } from "./clone-database"
 import type { Trial } from "./crash-rounds"
@@ -32,9 +34,18 @@ export const importTrial = (where: Where, roster: string): Promise<Trial> =>
 export const undoTrial = (where: Where, roster: string): Promise<Trial> =>
   trialOf("undo-newest", where, async () => {
     const organiser = await makeUser("organiser", "ORGANISER")
-    const outcome = await importRosterFile(organiser, await makeEvent(organiser), readFileSync(roster), "roster.xlsx")
-    if (!outcome.ok) throw new Error(outcome.refusal.code)
-    return { USER_ID: organiser.id }
+    const file = { name: "roster.xlsx", bytes: readFileSync(roster) }
+    const input = { eventId: await makeEvent(organiser), file, answers: {} }
+    for (;;) {
+      const preview = await previewImport(organiser, input)
+      if (!preview.ok) throw new Error(preview.refusal.code)
+      const open = openQuestions(preview.value).filter(({ key }) => !(key in input.answers))
+      for (const { key, options } of open) input.answers[key] = options.at(-1).id
+      if (open.length > 0) continue
+      const outcome = await importEventPeople(organiser, { ...input, digest: preview.value.digest })
+      if (!outcome.ok) throw new Error(outcome.refusal.code)
+      return { USER_ID: organiser.id }
+    }
   })
 
 /** The sample session, whose first version is checked and then published. */
