@@ -69,6 +69,7 @@ test("42 veterans are fetched for their check-up, with one refusal, one move and
   await follow(page, "走访和体检")
   await pressButton(page, "新建走访或体检")
   await page.getByLabel("种类").selectOption("checkUp")
+  await page.locator("select[name=repeat]").selectOption("quarter")
   await page.getByLabel("休息日也安排").check()
   await lookAt(page, "veterans-new-round")
   await sendDialog(page, {

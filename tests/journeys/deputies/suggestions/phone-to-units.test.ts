@@ -125,6 +125,8 @@ test("a suggestion and a motion go from the phone and from Word to the units; th
 
   await desk.reload()
   await follow(desk, AGAIN)
+  // The list names the earlier suggestion too.
+  await desk.getByRole("heading", { level: 1, name: AGAIN }).waitFor()
   await seeText(desk, ROAD)
   await lookInBoth(desk, "suggestions-item")
   await pressButton(desk, /^退回$/)
