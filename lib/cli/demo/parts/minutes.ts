@@ -1,3 +1,4 @@
+import { stepIn } from "@/lib/follow-up/follow-up/store/step"
 import { bulletinsFor } from "@/lib/follow-up/minutes/queries/bulletins"
 import { paperGapsOf } from "@/lib/follow-up/minutes/queries/gaps"
 import { minutesFor } from "@/lib/follow-up/minutes/queries/minutes"
@@ -15,7 +16,7 @@ import { syncMinutes } from "@/lib/follow-up/minutes/store/text"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { gapsKey } from "@/lib/kernel/official/gaps"
-import { db } from "@/lib/platform/db"
+import { db, inTransaction } from "@/lib/platform/db"
 import { at, minutesAfter } from "../days"
 import { must } from "../must"
 import { bodyIdOf, type DemoOffice } from "../office"
@@ -91,6 +92,11 @@ async function issueLast({ organiser, checker, clerk }: DemoOffice, meetingId: s
   const { toSign, toSend } = paperGapsOf(must("minutes", (await minutesFor(checker, meetingId, now)) ?? undefined))
   must("signature", await signMinutes(checker, { meetingId, revision, acceptedGaps: gapsKey(toSign) }, now))
   must("issue", await issueMinutes(organiser, { meetingId, revision, acceptedGaps: gapsKey(toSend) }, now))
+  for (const { id, unit } of await db().followUpItem.findMany({ where: { sourceKind: "decision" } }))
+    must(
+      "accepted",
+      await inTransaction((tx) => stepIn(tx, { kind: "system", name: unit }, id, { kind: "accept" }, now)),
+    )
   const issued = must("minutes", (await minutesFor(checker, meetingId, now)) ?? undefined)
   for (const { partId, addressee, issuer, series, months } of await opinionsOf(issued)) {
     const opinion = { partId, addressee: addressee || "云溪县人民政府", issuer, series, months }

@@ -44,7 +44,7 @@ async function roundsAgain(tx: Tx, actor: UserActor, year: number): Promise<Prop
 export async function proposalsOf(actor: UserActor, year: number, { now, locale }: Moment, tx: Tx = db()) {
   const counted = {
     ...visibleEvents(actor),
-    startsOn: inYears(year - 1, year),
+    startsOn: inYears(year - 1, year + 1),
     OR: [{ kind: "event" }, { bodyId: { not: null } }],
   }
   const [{ zone, ownDays }, bodies, lines, lastLines, events, rounds] = await Promise.all([

@@ -26,7 +26,7 @@ export type ProposalContext = {
   /** The lines that the year has, and those of the year before. */
   readonly lines: readonly StandingLine[]
   readonly lastLines: readonly Line[]
-  /** Those of this year and the year before that the reader may see, oldest first. */
+  /** Those of this year and the two beside it that the reader may see, oldest first. */
   readonly events: readonly EventFact[]
   /** Last year's rounds, as they fall in this one. */
   readonly rounds: readonly {
@@ -71,7 +71,7 @@ const fromCalendar = ({ year, events, lines }: ProposalContext): Proposal[] =>
       }),
     )
 
-/** A congress meets once a year at least (地方组织法, art. 14): a year after its last session, or else in January. */
+/** A congress meets once a year at least (地方组织法, art. 14): a year after its last session, or else in January. One that is put into next year is not proposed again. */
 function yearlySession(
   context: ProposalContext,
   known: readonly Pick<Line, "kind" | "title" | "bodyId" | "origin">[],
@@ -90,6 +90,7 @@ function yearlySession(
   const wanted = usual < soonest && yearOfDay(soonest) === year ? soonest : usual
   const isFree = (first: string): boolean => Array.from({ length: days }, (_, at) => dayAfter(first, at)).every(works)
   const title = last ? withOrdinal(yearLater(last.name), (ordinalOf(last.name) ?? 0) + 1) : t("law.session.title")
+  if (last && events.some(({ name, state }) => name === title && name !== last.name && state !== "calledOff")) return []
   const day = fittingDay(wanted, isFree)
   const bodyId = congress?.id ?? ""
   return [

@@ -170,6 +170,17 @@ test("a proposal has the session, the rhythms, the law and last year, on working
   expect(proposeYear({ ...context, lines })).toEqual([])
 })
 
+test("a session that is already arranged for early next year is not proposed again", () => {
+  const next = event({
+    isSession: true,
+    bodyId: "congress",
+    name: "县第十九届人民代表大会第五次会议",
+    day: "2027-01-12",
+  })
+  const proposed = proposeYear({ ...context, events: [...context.events, next] })
+  expect(proposed.filter(({ kind }) => kind === "session")).toEqual([])
+})
+
 const [usual = expect.unreachable()] = standing([line()])
 const around: Surroundings = {
   today: TODAY,
