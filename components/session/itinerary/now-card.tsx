@@ -7,6 +7,7 @@ import { dayLabel, dayOf, timeOf } from "@/lib/kernel/zoned"
 import { seatWords } from "@/lib/session/itineraries/rules/change-words"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"
 import { phaseOfEntry } from "@/lib/session/itineraries/rules/own-days"
+import { namesArrival } from "@/lib/session/letters/rules/small-meeting"
 import { leaveAt, MeetingStanding, type OwnMeeting } from "./meeting-standing"
 import type { OwnWords } from "./own-words"
 import type { HomeLine } from "./person-lines"
@@ -43,7 +44,8 @@ export function NowCard({ eventTitle, arriveEarlyMinutes, view, ...meeting }: Pr
   const seated = timeOf(new Date(from.getTime() - arriveEarlyMinutes * 60_000), zone)
   const floor = isFloorNumber(entry.floor) ? t("floor", { floor: entry.floor }) : entry.floor
   const door = view?.way.door ? t("door", { door: view.way.door }) : ""
-  const arrive = isOn || entry.away || arriveEarlyMinutes === 0 ? "" : t("arrive", { time: seated })
+  const asksNoEntry = isOn || entry.away || arriveEarlyMinutes === 0 || namesArrival(entry.note)
+  const arrive = asksNoEntry ? "" : t("arrive", { time: seated })
   const notes = [eventTitle, arrive, entry.address, entry.dress, entry.note].filter(Boolean)
   return (
     <section className="link-next">

@@ -11,7 +11,7 @@ import { db } from "@/lib/platform/db"
 import { mayKeepAccounts } from "../policy"
 import { type Allowance, allowanceOf } from "../rules/allowance"
 import { driverTripOf } from "../rules/driver"
-import { DAYS_AHEAD, DAYS_BACK, type DriverView } from "../schema/driver"
+import { DAYS_BACK, type DriverView } from "../schema/driver"
 import { carAccountAccessOf } from "./access"
 import { daysIn, entriesOf } from "./entries"
 import { sheetsOf } from "./sheets"
@@ -36,11 +36,7 @@ export async function driverOfLink(link: OpenedLink | null): Promise<LinkedDrive
 
 /** All that a driver's phone shows. */
 export async function driverView({ id: driverId, name }: LinkedDriver, now: Date): Promise<DriverView> {
-  const minute = toMinutes(now)
-  const near = {
-    endsAt: { gte: fromMinutes(minute - DAYS_BACK * DAY) },
-    startsAt: { lt: fromMinutes(minute + DAYS_AHEAD * DAY) },
-  }
+  const near = { endsAt: { gte: fromMinutes(toMinutes(now) - DAYS_BACK * DAY) } }
   const trips = await sheetsOf(db(), { driverId, number: { not: null }, OR: [near, { state: "UNDER_WAY" }] })
   return { name, zone: (await officeSettingsOf()).zone, trips: trips.map(driverTripOf) }
 }

@@ -86,6 +86,5 @@ export type DriverTrip = ReadingsInRow & {
 
 export type DriverView = { readonly name: string; readonly zone: string; readonly trips: readonly DriverTrip[] }
 
-/** A phone shows finished trips of so many days, and coming ones of so many. */
+/** A phone shows finished trips of so many days, and all coming ones: one that it no longer has reads as cancelled. */
 export const DAYS_BACK = 3
-export const DAYS_AHEAD = 7

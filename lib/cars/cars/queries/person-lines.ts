@@ -17,6 +17,11 @@ const found = z.array(
 /** A ride stands above all else from so many minutes before it. */
 const SOON = 30
 
+/** SQL: the name of the first place at which `trip` makes a stop of this kind. */
+const firstPlace = (kind: "PICK_UP" | "DROP_OFF"): Prisma.Sql => Prisma.sql`coalesce((
+  SELECT there.name FROM "TripStop" halt JOIN "Place" there ON there.id = halt."placeId"
+  WHERE halt."tripId" = trip.id AND halt.kind = ${Prisma.raw(`'${kind}'`)} ORDER BY halt.at LIMIT 1), '')`
+
 /** The person's next rides, their requests without a car, and the trips that they drive. */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   SELECT 'ride' AS key, ${inMinutes(Prisma.sql`pick.at`)} AS at, start.name AS "from", goal.name AS "to",
@@ -33,9 +38,7 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
     WHERE rider."personId" = place."personId" AND request.state <> 'CANCELLED' AND request.at > ${now} AND NOT EXISTS (
       SELECT FROM "TripStop" pick JOIN "Trip" trip ON trip.id = pick."tripId"
       WHERE pick."requestId" = request.id AND pick.leg = 'OUT' AND NOT pick."brokenOff" AND trip.state <> 'CANCELLED')
-  UNION ALL SELECT 'drive', ${inMinutes(Prisma.sql`trip."startsAt"`)}, '',
-      coalesce((SELECT goal.name FROM "TripStop" halt JOIN "Place" goal ON goal.id = halt."placeId"
-        WHERE halt."tripId" = trip.id AND halt.kind = 'DROP_OFF' ORDER BY halt.at LIMIT 1), ''), vehicle.name, ''
+  UNION ALL SELECT 'drive', ${inMinutes(Prisma.sql`trip."startsAt"`)}, ${firstPlace("PICK_UP")}, ${firstPlace("DROP_OFF")}, vehicle.name, ''
     FROM "Driver" driver JOIN "Trip" trip ON trip."driverId" = driver.id JOIN "Vehicle" vehicle ON vehicle.id = trip."vehicleId"
     WHERE driver."personId" = place."personId" AND trip.state IN ('PLANNED', 'UNDER_WAY') AND trip."endsAt" > ${now}
   ORDER BY 2, 1, 4, 5 LIMIT 12`

@@ -8,6 +8,10 @@ export const placeOf = (entry: Pick<ItineraryEntry, "venue" | "room">): string =
 
 const live = (entries: readonly ItineraryEntry[]): ItineraryEntry[] => entries.filter((entry) => !entry.removed)
 
+/** People on leave hear nothing of a meeting they miss, unless it is their only one and the time that they asked leave for is gone. */
+const endsLeave = (change: Change): boolean =>
+  change.code === "meeting_cancelled" || (change.code === "time_changed" && change.startsAt !== change.beforeStartsAt)
+
 /**
  * The changes for one person, by time: meetings that were added, removed, cancelled, moved or renamed, and changes of
  * room, seat, role, dress and note. A cancelled meeting has no other changes. Lines kept only for calendars (`removed`)
@@ -18,7 +22,9 @@ export function diffItineraries(before: readonly ItineraryEntry[], after: readon
   const now = live(after)
   const present = new Set(now.map((entry) => entry.meetingId))
   const changes = now.flatMap((entry) =>
-    between(old.get(entry.meetingId), entry).map((change) => ({ at: entry.startsAt, change })),
+    between(old.get(entry.meetingId), entry)
+      .filter((change) => !entry.away || (now.length === 1 && endsLeave(change)))
+      .map((change) => ({ at: entry.startsAt, change })),
   )
   for (const entry of old.values()) {
     if (present.has(entry.meetingId) || entry.cancelled) continue
@@ -31,8 +37,6 @@ export function diffItineraries(before: readonly ItineraryEntry[], after: readon
 function between(before: ItineraryEntry | undefined, after: ItineraryEntry): Change[] {
   const { meetingId, title, startsAt, endsAt } = after
   const about = { meetingId, title }
-  // People on leave are told nothing of a meeting they miss.
-  if (after.away) return []
   if (after.cancelled) return before && !before.cancelled ? [{ code: "meeting_cancelled", ...about, startsAt }] : []
   if (!before || before.cancelled) return [{ code: "meeting_added", ...about, startsAt, endsAt, room: placeOf(after) }]
   const changes: Change[] = []

@@ -18,7 +18,7 @@ import { namesArrival } from "@/lib/session/letters/rules/small-meeting"
 
 /**
  * What somebody is told of a small meeting: come, it has changed, you need not come, it is off. `informed`: it has changed, said to
- * somebody who only works for it and is not asked to answer. `away`: a late change has words for somebody who is on leave.
+ * somebody who only works for it and is not asked to answer. `away`: it moves, or a late change has words, for somebody who is on leave.
  */
 export const NOTICE_OCCASIONS = ["invited", "changed", "informed", "away", "excused", "cancelled"] as const
 export type NoticeOccasion = (typeof NOTICE_OCCASIONS)[number]
@@ -33,7 +33,7 @@ export const expectedAt = (meeting: SnapshotMeeting | undefined): Set<string> =>
 
 /**
  * Who is told what when the plan of a small meeting follows `before`, by participation id. `changes`: how each person's own schedule
- * differs. A new agenda is no part of a schedule, and concerns everybody. People on leave hear only that it is off.
+ * differs. A new agenda is no part of a schedule, and concerns everybody. People on leave hear only that it moves or is off.
  */
 export function occasionsOf(
   before: PlanSnapshot | null,
@@ -48,7 +48,7 @@ export function occasionsOf(
   const concernsAll = !isSame(was?.agenda, is?.agenda)
   const occasionOf = (id: string): NoticeOccasion | null => {
     if (!is || is.cancelled) return earlier.has(id) ? "cancelled" : null
-    if (away.has(id)) return null
+    if (away.has(id)) return was && was.startsAt !== is.startsAt ? "away" : null
     if (!expected.has(id)) return earlier.has(id) ? "excused" : null
     if (!earlier.has(id)) return "invited"
     return concernsAll || (changes.get(id)?.length ?? 0) > 0 ? "changed" : null
@@ -116,7 +116,8 @@ export function meetingNoticeWords(
   const place = placeIn(plan, meeting) || t("meeting.placeOpen")
   const chairs = plan.people.filter(({ id }) => meeting.chair.includes(id)).map(({ name }) => name)
   const agenda = meeting.agenda.map(({ title }, index) => `${index + 1}. ${title}`)
-  const wordedAs = occasion === "informed" ? "changed" : occasion
+  const movesOnLeave = occasion === "away" && before !== null && before.meetings[0]?.startsAt !== meeting.startsAt
+  const wordedAs = occasion === "informed" || movesOnLeave ? "changed" : occasion
   const details = [
     t("meeting.hours", {
       time: `${fullDayLabel(from, zone, locale)} ${spanLabel(from, new Date(meeting.endsAt), zone, locale)}`,
@@ -135,6 +136,7 @@ export function meetingNoticeWords(
     wordedAs === "changed"
       ? changedOpening(before ?? after, meeting.title, from, place, wording)
       : t(`meeting.opening.${wordedAs}`, { title: meeting.title, time: whenWords(from, zone, wording), place }),
+    movesOnLeave ? t("meeting.stillAway") : "",
     ...(isCalledOff || occasion === "away" ? [] : details),
     contact && t("meeting.contact", { contact }),
     sender.issuer,

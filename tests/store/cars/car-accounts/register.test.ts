@@ -153,6 +153,14 @@ test("riders of one request who have an allowance pay equal parts, and a trip th
   expect(await paid(single)).toEqual({ "": 100 })
 })
 
+test("a driver's phone has a trip that lies weeks ahead, so that one put off never reads as cancelled", async () => {
+  const { admin, vehicle, gao, dispatch, linkOf } = await office()
+  const tripId = await dispatch(at("09:00", "2027-04-13"), gao)
+  accepted(await setDriverLink(admin, { personId: vehicle.driver.personId, wanted: true }, EVENING))
+  const driver = await driverOfLink(await linkOf(vehicle.driver.personId))
+  expect((await driverView(driver, at("07:00"))).trips.map(({ id }) => id)).toEqual([tripId])
+})
+
 test("a driver's entries are taken once, split between those who shared, and changed only by corrections", async () => {
   const { admin, vehicle, gao, luo, dispatch, seen, record, balances, linkOf, toDo } = await office()
   const tripId = await dispatch(at("09:00"), gao, luo)

@@ -73,7 +73,7 @@ test("a driver's trip is next on their home, and a liaison and their unit are as
     where: { id: busy.eventId },
     data: { settings: { contactName: "田梅", contactPhone: "8123" } },
   })
-  expect(await pageOf({ personId: driver.personId })).toMatch(/下一项.*出车前往县政府.*有事请拨：田梅 8123/s)
+  expect(await pageOf({ personId: driver.personId })).toMatch(/下一项.*出车，从.+接人送往县政府.*有事请拨：田梅 8123/s)
   expect(await textAt(await addressOf(busy.people.王伟))).toContain("本单位有 2 人尚未回执")
   await db().person.update({ where: { id: busy.personId }, data: { unit: "县医院" } })
   const liaison = { eventId: busy.eventId, unit: "县医院", role: "liaison", participationId: busy.people.张三 }

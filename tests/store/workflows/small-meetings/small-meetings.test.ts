@@ -339,6 +339,46 @@ it.each([
   expect((await seatsOf(meetingId)).map(({ name }) => name || "-").join(" ")).toBe(expected)
 })
 
+it("a meeting that moves asks again whoever had promised to come, and tells those on leave", async () => {
+  const { meetingId, eventId } = valueIn(
+    await holdMeeting(clerk, form("2027-05-18", "覃晚秋、莫家骏", { roomId: otherRoomId }), NOW),
+  )
+  valueIn(await sendMeetingNotice(clerk, { meetingId }, NOW))
+  const receiptOf = async (who: string) =>
+    (await receiptRows(db(), eventId, null, false)).find(({ name }) => name === who)
+  const inbox = async (name: string) =>
+    inboxOf({ kind: "delegate", eventId, participationId: (await receiptOf(name)).participationId, name }, "zh-CN")
+  const attend = async () =>
+    enterAnswer(clerk, (await receiptOf("覃晚秋")).recipientId, answerFields.parse({ answer: "ATTEND" }), NOW)
+  const standings = async () => [
+    (await receiptOf("覃晚秋")).standing,
+    (await inbox("覃晚秋"))[0].standing,
+    await unansweredCount(eventId),
+  ]
+  valueIn(await attend())
+  const who = (await receiptOf("莫家骏")).participationId
+  const happened = { what: "leave", who, scope: "event", reason: "防汛值班", approvedBy: "主任" }
+  const change = changeInput.parse({ eventId, happened })
+  const { shown } = (await changePageData(clerk, eventId, change, null, NOW)).preview
+  valueIn(await confirmChange(clerk, { ...change, shown, publish: true, ahead: "" }, NOW))
+
+  valueIn(await corrected(meetingId, { agenda: "听取汇报" }))
+  expect(await standings()).toEqual(["attends", "attends", 0])
+  expect(valueIn(await corrected(meetingId, { day: "2027-05-19" })).people).toBe(2)
+  expect(await standings()).toEqual(["unanswered", "unanswered", 1])
+  expect((await inbox("莫家骏"))[0].body).toMatch(/^原定5月18日.*改在5月19日.*\n您原不到会.*更改回执/)
+  valueIn(await attend())
+  expect(await standings()).toEqual(["attends", "attends", 0])
+
+  const { revision } = await db().meeting.findUniqueOrThrow({ where: { id: meetingId } })
+  expect(valueIn(await callOffMeeting(clerk, { meetingId, revision }, NOW)).people).toBe(2)
+  const last = await db().itinerary.findFirst({
+    where: { participationId: who },
+    orderBy: { version: { number: "desc" } },
+  })
+  expect(last.changes).toMatchObject([{ code: "meeting_cancelled" }])
+})
+
 it("a clerk's late change of a meeting that nobody checks goes out at once, and a correction keeps it", async () => {
   const input = form("2027-06-02", "姚丽宁、方振旭\n列席：刘俊斌", { roomId: otherRoomId })
   const { meetingId, eventId } = valueIn(await holdMeeting(clerk, input, NOW))
