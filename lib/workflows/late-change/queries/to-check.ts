@@ -71,21 +71,26 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
   const remarks = await toldByLateChanges(db(), version.lateChangeIds)
   const named = new Set([...records.flatMap(peopleNamed), ...remarks.keys()])
   const { movedIds } = touchedBy(records)
+  const ahead = version.number === null ? null : version.note
+  const told = new Set(
+    ahead === null
+      ? await toldByVersion({ tx: db(), event: access.event, now: clock.now() }, version.id)
+      : (await db().noticeRecipient.findMany({ where: { notice: { versionId: version.id } } })).map(
+          ({ participationId }) => participationId,
+        ),
+  )
   const besides = plan.people.filter(
     ({ id }) =>
+      told.has(id) &&
       !named.has(id) &&
       differences.get(id)?.some((change) => !("meetingId" in change && movedIds.has(change.meetingId))),
   )
-  const ahead = version.number === null ? null : version.note
   return {
     event: access.event,
     versionId: version.id,
     number,
     changes,
-    told:
-      ahead === null
-        ? (await toldByVersion({ tx: db(), event: access.event, now: clock.now() }, version.id)).length
-        : await db().noticeRecipient.count({ where: { notice: { versionId: version.id } } }),
+    told: told.size,
     besides: several(besides),
     ahead,
   }

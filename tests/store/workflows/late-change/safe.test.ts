@@ -1,5 +1,6 @@
 import { beforeEach, expect, it } from "vitest"
 import { eventFor } from "@/lib/core/events/queries/access"
+import { deleteParticipants } from "@/lib/core/people/store/remove"
 import { db, inTransaction } from "@/lib/platform/db"
 import { seatingSettings } from "@/lib/seating/schema"
 import { arrangeSeats } from "@/lib/seating/store/arrange"
@@ -40,6 +41,13 @@ it("proposes nobody but a substitute for another's report", async () => {
   ])
   accepted(await late.confirm(leave("赵四")))
   expect(await db().agendaItem.findUnique({ where: { id } })).toMatchObject({ speaker: "赵四" })
+})
+
+it("does not tell the checker that somebody's unpublished removal from the list goes out with a change", async () => {
+  const { eventId, organiser, checker } = session
+  accepted(await deleteParticipants(organiser, { eventId, ids: [late.idOf("张三")] }))
+  accepted(await late.confirm(leave("赵四")))
+  expect((await changeToCheck(checker, eventId))?.besides.names).not.toContain("张三")
 })
 
 const problemsOf = (lines: Parameters<typeof saidBy>[0]) => saidBy(lines, "late-change.problems")
