@@ -90,9 +90,11 @@ async function toDoRows(
   const isNamed = events.filter(({ part }) => part.version).length > 1
   const changes = await Promise.all(events.map((event) => changeNotice(event, words, isNamed)))
   const pressing = lines.filter(({ urgency }) => urgency === "now").length
-  const news = [...rows.slice(0, pressing), ...changes.filter(Boolean), ...messages]
+  // News does not fold away the first notice that waits for an answer.
+  const asking = rows.filter((_, at) => messages.length > 0 && at >= pressing && lines[at]?.recipientId).slice(0, 1)
+  const news = [...rows.slice(0, pressing), ...changes.filter(Boolean), ...asking, ...messages]
   const ratings = rows.filter((_, at) => lines[at]?.button === "rate")
-  const others = [...news, ...rows.slice(pressing).filter((row) => !ratings.includes(row))]
+  const others = [...news, ...rows.slice(pressing).filter((row) => !ratings.includes(row) && !asking.includes(row))]
   const shown = Math.max(MOST_TO_DO[size], news.length)
   return { rows: others.toSpliced(shown, 0, ...ratings), most: shown + ratings.length }
 }

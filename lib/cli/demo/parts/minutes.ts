@@ -92,10 +92,11 @@ async function issueLast({ organiser, checker, clerk }: DemoOffice, meetingId: s
   const { toSign, toSend } = paperGapsOf(must("minutes", (await minutesFor(checker, meetingId, now)) ?? undefined))
   must("signature", await signMinutes(checker, { meetingId, revision, acceptedGaps: gapsKey(toSign) }, now))
   must("issue", await issueMinutes(organiser, { meetingId, revision, acceptedGaps: gapsKey(toSend) }, now))
-  for (const { id, unit } of await db().followUpItem.findMany({ where: { sourceKind: "decision" } }))
+  const items = await db().followUpItem.findMany({ where: { sourceKind: "decision" }, include: { unit: true } })
+  for (const { id, unit } of items)
     must(
       "accepted",
-      await inTransaction((tx) => stepIn(tx, { kind: "system", name: unit }, id, { kind: "accept" }, now)),
+      await inTransaction((tx) => stepIn(tx, { kind: "system", name: unit.name }, id, { kind: "accept" }, now)),
     )
   const issued = must("minutes", (await minutesFor(checker, meetingId, now)) ?? undefined)
   for (const { partId, addressee, issuer, series, months } of await opinionsOf(issued)) {

@@ -9,6 +9,7 @@ import { linkTokensFor, revokeLink } from "@/lib/core/accounts/store/links"
 import type { LinkHolder } from "@/lib/core/directory/schema/inputs"
 import { standingAddresses } from "@/lib/core/directory/store/standing-addresses"
 import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
+import { tellPersons } from "@/lib/core/notices/store/tell-persons"
 import { OWN_PAGE_FILES } from "@/lib/generated/own-page"
 import { clock } from "@/lib/platform/clock"
 import { db, transaction } from "@/lib/platform/db"
@@ -18,7 +19,7 @@ import { publishUnchecked } from "@/tests/support/large-event"
 import { statementsOf } from "@/tests/support/statements"
 import { makeUser } from "@/tests/support/users"
 import { busySession } from "../late-change/busy-session"
-import { accepted } from "../publishing/flow"
+import { accepted, published } from "../publishing/flow"
 import { at, smallSession } from "../publishing/session"
 
 // Files share their modules: what is replaced here must be loaded anew, before and after.
@@ -238,4 +239,16 @@ test("between events it is still the home, and a revoked standing link is not ma
   await db().standingLink.updateMany({ data: { revokedAt: clock.now() } })
   expect((await htmlAt(home)).match(/(?<!<title)>链接无效/g)).toHaveLength(1)
   expect([(await open(home)).status, await addressOf(busy.id)]).toEqual([404, undefined])
+})
+
+test("three messages do not fold away a notice that waits for an answer", async () => {
+  const session = await smallSession("folded")
+  await published(session, MORNING)
+  const { personId } = await db().participation.findUniqueOrThrow({ where: { id: session.people.张三 } })
+  for (const noun of ["cars", "suggestions", "replies"]) {
+    const words = () => ({ title: noun, body: "", lines: [`${noun}的消息`] })
+    await transaction((tx) => tellPersons(tx, { noun, topic: noun, personIds: [personId], words }, MORNING))
+  }
+  const [shown] = (await htmlAt(await addressOf(session.people.张三))).split("另有")
+  expect([shown.match(/的消息/g).length, shown.includes('value="ATTEND"')]).toEqual([3, true])
 })
