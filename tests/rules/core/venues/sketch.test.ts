@@ -249,3 +249,43 @@ describe("sheets nobody meant well", () => {
     expect(geometry.seats).toHaveLength(5)
   })
 })
+
+describe("what is written about a drawing is no seat", () => {
+  const STAGE = ".|.|主席台\n主席台1排|1|2|3\n."
+  const ROWS = "1排|1|2|3|4\n2排|1|2|3|4"
+  const plain = read(sheet(`${STAGE}\n${ROWS}`)).description
+
+  test.each([
+    ["a title", "大礼堂座位图"],
+    ["the name of the session", "云溪县十九届二次会议"],
+    ["a short title", "座位图"],
+    ["the name of the hall", ".|.|大礼堂"],
+    ["a title with a date", "大礼堂座位图|.|.|2027年3月1日"],
+    ["two lines", "云溪县十九届二次会议\n大礼堂座位图"],
+    ["a legend", "图例|□|空位"],
+  ])("%s right above the rostrum", (_, head) => {
+    const { description, notes } = read(sheet(`${head}\n${STAGE}\n${ROWS}`))
+    expect([notes.seats, description]).toEqual([11, plain])
+  })
+
+  test("a sheet of remarks before the drawing", () => {
+    expect(read(sheet("请勿改动\n办公室", "说明"), sheet(`${STAGE}\n${ROWS}`)).description).toEqual(plain)
+  })
+
+  test("a title does not put the rostrum at the side", () => {
+    const { geometry } = read(sheet(`.|云溪县十九届二次会议\n主席台\n.\n${ROWS}`))
+    expect(names(geometry, "0")).toEqual(["1-1", "1-2", "1-3", "1-4", "2-1", "2-2", "2-3", "2-4"])
+  })
+
+  test("a legend of a sheet with the rostrum at the bottom", () => {
+    expect(read(sheet("图例|□|空位\n.\n2排|1|2|3\n1排|1|2|3\n.\n.|.|主席台")).notes.seats).toBe(6)
+  })
+
+  test("somebody's name alone on the rostrum is a seat", () => {
+    expect(read(sheet(`.|.|主席台\n.|.|欧阳晓燕\n.\n${ROWS}`)).notes.seats).toBe(9)
+  })
+})
+
+test("numbers of seats may be written with a decimal point", () => {
+  expect(names(read(sheet("1排|1.0|2.0|3.0")).geometry, "0")).toEqual(["1-1", "1-2", "1-3"])
+})

@@ -45,6 +45,8 @@ const WHOLE_SEAT = new RegExp(`^第?(${NUMERAL})排第?(\\d{1,3})[座号席]?$|^
 /** The corner between the numbers of rows and seats, and other words about the drawing. */
 const WORDS =
   /^[排行列][号数]?$|^(?:排|行|列)?[号数]?[\\/|＼](?:座|列|排|行|号)[位号数]?$|^(?:座位?号|排号|行号|列号|座次|序号|前排|后排|左|右|前|后|[左中右][侧边])$|^(?:图例|说明|备注|注|制表|制图|单位|日期|时间|地点)(?:[:：].*)?$|^第?\d+[列]$|[:：]/u
+/** A title, or the name of the hall. */
+const TITLE = /(?:座位|座次|座席|席位|平面|示意|布局|分布)[图表]|(?:礼堂|会堂|会场|会议[室厅]|报告厅)$/u
 const TOTAL = /^(?:合计|小计|总计|共计|总数|人数|座数|座位数|数量|total)$/i
 const SUM = /^(?:共|计|合计|小计|总计|共计)\d+[座席个人位]?$|^\d+(?:个座位|个座|座位|席位|人)$/u
 
@@ -56,6 +58,7 @@ function cellOf(cell: Cell, text: string): SketchCell {
   if (TOTAL.test(text)) return { kind: "total" }
   if (SUM.test(text)) return { kind: "words" }
   if (/^[([【]?(?:主席台|舞台|讲台区|stage|rostrum)[^排]{0,8}$/i.test(text)) return { kind: "stage", name: text }
+  if (TITLE.test(text)) return { kind: "words" }
   if (/发言席|讲台|lectern|podium/i.test(text)) return { kind: "lectern" }
   for (const [fixture, words] of FIXTURE_WORDS)
     if (words.test(text)) return { kind: "fixture", fixture, name: text.slice(0, 20) }
@@ -79,7 +82,11 @@ export function sketchCells(rows: readonly (readonly Cell[])[]): PlacedCell[] {
   rows.forEach((cells, row) => {
     cells.forEach((cell, column) => {
       if (isBlank(cell)) return
-      const text = textOf(cell).normalize("NFKC").replace(/\s+/g, "").slice(0, 80)
+      const text = textOf(cell)
+        .normalize("NFKC")
+        .replace(/\s+/g, "")
+        .replace(/^(\d+)\.0+$/, "$1")
+        .slice(0, 80)
       const at = cellName(row, column)
       found.push({ row, column, cell: cellOf(cell, text), text, at })
     })

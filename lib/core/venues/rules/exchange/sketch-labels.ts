@@ -11,7 +11,7 @@ export type Labels = {
   rows: ReadonlyMap<number, string>
   /** Rows of seat numbers above or below the seats: the number of each column. */
   numbers: ReadonlyMap<number, ReadonlyMap<number, string>>
-  /** Cells that look like seats and are labels, numbers, sums or captions. */
+  /** Cells that look like seats and are labels, numbers or sums. */
   others: ReadonlySet<PlacedCell>
 }
 
@@ -132,28 +132,31 @@ function rowTotals(seats: readonly SeatCell[]): SeatCell[] {
   return []
 }
 
-/** Titles and remarks: text alone in its row, in a sheet whose rows have several seats. */
-function captions(rows: ReadonlyMap<number, readonly SeatCell[]>, cells: readonly PlacedCell[]): SeatCell[] {
-  const wide = [...rows.values()].filter((row) => row.length > 2).length
-  const alone = [...rows.values()].filter((row) => row.length === 1).flat()
-  return alone.filter(
-    (placed) =>
-      wide > 0 &&
-      placed.text.length > 4 &&
-      placed.cell.label === null &&
-      cells.filter(({ row }) => row === placed.row).length === 1,
-  )
+/** Titles and remarks: text that has nothing but words in its row, in a sheet whose rows have several seats. */
+function captions(cells: readonly PlacedCell[], seats: readonly SeatCell[]): SeatCell[] {
+  if (![...groupByRow(seats).values()].some((row) => row.length > 2)) return []
+  return [...groupedBy(cells, ({ row }) => row).values()].flatMap((line) => {
+    const [only, ...more] = line.filter(({ cell }) => cell.kind !== "words" && cell.kind !== "stage")
+    return only && more.length === 0 && isSeat(only) && only.text.length > 4 && only.cell.label === null ? only : []
+  })
+}
+
+/** The cells of a whole sheet, with its titles and legends as words. Neither the stage nor the hall gets a seat from them. */
+export function withCaptions(cells: readonly PlacedCell[]): PlacedCell[] {
+  const seats = cells.filter(isSeat)
+  const words = new Set<PlacedCell>([...captions(cells, seats), ...legends(cells, seats)])
+  return cells.map((placed) => (words.has(placed) ? { ...placed, cell: { kind: "words" } } : placed))
 }
 
 /**
  * Tells the seats of a drawing from what is written around them: row labels on either side or in an aisle, numbers of
- * seats above or below, sums, titles. `cells` without the rows of the stage.
+ * seats above or below, and sums. `cells` without the rows of the stage.
  */
 export function labelsOf(cells: readonly PlacedCell[]): Labels {
   const rows = new Map<number, string>()
   for (const { row, cell } of cells) if (cell.kind === "row" && !rows.has(row)) rows.set(row, cell.label)
   const all = cells.filter(isSeat)
-  const others = new Set<PlacedCell>([...sums(cells, all), ...captions(groupByRow(all), cells), ...legends(cells, all)])
+  const others = new Set<PlacedCell>(sums(cells, all))
   for (const total of rowTotals(all.filter((placed) => !others.has(placed)))) others.add(total)
   const left = () => groupByRow(all.filter((placed) => !others.has(placed)))
   const numbers = new Map<number, ReadonlyMap<number, string>>()

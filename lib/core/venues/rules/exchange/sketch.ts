@@ -6,7 +6,7 @@ import type { PlacedFixture } from "../../schema/hall-parts"
 import { MAX_SEATS } from "../check/limits"
 import { nextLabel } from "../row-groups"
 import { type PlacedCell, sketchCells } from "./sketch-cells"
-import { isSeat, type Labels, labelsOf, repeats } from "./sketch-labels"
+import { isSeat, type Labels, labelsOf, repeats, withCaptions } from "./sketch-labels"
 import { type SketchPart, type SketchRow, sketchPart } from "./sketch-part"
 
 export type SketchRefusal =
@@ -21,7 +21,7 @@ const MAX_SECTION_ROWS = 300
  * Reads a hall drawn in a spreadsheet. Non-empty cells are seats, empty columns are aisles, empty rows are cross
  * aisles. 主席台, 发言席, 门, 票箱, 柱 … have their meaning; × and 禁 are seats out of use; 一楼 or 二楼 alone in a row
  * begins a section; row labels may stand at the side. The stage may be above or below; then the sheet is turned. Uses
- * the first visible sheet with seats.
+ * the first visible sheet with seats side by side, or else with any.
  */
 export function readSketch(tables: readonly Table[], name: string): Outcome<SketchRead, SketchRefusal> {
   const visible = tables.filter((table) => !table.hidden)
@@ -29,7 +29,9 @@ export function readSketch(tables: readonly Table[], name: string): Outcome<Sket
     const count = rows.reduce((sum, row) => sum + row.filter((cell) => !isBlank(cell)).length, 0)
     if (count > 2 * MAX_SEATS) return refuse({ code: "sketch_too_large", count, limit: MAX_SEATS })
   }
-  const sheet = visible.find((table) => sketchCells(table.rows).some((placed) => placed.cell.kind === "seat"))
+  const withRowOf = (least: number): Table | undefined =>
+    visible.find(({ rows }) => rows.some((row) => sketchCells([row]).filter(isSeat).length >= least))
+  const sheet = withRowOf(2) ?? withRowOf(1)
   if (!sheet) return refuse({ code: "sketch_without_seats" })
   if (isList(sheet.rows)) return refuse({ code: "sketch_is_a_list" })
   const drawn = upright(sheet.rows)
@@ -61,7 +63,7 @@ export function readSketch(tables: readonly Table[], name: string): Outcome<Sket
 type Upright = { cells: PlacedCell[]; turned: boolean }
 
 function upright(rows: readonly (readonly Cell[])[]): Upright {
-  const cells = sketchCells(rows)
+  const cells = withCaptions(sketchCells(rows))
   const markers = cells.filter((placed) => placed.cell.kind === "stage")
   const [stage] = markers
   const seats = cells.filter(isSeat)
