@@ -26,7 +26,7 @@ function WhatComesAlong({ preview }: { preview: CopyPreview }) {
         <dt className="font-bold">{t("behind")}</dt>
         <dd className="m-0">{list(partNames(preview.behind, t)) || "—"}</dd>
       </dl>
-      {(["restored", "relocated"] as const)
+      {(["restored", "recast", "relocated"] as const)
         .filter((key) => preview[key].length > 0)
         .map((key) => (
           <p key={key} className="m-0">

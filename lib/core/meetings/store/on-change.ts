@@ -6,15 +6,11 @@ import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { holdsRole, mentions, NAMED_ROLES, type NamedRole, namedFor, textsOfRole, withName } from "../rules/named-roles"
 import { resolveScope } from "../rules/resolve"
+import { placeOfRole } from "../rules/stand-ins"
 import type { MeetingPlan } from "../schema"
 import { standInAt } from "./stand-in"
 
 const say = wordsOf("meetings")
-
-function placeOf(key: string): { role: NamedRole; meetingId: string } {
-  const [role, meetingId = ""] = key.split(" ")
-  return { role: role === "CHAIR" ? role : "SPEAK", meetingId }
-}
 
 /** Successors come to the meeting anyway. First for the chair are those who share it, for a speaker colleagues of the same unit. */
 function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, people: readonly Participant[]): Role {
@@ -42,7 +38,7 @@ function roleAt(meeting: MeetingPlan, role: NamedRole, absence: Absence, people:
 }
 
 function withPassing(meeting: MeetingPlan, { key, from, to }: Passing, people: readonly Participant[]): MeetingPlan {
-  const { role } = placeOf(key)
+  const { role } = placeOfRole(key)
   if (!from || !to) return meeting
   const agenda = meeting.agenda.map((item) =>
     role === "SPEAK" ? { ...item, speaker: withName(item.speaker, from.name, to.name, people) } : item,
@@ -72,12 +68,13 @@ const roles = passingRoles({
       ),
   recast: ({ after }, passings) =>
     after.meetings.flatMap((meeting) => {
-      const own = passings.filter(({ key }) => placeOf(key).meetingId === meeting.id)
+      const own = passings.filter(({ key }) => placeOfRole(key).meetingId === meeting.id)
       return own.length === 0
         ? []
         : own.reduce((recast, passing) => withPassing(recast, passing, after.participants), meeting)
     }),
-  pass: (writing, passing) => standInAt(writing, placeOf(passing.key).meetingId, placeOf(passing.key).role, passing),
+  pass: (writing, passing) =>
+    standInAt(writing, placeOfRole(passing.key).meetingId, placeOfRole(passing.key).role, passing),
 })
 
 export const onChange = { roles } satisfies OnChange

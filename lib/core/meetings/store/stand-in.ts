@@ -1,15 +1,12 @@
-import { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import type { Writing } from "@/lib/core/contracts/change"
 import type { Passing } from "@/lib/core/contracts/roles"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { writtenMeeting } from "../queries/plan"
-import { mentions, type NamedRole, namedFor, textsOfRole, withName } from "../rules/named-roles"
+import { type NamedRole, namedFor, textsOfRole } from "../rules/named-roles"
+import { firstHolder, handedOn } from "../rules/stand-ins"
 import { summaryChanges } from "../rules/summary"
 import { openMeetings } from "./open"
-
-/** Whether the scope named the first holder, and the words of the role as they were. */
-const firstHolder = z.object({ inScope: z.boolean(), texts: z.array(z.string()) }).default({ inScope: true, texts: [] })
 
 /**
  * Puts one person in the place of another who chairs or speaks at a meeting: in its scope, and with name and post in its words.
@@ -27,17 +24,8 @@ export async function standInAt(
   if (!before || before.closed || !from || !to) return accept(false)
   const { participants: people } = await opened.value.roster()
   const first = firstHolder.parse(memo)
-  const postOf = (id: string): string => people.find((person) => person.id === id)?.post ?? ""
-  const reworded = (text: string, at: number): string => {
-    if (!mentions(text, from.name, people)) return text
-    const was = back ? first.texts[at] : undefined
-    if (was !== undefined && mentions(was, to.name, people)) return was
-    if (was === text) return text
-    const renamed = withName(text, from.name, to.name, people)
-    return postOf(from.id) === "" ? renamed : renamed.replace(postOf(from.id), () => postOf(to.id)).trim()
-  }
   const old = textsOfRole(before, role)
-  const texts = old.map(reworded)
+  const texts = old.map((text, at) => handedOn(text, { from, to, was: back ? first.texts[at] : undefined }, people))
   const inScope = namedFor(before, role).includes(from.id)
   if (!inScope && texts.every((text, at) => text === old[at])) return accept(false)
   const where = { meetingId, role, participationId: from.id }

@@ -1,4 +1,5 @@
 import type { z } from "zod"
+import type { ThisTimeOnly } from "@/lib/core/contracts/before-copy"
 import { mayCreateEvent, mayRunEvent } from "@/lib/core/events/policy"
 import { eventFor } from "@/lib/core/events/queries/access"
 import { readEventRows } from "@/lib/core/events/queries/rows"
@@ -15,6 +16,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { BEFORE_COPY } from "@/lib/workflows/nouns/answers/before-copy"
 import { TABLES } from "@/lib/workflows/nouns/tables"
 import { asPlanned } from "../rules/as-planned"
+import { withFirstHolders } from "../rules/first-holders"
 import { forNextTime } from "../rules/next-time"
 import { type Part, partNames } from "../rules/part-names"
 import { rowsIn } from "../rules/read"
@@ -66,13 +68,16 @@ export async function rowsToCopy(eventId: string): Promise<FileTables> {
   return { ...empty, ...(await readEventRows(TABLES, eventId, { columns })) }
 }
 
-/** These rows without the moves that were for this time only. Those are known where the actor runs the event in this installation. */
+/** These rows without the moves and stand-ins that were for this time only. Those are known where the actor runs the event in this installation. */
 export async function plannedRows(tx: Tx, actor: Actor, tables: FileTables) {
   const access = await eventFor(actor, tables.Event[0]?.id ?? "", tx)
   const source = access && mayRunEvent(actor, access.membership) ? access.event : null
-  const moves = []
-  if (source) for (const movesIn of Object.values(BEFORE_COPY)) moves.push(...(await movesIn(tx, source.id)))
-  return { ...asPlanned(tables, moves), source }
+  const passing: ThisTimeOnly[] = []
+  if (source) for (const doneIn of Object.values(BEFORE_COPY)) passing.push(await doneIn(tx, source.id))
+  const standIns = passing.flatMap((done) => done.standIns)
+  const moves = passing.flatMap((done) => done.moves)
+  const { tables: cast, recast } = withFirstHolders(tables, standIns)
+  return { ...asPlanned(cast, moves), recast, source }
 }
 
 /** What a copy takes along and what it leaves. `startsOn`: the same weekday a year later. */
@@ -81,6 +86,7 @@ export type CopyPreview = {
   readonly along: readonly Part[]
   readonly behind: readonly Part[]
   readonly restored: readonly string[]
+  readonly recast: readonly string[]
   readonly relocated: readonly string[]
 }
 
@@ -93,7 +99,7 @@ export async function previewCopy(
   const event = await eventToCopy(actor, eventId)
   if (!event.ok) return event
   const startsOn = dayAfter(event.value.startsOn, 52 * 7)
-  const { tables, restored, relocated } = await plannedRows(db(), actor, await rowsToCopy(eventId))
+  const { tables, restored, recast, relocated } = await plannedRows(db(), actor, await rowsToCopy(eventId))
   const copied = forNextTime(TABLES, tables, { startsOn, title: "" }, now)
   const sizeIn = (rows: FileTables, table: string): number => rowsIn(rows, table).length
   const plans = NAMED_TABLES.filter(([, { kind }]) => kind === "plan").map(([table]) => table)
@@ -109,6 +115,7 @@ export async function previewCopy(
   return accept({
     startsOn,
     restored,
+    recast,
     relocated,
     along: some([...others.filter(isBody), ...along]),
     behind: some([...dropped, ...others.filter((part) => !isBody(part))]),

@@ -194,3 +194,31 @@ test("a seat that was closed for a meeting is in use again in next year's copy",
   const plan = await db().seatingPlan.findFirstOrThrow({ where: { eventId: next.eventId } })
   expect([plan.settings, next.reseated]).toMatchObject([{ closed: [] }, ["第一次全体会议"]])
 })
+
+test("whoever chaired or spoke before a late change does so again in the copy, unless somebody else was named since", async () => {
+  const { session, idOf, asked, confirm, chairedBy } = await lateDesk()
+  const { eventId, organiser, opening } = session
+  await db().meeting.update({ where: { id: opening }, data: { chairText: "李龚" } })
+  await db().agendaItem.create({ data: { meetingId: opening, position: 0, title: "工作报告", speaker: "县长 张三" } })
+  const away = { what: "leave", scope: `meeting:${opening}`, reason: "住院", approvedBy: "李秋实" }
+  const answers = { ...chairedBy("王伟"), [`meetings:SPEAK ${opening}`]: idOf("赵四") }
+  for (const name of ["李龚", "张三"]) accepted(await confirm(asked({ ...away, who: idOf(name) }, { answers })))
+  accepted(await confirm(asked({ what: "details", who: idOf("李龚"), name: "李恭" })))
+  const rolesInCopy = async (startsOn: string) => {
+    const made = accepted(await copyEvent(organiser, { eventId, title, startsOn }, NOW))
+    const where = { meeting: { eventId: made.eventId, kind: "PLENARY" } }
+    const named = await db().meetingScope.findMany({
+      where: { ...where, kind: "PERSON" },
+      select: { role: true, participation: { select: { person: { select: { name: true } } } } },
+    })
+    const { speaker, meeting } = await db().agendaItem.findFirstOrThrow({ where, include: { meeting: true } })
+    return [meeting.chairText, speaker, ...named.map(({ role, participation }) => role + participation?.person.name)]
+  }
+  expect(await rolesInCopy("2028-01-12")).toEqual(["李恭", "县长 张三", "CHAIR李恭"])
+  expect(accepted(await previewCopy(organiser, { eventId }, NOW))).toMatchObject({ recast: ["第一次全体会议"] })
+
+  await db().meeting.update({ where: { id: opening }, data: { chairText: "赵四" } })
+  const chair = { meetingId: opening, role: "CHAIR" } as const
+  await db().meetingScope.updateMany({ where: chair, data: { participationId: idOf("赵四") } })
+  expect(await rolesInCopy("2029-01-10")).toEqual(["赵四", "县长 张三", "CHAIR赵四"])
+}, 60_000)
