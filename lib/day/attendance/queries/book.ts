@@ -29,7 +29,11 @@ export async function headCountsOf({ eventId, meetingId }: MeetingInEvent, tx: T
   return rows.map((row) => ({ ...row, figures: headCountFormat.open(row.figures) }))
 }
 
-async function receiptsAt(eventId: string, { meetingId, startsAt }: Roll): Promise<(id: string) => MeetingReceipt> {
+/** What each person has answered for the meeting. Callers check permissions. */
+export async function receiptsAt(
+  eventId: string,
+  { meetingId, startsAt }: Roll,
+): Promise<(id: string) => MeetingReceipt> {
   const occasion = { meetingId, startsAt: new Date(startsAt) }
   const presence = await answersIn(eventId)
   return (id) => {

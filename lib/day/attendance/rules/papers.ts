@@ -9,7 +9,7 @@ import type { HeadFigures } from "../schema/head-count"
 import type { LogEntry, Roll } from "../schema/register"
 import { replay } from "./fold"
 import { neededFor } from "./quorum"
-import { type MeetingReceipt, mismatchesOf } from "./reconcile"
+import { isUndecided, type MeetingReceipt, mismatchesOf } from "./reconcile"
 import { chairSentence, headFigures, type RollLine } from "./tally"
 import { assemblyIn, entryTime, groupText, rollSeatText, standingText } from "./words"
 
@@ -132,11 +132,12 @@ export function headCountPaper(
 }
 
 /** Leave with its reason and approver, whom somebody stands for, and the notes of their entries. */
-export const bookRemark = ({ person, receipt, notes }: BookLine, { t, common }: RegisterWords): string =>
+export const bookRemark = ({ person, moves, receipt, notes }: BookLine, { t, common }: RegisterWords): string =>
   [
     person.away && receipt.approval
       ? t("book.leave", { reason: receipt.reason || t("book.leaveOnly"), ...receipt.approval })
       : "",
+    !moves.arrived && isUndecided(receipt) ? t(`receipt.${receipt.standing}`) : "",
     person.standsFor ? common("standsFor", { name: person.standsFor }) : "",
     ...notes,
   ]

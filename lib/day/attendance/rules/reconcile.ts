@@ -7,6 +7,10 @@ import { type RollLine, WHEREABOUTS } from "./tally"
 export type MeetingReceipt = { readonly standing: Standing; readonly reason: string; readonly approval?: ApprovalWords }
 export const NO_RECEIPT: MeetingReceipt = { standing: "unanswered", reason: "" }
 
+/** Their request for leave or a substitute has not been decided. */
+export const isUndecided = ({ standing }: MeetingReceipt): boolean =>
+  standing === "asksLeave" || standing === "asksSubstitute"
+
 /** A second scan after this many milliseconds, or at another door, is no slip of the hand. */
 const SLIP = 60_000
 
@@ -25,9 +29,7 @@ export function mismatchesOf({ person, moves, standing }: RollLine, receipt: Mee
     // Guests, the public and the press need no leave.
     unexcused: missing && (person.member || person.category === "OBSERVER"),
     promised: missing && receipt.standing === "attends",
-    undecided:
-      missing &&
-      (receipt.standing === "asksLeave" || receipt.standing === "asksSubstitute" || moves.call === "ASKS_LEAVE"),
+    undecided: missing && (isUndecided(receipt) || moves.call === "ASKS_LEAVE"),
     emptySeat: !came && person.seat !== undefined,
     cameOnLeave: came && person.away !== undefined,
     notExpected: came && !person.expected && person.category !== "STAFF",

@@ -2,8 +2,10 @@ import type { MeetingStateAnswers, OpenMatter } from "@/lib/core/contracts/meeti
 import { accept } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
 import { silentDoors } from "../queries/board"
+import { receiptsAt } from "../queries/book"
 import { readLog } from "../queries/log"
 import { readRoll } from "../queries/roll"
+import { isUndecided } from "../rules/reconcile"
 import { linesAt, memberLines, rollLines } from "../rules/tally"
 import type { Roll } from "../schema/register"
 
@@ -39,7 +41,10 @@ export const stillOpen: MeetingStateAnswers["stillOpen"] = async ({ event, meeti
   if (!roll) return []
   const lines = rollLines(roll, entries)
   const kept = lines.some(({ moves }) => moves.arrived)
-  const count = linesAt(memberLines(lines), "missing").length
+  const missing = linesAt(memberLines(lines), "missing")
+  const receiptOf = await receiptsAt(event.id, roll)
+  const asking = missing.flatMap(({ person }) => (isUndecided(receiptOf(person.id)) ? person.name : []))
+  const count = missing.length - asking.length
   const path = `/events/${event.id}/attendance/${meeting.id}`
   const matters: OpenMatter[] = []
   if (silent.length > 0)
@@ -48,6 +53,11 @@ export const stillOpen: MeetingStateAnswers["stillOpen"] = async ({ event, meeti
       sentence: { key: "stillOpen.silent", values: { doors: { list: silent } } },
     })
   if (kept && count > 0) matters.push({ path, sentence: { key: "stillOpen.missing", values: { count } } })
+  if (kept && asking.length > 0)
+    matters.push({
+      path: `/events/${event.id}/notices`,
+      sentence: { key: "stillOpen.undecided", values: { names: { list: asking } } },
+    })
   if (!kept && roll.quorum) matters.push({ path, sentence: { key: "stillOpen.empty", values: {} } })
   return matters
 }

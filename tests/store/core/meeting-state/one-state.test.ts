@@ -2,6 +2,8 @@ import { expect, test } from "vitest"
 import { meetingStates, stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { deriveStates } from "@/lib/core/meeting-state/store"
 import { absencesFor } from "@/lib/day/absence-rules/queries/page-data"
+import { bookFor, registerWords } from "@/lib/day/attendance/queries/book"
+import { bookRemark } from "@/lib/day/attendance/rules/papers"
 import { reportIncidentInput } from "@/lib/day/incidents/schema"
 import { reportIncident } from "@/lib/day/incidents/store/log"
 import { liveNews, marksOf } from "@/lib/day/run-sheet/queries/live"
@@ -21,7 +23,7 @@ import { commandNews } from "@/lib/workflows/command-board/queries/board"
 import { stillOpenAt } from "@/lib/workflows/proceedings/queries"
 import { changeStateInput } from "@/lib/workflows/proceedings/schema"
 import { changeMeetingState, pressSteps } from "@/lib/workflows/proceedings/store"
-import { onTheDay, openingDay } from "@/tests/store/day/attendance/day"
+import { onTheDay, openingDay, requestLeave } from "@/tests/store/day/attendance/day"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
@@ -162,4 +164,19 @@ test("a rehearsal changes nothing, and the steps of the day begin the meeting an
 
   accepted(await day.change("15:00", { meetingId: day.debate, to: "closed" }))
   expect((await stateOfMeeting(day.debate)).phase).toBe("closed")
+})
+
+test("somebody whose leave waits for approval is named as such at closing and in the register", async () => {
+  const day = await openingDay()
+  await requestLeave(day, "张三")
+  await day.enter(["李龚", "王伟"])
+  const { matters, zone } = accepted(await stillOpenAt(day.organiser, day.ask, onTheDay("09:40")))
+  const own = matters.filter(({ noun }) => noun === "attendance")
+  expect(own.map(({ noun, sentence }) => nounSentence(noun, sentence, { locale: "zh-CN", zone }))).toEqual([
+    "1 人未签到也未请假，将记为缺席。",
+    "张三的请假或委托尚未审批，未经批准的记为缺席。",
+  ])
+  const lines = (await bookFor(day.organiser, day.ask, onTheDay("09:40")))?.lines ?? []
+  const remarks = lines.map((line) => [line.person.name, bookRemark(line, registerWords("zh-CN"))])
+  expect(Object.fromEntries(remarks)).toMatchObject({ 张三: "请假待审批", 赵四: "" })
 })
