@@ -156,6 +156,8 @@ type SignInRow = {
   /** The part of the hall and the seat, one below the other. */
   seatLines: readonly string[]
   remark: string
+  /** The remark, parted before and after the name in it. */
+  remarkParts: readonly string[]
 }
 export type SignInSheet = { title: string; rows: readonly SignInRow[]; total: string }
 export type SignInDocument = {

@@ -122,13 +122,17 @@ export function rankWords({ plan, t }: Paper, meetingId: string): string {
   return count === 0 ? "" : t("unranked", { count })
 }
 
-/** Who does not come to the meeting although it is for them, and their substitutes; `remarks`: what a list says of both. */
+/**
+ * Who does not come to the meeting although it is for them, and their substitutes. `remarks`: what a list says of both.
+ * `partners`: the name of the other.
+ */
 export function absencesOf(paper: Paper, { id: meetingId, startsAt, away = [] }: SnapshotMeeting) {
   const occasion = { meetingId, startsAt: startsAt === null ? null : new Date(startsAt) }
   const barred = (paper.barred ?? []).filter(({ scope }) => scopeCovers(scope, occasion))
   const barredIds = new Set(barred.map(({ participationId }) => participationId))
   const nameOf = (id: string | null): string => (id === null ? "" : toldApart(paper, id))
   const remarks = new Map<string, string>()
+  const partners = new Map<string, string>()
   for (const { participationId, standing, substituteId } of away) {
     const name = nameOf(substituteId)
     const { t } = paper
@@ -136,7 +140,9 @@ export function absencesOf(paper: Paper, { id: meetingId, startsAt, away = [] }:
       participationId,
       standing === "onLeave" || name === "" ? t("signIn.onLeave") : t("signIn.represented", { name }),
     )
-    if (substituteId !== null) remarks.set(substituteId, t("signIn.standsFor", { name: nameOf(participationId) }))
+    if (substituteId === null) continue
+    remarks.set(substituteId, t("signIn.standsFor", { name: nameOf(participationId) }))
+    partners.set(participationId, name).set(substituteId, nameOf(participationId))
   }
   for (const { participationId, bar } of barred) remarks.set(participationId, paper.t(`signIn.bars.${bar}`))
   return {
@@ -145,6 +151,7 @@ export function absencesOf(paper: Paper, { id: meetingId, startsAt, away = [] }:
     onLeave: new Set(away.flatMap((absence) => (absence.standing === "onLeave" ? absence.participationId : []))),
     substitutes: new Set(away.flatMap((absence) => absence.substituteId ?? [])),
     remarks,
+    partners,
   }
 }
 

@@ -20,7 +20,7 @@ import {
 
 /** Millimetres of a sheet between its margins, and of the columns with a width of their own. */
 const SHEETS = {
-  portrait: { width: 182, number: 9, name: 29, duty: 15, seat: 21, time: 13, remark: 13 },
+  portrait: { width: 182, number: 9, name: 29, duty: 15, seat: 21, time: 13, remark: 15 },
   landscape: { width: 269, number: 11, name: 42, duty: 20, seat: 27, time: 18, remark: 20 },
 } as const
 /** The signature gets more than half of what is left, the post the rest. */
@@ -30,6 +30,9 @@ const NAME_SIZE = 11.5
 const POST_SIZE = 8.5
 const SMALL_POST = 7.5
 const LONG_POST = 30
+
+const partedAt = (text: string, name: string | undefined): string[] =>
+  name ? text.split(name).flatMap((part, at) => (at === 0 ? part : [name, part])) : [text]
 
 /**
  * 签到表 of one meeting: one sheet per delegation, then one per other category. Columns in which nobody
@@ -57,6 +60,7 @@ export function signInDocument(
         const seat = seats.get(person.id)
         const name = names.get(person.id) ?? person.name
         const post = unitAndPost(person)
+        const remark = absences.remarks.get(person.id) ?? ""
         return {
           number: index + 1,
           name,
@@ -66,7 +70,8 @@ export function signInDocument(
           postSize: post.length > LONG_POST ? SMALL_POST : POST_SIZE,
           seat: seat ? seatWords(paper, seat) : "",
           seatLines: seat ? [seat.section, seatWords(paper, { ...seat, section: "" })].filter(Boolean) : [],
-          remark: absences.remarks.get(person.id) ?? "",
+          remark,
+          remarkParts: partedAt(remark, absences.partners.get(person.id)),
         }
       }),
       total: totalWords(paper, members, absences),

@@ -6,6 +6,11 @@
 #let amount = regex("^-?[0-9,]+[.][0-9]{2}$")
 #let is-amount(value) = type(value) == str and value.contains(amount)
 
+// The short entries of a list stay whole. They get no joiners, with which some readers of PDF lose the last character.
+#let of-cell(value) = if "、" in value {
+  value.split("、").map(entry => if entry.clusters().len() <= 7 and "\n" not in entry { box(entry) } else { entry }).join("、")
+} else { value }
+
 // `kept`: so many of the last rows stay on one page with what follows the table.
 #let rows-of(part, kept: 0) = {
   if part.title != "" { subhead(part.title) }
@@ -25,7 +30,7 @@
     fill: (x, y) => if y == 0 and headed { rgb("#0000000d") },
     align: (x, y) => horizon + if amounts.at(x) { right } else if counts.at(x) { center } else { left },
     ..if headed { (table.header(..part.columns.enumerate().map(((x, column)) => if x == 0 { lead } + text(weight: "bold", column.header))),) },
-    ..rows.flatten().map(value => table.cell(breakable: str(value).len() > 900, if value == "" and tall { hide[0] } else { str(value) })),
+    ..rows.flatten().map(value => table.cell(breakable: str(value).len() > 900, if value == "" and tall { hide[0] } else { of-cell(str(value)) })),
   )
   if kept == 0 and continued != "" { context piece(part.rows, true, lead: running(here().page())) } else if kept == 0 { piece(part.rows, true) } else {
     block(below: 0pt, piece(part.rows.slice(0, -kept), true))
@@ -159,7 +164,7 @@
   if part.kind == "aloud" { block(above: 20pt, below: 20pt, text(font: serif, weight: "bold", size: 18pt, par(leading: 0.9em, part.text))) }
   if part.kind == "facts" {
     show: if part.at("whole", default: false) { on-one-page } else { body => body }
-    grid(columns: (auto, 1fr), column-gutter: 6mm, row-gutter: 9pt, ..part.rows.map(((label, value)) => (text(size: 11pt, fill: soft, label), text(size: 11pt, value))).flatten())
+    grid(columns: (auto, 1fr), column-gutter: 6mm, row-gutter: 9pt, ..part.rows.map(((label, value)) => (text(size: 11pt, fill: soft, label), text(size: 11pt, of-cell(value)))).flatten())
   }
   if part.kind == "signatures" { signatures(part) }
   if part.kind == "closing" { text(size: 11pt, closing(part)) }

@@ -16,7 +16,7 @@
   else if kind == "duty" { text(size: 9pt, row.duty) }
   else if kind == "post" { clear(text(size: row.postSize * 1pt, row.post)) }
   else if kind == "seat" { text(size: 9.5pt, row.seatLines.join(linebreak())) }
-  else if kind == "remark" { text(size: 8.5pt, row.remark) }
+  else if kind == "remark" { clear(text(size: 8.5pt, row.remarkParts.map(box).join())) }
   else { box(width: 0pt, height: height) }
 }
 #let table-of(part, rows, height) = {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { titleWords } from "@/lib/kernel/official/title"
 import { renderPdf } from "@/lib/platform/typst"
 import { openZip } from "@/lib/platform/xlsx/zip"
@@ -153,4 +154,22 @@ test("the words that end a script do not go to a new page without the last figur
     const blocks = [...Array(count).fill("甲：赞成80票。"), "报告完毕。"].map((text) => ({ kind: "aloud", text }))
     expect((await pagesOf("official", printed([...blocks, closing]))).at(-1), `${count}`).toContain("赞成")
   }
+})
+
+test("a list in a narrow cell or among the facts is broken between its names", async () => {
+  const buses = ["1号车", "2号车", "3号车", "4号车", "5号车"]
+  const people = Array.from({ length: 40 }, (_, n) => `${n % 3 ? "曾" : "欧阳"}宏${String.fromCodePoint(0x4e00 + n)}`)
+  const columns = [
+    ["车号", 1],
+    ["会议", 7],
+  ]
+  const blocks = [
+    reportTable("", columns, [[buses.join("、"), "预备会议"]]),
+    { kind: "facts", rows: [["请假", people.join("、")]] },
+  ]
+  const [{ boxes }] = await textOf(renderPdf("report", printed(blocks), { tags: false }))
+  const lines = [...groupedBy(boxes, ({ bottom }) => Math.round(bottom / 4)).values()].map((line) =>
+    line.map(({ text }) => text.replace(/\s/g, "")).join(""),
+  )
+  expect([...buses, ...people].filter((name) => !lines.some((line) => line.includes(name)))).toEqual([])
 })

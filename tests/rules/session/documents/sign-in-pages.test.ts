@@ -39,3 +39,22 @@ it.each([
     expect(Math.min(...pages), `${count} people on pages of ${pages.join(", ")}`).toBeGreaterThanOrEqual(3)
   }
 })
+
+it("a remark is not broken inside a name", async () => {
+  const names = ["曾宏邦", "钱有度", "欧阳晓燕", "司马长青"]
+  const people = names.map((name, n) => person(`p${n}`, name, group))
+  const plan = planOf(people, bigHall(10, 20))
+  const away = [0, 2].map((n) => ({ participationId: `p${n}`, standing: "substituted", substituteId: `p${n + 1}` }))
+  const paper = {
+    plan: { ...plan, meetings: plan.meetings.map((meeting) => ({ ...meeting, away })) },
+    version: 3,
+    now: new Date("2027-01-10T06:03:00Z"),
+    locale: "zh-CN" as const,
+    t: wordsFor("zh-CN", "documents"),
+  }
+  const built = buildDocument(paper, documentInput.parse({ kind: "sign-in", meeting: "opening" }), new Map())
+  if (!built) throw new Error("no sign-in sheet")
+  const [page] = await textOf(renderPdf(built.template, built.data, { tags: built.tags }))
+  const lines = page.boxes.map(({ text }) => text)
+  expect(names.map((name) => lines.filter((line) => line.includes(name)).length)).toEqual([2, 2, 2, 2])
+})
