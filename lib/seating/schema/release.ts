@@ -70,6 +70,7 @@ export type ReleaseStepRefusal =
 export type ReleaseRefusal =
   | ReleaseStepRefusal
   | { readonly code: "no_such_checker" }
+  | { readonly code: "changes_unpublished" }
   | { readonly code: "no_such_event" }
   | { readonly code: "not_allowed" }
   | { readonly code: "event_archived" }

@@ -17,6 +17,7 @@ import { type ChangeRecord, recordFormat } from "../schema/record"
 import { checkersOf } from "./checkers"
 import { type LeaveRequest, needsOtherApprover } from "./requests"
 import { toldLine } from "./told"
+import { unpublishedRecords } from "./unpublished"
 import { type WorkedOut, workOut } from "./work-out"
 
 export type ChangePreview = Pick<WorkedOut, "shown" | "subject"> & {
@@ -45,7 +46,7 @@ export type ChangePageData = {
   groups: GroupRow[]
   /** Whether a version has been published. */
   published: boolean
-  /** What waits to be checked: other late changes go along, a proposal of the whole draft is withdrawn. */
+  /** What is not published yet: other late changes go along, a proposal of the whole draft is withdrawn. */
   waiting: "changes" | "draft" | null
   /** Names of those who can check it. */
   checkers: string[]
@@ -67,7 +68,7 @@ export async function changePageData(
   const access = await eventFor(actor, eventId)
   if (!access || !mayRunEvent(actor, access.membership)) return null
   const { event } = access
-  const [places, groups, versions, worked] = await Promise.all([
+  const [places, groups, versions, others, worked] = await Promise.all([
     changePlaces(eventId, now),
     groupsOf(eventId),
     db().planVersion.findMany({
@@ -75,15 +76,20 @@ export async function changePageData(
       distinct: ["status"],
       select: { status: true, urgent: true, authorId: true, coAuthorIds: true },
     }),
+    unpublishedRecords(db(), eventId),
     input && workOut(event, input, now, compared),
   ])
   const open = versions.find(({ status }) => status !== "PUBLISHED")
-  const authorIds = [actorId(actor), ...(open?.urgent ? authorsOf(open) : [])]
+  const authorIds = [
+    actorId(actor),
+    ...others.flatMap((other) => other.authorIds),
+    ...(open?.urgent ? authorsOf(open) : []),
+  ]
   return {
     event,
     groups,
     published: versions.some(({ status }) => status === "PUBLISHED"),
-    waiting: open ? (open.urgent ? "changes" : "draft") : null,
+    waiting: open?.urgent === false ? "draft" : others.length > 0 ? "changes" : null,
     checkers: await checkersOf(eventId, authorIds),
     places,
     preview: input &&

@@ -8,7 +8,7 @@ import { frozenPlan, latestPublished } from "@/lib/session/itineraries/queries/v
 import { diffSnapshots } from "@/lib/session/itineraries/rules/diff"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { addresseesOf, movedWithMeetings, stepOf } from "@/lib/workflows/publishing/queries/addressees"
-import { toldByLateChanges, withTold } from "@/lib/workflows/publishing/queries/late-told"
+import { withTold } from "@/lib/workflows/publishing/queries/late-told"
 import { newsOfVersion } from "@/lib/workflows/publishing/rules/addressees"
 import { withLateChanges } from "@/lib/workflows/publishing/rules/limited"
 import { recordOf, touchedBy } from "../rules/record"
@@ -16,7 +16,7 @@ import { several } from "../rules/several"
 import { NEWCOMER } from "../rules/suppose"
 import type { WhatHappened } from "../schema"
 import type { ToldLine } from "../schema/lines"
-import { recordFormat } from "../schema/record"
+import { unpublishedRecords } from "./unpublished"
 import type { WorkedOut } from "./work-out"
 
 /** The draft of these meetings as the change would leave it. */
@@ -40,19 +40,13 @@ async function supposedDraft(
 }
 
 /**
- * The ids of those whom the version with this change will tell, found as publishing finds them: everybody whose schedule differs,
- * and whom an answer names. Changes that wait to be checked go along. Before the first version, only a request is answered.
+ * The ids of those whom this change will tell, found as publishing finds them: everybody whose schedule differs,
+ * and whom an answer names. Changes that go along count as published. Before the first version, only a request is answered.
  */
 async function toldIds(happened: WhatHappened, worked: WorkedOut): Promise<Set<string>> {
   const eventId = worked.read.event.id
   const published = await latestPublished(db(), eventId)
   if (!published) return new Set(worked.request ? [worked.subject.id] : [])
-  const { lateChangeIds = [] } =
-    (await db().planVersion.findFirst({
-      where: { eventId, status: { in: ["PROPOSED", "CHECKED"] } },
-      select: { lateChangeIds: true },
-    })) ?? {}
-  const waiting = await db().lateChange.findMany({ where: { id: { in: lateChangeIds } }, select: { record: true } })
   const newcomerId = worked.after.participants.find(({ id }) => id === NEWCOMER)?.id ?? null
   const own = recordOf(happened, worked, {
     presenceId: null,
@@ -65,22 +59,21 @@ async function toldIds(happened: WhatHappened, worked: WorkedOut): Promise<Set<s
     told: [],
     newcomerId,
   })
-  const touched = touchedBy([own, ...waiting.map(({ record }) => recordFormat.open(record))])
-  const old = {
-    ...published.snapshot,
-    meetings: published.snapshot.meetings.filter(({ id }) => touched.meetingIds.has(id)),
-  }
+  const others = (await unpublishedRecords(db(), eventId)).map(({ record }) => record)
+  const { event } = worked.read
+  const base =
+    others.length > 0
+      ? withLateChanges(published.snapshot, await draftPlan(db(), event, worked.read), touchedBy(others))
+      : published.snapshot
+  const touched = touchedBy([own])
+  const old = { ...base, meetings: base.meetings.filter(({ id }) => touched.meetingIds.has(id)) }
   const draft = await supposedDraft(worked, touched.meetingIds)
   const after = withLateChanges(old, draft, touched)
-  const reading = { tx: db(), event: worked.read.event, now: clock.now() }
+  const reading = { tx: db(), event, now: clock.now() }
   const moved =
-    touched.movedIds.size > 0
-      ? await movedWithMeetings(reading, published.snapshot, withLateChanges(published.snapshot, draft, touched))
-      : []
+    touched.movedIds.size > 0 ? await movedWithMeetings(reading, base, withLateChanges(base, draft, touched)) : []
   const answered = [...worked.beforeSeats, ...worked.afterSeats].flatMap(({ told = [] }) => told)
-  const changes = diffSnapshots(old, after)
-  for (const [id, remarks] of withTold(await toldByLateChanges(db(), lateChangeIds), [...answered, ...moved]))
-    changes.set(id, [...(changes.get(id) ?? []), ...remarks])
+  const changes = withTold(diffSnapshots(old, after), [...answered, ...moved])
   return new Set(newsOfVersion(reading.event, { before: old, after, changes }, reading.now).keys())
 }
 

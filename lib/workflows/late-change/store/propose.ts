@@ -17,9 +17,10 @@ import { writeProposal } from "@/lib/workflows/publishing/store/propose"
 import { draftFindings, scheduleFindings } from "@/lib/workflows/readiness/queries/stream"
 import { findingWords } from "@/lib/workflows/readiness/queries/words"
 import { passProposal } from "@/lib/workflows/small-meetings/store/announce"
+import { unpublishedRecords } from "../queries/unpublished"
 import { arisen, type FindingPlace } from "../rules/problems"
 import { touchedBy } from "../rules/record"
-import { type ChangeRecord, recordFormat } from "../schema/record"
+import type { ChangeRecord } from "../schema/record"
 
 /** The draft as it was before a late change. `blockers`: the problems that stood in the way. */
 export type OpenedForChange = EventAccess & {
@@ -73,9 +74,10 @@ type Input = {
 }
 
 /**
- * Proposes what a late change has touched, together with the changes that still wait to be checked; everything else stays as
+ * Proposes what a late change has touched, together with every other that is not published yet; everything else stays as
  * published. Returns the id of the version, or null when there is nothing to correct. Refuses `change_not_ready`, naming them, for problems the
- * change itself has made: what was published with them before is not held up on the eve.
+ * change itself has made: what was published with them before is not held up on the eve. The meetings of a change that was only saved
+ * or returned have to be free of all.
  */
 export async function proposeChanges(
   tx: Tx,
@@ -89,34 +91,29 @@ export async function proposeChanges(
     where: { eventId, status: { in: ["PROPOSED", "CHECKED"] } },
     select: { id: true, urgent: true, lateChangeIds: true, draftRevision: true, authorId: true, coAuthorIds: true },
   })
-  if (waiting?.lateChangeIds.includes(changeId))
+  const sent = waiting?.lateChangeIds ?? []
+  if (waiting && sent.includes(changeId))
     await tx.planVersion.update({ where: { id: waiting.id }, data: { status: "WITHDRAWN" }, select: { id: true } })
-  const others = waiting?.lateChangeIds.filter((id) => id !== changeId) ?? []
-  // A proposal of the whole draft that knows nothing of the undone change is still right.
-  if (!goesOut && waiting?.urgent === false && !waiting.lateChangeIds.includes(changeId)) return accept(null)
-  const lateChangeIds = goesOut ? [...others, changeId] : others
-  const published = lateChangeIds.length > 0 ? await latestPublished(tx, eventId) : null
+  // Nothing has to be sent again for a change that was only saved, or that waited alone.
+  if (!goesOut && !(sent.includes(changeId) && sent.length > 1)) return accept(null)
+  const changes = await unpublishedRecords(tx, eventId)
+  const published = changes.length > 0 ? await latestPublished(tx, eventId) : null
   const access = await eventFor(actor, eventId, tx)
   if (!published || !access) return accept(null)
   const { event } = access
-  const changes = await tx.lateChange.findMany({
-    where: { id: { in: lateChangeIds } },
-    select: { record: true, byId: true, undoneAt: true },
-  })
-  const touched = touchedBy(changes.map(({ record }) => recordFormat.open(record)))
+  const touched = touchedBy(changes.map(({ record }) => record))
+  const unsent = touchedBy(changes.flatMap(({ id, record }) => (id === changeId || sent.includes(id) ? [] : record)))
   const read = await readPlan(event, tx)
   const findings = await draftFindings(event, tx, read)
   const own = findings.filter(({ meetingIds }) => meetingIds.some((id) => touched.meetingIds.has(id)))
-  const made = arisen(before.blockers, readinessOf(own).blockers)
+  const excused = before.blockers.filter(({ meetingIds }) => !meetingIds.some((id) => unsent.meetingIds.has(id)))
+  const made = arisen(excused, readinessOf(own).blockers)
   if (made.length > 0) {
     const causes = made.slice(0, NAMED).map(findingWords(locale, event.zone).finding)
     return refuse({ code: "change_not_ready", causes, more: Math.max(0, made.length - NAMED) })
   }
   const carried = waiting?.urgent ? waiting : null
-  const authors = new Set([
-    ...changes.flatMap(({ byId, undoneAt }) => (undoneAt ? [] : byId)),
-    ...(carried ? authorsOf(carried) : []),
-  ])
+  const authors = new Set([...changes.flatMap(({ authorIds }) => authorIds), ...(carried ? authorsOf(carried) : [])])
   const wasWhole = (carried ?? published).draftRevision === before.event.draftRevision
   const proposal = {
     snapshot: withLateChanges(published.snapshot, await draftPlan(tx, event, read), touched),
@@ -125,7 +122,7 @@ export async function proposeChanges(
     draftRevision: wasWhole ? event.draftRevision : published.draftRevision,
     meetingIds: [...touched.meetingIds],
     urgent: true,
-    lateChangeIds,
+    lateChangeIds: changes.map(({ id }) => id),
     coAuthorIds: [...authors].filter((id) => id !== actorId(actor)),
   }
   const { versionId } = await writeProposal(tx, actor, event, proposal, now)

@@ -42,7 +42,7 @@ export function withTold(known: Map<string, Change[]>, lines: readonly Told[]): 
   return known
 }
 
-/** Late changes that the whole draft takes along: those that wait to be checked, and those that were only saved or returned. */
+/** Late changes that the next version takes along: those that wait to be checked, and those that were only saved or returned. */
 export async function unpublishedChanges(tx: Tx, eventId: string): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT c.id FROM "LateChange" c, LATERAL (

@@ -58,19 +58,22 @@ export type Touched = {
 
 /**
  * The published plan with late changes. Of the meetings they touch it takes from the draft who comes and who sits where;
- * time, room, chair and agenda only where the changes are about these. Meetings that were never published stay so.
+ * time and room only where the changes are about these, and the words of chair and agenda with another chair or speaker.
+ * Meetings that were never published stay so.
  */
 export function withLateChanges(published: PlanSnapshot, draft: PlanSnapshot, touched: Touched): PlanSnapshot {
   const drafted = new Map(draft.meetings.map((meeting) => [meeting.id, meeting]))
   const meetings = published.meetings.flatMap(({ away: _, ...old }) => {
     const fresh = touched.meetingIds.has(old.id) ? drafted.get(old.id) : undefined
     if (!fresh) return []
+    const isRecast =
+      touched.recastIds.has(old.id) || (["chair", "speak"] as const).some((role) => `${old[role]}` !== `${fresh[role]}`)
     return {
       ...old,
       ...pick(fresh, ["attend", "chair", "speak", "serve"]),
       ...(fresh.away ? { away: fresh.away } : {}),
       ...(touched.movedIds.has(old.id) ? pick(fresh, ["startsAt", "endsAt", "roomId"]) : {}),
-      ...(touched.recastIds.has(old.id) ? pick(fresh, ["chairText", "agenda"]) : {}),
+      ...(isRecast ? pick(fresh, ["chairText", "agenda"]) : {}),
     }
   })
   const seating = meetings.flatMap(({ id, roomId, away = [] }) => {

@@ -1,5 +1,5 @@
 import type { Actor } from "@/lib/kernel/actor"
-import { accept, type Outcome } from "@/lib/kernel/outcome"
+import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
 import type { DecideReleaseInput, ReleaseRefusal } from "@/lib/seating/schema/release"
 import { releaseFormat } from "@/lib/seating/schema/release-format"
@@ -8,6 +8,7 @@ import { planOfRelease } from "@/lib/session/documents/rules/release-plan"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 import { planFormat } from "@/lib/session/itineraries/schema/plan"
+import { unpublishedChanges } from "../queries/late-told"
 import { limitedPlan } from "../rules/limited"
 import { publish } from "./publish"
 import { writeVersion } from "./write-version"
@@ -18,7 +19,7 @@ export type SeatsApproved = { number: number; version: number | null; affected: 
 /**
  * 批准并发布: approves the seats of one meeting and publishes them at once, as they were checked: a new version in which only
  * this meeting has changed. Whoever sits elsewhere now is told. While the event has not been published, the seats can be
- * printed, and are published with everything else.
+ * printed, and are published with everything else. Refuses `changes_unpublished` while the seats could hold a part of a late change.
  */
 export const approveRelease = (
   actor: Actor,
@@ -33,6 +34,7 @@ export const approveRelease = (
     const last = await latestPublished(tx, event.id)
     const known = last?.snapshot.meetings.find(({ id }) => id === meetingId)
     if (!last || !known) return accept({ number, version: null, affected: 0 })
+    if ((await unpublishedChanges(tx, event.id)).length > 0) return refuse({ code: "changes_unpublished" })
     const own = planOfRelease(releaseFormat.open(release.snapshot))
     // A release knows who comes when and where, not the words around it.
     const meetings = own.meetings.map(({ startsAt, endsAt, roomId, attend, chair, speak, away }) => ({

@@ -11,7 +11,7 @@ import { followingAbsences } from "@/lib/workflows/late-change/store/absences"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
 import { freshDatabase } from "@/tests/support/database"
-import { accepted, checked, NOW, published } from "../publishing/flow"
+import { accepted, NOW, published } from "../publishing/flow"
 import { lateDesk, later } from "./desk"
 
 freshDatabase({ forEachTest: true })
@@ -97,13 +97,11 @@ test("a seat that was taken and given back by hand is named until it has been se
   expect([await leave.hasPublishedSeat(), await leave.today()]).toEqual([true, []])
 })
 
-test("the undo of a change that went out with another leaves the seat in the draft, and Today says so", async () => {
+test("the undo of a saved change that went out with another gives the published seat back", async () => {
   const leave = await onLeave()
   const changeId = await leave.clearSeat({ publish: false })
   await leave.enterOther()
   await leave.withdraw()
-  expect([await leave.undo(changeId), await leave.hasPublishedSeat()]).toEqual([null, false])
-  expect(await leave.today()).toMatchObject([{ code: "seat_to_return", href: `/events/${leave.eventId}/publish` }])
-  await checked(leave)
-  expect(await leave.today()).toEqual([])
+  await leave.publish(await leave.undo(changeId))
+  expect([await leave.hasPublishedSeat(), await leave.today()]).toEqual([true, []])
 })

@@ -1,13 +1,16 @@
 import { beforeEach, describe, expect, it } from "vitest"
 import { db } from "@/lib/platform/db"
+import { checkRelease, submitRelease } from "@/lib/seating/store/release"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
-import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
+import { changePageData, changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { changeToCheck } from "@/lib/workflows/late-change/queries/to-check"
+import type { ChangeInput } from "@/lib/workflows/late-change/schema"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
 import { publishPageData } from "@/lib/workflows/publishing/queries/page-data"
 import { returnVersion } from "@/lib/workflows/publishing/store/check"
 import { confirmUrgent } from "@/lib/workflows/publishing/store/publish"
+import { approveRelease } from "@/lib/workflows/publishing/store/release"
 import { freshDatabase } from "@/tests/support/database"
 import { makeUser } from "@/tests/support/users"
 import { accepted, codeOf, NOW, published } from "../publishing/flow"
@@ -71,6 +74,81 @@ describe("a second change while the first waits to be checked", () => {
     expect(codeOf(await confirmUrgent(session.organiser, versionId ?? "", later(6)))).toBe("own_proposal")
     expect(codeOf(await returnVersion(session.organiser, versionId ?? "", "有误", later(6)))).toBe("own_proposal")
   })
+})
+
+describe("a change that is in the draft and has not been sent", () => {
+  const save = async (input: ChangeInput) => accepted(await late.confirm(input, { publish: false }))
+  const chairOnLeave = () => ({ ...leave("李龚", session.opening), answers: late.chairedBy("王伟") })
+
+  it("goes out whole with the next one, and the checker reads both", async () => {
+    await db().meeting.update({ where: { id: session.opening }, data: { chairText: "李龚" } })
+    await published(session)
+    const { id: groupId } = await db().group.findFirstOrThrow({
+      where: { eventId: session.eventId, shortName: "城关镇" },
+    })
+    await save(chairOnLeave())
+    await save(late.asked({ what: "delegation", who: late.idOf("赵四"), groupId }))
+    const sent = accepted(await late.confirm(leave("张三", session.opening)))
+    const shown = await changeToCheck(session.checker, session.eventId)
+    await check(sent)
+    const plan = (await latestPublished(db(), session.eventId))?.snapshot
+    expect(plan?.meetings[0]).toMatchObject({ chairText: "王伟", chair: [late.idOf("王伟")] })
+    expect(plan?.people.find(({ name }) => name === "赵四")?.groupId).toBe(groupId)
+    expect(shown?.changes.map(({ record }) => record.subject.name)).toEqual(["李龚", "赵四", "张三"])
+  })
+
+  it("also when it was returned, and its author cannot check that version", async () => {
+    const first = accepted(await late.confirm(leave("李龚", session.debate), {}, session.second))
+    accepted(await returnVersion(session.checker, first.versionId ?? "", "请核实", later(6)))
+    const desk = await changePageData(session.organiser, session.eventId, null, null, later(6))
+    expect(desk).toMatchObject({ waiting: "changes", checkers: [session.checker.name] })
+    const sent = accepted(await late.confirm(leave("张三", session.opening)))
+    expect(await changeToCheck(session.second, session.eventId)).toBeNull()
+    await check(sent)
+    expect(await publishedAway()).toEqual([late.idOf("张三"), late.idOf("李龚")])
+  })
+
+  it("holds the next one up while its own problem is open", async () => {
+    const open = late.asked({ what: "time", meetingId: session.debate, day: "2027-01-13", from: "09:00" })
+    expect(codeOf(await late.confirm(open))).toBe("change_not_ready")
+    const { changeId } = await save(open)
+    expect(codeOf(await late.confirm(leave("张三", session.opening)))).toBe("change_not_ready")
+    await undo(changeId)
+    expect(codeOf(await late.confirm(leave("张三", session.opening)))).toBe("accepted")
+  })
+
+  it("is not sent by the undo of another that was only saved", async () => {
+    await save(leave("张三", session.opening))
+    expect((await undo((await save(leave("李龚", session.debate))).changeId)).versionId).toBeNull()
+  })
+
+  it("is not published in part by approving the seats of a meeting", async () => {
+    await save(chairOnLeave())
+    const { eventId, planId } = session
+    const { revision } = await db().seatingPlan.findUniqueOrThrow({ where: { id: planId } })
+    accepted(await submitRelease(session.organiser, { eventId, planId, revision, note: "" }, later(6)))
+    const { id: releaseId } = await db().seatingRelease.findFirstOrThrow({ where: { planId } })
+    accepted(await checkRelease(session.checker, { releaseId, anyway: false, read: 0 }, later(6)))
+    const approve = () => approveRelease(session.second, { releaseId, anyway: false }, later(9))
+    expect(codeOf(await approve())).toBe("changes_unpublished")
+    await published(session)
+    expect(codeOf(await approve())).toBe("accepted")
+  })
+})
+
+it("the preview names those whom this change tells, and nobody for the changes that go along", async () => {
+  const told = async () => (await late.desk(leave("李龚", session.debate))).lines.told.names
+  expect(await told()).toEqual(["李龚"])
+  accepted(await late.confirm(leave("张三", session.opening)))
+  expect(await told()).toEqual(["李龚"])
+})
+
+it("another chair in the draft goes out by name where a change publishes the lists of the meeting", async () => {
+  const where = { meetingId: session.debate, role: "CHAIR", kind: "PERSON" } as const
+  await db().meetingScope.create({ data: { ...where, participationId: late.idOf("王伟") } })
+  await db().meeting.update({ where: { id: session.debate }, data: { chairText: "王伟" } })
+  await check(accepted(await late.confirm(leave("李龚", session.debate))))
+  expect((await publishedMeetings())[1]).toMatchObject({ chair: [late.idOf("王伟")], chairText: "王伟" })
 })
 
 it("the checker sees that a published change is being taken back", async () => {

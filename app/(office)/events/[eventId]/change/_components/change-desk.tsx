@@ -9,6 +9,7 @@ import { RefusedFields } from "@/components/ui/refused-fields"
 import { Segmented } from "@/components/ui/segmented"
 import { useAction } from "@/components/ui/use-action"
 import { PROBLEMS } from "@/lib/workflows/late-change/rules/problems"
+import { withTypedName } from "@/lib/workflows/late-change/rules/typed-name"
 import { type ChangeInput, isOfPlace, WHATS } from "@/lib/workflows/late-change/schema"
 import type { ChangeLines, PlaceLine } from "@/lib/workflows/late-change/schema/lines"
 import { AnswerAreas } from "./answer-areas"
@@ -23,7 +24,7 @@ import { useSeveral } from "./use-several"
 
 /** 临时变动: who, what and which meetings on top; below it everything that is touched, and one confirmation. */
 export function ChangeDesk(props: ChangeDeskProps) {
-  const { eventId, zone, what, address, choices, preview, confirm } = props
+  const { eventId, zone, what, address, choices, confirm } = props
   const t = useTranslations("lateChange")
   const several = useSeveral()
   const refusalWords = useRefusalWords()
@@ -39,6 +40,11 @@ export function ChangeDesk(props: ChangeDeskProps) {
     phone: address.phone ?? "",
     email: "",
   })
+  const typed = what === "substitute" ? words.name : ""
+  const preview = props.preview && {
+    ...props.preview,
+    lines: withTypedName(props.preview.lines, t("substitute.unnamed"), typed),
+  }
   const action = useAction(confirm, {
     done: t("confirmed"),
     quiet: true,
@@ -119,6 +125,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
             lines={preview.lines}
             mailed={mailed}
             refused={action.refusal && refusalWords(action.refusal)}
+            isHeldUp={action.refusal?.code === "change_not_ready"}
             busy={action.busy || waiting}
             onSend={send}
           />

@@ -15,6 +15,8 @@ type Props = {
   mailed: number
   /** Why the last confirmation was refused. */
   refused: string | null
+  /** Sending was refused for a problem. Only a change with a problem can be saved without sending. */
+  isHeldUp: boolean
   published: boolean
   waiting: "changes" | "draft" | null
   checkers: readonly string[]
@@ -35,6 +37,7 @@ export function SumPanel({
   checkers,
   mailed,
   refused,
+  isHeldUp,
   busy,
   mayPublishAhead,
   unchecked,
@@ -106,7 +109,7 @@ export function SumPanel({
             {t("ahead.button")}
           </Button>
         ) : null}
-        {published && !unchecked ? (
+        {published && !unchecked && (isHeldUp || open.length + nowhere.length > 0) ? (
           <Button busy={busy} onClick={() => onSend(false)}>
             {t("draft")}
           </Button>

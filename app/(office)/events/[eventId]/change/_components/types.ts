@@ -45,7 +45,7 @@ export type ChangeDeskProps = {
   needsApprover: boolean
   /** Whether a version has been published, so that the change can be. */
   published: boolean
-  /** What else waits to be checked. */
+  /** What else is not published yet. */
   waiting: "changes" | "draft" | null
   /** Names of those who can check it. */
   checkers: readonly string[]
