@@ -18,7 +18,6 @@ type Teller = (person: Namesake) => string
 const TELLERS: readonly Teller[] = [
   (p) => p.groupShortName,
   (p) => (p.sex === "FEMALE" ? "女" : ""),
-  (p) => sexWord(p.sex),
   (p) => phrases([sexWord(p.sex), p.groupShortName], "zh-CN"),
   (p) => p.unit,
   (p) => phrases([p.groupShortName, p.unit], "zh-CN"),
@@ -41,8 +40,11 @@ function byKey<P>(people: readonly P[], key: (person: P) => string): P[][] {
 
 /** The additions for people with the same name: the first way that distinguishes all of them, else a number. */
 function tell(same: readonly Namesake[], tellers: readonly Teller[]): string[] {
+  // （男） says nothing beside somebody whose sex is not on file.
+  const isKnown = same.every(({ sex }) => sex !== null)
+  const people = same.map((person) => (isKnown || person.sex === "FEMALE" ? person : { ...person, sex: null }))
   for (const teller of tellers) {
-    const texts = same.map(teller)
+    const texts = people.map(teller)
     if (allDifferent(texts)) return texts
   }
   return same.map((_, index) => String(index + 1))

@@ -75,6 +75,14 @@ describe("how same-named people are written", () => {
       ["王伟（男，城关）", "王伟（女，城关）", "王伟（女，东山）"],
     ],
     ["by unit", [{ unit: "县医院" }, { unit: "一中" }], ["王伟（县医院）", "王伟（一中）"]],
+    [
+      "not by a sex that only one has on file",
+      [
+        { sex: "MALE", unit: "县医院" },
+        { sex: null, unit: "一中" },
+      ],
+      ["王伟（县医院）", "王伟（一中）"],
+    ],
     ["nothing tells them apart: by number", [{}, {}], ["王伟（1）", "王伟（2）"]],
   ])("%s", (_, people, expected) => {
     const shown = displayNames(people.map((more, index) => person(String(index), "王伟", more)))
