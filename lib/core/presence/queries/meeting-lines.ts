@@ -12,7 +12,7 @@ import { comingTo } from "../rules/meeting-lists"
 
 /** Who comes, by category, and how many are away. */
 export function meetingLines(
-  { actor, event, membership, meeting, locale, barredIds }: MeetingInput,
+  { actor, event, membership, meeting, phase, locale, barredIds }: MeetingInput,
   { plan: { participants }, presence }: PlanPart & PresenceFacts,
 ): MeetingLine[] {
   const t = wordsFor(locale, "presence.onPage")
@@ -30,6 +30,8 @@ export function meetingLines(
     (category) => `${categoryWord(category)} ${byCategory.get(category)?.length}`,
   )
   if (barred > 0) counts.push(t("barred", { count: barred }))
+  if (away > 0) counts.push(t("away", { count: away }))
+  const listed = counts.join(" · ")
   const href = isSmallMeeting(event) ? `/meetings/${meeting.id}/edit` : `/events/${event.id}/people`
   return [
     {
@@ -37,7 +39,7 @@ export function meetingLines(
       order: 20,
       area: "people",
       label: t("people"),
-      text: [...counts, ...(away > 0 ? [t("away", { count: away })] : [])].join(" · ") || t("nobody"),
+      text: listed === "" ? t("nobody") : phase === "closed" ? t("asListed", { listed }) : listed,
       state: barred > 0 ? "attention" : coming.size > 0 ? "done" : "open",
       action: mayEditArea(actor, membership, "people") ? { label: t("list"), href } : null,
     },

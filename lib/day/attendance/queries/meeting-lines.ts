@@ -15,14 +15,16 @@ export async function meetingLines({
 }: MeetingInput): Promise<MeetingLine[]> {
   const t = wordsFor(locale, "attendance.onPage")
   const href = `/events/${event.id}/attendance/${meeting.id}`
-  const [registers, versions] = await Promise.all([
-    db().register.count({ where: { meetingId: meeting.id } }),
+  const [register, versions] = await Promise.all([
+    db().register.findFirst({ where: { meetingId: meeting.id }, select: { endedAt: true } }),
     db().planVersion.count({ where: { eventId: event.id, status: "PUBLISHED" } }),
   ])
   // Door staff may not read the register. They make their browser a door from the list of meetings.
   const door = mayReadPresence(actor) ? href : `/events/${event.id}/attendance`
   const ended = phase === "closed"
-  const begun = registers > 0
+  const begun = register !== null
+  const isCounted = Boolean(register?.endedAt)
+  const isMissed = meeting.closed || (ended && !begun)
   const waiting = versions > 0 ? "notBegun" : "afterNotice"
   const checkIn: MeetingLine = {
     stage: "during",
@@ -41,8 +43,8 @@ export async function meetingLines({
     order: 10,
     area: "checkIn",
     label: t("record"),
-    text: t(ended && begun ? "recordKept" : "recordLater"),
-    state: ended && begun ? "done" : "none",
+    text: t(isCounted ? "recordKept" : isMissed ? "recordNone" : "recordLater"),
+    state: isCounted ? "done" : "none",
     action: begun && mayKeepRegister(actor, membership) ? { label: t("reconcile"), href: `${href}/reconcile` } : null,
   }
   return [checkIn, record]
