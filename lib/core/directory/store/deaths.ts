@@ -12,10 +12,14 @@ type Named = { readonly personId: string; readonly name: string }
 /** The memberships that a death has ended, each with the last day that it had before. It is stored: only add to it. */
 const endedMemberships = z.array(z.object({ id: z.string(), untilDay: z.string().nullable() }))
 
-/** Has the findings and the rolls of these persons' events made anew. */
-export const raiseDrafts = (tx: Tx, personIds: readonly string[]): Promise<number> => tx.$executeRaw`
+/** Has the findings and the rolls of these persons' events made anew, but not of small meetings up to the day `unchangedUntil`. */
+export const raiseDrafts = (
+  tx: Tx,
+  personIds: readonly string[],
+  unchangedUntil = "",
+): Promise<number> => tx.$executeRaw`
   UPDATE "Event" SET "draftRevision" = "draftRevision" + 1 WHERE id IN (
-    SELECT id FROM "Event" WHERE "archivedAt" IS NULL
+    SELECT id FROM "Event" WHERE "archivedAt" IS NULL AND (kind <> 'meeting' OR "endsOn" > ${unchangedUntil})
       AND id IN (SELECT "eventId" FROM "Participation" WHERE "personId" = ANY(${[...personIds]})) ORDER BY id FOR UPDATE)`
 
 async function restoreMemberships(tx: Tx, personId: string): Promise<void> {

@@ -1,18 +1,45 @@
 import { wordsOf } from "@/lib/core/contracts/words"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { keptBodies } from "@/lib/core/people/queries/joinable"
 import type { Actor } from "@/lib/kernel/actor"
+import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { clock } from "@/lib/platform/clock"
 import type { Tx } from "@/lib/platform/db"
 import { askFirst } from "@/lib/platform/editing"
+import { holdsOn } from "../queries/bodies"
+import type { BodyHead, BodyKind } from "../schema/body"
 
 const say = wordsOf("directory")
 
 type Leaving = { readonly personId: string; readonly name: string; readonly untilDay: string }
 
-/** Has a form say first which running or coming events of a congress list a deputy beyond their last day. Those of others are only counted. */
-export async function askAboutLeaving(
+/** The bodies to which only members of this kind of body belong. */
+const RESTING_ON: Partial<Record<BodyKind, BodyKind[]>> = {
+  congress: ["standing", "chairpersons", "committee"],
+  standing: ["chairpersons"],
+}
+
+/** Has a form say first what goes on after a member's last day. */
+export async function askAboutLeaving(tx: Tx, actor: Actor, body: BodyHead, leaving: Leaving): Promise<void> {
+  const { personId, name, untilDay } = leaving
+  const staying = await tx.bodyMember.findMany({
+    where: {
+      personId,
+      body: { ...keptBodies(actor), archivedAt: null, kind: { in: RESTING_ON[body.kind] ?? [] } },
+      ...holdsOn(dayAfter(untilDay, 1)),
+    },
+    select: { body: { select: { name: true } } },
+    orderBy: { bodyId: "asc" },
+  })
+  const lines = staying.map((other) => say((t) => t("leaving.body", { name, body: other.body.name })))
+  if (lines.length > 0) askFirst(tx, [{ title: say((t) => t("leaving.bodies")), lines }], "remains")
+  await askAboutEvents(tx, actor, body.id, leaving)
+}
+
+/** The running or coming events of a congress that list a deputy beyond their last day. Those of others are only counted. */
+async function askAboutEvents(
   tx: Tx,
   actor: Actor,
   bodyId: string,

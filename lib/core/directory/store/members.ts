@@ -27,7 +27,7 @@ import { inDirectory } from "./open"
 import { deleteUnusedPersons } from "./unused"
 
 type Time = Pick<BodyMemberRow, "fromDay" | "untilDay">
-type NewMember = Time & MemberPlace & { personId: string; name: string; listNumber?: number }
+type NewMember = Time & MemberPlace & { personId: string; name: string; listNumber?: number | null }
 
 const KEPT = ["fromDay", "untilDay", "role", "rank", "category", "delegation"] as const
 
@@ -137,10 +137,11 @@ export async function changeMember(
   const after = { ...member, ...change }
   const checked = await checkTime(tx, body.id, [member.personId], after, member.id)
   if (!checked.ok) return checked
-  if (after.untilDay !== member.untilDay) await raiseDrafts(tx, [member.personId])
   const { untilDay } = after
+  const [unchangedUntil] = [untilDay, member.untilDay].flatMap((day) => day ?? []).sort()
+  if (untilDay !== member.untilDay) await raiseDrafts(tx, [member.personId], unchangedUntil)
   if (untilDay !== null && (member.untilDay === null || untilDay < member.untilDay))
-    await askAboutLeaving(tx, actor, body.id, { ...member, untilDay })
+    await askAboutLeaving(tx, actor, body, { ...member, untilDay })
   await tx.bodyMember.update({ where: { id: member.id }, data: change })
   const action =
     member.untilDay === null && after.untilDay !== null ? "directory.member_end" : "directory.member_update"
@@ -163,7 +164,7 @@ export const updateMember = (
 export const endMember = (actor: Actor, { memberId, untilDay }: z.output<typeof endMemberInput>) =>
   onMember(actor, memberId, (tx, body, member) => changeMember(tx, actor, body, member, { untilDay }))
 
-/** The member's time ends on the day before `fromDay`, and the successor takes their role, rank, category and delegation. */
+/** The member's time ends on the day before `fromDay`, and the successor takes their role, rank, 序号, category and delegation. */
 export const replaceMember = (
   actor: Actor,
   { memberId, fromDay, personIds: [picked], person }: z.output<typeof replaceMemberInput>,
@@ -181,7 +182,8 @@ export const replaceMember = (
       ? accept(null)
       : await changeMember(tx, actor, body, member, { untilDay: dayAfter(fromDay, -1) })
     if (!ended.ok) return ended
-    const successor = { ...member, personId: entered.value.id, name: entered.value.name }
+    const { listNumber } = await tx.bodyMember.findUniqueOrThrow({ where: { id: member.id } })
+    const successor = { ...member, listNumber, personId: entered.value.id, name: entered.value.name }
     return insertMembers(tx, actor, body, [successor], { fromDay, untilDay: null })
   })
 

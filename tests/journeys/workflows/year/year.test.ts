@@ -88,7 +88,7 @@ test("a session leaves a lesson, and is archived with one press", async () => {
   )
   expect(zip.headers()["content-type"]).toBe("application/zip")
 
-  await follow(page, "档号和保管期限")
+  await follow(page, "会议档案")
   await pressButton(page, "档号和保管期限")
   await sendDialog(page, { fonds: "0012" })
   await seeText(page, /已整理 \d+ 件/)

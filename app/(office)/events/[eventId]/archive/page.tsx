@@ -89,7 +89,7 @@ export default async function ArchivePage({ params }: { params: Promise<{ eventI
         {made ? <CataloguePanel pageData={pageData} locale={locale} /> : null}
         <p className="m-0 text-ink-2 text-sm">{t("spared")}</p>
         <div className="flex flex-wrap items-center gap-2">
-          <LinkButton href="/year/archives">{t("rules.title")}</LinkButton>
+          <LinkButton href="/year/archives">{t("all")}</LinkButton>
           {made && !made.sealed ? (
             <FormDialog
               tone="danger"
