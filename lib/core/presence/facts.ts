@@ -1,4 +1,6 @@
 import type { Reads, RowsRead } from "@/lib/core/contracts/facts"
+import { isSmallMeeting } from "@/lib/core/events/schema"
+import type { EventPart } from "@/lib/core/findings/rules/details"
 import type { ClosedFacts } from "@/lib/core/meeting-state/facts"
 import { dated, millisecondsOf, sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
@@ -40,7 +42,7 @@ export type PresenceFacts = {
   readonly presence: Presence
 }
 
-function facts(rows: Read, { closes }: ClosedFacts): PresenceFacts {
+function facts(rows: Read, { event, closes }: EventPart & ClosedFacts): PresenceFacts {
   const answers = rows.Presence.filter(({ endedAt }) => endedAt === null)
   const aboutComing = rows.Presence.filter(({ noticeId }) => noticeId === null)
   const absences = aboutComing.filter(
@@ -53,7 +55,7 @@ function facts(rows: Read, { closes }: ClosedFacts): PresenceFacts {
     answers,
     presence: presenceOfRows(
       earliestFirst.map((row) => dated(row, "from", "to", "saidAt", "decidedAt", "endedAt")),
-      closes,
+      closes.map((close) => ({ ...close, isSmall: isSmallMeeting(event) })),
     ),
   }
 }

@@ -1,3 +1,4 @@
+import { isSmallMeeting } from "@/lib/core/events/schema"
 import { db, type Tx } from "@/lib/platform/db"
 import type { Presence } from "../rules/at-meeting"
 import { presenceOfRows } from "../rules/stored"
@@ -7,7 +8,10 @@ import { barredAbsences } from "./bars"
 async function besideClosed(tx: Tx, rows: Parameters<typeof presenceOfRows>[0]): Promise<Presence> {
   const ids = rows.filter(({ answer }) => answer !== "ATTEND").map(({ participationId }) => participationId)
   const where = { phase: "closed", event: { participations: { some: { id: { in: ids } } } } }
-  return presenceOfRows(rows, ids.length > 0 ? await tx.meetingState.findMany({ where }) : [])
+  const include = { event: { select: { kind: true } } }
+  const states = ids.length > 0 ? await tx.meetingState.findMany({ where, include }) : []
+  const closes = states.map((state) => ({ ...state, isSmall: isSmallMeeting(state.event) }))
+  return presenceOfRows(rows, closes)
 }
 
 /**

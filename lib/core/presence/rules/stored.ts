@@ -33,10 +33,18 @@ function closedTo({ meetingId, to }: PresenceRow, at: Date, closes: readonly Clo
   return corrects ? [] : closes.filter(({ since }) => since < at).map((close) => close.meetingId)
 }
 
-/** What follows from stored answers, given earliest first. One that has ended counts only if it was an approved absence at a close. */
-export function presenceOfRows(rows: readonly PresenceRow[], closes: readonly Close[]): Presence {
+/**
+ * What follows from stored answers, given earliest first. One that has ended counts only if it was an approved absence at a close. An
+ * absence from a small meeting can mean no later meeting, and so counts whenever it was entered.
+ */
+export function presenceOfRows(
+  rows: readonly PresenceRow[],
+  closes: readonly (Close & { readonly isSmall: boolean })[],
+): Presence {
+  const ofSessions = closes.filter(({ isSmall }) => !isSmall)
   const receipts = rows.flatMap((row): Said[] => {
-    const notAt = closedTo(row, row.saidAt, closes)
+    const isAbsent = row.answer !== "ATTEND" && row.endedAt === null
+    const notAt = closedTo(row, row.saidAt, isAbsent ? ofSessions : closes)
     const receipt = { ...saidOf(row), ...(notAt.length > 0 && { notAt }) }
     if (row.endedAt === null) return [receipt]
     const onlyAt = row.decision === "APPROVED" ? closedTo(row, row.endedAt, closes) : []

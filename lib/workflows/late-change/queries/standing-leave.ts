@@ -19,8 +19,10 @@ function includes(leave: PresenceScope, asked: PresenceScope, { event, now, befo
 
 /** The id of approved leave that covers the leave which the desk is given. Null when there is none, and for other changes. */
 export async function standingLeave(asked: Asked, tx: Tx): Promise<string | null> {
-  const { what, absence, before, meetings } = asked
+  const { what, absence, before, meetings, now } = asked
   if (what !== "leave" || !absence) return null
+  // Leave from a span that is over corrects its closed meetings, which wider leave may not reach.
+  if (absence.scope.to !== null && absence.scope.to <= now) return null
   const participationId = absence.person.id
   // They may have said since that they come to one of these meetings.
   if (meetings.some((meeting) => absentOf([participationId], before.presence, heldOf(meeting)).length === 0))

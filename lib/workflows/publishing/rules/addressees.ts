@@ -27,12 +27,17 @@ const untitled = (change: Change, meetingId?: string): Change =>
     ? { ...change, title: "" }
     : change
 
-/** Whom a version tells, each with their changes. What becomes of a session's meeting that is over in both plans is no news. */
+/** Whom a version tells, each with their changes. What becomes of a meeting that is over in both plans is no news. */
 export function newsOfVersion(
   event: EventHead,
   { before, after, changes }: VersionStep,
   now: Date,
 ): Map<string, readonly Change[]> {
+  const meetings = [...(before?.meetings ?? []), ...after.meetings]
+  const toCome = new Set(meetings.filter(({ endsAt }) => endsAt && new Date(endsAt) > now).map(({ id }) => id))
+  const wasHeld =
+    before !== null && toCome.size === 0 && meetings.every(({ endsAt, cancelled }) => endsAt && !cancelled)
+  if (isSmallMeeting(event) && wasHeld) return new Map()
   if (isSmallMeeting(event))
     return new Map(
       [...occasionsOf(before, after, changes).keys()].map((id) => [
@@ -42,8 +47,6 @@ export function newsOfVersion(
         ),
       ]),
     )
-  const meetings = [...(before?.meetings ?? []), ...after.meetings]
-  const toCome = new Set(meetings.filter(({ endsAt }) => endsAt && new Date(endsAt) > now).map(({ id }) => id))
   const isNews = (change: Change): boolean => !("meetingId" in change) || toCome.has(change.meetingId)
   return new Map([...changes].map(([id, own]) => [id, own.filter(isNews)] as const).filter(([, own]) => own.length > 0))
 }

@@ -10,6 +10,7 @@ import { minutesFor } from "@/lib/follow-up/minutes/queries/minutes"
 import { db, inTransaction } from "@/lib/platform/db"
 import { seatingPlanFor } from "@/lib/seating/queries/plan"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { changeInput } from "@/lib/workflows/late-change/schema"
 import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
 import { changeMeetingState } from "@/lib/workflows/proceedings/store"
 import { findingStream, forgetFindings } from "@/lib/workflows/readiness/queries/stream"
@@ -79,6 +80,21 @@ test("an absence is excused afterwards by approved leave from exactly that meeti
   await close()
   await leave("王伟", { meetingId: input.meetingId, from: null, to: null }, "11:00")
   expect(await awayAt(input.meetingId)).toEqual(["王伟"])
+})
+
+test("the desk takes leave from a morning that is over, although leave from the event was entered after it", async () => {
+  const { eventId, organiser, people, close, leave } = await opening()
+  await close()
+  await leave("王伟", WHOLE_EVENT, "11:00")
+  const happened = { what: "leave", who: people.王伟, scope: `morning:${DAY}`, reason: "住院", approvedBy: "主任" }
+  const desk = await changePageData(
+    organiser,
+    eventId,
+    changeInput.parse({ eventId, happened }),
+    null,
+    at(DAY, "13:00"),
+  )
+  expect(desk?.preview?.isOnLeave).toBe(false)
 })
 
 test("the findings of a meeting end with its close, except those of the work that follows it", async () => {

@@ -1,0 +1,131 @@
+import { beforeAll, expect, test } from "vitest"
+import { endMember } from "@/lib/core/directory/store/members"
+import { bookFor } from "@/lib/day/attendance/queries/book"
+import { enterAttendance } from "@/lib/day/attendance/store/enter"
+import type { UserActor } from "@/lib/kernel/actor"
+import { db } from "@/lib/platform/db"
+import { archivePageData } from "@/lib/workflows/archive/queries/page-data"
+import { beginGathering } from "@/lib/workflows/archive/store/archive"
+import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
+import { changeInput } from "@/lib/workflows/late-change/schema"
+import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
+import { meetingPageFor } from "@/lib/workflows/meeting-page/queries/page"
+import { changeMeetingState } from "@/lib/workflows/proceedings/store"
+import { readPastedNames } from "@/lib/workflows/small-meetings/rules/pasted-names"
+import { holdInput } from "@/lib/workflows/small-meetings/schema"
+import { sendMeetingNotice } from "@/lib/workflows/small-meetings/store/announce"
+import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
+import { addRoom } from "@/lib/workflows/small-meetings/store/office"
+import { freshDatabase } from "@/tests/support/database"
+import { makeUser } from "@/tests/support/users"
+import { accepted } from "../publishing/flow"
+import { at } from "../publishing/session"
+
+freshDatabase()
+
+const NOW = at("2027-03-01", "09:00")
+let clerk: UserActor
+let roomId: string
+let count = 0
+
+beforeAll(async () => {
+  clerk = await makeUser("丁小满", "ADMINISTRATOR")
+  roomId = accepted(await addRoom(clerk, { venue: "机关", name: "第三会议室", layout: "课桌式", capacity: 60 })).id
+})
+
+/** A meeting from 10:00 to 11:30 for 邵建勋 and 聂远航, whose notice is sent. */
+async function held() {
+  const day = `2027-03-${15 + count++}`
+  const names = "邵建勋、聂远航"
+  const answers = Object.fromEntries(readPastedNames(names).names.map(({ key }) => [key, "new"]))
+  const form = holdInput.parse({ title: "座谈会", day, from: "10:00", to: "11:30", roomId, names, answers })
+  const { meetingId, eventId } = accepted(await holdMeeting(clerk, form, NOW))
+  const input = { eventId, meetingId }
+  accepted(await sendMeetingNotice(clerk, { meetingId }, NOW))
+  const placeOf = (name: string) => db().participation.findFirstOrThrow({ where: { eventId, person: { name } } })
+  const [present, absent] = [await placeOf("邵建勋"), await placeOf("聂远航")]
+  const came = { participationIds: [present.id], kind: "IN", way: "paper", time: "09:50", reason: "签到表" } as const
+  const turn = async (to: string, time: string) =>
+    accepted(await changeMeetingState(clerk, { ...input, to, reason: "补假", time: "11:30" }, at(day, time)))
+  const leave = async (scope: string, time: string) => {
+    const happened = { what: "leave", who: absent.id, scope, reason: "住院", approvedBy: "主任" }
+    const asked = changeInput.parse({ eventId, happened })
+    const { shown } = (await changePageData(clerk, eventId, asked, null, at(day, time))).preview
+    accepted(await confirmChange(clerk, { ...asked, shown, publish: true, ahead: "" }, at(day, time)))
+  }
+  const line = async (label: string) =>
+    (await meetingPageFor(clerk, meetingId, "zh-CN", at(day, "18:00"))).lines.find((own) => own.label === label)
+  return {
+    ...input,
+    day,
+    absent,
+    turn,
+    leave,
+    line,
+    checkIn: async () => accepted(await enterAttendance(clerk, { ...input, ...came }, at(day, "11:00"))),
+    away: async () =>
+      (await bookFor(clerk, input, at(day, "18:00"))).lines.flatMap(({ person }) => (person.away ? person.name : [])),
+  }
+}
+
+test.each([
+  ["event", true],
+  ["day", true],
+  ["event", false],
+])("leave from the %s that is entered after the meeting counts (reopened: %s)", async (part, reopened) => {
+  const { day, checkIn, turn, leave, away, line } = await held()
+  await checkIn()
+  if (reopened) {
+    await turn("closed", "11:35")
+    await turn("reopened", "14:00")
+  }
+  await leave(part === "day" ? `day:${day}` : part, "14:05")
+  await turn("closed", "14:10")
+  expect.soft(await away()).toEqual(["聂远航"])
+  expect((await line("人员")).text).toContain("请假 1")
+})
+
+test("leave that is taken back while the meeting is open again stays taken back", async () => {
+  const { day, absent, checkIn, turn, leave, away } = await held()
+  await leave("event", "08:00")
+  await checkIn()
+  await turn("closed", "11:35")
+  await turn("reopened", "14:00")
+  await db().presence.updateMany({ where: { participationId: absent.id }, data: { endedAt: at(day, "14:05") } })
+  await turn("closed", "14:10")
+  expect(await away()).toEqual([])
+})
+
+test("nobody is called to a meeting that is over", async () => {
+  const { eventId, leave } = await held()
+  await leave("event", "14:05")
+  expect(await db().planVersion.count({ where: { eventId, status: "PUBLISHED" } })).toBe(2)
+  expect(await db().notice.findMany({ where: { eventId }, select: { title: true } })).toEqual([
+    { title: expect.stringContaining("会议通知") },
+  ])
+})
+
+test("the page of a past meeting claims no attendance that was not recorded", async () => {
+  const kept = await held()
+  await kept.checkIn()
+  expect.soft(await kept.line("出勤")).toMatchObject({ state: "none", text: "登记散会后按签到记入" })
+  await kept.turn("closed", "11:35")
+  expect.soft(await kept.line("出勤")).toMatchObject({ state: "done", text: "已记入出勤记录" })
+  expect.soft((await kept.line("人员")).text).toBe("按名单：出席 2")
+  const unkept = await held()
+  await unkept.turn("closed", "11:35")
+  expect((await unkept.line("出勤")).text).toBe("无人签到，未记入出勤记录")
+})
+
+test("an archive is behind only when a member has left before its meeting", async () => {
+  const { eventId, day, absent } = await held()
+  const { id: bodyId } = await db().body.create({ data: { name: "常委会", kind: "standing" } })
+  const { id: memberId } = await db().bodyMember.create({ data: { bodyId, personId: absent.personId } })
+  const now = at("2027-04-02", "09:00")
+  accepted(await beginGathering(clerk, { eventId }, now))
+  const isBehind = async () => (await archivePageData(clerk, eventId, { now, locale: "zh-CN" })).isBehind
+  accepted(await endMember(clerk, { memberId, untilDay: day }))
+  expect(await isBehind()).toBe(false)
+  accepted(await endMember(clerk, { memberId, untilDay: "2027-03-02" }))
+  expect(await isBehind()).toBe(true)
+})
