@@ -20,6 +20,7 @@ import { type Interval, toMinutes, uncovered } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { openDoubts } from "../rules/readings"
+import { minutesWaited } from "../rules/waiting"
 import { THE_OFFICE } from "../schema/money"
 import { type SheetRide, type TripSheet, tripChanges } from "../schema/register"
 import { entriesOf } from "./entries"
@@ -140,6 +141,7 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
       )
     const resumes = (stop: Stop): boolean => breakBefore(stop) !== undefined
     const waits = requests.flatMap((request) => waitOf(trip, request) ?? [])
+    const plannedWait = waits.length > 0 ? minutesOf([trip]) - minutesOf(uncovered(trip, waits)) : 0
     const vehicle = vehicleOf(trip.vehicleId)
     const [stored] = records.get(trip.id) ?? []
     const [reading] = readings.get(trip.id) ?? []
@@ -147,7 +149,7 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
       ...pick(trip, ["id", "ticket", "state", "revision", "from", "to"]),
       day: dayIn(office, trip.from),
       plannedMetres: trip.metres,
-      waitingMinutes: waits.length > 0 ? minutesOf([trip]) - minutesOf(uncovered(trip, waits)) : 0,
+      waitingMinutes: minutesWaited(trip, plannedWait, stored, office.zone),
       vehicle: { ...pick(vehicle, ["id", "name", "plate", "hired"]), kind: kindOf.parse(vehicle.kind) },
       driver: trip.driverId ? { id: trip.driverId, ...driverOf(trip.driverId).person } : null,
       stops: trip.stops.map((stop) => {

@@ -67,11 +67,10 @@ function registerRow(trip: TripSheet, wording: TableWording): (string | number)[
   const amount = amountOf(wording)
   const metres = metresDriven(trip)
   const isDone = trip.state === "DONE"
-  const inAt = record?.inAt ?? fromMinutes(trip.to)
-  const inDay = dayOf(inAt, zone)
+  const inDay = record?.inAt ? dayOf(record.inAt, zone) : ""
   const isSheet = wording.format === "xlsx"
-  const clock = (at: Date): string =>
-    !hasTimes(trip, zone) ? "" : isSheet ? timeOf(at, zone) : clockOn(trip.day, at, wording).replace(" ", "\n")
+  const clock = (at?: Date | null): string =>
+    !at || !hasTimes(trip, zone) ? "" : isSheet ? timeOf(at, zone) : clockOn(trip.day, at, wording).replace(" ", "\n")
   const inLines = (text: string): string => (isSheet ? text : text.replaceAll("、", "\n"))
   // A spreadsheet's route is read back, so it has only places.
   const route = [routeOf(trip), isSheet ? "" : breakText(t, trip, locale)].filter(Boolean).join("\n")
@@ -84,8 +83,8 @@ function registerRow(trip: TripSheet, wording: TableWording): (string | number)[
     purposeOf(trip),
     // A place alone would be read back as a drive from the base.
     isSheet && route === trip.stops[0]?.place ? `${route} → ${route}` : route,
-    clock(record?.outAt ?? fromMinutes(trip.from)),
-    clock(inAt),
+    clock(record?.outAt),
+    clock(record?.inAt),
     record?.outKm ?? "",
     record?.inKm ?? "",
     metres === null ? "" : metres / 1000,

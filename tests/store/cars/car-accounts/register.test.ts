@@ -79,10 +79,13 @@ async function office() {
     await grantAllowances(admin, grantInput.parse({ year: 2027, personIds: [gao.id, luo.id], fen: "20000" }), EVENING),
   )
   /** Dispatches a request for each of these people, to leave at one time. Returns their trip. */
-  const dispatch = async (leaves: Date, ...riders: { id: string; along?: string[] }[]): Promise<string> => {
+  const dispatch = async (
+    leaves: Date,
+    ...riders: { id: string; along?: string[]; waitsUntil?: Date }[]
+  ): Promise<string> => {
     const early = at("06:00")
     let tripId = ""
-    for (const { id, along = [] } of riders) {
+    for (const { id, along = [], waitsUntil } of riders) {
       const wish = {
         originKind: "form",
         fromId: base.id,
@@ -91,6 +94,7 @@ async function office() {
         riderIds: [id, ...along],
         purpose: "调研",
         payer: { kind: "person", id },
+        ...(waitsUntil && { shape: "WAIT", backAt: toMinutes(waitsUntil) }),
       } as const
       const written = await withCars(admin, mayDispatch, async (tx) => {
         const { requestId } = accepted(await makeRequest(tx, admin, wish, early))
@@ -108,8 +112,8 @@ async function office() {
     return tripId
   }
   const seen = async (tripId: string) => ({ tripId, seen: tripSeen(await sheetOf(db(), tripId)) })
-  const record = async (tripId: string, fields: object) =>
-    recordTrip(admin, recordInput.parse({ ...(await seen(tripId)), ...fields }), EVENING)
+  const record = async (tripId: string, fields: object, now = EVENING) =>
+    recordTrip(admin, recordInput.parse({ ...(await seen(tripId)), ...fields }), now)
   const balances = async () =>
     (await allowancesFor(admin, 2027, EVENING))?.allowances.map(({ balance }) => balance / 100)
   const linkOf = async (personId: string) =>
@@ -446,4 +450,29 @@ test("the printed accounts tell a return after midnight, the sum of all cars and
   expect.soft(await read("costs")).toMatch(/合计14850412\.50(0\.00){4}20\.00432\.50/)
   expect.soft(await read("allowances")).toContain("截至2027年3月9日")
   expect.soft(await read("requests")).toContain("2027年3月用车申请")
+})
+
+test("waiting is paid by the recorded times, and by the plan where those cannot be the trip's", async () => {
+  const { admin, gao, dispatch, record } = await office()
+  accepted(await savePrice(admin, priceInput.parse({ validFrom: "2027-02-01", kmFen: "1.5", waitFen: "12" }), EVENING))
+  const tripId = await dispatch(at("08:00"), { ...gao, waitsUntil: at("15:40") })
+  const paid = async (times: object) => {
+    accepted(await record(tripId, { outKm: "1000", inKm: "1048", reason: "核对", ...times }, at("09:00", "2027-03-10")))
+    return sharesPaid(await sheetOf(db(), tripId))[0].fen / 100
+  }
+  // 48 km cost 72 yuan and take 80 minutes.
+  expect(await paid({})).toBe(72 + 7 * 12)
+  expect(await paid({ inAt: `${DAY}T12:20` })).toBe(72 + 3 * 12)
+  expect(await paid({ inAt: `${DAY}T17:20` })).toBe(72 + 8 * 12)
+  expect(await paid({ inAt: `${DAY}T09:10` })).toBe(72)
+  expect(await paid({ inAt: `${DAY}T08:01` })).toBe(72 + 7 * 12)
+  expect(await paid({ inAt: "2027-03-10T08:00" })).toBe(72 + 7 * 12)
+})
+
+test.each(["pdf", "xlsx"])("the register as %s has only the times that were recorded", async (format) => {
+  const { gao, luo, dispatch, record, paper } = await office()
+  accepted(await record(await dispatch(at("09:00"), gao), { outKm: "1000", outAt: `${DAY}T09:05` }))
+  await dispatch(at("14:00"), luo)
+  const text = await textInFile(await paper({ list: "register", period: "2027-03", format }))
+  expect(text.replace(/印制于.*/g, "").match(/\d\d:\d\d/g)).toEqual(["09:05"])
 })
