@@ -10,14 +10,14 @@ import { type NamedPayer, type Payer, payerKey, THE_OFFICE } from "../schema/mon
 const EVENTS = 50
 
 /**
- * Whom the dispatcher may name as a payer: the office, those who have ridden or have an account, the units, and the latest events
+ * Whom the dispatcher may name as a payer: the office, the living who have ridden, those who have an account, the units, and the latest events
  * that the actor sees. The caller checks the right.
  */
 export async function payersFor(actor: Actor, tx: Tx = db()): Promise<NamedPayer[]> {
   const named = { select: { id: true, name: true }, orderBy: { name: "asc" } } as const
   const shown = mayDispatch(actor, await carRuleOf(tx)) ? {} : { request: { NOT: PRIVATE_REQUESTS } }
   const persons = await tx.person.findMany({
-    where: { OR: [{ carEntries: { some: {} } }, { rides: { some: shown } }] },
+    where: { OR: [{ carEntries: { some: {} } }, { rides: { some: shown }, death: null }] },
     ...named,
   })
   const units = await tx.unit.findMany(named)

@@ -56,7 +56,13 @@ export async function boardFor(actor: Actor, asked: string, now: Date, locale: L
     db(),
     plan.requests.map(({ meetingId }) => meetingId),
   )
-  const changeable = plan.requests.filter((request) => mayChangeRequest(actor, plan.rule, request))
+  const deaths = await db().death.findMany({
+    where: { personId: { in: plan.requests.flatMap(({ riderIds }) => riderIds) } },
+  })
+  const dead = new Set(deaths.map(({ personId }) => personId))
+  const changeable = plan.requests
+    .filter((request) => mayChangeRequest(actor, plan.rule, request))
+    .filter((request) => isLive(request) || !request.riderIds.some((id) => dead.has(id)))
   const mayApprove = mayApproveCars(actor, plan.rule)
   const account = await db().user.findUnique({ where: { id: actorId(actor) }, select: { id: true, personId: true } })
   const approvable = plan.requests.filter((request) => mayApprove && (selfApproval || !isOwnRequest(request, account)))
