@@ -134,11 +134,13 @@ export async function writeShifts(
   const words = (locale: Locale, id: string) => {
     const t = wordsFor(locale, "duty")
     const line = (key: "lost" | "gained", shift?: Shift) =>
-      shift?.holderId === id ? [t(`mail.${key}`, { shift: shiftLine(shift, event, locale) })] : []
+      shift?.holderId === id ? [{ text: t(`mail.${key}`, { shift: shiftLine(shift, event, locale) }), shift }] : []
+    const own = changes.flatMap(({ was, is }) => [...line("lost", was), ...line("gained", is)])
     return {
       title: t("changed"),
       body: "",
-      lines: changes.flatMap(({ was, is }) => [...line("lost", was), ...line("gained", is)]),
+      lines: own.map(({ text }) => text),
+      until: own.map(({ shift }) => shift.to),
     }
   }
   const { toCall } = await tellPeople(

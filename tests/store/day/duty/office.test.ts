@@ -6,10 +6,12 @@ import { currentEvents } from "@/lib/core/events/queries/current"
 import { eventTitles } from "@/lib/core/events/queries/list"
 import { OFFICE_ID } from "@/lib/core/events/schema"
 import { deleteEvent, setArchived } from "@/lib/core/events/store/remove"
+import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { dutyFactsOf, dutyFor } from "@/lib/day/duty/queries"
 import { officeDutyUntil } from "@/lib/day/duty/queries/today"
 import { monthAround } from "@/lib/day/duty/rules/places"
+import { askSwap } from "@/lib/day/duty/store/keep"
 import { addOfficePeople, makeOfficeRoster } from "@/lib/day/duty/store/office"
 import { printDuty } from "@/lib/day/duty/store/paper"
 import { setDutyMembers } from "@/lib/day/duty/store/plan"
@@ -190,4 +192,21 @@ test("the printed roster has one row for a day with two shifts, and names its le
   const text = (await textInFile(Buffer.from(bytes))).replace(/\s/g, "")
   expect(text).toContain("带班领导（8:00至次日8:00）")
   expect(text).toMatch(/3月7日（星期二）\D+\d{11}8:00至20:00\D+\d{11}20:00至次日8:00\D+\d{11}3月8日/)
+})
+
+test("a shift, and a request to swap it, stay to be told until the shift is over", async () => {
+  const { organiser } = await officeOnDuty()
+  await db().person.updateMany({ data: { email: "" } })
+  await db().handMessage.deleteMany()
+  accepted(await makeOfficeRoster(organiser, { ...monthAround("2028-03"), leader: "08:00", staff: "08:00" }, EVE))
+  const shiftOn = (day: string) =>
+    db().dutyShift.findFirstOrThrow({ where: { role: "staff", startsAt: at(day, "08:00") } })
+  const [own, other] = [await shiftOn("2028-03-14"), await shiftOn("2028-03-17")]
+  accepted(await askSwap(organiser, { eventId: OFFICE_ID, shiftId: own.id, otherId: other.id }, EVE))
+  const untold = async (day: string) =>
+    JSON.stringify((await handMessages(db(), stillWaits(at(day, "09:00")), at(day, "09:00"))).map(({ words }) => words))
+  expect.soft(await untold("2028-03-13")).toContain("换班申请待答复")
+  expect(await untold("2028-03-20")).toContain("3月25日")
+  expect(await untold("2028-03-20")).not.toMatch(/3月10日|换班/)
+  expect(await untold("2028-04-02")).toBe("[]")
 })
