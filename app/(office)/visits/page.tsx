@@ -41,7 +41,7 @@ async function VisitTable({ label, lines, page }: { label: string; lines: readon
       daysText(line, locale),
       line.visitors,
       line.handlerName,
-      <StateBadge key="state" state={line.state} late={line.approvedLate} />,
+      <StateBadge key="state" state={line.state} late={line.approvedLate} owedFen={line.owedFen} />,
     ],
   }))
   const columns = [t("name"), t("list.kind"), t("days"), t("list.visitors"), t("handler"), t("list.state")]

@@ -11,12 +11,14 @@ const TONES: Record<VisitState, Tone> = {
   cancelled: "neutral",
 }
 
-type Props = { state: VisitState; late: boolean; outgrown?: boolean }
+type Props = { state: VisitState; late: boolean; owedFen: number; outgrown?: boolean }
 
 /** `late`: approved after it began. `outgrown`: more come, or it costs more, than was approved. */
-export function StateBadge({ state, late, outgrown = false }: Props) {
+export function StateBadge({ state, late, owedFen, outgrown = false }: Props) {
   const t = useTranslations("visits")
-  const flaw = state !== "approved" ? null : outgrown ? "outgrown" : late ? "approvedLate" : null
+  const ofApproval = outgrown ? "outgrown" : late ? "approvedLate" : null
+  const ofMoney = owedFen > 0 ? "toCollect" : owedFen < 0 ? "toRefund" : null
+  const flaw = state === "approved" ? ofApproval : state === "settled" ? ofMoney : null
   return (
     <Badge tone={flaw ? "amber" : TONES[state]} mark>
       {t(`states.${flaw ?? state}`)}

@@ -58,6 +58,7 @@ export default async function VisitPage({ params }: Props) {
             <StateBadge
               state={visit.state}
               late={isApprovedLate(visit.approval, event)}
+              owedFen={visit.owedFen}
               outgrown={outgrewApproval(visit)}
             />
           </>

@@ -4,6 +4,7 @@ import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { isApprovedLate, visitState } from "../rules/approval"
+import { owedFenOf } from "../rules/costs"
 import { APPROVAL_STATES, SIDES, VISIT_KINDS, type VisitKind, type VisitState } from "../schema"
 
 export type VisitLine = {
@@ -16,6 +17,8 @@ export type VisitLine = {
   handlerName: string
   state: VisitState
   approvedLate: boolean
+  /** What the guests still owe after the settlement. Below 0, they have paid too much. */
+  owedFen: number
 }
 
 const SETTLED = { costStatements: { some: { stage: "settlement" } } } satisfies Prisma.EventWhereInput
@@ -36,7 +39,7 @@ export async function visitList(actor: Actor, which: "open" | "closed"): Promise
           zone: true,
           participations: visiting,
           visitApproval: { select: { state: true, decidedAt: true } },
-          costStatements: { where: { stage: "settlement" }, select: { id: true } },
+          costStatements: { where: { stage: "settlement" }, select: { lines: { select: { part: true, fen: true } } } },
         },
       },
     },
@@ -58,6 +61,7 @@ export async function visitList(actor: Actor, which: "open" | "closed"): Promise
       handlerName,
       state,
       approvedLate,
+      owedFen: owedFenOf(costStatements.flatMap(({ lines }) => lines)),
     }
   })
 }

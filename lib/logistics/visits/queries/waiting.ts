@@ -22,7 +22,7 @@ type OpenVisit = {
   faresFen: number
 }
 
-/** For the approver, a visit to decide on. For those who handle it: one that came back, is over, has other fares than were settled, or leaves money to collect. */
+/** For the approver, a visit to decide on. For those who handle it: one that came back, is over, has other fares than were settled, or leaves money to collect or to pay back. */
 export const waiting: Waiting = async ({ actor, now, locale, events }) => {
   if (events.size === 0 || !mayReadVisits(actor)) return []
   const visits = await db().$queryRaw<OpenVisit[]>`
@@ -41,7 +41,7 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
     const event = events.get(visit.eventId)
     if (!event) return []
     const item = (
-      code: "decide" | "returned" | "settle" | "correct" | "collect",
+      code: "decide" | "returned" | "settle" | "correct" | "collect" | "refund",
       detail: string,
       due: Date | null,
     ): WaitingItem => ({
@@ -52,7 +52,7 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
       sentence: t(`toDo.${code}`, { title: event.shortTitle }),
       detail,
       href: `/visits/${event.id}#${code === "decide" || code === "returned" ? "approval" : "costs"}`,
-      button: t(`toDo.buttons.${code}`),
+      button: t(`toDo.buttons.${code === "refund" ? "correct" : code}`),
       marks: "visits",
     })
     const days = daysText(event, locale)
@@ -67,6 +67,8 @@ export const waiting: Waiting = async ({ actor, now, locale, events }) => {
       { part: "guests", fen: visit.guestsFen },
       { part: "collected", fen: visit.collectedFen },
     ])
-    return owed > 0 ? [item("collect", t("toDo.owed", { amount: yuanText(owed, locale) }), null)] : []
+    const amount = yuanText(Math.abs(owed), locale)
+    if (owed < 0) return [item("refund", t("toDo.overpaid", { amount }), null)]
+    return owed > 0 ? [item("collect", t("toDo.owed", { amount }), null)] : []
   })
 }
