@@ -71,7 +71,8 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
         {veteran.standing === "spouse" ? <Badge tone="blue">{t("standings.spouse")}</Badge> : null}
         <Aside>{goneWords(veteran, today, t) || veteran.post}</Aside>
       </div>,
-      [veteran.retirement && t(`retirements.${veteran.retirement}`), veteran.benefits].filter(Boolean).join(" · "),
+      veteran.retirement && t(`retirements.${veteran.retirement}`),
+      veteran.benefits,
       veteran.address || (
         <Badge key="address" mark tone="amber">
           {t("why.noAddress")}
@@ -138,8 +139,8 @@ export default async function RollPage({ searchParams }: { searchParams: SearchP
             hint={t("roll.search")}
             exportTo={view.former ? undefined : "/veterans/paper?paper=roll&format=xlsx"}
             label={t("paper.roll")}
-            columns={(["name", "benefits", "address", "phone", "spouse", "wishes"] as const).map((field) =>
-              t(`fields.${field}`),
+            columns={(["name", "retirement", "benefits", "address", "phone", "spouse", "wishes"] as const).map(
+              (field) => t(`fields.${field}`),
             )}
             rows={rows}
             empty={t("roll.nobodyFound")}

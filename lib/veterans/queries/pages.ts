@@ -112,7 +112,8 @@ export async function roundsPage(actor: Actor, now: Date) {
 export async function roundPage(actor: Actor, roundId: string, now: Date) {
   const row = (await rollFor(actor)) && (await db().round.findFirst({ where: { id: roundId, rollId: ROLL_ID } }))
   if (!row) return null
-  const pageData = await readRound(db(), row, await roundContext(db(), now))
+  const context = await roundContext(db(), now)
+  const pageData = await readRound(db(), row, context)
   const rule = await carRuleOf()
   const minute = minuteOfDay(now, pageData.zone)
   return {
@@ -121,7 +122,7 @@ export async function roundPage(actor: Actor, roundId: string, now: Date) {
     minute,
     dispatches: mayDispatch(actor, rule),
     places: await placeNames(),
-    next: row.followed ? null : nextRound(pageData.facts.round, pageData.facts.today),
+    next: row.followed ? null : nextRound(pageData.facts.round, context.today, context.works),
     wishes: await wishesOf(db(), pageData.zone, { roundId }),
   }
 }

@@ -74,9 +74,15 @@ async function teamsOf(tx: Tx, roundId: string, zone: string): Promise<Team[]> {
   return teams
 }
 
+/** Says whether the office works on an ISO day. */
+export async function workingDaysOf(tx: Tx): Promise<(day: string) => boolean> {
+  const { ownDays } = await officeSettingsOf(tx)
+  return (day) => workingDay(day, ownDays).works
+}
+
 /** What all rounds share. It is read once where several are read. */
 export async function roundContext(tx: Tx, now: Date) {
-  const { zone, ownDays, name: officeName } = await officeSettingsOf(tx)
+  const { zone, name: officeName } = await officeSettingsOf(tx)
   const veterans: readonly Veteran[] = await veteransOf(tx)
   const places = await tx.place.findMany({
     where: { unlisted: false },
@@ -86,7 +92,7 @@ export async function roundContext(tx: Tx, now: Date) {
   const ways = (await tx.placeDistance.findMany()).map(({ fromId, toId, minutes, metres }) => {
     return { from: names.get(fromId) ?? fromId, to: names.get(toId) ?? toId, minutes, metres }
   })
-  const works = (day: string): boolean => workingDay(day, ownDays).works
+  const works = await workingDaysOf(tx)
   const ownPlace = placeIn(officeName)
   return { zone, works, ownPlace, today: dayOf(now, zone), minute: minuteOfDay(now, zone), veterans, places, ways }
 }

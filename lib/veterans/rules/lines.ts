@@ -29,7 +29,7 @@ export type RoundFacts = {
   readonly ownPlace?: string
 }
 
-/** One person in a round. `number`: their place in the team's day, or 0. Only a check-up has `way` and `stage`. */
+/** One person in a round. `number`: their place in the team's day, or 0. Only a check-up has `way` and `stage`, and while it is open only for those on the roll. */
 export type RoundLine = {
   readonly veteran: Veteran
   readonly stop: Stop
@@ -70,11 +70,12 @@ export const blankStop = (personId: string): Stop => ({
 export const noonBreak = ({ startMinute, endMinute }: Round): number =>
   startMinute < NOON.from && endMinute > NOON.to ? NOON.to - NOON.from : 0
 
-/** Whether a person belongs to a round's roll. An open round follows the office's roll; a closed one keeps its own. */
+/** Whether a person belongs to a round's roll. An open round follows the office's roll, but keeps whom it has visited; a closed one keeps its own. */
 function isDue(round: Round, veteran: Veteran, stop: Stop | undefined, today: string): boolean {
   if (round.closed) return stop?.counted ?? false
-  if (!isOnRoll(veteran, round.fromDay > today ? round.fromDay : today) || veteran.fromDay > round.untilDay)
-    return false
+  const wasVisited = stop?.result === "visited" && (veteran.diedOn === null || stop.visitedOn <= veteran.diedOn)
+  const isListed = isOnRoll(veteran, round.fromDay > today ? round.fromDay : today) && veteran.fromDay <= round.untilDay
+  if (!isListed && !wasVisited) return false
   if (round.scope === "picked") return stop !== undefined
   if (round.scope === "veterans") return veteran.standing === "veteran"
   return round.scope === "all" || veteran.papers !== ""
@@ -172,7 +173,7 @@ export function linesOf(facts: RoundFacts): RoundLine[] {
       const isFar = (round.kind !== "checkUp" || !veteran.ownWay) && livesFar({ address, area }, entered)
       const team = teams.find(({ id }) => id === stop.teamId) ?? null
       const known = { veteran, stop, team, address, area, isFar, ride: rides.get(veteran.personId) ?? null }
-      const way = round.kind === "checkUp" ? wayOf(facts, known) : null
+      const way = round.kind === "checkUp" && (round.closed || isOnRoll(veteran, today)) ? wayOf(facts, known) : null
       const carless = way ? legsWithoutCar(way, stop.result) : []
       return { ...known, way, carless, stage: way && stageOf(way, stop.result), number: 0, minute: null }
     })
@@ -212,7 +213,7 @@ export function areasWithoutTimes({ round, travel, places }: RoundFacts, lines: 
   return areas.length > 1 ? areas.filter((area) => !areas.some((other) => isKnown(area, other))) : []
 }
 
-/** As many of those who are missing as a refusal names. */
+/** As many people as a refusal names. */
 const NAMED = 5
 
 const named = (lines: readonly RoundLine[]): { count: number; names: string[] } => ({
@@ -221,9 +222,9 @@ const named = (lines: readonly RoundLine[]): { count: number; names: string[] } 
 })
 
 /** Why a round cannot be closed; null when it can. */
-export function missingRefusal(lines: readonly RoundLine[]): Refusal | null {
-  const missing = lines.filter(({ state }) => state === "missing")
-  if (missing.length > 0) return { code: "round_missing", ...named(missing) }
+export function closingRefusal(lines: readonly RoundLine[]): Refusal | null {
+  const open = lines.filter(({ state }) => state === "missing" || state === "arranged")
+  if (open.length > 0) return { code: "round_missing", ...named(open) }
   const away = lines.filter(({ stage }) => isAway(stage))
   return away.length > 0 ? { code: "round_not_home", ...named(away) } : null
 }

@@ -11,6 +11,7 @@ const LUNAR: Partial<Record<Repeat, readonly [month: number, date: number]>> = {
   moon: [8, 15],
   ninth: [9, 9],
 }
+const isYearly = (repeat: Repeat): boolean => repeat === "year" || repeat in LUNAR
 const yearOf = (day: string): number => Number(day.slice(0, 4))
 
 /** The same date so many months later, or the last of a shorter month. */
@@ -35,7 +36,7 @@ const QUARTERS = "一二三四"
 
 /** Counts on the year, the quarter or the month that a title names. */
 function nextTitle({ title, repeat, fromDay }: Recurring, nextDay: string): string {
-  let years = repeat === "year" || repeat in LUNAR ? 1 : yearOf(nextDay) - yearOf(fromDay)
+  let years = isYearly(repeat) ? 1 : yearOf(nextDay) - yearOf(fromDay)
   const counted = (number: number, most: number): number => {
     years = number === most ? 1 : 0
     return (number % most) + 1
@@ -69,11 +70,30 @@ function following(round: Recurring): Recurring | null {
   }
 }
 
-/** The round that follows this one and is not over yet. Null when it does not recur. */
-export function nextRound(round: Recurring, today: string): Recurring | null {
+/** A round is brought forward by at most so many days, which the longest holiday needs. */
+const MOST_DAYS_EARLIER = 14
+
+/** The same round as little earlier as it takes to begin and end on working days. */
+function onWorkingDays(round: Recurring, today: string, works: (day: string) => boolean): Recurring {
+  const spans = Array.from({ length: MOST_DAYS_EARLIER + 1 }, (_, less) => ({
+    fromDay: dayAfter(round.fromDay, -less),
+    untilDay: dayAfter(round.untilDay, -less),
+  }))
+  return { ...round, ...spans.find(({ fromDay, untilDay }) => fromDay >= today && works(fromDay) && works(untilDay)) }
+}
+
+/**
+ * The round that follows this one and is not over yet. Null when it does not recur. A yearly one avoids days off, unless it is made on
+ * them too. The others keep their weekday or date, which every later round would lose with them.
+ */
+export function nextRound(
+  round: Recurring & Pick<Round, "everyDay">,
+  today: string,
+  works: (day: string) => boolean,
+): Recurring | null {
   let next = following(round)
   while (next && next.untilDay < today) next = following(next)
-  return next
+  return next && isYearly(round.repeat) && !round.everyDay ? onWorkingDays(next, today, works) : next
 }
 
 /** The day on which the next round is made, so that there is time to prepare it. */

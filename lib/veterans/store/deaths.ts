@@ -66,7 +66,7 @@ export const recordDeath = (actor: Actor, input: DeathInput, now: Date) =>
       const settled = await settleHousehold(open, veteran, input)
       if (!settled.ok) return settled
     }
-    // A visit that a closed round has left as a task must not remind anybody to call.
+    // A visit that an earlier release has left as a task must not remind anybody to call.
     const dropped = await dropWishes(open, {
       personId: input.personId,
       leftOver: true,

@@ -3,20 +3,18 @@ import { writeAudit } from "@/lib/core/audit/store"
 import { isOutdated } from "@/lib/core/audit/store/overwrites"
 import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
-import { DEFAULT_LOCALE } from "@/lib/kernel/locale"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import { daysBetween } from "@/lib/kernel/when/days"
 import { db } from "@/lib/platform/db"
-import { wordsFor } from "@/lib/platform/messages"
-import { roundOf } from "../queries/round"
+import { roundOf, workingDaysOf } from "../queries/round"
 import { minutesOf } from "../rules/days"
-import { missingRefusal } from "../rules/lines"
+import { closingRefusal } from "../rules/lines"
 import { madeOn, nextRound } from "../rules/repeat"
 import { MOST_ROUND_DAYS, type oneRoundInput, type Round, type roundInput } from "../schema/round"
 import { ROLL_ID } from "../schema/veteran"
 import { type OpenRoll, onRoll, onRound, roundSubject } from "./open"
-import { dropWishes, writeWish } from "./wishes"
+import { dropWishes } from "./wishes"
 
 type RoundInput = z.output<typeof roundInput>
 type OneRound = z.output<typeof oneRoundInput>
@@ -119,7 +117,7 @@ async function makeNext({ tx, actor, today }: OpenRoll, roundId: string): Promis
     where: { id: roundId, followed: false },
     include: { teams: { orderBy: { id: "asc" } }, stops: true },
   })
-  const next = row && nextRound(roundOf(row), today)
+  const next = row && nextRound(roundOf(row), today, await workingDaysOf(tx))
   if (!row || !next) return
   await tx.round.update({ where: { id: roundId }, data: { followed: true } })
   if ((await tx.round.count({ where: pick(next, ["title", "fromDay"]) })) > 0) return
@@ -133,26 +131,12 @@ async function makeNext({ tx, actor, today }: OpenRoll, roundId: string): Promis
   await writeAudit(tx, actor, { action: "round.create", subject: roundSubject(made), after: shown(made) })
 }
 
-/**
- * Closes a round and keeps its roll as it stands. Each stop that is still arranged becomes a task of its responsible person, and keeps
- * its car. A round that recurs is followed by its next. Refuses round_missing and round_not_home with the names.
- */
+/** Closes a round and keeps its roll as it stands. A round that recurs is followed by its next. Refuses as `closingRefusal`. */
 export const closeRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
   onRound<null>(actor, roundId, now, async (open, { facts: { round }, lines }) => {
     const { tx } = open
-    const missing = missingRefusal(lines)
-    if (missing) return refuse(missing)
-    for (const { veteran, stop, team } of lines.filter(({ state }) => state === "arranged")) {
-      const text = wordsFor(DEFAULT_LOCALE, "veterans")("wish.leftOver", { title: round.title, name: veteran.name })
-      const made = await writeWish(open, veteran, {
-        text,
-        roundId,
-        ownerId: team?.leader?.personId ?? "",
-        dueDay: stop.day,
-        leftOver: true,
-      })
-      if (!made.ok) return made
-    }
+    const refusal = closingRefusal(lines)
+    if (refusal) return refuse(refusal)
     await tx.roundStop.updateMany({
       where: { roundId, personId: { in: lines.map(({ stop }) => stop.personId) } },
       data: { counted: true },
@@ -167,15 +151,13 @@ export const closeRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
     return accept(null)
   })
 
-/** Opens a closed round again. It follows the roll of today. Of the tasks that closing made, open ones are deleted and finished ones count as visits. */
+/** Opens a closed round again. It follows the roll of today. Open tasks that earlier releases made of its stops are deleted. */
 export const reopenRound = (actor: Actor, { roundId }: OneRound, now: Date) =>
   onRoll<null>(actor, now, async (open) => {
     const { tx } = open
     const round = await tx.round.findUnique({ where: { id: roundId } })
     if (!round) return refuse({ code: "no_such_round" })
     if (!round.closedAt) return accept(null)
-    const finished = { wishes: { some: { roundId, leftOver: true, task: { status: "DONE" as const } } } }
-    await tx.roundStop.updateMany({ where: { roundId, result: "", person: finished }, data: { result: "visited" } })
     await tx.roundStop.updateMany({ where: { roundId }, data: { counted: false } })
     await tx.round.update({ where: { id: roundId }, data: { closedAt: null } })
     await writeAudit(tx, actor, { action: "round.reopen", subject: roundSubject(round) })
@@ -192,8 +174,9 @@ export async function keepRounds(now: Date): Promise<Outcome<null>> {
     const begun = await open.tx.round.findMany({
       where: { followed: false, repeat: { not: "none" }, fromDay: { lte: open.today } },
     })
+    const works = await workingDaysOf(open.tx)
     for (const row of begun) {
-      const next = nextRound(roundOf(row), open.today)
+      const next = nextRound(roundOf(row), open.today, works)
       if (next && madeOn(next) <= open.today) await makeNext(open, row.id)
     }
     return accept(null)

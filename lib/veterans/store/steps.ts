@@ -16,7 +16,7 @@ import { rollFor, veteranOf } from "../queries/roll"
 import { RIDE_ORIGIN, roundPageData } from "../queries/round"
 import { TEAM_ORIGIN } from "../queries/team-cars"
 import { whenWords } from "../rules/day-words"
-import { missingRefusal } from "../rules/lines"
+import { closingRefusal } from "../rules/lines"
 import { type OpenRoll, openRoll, VETERAN_STEPS } from "./open"
 import { syncRides } from "./rides"
 import { tellLeader, tellTeams } from "./tell"
@@ -27,7 +27,7 @@ const ORIGINS = { in: [RIDE_ORIGIN, TEAM_ORIGIN] }
 
 type Changes = readonly RowChange[]
 
-/** A closed round stays as it is, none closes while somebody is missing, and a stop stays where its result was reported. */
+/** A closed round stays as it is, none closes while somebody has no result, and a stop stays where its result was reported. */
 async function roundRefusal({ tx, now }: OpenRoll, made: Changes): Promise<Refusal | null> {
   const rounds = made.filter(({ table }) => table === "Round")
   const roundIds = [
@@ -39,8 +39,8 @@ async function roundRefusal({ tx, now }: OpenRoll, made: Changes): Promise<Refus
     const own = rounds.find(({ becomes }) => becomes?.id === id)
     if (closedAt && !own?.becomes?.closedAt) return { code: "round_closed" }
     const closing = !closedAt && own?.was?.closedAt ? await roundPageData(tx, id, now) : null
-    const missing = closing && missingRefusal(closing.lines)
-    if (missing) return missing
+    const refusal = closing && closingRefusal(closing.lines)
+    if (refusal) return refusal
   }
   const left = new Map(
     made.filter(({ table }) => table === "RoundStop").map(({ becomes }) => [becomes?.id, becomes?.result]),

@@ -1,5 +1,8 @@
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
+import { instantOf } from "@/lib/kernel/zoned"
 import { wordsFor } from "@/lib/platform/messages"
 import { dayWords } from "../rules/day-words"
 import type { Veteran } from "../schema/veteran"
@@ -13,7 +16,8 @@ export async function tellLeader(
   { leaderId, title, day, line }: News,
 ): Promise<void> {
   const topic = wordsFor(DEFAULT_LOCALE, "veterans")("title")
-  const words = (locale: Locale) => ({ title, body: "", lines: [line(locale)] })
+  const end = instantOf(day, "23:59", (await officeSettingsOf(tx)).zone)
+  const words = (locale: Locale) => ({ title, body: "", lines: [line(locale)], until: end ? [toMinutes(end)] : [] })
   const urgentBy = day === today ? actor.name : undefined
   await tellPersons(tx, { noun: "veterans", topic, personIds: [leaderId], words, urgentBy }, now)
 }

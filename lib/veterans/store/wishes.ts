@@ -25,7 +25,6 @@ type WishToWrite = {
   ownerId: string
   dueDay: string
   roundId: string | null
-  leftOver?: boolean
 }
 
 /** The time of day at which a wish is due. */
@@ -36,7 +35,7 @@ export async function writeWish(
   veteran: Veteran,
   wish: WishToWrite,
 ): Promise<Outcome<null>> {
-  const { id = newId(), text, ownerId, dueDay, roundId, leftOver } = wish
+  const { id = newId(), text, ownerId, dueDay, roundId } = wish
   const owner = (await staffPlacesInOffice(tx, [ownerId])).get(ownerId)
   const tasks = await openTasks(tx, THE_PROGRAM, OFFICE_ID)
   if (!tasks.ok) return tasks
@@ -53,8 +52,7 @@ export async function writeWish(
   )
   const written = await writeTasks(tasks.value, THE_PROGRAM, known ? "task.update" : "task.create", { put: [task] })
   if (!written.ok || written.value === 0) return written.ok ? accept(null) : written
-  if (!known)
-    await tx.veteranWish.create({ data: { id, personId: veteran.personId, taskId: task.id, roundId, leftOver } })
+  if (!known) await tx.veteranWish.create({ data: { id, personId: veteran.personId, taskId: task.id, roundId } })
   await writeAudit(tx, actor, {
     action: "veterans.wish",
     subject: personSubject(veteran),

@@ -81,7 +81,7 @@ test("42 veterans are fetched for their check-up, with one refusal, one move and
   await counted(page, "42 0 0 0 42")
   const address = page.url()
   await pressButton(page, "结束本轮")
-  await sendDialog(page, {}, "仍有42人未落实")
+  await sendDialog(page, {}, "仍有42人尚未完成")
   await page.keyboard.press("Escape")
   await pressButton(page, "添加小组")
   await pick(page.getByRole("dialog").getByRole("combobox"), "苏波")

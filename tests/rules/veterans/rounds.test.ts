@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { workingDay } from "@/lib/core/office/rules/working-day"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { areaOf } from "@/lib/veterans/rules/address"
 import { cardsOf, routeMark, teamsWithStaleRoute } from "@/lib/veterans/rules/cards"
@@ -11,6 +12,7 @@ import type { Veteran } from "@/lib/veterans/schema/veteran"
 import { pickerOf, randomOf } from "@/tests/support/random"
 import { DAYS, rideWith, roundFacts, STREETS, veteran, withStops } from "./facts"
 
+const works = (day: string): boolean => workingDay(day).works
 const shared = (facts: RoundFacts, days = DAYS): RoundFacts =>
   withStops(facts, shareOut(facts, linesOf(facts), days, false))
 const changed = (facts: RoundFacts, personId: string, change: Partial<Veteran>): RoundFacts => ({
@@ -81,7 +83,10 @@ test("visited, arranged, declined and missing are the roll after each of 10,000 
 
       const lines = linesOf(facts)
       const { roll, visited, arranged, declined, missing } = tallyOf(lines)
-      const count = (result: string): number => [...living].filter((id) => reported.get(id) === result).length
+      const due = facts.veterans
+        .map(({ personId: id }) => id)
+        .filter((id) => living.has(id) || reported.get(id) === "visited")
+      const count = (result: string): number => due.filter((id) => reported.get(id) === result).length
       const isSound = lines.every(
         ({ state, team, stop }) => state !== "arranged" || (team?.leader && stop.day >= facts.today),
       )
@@ -96,7 +101,7 @@ test("visited, arranged, declined and missing are the roll after each of 10,000 
         declined,
         isSound,
       ]
-      const wanted = [[...living].sort().join(), living.size, living.size, count("visited"), count("declined"), true]
+      const wanted = [due.sort().join(), due.length, due.length, count("visited"), count("declined"), true]
       expect(found.join(" "), `run ${run}, step ${step}: ${edit}`).toBe(wanted.join(" "))
       for (const { state, why } of lines) reached.add(why ?? state)
     }
@@ -183,14 +188,36 @@ test.each([
   // 重阳 is on 8 October 2027 and on 26 October 2028.
   ["ninth", "重阳慰问", "2027-10-08", "重阳慰问", "2028-10-26"],
 ] as const)("repeated by %s, “%s” of %s is followed by “%s” of %s", (repeat, title, fromDay, nextTitle, nextDay) => {
-  const next = nextRound({ repeat, title, fromDay, untilDay: fromDay }, fromDay)
+  const next = nextRound({ repeat, title, fromDay, untilDay: fromDay, everyDay: true }, fromDay, works)
   expect(next).toEqual({ repeat, title: nextTitle, fromDay: nextDay, untilDay: nextDay })
 })
 
+test.each([
+  // 中秋 is on 15 September 2027 and on 3 October 2028.
+  ["moon", false, "2028-09-28", "2028-09-29"],
+  ["moon", true, "2028-10-01", "2028-10-02"],
+  ["year", false, "2028-09-13", "2028-09-14"],
+] as const)(
+  "a yearly round (%s, on days off too: %s) comes again from %s to %s",
+  (repeat, everyDay, fromDay, untilDay) => {
+    const round = { repeat, everyDay, title: "慰问", fromDay: "2027-09-13", untilDay: "2027-09-14" }
+    expect(nextRound(round, "2027-09-14", works)).toMatchObject({ fromDay, untilDay })
+  },
+)
+
+test("who was examined and has died since stays counted and waits for no car, unless the report is of a later day", () => {
+  const planned = shared(roundFacts(2, { kind: "checkUp", startMinute: 450, endMinute: 570 }))
+  const examined = withStops(planned, [{ personId: "v0", result: "visited", visitedOn: DAYS[0], carAsked: true }])
+  const lineAfter = (diedOn: string) =>
+    linesOf(changed({ ...examined, today: DAYS[2] }, "v0", { diedOn })).find(({ stop }) => stop.personId === "v0")
+  expect(lineAfter(DAYS[0])).toMatchObject({ state: "visited", why: null, stage: null, carless: [] })
+  expect(lineAfter("2027-01-24")).toBeUndefined()
+})
+
 test("rounds that are over are skipped, and a single round has no next", () => {
-  const round = { title: "送报", fromDay: "2027-01-04", untilDay: "2027-01-05" }
-  expect(nextRound({ ...round, repeat: "week" }, "2027-01-27")?.fromDay).toBe("2027-02-01")
-  expect(nextRound({ ...round, repeat: "none" }, "2027-01-04")).toBeNull()
+  const round = { title: "送报", fromDay: "2027-01-04", untilDay: "2027-01-05", everyDay: false }
+  expect(nextRound({ ...round, repeat: "week" }, "2027-01-27", works)?.fromDay).toBe("2027-02-01")
+  expect(nextRound({ ...round, repeat: "none" }, "2027-01-04", works)).toBeNull()
 })
 
 test.each([

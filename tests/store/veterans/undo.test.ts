@@ -141,8 +141,6 @@ test("each change of the roll, a round and a wish is one step that goes back and
       () => mark("钱秀英"),
       () => way("longer", "11:00"),
       () => way("ownWay"),
-      async () => closeRound(keeper, await one(), NOW),
-      async () => reopenRound(keeper, await one(), NOW),
       () => way("byCar"),
       () => wish("送报"),
       () => wish("送报和杂志"),
@@ -154,6 +152,9 @@ test("each change of the roll, a round and a wish is one step that goes back and
       async () => deleteTeam(keeper, await team(), NOW),
       lead,
       share,
+      () => mark("赵新"),
+      async () => closeRound(keeper, await one(), NOW),
+      async () => reopenRound(keeper, await one(), NOW),
       async () => deleteRound(keeper, await one(), NOW),
     ],
     roll,
@@ -209,16 +210,19 @@ test("a reported stop and a closed round stay as they are, none closes while som
   const { one, plan, mark, arrange, pick } = roundCalled("慰问", "festival")
   await plan("吴长庚")
   const shared = await newestStep()
+  const marked = await stepOf(mark("吴长庚"))
   const closed = await stepOf(closeRound(keeper, await one(), NOW))
   expect(codeOf(await turnStep(keeper, shared))).toBe("round_closed")
-  await db().task.updateMany({ data: { told: { assigned: "2027-01-10" } } })
   accepted(await turnStep(keeper, closed))
-  const marked = await stepOf(mark("吴长庚"))
   expect(codeOf(await turnStep(keeper, shared))).toBe("stop_changed")
   accepted(await turnStep(keeper, marked))
   accepted(await pick("吴长庚", "周桂芳"))
   expect(codeOf(await turnStep(keeper, closed, true))).toBe("round_missing")
   accepted(await arrange("周桂芳", ""))
+  const wish = { wishId: "told", personId: await idOf("周桂芳"), roundId: "", ownerIds: [leaderId], dueDay: DAY }
+  const wished = await stepOf(saveWish(keeper, { ...wish, text: "送报" }, NOW))
+  await db().task.updateMany({ data: { told: { assigned: "2027-01-10" } } })
+  accepted(await turnStep(keeper, wished))
 })
 
 test("only keepers see the steps of the roll, and the approver's step does not name a veteran", async () => {

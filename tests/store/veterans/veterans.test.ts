@@ -1,6 +1,8 @@
 import { beforeAll, expect, test, vi } from "vitest"
+import { payersFor } from "@/lib/cars/car-accounts/queries/payers"
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"
 import { driverTripOf } from "@/lib/cars/car-accounts/rules/driver"
+import { boardFor } from "@/lib/cars/cars/queries/board"
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
 import { dispatchRequests } from "@/lib/cars/cars/store/dispatch"
 import { saveDistance } from "@/lib/cars/cars/store/places"
@@ -11,6 +13,7 @@ import { membersOn } from "@/lib/core/directory/queries/bodies"
 import { standingLinkByToken } from "@/lib/core/directory/queries/standing-links"
 import { issueStandingLink, revokeStandingLink } from "@/lib/core/directory/store/standing-links"
 import { OFFICE_ID } from "@/lib/core/events/schema"
+import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { noticeInput } from "@/lib/core/notices/schema"
 import { drainOutbox } from "@/lib/core/notices/store/drain"
 import { sendNotice } from "@/lib/core/notices/store/send"
@@ -40,7 +43,7 @@ import { closeRound, deleteRound, keepRounds, reopenRound, saveRound } from "@/l
 import { arrangeStop, markStop, shareOutRound } from "@/lib/veterans/store/stops"
 import { saveTeam } from "@/lib/veterans/store/teams"
 import { addKnownVeterans, saveVeteran } from "@/lib/veterans/store/veterans"
-import { saveWish } from "@/lib/veterans/store/wishes"
+import { finishWish, saveWish } from "@/lib/veterans/store/wishes"
 import { standingLinksFor } from "@/lib/workflows/links/store/addresses"
 import { cardsOfLink, currentCardsOf } from "@/lib/workflows/personal-page/queries"
 import { heldAbout } from "@/lib/workflows/privacy/queries/held"
@@ -246,6 +249,11 @@ test("the cars of a check-up follow a refusal, another day, a move of house, a d
   const dead = { refusal: { code: "car_rider_dead", name: "赵德厚" } }
   expect(await inTransaction((tx) => changeRequest(tx, administrator, { requestId: his.id }, NOW))).toMatchObject(dead)
   expect(await inTransaction((tx) => makeRequest(tx, administrator, his, NOW))).toMatchObject(dead)
+  const payers = (await payersFor(administrator)).map(({ name }) => name)
+  expect.soft([payers.includes("李守信"), payers.includes("赵德厚")]).toEqual([true, false])
+  const { plan, changeable } = await boardFor(administrator, "2027-01-11", NOW, "zh-CN")
+  const offered = plan.requests.filter(({ id }) => changeable.includes(id)).map(({ riders }) => riders[0].name)
+  expect.soft([offered.includes("钱秀英"), offered.includes("赵德厚")]).toEqual([true, false])
   expect(await db().trip.count({ where: { state: "PLANNED" } })).toBe(0)
   const [{ payload }] = await db().outboxMessage.findMany({ where: { kind: "veterans" } })
   expect(payload).toMatchObject({ name: "周海燕", text: expect.stringContaining("赵德厚已去世") })
@@ -313,12 +321,16 @@ test("a phone's entries count once, a wish is a task of the responsible person, 
   const dayAfterwards = new Date("2027-01-12T02:00:00Z")
   expect(await tally(roundId, dayAfterwards)).toMatchObject({ roll: 4, visited: 1, missing: 3 })
   expect(codeOf(await closeRound(keeper, { roundId }, dayAfterwards))).toBe("round_missing")
+  expect(await closeRound(keeper, { roundId }, NOW)).toMatchObject({ refusal: { code: "round_missing", count: 3 } })
 
+  for (const name of ["赵德厚", "钱秀英", "周桂芳"])
+    accepted(
+      await markStop(keeper, { roundId, personId: await idOf(name), note: "", was: "", result: "declined" }, NOW),
+    )
   accepted(await closeRound(keeper, { roundId }, NOW))
-  expect((await ownRounds(link, NOW)).wishes).toHaveLength(4)
   expect(await send("c", { ...visit, was: "visited", result: "" })).toBe("round_closed")
   accepted(await saveVeteran(keeper, veteranInput.parse({ name: "新同志", sex: "" }), NOW))
-  expect(await tally(roundId)).toEqual({ roll: 4, visited: 1, arranged: 3, declined: 0, missing: 0 })
+  expect(await tally(roundId)).toEqual({ roll: 4, visited: 1, arranged: 0, declined: 3, missing: 0 })
   accepted(await reopenRound(keeper, { roundId }, NOW))
   expect(await tally(roundId)).toMatchObject({ roll: 5, missing: 1 })
   expect((await ownRounds(link, NOW)).wishes).toHaveLength(1)
@@ -334,6 +346,36 @@ test("a phone's entries count once, a wish is a task of the responsible person, 
     await db().auditEntry.findMany({ select: { before: true, after: true, subjectTitle: true } }),
   ]
   expect(JSON.stringify(left)).not.toContain("李守信")
+})
+
+test("a task that an earlier release made of an unrecorded visit is no opinion, and finishing it records no visit", async () => {
+  const { roundId } = await makeRound("festival", "中秋慰问")
+  const personId = await idOf("周桂芳")
+  const task = { wishId: "left-over", roundId, personId, ownerIds: [leaderId], dueDay: "2027-01-11" }
+  accepted(await saveWish(keeper, { ...task, text: "完成“中秋慰问”：周桂芳" }, NOW))
+  await db().veteranWish.update({ where: { id: task.wishId }, data: { leftOver: true } })
+  await db().round.update({ where: { id: roundId }, data: { closedAt: NOW } })
+  accepted(await finishWish(keeper, { wishId: task.wishId, done: true, result: "本人去外地，未见到" }, NOW))
+  accepted(await saveWish(keeper, { ...task, wishId: "own", text: "希望检修水管" }, NOW))
+  const opinions = await paper({ paper: "wishes", format: "xlsx" })
+  expect.soft([opinions.includes("检修水管"), opinions.includes("未见到")]).toEqual([true, false])
+  accepted(await reopenRound(keeper, { roundId }, NOW))
+  expect((await tally(roundId)).visited).toBe(0)
+  accepted(await deleteRound(keeper, { roundId }, NOW))
+})
+
+test("a team's leader is still to be told of a death when the visit is weeks away", async () => {
+  const { roundId, teamId } = await makeRound("festival", "二月慰问")
+  const personId = await idOf("周桂芳")
+  accepted(await arrangeStop(keeper, arrangeStopInput.parse({ roundId, teamId, personId, day: "2027-02-22" }), NOW))
+  await db().person.update({ where: { id: leaderId }, data: { email: "" } })
+  await dies("周桂芳")
+  const untold = async (time: string) =>
+    (await handMessages(db(), stillWaits(new Date(time)), new Date(time))).filter(({ kind }) => kind === "veterans")
+  expect.soft(await untold("2027-02-22T08:00+08:00")).toHaveLength(1)
+  expect(await untold("2027-02-23T08:00+08:00")).toEqual([])
+  accepted(await takeBackDeath(keeper, { personId }, NOW))
+  accepted(await deleteRound(keeper, { roundId }, NOW))
 })
 
 test("a death stops the messages that wait, new notices and name cards, until it is taken back", async () => {

@@ -8,7 +8,7 @@ import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { keptRoll } from "@/lib/veterans/queries/roll"
-import { roundOf } from "@/lib/veterans/queries/round"
+import { roundOf, workingDaysOf } from "@/lib/veterans/queries/round"
 import { nextRound } from "@/lib/veterans/rules/repeat"
 import { mayPlanYear } from "../policy"
 import { dayIn, yearOfDay } from "../rules/periods"
@@ -34,8 +34,9 @@ async function roundsAgain(tx: Tx, actor: UserActor, year: number): Promise<Prop
       repeat: { notIn: ["week", "month", "quarter"] },
     },
   })
+  const works = await workingDaysOf(tx)
   return rows.map(roundOf).flatMap((round) => {
-    const next = nextRound({ ...round, repeat: round.repeat === "none" ? "year" : round.repeat }, dayIn(year))
+    const next = nextRound({ ...round, repeat: round.repeat === "none" ? "year" : round.repeat }, dayIn(year), works)
     return next && yearOfDay(next.fromDay) === year ? [{ ...next, id: round.id }] : []
   })
 }

@@ -12,7 +12,6 @@ import { clock } from "@/lib/platform/clock"
 import { roundPage } from "@/lib/veterans/queries/pages"
 import { countWords } from "@/lib/veterans/rules/calls"
 import { daysWords } from "@/lib/veterans/rules/day-words"
-import { tallyOf } from "@/lib/veterans/rules/lines"
 import { isOnRoll } from "@/lib/veterans/rules/roll"
 import { StepButtons } from "../../../history/step-buttons"
 import { PaperLinks } from "../../_components/parts"
@@ -88,7 +87,6 @@ export default async function RoundPage({ params }: { params: Promise<{ roundId:
   const shown = (await roundPage(actor, roundId, clock.now())) ?? notFound()
   const t = await getTranslations("veterans")
   const { round, today } = shown.facts
-  const { arranged } = tallyOf(shown.lines)
   const isCheckUpDay = shown.lines.some(({ way, stop }) => way && stop.day === today)
   const lead = [
     t(`kinds.${round.kind}`),
@@ -112,7 +110,7 @@ export default async function RoundPage({ params }: { params: Promise<{ roundId:
       <RoundDialog round={round} places={shown.places} />
       <FormDialog
         label={t("round.close")}
-        lead={t("round.closeLead", { arranged })}
+        lead={t("round.closeLead")}
         submit={t("round.close")}
         action={closeRoundAction}
         fixed={{ roundId }}
