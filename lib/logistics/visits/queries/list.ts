@@ -2,6 +2,7 @@ import { z } from "zod"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import { COST_PARTS } from "@/lib/logistics/costs/schema"
 import { db } from "@/lib/platform/db"
 import { isApprovedLate, visitState } from "../rules/approval"
 import { owedFenOf } from "../rules/costs"
@@ -20,6 +21,8 @@ export type VisitLine = {
   /** What the guests still owe after the settlement. Below 0, they have paid too much. */
   owedFen: number
 }
+
+const settledLines = z.array(z.object({ part: z.enum(COST_PARTS), fen: z.number() }))
 
 const SETTLED = { costStatements: { some: { stage: "settlement" } } } satisfies Prisma.EventWhereInput
 const CLOSED: Prisma.VisitWhereInput = { OR: [{ cancelledAt: { not: null } }, { event: SETTLED }] }
@@ -61,7 +64,7 @@ export async function visitList(actor: Actor, which: "open" | "closed"): Promise
       handlerName,
       state,
       approvedLate,
-      owedFen: owedFenOf(costStatements.flatMap(({ lines }) => lines)),
+      owedFen: owedFenOf(settledLines.parse(costStatements[0]?.lines ?? [])),
     }
   })
 }
