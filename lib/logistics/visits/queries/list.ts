@@ -2,8 +2,10 @@ import { z } from "zod"
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
+import { COST_PARTS } from "@/lib/logistics/costs/schema"
 import { db } from "@/lib/platform/db"
 import { isApprovedLate, visitState } from "../rules/approval"
+import { owedFenOf } from "../rules/costs"
 import { APPROVAL_STATES, SIDES, VISIT_KINDS, type VisitKind, type VisitState } from "../schema"
 
 export type VisitLine = {
@@ -16,7 +18,11 @@ export type VisitLine = {
   handlerName: string
   state: VisitState
   approvedLate: boolean
+  /** What the guests still owe after the settlement. Below 0, they have paid too much. */
+  owedFen: number
 }
+
+const settledLines = z.array(z.object({ part: z.enum(COST_PARTS), fen: z.number() }))
 
 const SETTLED = { costStatements: { some: { stage: "settlement" } } } satisfies Prisma.EventWhereInput
 const CLOSED: Prisma.VisitWhereInput = { OR: [{ cancelledAt: { not: null } }, { event: SETTLED }] }
@@ -36,7 +42,7 @@ export async function visitList(actor: Actor, which: "open" | "closed"): Promise
           zone: true,
           participations: visiting,
           visitApproval: { select: { state: true, decidedAt: true } },
-          costStatements: { where: { stage: "settlement" }, select: { id: true } },
+          costStatements: { where: { stage: "settlement" }, select: { lines: { select: { part: true, fen: true } } } },
         },
       },
     },
@@ -58,6 +64,7 @@ export async function visitList(actor: Actor, which: "open" | "closed"): Promise
       handlerName,
       state,
       approvedLate,
+      owedFen: owedFenOf(settledLines.parse(costStatements[0]?.lines ?? [])),
     }
   })
 }
