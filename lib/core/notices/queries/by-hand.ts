@@ -4,7 +4,7 @@ import { toMinutes } from "@/lib/kernel/interval"
 import type { Tx } from "@/lib/platform/db"
 import { withoutPast } from "../rules/by-hand"
 import { type HandMessage, handCalls, handWords } from "../schema/by-hand"
-import { saidAbout } from "./receipts"
+import { saidAbout } from "./said-about"
 
 /** Days for which a message waits that no event's end makes void. */
 const WAITING_DAYS = 14

@@ -6,7 +6,8 @@ import { DEFAULT_LOCALE, type Locale } from "@/lib/kernel/locale"
 import { db, PREPARED } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { publishedWords } from "../rules/published"
-import { ANSWER_BY, ANSWER_COLUMNS, saidAbout } from "./receipts"
+import { ANSWER_BY, ANSWER_COLUMNS } from "./receipts"
+import { saidAbout } from "./said-about"
 
 export type InboxItem = {
   recipientId: string

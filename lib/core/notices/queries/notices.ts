@@ -5,7 +5,8 @@ import type { Actor } from "@/lib/kernel/actor"
 import { db } from "@/lib/platform/db"
 import { maySendNotices } from "../policy"
 import { mailPayload } from "../schema"
-import { beforeMove, REACH, saidAbout } from "./receipts"
+import { REACH } from "./receipts"
+import { beforeMove, saidAbout } from "./said-about"
 
 export type NoticeHead = {
   id: string

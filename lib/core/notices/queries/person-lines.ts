@@ -3,7 +3,8 @@ import type { PersonLine, PersonLines, PersonNow } from "@/lib/core/contracts/pe
 import { Prisma } from "@/lib/generated/prisma/client"
 import { inMinutes } from "@/lib/platform/sql-minutes"
 import { news, newsLines, newsRows } from "./news-lines"
-import { ANSWER_BY, saidAbout } from "./receipts"
+import { ANSWER_BY } from "./receipts"
+import { saidAbout } from "./said-about"
 
 const notices = z.array(
   z.object({

@@ -12,6 +12,7 @@ import type { Actor } from "@/lib/kernel/actor"
 import { db, type Tx } from "@/lib/platform/db"
 import type { Reach } from "../rules/reach"
 import { type GroupTally, tallyByGroup } from "../rules/tally"
+import { beforeMove, saidAbout } from "./said-about"
 
 export type ReceiptRow = {
   recipientId: string
@@ -61,26 +62,6 @@ export type ReceiptRow = {
 /** `askedMeetingId`: the meeting the notice asks about, if it asks about one. */
 type Raw = Omit<ReceiptRow, "standing" | "represented"> & { askedMeetingId: string | null }
 
-/** SQL condition: one of these changes befell a meeting of the person since the answer `said`, in a version `upTo` that number. */
-const changedSince = (codes: readonly string[], upTo: Prisma.Sql): Prisma.Sql => Prisma.sql`EXISTS (
-  SELECT FROM "Itinerary" own JOIN "PlanVersion" later ON later.id = own."versionId"
-  WHERE own."participationId" = said."participationId" AND later.number <= ${upTo}
-    AND coalesce(later.number > said."seenVersion", later."publishedAt" > said."saidAt")
-    AND (${Prisma.raw(codes.map((code) => `own.changes @> '[{"code": "${code}"}]'`).join(" OR "))}))`
-
-/** SQL condition: `said` promises to come to a small meeting at a time that notice `n` has replaced. */
-const IS_FOR_OLD_TIME = Prisma.sql`CASE WHEN said.answer = 'ATTEND' AND (SELECT kind = 'meeting' FROM "Event" WHERE id = n."eventId")
-  THEN ${changedSince(["time_changed"], Prisma.sql`(SELECT number FROM "PlanVersion" WHERE id = n."versionId")`)} ELSE false END`
-
-/**
- * SQL condition: `said` is what the recipient `r` of notice `n` answered. One answer serves all notices that ask about the
- * same: the event, a meeting, or what only this notice asks. A small meeting that moves to another time asks anew.
- */
-export const saidAbout = Prisma.sql`said."participationId" = r."participationId" AND said."endedAt" IS NULL AND CASE n."asksAbout"
-  WHEN 'EVENT' THEN said."meetingId" IS NULL AND said."noticeId" IS NULL AND said."from" IS NULL AND NOT ${IS_FOR_OLD_TIME}
-  WHEN 'MEETING' THEN said."meetingId" = n."meetingId"
-  ELSE said."noticeId" = n.id END`
-
 const OPENED_SINCE = Prisma.sql`EXISTS (SELECT 1 FROM "PersonalLink" page
   WHERE page."participationId" = r."participationId" AND page."lastOpenedAt" >= n."createdAt")`
 
@@ -117,13 +98,6 @@ export const TAKES_PART = Prisma.sql`NOT EXISTS (
   SELECT FROM "Participation" gone JOIN "Event" small ON small.id = gone."eventId" AND small.kind = 'meeting'
   WHERE gone.id = r."participationId" AND gone."eventId" = n."eventId"
     AND (gone.category = 'AUDITOR' OR gone.category = 'STAFF' AND n."asksAbout" <> 'NOTICE'))`
-
-/**
- * SQL condition: the time or the room of one of the person's meetings has changed since the answer `said`, in a version `upTo` that
- * number. Answers of earlier releases that somebody else entered name no version.
- */
-export const beforeMove = (upTo: Prisma.Sql = Prisma.sql`later.number`): Prisma.Sql =>
-  changedSince(["time_changed", "room_changed"], upTo)
 
 /** SQL: until when the recipient `r` is to answer notice `n`. A version of the plan that names no deadline keeps the one that they had. */
 export const ANSWER_BY = Prisma.sql`coalesce(n."answerBy", (

@@ -1,5 +1,6 @@
 import { db } from "@/lib/platform/db"
-import { saidAbout, TAKES_PART } from "./receipts"
+import { TAKES_PART } from "./receipts"
+import { saidAbout } from "./said-about"
 
 /** How many people have not answered the published plan. For callers that have asked the policy. */
 export async function unansweredCount(eventId: string): Promise<number> {

@@ -23,7 +23,7 @@ export async function meetingLines({
   const door = mayReadPresence(actor) ? href : `/events/${event.id}/attendance`
   const ended = phase === "closed"
   const begun = register !== null
-  const isCounted = Boolean(register?.endedAt)
+  const isCounted = ended && Boolean(register?.endedAt)
   const isMissed = meeting.closed || (ended && !begun)
   const waiting = versions > 0 ? "notBegun" : "afterNotice"
   const checkIn: MeetingLine = {

@@ -10,7 +10,8 @@ const live = (entries: readonly ItineraryEntry[]): ItineraryEntry[] => entries.f
 
 /** People on leave hear nothing of a meeting they miss, unless it is their only one and the time that they asked leave for is gone. */
 const endsLeave = (change: Change): boolean =>
-  change.code === "meeting_cancelled" || (change.code === "time_changed" && change.startsAt !== change.beforeStartsAt)
+  change.code === "meeting_cancelled" ||
+  (change.code === "time_changed" && (change.startsAt >= change.beforeEndsAt || change.endsAt <= change.beforeStartsAt))
 
 /**
  * The changes for one person, by time: meetings that were added, removed, cancelled, moved or renamed, and changes of

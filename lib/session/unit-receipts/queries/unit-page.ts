@@ -1,6 +1,6 @@
 import { isCalledOff } from "@/lib/core/events/queries/closed"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
-import { beforeMove } from "@/lib/core/notices/queries/receipts"
+import { beforeMove } from "@/lib/core/notices/queries/said-about"
 import { db, type Tx } from "@/lib/platform/db"
 import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { placeOf } from "@/lib/session/itineraries/rules/diff"

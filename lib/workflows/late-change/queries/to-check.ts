@@ -72,7 +72,7 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
   const named = new Set([...records.flatMap(peopleNamed), ...remarks.keys()])
   const { movedIds } = touchedBy(records)
   const ahead = version.number === null ? null : version.note
-  const told = new Set(
+  const toldIds = new Set(
     ahead === null
       ? await toldByVersion({ tx: db(), event: access.event, now: clock.now() }, version.id)
       : (await db().noticeRecipient.findMany({ where: { notice: { versionId: version.id } } })).map(
@@ -81,7 +81,7 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
   )
   const besides = plan.people.filter(
     ({ id }) =>
-      told.has(id) &&
+      toldIds.has(id) &&
       !named.has(id) &&
       differences.get(id)?.some((change) => !("meetingId" in change && movedIds.has(change.meetingId))),
   )
@@ -90,7 +90,7 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
     versionId: version.id,
     number,
     changes,
-    told: told.size,
+    told: toldIds.size,
     besides: several(besides),
     ahead,
   }

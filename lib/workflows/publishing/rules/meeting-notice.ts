@@ -33,7 +33,7 @@ export const expectedAt = (meeting: SnapshotMeeting | undefined): Set<string> =>
 
 /**
  * Who is told what when the plan of a small meeting follows `before`, by participation id. `changes`: how each person's own schedule
- * differs. A new agenda is no part of a schedule, and concerns everybody. People on leave hear only that it moves or is off.
+ * differs. A new agenda is no part of a schedule, and concerns everybody. People on leave hear only that it moves to other hours or is off.
  */
 export function occasionsOf(
   before: PlanSnapshot | null,
@@ -48,7 +48,7 @@ export function occasionsOf(
   const concernsAll = !isSame(was?.agenda, is?.agenda)
   const occasionOf = (id: string): NoticeOccasion | null => {
     if (!is || is.cancelled) return earlier.has(id) ? "cancelled" : null
-    if (away.has(id)) return was && was.startsAt !== is.startsAt ? "away" : null
+    if (away.has(id)) return changes.get(id)?.some(({ code }) => code === "time_changed") ? "away" : null
     if (!expected.has(id)) return earlier.has(id) ? "excused" : null
     if (!earlier.has(id)) return "invited"
     return concernsAll || (changes.get(id)?.length ?? 0) > 0 ? "changed" : null

@@ -81,6 +81,8 @@ test("answers about coming are written, and people taken off a list, only by the
     // A substitute goes with the end of the leave, which is reported.
     "lib/core/people/store/substitute.ts",
     // The desk's.
+    // It only dates back the end of leave that has ended.
+    "lib/core/presence/store/meeting-state.ts",
     "lib/core/presence/store/record.ts",
     "lib/core/presence/store/say.ts",
     // A delegation's word, which approves nothing.

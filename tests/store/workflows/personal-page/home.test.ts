@@ -242,6 +242,7 @@ test("between events it is still the home, and a revoked standing link is not ma
 })
 
 test("three messages do not fold away a notice that waits for an answer", async () => {
+  setClock(MORNING)
   const session = await smallSession("folded")
   await published(session, MORNING)
   const { personId } = await db().participation.findUniqueOrThrow({ where: { id: session.people.张三 } })

@@ -364,6 +364,7 @@ it("a meeting that moves asks again whoever had promised to come, and tells thos
 
   valueIn(await corrected(meetingId, { agenda: "听取汇报" }))
   expect(await standings()).toEqual(["attends", "attends", 0])
+  expect(valueIn(await corrected(meetingId, { from: "10:10" })).people).toBe(1)
   expect(valueIn(await corrected(meetingId, { day: "2027-05-19" })).people).toBe(2)
   expect(await standings()).toEqual(["unanswered", "unanswered", 1])
   expect((await inbox("莫家骏"))[0].body).toMatch(/^原定5月18日.*改在5月19日.*\n您原不到会.*更改回执/)
