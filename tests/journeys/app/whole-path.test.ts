@@ -278,7 +278,7 @@ test("an office with its own spreadsheets: from the files to a published session
   await axe(page)
   // The deputy has a seat, so the request is approved at the desk.
   await page.getByRole("link", { name: `同意: ${DEPUTY}`, exact: true }).click()
-  await page.getByRole("button", { name: "确认并送审" }).click()
+  await page.getByRole("button", { name: "仅保存，暂不送审" }).click()
   await page.getByText("草稿已更新").waitFor()
   const change = page.url()
   await page.goto(`${event}/notices`)

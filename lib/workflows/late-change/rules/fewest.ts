@@ -24,16 +24,16 @@ const isOrderOf = (rows: ReadonlySet<string>, finding: SeatingFinding): boolean 
 
 /**
  * The findings of a solution. After 补位 or 留空 for an absence, each side of a rostrum row is still in order, but left and right no
- * longer alternate. That is `excused`: the change waives it.
+ * longer alternate. That is `excused`: the change waives it. A waiver is for certain people on certain seats, so any other way that
+ * touches such a row and leaves it out of order makes it `worse`.
  */
 export function findingsOf(plan: Plan, proposal: WorkedProposal): Record<"worse" | "excused", SeatingFinding[]> {
-  const keepsOrder = onlyLeaves(plan) && (proposal.method === "closeUp" || proposal.method === "leaveGap")
-  const rows = keepsOrder ? stageRows(plan.input, proposal) : new Set<string>()
+  const keepsOrder = proposal.method === "closeUp" || proposal.method === "leaveGap"
+  const rows = onlyLeaves(plan) ? stageRows(plan.input, proposal) : new Set<string>()
   const after = rows.size > 0 ? checkSeating({ ...plan.input, ...proposal, constraints: [] }) : []
-  return {
-    worse: proposal.findings.filter((finding) => !isOrderOf(rows, finding)),
-    excused: after.filter((finding) => isOrderOf(rows, finding)),
-  }
+  const ofOrder = after.filter((finding) => isOrderOf(rows, finding))
+  const others = proposal.findings.filter((finding) => !isOrderOf(rows, finding))
+  return keepsOrder ? { worse: others, excused: ofOrder } : { worse: [...others, ...ofOrder], excused: [] }
 }
 
 /**

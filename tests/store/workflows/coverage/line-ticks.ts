@@ -38,7 +38,7 @@ const asked = ({ organiser }: Session) => ({ askedById: organiser.id, askedByNam
 const opens = { startsAt: at("2027-01-13", "08:30"), endsAt: at("2027-01-13", "10:30") }
 
 const kept: TickCase = {
-  earn: inTurn((s) => db().register.create({ data: ofOpening(s) }), close),
+  earn: inTurn((s) => db().register.create({ data: { ...ofOpening(s), endedAt: opens.endsAt } }), close),
   breaks: { "the meeting is opened again": (s) => db().meetingState.deleteMany(atOpening(s)) },
 }
 
