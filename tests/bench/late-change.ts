@@ -7,6 +7,8 @@ import type { Outcome } from "@/lib/kernel/outcome"
 import { db } from "@/lib/platform/db"
 import { migrate } from "@/lib/platform/migrate"
 import { startEmbedded } from "@/lib/platform/postgres/embedded"
+import { documentInput } from "@/lib/session/documents/schema"
+import { printDocument } from "@/lib/session/documents/store/print"
 import { workOut } from "@/lib/workflows/late-change/queries/work-out"
 import { changeInput } from "@/lib/workflows/late-change/schema"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
@@ -32,7 +34,7 @@ function done<T>(outcome: Outcome<T>): T {
 type Stage = { actor: UserActor; checker: UserActor; eventId: string }
 let staged: Promise<Stage> | undefined
 
-/** A published session of 3,000 people and 120 meetings, three of them with seats. */
+/** A published session of 3,000 people and 120 meetings, three of them with seats and printed papers. */
 async function stage(): Promise<Stage> {
   const data = mkdtempSync(path.join(tmpdir(), "huiwu-bench-"))
   chmodSync(data, 0o711)
@@ -45,6 +47,12 @@ async function stage(): Promise<Stage> {
   const { eventId } = await largeEvent(actor, { seated: 3 })
   await db().eventMember.create({ data: { eventId, userId: checker.id } })
   await publishUnchecked(actor, eventId, NOW)
+  // A change prints again only what was printed before.
+  for (const { meetingId: meeting } of await db().seatingPlan.findMany({ select: { meetingId: true } }))
+    for (const paper of [{ kind: "name-cards", part: "stage" }, { kind: "seat-chart" }, { kind: "sign-in" }])
+      done(
+        await printDocument(actor, eventId, documentInput.parse({ ...paper, meeting }), { now: NOW, locale: "zh-CN" }),
+      )
   return { actor, checker, eventId }
 }
 
