@@ -74,15 +74,18 @@ async function teamsOf(tx: Tx, roundId: string, zone: string): Promise<Team[]> {
   return teams
 }
 
+const worksIn =
+  ({ ownDays }: Awaited<ReturnType<typeof officeSettingsOf>>) =>
+  (day: string): boolean =>
+    workingDay(day, ownDays).works
+
 /** Says whether the office works on an ISO day. */
-export async function workingDaysOf(tx: Tx): Promise<(day: string) => boolean> {
-  const { ownDays } = await officeSettingsOf(tx)
-  return (day) => workingDay(day, ownDays).works
-}
+export const workingDaysOf = async (tx: Tx): Promise<(day: string) => boolean> => worksIn(await officeSettingsOf(tx))
 
 /** What all rounds share. It is read once where several are read. */
 export async function roundContext(tx: Tx, now: Date) {
-  const { zone, name: officeName } = await officeSettingsOf(tx)
+  const settings = await officeSettingsOf(tx)
+  const { zone, name: officeName } = settings
   const veterans: readonly Veteran[] = await veteransOf(tx)
   const places = await tx.place.findMany({
     where: { unlisted: false },
@@ -92,7 +95,7 @@ export async function roundContext(tx: Tx, now: Date) {
   const ways = (await tx.placeDistance.findMany()).map(({ fromId, toId, minutes, metres }) => {
     return { from: names.get(fromId) ?? fromId, to: names.get(toId) ?? toId, minutes, metres }
   })
-  const works = await workingDaysOf(tx)
+  const works = worksIn(settings)
   const ownPlace = placeIn(officeName)
   return { zone, works, ownPlace, today: dayOf(now, zone), minute: minuteOfDay(now, zone), veterans, places, ways }
 }

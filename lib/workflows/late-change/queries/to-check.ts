@@ -75,9 +75,12 @@ export async function changeToCheck(actor: Actor, eventId: string): Promise<ToCh
   const toldIds = new Set(
     ahead === null
       ? await toldByVersion({ tx: db(), event: access.event, now: clock.now() }, version.id)
-      : (await db().noticeRecipient.findMany({ where: { notice: { versionId: version.id } } })).map(
-          ({ participationId }) => participationId,
-        ),
+      : (
+          await db().noticeRecipient.findMany({
+            where: { notice: { versionId: version.id } },
+            select: { participationId: true },
+          })
+        ).map(({ participationId }) => participationId),
   )
   const besides = plan.people.filter(
     ({ id }) =>
