@@ -4,7 +4,7 @@ import { vehicleTitle } from "@/lib/cars/cars/rules/vehicle-title"
 import { LEGS, type Leg, PRIVATE_ORIGIN } from "@/lib/cars/cars/schema/request"
 import { travelOf } from "@/lib/cars/dispatch/rules/travel"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { workingDay } from "@/lib/core/office/rules/working-day"
+import { worksBy } from "@/lib/core/office/rules/working-day"
 import type { Round as RoundRow } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -74,18 +74,9 @@ async function teamsOf(tx: Tx, roundId: string, zone: string): Promise<Team[]> {
   return teams
 }
 
-const worksIn =
-  ({ ownDays }: Awaited<ReturnType<typeof officeSettingsOf>>) =>
-  (day: string): boolean =>
-    workingDay(day, ownDays).works
-
-/** Says whether the office works on an ISO day. */
-export const workingDaysOf = async (tx: Tx): Promise<(day: string) => boolean> => worksIn(await officeSettingsOf(tx))
-
 /** What all rounds share. It is read once where several are read. */
 export async function roundContext(tx: Tx, now: Date) {
-  const settings = await officeSettingsOf(tx)
-  const { zone, name: officeName } = settings
+  const { zone, ownDays, name: officeName } = await officeSettingsOf(tx)
   const veterans: readonly Veteran[] = await veteransOf(tx)
   const places = await tx.place.findMany({
     where: { unlisted: false },
@@ -95,7 +86,7 @@ export async function roundContext(tx: Tx, now: Date) {
   const ways = (await tx.placeDistance.findMany()).map(({ fromId, toId, minutes, metres }) => {
     return { from: names.get(fromId) ?? fromId, to: names.get(toId) ?? toId, minutes, metres }
   })
-  const works = worksIn(settings)
+  const works = worksBy(ownDays)
   const ownPlace = placeIn(officeName)
   return { zone, works, ownPlace, today: dayOf(now, zone), minute: minuteOfDay(now, zone), veterans, places, ways }
 }

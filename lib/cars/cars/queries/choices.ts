@@ -2,7 +2,7 @@ import { findPersons } from "@/lib/core/directory/queries/people"
 import type { DirectoryPerson } from "@/lib/core/directory/schema/body"
 import { maySeeEvent } from "@/lib/core/events/policy"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { workingDay } from "@/lib/core/office/rules/working-day"
+import { worksBy } from "@/lib/core/office/rules/working-day"
 import { joinablePersons, keptBodies } from "@/lib/core/people/queries/joinable"
 import { leaderOrderOn } from "@/lib/core/rank/queries/leaders"
 import type { Leader } from "@/lib/core/rank/schema"
@@ -122,7 +122,7 @@ export async function previewLine(actor: Actor, { line }: { line: string }, now:
   const today = dayOf(now, zone)
   const { leaders } = await leaderOrderOn(today)
   const people = await peopleOfLine(actor, line, today, leaders)
-  const works = (day: string): boolean => workingDay(day, ownDays).works
+  const works = worksBy(ownDays)
   const { baseId } = await carRuleOf()
   const rest = line.replace(ESSENTIAL, " ")
   const read = readLine(rest, { now, zone, works, people, places: await placesFor(db(), actor), baseId })

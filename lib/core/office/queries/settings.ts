@@ -1,6 +1,7 @@
 import { chosenFor } from "@/lib/kernel/severity"
 import { db, type Tx } from "@/lib/platform/db"
 import { readOncePerPage } from "@/lib/platform/read-once"
+import { worksBy } from "../rules/working-day"
 import { type OfficeSettings, officeSettings } from "../schema"
 
 const readSettings = readOncePerPage(async (tx) =>
@@ -25,3 +26,7 @@ export function completeSettings(settings: unknown): OfficeSettings {
   const stored = officeSettings.safeParse(settings ?? {})
   return stored.success ? stored.data : officeSettings.parse({})
 }
+
+/** Says whether the office works on an ISO day. */
+export const workingDaysOf = async (tx: Tx): Promise<(day: string) => boolean> =>
+  worksBy((await officeSettingsOf(tx)).ownDays)

@@ -3,7 +3,7 @@ import { dayAfterPeriod, periodAt, workingDayAfter } from "@/lib/kernel/when/per
 import { plainWhen } from "@/lib/kernel/when/plain"
 import type { OwnDays } from "../schema"
 import { type Counted, type CountStep, type DayPeriod, dayPeriod } from "../schema/period"
-import { provisionalYears, type WorkingDay, workingDay } from "./working-day"
+import { provisionalYears, type WorkingDay, workingDay, worksBy } from "./working-day"
 
 /** The holidays and the worked weekend days from `first` to `last`. A holiday of several days is one step. */
 function unusualDays(first: string, last: string, kindOf: (day: string) => WorkingDay): CountStep[] {
@@ -25,12 +25,7 @@ function unusualDays(first: string, last: string, kindOf: (day: string) => Worki
  * the same date or else on the month's last day, and an end on a day off moves to the next working day.
  * `works` is given where more days are worked than the calendar says, such as those of a session.
  */
-export function countPeriod(
-  from: string,
-  period: DayPeriod,
-  ownDays: OwnDays = {},
-  works = (day: string): boolean => workingDay(day, ownDays).works,
-): Counted {
+export function countPeriod(from: string, period: DayPeriod, ownDays: OwnDays = {}, works = worksBy(ownDays)): Counted {
   const { amount, unit } = period
   const kindOf = (day: string): WorkingDay => ({ ...workingDay(day, ownDays), works: works(day) })
   const first = dayAfter(from, 1)

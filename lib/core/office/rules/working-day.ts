@@ -72,6 +72,12 @@ export function workingDay(day: string, ownDays: OwnDays = {}): WorkingDay {
   return found
 }
 
+/** Says whether an office with these days of its own works on an ISO day. */
+export const worksBy =
+  (ownDays: OwnDays | undefined) =>
+  (day: string): boolean =>
+    workingDay(day, ownDays).works
+
 /** The years between two ISO days, in either order, whose notice is missing. Working days counted in them are provisional. */
 export function provisionalYears(from: string, to: string, ownDays: OwnDays = {}): number[] {
   const [first = 0, last = 0] = [from, to].map((day) => Number(day.slice(0, 4))).sort((a, b) => a - b)

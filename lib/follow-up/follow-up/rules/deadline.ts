@@ -1,5 +1,5 @@
 import { countPeriod, readPeriod } from "@/lib/core/office/rules/count-period"
-import { workingDay } from "@/lib/core/office/rules/working-day"
+import { worksBy } from "@/lib/core/office/rules/working-day"
 import type { OwnDays } from "@/lib/core/office/schema"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { phraseOf } from "@/lib/kernel/when/find"
@@ -41,7 +41,7 @@ export function readDue(
   const context = {
     now: new Date(`${saidOn}T09:00:00Z`),
     zone: "UTC",
-    works: (day: string) => workingDay(day, ownDays).works,
+    works: worksBy(ownDays),
   }
   const readings = phrase && phrase.bound !== "earliest" ? readingsOf({ phrase, words: written }, context) : []
   const [due, other] = new Set(readings.map((reading) => (reading.to ?? reading.from).day))

@@ -1,14 +1,14 @@
 import { visibleEvents } from "@/lib/core/events/queries/list"
 import { isAreaOn } from "@/lib/core/office/queries/areas"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
-import { provisionalYears, workingDay } from "@/lib/core/office/rules/working-day"
+import { provisionalYears, worksBy } from "@/lib/core/office/rules/working-day"
 import type { UserActor } from "@/lib/kernel/actor"
 import type { Locale } from "@/lib/kernel/locale"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { keptRoll } from "@/lib/veterans/queries/roll"
-import { roundOf, workingDaysOf } from "@/lib/veterans/queries/round"
+import { roundOf } from "@/lib/veterans/queries/round"
 import { nextRound } from "@/lib/veterans/rules/repeat"
 import { mayPlanYear } from "../policy"
 import { dayIn, yearOfDay } from "../rules/periods"
@@ -24,7 +24,12 @@ import { withWarnings } from "./warned"
 export type Moment = { readonly now: Date; readonly locale: Locale }
 
 /** Last year's rounds for festivals, on this year's days. Those that recur more often are made by themselves. */
-async function roundsAgain(tx: Tx, actor: UserActor, year: number): Promise<ProposalContext["rounds"]> {
+async function roundsAgain(
+  tx: Tx,
+  actor: UserActor,
+  year: number,
+  works: (day: string) => boolean,
+): Promise<ProposalContext["rounds"]> {
   if (!(await isAreaOn("veterans", tx))) return []
   const rows = await tx.round.findMany({
     where: {
@@ -34,7 +39,6 @@ async function roundsAgain(tx: Tx, actor: UserActor, year: number): Promise<Prop
       repeat: { notIn: ["week", "month", "quarter"] },
     },
   })
-  const works = await workingDaysOf(tx)
   return rows.map(roundOf).flatMap((round) => {
     const next = nextRound({ ...round, repeat: round.repeat === "none" ? "year" : round.repeat }, dayIn(year), works)
     return next && yearOfDay(next.fromDay) === year ? [{ ...next, id: round.id }] : []
@@ -48,18 +52,18 @@ export async function proposalsOf(actor: UserActor, year: number, { now, locale 
     startsOn: inYears(year - 1, year + 1),
     OR: [{ kind: "event" }, { bodyId: { not: null } }],
   }
-  const [{ zone, ownDays }, bodies, lines, lastLines, events, rounds] = await Promise.all([
-    officeSettingsOf(tx),
+  const { zone, ownDays } = await officeSettingsOf(tx)
+  const officeWorks = worksBy(ownDays)
+  const [bodies, lines, lastLines, events, rounds] = await Promise.all([
     plannedBodies(actor, tx),
     standingOfYear(actor, year, now, tx),
     linesOfYear(year - 1, tx),
     eventFacts(tx, actor, counted, now),
-    roundsAgain(tx, actor, year),
+    roundsAgain(tx, actor, year, officeWorks),
   ])
   const today = dayOf(now, zone)
   const provisional = provisionalYears(dayIn(year), dayIn(year), ownDays)
-  const works = (day: string): boolean =>
-    workingDay(day, ownDays).works && !(provisional.length > 0 && isUsualBreak(day))
+  const works = (day: string): boolean => officeWorks(day) && !(provisional.length > 0 && isUsualBreak(day))
   const proposals = proposeYear({
     year,
     today,
