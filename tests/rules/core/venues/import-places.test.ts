@@ -164,3 +164,46 @@ test("an office's list with 位置 and 桌型 is read without a question, and Sh
     [{ venue: "机关", values: { floor: "三楼", layouts: [{ layout: "回形", capacity: 40 }] } }],
   ])
 })
+
+const addressed = (rows: string[], known = officeWith()) => {
+  const { writes: plan, problems } = planOf(
+    "Sheet1",
+    [["名称", "座位数", "地址"], ...rows.map((row) => row.split("|"))],
+    known,
+  )
+  const addresses = new Map([...known.venues, ...plan.venues].map(({ name, address }) => [name, address]))
+  return [
+    ...plan.rooms.map(({ venue, values }) => [venue, values.name, addresses.get(venue), values.floor].join("|")),
+    ...problems,
+  ]
+}
+
+test("rooms without a venue that lie at different addresses each keep their own", () => {
+  expect(addressed(["三楼会议室|30|县人大机关三楼", "政务中心报告厅|200|滨江路18号", "多功能厅|80|文化路2号"])).toEqual(
+    ["县人大机关|三楼会议室|县人大机关三楼|", "政务中心|政务中心报告厅|滨江路18号|", "文化路2号|多功能厅|文化路2号|"],
+  )
+})
+
+test("addresses that differ only in the floor give the rooms their floors", () => {
+  expect(addressed(["第一会议室|30|人民路1号三楼", "第二会议室|20|人民路1号五楼东侧"])).toEqual([
+    "机关|第一会议室|人民路1号|三楼",
+    "机关|第二会议室|人民路1号|五楼东侧",
+  ])
+})
+
+test("a new room elsewhere does not move the office's own building, and a known room does", () => {
+  const office = officeWith("机关/第一会议室")
+  const known = {
+    ...office,
+    venues: office.venues.map((venue) => ({ ...venue, address: "人民路1号" })),
+    rooms: office.rooms.map((room) => ({ ...room, address: "人民路1号" })),
+  }
+  expect(addressed(["报告厅|200|滨江路18号", "接待室|10|人民路1号"], known)).toEqual([
+    "滨江路18号|报告厅|滨江路18号|",
+    "机关|接待室|人民路1号|",
+  ])
+  expect(addressed(["第一会议室|30|新华路9号", "接待室|10|新华路9号"], known)).toEqual([
+    "机关|第一会议室|新华路9号|2",
+    "机关|接待室|新华路9号|",
+  ])
+})

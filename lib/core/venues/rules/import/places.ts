@@ -2,23 +2,11 @@ import type { ImportRow } from "@/lib/core/imports/rules/row"
 import { takesAbove } from "@/lib/core/imports/rules/row"
 import type { FileNote } from "@/lib/kernel/file-note"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { FIRST_FLOOR, splitAddress, splitLocation } from "./address"
 import { tidy } from "./cells"
 
 /** The venue of rooms in the office's own building. */
 const OWN_VENUE = "机关"
-
-const NUMERAL = "[\\d一二三四五六七八九十两]"
-const FLOOR = `(?:地下|负|第|-|B)?${NUMERAL}{1,3}\\s?(?:楼|层|F\\b)`
-const BUILDING = "楼|大厦|中心|馆|酒店|饭店|山庄|招待所|[会礼]堂|大院|党校|[栋幢]|[A-Z]座|hotel|building|cent(?:re|er)"
-const FIRST_FLOOR = new RegExp(`${FLOOR}|[顶底]楼`, "iu")
-const UP_TO_BUILDING = new RegExp(`^.*(?:${BUILDING})`, "iu")
-
-/** 办公楼三楼 → 办公楼 and 三楼. 二楼东侧 has no building. */
-export function splitLocation(text: string): { building: string; rest: string } {
-  const floorAt = text.search(FIRST_FLOOR)
-  const building = UP_TO_BUILDING.exec(floorAt < 0 ? text : text.slice(0, floorAt))?.[0] ?? ""
-  return { building, rest: text.slice(building.length).replace(/^[\s,、·/-]+(?!\d+[楼层F])|^[\s,、·/]+/u, "") }
-}
 
 /** Words of titles, and of the names that programs give to sheets and files. */
 const TITLE_WORD = new RegExp(
@@ -39,8 +27,8 @@ function venueOfSheet(sheet: string): string {
 export const isVenueName = (text: string): boolean =>
   text.length <= 20 && !/[\s:：]/u.test(text) && !TITLE_WORD.test(text) && splitLocation(text).building === text
 
-type Row = ImportRow<{ venue?: string; name?: string; location?: string }>
-type KnownRoom = { readonly name: string; readonly venueName: string }
+type Row = ImportRow<{ venue?: string; name?: string; location?: string; address?: string }>
+export type KnownRoom = { readonly name: string; readonly venueName: string; readonly address: string }
 
 /** So many rooms are named in a note. */
 const NAMED = 50
@@ -64,6 +52,33 @@ function venueWritten(row: Row, venues: readonly string[]): string | undefined {
 }
 
 /**
+ * Venues for new rooms that have only an address. One site is the office's own. Where there are several, each is the known venue at that
+ * address, or else is named after its building or itself.
+ */
+function venuesAtAddresses(
+  rows: readonly Row[],
+  isKnown: (row: Row) => boolean,
+  known: readonly KnownRoom[],
+): Map<Row, string> {
+  const siteOf = ({ address }: { address?: string }): string => splitAddress(tidy(address)).site
+  const bySite = groupedBy(rows, ({ values }) => siteOf(values))
+  bySite.delete("")
+  const own = known.find(({ venueName, address }) => venueName === OWN_VENUE && address !== "")
+  const isAlone = new Set([...bySite.keys(), ...(own ? [siteOf(own)] : [])]).size < 2
+  const venues = new Map<Row, string>()
+  for (const [site, there] of bySite) {
+    const buildings = [...there.map(({ values }) => values.name ?? ""), site].map(
+      (text) => splitLocation(text).building,
+    )
+    const neighbour = there.find(isKnown)
+    const stored = known.find((room) => (neighbour ? tidy(room.name) === neighbour.values.name : siteOf(room) === site))
+    const venue = stored?.venueName ?? (isAlone ? "" : (buildings.find((name) => name.length > 2) ?? site).slice(0, 60))
+    for (const row of there) if (!isKnown(row)) venues.set(row, venue)
+  }
+  return venues
+}
+
+/**
  * The venue of each row. Where the file names none, it is the one that has a room of that name, or else the office's own. Among several,
  * the office's own counts, then the one with most rooms of the file. The user is asked when that does not decide.
  */
@@ -75,11 +90,13 @@ export function venuesOf(
   const having = ({ values }: Row): string[] =>
     (namesakes.get(values.name ?? "") ?? []).map(({ venueName }) => venueName)
   const written = new Map(rows.map((row) => [row, venueWritten(row, having(row))]))
-  const votes = groupedBy(rows.filter((row) => written.get(row) === "").flatMap(having), (venue) => venue)
+  const unplaced = rows.filter((row) => written.get(row) === "")
+  const atAddress = venuesAtAddresses(unplaced, (row) => having(row).length > 0, known)
+  const votes = groupedBy(unplaced.flatMap(having), (venue) => venue)
   const votesFor = (venue: string): number => votes.get(venue)?.length ?? 0
   const likeliest = (row: Row): string | undefined => {
     const all = having(row)
-    if (all.length === 0 || all.includes(OWN_VENUE)) return OWN_VENUE
+    if (all.length === 0 || all.includes(OWN_VENUE)) return atAddress.get(row) || OWN_VENUE
     const most = Math.max(...all.map(votesFor))
     const best = all.filter((venue) => votesFor(venue) === most)
     if (best.length === 1) return best[0]
@@ -97,7 +114,7 @@ export function venuesOf(
     venues.set(row, venue)
     if (!row.hasColumn("venue")) row.show("venue", [venue])
   }
-  const assumed = rows.filter((row) => written.get(row) === "" && venues.has(row))
+  const assumed = unplaced.filter((row) => venues.has(row))
   const notes = [...groupedBy(assumed, (row) => venues.get(row) ?? "")].map(([venue, own]) => {
     const list = [...new Set(own.map(({ values }) => values.name ?? ""))].slice(0, NAMED)
     return { code: "venue_assumed", data: { venue, rooms: { list } } }

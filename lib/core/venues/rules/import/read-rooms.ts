@@ -1,11 +1,14 @@
 import { joinKept } from "@/lib/core/imports/rules/kept"
 import type { KeptColumns } from "@/lib/core/imports/schema/kept"
 import type { FileNote } from "@/lib/kernel/file-note"
+import { groupedBy } from "@/lib/kernel/grouped"
 import { enumerated } from "@/lib/kernel/listed"
 import type { RoomDto, RoomLayout } from "../../schema"
 import { type Hours, hoursAreRight } from "../hours"
+import { splitAddress, splitLocation } from "./address"
+import { tidy } from "./cells"
 import type { VenueRow } from "./list"
-import { splitLocation, venuesOf } from "./places"
+import { type KnownRoom, venuesOf } from "./places"
 
 const SINGLE = ["address", "floor", "setUpMinutes", "clearAwayMinutes", "opensAt", "closesAt"] as const
 
@@ -34,8 +37,8 @@ const MOST_LAYOUTS = 12
 const USUAL_LAYOUT = "常用"
 
 /** A floor and the place within the building, which may repeat it. */
-function floorOf(row: VenueRow, venue: string): string | undefined {
-  const { floor, location = "" } = row.values
+function floorOf(row: VenueRow, venue: string, ofAddress: string): string | undefined {
+  const { floor, location = floor ? "" : ofAddress } = row.values
   const { building, rest } = splitLocation(location)
   const within = building === venue ? rest : location
   if (within === "") return floor
@@ -119,19 +122,47 @@ function travelIn(rows: readonly VenueRow[]): FileTravel[] {
   return [...ways.values(), ...back.map((way) => ({ ...way, from: way.to, to: way.from, isWayBack: true as const }))]
 }
 
+/** The venues whose rooms, known or of the file, have different addresses. A floor in such an address belongs to the room. */
+function variouslyAddressed(
+  venues: ReadonlyMap<object, string>,
+  rows: readonly VenueRow[],
+  known: readonly KnownRoom[],
+): Set<string> {
+  const ofFile = rows.map((row) => ({ venueName: venues.get(row) ?? "", address: row.values.address ?? "" }))
+  const byVenue = groupedBy(
+    [...known, ...ofFile].filter(({ address }) => address !== ""),
+    ({ venueName }) => venueName,
+  )
+  return new Set(
+    [...byVenue].flatMap(([venue, rooms]) =>
+      new Set(rooms.map(({ address }) => tidy(address))).size > 1 ? venue : [],
+    ),
+  )
+}
+
 /** The rooms and travel times of the rows that are sound. Several rows of one room are its layouts, the usual one first. */
 export function readVenueRows(
   rows: readonly VenueRow[],
-  known: readonly Pick<RoomDto, "name" | "venueName">[],
+  known: readonly KnownRoom[],
 ): { rooms: FileRoom[]; travel: FileTravel[]; notes: FileNote[] } {
   const isTravel = (row: VenueRow): boolean => !row.hasColumn("name")
   const named = rows.filter((row) => !isTravel(row) && row.need("name") !== undefined)
   const { venues, notes } = venuesOf(named, known)
+  const various = variouslyAddressed(venues, named, known)
   const rooms = new Map<string, FileRoom>()
   for (const row of named) {
-    const { name = "", address, equipment = [], setUpMinutes, clearAwayMinutes } = row.values
+    const { name = "", equipment = [], setUpMinutes, clearAwayMinutes } = row.values
     const venue = venues.get(row) ?? ""
-    const more = { ...hoursOf(row), floor: floorOf(row, venue), address, setUpMinutes, clearAwayMinutes }
+    const { site, within } = various.has(venue)
+      ? splitAddress(row.values.address)
+      : { site: row.values.address, within: "" }
+    const more = {
+      ...hoursOf(row),
+      floor: floorOf(row, venue, within),
+      address: site || undefined,
+      setUpMinutes,
+      clearAwayMinutes,
+    }
     if (row.isStopped) continue
     const room = { ...more, row, venue, name, equipment, layouts: layoutsOf(row), keptColumns: row.kept }
     const first = rooms.get(`${venue}\n${name}`)
