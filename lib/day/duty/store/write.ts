@@ -140,6 +140,7 @@ export async function writeShifts(
       title: t("changed"),
       body: "",
       lines: own.map(({ text }) => text),
+      about: own.map(({ shift }) => `${shift.role}:${shift.from}:${shift.to}`),
       until: own.map(({ shift }) => shift.to),
     }
   }

@@ -42,11 +42,13 @@ async function tellChanges({ tx, event, now, visit: before }: OpenVisit): Promis
   if (to.length === 0) return
   const words = (locale: Locale, id: string) => {
     const t = wordsFor(locale, "visits")
-    const lines = linesOf(after, id, locale)
+    const stops = linesOf(after, id, locale)
+    const lines = stops.length > 0 ? stops : [t("mail.nothing")]
     const title = t(
       after.state === "cancelled" ? "mail.cancelled" : before.state === "approved" ? "mail.changed" : "mail.first",
     )
-    return { title, body: lines.length > 0 ? "" : t("mail.nothing"), lines }
+    // Each message has the person's whole part, and so replaces all earlier ones.
+    return { title, body: "", lines, about: lines.map(() => "programme") }
   }
   await tellPeople(tx, event, { key: `visit:${newId()}`, to, words }, now)
 }
