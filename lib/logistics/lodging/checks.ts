@@ -64,7 +64,7 @@ export const lodgingChecks = detailChecks<Part>(
     bed_left_behind: {
       ...place,
       severity: "warning",
-      find: (part) => hitForAll(namesOf(leftBehind(situationIn(part)))),
+      find: (part) => hitForAll(namesOf(leftBehind(situationIn(part), misfitsIn(part).missing))),
     },
     stay_outside_event: {
       ...place,

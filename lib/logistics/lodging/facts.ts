@@ -4,6 +4,7 @@ import type { Participant } from "@/lib/core/people/schema"
 import type { Presence } from "@/lib/core/presence/rules/at-meeting"
 import { sortedBy } from "@/lib/kernel/tables/rows"
 import type { Rows } from "@/lib/kernel/tables/table"
+import { nightsAsked } from "@/lib/session/unit-receipts/rules/replies"
 import { unitReply } from "@/lib/session/unit-receipts/schema"
 import { needsOf } from "./rules/needs"
 import { bedsInOrder } from "./rules/order"
@@ -42,8 +43,15 @@ function facts(
     })),
     receipts: sortedBy(rows.UnitReply, ({ participationId }) => [participationId]).map(
       ({ participationId, content }) => {
-        const { nights, arrival, wheelchair, drivers, helpers, companions } = unitReply.parse(content)
-        return { participationId, nights, arrival, wheelchair, along: drivers + helpers + companions }
+        const reply = unitReply.parse(content)
+        const { arrival, wheelchair, drivers, helpers, companions } = reply
+        return {
+          participationId,
+          nights: nightsAsked(reply),
+          arrival,
+          wheelchair,
+          along: drivers + helpers + companions,
+        }
       },
     ),
     rule: { upToRank: rule?.upToRank ?? 0, titles: rule?.titles ?? [] },

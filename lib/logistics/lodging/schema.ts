@@ -93,7 +93,8 @@ export type Wishes = {
   readonly groups: readonly GroupNeed[]
   readonly receipts: readonly {
     readonly participationId: string
-    readonly nights: number
+    /** Null: it does not say. */
+    readonly nights: number | null
     readonly arrival: string
     readonly wheelchair: boolean
     /** How many drivers, helpers and companions come along. */

@@ -23,13 +23,24 @@ const upTo = (most: number) =>
     .default(0)
 
 export const MOST_COUNTED = { nights: 60, companions: 9, helpers: 9, drivers: 9 } as const
+/** The unit has written that no bed is needed. Stored replies have the number 0 where it has written nothing. */
+export const NO_NIGHTS = "0"
 
 /** What a unit says of one person. It is stored: only add to it, with defaults. */
 export const unitReply = answerFields.extend({
   arrival: words(40),
   plate: words(20),
-  /** Nights of lodging. */
-  nights: upTo(MOST_COUNTED.nights),
+  /** Nights of lodging. `nightsAsked` reads them. */
+  nights: z
+    .union([
+      z
+        .string()
+        .trim()
+        .regex(/^00?$/)
+        .transform((): typeof NO_NIGHTS => NO_NIGHTS),
+      upTo(MOST_COUNTED.nights),
+    ])
+    .default(0),
   diet: z.enum(["", "halal", "vegetarian"]).default(""),
   wheelchair: z.coerce.boolean().default(false),
   /** How many come along. */

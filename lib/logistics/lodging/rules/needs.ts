@@ -24,7 +24,7 @@ export function hasSingleByRule(person: Participant, { upToRank, titles }: Singl
 }
 
 /** Without a day of arrival the nights begin with the event, or on its eve if there are enough of them. */
-function nightsOfReceipt({ nights, arrival }: Wishes["receipts"][number], { startsOn, endsOn }: Days): Wanted {
+function nightsOfReceipt(nights: number, arrival: string, { startsOn, endsOn }: Days): Wanted {
   const known = arrivalIn(arrival, startsOn)
   if (!known) {
     const arrivesOn = nights > dayNumber(endsOn) - dayNumber(startsOn) ? dayAfter(startsOn, -1) : startsOn
@@ -65,9 +65,9 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
   }
   // Most receipts of a delegation say the same, and reading an arrival is the slowest step.
   const read = new Map<string, Wanted>()
-  const wantedIn = (receipt: Wishes["receipts"][number]): Wanted => {
-    const key = `${receipt.nights} ${receipt.arrival}`
-    const wanted = read.get(key) ?? nightsOfReceipt(receipt, event)
+  const wantedIn = (nights: number, arrival: string): Wanted => {
+    const key = `${nights} ${arrival}`
+    const wanted = read.get(key) ?? nightsOfReceipt(nights, arrival, event)
     read.set(key, wanted)
     return wanted
   }
@@ -84,7 +84,7 @@ export function needsOf(event: Days, people: readonly Participant[], presence: P
       return theirs && around({ ...theirs, source: "substitute" }, standsIn, event)
     }
     const receipt = receipts.get(person.id)
-    if (receipt && receipt.nights > 0) return wantedIn(receipt)
+    if (receipt && receipt.nights !== null) return receipt.nights > 0 ? wantedIn(receipt.nights, receipt.arrival) : null
     const group = (person.groupId ? groups.get(person.groupId) : undefined) ?? groups.get(person.category)
     return group ? { arrivesOn: group.arrivesOn, leavesOn: group.leavesOn, source: "group" } : null
   }

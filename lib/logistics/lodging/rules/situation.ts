@@ -123,9 +123,11 @@ export function situationOf(lodging: Lodging, participants: readonly Participant
 export const lacking = ({ lodgers, tonight }: Situation): Lodger[] =>
   [...lodgers.values()].filter(({ lack, wanted }) => lack && wanted && wanted.leavesOn > tonight)
 
-/** Those who hold more nights than they need, and lack none. */
-export const leftBehind = ({ lodgers }: Situation): Lodger[] =>
-  [...lodgers.values()].filter(({ spare, lack }) => spare > 0 && lack !== "nights")
+/** Those who hold more nights than they need, and lack none. `missing`: those whose need leaves out a meeting, which is settled first. */
+export function leftBehind({ lodgers }: Situation, missing: readonly { readonly lodger: Lodger }[] = []): Lodger[] {
+  const short = new Set(missing.map(({ lodger }) => lodger))
+  return [...lodgers.values()].filter((lodger) => lodger.spare > 0 && lodger.lack !== "nights" && !short.has(lodger))
+}
 
 /** Those whose first nights had passed before they had a bed, and are left out. */
 export const shortened = ({ lodgers }: Situation): Lodger[] =>

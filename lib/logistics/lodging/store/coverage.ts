@@ -30,9 +30,9 @@ function read({ event, locale, now, day }: CoverageInput, facts: LodgingPart & E
   const situation = situationOf(lodging, participants, tonightOf(now, event.zone))
   const { lodgers } = situation
   const holes = new Set(lacking(situation).map(({ person }) => person.id))
-  const behind = leftBehind(situation)
   const shown = day && dayOf(fromMinutes(day.from), event.zone)
   const { missing } = misfitsOf(situation, event, facts, toMinutes(now))
+  const behind = leftBehind(situation, missing)
   const short = new Map(missing.map((misfit) => [misfit.lodger.person.id, misfit]))
   const isShort = (id: string): boolean =>
     short.get(id)?.meetings.some((meeting) => !shown || meeting.day === shown) ?? false

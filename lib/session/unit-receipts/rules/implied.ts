@@ -7,6 +7,7 @@ import { ANSWERS } from "@/lib/core/presence/schema"
 import { enumerated } from "@/lib/kernel/listed"
 import { saysNone } from "@/lib/kernel/sheets/sheet"
 import { yesOrNo } from "@/lib/kernel/yes-no"
+import { NO_NIGHTS } from "../schema"
 import type { ReceiptRow } from "./list"
 import type { Substitute } from "./remarks"
 import { readReplyCell } from "./reply-cells"
@@ -43,9 +44,10 @@ const dateIn = (text: string): number =>
 
 /** A reply holds an arrival and a number of nights. So the ticked days are kept too, and a row is marked where they say more. */
 export function impliedNights(row: ReceiptRow, given: Texts): Texts {
-  const days = row.values.tickedNights ?? []
+  const days = row.values.tickedNights
+  if (!days) return {}
   const [first] = days
-  if (first === undefined) return {}
+  if (first === undefined) return { nights: given.nights ?? NO_NIGHTS }
   const { arrival: written = "", nights = String(days.length) } = given
   const arrival = /[日号]|\d[./-]\d/u.test(written) ? written : `${first} ${written}`.trim()
   const dates = days.map(dateIn)

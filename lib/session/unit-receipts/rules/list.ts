@@ -35,13 +35,14 @@ const staying = tick("needed", (text) =>
   /^不住宿?$/u.test(text) ? false : /^(?:住宿?|[单标]间|1)$/u.test(text) || undefined,
 )
 
-/** The days of the ticked columns, as their headings write them. */
+/** The days of the ticked columns, as their headings write them. None where a row only declines. */
 const tickedNights: Kind<readonly string[]> = {
   holds: "a tick for the night that the heading names: 是否住宿/1月12日",
   read(at) {
     const [day] = /(?:\d{1,2}月)?\d{1,2}[日号]/u.exec(at.heading) ?? []
     if (!day) return at.fail("day_unreadable", { value: at.heading })
-    return staying.read(at) ? [day] : undefined
+    const isTicked = staying.read(at)
+    return isTicked === false ? [] : isTicked ? [day] : undefined
   },
   join: (first, second) => [...first, ...second],
 }

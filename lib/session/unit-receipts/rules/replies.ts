@@ -5,7 +5,7 @@ import type { AnswerFields } from "@/lib/core/presence/schema"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import { pick } from "@/lib/kernel/pick"
 import type { UnitMember, UnitReply } from "../schema"
-import { COUNTED_FIELDS, REPLY_FIELDS } from "../schema"
+import { COUNTED_FIELDS, NO_NIGHTS, REPLY_FIELDS } from "../schema"
 /** The units that may answer for somebody: their delegation and their organisation. Staff and substitutes have none. */
 export const unitsOfPerson = ({ category, groupName, unit, standsForId }: Participant): string[] =>
   category === "STAFF" || standsForId ? [] : [...new Set([groupName, unit])].filter(Boolean)
@@ -52,10 +52,15 @@ export const replyText = (
 /** The list against the receipts, and who comes along with those who are not on leave. */
 export function unitTotals(members: readonly UnitMember[]) {
   const coming = members.flatMap(({ reply, standing }) => (standing !== "onLeave" && reply) || [])
-  const sum = (field: (typeof COUNTED_FIELDS)[number]): number => coming.reduce((all, reply) => all + reply[field], 0)
+  const sum = (field: (typeof COUNTED_FIELDS)[number]): number =>
+    coming.reduce((all, reply) => all + Number(reply[field]), 0)
   return {
     ...sumOf(tallyByGroup(members.map(({ standing }) => ({ standing, groupId: null })))),
     along: sum("companions") + sum("helpers") + sum("drivers"),
     nights: sum("nights"),
   }
 }
+
+/** The nights of lodging that a reply asks for. Null where it does not say, and the none of a leave holds no longer if that is refused. */
+export const nightsAsked = ({ nights, answer }: UnitReply): number | null =>
+  nights === NO_NIGHTS ? (answer === "LEAVE" ? null : 0) : nights || null

@@ -27,7 +27,7 @@ function doubtsOf(reply: UnitReply, person: Entered | undefined, { startsOn, end
   const replaces = (field: "diet" | "companions"): boolean =>
     Boolean(reply[field] && person?.[field]) && reply[field] !== person?.[field]
   // A stay may begin on the eve, and end on the morning after.
-  const isLong = reply.nights > daysBetween(startsOn, endsOn) + 2
+  const isLong = Number(reply.nights) > daysBetween(startsOn, endsOn) + 2
   const applies = {
     diet: replaces("diet"),
     companions: replaces("companions"),

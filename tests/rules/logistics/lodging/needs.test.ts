@@ -1,10 +1,13 @@
 import { expect, test } from "vitest"
+import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import { presenceIndex, type Said } from "@/lib/core/presence/rules/at-meeting"
 import { leaveSpan, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { floorOf, roomNumbersIn } from "@/lib/logistics/lodging/rules/labels"
+import { misfitsOf } from "@/lib/logistics/lodging/rules/misfits"
 import { needsOf } from "@/lib/logistics/lodging/rules/needs"
 import { lacking, leftBehind, releasesOf, shortened, situationOf } from "@/lib/logistics/lodging/rules/situation"
 import type { Lodging, Wishes } from "@/lib/logistics/lodging/schema"
+import { meeting, NINE } from "@/tests/rules/workflows/readiness/clean-event"
 import { person } from "@/tests/support/plain"
 
 const event = { startsOn: "2027-01-12", endsOn: "2027-01-15", zone: "Asia/Shanghai" }
@@ -118,4 +121,33 @@ test("floors are read as written, or from the number", () => {
     ["", "牡丹厅"],
   ]
   expect(given.map(([floor, number]) => floorOf(floor, number))).toEqual(["3", "12", "贵宾楼", "12", "3", "1"])
+})
+
+test("a receipt of no nights goes before the delegation's, and one that is silent does not", () => {
+  const saying = (nights: number | null): Wishes => ({
+    ...whole,
+    receipts: [{ participationId: "甲", arrival: "", nights, wheelchair: false, along: 0 }],
+  })
+  expect([daysOf(saying(0)), daysOf(saying(null))]).toEqual([[], ["甲 11-15"]])
+})
+
+test("nights that are held for a meeting are not offered to be given up while they are named as missing", () => {
+  const nights = { arrivesOn: "2027-01-11", leavesOn: "2027-01-15" }
+  const asked = { participationId: "甲", arrivesOn: "2027-01-11", leavesOn: "2027-01-12" }
+  const lodging: Lodging = {
+    hotels: [],
+    rooms: [{ id: "r", hotelId: "h", floor: "3", number: "301", beds: 2, stepFree: false, priceFen: 0 }],
+    stays: [{ participationId: "甲", roomId: "r", bed: 1, sharesAs: "MALE", pinned: false, ...nights }],
+    needs: [{ ...asked, single: false, stepFree: false, source: "receipt" }],
+    wishes: none,
+    bill: [],
+    taken: [],
+  }
+  const situation = situationOf(lodging, [deputy], "2027-01-01")
+  const advice = (meetings: MeetingPlan[]) => {
+    const { missing } = misfitsOf(situation, event, { participants: [deputy], presence: new Map(), meetings }, 0)
+    return { add: missing.length, giveUp: leftBehind(situation, missing).length }
+  }
+  expect(advice([])).toEqual({ add: 0, giveUp: 1 })
+  expect(advice([meeting("opening", "开幕会", "PLENARY", NINE)])).toEqual({ add: 1, giveUp: 0 })
 })

@@ -13,7 +13,7 @@ test.each<[string, string, string[]]>([
   [
     "headings of its own",
     "城关镇回执\n编号,代表姓名,是否参会,请假原因,住宿晚数,轮椅\n1,何立秋（男）,是,,两晚,不需要\n2,罗　雪,×,出差,不住宿,✓\n合计,2人\n填表人：马小东,,电话：13800001111",
-    ["何立秋 ATTEND 2", "罗雪 LEAVE 出差 true"],
+    ["何立秋 ATTEND 2", "罗雪 LEAVE 出差 0 true"],
   ],
   ["the reason in the answer", "姓名,答复\n何立秋,病假\n罗雪,请假（住院）", ["何立秋 LEAVE 病假", "罗雪 LEAVE 住院"]],
   [

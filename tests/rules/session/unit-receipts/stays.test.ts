@@ -1,4 +1,7 @@
 import { expect, test } from "vitest"
+import { wordsFor } from "@/lib/platform/messages"
+import { nightsAsked, replyText } from "@/lib/session/unit-receipts/rules/replies"
+import { unitReply } from "@/lib/session/unit-receipts/schema"
 import { readReceipts } from "@/tests/support/imports/lists/receipts"
 import { sheetOf } from "@/tests/support/imports/read"
 
@@ -26,4 +29,24 @@ test("a tick for a kind of room asks for the nights too, and is kept", () => {
   const read = readReceipts(form, { answers: { stay_nights: "2" } })
   expect(nightsOf(read)).toEqual([2, 0, 2])
   expect(read.writes[0].keptColumns).toEqual([{ heading: "住宿/单间", text: "√" }])
+})
+
+test("no nights are told from an empty cell, up to the need for a bed", () => {
+  const { writes } = readReceipts([
+    sheetOf("姓名|答复|住宿晚数|请假事由\n何立秋|出席|0\n罗雪|出席|\n李龚|出席|不住宿\n王伟|请假|0|出差"),
+  ])
+  const stored = writes.map((line) => unitReply.parse(JSON.parse(JSON.stringify(line))))
+  expect(stored.map(nightsAsked)).toEqual([0, null, 0, null])
+  expect(nightsAsked(unitReply.parse({ answer: "ATTEND", nights: 0 }))).toBeNull()
+  expect(replyText(stored[0], wordsFor("zh-CN", "unitReceipts"))).toBe("出席 · 住宿晚数 0")
+})
+
+test("a no for the bed, or for each night, asks for no nights", () => {
+  const asked = (text: string) => readReceipts([sheetOf(text)]).writes.map(nightsAsked)
+  expect(asked("姓名|答复|是否住宿\n何立秋|出席|否\n罗雪|出席|")).toEqual([0, null])
+  expect(asked("姓名|答复|是否住宿|\n||1月12日|1月13日\n何立秋|出席|×|×\n罗雪|出席||\n李龚|出席|×|√")).toEqual([
+    0,
+    null,
+    1,
+  ])
 })

@@ -2,9 +2,12 @@ import { getTranslations } from "next-intl/server"
 import { LinkButton } from "@/components/ui/button"
 import { EmptyState, Panel } from "@/components/ui/panel"
 import { groupNamer } from "@/lib/logistics/lodging/queries/group-name"
+import { misfitsIn } from "@/lib/logistics/lodging/queries/page-data"
 import { shareNight } from "@/lib/logistics/lodging/rules/nights"
 import { hasSlept } from "@/lib/logistics/lodging/rules/past-nights"
+import { leftBehind } from "@/lib/logistics/lodging/rules/situation"
 import { requireActor } from "@/lib/platform/auth"
+import { clock } from "@/lib/platform/clock"
 import { currentLocale } from "@/lib/platform/i18n"
 import { PageFindings } from "../page-findings"
 import { FitNights } from "./_components/fit-nights"
@@ -22,10 +25,12 @@ export default async function LodgingPage(props: LodgingPageProps) {
   const { event, lodging, situation, mayEdit } = pageData
   const base = `/events/${event.id}/lodging`
   const groupOf = groupNamer(locale)
+  const misfits = await misfitsIn(pageData, clock.now())
+  const spare = new Set(leftBehind(situation, misfits.missing))
   const guests = [...situation.lodgers.values()].flatMap((lodger): PlanGuest[] => {
-    const { person, wanted, current, stay, lack, spare } = lodger
+    const { person, wanted, current, stay, lack } = lodger
     const asks = wanted ?? current
-    const mark = lack && stay ? "unsuited" : spare > 0 ? "spare" : null
+    const mark = lack && stay ? "unsuited" : spare.has(lodger) ? "spare" : null
     const names = { name: person.name, groupName: groupOf(person), short: person.groupShortName }
     return asks
       ? [
@@ -64,7 +69,7 @@ export default async function LodgingPage(props: LodgingPageProps) {
         ) : null
       }
     >
-      {mayEdit ? <FitNights pageData={pageData} /> : null}
+      {mayEdit ? <FitNights eventId={event.id} misfits={misfits} /> : null}
       {missing ? (
         <Panel>
           <EmptyState

@@ -1,18 +1,16 @@
 import { getTranslations } from "next-intl/server"
 import { ActionButton } from "@/components/ui/action-form"
 import { Callout } from "@/components/ui/panel"
-import { type LodgingPageData, misfitsIn } from "@/lib/logistics/lodging/queries/page-data"
-import { fittingOf } from "@/lib/logistics/lodging/rules/misfits"
+import { fittingOf, type Misfits } from "@/lib/logistics/lodging/rules/misfits"
 import { MISFIT_KINDS } from "@/lib/logistics/lodging/schema"
-import { clock } from "@/lib/platform/clock"
 import { fitNightsAction } from "../actions"
 
 /** Offers to fit the guests' nights to the event's days. */
-export async function FitNights({ pageData }: { pageData: LodgingPageData }) {
-  const [t, misfits] = await Promise.all([getTranslations("lodging"), misfitsIn(pageData, clock.now())])
+export async function FitNights({ eventId, misfits }: { eventId: string; misfits: Misfits }) {
+  const t = await getTranslations("lodging")
   return MISFIT_KINDS.filter((kind) => misfits[kind].length > 0).map((kind) => {
     const { seen, ...counts } = fittingOf(misfits[kind])
-    const input = { eventId: pageData.event.id, kind, seen }
+    const input = { eventId, kind, seen }
     return (
       <div key={kind} className="mb-4">
         <Callout

@@ -30,9 +30,10 @@ export default async function NeedsPage(props: LodgingPageProps) {
   const query = typeof asked.q === "string" ? asked.q.trim().slice(0, 50) : ""
   const entered = new Set(lodging.wishes.entered.map(({ participationId }) => participationId))
   const receipts = new Map(lodging.wishes.receipts.map((receipt) => [receipt.participationId, receipt]))
+  const whyNoBed = (id: string) => (entered.has(id) ? "entered" : receipts.get(id)?.nights === 0 && "receipt")
   const people = lodging.participants.filter((person) =>
     query === ""
-      ? situation.lodgers.has(person.id) || entered.has(person.id)
+      ? situation.lodgers.has(person.id) || whyNoBed(person.id)
       : person.name.includes(query) ||
         groupOf(person).includes(query) ||
         kept.needs.get(person.id)?.some(({ text }) => text.includes(query)),
@@ -46,8 +47,7 @@ export default async function NeedsPage(props: LodgingPageProps) {
     const { need, wanted, stay, lack } = situation.lodgers.get(person.id) ?? {}
     const arrival =
       need?.source === "receipt" ? arrivalIn(receipts.get(person.id)?.arrival ?? "", event.startsOn) : null
-    const source =
-      arrival && arrival.day !== arrival.firstNight ? "early" : (need?.source ?? (entered.has(person.id) && "entered"))
+    const source = arrival && arrival.day !== arrival.firstNight ? "early" : (need?.source ?? whyNoBed(person.id))
     const wishes = [wanted?.single ? t("fields.single") : "", wanted?.stepFree ? t("fields.stepFree") : ""].filter(
       Boolean,
     )
