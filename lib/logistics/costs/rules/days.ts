@@ -1,14 +1,15 @@
 import { eventDays } from "@/lib/core/events/rules/event-days"
 import type { EventHead } from "@/lib/core/events/schema"
+import { resolveScope } from "@/lib/core/meetings/rules/resolve"
 import type { MeetingPlan } from "@/lib/core/meetings/schema"
 import type { Participant } from "@/lib/core/people/schema"
 import { type Presence, whoComes } from "@/lib/core/presence/rules/at-meeting"
-import { fromMinutes } from "@/lib/kernel/interval"
+import { heldOf } from "@/lib/core/presence/rules/meeting-lists"
 
 export type ExpectedPeople = {
   readonly event: Pick<EventHead, "startsOn" | "endsOn" | "zone">
-  readonly participants: readonly Pick<Participant, "id" | "name" | "groupName" | "standsForId">[]
-  readonly meetings: readonly Pick<MeetingPlan, "id" | "from" | "cancelled">[]
+  readonly participants: readonly Participant[]
+  readonly meetings: readonly Pick<MeetingPlan, "id" | "from" | "cancelled" | "scopes">[]
   readonly presence: Presence
 }
 /** Participation ids by ISO day. */
@@ -26,7 +27,10 @@ export type OpenRegister = { readonly meetingId: string; readonly title: string 
 
 const NOON = 12 * 60
 
-/** Who is expected on each day of the event: all but those who are away for the whole of it, with their substitutes. */
+/**
+ * Who is expected on each day of the event, with their substitutes: those who come to one of their meetings of that day, and those
+ * without any unless they are away for the whole of it.
+ */
 export function plannedDays({ event, participants, meetings, presence }: ExpectedPeople): PeopleByDay {
   const listed = participants.filter(({ standsForId }) => !standsForId).map(({ id }) => id)
   const asking = listed.filter((id) => presence.has(id))
@@ -35,10 +39,14 @@ export function plannedDays({ event, participants, meetings, presence }: Expecte
     eventDays(event).map(({ iso, from, to }) => {
       const ofDay = meetings.filter((meeting) => meeting.from !== null && from <= meeting.from && meeting.from < to)
       const taking = ofDay.filter(({ cancelled }) => !cancelled)
-      const occasions = taking.length > 0 ? taking : [{ id: "", from: from + NOON }]
-      const coming = occasions.flatMap(({ id: meetingId, from: start }) =>
-        whoComes(asking, presence, { meetingId, startsAt: fromMinutes(start ?? from) }),
-      )
+      const occasions = (taking.length > 0 ? taking : [{ id: "", from: from + NOON, scopes: [] }]).map((meeting) => ({
+        held: heldOf(meeting),
+        invited: resolveScope(meeting.scopes, participants),
+      }))
+      const coming = asking.flatMap((id) => {
+        const own = occasions.filter(({ invited }) => invited.has(id))
+        return (own.length > 0 ? own : occasions).flatMap(({ held }) => whoComes([id], presence, held))
+      })
       return [iso, new Set([...sure, ...coming])]
     }),
   )
@@ -51,27 +59,33 @@ export function attendedDays(registers: readonly KeptRegister[]): PeopleByDay {
   return days
 }
 
-/** Who was really there on each day. Where nobody kept a register of somebody on that day, as of the staff, the plan counts. */
-export function realDays(planned: PeopleByDay, registers: readonly KeptRegister[]): PeopleByDay {
+/** Who had to be at a meeting, and had no leave from it. */
+const awaitedAt = ({ due, meetingId, startsAt }: KeptRegister, presence: Presence): string[] =>
+  whoComes(due, presence, { meetingId, startsAt })
+
+/** Who was really there on each day: those who were checked in, and those of the plan whom no register of that day awaited. */
+export function realDays(planned: PeopleByDay, registers: readonly KeptRegister[], presence: Presence): PeopleByDay {
   const attended = attendedDays(registers)
   return new Map(
     [...planned].map(([day, expected]) => {
-      const due = new Set(registers.filter((register) => register.day === day).flatMap((register) => register.due))
-      const assumed = [...expected].filter((id) => !due.has(id))
+      const ofDay = registers.filter((register) => register.day === day)
+      const due = new Set(ofDay.flatMap((register) => register.due))
+      const awaited = new Set(ofDay.flatMap((register) => awaitedAt(register, presence)))
+      const assumed = [...expected].filter((id) => !(due.has(id) && awaited.has(id)))
       return [day, new Set([...assumed, ...(attended.get(day) ?? [])])]
     }),
   )
 }
 
-/** Who had to be at a meeting, without leave from it, and does not count for its day. */
+/** Who was awaited at a meeting, and does not count for its day. */
 export const uncheckedIn = (
   registers: readonly KeptRegister[],
   real: PeopleByDay,
   presence: Presence,
 ): ReadonlySet<string> =>
   new Set(
-    registers.flatMap(({ day, due, meetingId, startsAt }) =>
-      whoComes(due, presence, { meetingId, startsAt }).filter((id) => real.get(day)?.has(id) === false),
+    registers.flatMap((register) =>
+      awaitedAt(register, presence).filter((id) => real.get(register.day)?.has(id) === false),
     ),
   )
 

@@ -178,7 +178,7 @@ export function plannedCosts(sources: CostSources, isSettled: boolean): PlannedC
 export function realCosts(sources: CostSources, { registers, trips }: Happened): CostFigures {
   const { quota, items, account } = sources
   const planned = plannedDays(sources)
-  const days = realDays(planned, registers)
+  const days = realDays(planned, registers, sources.presence)
   const { people, personDays } = headsOf(days)
   const attended = attendedDays(registers)
   const uncounted = sources.sittings.filter((sitting) => sitting.served === null && reallyEaten(sitting) > 0)

@@ -94,9 +94,10 @@ export function acceptedSentences(
   wording: Wording,
 ): string[] {
   const { t } = wording
+  const unchecked = uncheckedGaps(eventId, signed.lines, wording)
   const gaps = [
-    ...uncheckedGaps(eventId, signed.lines, wording),
-    ...unpaidGaps(eventId, signed.lines, t),
+    // The unpaid are among these people, and the list of subsidies counts them.
+    ...(unchecked.length > 0 ? unchecked : unpaidGaps(eventId, signed.lines, t)),
     ...priceGaps(eventId, account, signed.lines, wording),
   ]
   const hasEstimates = estimatesOf(eventId, signed, wording).length > 0

@@ -143,7 +143,7 @@ function statementBlocks(
     ),
     linesTable(lines, [...MEETING_PARTS, "subsidy"], writer),
     { kind: "facts", rows: [capitalsFact(t("sums.all"), officeFenOf(lines), t)] },
-    ...(stage === "settlement" ? [{ kind: "text", text: `${accepted.join(" ")}\n${annexes}`.trim() } as const] : []),
+    ...(stage === "settlement" ? [{ kind: "text", text: [...accepted, annexes].join("\n") } as const] : []),
     { kind: "signatures", labels: [t("signs.handler"), t("signs.finance"), t("signs.approver")] },
   ]
 }

@@ -1,12 +1,18 @@
 import { expect, test } from "vitest"
 import { presenceIndex } from "@/lib/core/presence/rules/at-meeting"
 import { leaveSpan, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
-import { headsOf, plannedDays, realDays } from "@/lib/logistics/costs/rules/days"
+import { fromMinutes } from "@/lib/kernel/interval"
+import { headsOf, type PeopleByDay, plannedDays, realDays } from "@/lib/logistics/costs/rules/days"
 import { forbiddenKindsOf } from "@/lib/logistics/costs/rules/forbidden"
+import { acceptedSentences } from "@/lib/logistics/costs/rules/gaps"
 import { dailyFen, quotaOn, SHIPPED_QUOTAS } from "@/lib/logistics/costs/rules/quotas"
 import { againstQuota, costOfOneMore } from "@/lib/logistics/costs/rules/sums"
 import type { CostLine, CostPart } from "@/lib/logistics/costs/schema"
 import { costItemInput } from "@/lib/logistics/costs/schema/inputs"
+import { wordsFor } from "@/lib/platform/messages"
+import { onLeave } from "@/tests/rules/logistics/buses/ground"
+import { meeting, NINE } from "@/tests/rules/workflows/readiness/clean-event"
+import { person } from "@/tests/support/plain"
 
 const line = (part: CostPart, fen: number): CostLine => ({ part, kind: "item", title: "", quantity: 0, fen })
 const quota = { ...SHIPPED_QUOTAS[0], validFrom: "2026-01-01", lodgingFen: 300, mealsFen: 100, otherFen: 100 }
@@ -61,10 +67,14 @@ test("days are planned from leave, and counted from the registers where one was 
   const planned = plannedDays({ event, participants, meetings: [], presence })
   expect(headsOf(planned)).toEqual({ people: 5, personDays: 14 })
   const due = ["came", "ill", "late", "never"]
-  const real = realDays(planned, [
-    { day: "2027-01-12", came: ["came"], due },
-    { day: "2027-01-14", came: ["late"], due },
-  ])
+  const real = realDays(
+    planned,
+    [
+      { day: "2027-01-12", startsAt: new Date("2027-01-12T01:00Z"), came: ["came"], due },
+      { day: "2027-01-14", startsAt: new Date("2027-01-14T01:00Z"), came: ["late"], due },
+    ],
+    presence,
+  )
   expect([...real.values()].map((people) => [...people].sort())).toEqual([
     ["came", "staff", "stand-in"],
     ["came", "late", "never", "staff", "stand-in"],
@@ -91,4 +101,39 @@ test.each([
   ["云溪大酒店会议室 烟台考察材料印刷 旅游局汇报材料 烟草局汇报材料 医用酒精 宴会厅租金 温泉宾馆会议室", []],
 ])("each of %s is forbidden as %j", (titles, kinds) => {
   for (const title of titles.split(" ")) expect(forbiddenKindsOf(title), title).toEqual(kinds)
+})
+
+test("half a day's leave costs the day only of somebody who has no other meeting on it, in budget and settlement alike", () => {
+  const event = { startsOn: "2027-01-13", endsOn: "2027-01-13", zone: "Asia/Shanghai" }
+  const participants = [
+    ...["came", "excused", "missing"].map((id) => person(id, { groupName: "城关" })),
+    person("done", { groupName: "东山" }),
+  ]
+  const scopes = [{ role: "ATTEND", kind: "GROUP", ref: "城关", participationId: null }]
+  const meetings = [
+    meeting("opening", "开幕会", "PLENARY", NINE),
+    { ...meeting("own", "城关代表团会议", "DELEGATION", NINE + 330), scopes },
+  ]
+  const morning = leaveSpan("morning", "2027-01-13", event.zone)
+  const presence = new Map([...onLeave("excused", morning), ...onLeave("done", morning)])
+  const planned = plannedDays({ event, participants, meetings, presence })
+  const due = participants.map(({ id }) => id)
+  const register = { day: "2027-01-13", meetingId: "opening", startsAt: fromMinutes(NINE), came: ["came"], due }
+  const people = (days: PeopleByDay) => [...(days.get("2027-01-13") ?? [])].sort()
+  expect(people(realDays(planned, [register], presence))).toEqual(["came", "excused"])
+  expect(people(planned)).toEqual(["came", "excused", "missing"])
+})
+
+test("a settlement names those without a check-in once", () => {
+  const unchecked = (part: CostPart, title: string): CostLine => ({
+    part,
+    kind: "unchecked",
+    title,
+    quantity: 2,
+    fen: 0,
+  })
+  const said = (...lines: CostLine[]) =>
+    acceptedSentences("e", { subsidyFen: 1 }, { lines }, { t: wordsFor("zh-CN", "costs"), locale: "zh-CN" })
+  expect(said(unchecked("other", "城关"), unchecked("subsidy", ""))).toEqual([expect.stringContaining("城关 2 人")])
+  expect(said(unchecked("subsidy", ""))).toEqual([expect.stringContaining("未计补贴")])
 })
