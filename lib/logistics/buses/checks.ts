@@ -17,7 +17,7 @@ import type { BusPart } from "./facts"
 import { staysAway, unsent } from "./rules/pick-ups"
 import { stopsAt } from "./rules/propose"
 import { isAtNight } from "./rules/read-arrival"
-import { clashingRides, stillToCome } from "./rules/shuttles"
+import { clashingRides, leftAtVenue, ridesOf, stillToCome } from "./rules/shuttles"
 import type { LoadedRun, Shuttle } from "./schema"
 
 type Part = BusPart & PlanPart & EventPart & NowPart & PresenceFacts & { readonly lodging: Beds }
@@ -78,7 +78,10 @@ export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", 
       const unled = coming(part).flatMap(({ runs }) =>
         runs.filter(({ bus, riders }) => !riders.includes(bus.leaderId ?? "")),
       )
-      return hitForAll([...new Set(unled.map(({ bus }) => bus.name))])
+      const left = ridesOf(coming(part)).filter(
+        ({ run, riders }) => riders.length > 0 && !riders.includes(run.bus.leaderId ?? ""),
+      )
+      return hitForAll([...new Set([...unled, ...left.map(({ run }) => run)].map(({ bus }) => bus.name))])
     },
   },
   bus_arrives_late: {
@@ -105,6 +108,14 @@ export const busChecks = detailChecks<Part>("buses", ["buses", "plan", "event", 
     find: (part) => faultyRuns(part, ({ id }) => part.buses.unheld.includes(id)),
   },
   bus_from_empty_hotel: { ...place, severity: "warning", find: runsFromEmptyHotels },
+  no_bus_back: {
+    ...place,
+    severity: "warning",
+    find: (part) =>
+      [...leftAtVenue(part.buses.shuttles)]
+        .filter(([{ to }]) => to > part.now)
+        .flatMap(([meeting, ids]) => hitForAll(namesOf(part, ids), { meeting })),
+  },
   arrival_at_night: {
     ...atArrivals,
     severity: "warning",

@@ -73,6 +73,10 @@ export type Shuttle = {
   readonly runs: readonly LoadedRun[]
   readonly ownWay: readonly string[]
   readonly withoutBus: readonly string[]
+  /** Riders who do not ride back, each with the further meeting for which they stay. */
+  readonly stayingOn: ReadonlyMap<string, MeetingPlan & Interval>
+  /** Riders who are not fetched, because they have stayed on after an earlier meeting. */
+  readonly alreadyThere: ReadonlySet<string>
   /** When its last bus has arrived, in minutes since the epoch. */
   readonly endsAt: number
 }
@@ -82,6 +86,8 @@ export type Ride = Interval & {
   readonly key: string
   readonly leg: Leg
   readonly run: LoadedRun
+  /** Those of the run who ride in this direction. */
+  readonly riders: readonly string[]
   readonly meeting: Shuttle["meeting"]
   readonly start: string
   readonly end: string

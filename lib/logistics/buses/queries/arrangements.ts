@@ -20,7 +20,7 @@ type Shared = [Arrangement, readonly string[]]
 const ridesIn = (shuttles: readonly Shuttle[], { context }: EventBuses, now: number): Shared[] =>
   ridesOf(shuttles)
     .filter(({ to }) => to > now)
-    .map(({ from, start, end, leg, meeting, run: { bus, riders } }) => {
+    .map(({ from, start, end, leg, meeting, riders, run: { bus } }) => {
       const leader = (leg === "out" && bus.leaderId && listedAs(context.participants, bus.leaderId)?.name) || ""
       const way = { time: { dayAndTime: from }, start, end }
       const values = { ...way, bus: vehicleTitle(bus), leader, led: String(leader !== "") }

@@ -17,7 +17,7 @@ export async function meetingLines(
   const t = wordsFor(locale, "buses")
   const rides = ridesOf([shuttle]).filter(({ leg }) => leg === "out")
   const marksOf = await marksOn(rides)
-  const aboard = rides.reduce((sum, ride) => sum + boardingOf(ride.run.riders, marksOf(ride)).aboard.length, 0)
+  const aboard = rides.reduce((sum, ride) => sum + boardingOf(ride.riders, marksOf(ride)).aboard.length, 0)
   const riders = shuttle.runs.reduce((sum, run) => sum + run.riders.length, 0)
   const count = shuttle.withoutBus.length
   const parts = [

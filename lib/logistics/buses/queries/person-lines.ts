@@ -5,11 +5,12 @@ import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { isAway as isExcused } from "@/lib/core/presence/rules/answer"
 import { awayFrom } from "@/lib/core/presence/rules/at-meeting"
 import { Prisma } from "@/lib/generated/prisma/client"
-import { toMinutes } from "@/lib/kernel/interval"
+import { type Interval, toMinutes } from "@/lib/kernel/interval"
 import { inMinutes } from "@/lib/platform/sql-minutes"
 import type { SnapshotMeeting } from "@/lib/session/itineraries/schema"
 import type { PublishedNow } from "@/lib/session/itineraries/schema/published-now"
 import { legTime } from "../rules/shuttles"
+import { staysFor } from "../rules/staying-on"
 import { LEGS } from "../schema"
 import { PICK_UP_ORIGIN } from "../schema/arrival"
 
@@ -75,24 +76,44 @@ async function comingRides(
       [meeting.attend, meeting.chair, meeting.speak, meeting.serve].some((ids) => ids.includes(participationId)),
   )
   const goesTo = new Set(attended.flatMap(({ id }) => [id, ...tree.ancestorsOf(id)]))
-  const rides = runs.flatMap((run) => {
+  const hoursOf = ({ startsAt, endsAt }: SnapshotMeeting): Interval | null =>
+    startsAt && endsAt ? { from: toMinutes(new Date(startsAt)), to: toMinutes(new Date(endsAt)) } : null
+  const isIn = (id: string, meetingId: string): boolean => id === meetingId || tree.ancestorsOf(id).includes(meetingId)
+  const venueOf = ({ roomId }: SnapshotMeeting): string | undefined =>
+    plan.rooms.find(({ id }) => id === roomId)?.venueName
+  const legs = runs.flatMap((run) => {
     const meeting = plan.meetings.find(({ id }) => id === run.meetingId)
-    if (!meeting?.startsAt || !meeting.endsAt || meeting.cancelled || isAway(meeting)) return []
+    const hours = meeting && hoursOf(meeting)
+    if (!meeting || !hours || meeting.cancelled || isAway(meeting)) return []
     if (!run.always && !goesTo.has(meeting.id)) return []
-    const hours = { from: toMinutes(new Date(meeting.startsAt)), to: toMinutes(new Date(meeting.endsAt)) }
     return LEGS.flatMap((leg) => {
       const time = legTime(run, leg, hours)
-      return time && time.to > now ? { run, leg, at: time.from } : []
+      return time ? { run, leg, time, meeting, hours } : []
     })
   })
-  return rides
-    .sort((a, b) => a.at - b.at)
-    .map(({ run: { bus, stop, leader, meetingId }, leg, at }) => {
+  const skipped = legs
+    .filter(({ leg }) => leg === "back")
+    .flatMap((back) => {
+      const parts = plan.meetings.filter(({ id, cancelled }) => !cancelled && isIn(id, back.meeting.id))
+      const venue = [back.meeting, ...parts].map(venueOf).find(Boolean)
+      return attended.flatMap((next) => {
+        const hours = hoursOf(next)
+        if (!venue || !hours || hours.from < back.hours.to || venueOf(next) !== venue) return []
+        const out = legs.find(
+          (own) => own.leg === "out" && own.hours.from >= back.hours.to && isIn(next.id, own.meeting.id),
+        )
+        return staysFor(hours, back.time, out?.time ?? null) ? [back, out] : []
+      })
+    })
+  return legs
+    .filter((ride) => ride.time.to > now && !skipped.includes(ride))
+    .sort((a, b) => a.time.from - b.time.from)
+    .map(({ run: { bus, stop, leader, meetingId }, leg, time: { from: at } }) => {
       const values = { time: { dayAndTime: at }, bus, stop, leader, led: String(leader !== "") }
       const line = { at, section: "day", urgency: "planned", sentence: { key: `personLines.${leg}`, values } } as const
       if (leg === "back") return { ...line, brief: { key: "personLines.briefBack", values } }
       const [first] = attended
-        .filter(({ id }) => id === meetingId || tree.ancestorsOf(id).includes(meetingId))
+        .filter(({ id }) => isIn(id, meetingId))
         .sort((a, b) => (a.startsAt ?? "").localeCompare(b.startsAt ?? ""))
       return { ...line, meetingId: first?.id }
     })

@@ -120,6 +120,10 @@ export function proposeRiders(plan: BusPlan, context: BusContext, wish: RidersWi
     : together
 }
 
+/** A bus for those of these people who lack one. */
+export const proposeFor = (plan: BusPlan, context: BusContext, ids: ReadonlySet<string>): RidersProposal =>
+  proposeInTurns(plan, context, { anew: false, lodgedOnly: false }, -Infinity, [(id) => ids.has(id)])
+
 /** The riders of a bus on its fullest run, and how many of them the proposal has put there. */
 export function proposedLoad(
   { shuttles, put }: RidersProposal,

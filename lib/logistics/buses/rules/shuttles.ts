@@ -1,8 +1,9 @@
-import { familyOf } from "@/lib/core/meetings/rules/tree"
+import { familyOf, meetingTree } from "@/lib/core/meetings/rules/tree"
 import { scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import type { MeetingPlan, ScopeRole } from "@/lib/core/meetings/schema"
 import { absentOf, type Presence } from "@/lib/core/presence/rules/at-meeting"
 import { comingTo, heldOf } from "@/lib/core/presence/rules/meeting-lists"
+import { DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { type Interval, overlaps } from "@/lib/kernel/interval"
 import { oncePer } from "@/lib/kernel/recent"
@@ -18,6 +19,7 @@ import {
   type Ride,
   type Shuttle,
 } from "../schema"
+import { staysFor } from "./staying-on"
 
 /** Those who serve at a meeting are there before the buses, so they ride only if they are given a bus. */
 const NEED_A_RIDE: readonly ScopeRole[] = ["ATTEND", "CHAIR", "SPEAK"]
@@ -56,7 +58,9 @@ export function legTime(
   return { from, to: from + run.minutes }
 }
 
-function shuttleOf(meeting: Shuttle["meeting"], runs: readonly BusRun[], plan: BusPlan, context: BusContext): Shuttle {
+type Loaded = Omit<Shuttle, "stayingOn" | "alreadyThere">
+
+function shuttleOf(meeting: Shuttle["meeting"], runs: readonly BusRun[], plan: BusPlan, context: BusContext): Loaded {
   const { participants, presence } = context
   const family = familyOf(context.meetings, meeting.id)
   const parts = context.meetings.filter(
@@ -103,12 +107,45 @@ function shuttleOf(meeting: Shuttle["meeting"], runs: readonly BusRun[], plan: B
   }
 }
 
+/** Says of each shuttle who stays at its venue for a further meeting, and who has stayed for it. */
+function withThoseStaying(loaded: readonly Loaded[], context: BusContext): Shuttle[] {
+  const { meetings, participants, presence, rooms } = context
+  const shuttles = loaded.map((shuttle) => ({
+    ...shuttle,
+    stayingOn: new Map<string, Shuttle["meeting"]>(),
+    alreadyThere: new Set<string>(),
+  }))
+  const tree = meetingTree(meetings)
+  const venues = new Map(rooms.map(({ id, venueName }) => [id, venueName]))
+  const scheduled = scheduledOf(meetings)
+  for (const { meeting, venue, runs, stayingOn } of shuttles)
+    for (const next of scheduled) {
+      if (next.from < meeting.to || next.from > meeting.to + DAY || venues.get(next.roomId ?? "") !== venue) continue
+      const lineage = [next.id, ...tree.ancestorsOf(next.id)]
+      const fetching = shuttles.find((other) => other.meeting.from >= meeting.to && lineage.includes(other.meeting.id))
+      const outs = fetching ? fetching.runs.map((run) => ({ run, out: legTime(run, "out", fetching.meeting) })) : []
+      for (const run of runs) {
+        const back = legTime(run, "back", meeting)
+        if (!back || ![null, ...outs.map(({ out }) => out)].some((out) => staysFor(next, back, out))) continue
+        const coming = new Set(comingTo(next, participants, presence, [...NEED_A_RIDE, "SERVE"]))
+        for (const id of run.riders) {
+          const out = outs.find((other) => other.run.riders.includes(id))?.out ?? null
+          if (!coming.has(id) || stayingOn.has(id) || !staysFor(next, back, out)) continue
+          stayingOn.set(id, next)
+          fetching?.alreadyThere.add(id)
+        }
+      }
+    }
+  return shuttles
+}
+
 /** The meetings that have buses, earliest first, with who rides which. The people of the meetings below one ride with it. */
 export function shuttlesOf(plan: BusPlan, context: BusContext): Shuttle[] {
   const runs = groupedBy(plan.runs, ({ meetingId }) => meetingId)
-  return scheduledOf(context.meetings)
+  const loaded = scheduledOf(context.meetings)
     .filter(({ id }) => runs.has(id))
     .map((meeting) => shuttleOf(meeting, runs.get(meeting.id) ?? [], plan, context))
+  return withThoseStaying(loaded, context)
 }
 
 /** Those whose last bus has not arrived. */
@@ -118,13 +155,15 @@ export const stillToCome = (shuttles: readonly Shuttle[], now: number): Shuttle[
 /** Every leg of these shuttles, earliest first. */
 export const ridesOf = (shuttles: readonly Shuttle[]): Ride[] =>
   shuttles
-    .flatMap(({ meeting, venue, runs }) =>
+    .flatMap(({ meeting, venue, runs, stayingOn, alreadyThere }) =>
       runs.flatMap((run) =>
         LEGS.flatMap((leg): Ride[] => {
           const time = legTime(run, leg, meeting)
           const stop = run.stop || run.bus.stop
           const way = leg === "out" ? { start: stop, end: venue } : { start: venue, end: stop }
-          return time ? [{ ...time, ...way, key: `${run.id} ${leg}`, leg, run, meeting }] : []
+          const off = leg === "out" ? alreadyThere : stayingOn
+          const riders = off.size > 0 ? run.riders.filter((id) => !off.has(id)) : run.riders
+          return time ? [{ ...time, ...way, key: `${run.id} ${leg}`, leg, run, riders, meeting }] : []
         }),
       ),
     )
@@ -134,12 +173,30 @@ export const ridesOf = (shuttles: readonly Shuttle[]): Ride[] =>
 export function ridesByRider(rides: readonly Ride[]): Map<string, Ride[]> {
   const byRider = new Map<string, Ride[]>()
   for (const ride of rides)
-    for (const id of ride.run.riders) {
+    for (const id of ride.riders) {
       const own = byRider.get(id)
       if (own) own.push(ride)
       else byRider.set(id, [ride])
     }
   return byRider
+}
+
+/** Those who stay on for a meeting and whose next ride is no bus back, by that meeting. Whoever makes their own way from it needs none. */
+export function leftAtVenue(shuttles: readonly Shuttle[]): Map<Shuttle["meeting"], string[]> {
+  const staying = shuttles.flatMap(({ stayingOn }) => Array.from(stayingOn, ([id, next]) => ({ id, next })))
+  const rides = ridesByRider(staying.length > 0 ? ridesOf(shuttles) : [])
+  const left = staying.filter(({ id, next }) => {
+    const own = shuttles.find(({ meeting }) => meeting.id === next.id)
+    if (own && (own.ownWay.includes(id) || own.stayingOn.has(id))) return false
+    const ride = rides.get(id)?.find(({ from }) => from >= next.to)
+    return ride?.leg !== "back" || ride.from > next.to + DAY / 2
+  })
+  return new Map(
+    Array.from(
+      groupedBy(left, ({ next }) => next),
+      ([next, own]) => [next, [...new Set(own.map(({ id }) => id))]],
+    ),
+  )
 }
 
 /** The most that a bus carries on one of these shuttles. */

@@ -56,7 +56,7 @@ export async function leaderView(leader: DelegateActor, now: Date): Promise<Lead
       ...pick(ride, ["key", "leg", "from", "to", "start", "end"]),
       runId: ride.run.id,
       title: ride.meeting.title,
-      riders: ride.run.riders,
+      riders: ride.riders,
       marks: marksOf(ride),
     })),
   }

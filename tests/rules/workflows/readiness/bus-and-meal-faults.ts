@@ -44,8 +44,9 @@ export const BUS_AND_MEAL_FAULTS: Record<string, (clean: Clean, n: number) => un
   bus_arrives_late: ({ runs }, n) => Object.assign(runs[0], { minutes: 31 + n }),
   bus_twice: ({ context, runs }, n) => {
     context.meetings.push(meeting("next", "座谈", "OTHER", NINE + 101 + n))
-    runs.push(run("b0", "next", { after: null }))
+    runs.push(run("b0", "next"))
   },
+  no_bus_back: ({ context }, n) => context.meetings.push(meeting("next", "主席团会议", "PRESIDIUM", NINE + 80 + n)),
   bus_not_held: ({ unheld, runs }) => unheld.push(runs[0].id),
   bus_from_empty_hotel: ({ lodging }, n) =>
     Object.assign(

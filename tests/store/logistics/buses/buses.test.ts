@@ -21,6 +21,7 @@ import { printBuses } from "@/lib/logistics/buses/store/paper"
 import { adoptRiders, seatRiders } from "@/lib/logistics/buses/store/riders"
 import { db, inTransaction } from "@/lib/platform/db"
 import { nounSentence } from "@/lib/platform/noun-words"
+import { copyEvent } from "@/lib/workflows/event-file/store/import"
 import { changesOf } from "@/lib/workflows/late-change/queries/page-data"
 import { progressOf } from "@/lib/workflows/late-change/queries/progress"
 import { undoChange } from "@/lib/workflows/late-change/store/undo"
@@ -38,8 +39,8 @@ const now = later(1)
 const clockOf = (instant: Date): string => timeOf(instant, "Asia/Shanghai")
 
 /** A published session whose two delegations ride two buses to the opening. 周海燕 leads the first. */
-async function withBuses() {
-  const late = await lateDesk()
+async function withBuses(prepare?: Parameters<typeof lateDesk>[0]) {
+  const late = await lateDesk(prepare)
   const { eventId, organiser, opening } = late.session
   const desk = async () => await busesFor(organiser, eventId, now)
   const save = (bus: object) => saveBus(organiser, saveBusInput.parse({ eventId, stop: "云溪宾馆", ...bus }), now)
@@ -80,6 +81,25 @@ async function withBuses() {
     busIds,
   }
 }
+
+test("whoever has a further meeting at the venue is not sent back, by their page or by the leader's list", async () => {
+  const { eventId, idOf, ownLines } = await withBuses(async ({ debate }) => {
+    await db().meeting.update({ where: { id: debate }, data: { startsAt: at("2027-01-13", "10:50") } })
+  })
+  const ridesBack = async (name: string) => (await ownLines(name)).some((line) => line.startsWith("散会后"))
+  expect([await ridesBack("王伟"), await ridesBack("张三")]).toEqual([false, true])
+  const view = await leaderView({ kind: "delegate", name: "周海燕", eventId, participationId: idOf("周海燕") }, now)
+  expect(view.rides.map(({ riders }) => riders.length)).toEqual([3, 1])
+})
+
+test("next year's copy gives a bus to whoever lost theirs by a leave", async () => {
+  const { eventId, organiser, idOf, asked, confirm } = await withBuses()
+  const leave = { what: "leave", who: idOf("王伟"), scope: "event", reason: "住院", approvedBy: "李秋实" }
+  accepted(await confirm(asked(leave), { publish: false }))
+  const next = accepted(await copyEvent(organiser, { eventId, title: "三次会议", startsOn: "2028-01-12" }, now))
+  const { shuttles, nameOf } = await busesFor(organiser, next.eventId, now)
+  expect(shuttles[0].runs[0].riders.map(nameOf)).toEqual(["周海燕", "李龚", "王伟"])
+})
 
 test("riders are shared out, moved by hand and told; the leader counts them; the run sheet has the buses", async () => {
   const { eventId, event, organiser, clerk, outsider, opening, idOf, desk, save, riders, ownLines, busIds } =

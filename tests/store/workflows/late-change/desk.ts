@@ -5,14 +5,15 @@ import { type ChangeInput, type ConfirmChange, changeInput } from "@/lib/workflo
 import type { AnswerPart } from "@/lib/workflows/late-change/schema/lines"
 import { confirmChange } from "@/lib/workflows/late-change/store/confirm"
 import { NOW, published } from "../publishing/flow"
-import { smallSession } from "../publishing/session"
+import { type SmallSession, smallSession } from "../publishing/session"
 
 let count = 0
 export const later = (minutes: number): Date => new Date(NOW.getTime() + minutes * 60_000)
 
 /** A published session whose name cards are printed, with a late-change desk for its organiser. */
-export async function lateDesk() {
+export async function lateDesk(prepare?: (session: SmallSession) => Promise<unknown>) {
   const session = await smallSession(`late${count++}`)
+  await prepare?.(session)
   await published(session)
   const { eventId, organiser, people } = session
   const printed = { eventId, meetingId: session.opening, kind: "name-cards", versionNumber: 1 }

@@ -67,7 +67,7 @@ export async function Riders({ pageData, shuttle }: Props) {
     rides
       .filter((ride) => ride.run.busId === bus.id && Object.keys(marksOf(ride)).length > 0)
       .map((ride) => {
-        const { aboard, awaited, expected } = boardingOf(ride.run.riders, marksOf(ride))
+        const { aboard, awaited, expected } = boardingOf(ride.riders, marksOf(ride))
         return (
           <div key={ride.key}>
             <Badge mark tone={awaited.length > 0 ? "amber" : "pine"}>
