@@ -4,7 +4,7 @@ import { plainWord, sameItem, wordMeanings } from "./scope-words"
 
 /** The people and groups that the words of a scope can name. */
 export type ScopeRoster = {
-  groups: readonly { name: string; shortName: string }[]
+  groups: readonly { name: string; shortName: string; kind?: string }[]
   participants: readonly { id: string; name: string }[]
 }
 

@@ -28,14 +28,14 @@ export function readScheduleTables(tables: Table[], context, answers = {}) {
 const ROOMS = ["第一会议室", "第二会议室", "大礼堂"].map((name) => room(name, { name }))
 
 /** What importing a schedule into an empty event of March 2026 would do. */
-export function judgedSchedule(tables: Table[], { existing = [], imported = new Map(), ...options } = {}) {
+export function judgedSchedule(tables: Table[], { existing = [], imported = new Map(), groups = [], ...options } = {}) {
   const sheets = sheetContext(ROOMS)
   const days = { zone: "Asia/Shanghai", startsOn: "2026-03-01", endsOn: "2026-03-25" }
   const context = {
     ...sheets,
     ...days,
     rooms: ROOMS,
-    roster: { groups: [], participants: [] },
+    roster: { groups, participants: [] },
     knownCodes: [],
     kindNames: {},
   }

@@ -12,6 +12,7 @@ import type { ScopeRoster } from "../scope"
 import { agendaIn } from "./agenda"
 import { changeIn } from "./changed"
 import type { DaySense, GivenDays } from "./day-sense"
+import { delegationsOfRow, titleOfDelegation } from "./each-delegation"
 import type { ScheduleField } from "./fields"
 import { findRoom } from "./find-room"
 import type { MeetingRecord } from "./row-parts"
@@ -74,7 +75,7 @@ function roomsOf(
   tell: Tell,
   ask?: (name: string, nearest: readonly string[]) => string | null,
 ): string[] | null {
-  if (place === "" || UNDECIDED.test(place)) return []
+  if (place === "") return []
   const titled = (room: string): string => roomTitle({ venueName: venue, name: room })
   const whole = findRoom(titled(place), rooms)
   if (whole.roomId !== null) return [whole.roomId]
@@ -153,13 +154,25 @@ export function readScheduleRow(
   const timing = asks ? { zone, startsOn, endsOn, askMinutes: () => asks.minutes(place) } : context
   const time = readRowTime(record.cells, timing, sense, above, read, tell)
   if (isDeclined) return { drafts: [], above: time.above, times: [] }
-  const rooms =
-    context.rooms === null || isBlank(record.cells.room)
-      ? []
-      : roomsOf(text("venue"), text("room"), context.rooms, tell, asks && ((...room) => asks.room(place, ...room)))
+  const [venue, roomText] = isBlank(record.cells.room) ? ["", ""] : [text("venue"), text("room")]
   const scopeText = text("scope")
   const chairText = text("chair")
   const scopes = scopesIn(scopeText, chairText, context)
+  const where = UNDECIDED.test(roomText) ? "" : roomText
+  const known = context.rooms
+  const isRoom = known !== null && where !== "" && findRoom(where, known).roomId !== null
+  const delegations = isRoom ? [] : delegationsOfRow(title, where, scopes.items, context.roster, tell)
+  const rooms =
+    known === null || delegations.length > 0
+      ? []
+      : roomsOf(venue, where, known, tell, asks && ((...room) => asks.room(place, ...room)))
+  const ofDelegations = delegations.map((name) => {
+    // No room is nearer to such a name than another, so all are offered.
+    const ask = asks && ((room: string) => asks.room(place, room, (known ?? []).map(roomTitle)))
+    const own = known === null || where === "" ? [] : roomsOf(venue, `${name}会议室`, known, tell, ask)
+    const { items } = scopesIn(name, chairText, context)
+    return { title: titleOfDelegation(title, name), roomId: own?.[0] ?? null, scopeText: name, scopes: items }
+  })
   if (scopes.unknown.length > 0) tell("scope_unknown", "scope", { words: { list: scopes.unknown } }, "warning")
   if (scopes.away.length > 0) tell("scope_away", "scope", { names: { list: scopes.away } }, "warning")
   for (const { name, candidates } of scopes.ambiguous)
@@ -173,7 +186,10 @@ export function readScheduleRow(
     parentCode: "",
     parentText: text("parent"),
     title,
-    kind: kindFromWords(text("kind") || (context.kindByTitle ? kindOfTitle(title) : "OTHER"), context.kindNames),
+    kind: kindFromWords(
+      text("kind") || (delegations.length > 0 ? "DELEGATION" : context.kindByTitle ? kindOfTitle(title) : "OTHER"),
+      context.kindNames,
+    ),
     from: null,
     to: null,
     roomId: rooms?.[0] ?? null,
@@ -193,6 +209,7 @@ export function readScheduleRow(
   const times: readonly (Interval | null)[] = time.times.length > 0 ? time.times : [null]
   const drafts = times.flatMap((slot) => {
     const timed = { ...draft, from: slot?.from ?? null, to: slot?.to ?? null }
+    if (ofDelegations.length > 0) return ofDelegations.map((own) => ({ ...timed, ...own }))
     // People are in the first room; the others are held for the same meeting.
     const others = (slot ? (rooms ?? []).slice(1) : []).map((roomId) => {
       const name = context.rooms?.find((room) => room.id === roomId)?.name ?? ""

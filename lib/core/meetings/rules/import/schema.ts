@@ -46,6 +46,8 @@ export type ScheduleProblemCode =
   | "scope_unknown"
   | "scope_ambiguous"
   | "scope_away"
+  | "delegations_only"
+  | "delegations_missing"
   | "text_too_long"
   | "lines_differ"
   | "meeting_closed"
