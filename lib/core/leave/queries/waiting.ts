@@ -9,7 +9,7 @@ import { clauses } from "@/lib/kernel/listed"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { decidePresence } from "../store/decide"
-import { leaveMarks, mayApproveAlone } from "./marks"
+import { leaveApprovers, leaveMarks, mayApproveAlone } from "./marks"
 
 type Request = {
   id: string
@@ -26,7 +26,7 @@ type Request = {
   to: Date | null
 }
 
-/** Requests for leave or a substitute that this user can approve as they stand. */
+/** Requests for leave or a substitute that this user can approve as they stand, and those that no user can: somebody has to enter who approved. */
 export const waiting: Waiting = async (input) => {
   const eventIds = idsWhere(input.events, ({ membership }) => mayDecidePresence(input.actor, membership))
   if (eventIds.length === 0) return []
@@ -48,8 +48,14 @@ async function itemsOf(input: WaitingInput, eventId: string, requests: readonly 
   if (!event) return []
   const marks = await leaveMarks(event)
   const t = wordsFor(locale, "notices")
-  const mayApprove = ({ id, saidById }: Request): boolean => mayApproveAlone(actor.id, event, saidById, marks.get(id))
-  return requests.filter(mayApprove).map((request) => {
+  const mayApprove = (userId: string, { id, saidById }: Request): boolean =>
+    mayApproveAlone(userId, event, saidById, marks.get(id))
+  const approvers = requests.every((request) => mayApprove(actor.id, request)) ? [] : await leaveApprovers(eventId)
+  const isNobodys = (request: Request): boolean =>
+    !marks.get(request.id)?.awaitsHead && !approvers.some(({ id }) => mayApprove(id, request))
+  const own = requests.filter((request) => mayApprove(actor.id, request) || isNobodys(request))
+  return own.map((request) => {
+    const isApprovable = mayApprove(actor.id, request)
     const { id, name, reason, substituteName: substitute } = request
     const scope = partOf(scopeOf(request))
     const part = scope ? leaveWords(scope, request.meeting ?? "", t, event.zone, locale) : t("toDo.wholeEvent")
@@ -68,13 +74,15 @@ async function itemsOf(input: WaitingInput, eventId: string, requests: readonly 
         locale,
       ),
       href: `/events/${eventId}/notices`,
-      button: t("toDo.approve"),
+      button: t(isApprovable ? "toDo.approve" : "toDo.open"),
       marks: "notices",
       eventId,
-      press: {
-        done: t("toDo.approved"),
-        settle: () => decidePresence(actor, id, { decision: "APPROVED", note: "" }, now),
-      },
+      ...(isApprovable && {
+        press: {
+          done: t("toDo.approved"),
+          settle: () => decidePresence(actor, id, { decision: "APPROVED", note: "" }, now),
+        },
+      }),
     }
   })
 }

@@ -86,6 +86,17 @@ it("leave that was asked for waits for somebody who did not enter it, and then t
   expect(await codes(second)).toEqual([])
 })
 
+it("a leave that nobody else may approve waits for whoever entered it, who has no button to approve it", async () => {
+  const { organiser, second, eventId } = session
+  await published(session)
+  await db().user.update({ where: { id: second.id }, data: { disabledAt: NOW } })
+  const [row] = (await receiptsFor(organiser, eventId, null)) ?? []
+  const leave = answerFields.parse({ answer: "LEAVE", reason: "住院" })
+  const { presenceId: id } = accepted(await enterAnswer(organiser, row?.recipientId ?? "", leave, NOW))
+  expect(await items(organiser)).toMatchObject([{ code: "leave_to_decide", id, button: "办理" }])
+  expect((await settleWaiting(organiser, { code: "leave_to_decide", id }, NOW)).ok).toBe(false)
+})
+
 it("the navigation counts who has not answered, as the list of receipts has them", async () => {
   const { organiser, eventId } = session
   await published(session)
