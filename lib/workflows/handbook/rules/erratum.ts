@@ -107,7 +107,9 @@ export function correctionSentence(
   const old = piecesOf(was)
   const lost = old.filter((piece) => !piecesOf(is).includes(piece))
   const isNew = (text: string): boolean => piecesOf(text).some((piece) => !old.includes(piece))
-  const fresh = [{ header: "", text: row.title }, ...row.cells].filter(({ text }) => isNew(text))
+  const fresh = [...piecesOf(row.title).map((text) => ({ header: "", text })), ...row.cells].filter(({ text }) =>
+    isNew(text),
+  )
   const changes =
     lost.length === fresh.length
       ? fresh.map(({ header, text }, at) =>

@@ -170,6 +170,22 @@ test.each([
   expect(correctionSentence(gone, now.words, wordsFor("zh-CN", "handbook"), "zh-CN")).toBe(`第3页：${sentence}。`)
 })
 
+test("an erratum names only the part of a table's title that has changed", () => {
+  const book = (title: string) => {
+    const rows = [{ key: "马", cells: ["马文伟", "209"] }]
+    const columns = [
+      ["姓名", 1],
+      ["房号", 1],
+    ]
+    return layOut([{ key: "part", title: "部分", tables: [{ title, rowsAre: "room", columns, rows }] }], 3)
+  }
+  const now = book("云岭乡代表团 · 澜川宾馆")
+  const [moved] = correctionsSince(book("双河乡代表团 · 澜川宾馆").rows, now.rows)
+  expect(correctionSentence(moved, now.words, wordsFor("zh-CN", "handbook"), "zh-CN")).toBe(
+    "第3页：澜川宾馆，马文伟，由“双河乡代表团”改为“云岭乡代表团”。",
+  )
+})
+
 test("a section of a chart that fits a page is not cut", () => {
   const seated = ["a", "b", "c"].map((key) => ({ key, cells: [key] }))
   const chart = seated.map(({ key }) => ({
