@@ -58,6 +58,15 @@ export function linesByGroup({ groups }: Roll, lines: readonly RollLine[]): [nam
   })
 }
 
+/** Those without a check-in, by group. Those on leave stand apart at the end, so that they are not ticked with their delegation. */
+export const unsignedOf = (roll: Roll, lines: readonly RollLine[]): RollLine[] =>
+  linesByGroup(
+    roll,
+    lines.filter(({ moves }) => !moves.arrived),
+  )
+    .flatMap(([, own]) => own)
+    .sort((a, b) => Number(Boolean(a.person.away)) - Number(Boolean(b.person.away)))
+
 /** The figures of this moment, of members only. */
 export function headFigures(roll: Roll, lines: readonly RollLine[], purpose: HeadFigures["purpose"]): HeadFigures {
   const members = memberLines(lines)

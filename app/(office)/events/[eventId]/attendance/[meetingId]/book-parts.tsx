@@ -9,7 +9,7 @@ import { TimeField } from "@/components/ui/when-field"
 import type { bookFor } from "@/lib/day/attendance/queries/book"
 import { takesBack } from "@/lib/day/attendance/rules/fold"
 import type { BookLine } from "@/lib/day/attendance/rules/papers"
-import { linesByGroup } from "@/lib/day/attendance/rules/tally"
+import { unsignedOf } from "@/lib/day/attendance/rules/tally"
 import { assemblyIn, entryTime, groupText } from "@/lib/day/attendance/rules/words"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { messageWith } from "@/lib/kernel/sentence"
@@ -30,16 +30,11 @@ export function BookActions({ book: { roll, lines }, target, now }: { book: Book
   const t = useTranslations("attendance")
   const common = useTranslations("register")
   const time = (at: number) => entryTime({ at }, roll.zone)
-  const unsigned = linesByGroup(
-    roll,
-    lines.filter(({ moves }) => !moves.arrived),
-  ).flatMap(([, own]) =>
-    own.map(({ person }) => ({
-      id: person.id,
-      name: person.name,
-      group: person.away ? common("standing.excused") : groupText(roll, person, common),
-    })),
-  )
+  const unsigned = unsignedOf(roll, lines).map(({ person }) => ({
+    id: person.id,
+    name: person.name,
+    group: person.away ? t("book.paperAway") : groupText(roll, person, common),
+  }))
   return (
     <>
       {roll.endedAt === null && now.getTime() < roll.startsAt && lines.some(({ moves }) => moves.arrived) ? (
