@@ -17,7 +17,7 @@ import { busGaps } from "../rules/gaps"
 import { staysAway } from "../rules/pick-ups"
 import { lackingBus, occasionalRiders, usualRiders } from "../rules/shuttles"
 import { type BusWording, departuresOf, partiesAboard, partiesText, partyName } from "../rules/words"
-import type { Bus } from "../schema"
+import type { Bus, Shuttle } from "../schema"
 import type { busPaperInput } from "../schema/inputs"
 
 type Load = { readonly bus: Bus; readonly riders: readonly string[] }
@@ -120,17 +120,20 @@ function lists(meetingId: string, isWorkbook: boolean, printing: Printing): Pape
   )
   const coming = desk.coming.filter(({ meeting }) => meetingId === "" || meeting.id === meetingId)
   const lacking = lackingBus(coming)
-  const without = reportTable(
-    t("paper.without"),
-    [
-      [t("meeting"), 12],
-      [t("name"), 35],
-    ],
-    coming
-      .filter(({ withoutBus }) => withoutBus.length > 0)
-      .map(({ meeting, withoutBus }) => [meeting.title, listed(withoutBus.map(nameOf), locale)]),
-  )
-  const tables = [timetable, once, without].filter(({ rows }) => rows.length > 0)
+  const byMeeting = (title: string, idsOf: (shuttle: Shuttle) => readonly string[]) =>
+    reportTable(
+      title,
+      [
+        [t("meeting"), 12],
+        [t("name"), 35],
+      ],
+      coming
+        .filter((shuttle) => idsOf(shuttle).length > 0)
+        .map((shuttle) => [shuttle.meeting.title, listed(idsOf(shuttle).map(nameOf), locale)]),
+    )
+  const staying = byMeeting(t("paper.stayingOn"), ({ stayingOn }) => [...stayingOn.keys()])
+  const without = byMeeting(t("paper.without"), ({ withoutBus }) => withoutBus)
+  const tables = [timetable, once, staying, without].filter(({ rows }) => rows.length > 0)
   return {
     title: t("paper.lists"),
     blocks: loads.length > 0 ? [fleet, ...tables, ...pages] : [],

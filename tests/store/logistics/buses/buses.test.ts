@@ -83,13 +83,16 @@ async function withBuses(prepare?: Parameters<typeof lateDesk>[0]) {
 }
 
 test("whoever has a further meeting at the venue is not sent back, by their page or by the leader's list", async () => {
-  const { eventId, idOf, ownLines } = await withBuses(async ({ debate }) => {
+  const { eventId, organiser, idOf, ownLines } = await withBuses(async ({ debate }) => {
     await db().meeting.update({ where: { id: debate }, data: { startsAt: at("2027-01-13", "10:50") } })
   })
   const ridesBack = async (name: string) => (await ownLines(name)).some((line) => line.startsWith("散会后"))
   expect([await ridesBack("王伟"), await ridesBack("张三")]).toEqual([false, true])
   const view = await leaderView({ kind: "delegate", name: "周海燕", eventId, participationId: idOf("周海燕") }, now)
   expect(view.rides.map(({ riders }) => riders.length)).toEqual([3, 1])
+  const input = busPaperInput.parse({ eventId, paper: "lists", format: "pdf" })
+  const { bytes } = accepted(await printBuses(organiser, input, { now, locale: "zh-CN" }))
+  expect((await textInFile(Buffer.from(bytes))).replace(/\s/g, "")).toMatch(/不乘返程.*第一次全体会议李龚、王伟/)
 })
 
 test("next year's copy gives a bus to whoever lost theirs by a leave", async () => {
