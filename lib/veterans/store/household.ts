@@ -25,14 +25,15 @@ async function tellChoice(open: OpenRoll, late: Veteran, appointment: Appointmen
       name,
       when: whenWords(day, minute, locale),
     })
-  if (leaderId) await tellLeader(open, { leaderId, title, day, line })
+  if (leaderId) await tellLeader(open, { leaderId, title, day, about: id, line })
   const request = { OR: [{ id }, { originKind: RIDE_ORIGIN, originKey: id }] }
   const drivers = await tx.driver.findMany({
     where: { trips: { some: { state: "PLANNED", endsAt: { gt: now }, stops: { some: { request } } } } },
   })
   const personIds = drivers.map(({ personId }) => personId)
   const urgentBy = day <= dayAfter(today, 1) ? actor.name : undefined
-  if (personIds.length > 0) await tellAboutCars(tx, { personIds, lines: (locale) => [line(locale)], urgentBy }, now)
+  if (personIds.length > 0)
+    await tellAboutCars(tx, { personIds, lines: (locale) => [line(locale)], urgentBy, whole: { about: id } }, now)
 }
 
 /** The stops leave their round's plan, so that it asks for another day for them. Their cars follow, as after every write. */

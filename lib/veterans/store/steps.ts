@@ -87,7 +87,7 @@ async function tellOfDeath(open: OpenRoll, made: Changes): Promise<void> {
         name,
         when: whenWords(day, minute, locale),
       })
-    await tellLeader(open, { leaderId: team.leaderId, title: team.round.title, day, line })
+    await tellLeader(open, { leaderId: team.leaderId, title: team.round.title, day, about: String(planned.id), line })
   }
 }
 

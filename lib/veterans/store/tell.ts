@@ -8,16 +8,17 @@ import { dayWords } from "../rules/day-words"
 import type { Veteran } from "../schema/veteran"
 import type { OpenRoll } from "./open"
 
-type News = { leaderId: string; title: string; day: string; line: (locale: Locale) => string }
+type News = { leaderId: string; title: string; day: string; about: string; line: (locale: Locale) => string }
 
 /** Tells a team's responsible person one line about a stop of a day. */
 export async function tellLeader(
   { tx, actor, today, now }: OpenRoll,
-  { leaderId, title, day, line }: News,
+  { leaderId, title, day, about, line }: News,
 ): Promise<void> {
   const topic = wordsFor(DEFAULT_LOCALE, "veterans")("title")
   const end = instantOf(day, "23:59", (await officeSettingsOf(tx)).zone)
-  const words = (locale: Locale) => ({ title, body: "", lines: [line(locale)], until: end ? [toMinutes(end)] : [] })
+  const whole = { about, until: end ? toMinutes(end) : undefined }
+  const words = (locale: Locale) => ({ title, body: "", lines: [line(locale)], whole })
   const urgentBy = day === today ? actor.name : undefined
   await tellPersons(tx, { noun: "veterans", topic, personIds: [leaderId], words, urgentBy }, now)
 }
@@ -30,6 +31,7 @@ export async function tellTeams(open: OpenRoll, { personId, name }: Veteran, wha
   })
   for (const { day, team, round } of stops) {
     const line = (locale: Locale) => wordsFor(locale, "veterans")(`mail.${what}`, { name, day: dayWords(day, locale) })
-    if (team?.leaderId) await tellLeader(open, { leaderId: team.leaderId, title: round.title, day, line })
+    const about = `${day} ${personId}`
+    if (team?.leaderId) await tellLeader(open, { leaderId: team.leaderId, title: round.title, day, about, line })
   }
 }

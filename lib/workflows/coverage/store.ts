@@ -72,6 +72,7 @@ export async function fillHoles(
       title: wordsFor(locale, "coverage")("told.title"),
       body: "",
       lines: lines.map((line) => line(locale)),
+      about: steps.filter(({ column }) => column.area !== "seats").map(({ column }) => column.about),
     })
     const { toCall } = await tellPeople(tx, snapshot.event, { key: `coverage:${newId()}`, to: [id], words }, now)
     return accept({ toCall })

@@ -374,7 +374,9 @@ test("a team's leader is still to be told of a death when the visit is weeks awa
     (await handMessages(db(), stillWaits(new Date(time)), new Date(time))).filter(({ kind }) => kind === "veterans")
   expect.soft(await untold("2027-02-22T08:00+08:00")).toHaveLength(1)
   expect(await untold("2027-02-23T08:00+08:00")).toEqual([])
+  const [death] = await untold("2027-02-22T08:00+08:00")
   accepted(await takeBackDeath(keeper, { personId }, NOW))
+  expect.soft((await untold("2027-02-22T08:00+08:00")).map(({ key }) => key === death.key)).toEqual([false])
   accepted(await deleteRound(keeper, { roundId }, NOW))
 })
 

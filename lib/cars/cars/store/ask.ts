@@ -256,6 +256,7 @@ export const returnRequest = (actor: Actor, { reason, ...input }: z.output<typeo
       }),
     ]
     const until = (request.backAt ?? request.at) + REFUSAL_MINUTES
-    const toCall = await tellAboutCars(tx, { personIds: request.riderIds, lines, until }, now)
+    const whole = { about: request.id, until }
+    const toCall = await tellAboutCars(tx, { personIds: request.riderIds, lines, whole }, now)
     return accept({ toCall: [...returned.value.toCall, ...toCall] })
   })

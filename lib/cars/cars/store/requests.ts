@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { ABSENT } from "@/lib/core/holds/schema"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { inOrderOfRank } from "@/lib/core/rank/rules/order"
@@ -15,7 +16,7 @@ import { ruleWantsApproval } from "../rules/approval"
 import { planAfter, takeOff } from "../rules/moves"
 import { placesOf } from "../rules/onward"
 import { altersDriven, changesBooks, isSameJourney, refitted, withRequest } from "../rules/refit"
-import { dayIn, isLive, tripOf, whoOf } from "../rules/rides"
+import { dayIn, isLive, keyOf, tripOf, whoOf } from "../rules/rides"
 import { wishRefusal } from "../rules/wish"
 import { type CarRequest, LEGS, type Wish } from "../schema/request"
 import type { CarPlan } from "../schema/trip"
@@ -221,6 +222,11 @@ async function rewriteRequest(
   const after = (await requestById(tx, requestId)) ?? before
   const record = { action: "car_request.change", subject: requestSubject(after) }
   await writeAudit(tx, actor, { ...record, before: audited(before), after: audited(after) })
+  const left = untold.filter((id) => !after.riderIds.includes(id))
+  await withdrawAbout(tx, [
+    ...(isLive(before) ? [] : [{ about: requestId }]),
+    ...left.flatMap((personId) => LEGS.map((leg) => ({ about: keyOf({ requestId, leg }), personId }))),
+  ])
   const draft = refitted(plan, after)
   const next = withRequest(plan, after)
   const written = await writeDraft(tx, actor, next, draft, untold)

@@ -1,6 +1,8 @@
 import type { Writing } from "@/lib/core/contracts/change"
 import { endHandLines } from "@/lib/core/notices/store/hand-ends"
+import type { ToldWords } from "@/lib/core/notices/store/tell-people"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
@@ -32,21 +34,21 @@ type Telling = {
   readonly urgentBy?: string
   /** What the lines of each person stand for. */
   readonly differences?: ReadonlyMap<string, readonly Difference[]>
-  /** The minute from which a message of one line is not worth telling. */
-  readonly until?: number
+  /** What a message without differences is about, and the minute from which it is not worth telling. */
+  readonly whole?: ToldWords["whole"]
 }
 
 /** Puts a message about cars to each of these persons into the outbox. Returns the names of those whom no channel reaches. */
 export function tellAboutCars(
   tx: Tx,
-  { personIds, lines, urgentBy, differences, until }: Telling,
+  { personIds, lines, urgentBy, differences, whole }: Telling,
   now: Date,
 ): Promise<string[]> {
   const words = (locale: Locale, personId: string) => ({
     title: wordsFor(locale, "cars")("mail.title", { news: differences ? newsIn(differences.get(personId)) : "other" }),
     body: "",
     ...handFactsOf(differences?.get(personId)),
-    ...(until !== undefined && { until: [until] }),
+    whole,
     lines: lines(locale, personId),
   })
   const topic = wordsFor(DEFAULT_LOCALE, "cars")("mail.sender")
@@ -85,7 +87,7 @@ export async function noteGivenUp(
   const sentence = { key: "mail.givenUp", values: { when: { dayAndTime: request.at } } }
   const lines = (locale: Locale): string[] => [differenceWords("cars", zone)({ sentence, news: "lost" }, locale)]
   const until = endOfDayAt(Math.max(request.backAt ?? request.at, toMinutes(now)), zone)
-  return tellAboutCars(tx, { personIds, lines, until }, now)
+  return tellAboutCars(tx, { personIds, lines, whole: { about: request.id, until } }, now)
 }
 
 type StoredTrips = { readonly context: TripContext; readonly trips: readonly Trip[] }
@@ -135,11 +137,11 @@ export async function withTripsTold<T extends object>(
   if (!before) return accept(result)
   const after = await storedTrips(tx, zone, now, before.trips)
   const differences = tripNews(tripArrangements(before.context, before.trips), after.context, after.trips)
-  // An earlier line must not outlast the one that makes it void.
-  const ends = [...differences].flatMap(([personId, own]) =>
-    own.flatMap(({ key: about, until }) => (until === undefined ? [] : { about, until, personId })),
+  // Whoever gets no new message must not keep the old one.
+  await withdrawAbout(
+    tx,
+    [...untold].flatMap((personId) => differences.get(personId)?.map(({ key: about }) => ({ about, personId })) ?? []),
   )
-  await endHandLines(tx, { kind: NOUN, ends }, now)
   const personIds = [...differences.keys()].filter((id) => !untold.has(id))
   const lineOf = differenceWords("cars", zone)
   const lines = (locale: Locale, id: string): string[] =>

@@ -1,3 +1,4 @@
+import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import { isSettledByMandate } from "@/lib/core/presence/queries/bars"
 import type { AnswerRefusal } from "@/lib/core/presence/rules/answer"
 import { type PresenceScope, scopeOf, scopeOfPart, WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
@@ -68,5 +69,6 @@ export const withdrawLeave = (
     if (row.decision === "APPROVED" && (await isSettledByMandate(tx, participationId, scopeOf(row), now)))
       return refuse({ code: "settled_by_mandate" })
     await endPresence(tx, delegate, person, row, now)
+    await withdrawRounds(tx, [`leave:${row.id}`, `decision:${row.id}`])
     return accept({ eventId })
   })

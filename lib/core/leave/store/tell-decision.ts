@@ -27,6 +27,7 @@ export async function tellDecision(
       title: t("decision.title"),
       body: [body(t, locale), note && t("decision.note", { note })].filter(Boolean).join("\n"),
       lines: [],
+      whole: { about: requestId },
     }
   }
   await tellPeople(tx, event, { key: `decision:${requestId}:${now.toISOString()}`, to: [participationId], words }, now)

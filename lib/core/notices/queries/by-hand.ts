@@ -11,9 +11,9 @@ const WAITING_DAYS = 14
 
 const EVENT_END = Prisma.sql`(e."endsOn"::date + 1)::timestamp AT TIME ZONE e.zone`
 
-/** SQL: when all that message `m` says is over. Null unless each of its lines names its end. */
-const OVER_AT = Prisma.sql`(SELECT to_timestamp(60 * max((line->>'until')::float8))
-  FROM jsonb_array_elements(m.words->'lines') line HAVING count(line->>'until') = count(*))`
+/** SQL: when all that message `m` says is over. Null unless it names its end, or each of its lines does. */
+const OVER_AT = Prisma.sql`to_timestamp(60 * coalesce((m.words->>'until')::float8, (SELECT max((line->>'until')::float8)
+  FROM jsonb_array_elements(m.words->'lines') line HAVING count(line->>'until') = count(*))))`
 
 /** SQL: when message `m` is no longer worth telling. */
 const LAPSES_AT = Prisma.sql`coalesce(${OVER_AT}, greatest(m.due + interval '1 day',

@@ -1,9 +1,23 @@
-import type { HandWords } from "../schema/by-hand"
+import { type HandWords, WITHDRAWN } from "../schema/by-hand"
 
 /** Without the lines about what is over at the minute `now`. A message that has no others has lapsed, and stays whole for the record. */
 export function withoutPast(words: HandWords, now: number): HandWords {
   const lines = words.lines.filter(({ until = Infinity }) => until > now)
   return lines.length > 0 ? { ...words, lines } : words
+}
+
+/**
+ * A message without what it says about the things that have `ended`. Null when it says nothing of them. A line about all of a sort
+ * ("meal") ends with any of them ("meal 7").
+ */
+export function withoutVoid(words: HandWords, ended: readonly (string | undefined)[]): HandWords | null {
+  const isVoid = ({ about, until }: Pick<HandWords, "about" | "until">): boolean =>
+    Boolean(about) && until !== WITHDRAWN && ended.some((other) => other === about || other?.startsWith(`${about} `))
+  if (!isVoid(words) && !words.lines.some(isVoid)) return null
+  const lines = words.lines.map((line) => (isVoid(line) ? { ...line, until: WITHDRAWN } : line))
+  return isVoid(words) || lines.every(({ until }) => until === WITHDRAWN)
+    ? { ...words, until: WITHDRAWN }
+    : { ...words, lines }
 }
 
 /** A line about a meeting as a whole ("meeting 7") also voids those about its parts ("seat 7"). */

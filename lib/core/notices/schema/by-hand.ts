@@ -4,6 +4,9 @@ import { z } from "zod"
 const audience = z.enum(["all", "own"])
 export type LineAudience = z.output<typeof audience>
 
+/** The `until` of what has been replaced or withdrawn. */
+export const WITHDRAWN = 0
+
 /** What a message by hand says, in the office's language. It is stored: only add to it, with defaults. */
 export const handWords = z.object({
   /** The event's short title, or what stands in its place: 用车. */
@@ -21,6 +24,9 @@ export const handWords = z.object({
       }),
     )
     .default([]),
+  /** The same for the message as a whole. */
+  about: z.string().optional(),
+  until: z.number().optional(),
   /** The lines only add what is the reader's own, such as a seat. The body alone tells them what they must know. */
   isFirst: z.boolean().default(false),
   /** The present facts as a first notice would give them, for a reader who has missed the message before this change. */

@@ -20,6 +20,7 @@ import type { HandWords, LineAudience } from "../schema/by-hand"
 import { listByHand, type NewHandMessage } from "./by-hand"
 import type { OutgoingMail } from "./outbox"
 import { enqueue } from "./outbox"
+import { withdrawReplaced } from "./withdraw"
 
 /** From so many people on, messages wait for UNDO_SECONDS. */
 const MASS = 20
@@ -29,10 +30,12 @@ export type ToldWords = Pick<MailInput, "title" | "body" | "lines"> &
   Partial<Pick<MailInput, "answerBy" | "wantsAnswer">> & {
     /** Lines before `lines` that only a mail has room for. */
     essentials?: readonly string[]
-    /** What each of `lines` is about. On the list 待通知, a later line about the same makes it void, and one without is never said by name in a group. */
+    /** What each of `lines` is about. On a home and the list 待通知, a later line about the same replaces it. One without is never said by name in a group. */
     about?: readonly (string | undefined)[]
     /** For each of `lines`, the minute since the epoch at which that is over. The line then leaves that list. */
     until?: readonly (number | undefined)[]
+    /** The same for a message that stands or falls as a whole. */
+    whole?: Pick<HandWords, "about" | "until">
     /** Who may read each of `essentials` and then each of `lines` in a group. */
     audience?: readonly (LineAudience | undefined)[]
     /** When it begins, which orders that list. Otherwise the event's next meeting does. */
@@ -94,6 +97,7 @@ function handWordsOf(topic: string, signature: string[], content: ToldWords): Pi
       title,
       body,
       lines: all,
+      ...content.whole,
       isFirst,
       afresh,
       signature,
@@ -210,6 +214,10 @@ export async function tellPeople(
     participationId: id,
     urgent: urgentBy !== undefined,
     ...handWordsOf(shortTitle, signature, words(DEFAULT_LOCALE, id)),
+  })
+  await withdrawReplaced(tx, { round: key, to: people.map(({ id }) => id) }, (id) => {
+    const { about = [], whole } = words(DEFAULT_LOCALE, id)
+    return [...about, whole?.about]
   })
   await inChunks(toCall, byHand, (some) => listByHand(tx, some, now))
   const listener = listeners.get(tx)

@@ -45,6 +45,7 @@ async function setSwap(open: OpenDuty, step: "asked" | "declined", shift: Shift,
     title: wordsFor(locale, "duty")(`mail.${step}`),
     body: "",
     lines: [shift, other].map((swapped) => `${nameOf(swapped.holderId)} ${shiftLine(swapped, event, locale)}`),
+    whole: { about: `swap ${shift.id}` },
     until: [shift, other].map(() => Math.min(shift.to, other.to)),
   })
   const asks = roundsAbout("swap", shift.id)

@@ -2,7 +2,7 @@ import type { AuditRecord } from "@/lib/core/audit/store"
 import { writeAudits } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
+import { withdrawAbout, withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -121,6 +121,10 @@ export async function writeShifts(
     ...unasked.map(({ id }) => roundsAbout("swap", id)),
     ...begun.map(({ id }) => roundsAbout("late", id)),
   ])
+  await withdrawAbout(
+    tx,
+    changes.flatMap(({ was }) => (was ? [{ about: `${was.id} ${was.holderId}` }, { about: `swap ${was.id}` }] : [])),
+  )
   await writeAudits(
     tx,
     actor,
@@ -140,6 +144,7 @@ export async function writeShifts(
       title: t("changed"),
       body: "",
       lines: own.map(({ text }) => text),
+      about: own.map(({ shift }) => `${shift.id} ${id}`),
       until: own.map(({ shift }) => shift.to),
     }
   }

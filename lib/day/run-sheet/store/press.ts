@@ -5,6 +5,7 @@ import type { EventHead } from "@/lib/core/events/schema"
 import { lockForDay } from "@/lib/core/events/store/lock"
 import { stateOfMeeting } from "@/lib/core/meeting-state/queries"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import type { MeetingInEvent } from "@/lib/day/attendance/schema/inputs"
 import { shiftsOf } from "@/lib/day/duty/queries"
 import { dutyPeople } from "@/lib/day/duty/rules/on-duty"
@@ -34,20 +35,22 @@ async function tellOfDelay(
   tx: Tx,
   actor: Actor,
   event: EventHead,
-  sheet: LiveSheet,
+  { meetingId, sheet }: { meetingId: string; sheet: LiveSheet },
   marks: readonly RunPress[],
   now: Date,
 ): Promise<string[]> {
   const { end } = runClock(sheet, marks, now.getTime())
   const touched = sheet.followers.filter((follower) => slackOf(follower, end) < 0)
   const to = [...touched.flatMap(({ people }) => people), ...dutyPeople(await shiftsOf(event, tx), toMinutes(now))]
+  const whole = { about: `delay ${meetingId}`, until: Math.max(toMinutes(new Date(end)), toMinutes(now)) + 1 }
+  await withdrawAbout(tx, [whole])
   const words = (locale: Locale) => {
     const t = wordsFor(locale, "live")
     const lines = touched.map(
       (follower) =>
         `${followerName(follower, t)} ${timeOf(fromMinutes(follower.at), event.zone)} ${t("short", { count: -slackOf(follower, end) })}`,
     )
-    return { title: t("mail", { title: sheet.title, time: timeOf(new Date(end), event.zone) }), body: "", lines }
+    return { title: t("mail", { title: sheet.title, time: timeOf(new Date(end), event.zone) }), body: "", lines, whole }
   }
   return (await tellPeople(tx, event, { key: `delay:${newId()}`, to, words, urgentBy: actor.name }, now)).toCall
 }
@@ -111,7 +114,7 @@ export async function takePresses(
         await writeAudit(tx, actor, { eventId, action: `script.${kind}`, subject })
     return accept(
       made.some(({ kind }) => kind === "told")
-        ? { toCall: await tellOfDelay(tx, actor, access.event, live.sheet, all, now) }
+        ? { toCall: await tellOfDelay(tx, actor, access.event, { meetingId, sheet: live.sheet }, all, now) }
         : {},
     )
   })

@@ -6,6 +6,7 @@ import type { RatingInput, RowInput } from "../schema/inputs"
 import { REPLY_LIMITS } from "../schema/kinds"
 import { followPromise, followReply } from "./follow"
 import { auditHandling, checkTexts, dayOfEntry, type OpenHandling, onHandling, reread } from "./open"
+import { noteRated } from "./tell"
 
 type Ratable = { rated: Rated; givenOn: string; promiseId: string | null }
 type RatingColumns = Record<"attitude" | "result" | "ratingReason" | "ratedOn" | "ratingBy", string>
@@ -87,7 +88,9 @@ export const rate = (actor: HandlingActor, input: RatingInput, now: Date) =>
       ratedOn: day.value,
       ratingBy,
     })
-    return written.ok ? done : written
+    if (!written.ok) return written
+    await noteRated(open, promiseId ? "reported" : "replied")
+    return done
   })
 
 /** Removes a rating that was entered by mistake. Refusals: reply_changed, rating_by_unit. */

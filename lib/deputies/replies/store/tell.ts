@@ -1,5 +1,6 @@
 import { endHandLines } from "@/lib/core/notices/store/hand-ends"
 import { tellPersons } from "@/lib/core/notices/store/tell-persons"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { readItems } from "@/lib/deputies/suggestions/queries/items"
 import { tellSigners } from "@/lib/deputies/suggestions/store/tell"
 import { toMinutes } from "@/lib/kernel/interval"
@@ -13,6 +14,16 @@ import type { OpenHandling } from "./open"
 
 type News = "replied" | "corrected" | "removed" | "reported" | "hard" | "moved" | "key"
 
+/** News of one sort about a part replaces the earlier. */
+const aboutOf = ({ handling }: OpenHandling, news: News): string =>
+  `${news === "corrected" || news === "removed" ? "replied" : news} ${handling.id}`
+
+/** The first signer who has rated is not asked to any more. */
+export async function noteRated(open: OpenHandling, news: "replied" | "reported"): Promise<void> {
+  const personId = open.handling.item.signers[0]?.personId
+  await withdrawAbout(open.tx, personId ? [{ about: aboutOf(open, news), personId }] : [])
+}
+
 /** Puts one sentence about a part into the outbox: for every signer, unless `to` names others. `unit` is the one that it names. */
 export async function tellAbout(
   open: OpenHandling,
@@ -24,8 +35,13 @@ export async function tellAbout(
 ): Promise<void> {
   const { item, dueOn } = open.handling
   for (const whole of await readItems(open.tx, { id: item.id }))
-    await tellSigners(open, whole, to, ({ locale }) =>
-      wordsFor(locale, "replies")("mail", { news, unit, day: dueOn, name: item.signers[0]?.name ?? "" }),
+    await tellSigners(
+      open,
+      whole,
+      to,
+      ({ locale }) =>
+        wordsFor(locale, "replies")("mail", { news, unit, day: dueOn, name: item.signers[0]?.name ?? "" }),
+      aboutOf(open, news),
     )
 }
 

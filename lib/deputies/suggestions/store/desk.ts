@@ -1,4 +1,5 @@
 import { type AuditRecord, writeAudits } from "@/lib/core/audit/store"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { type Outcome, refuse } from "@/lib/kernel/outcome"
@@ -9,7 +10,7 @@ import { lockItems } from "../queries/items"
 import { isOpenToSign } from "../rules/signers"
 import type { Item, ItemState } from "../schema/item"
 import { ITEM_STATES } from "../schema/item"
-import { endCallsToSign } from "./tell"
+import { aboutState, endCallsToSign } from "./tell"
 
 /** One write, with who makes it and when. */
 export type Writing = { readonly tx: Tx; readonly actor: Actor; readonly now: Date }
@@ -59,6 +60,10 @@ export async function changeItems(
   const state = ITEM_STATES.find((known) => known === data.state)
   const settled = items.filter((item) => state && isOpenToSign(item, now) && !isOpenToSign({ ...item, state }, now))
   await endCallsToSign({ tx, now }, settled)
+  await withdrawAbout(
+    tx,
+    items.flatMap((item) => (state && state !== item.state ? { about: aboutState(item) } : [])),
+  )
   await writeAudits(
     tx,
     actor,

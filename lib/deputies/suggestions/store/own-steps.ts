@@ -17,7 +17,7 @@ import { type Item, type Signer, STANDING_STATES } from "../schema/item"
 import { endAssignments } from "./assign"
 import { changeItems, itemSubject, leaveMerges, movedOn, type Writing } from "./desk"
 import { takeAuthorsTurn } from "./own-draft"
-import { endCallsToSign, tellSigners } from "./tell"
+import { aboutState, endCallsToSign, tellSigners } from "./tell"
 import { twinFault } from "./texts"
 
 type Input = z.output<typeof ownStepInput>
@@ -86,7 +86,7 @@ export async function withdrawItem(writing: Writing, item: Item, reason: string)
   await leaveMerges(tx, [item])
   await changeItems(writing, "withdraw", [item], { state: "withdrawn", reason }, { reason })
   const signers = signedBy(item).filter(({ position }) => position > 0 || !isLinkHolder(actor))
-  await tellSigners(writing, item, signers, ({ t }) => t("mail.withdrawn"))
+  await tellSigners(writing, item, signers, ({ t }) => t("mail.withdrawn"), aboutState(item))
   return accept(null)
 }
 
@@ -119,7 +119,7 @@ const STEPS: Readonly<Record<OwnStep, Step>> = {
     await endCallsToSign(writing, [item])
     await writeAudit(tx, actor, { action: "suggestion.delete", subject: { ...itemSubject(item), title: "" } })
     const signers = coSignersOf(item).filter(({ answer }) => answer === "signed")
-    await tellSigners(writing, item, signers, ({ t }) => t("mail.withdrawn"))
+    await tellSigners(writing, item, signers, ({ t }) => t("mail.withdrawn"), aboutState(item))
     return accept(null)
   },
 }

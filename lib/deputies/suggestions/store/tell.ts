@@ -46,13 +46,17 @@ async function tellNews({ tx, now }: Moment, news: readonly News[]): Promise<voi
   }
 }
 
+/** What news of an item's state is about. It ends with that state. */
+export const aboutState = ({ id }: Pick<Item, "id">): string => `state ${id}`
+
 /** Tells these signers one sentence about an item. */
 export const tellSigners = (
   moment: Moment,
   item: News["item"],
   signers: News["signers"],
   sentence: News["sentence"],
-): Promise<void> => tellNews(moment, [{ item, signers, sentence }])
+  about?: string,
+): Promise<void> => tellNews(moment, [{ item, signers, sentence, about }])
 
 /** Tells the first signers of items, in one round, of a step that was taken on all of them. */
 export const tellFirstSigners = (
@@ -62,7 +66,12 @@ export const tellFirstSigners = (
 ): Promise<void> =>
   tellNews(
     moment,
-    items.map((item) => ({ item, signers: item.signers.slice(0, 1), sentence: (words) => sentence(words, item) })),
+    items.map((item) => ({
+      item,
+      signers: item.signers.slice(0, 1),
+      sentence: (words) => sentence(words, item),
+      about: aboutState(item),
+    })),
   )
 
 const callAbout = (itemId: string): string => `sign ${itemId}`

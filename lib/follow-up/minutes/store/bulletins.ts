@@ -2,6 +2,7 @@ import type { z } from "zod"
 import { writeAudit } from "@/lib/core/audit/store"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { type Actor, actorId, THE_PROGRAM } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import type { Tx } from "@/lib/platform/db"
@@ -18,7 +19,10 @@ type AtDesk = BulletinPageData & {
   /** Tells these people in the words `bulletins.told.<what>`. */
   readonly tell: (what: "appointed" | "sent" | "returned", to: string[], values: Told) => Promise<unknown>
 }
-type Told = { delegation: string; day?: string; note?: string }
+type Told = { groupId: string; delegation: string; day?: string; note?: string }
+
+/** A delegation's bulletin of a day, or without a day who writes them. */
+const aboutOf = ({ groupId, day }: Pick<Told, "groupId" | "day">): string => `${day || "recorder"} ${groupId}`
 
 /** Runs `work` for a user who writes minutes, or for the holder of a link of the event, whose part `work` has to check. */
 const atDesk = <T>(actor: Actor, eventId: string, now: Date, work: (pageData: AtDesk) => Promise<Outcome<T>>) =>
@@ -27,7 +31,7 @@ const atDesk = <T>(actor: Actor, eventId: string, now: Date, work: (pageData: At
     eventId,
     mayWriteMinutes,
     async (tx, event) => {
-      const tell: AtDesk["tell"] = (what, to, { delegation, day = "", note = "" }) =>
+      const tell: AtDesk["tell"] = (what, to, { groupId, delegation, day = "", note = "" }) =>
         tellPeople(
           tx,
           event,
@@ -40,6 +44,7 @@ const atDesk = <T>(actor: Actor, eventId: string, now: Date, work: (pageData: At
                 title: t(`bulletins.told.${what}`, { delegation, day }),
                 body: note || t("bulletins.told.where"),
                 lines: [],
+                whole: { about: aboutOf({ groupId, day }) },
               }
             },
           },
@@ -70,7 +75,8 @@ export const appointRecorder = (
     if (delegation.recorder?.id === person?.id) return accept(null)
     await tx.bulletinRecorder.deleteMany({ where: { groupId } })
     if (person) await tx.bulletinRecorder.create({ data: { groupId, participationId } })
-    if (person) await tell("appointed", [person.id], { delegation: delegation.name })
+    await withdrawAbout(tx, [{ about: aboutOf({ groupId }) }])
+    if (person) await tell("appointed", [person.id], { groupId, delegation: delegation.name })
     await writeAudit(tx, actor, {
       eventId,
       action: "bulletin.recorder",
@@ -99,6 +105,7 @@ export const writeBulletin = (actor: Actor, input: z.output<typeof writeBulletin
     if (text === "") {
       if (!known || (known.number !== null && actor.kind === "delegate")) return refuse({ code: "bulletin_empty" })
       await tx.bulletin.delete({ where: { id: known.id } })
+      await withdrawAbout(tx, [{ about: aboutOf({ groupId, day }) }])
       await writeAudit(tx, actor, audited("delete", known))
       return accept(null)
     }
@@ -120,7 +127,8 @@ export const writeBulletin = (actor: Actor, input: z.output<typeof writeBulletin
       : await tx.bulletin.create({ data: { ...data, eventId, groupId, day } })
     await writeSpeeches(tx, { bulletinId: row.id }, paragraphsOf(text), speakersOf(groupId))
     const heads = delegation.confirmers.map(({ id }) => id)
-    if (state === "sent" && known?.state !== "sent") await tell("sent", heads, row)
+    if (state !== known?.state) await withdrawAbout(tx, [{ about: aboutOf({ groupId, day }) }])
+    if (state === "sent" && known?.state !== "sent") await tell("sent", heads, { ...row, groupId })
     await writeAudit(tx, actor, audited(known ? "update" : "create", row))
     return accept(null)
   })
@@ -150,8 +158,9 @@ export const answerBulletin = (actor: Actor, input: z.output<typeof answerBullet
         ? { number, confirmedBy: signer, confirmedAt: now, enteredBy: byLink ? "" : actor.name, note: "" }
         : { confirmedBy: "", confirmedAt: null, enteredBy: "", note }
     await tx.bulletin.update({ where: { id: bulletin.id }, data: { ...data, state: answer } })
-    if (answer === "returned" && delegation?.recorder)
-      await tell(answer, [delegation.recorder.id], { ...bulletin, note })
+    const told = { ...bulletin, groupId: bulletin.groupId ?? "", note }
+    await withdrawAbout(tx, [{ about: aboutOf(told) }])
+    if (answer === "returned" && delegation?.recorder) await tell(answer, [delegation.recorder.id], told)
     await writeAudit(tx, actor, audited(answer === "confirmed" ? "confirm" : "return", bulletin))
     return accept(null)
   })

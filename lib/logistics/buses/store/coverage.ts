@@ -78,6 +78,7 @@ export const coverage: readonly CoverageColumn[] = [
     key: "buses",
     order: 50,
     area: "logistics",
+    about: "ride",
     page: "buses",
     label: (locale) => wordsFor(locale, "buses")("title"),
     read,

@@ -46,7 +46,7 @@ async function tellChanges({ tx, event, now, visit: before }: OpenVisit): Promis
     const title = t(
       after.state === "cancelled" ? "mail.cancelled" : before.state === "approved" ? "mail.changed" : "mail.first",
     )
-    return { title, body: lines.length > 0 ? "" : t("mail.nothing"), lines }
+    return { title, body: lines.length > 0 ? "" : t("mail.nothing"), lines, whole: { about: "visit" } }
   }
   await tellPeople(tx, event, { key: `visit:${newId()}`, to, words }, now)
 }

@@ -8,7 +8,7 @@ import { requestRow, writeDecision } from "@/lib/core/leave/store/decide"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/core/notices/policy"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
+import { withdrawAbout, withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { isHead } from "@/lib/core/people/rules/heads"
 import type { Actor } from "@/lib/kernel/actor"
@@ -54,10 +54,13 @@ export const setUnitAgent = (actor: Actor, { participationId, ...place }: z.outp
       subject: { kind: "group", id: eventId, title: unit },
       after: { name: agent?.name ?? "", _part: unit, _unlisted: true },
     })
+    const whole = { about: JSON.stringify([eventId, role, unit]) }
+    await withdrawAbout(tx, [whole])
     const words = (locale: Locale) => ({
       title: wordsFor(locale, "unitReceipts")(`roles.${role}`),
       body: wordsFor(locale, "unitReceipts")(`named.${role}`, { unit }),
       lines: [],
+      whole,
     })
     return accept(await tellPeople(tx, event, { key: `unit:${newId()}`, to: [participationId], words }, now))
   })

@@ -10,13 +10,14 @@ import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { enterAnswerIn } from "@/lib/core/notices/store/answer"
 import { noticeCopy } from "@/lib/core/notices/store/open"
 import { asksNoLonger, remindRows } from "@/lib/core/notices/store/remind"
-import { tellPeople } from "@/lib/core/notices/store/tell-people"
+import { type ToldWords, tellPeople } from "@/lib/core/notices/store/tell-people"
 import { lookAtPhone } from "@/lib/core/people/store/reveal"
 import { isOpen } from "@/lib/core/presence/rules/answer"
 import { answerFields } from "@/lib/core/presence/schema"
 import type { Actor } from "@/lib/kernel/actor"
 import { actorId, THE_PROGRAM } from "@/lib/kernel/actor"
 import { groupedBy } from "@/lib/kernel/grouped"
+import { toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
@@ -35,7 +36,7 @@ async function tellLiaisons(
   tx: Tx,
   event: EventHead,
   silent: readonly ReceiptRow[],
-  key: string,
+  whole: ToldWords["whole"],
   now: Date,
 ): Promise<void> {
   const liaisons = groupedBy(
@@ -53,8 +54,10 @@ async function tellLiaisons(
     title: wordsFor(locale, "unitReceipts")("silent", { count: namesFor(id).length }),
     body: silent[0]?.noticeTitle ?? "",
     lines: [listed(namesFor(id), locale)],
+    whole,
   })
-  await tellPeople(tx, event, { key, to: [...liaisons.keys()].filter((id) => namesFor(id).length > 0), words }, now)
+  const to = [...liaisons.keys()].filter((id) => namesFor(id).length > 0)
+  await tellPeople(tx, event, { key: `unit:${newId()}`, to, words }, now)
 }
 
 async function chaseIn(tx: Tx, event: EventHead, now: Date): Promise<void> {
@@ -86,7 +89,14 @@ async function chaseIn(tx: Tx, event: EventHead, now: Date): Promise<void> {
         { occasion: `${reminder.hours}h`, turn: 1 + ladder.filter(({ step }) => step === "remind").indexOf(reminder) },
         now,
       )
-    if (due.some(({ step }) => step === "liaison")) await tellLiaisons(tx, event, silent, `unit:${newId()}`, now)
+    if (due.some(({ step }) => step === "liaison"))
+      await tellLiaisons(
+        tx,
+        event,
+        silent,
+        { about: `silent ${id}`, until: answerBy ? toMinutes(answerBy) : undefined },
+        now,
+      )
     await tx.notice.update({ where: { id }, data: { chasedAt: now } })
     await writeAudit(tx, THE_PROGRAM, {
       eventId: event.id,

@@ -64,6 +64,7 @@ async function tell({ tx, event, now }: Writing, notices: Done["told"]): Promise
     title: wordsFor(locale, "lateChange")("atOnce.mailTitle"),
     body: "",
     lines: (byPerson.get(id) ?? []).map((line) => textIn(line.words, locale)),
+    about: byPerson.get(id)?.map(({ about }) => about),
   })
   return (await tellPeople(tx, event, { key: `change:${newId()}`, to: [...byPerson.keys()], words }, now)).toCall
 }

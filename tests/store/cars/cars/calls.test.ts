@@ -6,7 +6,7 @@ import { setDriverLink } from "@/lib/cars/car-accounts/store/driver-links"
 import { placeRide, withDelay } from "@/lib/cars/cars/rules/moves"
 import { tripsWith, unservedOn } from "@/lib/cars/cars/rules/rides"
 import { NO_CHANGE } from "@/lib/cars/cars/schema/trip"
-import { cancelRequest } from "@/lib/cars/cars/store/requests"
+import { cancelRequest, changeRequest } from "@/lib/cars/cars/store/requests"
 import { db, inTransaction } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
 import { recordFor, untoldFor } from "@/lib/workflows/by-hand/queries/list"
@@ -14,6 +14,7 @@ import { sayTo } from "@/lib/workflows/by-hand/rules/texts"
 import { accepted } from "@/tests/store/workflows/publishing/flow"
 import { at, type CarOffice, carOf, carOffice, ZONE } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
+import { newsOnHome } from "@/tests/support/home-news"
 
 freshDatabase()
 
@@ -143,4 +144,36 @@ test("news of a ride that is cancelled with its request ends with that ride", as
   accepted(await inTransaction((tx) => cancelRequest(tx, office.dispatcher, { requestId }, now)))
   expect(await toSay("崔毅", "11:05")).toMatch(/^[^\n]*派车已取消。$/)
   expect(await toSay("崔毅", "13:00")).toBe("")
+})
+
+test("of two changes within one minute, the driver's home and the list have only the second", async () => {
+  const day = "2027-04-16"
+  const { ride, read, carry, toSay } = morning(day)
+  const { id, requestId } = await ride(0, "15:00")
+  const now = new Date(+at(day, "06:00") + 20_000)
+  const change = { requestId, at: +at(day, "14:10") / 60_000 }
+  accepted(await inTransaction((tx) => changeRequest(tx, office.dispatcher, change, now)))
+  const plan = await read("06:00")
+  accepted(await carry(plan, withDelay(plan, id, 120)))
+  for (const said of [await toSay(DRIVER, "06:01"), await newsOnHome(DRIVER, at(day, "06:01"))])
+    expect(said).toMatch(/^(?!.*14:10).*16:10/s)
+})
+
+test.each([
+  ["2027-04-14", true],
+  ["2027-04-15", false],
+])("a rider who needs no message about a cancellation is no longer told of the car (%s)", async (day, hasLooked) => {
+  const { ride, toSay } = morning(day)
+  const { requestId } = await ride(0, "15:00")
+  const now = at(day, "07:00")
+  if (hasLooked) expect(await newsOnHome("崔毅", now)).toContain("已派车")
+  const untold = [office.leaderIds[0]]
+  accepted(await inTransaction((tx) => cancelRequest(tx, office.dispatcher, { requestId, untold }, now)))
+  expect(await toSay("崔毅", "07:01")).toBe("")
+  const record = (await recordFor(office.dispatcher, now)).flatMap(({ rest }) => rest)
+  expect(
+    record.filter(({ how }) => how === null),
+    "nobody counts as missed",
+  ).toEqual([])
+  expect(await newsOnHome("崔毅", now)).toBe("")
 })

@@ -19,6 +19,7 @@ import { at } from "@/tests/store/workflows/publishing/session"
 import { freshDatabase } from "@/tests/support/database"
 import { recountRoster } from "@/tests/support/duty-year"
 import { filesAgree } from "@/tests/support/file-agrees"
+import { newsOnHome } from "@/tests/support/home-news"
 import { EVE, sessionOnDuty, toldByMail } from "../run-sheet/session"
 
 freshDatabase({ forEachTest: true })
@@ -130,4 +131,16 @@ test("an alarm and a request to swap are no longer passed on once they are settl
   expect.soft(await untold()).toEqual(["逾时未接班", "逾时未接班"])
   await take((await shiftsOf(event)).find(({ role }) => role === "leader") as Shift)
   expect(await untold()).toEqual([])
+})
+
+test("a request to swap that its reader has seen leaves their home once it is answered", async () => {
+  const { event, eventId, byLink, first } = await sessionOnDuty()
+  const other = swapChoices(await dutyFactsOf(event), first, 0).at(-1) as Shift
+  const { name } = await db().person.findFirstOrThrow({ where: { participations: { some: { id: first.holderId } } } })
+  const swap = { eventId, shiftId: other.id, otherId: first.id, answer: "no" } as const
+  await db().handMessage.deleteMany()
+  accepted(await askSwap(byLink(other.holderId), swap, EVE))
+  expect(await newsOnHome(name, EVE)).toContain("换班申请待答复")
+  accepted(await answerSwap(byLink(first.holderId), swap, EVE))
+  expect(await newsOnHome(name, EVE)).toBe("")
 })
