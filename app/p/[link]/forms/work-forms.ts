@@ -80,7 +80,7 @@ const replyForm = <Input>(
 /** A unit's own link sends these too. */
 export const REPLY_FORMS = {
   "unit-reply": replyForm("unit_reply", replyLine, (actor, line, now) =>
-    takeReplies(actor, { eventId: actor.eventId, lines: [line] }, now),
+    takeReplies(actor, { eventId: actor.eventId, lines: [line], isTyped: true }, now),
   ),
   "unit-replies": replyForm("unit_replies", z.object({ lines: z.string() }), async (actor, { lines }, now) => {
     const input = readInput(repliesInput, { eventId: actor.eventId, lines: parsed(lines) })

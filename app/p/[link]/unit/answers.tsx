@@ -14,7 +14,7 @@ import { wordsFor } from "@/lib/platform/messages"
 import { reportFormat } from "@/lib/session/documents/schema/report"
 import { previewUpload } from "@/lib/session/unit-receipts/queries/import"
 import { openNoticesOf } from "@/lib/session/unit-receipts/queries/open-notices"
-import { occasionFor, replyMarksOf } from "@/lib/session/unit-receipts/queries/unit-page"
+import { awaitsConfirming, occasionFor, replyMarksOf } from "@/lib/session/unit-receipts/queries/unit-page"
 import { answerableBy, headPageData } from "@/lib/session/unit-receipts/queries/units"
 import { printReceipt } from "@/lib/session/unit-receipts/store/replies"
 import { OccasionCard } from "./occasion-card"
@@ -47,11 +47,11 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
     ) : null
   if (!own) return actor.kind === "delegate" ? linkPage({ ...frame, title: words.t("forUnit") }, headPart) : gonePage()
   const { event, members } = own
-  const [occasion, marks] = await Promise.all([occasionFor(event, members), replyMarksOf(members)])
+  const [occasion, marks] = await Promise.all([occasionFor(event, members, clock.now()), replyMarksOf(members)])
   const title = listed(own.units, words.locale)
   if (occasion.isCalledOff) return linkPage({ ...frame, title }, <OccasionCard {...{ words, occasion }} />)
   const member = members.find(({ id }) => id === search.get("person"))
-  if (member)
+  if (member && !occasion.isOver)
     return linkPage(
       { ...frame, title: member.name, back: { href: at.page } },
       <>
@@ -62,7 +62,7 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
         />
       </>,
     )
-  const hasMoved = [...marks.values()].some(({ isBeforeMove }) => isBeforeMove)
+  const hasMoved = members.some((other) => awaitsConfirming(other, marks))
   return linkPage(
     { ...frame, title },
     <>
@@ -71,7 +71,7 @@ export async function unitPage(at: UnitReader, request: Request): Promise<Respon
       {(await openNoticesOf(eventId, members, clock.now())).map((notice) => (
         <NoticeReplyForm key={notice.id} {...{ at, words, notice }} />
       ))}
-      <MemberList {...{ at, words, members, marks }} hasFiles={mayTakeFiles(actor)} />
+      {occasion.isOver ? null : <MemberList {...{ at, words, members, marks }} hasFiles={mayTakeFiles(actor)} />}
     </>,
   )
 }

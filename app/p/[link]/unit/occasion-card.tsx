@@ -10,8 +10,8 @@ type Props = { words: OwnWords; occasion: Occasion; hasMoved?: boolean }
 
 /** What the unit answers about. */
 export function OccasionCard({ words: { t, locale }, occasion, hasMoved }: Props) {
-  const { event, isCalledOff, hours, places, notice } = occasion
-  const warning = isCalledOff ? "calledOff" : hasMoved ? "moved" : null
+  const { event, isCalledOff, isOver, hours, places, notice } = occasion
+  const warning = isCalledOff ? "calledOff" : isOver ? "over" : hasMoved ? "moved" : null
   return (
     <section className={CARD}>
       <h2 className="m-0 font-semibold text-[1em]">{event.title}</h2>

@@ -14,7 +14,7 @@ import { ANSWERS } from "@/lib/core/presence/schema"
 import { LIST_ENDINGS } from "@/lib/kernel/sheets/list-files"
 import { wordsFor } from "@/lib/platform/messages"
 import type { OpenNotice } from "@/lib/session/unit-receipts/queries/open-notices"
-import type { Occasion, ReplyMarks } from "@/lib/session/unit-receipts/queries/unit-page"
+import { awaitsConfirming, type Occasion, type ReplyMarks } from "@/lib/session/unit-receipts/queries/unit-page"
 import type { headPageData } from "@/lib/session/unit-receipts/queries/units"
 import { needsOfReply, replyText, unitTotals } from "@/lib/session/unit-receipts/rules/replies"
 import type { ReplyLine, UnitMember } from "@/lib/session/unit-receipts/schema"
@@ -130,7 +130,7 @@ export function MemberList({
 }: Props & { members: readonly UnitMember[]; marks: ReplyMarks; hasFiles: boolean }) {
   const t = wordsFor(words.locale, "unitReceipts")
   const silent = members
-    .filter(({ id, standing }) => standing === "unanswered" || (standing === "attends" && marks.get(id)?.isBeforeMove))
+    .filter((member) => member.standing === "unanswered" || awaitsConfirming(member, marks))
     .slice(0, 500)
   const detailsOf = ({ id, post, reply, disputed }: UnitMember): string => {
     const { isBeforeMove, refusal } = marks.get(id) ?? {}
@@ -173,7 +173,7 @@ export function MemberList({
               tone={
                 member.disputed
                   ? "seal"
-                  : isOpen(member.standing) || marks.get(member.id)?.isBeforeMove
+                  : isOpen(member.standing) || awaitsConfirming(member, marks)
                     ? "amber"
                     : "neutral"
               }

@@ -1,3 +1,4 @@
+import { dayOf } from "@/lib/kernel/zoned"
 import { db, PREPARED, type Tx } from "@/lib/platform/db"
 
 /** The closed meetings of an event. `isAdjourned`: it has no other meeting that takes place at a time. */
@@ -17,6 +18,19 @@ export async function closedIn(eventIds: readonly string[], tx: Tx = db()): Prom
 /** `closedIn` for one event. */
 export const closedOf = async (eventId: string, tx: Tx = db()): Promise<Closed> =>
   (await closedIn([eventId], tx))(eventId)
+
+/** Whether it is too late to say that one comes to the event, or to this meeting of it. Callers check permissions. */
+export async function isPastReplies(
+  eventId: string,
+  meetingId: string | null,
+  now: Date,
+  tx: Tx = db(),
+): Promise<boolean> {
+  const { closedIds, isAdjourned } = await closedOf(eventId, tx)
+  if (isAdjourned || closedIds.includes(meetingId ?? "")) return true
+  const event = await tx.event.findUnique({ where: { id: eventId }, select: { kind: true, endsOn: true, zone: true } })
+  return event !== null && event.kind !== "office" && event.endsOn < dayOf(now, event.zone)
+}
 
 type PublishedFor = { readonly meetingId: string; readonly participationId: string }
 

@@ -7,9 +7,15 @@ const changedSince = (codes: readonly string[], upTo: Prisma.Sql): Prisma.Sql =>
     AND coalesce(later.number > said."seenVersion", later."publishedAt" > said."saidAt")
     AND (${Prisma.raw(codes.map((code) => `own.changes @> '[{"code": "${code}"}]'`).join(" OR "))}))`
 
-/** SQL condition: `said` promises to come to a small meeting at a time that notice `n` has replaced. */
-const IS_FOR_OLD_TIME = Prisma.sql`CASE WHEN said.answer = 'ATTEND' AND (SELECT kind = 'meeting' FROM "Event" WHERE id = n."eventId")
-  THEN ${changedSince(["time_changed"], Prisma.sql`(SELECT number FROM "PlanVersion" WHERE id = n."versionId")`)} ELSE false END`
+/** SQL condition: `said` promises to come to a small meeting at a time that has been replaced, in a version `upTo` that number. */
+export const isForOldTime = (eventId: Prisma.Sql, upTo: Prisma.Sql = Prisma.sql`later.number`): Prisma.Sql =>
+  Prisma.sql`CASE WHEN said.answer = 'ATTEND' AND (SELECT kind = 'meeting' FROM "Event" WHERE id = ${eventId})
+  THEN ${changedSince(["time_changed"], upTo)} ELSE false END`
+
+const IS_FOR_OLD_TIME = isForOldTime(
+  Prisma.sql`n."eventId"`,
+  Prisma.sql`(SELECT number FROM "PlanVersion" WHERE id = n."versionId")`,
+)
 
 /**
  * SQL condition: `said` is what the recipient `r` of notice `n` answered. One answer serves all notices that ask about the

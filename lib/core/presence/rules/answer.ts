@@ -24,7 +24,7 @@ export type FieldsRefusal =
   | { readonly code: "leave_needs_reason" }
   | { readonly code: "substitute_needs_name" }
   | { readonly code: "deputies_attend_in_person" }
-export type AnswerRefusal = FieldsRefusal | { readonly code: "settled_by_mandate" | "called_off" }
+export type AnswerRefusal = FieldsRefusal | { readonly code: "settled_by_mandate" | "called_off" | "replies_closed" }
 
 export type GivenReceipt = Receipt & { answer: GivenAnswer }
 

@@ -1,10 +1,10 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { absenceListener } from "@/lib/core/contracts/absences"
-import { isCalledOff } from "@/lib/core/events/queries/closed"
+import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
 import { raiseDraft } from "@/lib/core/events/store/draft"
 import { removeSubstitute } from "@/lib/core/people/store/substitute"
 import type { Presence } from "@/lib/generated/prisma/client"
-import { type Actor, actorId } from "@/lib/kernel/actor"
+import { type Actor, actorId, isLinkHolder } from "@/lib/kernel/actor"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
@@ -56,6 +56,9 @@ export async function sayPresence(
 ): Promise<Outcome<Answered, AnswerRefusal>> {
   const { about } = input
   if (about.noticeId === null && (await isCalledOff(person.eventId, tx))) return refuse({ code: "called_off" })
+  // The office may still enter what it was told in time.
+  if (about.noticeId === null && isLinkHolder(actor) && (await isPastReplies(person.eventId, about.meetingId, now, tx)))
+    return refuse({ code: "replies_closed" })
   if (about.noticeId === null && (await isSettledByMandate(tx, person.id, scopeOf(columnsOf(about)), now)))
     return refuse({ code: "settled_by_mandate" })
   return writeAnswer(tx, actor, person, input, now)
@@ -131,8 +134,12 @@ export async function awaitAgain(
 ): Promise<string> {
   await end(tx, actor, person.eventId, row, now)
   const about = pick(row, ["participationId", "meetingId", "from", "to", "answer", "reason", "endorsedBy"])
+  const substitute = pick(row, ["substituteName", "substitutePost", "substitutePhone"])
   const by = pick(row, ["saidAt", "saidById", "saidByName", "seenVersion"])
-  const { id } = await tx.presence.create({ data: { ...about, ...by, decision: "PENDING" }, select: { id: true } })
+  const { id } = await tx.presence.create({
+    data: { ...about, ...substitute, ...by, decision: "PENDING" },
+    select: { id: true },
+  })
   await tx.unitReply.updateMany({ where: { participationId: person.id, presenceId: row.id }, data: { presenceId: id } })
   await writeAudit(tx, actor, {
     eventId: person.eventId,
@@ -156,10 +163,10 @@ async function end(tx: Tx, actor: Actor, eventId: string, row: Row, now: Date): 
   if (row.substituteId !== null) await removeSubstitute(tx, row.substituteId)
 }
 
-/** Runs `work`, for which this person has no approved leave. Afterwards their answers are as before. */
+/** Runs `work`, for which this person has no approved absence. Afterwards their answers are as before. */
 export async function supposeBack<T>(tx: Tx, participationId: string, now: Date, work: () => Promise<T>): Promise<T> {
   const setAside = await tx.presence.updateManyAndReturn({
-    where: { participationId, answer: "LEAVE", decision: "APPROVED", endedAt: null },
+    where: { participationId, decision: "APPROVED", endedAt: null },
     data: { endedAt: now },
     select: { id: true },
   })

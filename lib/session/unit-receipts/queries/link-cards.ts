@@ -16,7 +16,7 @@ export async function linkCards(link: OpenedLink, { locale, now }: LinkVisit): P
     if (endsOn < dayOf(now, zone)) continue
     const members = await membersOfLink(link, event)
     const path = `/${id}`
-    const toDo = (await owedFor(id, members)).map(({ what, count }) => ({
+    const toDo = (await owedFor(id, members, now)).map(({ what, count }) => ({
       text: `${title} · ${t(`personLines.${what}`, { count })}`,
       path,
     }))

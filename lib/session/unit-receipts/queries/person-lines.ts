@@ -2,6 +2,7 @@ import { z } from "zod"
 import { OWN_ROLES } from "@/lib/core/accounts/queries/own-roles"
 import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
+import { fromMinutes } from "@/lib/kernel/interval"
 import { owedFor } from "./to-do"
 import { headPageData, ofLiaison } from "./units"
 
@@ -13,9 +14,9 @@ export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   WHERE ${OWN_ROLES.unit} AND e."endsOn" >= to_char(${now}::timestamptz AT TIME ZONE e.zone, 'YYYY-MM-DD')
     AND EXISTS (SELECT FROM "Notice" WHERE "eventId" = e.id AND "wantsAnswer")`
 
-export const lines: PersonLines["lines"] = async (found, { eventId, participationId }) => {
+export const lines: PersonLines["lines"] = async (found, { eventId, participationId, now }) => {
   if (z.array(z.unknown()).parse(found).length === 0) return []
-  const owed = await owedFor(eventId, (await ofLiaison(eventId, participationId))?.members ?? [])
+  const owed = await owedFor(eventId, (await ofLiaison(eventId, participationId))?.members ?? [], fromMinutes(now))
   const toEndorse = (await headPageData({ eventId, participationId }))?.requests.length ?? 0
   return [...owed, { what: "toEndorse", count: toEndorse }]
     .filter(({ count }) => count > 0)

@@ -1,4 +1,4 @@
-import { isCalledOff } from "@/lib/core/events/queries/closed"
+import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
 import { type EventHead, isSmallMeeting } from "@/lib/core/events/schema"
 import { beforeMove } from "@/lib/core/notices/queries/said-about"
 import { db, type Tx } from "@/lib/platform/db"
@@ -9,6 +9,10 @@ import type { UnitMember } from "../schema"
 /** What has become of an answer that is the unit's word. `refusal`: the office's reason; null unless it was refused. */
 type ReplyMark = { readonly id: string; readonly isBeforeMove: boolean; readonly refusal: string | null }
 export type ReplyMarks = ReadonlyMap<string, ReplyMark>
+
+/** Leave and a substitute hold for the new time and place too, but a yes is given again. */
+export const awaitsConfirming = ({ id, standing }: UnitMember, marks: ReplyMarks): boolean =>
+  (standing === "attends" || standing === "unanswered") && marks.get(id)?.isBeforeMove === true
 
 /** The marks of these members, by their id. An answer of their own has none. Callers check permissions. */
 export async function replyMarksOf(members: readonly UnitMember[], tx: Tx = db()): Promise<ReplyMarks> {
@@ -24,11 +28,11 @@ export async function replyMarksOf(members: readonly UnitMember[], tx: Tx = db()
 }
 
 /** What a unit answers about: the published hours and places of its people, and the latest notice that asks them. Callers check permissions. */
-export async function occasionFor(event: EventHead, members: readonly UnitMember[]) {
+export async function occasionFor(event: EventHead, members: readonly UnitMember[], now: Date) {
   const ids = members.map(({ id }) => id)
   const eventId = event.id
   const isSmall = isSmallMeeting(event)
-  const [published, notice, isOff, hotels, sittings] = await Promise.all([
+  const [published, notice, isOff, isOver, hotels, sittings] = await Promise.all([
     latestPublished(db(), eventId),
     db().notice.findFirst({
       where: { eventId, wantsAnswer: true, asksAbout: "EVENT", recipients: { some: { participationId: { in: ids } } } },
@@ -36,6 +40,7 @@ export async function occasionFor(event: EventHead, members: readonly UnitMember
       orderBy: { id: "desc" },
     }),
     isCalledOff(eventId),
+    isPastReplies(eventId, null, now),
     db().hotel.count({ where: { eventId } }),
     db().sitting.count({ where: { eventId } }),
   ])
@@ -52,7 +57,8 @@ export async function occasionFor(event: EventHead, members: readonly UnitMember
   return {
     event,
     isCalledOff: isOff,
-    notice: isOff ? null : notice,
+    isOver,
+    notice: isOff || isOver ? null : notice,
     hours: times.length > 0 ? { from: new Date(Math.min(...times)), to: new Date(Math.max(...times)) } : null,
     places: [...new Set(places)].filter(Boolean),
     // A session asks for receipts before it has booked either.

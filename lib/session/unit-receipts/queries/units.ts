@@ -5,18 +5,17 @@ import { type KeptColumns, keptColumns } from "@/lib/core/imports/schema/kept"
 import { awaitingHeads } from "@/lib/core/leave/queries/marks"
 import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { maySendNotices } from "@/lib/core/notices/policy"
-import { saidAbout } from "@/lib/core/notices/queries/said-about"
+import { isForOldTime, saidAbout } from "@/lib/core/notices/queries/said-about"
 import { participantsOf } from "@/lib/core/people/queries/participants"
 import { TAKEN_OFF } from "@/lib/core/people/queries/taken-off"
 import { isHead } from "@/lib/core/people/rules/heads"
 import { barredAbsences } from "@/lib/core/presence/queries/bars"
-import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor, DelegateActor, LinkActor } from "@/lib/kernel/actor"
 import { isLinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
 import type { Tx } from "@/lib/platform/db"
 import { db } from "@/lib/platform/db"
-import { unitMembers } from "../rules/members"
+import { type AnswerRow, unitMembers } from "../rules/members"
 import { type WaitingReplies, waitingReplies } from "../rules/waiting"
 import type { UnitMember } from "../schema"
 
@@ -28,10 +27,12 @@ export async function unitMembersOf(eventId: string, tx: Tx = db(), only?: strin
   const [people, replies, answers, barred, takenOff] = await Promise.all([
     participantsOf(eventId, tx, only),
     tx.unitReply.findMany({ where: { participation } }),
-    tx.presence.findMany({
-      where: { participation, ...WHOLE_EVENT, noticeId: null, endedAt: null },
-      select: { id: true, participationId: true, answer: true, decision: true, substituteName: true },
-    }),
+    tx.$queryRaw<AnswerRow[]>`
+      SELECT said.id, said."participationId", said.answer::text, said.decision::text, said."substituteName",
+        ${isForOldTime(Prisma.sql`${eventId}`)} AS "isForOldTime"
+      FROM "Presence" said JOIN "Participation" place ON place.id = said."participationId"
+      WHERE place."eventId" = ${eventId} AND ${only ? Prisma.sql`place.id = ANY(${only})` : Prisma.sql`true`}
+        AND num_nonnulls(said."meetingId", said."from", said."to", said."noticeId", said."endedAt") = 0`,
     barredAbsences({ eventIds: [eventId] }, tx),
     tx.participation.findMany({
       where: { eventId, ...TAKEN_OFF },

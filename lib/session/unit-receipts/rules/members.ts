@@ -9,7 +9,11 @@ type ReplyRow = Record<"participationId" | "authorName" | "presenceId" | "yields
   content: unknown
   adopted: boolean
 }
-type AnswerRow = Pick<Said, "participationId" | "answer" | "decision" | "substituteName"> & { id: string }
+/** `isForOldTime`: a yes that no longer counts as an answer. */
+export type AnswerRow = Pick<Said, "participationId" | "answer" | "decision" | "substituteName"> & {
+  id: string
+  isForOldTime?: boolean
+}
 
 /** Those of these people whom a unit can answer for, with its stored reply and their own answer about the whole event. */
 export function unitMembers(
@@ -34,7 +38,7 @@ export function unitMembers(
         disputed,
         units: unitsOfPerson(person),
         presenceId: own?.id ?? "",
-        standing: own ? receiptStateOf(own) : "unanswered",
+        standing: own && !own.isForOldTime ? receiptStateOf(own) : "unanswered",
       }
     })
 }

@@ -13,6 +13,13 @@ export const unitsOfPerson = ({ category, groupName, unit, standsForId }: Partic
 export const answersAgree = (a: Pick<AnswerFields, "answer" | "substituteName">, b: typeof a): boolean =>
   a.answer === b.answer && (a.answer !== "SUBSTITUTE" || a.substituteName === b.substituteName)
 
+type Typed = Pick<AnswerFields, "answer" | "reason" | "substituteName">
+
+/** 出席 beside a reason or a substitute that was typed just now. A form keeps those of the answer `before`. */
+export const contradictsAttending = (typed: Typed, before: Typed | null): boolean =>
+  typed.answer === "ATTEND" &&
+  (["reason", "substituteName"] as const).some((field) => typed[field] !== "" && typed[field] !== before?.[field])
+
 export const REPLY_NEEDS = ["arrival", "plate", "diet", "wheelchair", ...COUNTED_FIELDS, "remark"] as const
 
 /** What a reply asks the office to arrange. */

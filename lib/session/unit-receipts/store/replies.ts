@@ -1,7 +1,7 @@
 import type { z } from "zod"
 import { writeAudit, writeAudits } from "@/lib/core/audit/store"
 import { mayRunEvent } from "@/lib/core/events/policy"
-import { isCalledOff } from "@/lib/core/events/queries/closed"
+import { isCalledOff, isPastReplies } from "@/lib/core/events/queries/closed"
 import { inEventAs } from "@/lib/core/events/store/lock"
 import { updateKept } from "@/lib/core/imports/rules/kept"
 import { KEPT_LIMITS, keptColumns } from "@/lib/core/imports/schema/kept"
@@ -12,7 +12,7 @@ import { WHOLE_EVENT } from "@/lib/core/presence/rules/scope"
 import type { AnswerFields } from "@/lib/core/presence/schema"
 import type { About } from "@/lib/core/presence/store/say"
 import { lockPresence, sayPresence } from "@/lib/core/presence/store/say"
-import { type Actor, THE_PROGRAM } from "@/lib/kernel/actor"
+import { type Actor, isLinkHolder, THE_PROGRAM } from "@/lib/kernel/actor"
 import { listed } from "@/lib/kernel/listed"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
@@ -29,7 +29,7 @@ import { workerIn } from "@/lib/session/tasks/store/worker"
 import { openNoticesOf } from "../queries/open-notices"
 import { replyMarksOf } from "../queries/unit-page"
 import { answerableBy, keptOfReplies, unitMembersOf, waitingRepliesOf } from "../queries/units"
-import { memberSeen, needsOfReply } from "../rules/replies"
+import { contradictsAttending, memberSeen, needsOfReply } from "../rules/replies"
 import { replyTable } from "../rules/sheet"
 import {
   type adoptRepliesInput,
@@ -61,16 +61,20 @@ async function sayForMember(
     : refuse({ code: "no_such_person" })
 }
 
+/** `isTyped`: in the form of one person. */
+type Replies = z.output<typeof repliesInput> & { readonly isTyped?: boolean }
+
 /** `takeReplies` in a transaction that has locked the event. */
 export async function writeReplies(
   tx: Tx,
   actor: Actor,
-  { eventId, lines }: z.output<typeof repliesInput>,
+  { eventId, lines, isTyped }: Replies,
   now: Date,
 ): Promise<Outcome<number>> {
   const found = await answerableBy(actor, eventId, tx)
   if (!found) return refuse({ code: "not_allowed" })
   if (await isCalledOff(eventId, tx)) return refuse({ code: "called_off" })
+  if (isLinkHolder(actor) && (await isPastReplies(eventId, null, now, tx))) return refuse({ code: "replies_closed" })
   const marks = await replyMarksOf(found.members, tx)
   for (const { participationId, keptColumns: further = [], ...content } of lines) {
     const member = found.members.find(({ id }) => id === participationId)
@@ -78,10 +82,11 @@ export async function writeReplies(
     const sound = decideAnswer(null, content, member.category, found.gathering)
     if (!sound.ok) return sound
     const { reply } = member
+    if (isTyped && contradictsAttending(content, reply)) return refuse({ code: "attends_with_reason", input: "answer" })
     // The same file sent again asks for nothing again, also after a refusal. After a move it is the answer to that.
     const isRepeated =
       reply &&
-      member.presenceId !== "" &&
+      member.standing !== "unanswered" &&
       isSame(unitReply.parse(reply), content) &&
       !marks.get(member.id)?.isBeforeMove
     const stored = further.length > 0 ? await tx.unitReply.findUnique({ where: { participationId } }) : null
@@ -89,7 +94,7 @@ export async function writeReplies(
     const keeps = changes.length > 0 ? { keptColumns: kept.slice(0, KEPT_LIMITS.columns) } : null
     if (isRepeated && !keeps) continue
     const receipt =
-      !isRepeated && (member.presenceId === "" || member.presenceId === reply?.presenceId)
+      !isRepeated && (member.standing === "unanswered" || member.presenceId === reply?.presenceId)
         ? await sayForMember(tx, actor, eventId, participationId, { about: aboutEvent, fields: content }, now)
         : null
     if (receipt && !receipt.ok) return receipt
@@ -120,9 +125,9 @@ export async function writeReplies(
 
 /**
  * Takes a unit's receipt, all lines or none. It becomes the answer of those who have given none themselves; an answer of their own
- * is never overwritten. Refusals: not_allowed, called_off, no_such_person, and those of `decideAnswer` and `lockForDay`.
+ * is never overwritten. Refusals: not_allowed, called_off, replies_closed, attends_with_reason, no_such_person, and those of `decideAnswer` and `lockForDay`.
  */
-export const takeReplies = (actor: Actor, input: z.output<typeof repliesInput>, now: Date) =>
+export const takeReplies = (actor: Actor, input: Replies, now: Date) =>
   inTransaction<Outcome<number>>(async (tx) => {
     const worker = await lockFor(tx, actor, input.eventId)
     return worker.ok ? writeReplies(tx, actor, input, now) : worker
@@ -240,6 +245,7 @@ export const replyToNotice = (
     const notice = (await openNoticesOf(eventId, found.members, now, tx)).find(({ id }) => id === noticeId)
     const people = notice?.silent.filter(({ id }) => participationId === "all" || id === participationId) ?? []
     if (!notice || people.length === 0) return refuse({ code: "changed_meanwhile" })
+    if (contradictsAttending(fields, null)) return refuse({ code: "attends_with_reason", input: "answer" })
     if (people.length > 1 && fields.answer === "SUBSTITUTE") return refuse({ code: "substitute_for_one" })
     for (const { id } of people) {
       const receipt = await sayForMember(tx, actor, eventId, id, { about: aboutOfNotice(notice), fields }, now)

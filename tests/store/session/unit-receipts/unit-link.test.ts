@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from "vitest"
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest"
 import { homeAnswer } from "@/app/_link/home/kept-page"
 import { takeForm } from "@/app/p/[link]/forms/take-form"
 import { GET as liaisonPage } from "@/app/p/[link]/unit/route"
@@ -7,10 +7,11 @@ import { issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { currentEvents } from "@/lib/core/events/queries/current"
 import { waiting } from "@/lib/core/leave/queries/waiting"
 import { decidePresence } from "@/lib/core/leave/store/decide"
+import { askLeave } from "@/lib/core/leave/store/request"
 import { noticeBoard } from "@/lib/core/notices/queries/notices"
 import { receiptRows } from "@/lib/core/notices/queries/receipts"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
-import { answerFields } from "@/lib/core/presence/schema"
+import { answerFields, leaveFields } from "@/lib/core/presence/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
@@ -25,6 +26,7 @@ import { holdMeeting } from "@/lib/workflows/small-meetings/store/hold"
 import { addRoom } from "@/lib/workflows/small-meetings/store/office"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { freshDatabase } from "@/tests/support/database"
+import { newsOnHome } from "@/tests/support/home-news"
 import { makeUser } from "@/tests/support/users"
 
 vi.hoisted(() => vi.resetModules())
@@ -75,6 +77,7 @@ async function meetingWith(unit: string, day: string) {
     )
   return {
     eventId,
+    meetingId,
     rowOf,
     page: (search = "") => unitRoute.GET(new Request(url + search), context),
     home: async (search = "") => textOf(await homeAnswer(path, new Request(`http://localhost${path}${search}`))),
@@ -106,7 +109,9 @@ test("the directory's contact reads the notice and answers for the unit's people
   const form = await textOf(await page(`?person=${(await rowOf("王甲")).participationId}`))
   expect(form).toMatch(/公路座谈会.*受托人/s)
   expect(form).not.toMatch(/住宿|饮食/)
-  expect(await say("王甲", { answer: "ATTEND", reason: "出差" })).toContain("said=noted")
+  expect.soft(await say("王甲", { answer: "ATTEND", reason: "出差" })).toContain("refused=attends_with_reason")
+  expect(await say("王甲", { answer: "LEAVE", reason: "出差" })).toContain("said=noted")
+  expect(await say("王甲", { answer: "ATTEND", reason: "出差" }), "kept from before").toContain("said=noted")
   expect(await say("外人", { answer: "ATTEND" })).toContain("refused=no_such_person")
   expect(await textOf(await page())).toMatch(/王甲\W*出席\s+李乙/)
 
@@ -170,4 +175,64 @@ test("a cancelled meeting reads as cancelled on the unit's link, and takes nobod
   for (const tab of ["", "?tab=schedule"]) expect(await home(tab)).toMatch(/^(?!.*尚未回执).*公路座谈会.*已取消/s)
   expect(await (await page()).text()).toMatch(/^(?!.*<form).*已取消/s)
   expect(await say("王甲", { answer: "ATTEND" })).toContain("refused=called_off")
+})
+
+test("whoever is no longer a unit's liaison is not told that they are", async () => {
+  const { appoint } = await meetingWith("商务局", "2027-03-16")
+  await db().handMessage.deleteMany()
+  await appoint("王甲")
+  expect(await newsOnHome("王甲", NOW)).toContain("商务局")
+  await appoint("李乙")
+  expect(await newsOnHome("王甲", NOW)).toBe("")
+})
+
+test("a second decision about leave replaces the first on the list of calls", async () => {
+  const { say, rowOf } = await meetingWith("民政局", "2027-03-17")
+  await say("王甲", { answer: "LEAVE", reason: "出差" })
+  const { participationId } = await rowOf("王甲")
+  const { id } = await db().presence.findFirstOrThrow({ where: { participationId } })
+  accepted(await decidePresence(admin, id, { decision: "APPROVED", note: "" }, NOW))
+  accepted(await decidePresence(admin, id, { decision: "REFUSED", note: "人数不足" }, new Date(+NOW + 1000)))
+  const told = await db().handMessage.findMany({ where: { participationId, kind: "decision" } })
+  expect(told.map(({ words }) => words.body)).toEqual([expect.stringContaining("人数不足")])
+})
+
+test("after a change of time the unit counts as the clerk does, and its button settles all that its home asks for", async () => {
+  const { page, home, say, rowOf, move } = await meetingWith("财政局", "2027-03-18")
+  await say("王甲", { answer: "ATTEND" })
+  await say("李乙", { answer: "SUBSTITUTE", substituteName: "石磊", substitutePost: "副局长" })
+  const { id } = await db().presence.findFirstOrThrow({ where: { substituteName: "石磊", endedAt: null } })
+  accepted(await decidePresence(admin, id, { decision: "APPROVED", note: "" }, NOW))
+  await move({ from: "14:00", to: "16:00" })
+  expect.soft(await textOf(await page())).toMatch(/出席 1，.*未回执 1.*其余 1 人均出席/s)
+  expect.soft(await home()).toMatch(/^(?!.*2 人).*已变更.*1 人/s)
+  await say("王甲", { answer: "ATTEND" })
+  expect([await home(), await textOf(await page())].join()).not.toContain("已变更")
+  expect((await rowOf("王甲")).standing).toBe("attends")
+})
+
+test("a unit answers for somebody whose own yes was to the old time", async () => {
+  const { page, say, rowOf, move } = await meetingWith("审计局", "2027-03-19")
+  accepted(await enterAnswer(admin, (await rowOf("王甲")).recipientId, answerFields.parse({ answer: "ATTEND" }), NOW))
+  await move({ from: "14:00", to: "16:00" })
+  expect.soft(await textOf(await page())).toContain("其余 2 人均出席")
+  await say("王甲", { answer: "ATTEND" })
+  expect((await rowOf("王甲")).standing).toBe("attends")
+})
+
+test.each([
+  ["closed", "统计局", "2027-03-22"],
+  ["past", "司法局", "2027-03-23"],
+])("a meeting that is %s asks a unit for nothing, and takes no reply", async (how, unit, day) => {
+  const { eventId, meetingId, page, home, say, rowOf } = await meetingWith(unit, day)
+  if (how === "closed") await db().meetingState.create({ data: { eventId, meetingId, phase: "closed", since: NOW } })
+  else vi.spyOn(clock, "now").mockReturnValue(new Date("2027-03-25T01:00:00Z"))
+  onTestFinished(() => void vi.spyOn(clock, "now").mockReturnValue(NOW))
+  expect.soft(await home()).not.toContain("尚未回执")
+  expect.soft(await (await page()).text()).toMatch(/^(?!.*<form).*已结束/s)
+  expect.soft(await say("王甲", { answer: "LEAVE", reason: "出差" })).toContain("refused=replies_closed")
+  const { participationId } = await rowOf("外人")
+  const delegate = { kind: "delegate", eventId, participationId, name: "外人" } as const
+  const asked = await askLeave(delegate, leaveFields.parse({ scope: "event", reason: "出差" }), 1, clock.now())
+  expect(codeOf(asked)).toBe("replies_closed")
 })
