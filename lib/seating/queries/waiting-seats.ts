@@ -3,9 +3,10 @@ import { mayRunEvent } from "@/lib/core/events/policy"
 import { eventIn, goesOn, idsWhere } from "@/lib/core/events/queries/current"
 import { presenceOfPeople } from "@/lib/core/presence/queries/presence"
 import { absentOf } from "@/lib/core/presence/rules/at-meeting"
-import { type PresenceScope, partOfSpan } from "@/lib/core/presence/rules/scope"
+import { type PresenceScope, partOfSpan, scopeOf } from "@/lib/core/presence/rules/scope"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { listed } from "@/lib/kernel/listed"
+import { isSame } from "@/lib/kernel/same"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -35,6 +36,9 @@ export const seatsToClear: Waiting = async ({ actor, now, locale, events }) => {
   if (seated.length === 0) return []
   const byPerson = groupedBy(seated, ({ who }) => who)
   const presenceOf = await presenceOfPeople([...byPerson.keys()])
+  const substituted = await db().presence.findMany({
+    where: { participationId: { in: [...byPerson.keys()] }, substituteId: { not: null }, endedAt: null },
+  })
   const t = wordsFor(locale, "seating")
   return [...byPerson].flatMap(([who, seats]): WaitingItem[] => {
     const { presence } = presenceOf(who)
@@ -44,6 +48,7 @@ export const seatsToClear: Waiting = async ({ actor, now, locale, events }) => {
     const { eventId, name, startsAt, away } = first
     const what = away.standing === "substituted" ? "substitute" : "leave"
     const scope = scopeParameter(away.scope, eventIn(events, eventId).zone, first.meetingId)
+    const request = substituted.find((row) => row.participationId === who && isSame(scopeOf(row), away.scope))
     return [
       {
         code: "seat_to_clear",
@@ -55,7 +60,7 @@ export const seatsToClear: Waiting = async ({ actor, now, locale, events }) => {
           missed.map(({ title }) => title),
           locale,
         ),
-        href: `/events/${eventId}/change?${new URLSearchParams({ what, who, scope })}`,
+        href: `/events/${eventId}/change?${new URLSearchParams({ what, who, scope, ...(request && { requestId: request.id }) })}`,
         button: t("waiting.buttons.seat_to_clear"),
         marks: "seating",
         eventId,

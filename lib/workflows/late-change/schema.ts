@@ -24,6 +24,8 @@ const whatHappened = z.discriminatedUnion("what", [
   z.object({
     what: z.literal("substitute"),
     ...absence,
+    /** The person's request, waiting or approved. Its substitute, scope and reason then hold. */
+    requestId: idInput.optional(),
     name: z.string().trim().min(1).max(50),
     post: z.string().trim().min(1).max(100),
     ...contact,

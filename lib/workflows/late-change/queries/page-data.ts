@@ -24,6 +24,8 @@ export type ChangePreview = Pick<WorkedOut, "shown" | "subject"> & {
   lines: ChangeLines & { told: ToldLine }
   /** Approved leave covers the absence already, so neither a reason nor an approver is asked for. */
   isOnLeave: boolean
+  /** Whom the request names, so that it is not typed again. */
+  substitute: { readonly name: string; readonly post: string } | null
   /** The person may not attend then, which needs neither. */
   bar: Bar | null
   /** The request that the change approves. `needsApprover`: the user may not do that in their own name. */
@@ -98,6 +100,7 @@ export async function changePageData(
         shown: worked.shown,
         subject: worked.subject,
         isOnLeave: worked.standingLeaveId !== null,
+        substitute: worked.substitute && pick(worked.substitute, ["name", "post"]),
         bar: worked.absence?.bar ?? null,
         request: worked.request && {
           ...pick(worked.request, ["scope", "title", "reason"]),

@@ -8,9 +8,12 @@ import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { listedNames } from "@/lib/session/itineraries/rules/listed-names"
 import type { PlanSnapshot } from "@/lib/session/itineraries/schema"
 
-const WAITING_LEAVE = { answer: "LEAVE", decision: "PENDING", noticeId: null, endedAt: null } as const
+const WAITING = { decision: "PENDING", noticeId: null, endedAt: null } as const
 
-/** A request for leave that waits for a decision. `title`: of its meeting, or "". */
+/** Whom a request names to come instead. They have an `id` on the list once it is approved. */
+export type NamedSubstitute = { readonly id: string | null; readonly name: string; readonly post: string }
+
+/** A request for leave or a substitute. `title`: of its meeting, or "". */
 export type LeaveRequest = {
   readonly id: string
   readonly scope: PresenceScope
@@ -18,17 +21,26 @@ export type LeaveRequest = {
   readonly reason: string
   readonly saidAt: Date
   readonly saidById: string
+  readonly substitute: NamedSubstitute | null
 }
 
-/** This person's request with this id. Null when it is another's, or waits no longer. */
-export async function waitingRequest(id: string, participationId: string, tx: Tx): Promise<LeaveRequest | null> {
+/** This person's request with this id. Null when it is another's, or waits no longer. An approved substitute still waits for a seat. */
+export async function waitingRequest(
+  id: string,
+  { who: participationId, what }: { who: string; what: "leave" | "substitute" },
+  tx: Tx,
+): Promise<LeaveRequest | null> {
+  const answer = what === "leave" ? "LEAVE" : "SUBSTITUTE"
+  const approved = { ...WAITING, decision: "APPROVED", substituteId: { not: null } } as const
   const row = await tx.presence.findFirst({
-    where: { id, participationId, ...WAITING_LEAVE },
+    where: { id, participationId, answer, OR: [WAITING, approved] },
     include: { meeting: { select: { title: true } } },
   })
   if (!row) return null
   const { reason, saidAt, saidById } = row
-  return { id, scope: scopeOf(row), title: row.meeting?.title ?? "", reason, saidAt, saidById }
+  const substitute =
+    what === "leave" ? null : { id: row.substituteId, name: row.substituteName, post: row.substitutePost }
+  return { id, scope: scopeOf(row), title: row.meeting?.title ?? "", reason, saidAt, saidById, substitute }
 }
 
 /** Whether the rules let this user only enter the approval of somebody else. */
@@ -60,7 +72,7 @@ export async function requestsForDesk(
   closedIds: readonly string[],
   now: Date,
 ): Promise<Map<string, string>> {
-  const rows = await db().presence.findMany({ where: { participation: { eventId }, ...WAITING_LEAVE } })
+  const rows = await db().presence.findMany({ where: { participation: { eventId }, ...WAITING } })
   const plan = rows.length === 0 ? undefined : (await latestPublished(db(), eventId))?.snapshot
   if (!plan) return new Map()
   const coming = plan.meetings.filter(
@@ -74,9 +86,9 @@ export async function requestsForDesk(
   return new Map(
     rows
       .filter(touchesPlan)
-      .map(({ id: requestId, participationId: who }) => [
+      .map(({ id: requestId, participationId: who, answer }) => [
         requestId,
-        `/events/${eventId}/change?${new URLSearchParams({ what: "leave", who, requestId })}`,
+        `/events/${eventId}/change?${new URLSearchParams({ what: answer.toLowerCase(), who, requestId })}`,
       ]),
   )
 }

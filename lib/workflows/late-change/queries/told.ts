@@ -47,7 +47,7 @@ async function toldIds(happened: WhatHappened, worked: WorkedOut): Promise<Set<s
   const eventId = worked.read.event.id
   const published = await latestPublished(db(), eventId)
   if (!published) return new Set(worked.request ? [worked.subject.id] : [])
-  const newcomerId = worked.after.participants.find(({ id }) => id === NEWCOMER)?.id ?? null
+  const newcomerId = worked.substitute?.id ?? worked.after.participants.find(({ id }) => id === NEWCOMER)?.id ?? null
   const own = recordOf(happened, worked, {
     presenceId: null,
     ranks: [],

@@ -23,7 +23,7 @@ import { askNouns, type GivenAnswer } from "./answers"
 import { brokenSeat } from "./broken-seat"
 import { FOLLOWERS, lostTime, newPlaces } from "./places"
 import { problemsOf } from "./problems"
-import { type LeaveRequest, waitingRequest } from "./requests"
+import { type LeaveRequest, type NamedSubstitute, waitingRequest } from "./requests"
 import { reprintLines, seatsLines } from "./seats-lines"
 import { standingLeave } from "./standing-leave"
 
@@ -41,10 +41,12 @@ export type WorkedOut = {
   readonly beforeSeats: readonly GivenAnswer[]
   readonly afterSeats: readonly GivenAnswer[]
   readonly recastIds: string[]
-  /** Approved leave that covers the absence already, so that none is entered. */
+  /** Approved leave, or an approved substitute, that covers the absence already, so that none is entered. */
   readonly standingLeaveId: string | null
   /** The waiting request that the change approves. */
   readonly request: LeaveRequest | null
+  /** The substitute whom a request has named. */
+  readonly substitute: NamedSubstitute | null
   readonly absence: Change["absence"]
   /** The findings of the seats that the change waives. */
   readonly excused: readonly Finding[]
@@ -59,6 +61,8 @@ type Happening = Pick<Change, "meetings"> &
     readonly subject: WorkedOut["subject"]
     readonly seats: SeatChange | null
     readonly request?: LeaveRequest | null
+    readonly approvedId?: string | null
+    readonly substitute?: NamedSubstitute | null
     readonly places?: PlacesLines
     readonly offers?: AnswerPart
     readonly undrawn?: readonly AnswerLine[]
@@ -93,7 +97,16 @@ export async function workOut(
   const { read, state: before } = await stateOf(event, tx, known)
   const found = await happeningOf({ ...before, event }, input, now, tx)
   if (!found) return null
-  const { seats: seatChange, places, offers, undrawn = [], request = null, ...happening } = found
+  const {
+    seats: seatChange,
+    places,
+    offers,
+    undrawn = [],
+    request = null,
+    approvedId,
+    substitute = null,
+    ...happening
+  } = found
   const { what } = input.happened
   const usual = { after: before, moved: [], absence: null, renaming: null, lostRoom: null, cards: [] }
   const asked = { what, event, now, before, ...usual, ...happening }
@@ -121,11 +134,12 @@ export async function workOut(
     })),
   }
   const recastIds = recast.map(({ id }) => id)
-  const standingLeaveId = await standingLeave(asked, tx)
+  const standingLeaveId = approvedId ?? (await standingLeave(asked, tx))
   return {
     lines,
     standingLeaveId,
     request,
+    substitute,
     absence: asked.absence,
     subject: found.subject,
     shown: digest(lines, [standingLeaveId, asked.absence?.bar]),
@@ -149,8 +163,9 @@ function happeningOf(before: Before, input: ChangeInput, now: Date, tx: Tx): Pro
 
 async function ofPerson(before: Before, happened: ToPerson, now: Date, tx: Tx): Promise<Happening | null> {
   const regroups = happened.what === "delegation"
-  const requestId = happened.what === "leave" ? happened.requestId : undefined
-  const request = requestId && "who" in happened ? await waitingRequest(requestId, happened.who, tx) : null
+  const requestId = "requestId" in happened ? happened.requestId : undefined
+  const request = requestId && "reason" in happened ? await waitingRequest(requestId, happened, tx) : null
+  const approvedId = request?.substitute?.id ? request.id : null
   if (requestId && !request) return null
   const supposed = suppose(happened, before, regroups ? await groupsOf(before.event.id, tx) : [], now, request)
   if (!supposed) return null
@@ -172,11 +187,13 @@ async function ofPerson(before: Before, happened: ToPerson, now: Date, tx: Tx): 
     },
     after,
     meetings: before.meetings.filter((meeting) => own.has(meeting) && isMissed(meeting)),
-    request: bar ? null : request,
+    request: bar || approvedId ? null : request,
+    approvedId,
+    substitute: request?.substitute,
     absence: scope && {
-      ...absenceOf(subject, scope, happened.what === "substitute" ? NEWCOMER : null, after),
+      ...absenceOf(subject, scope, seats.substitutes[0]?.in ?? null, after),
       ...(bar && { bar }),
-      ...(request && { isRequested: true }),
+      ...(request && !approvedId && { isRequested: true }),
     },
     renaming: oldName === name ? null : { from: { id, name: oldName }, to: { id, name } },
     seats: happened.what === "details" ? null : seats,

@@ -29,6 +29,11 @@ type Supposed = {
   readonly subject: Participant
 }
 
+/** A substitute has an `id` once the request is approved. */
+type Requested = Pick<Said, "scope" | "saidAt"> & {
+  readonly substitute: { readonly id: string | null; readonly name: string; readonly post: string } | null
+}
+
 export const NO_SEATS: SeatChange = { absent: [], added: [], substitutes: [], ranks: [], broken: [] }
 
 /**
@@ -40,7 +45,7 @@ export function suppose(
   before: Before,
   groups: readonly GroupRow[],
   now: Date,
-  request: Pick<Said, "scope" | "saidAt"> | null,
+  request: Requested | null,
 ): Supposed | null {
   const { participants, presence } = before
   if (happened.what === "joins") {
@@ -76,6 +81,9 @@ export function suppose(
   }
   const scope = request?.scope ?? scopeOfPart(happened.scope, before.event)
   if (!scope) return null
+  const listedId = request?.substitute?.id
+  const substitutes = [{ out: subject.id, in: listedId ?? NEWCOMER, takes: "seat" as const }]
+  if (listedId) return { participants, presence, seats: { ...NO_SEATS, substitutes }, subject }
   const receipt: Said = {
     participationId: subject.id,
     scope,
@@ -90,12 +98,11 @@ export function suppose(
   const after = new Map(presence).set(subject.id, [...(presence.get(subject.id) ?? []), receipt])
   if (happened.what === "leave")
     return { participants, presence: after, seats: { ...NO_SEATS, absent: [subject.id] }, subject }
-  const { name, post } = happened
+  const { name, post } = request?.substitute ?? happened
   const standIn = {
     ...newcomer(NEWCOMER, { name, post, category: subject.category }, subject),
     standsForId: subject.id,
   }
-  const substitutes = [{ out: subject.id, in: NEWCOMER, takes: "seat" as const }]
   return {
     participants: withPerson(participants, standIn),
     presence: after,

@@ -103,7 +103,8 @@ async function putBack(tx: Tx, actor: Actor, eventId: string, record: ChangeReco
   for (const { planId, cards } of seats) {
     const own = cards.filter(({ participationId }) => participationId === gone)
     const leaves = own.flatMap(({ participationId, to }) => (to ? { participationId, from: to.seatId, to: null } : []))
-    if (leaves.length === 0) continue
+    // A substitute whose request waits again has left the list with their seats.
+    if (leaves.length === 0 || (await tx.participation.count({ where: { id: gone } })) === 0) continue
     const left = await moveSeats(tx, actor, {
       eventId,
       planId,

@@ -27,7 +27,7 @@ export async function writePeople(
   actor: Actor,
   access: EventAccess,
   happened: ToPerson,
-  { change, before: { participants }, after, standingLeaveId, request, absence }: WorkedOut,
+  { change, before: { participants }, after, standingLeaveId, request, substitute: named, absence }: WorkedOut,
   now: Date,
 ): Promise<Outcome<Written, PeopleRefusal>> {
   const { event } = access
@@ -72,9 +72,11 @@ export async function writePeople(
     const isToldLater = (await latestPublished(tx, eventId)) !== null
     const approval = { decision: "APPROVED", note: "", decidedBy: approvedBy, isToldLater } as const
     const approved = await decidePresenceIn(tx, actor, request.id, approval, now)
-    return approved.ok ? accept({ ...NOTHING, presenceId: request.id }) : approved
+    if (!approved.ok) return approved
+    const { substituteId } = await tx.presence.findUniqueOrThrow({ where: { id: request.id } })
+    return accept({ ...NOTHING, presenceId: request.id, newcomerId: substituteId })
   }
-  if (standingLeaveId !== null) return accept(NOTHING)
+  if (standingLeaveId !== null) return accept({ ...NOTHING, newcomerId: named?.id ?? null })
   if (!absence) return refuse({ code: "nothing_known" })
   const { scope, bar } = absence
   if (bar) {

@@ -1,11 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
 import { askedFor } from "@/app/(office)/events/[eventId]/change/asked"
+import { decidePresence } from "@/lib/core/leave/store/decide"
 import { askLeave, withdrawLeave } from "@/lib/core/leave/store/request"
 import { enterAnswer } from "@/lib/core/notices/store/answer"
 import { answerFields, leaveFields } from "@/lib/core/presence/schema"
 import type { UserActor } from "@/lib/kernel/actor"
 import { clock } from "@/lib/platform/clock"
 import { db } from "@/lib/platform/db"
+import { latestPublished } from "@/lib/session/itineraries/queries/versions"
 import { waitingFor } from "@/lib/workflows/inbox/queries/waiting"
 import { settleWaiting } from "@/lib/workflows/inbox/store"
 import { changePageData } from "@/lib/workflows/late-change/queries/page-data"
@@ -128,3 +130,42 @@ test("another person's request is not found, and the undo does not revive one th
   accepted(await undo(organiser, { eventId, changeId }, later(7)))
   expect([await standing(), (await late.seats()).王伟]).toEqual([[], "0/0/1"])
 })
+
+test.each(["waits", "approved"])(
+  "a substitute whose request %s takes the seat at the desk, and is listed once",
+  async (state) => {
+    const late = await lateDesk()
+    const { eventId, organiser, checker } = late.session
+    const participationId = late.idOf("赵四")
+    await db().participation.update({ where: { id: participationId }, data: { category: "OBSERVER" } })
+    const scope = { meetingId: late.session.opening, role: "ATTEND", kind: "CATEGORY", ref: "OBSERVER" } as const
+    await db().meetingScope.create({ data: scope })
+    const seats = await late.seats()
+    const delegate = { kind: "delegate", eventId, participationId, name: "赵四" } as const
+    const proxy = { answer: "SUBSTITUTE", substituteName: "石磊", substitutePost: "副局长" } as const
+    accepted(await askLeave(delegate, { ...leaveFields.parse({ scope: "event", reason: "出差" }), ...proxy }, 1, NOW))
+    const asking = () => db().presence.findFirstOrThrow({ where: { ...proxy, endedAt: null } })
+    const { id } = await asking()
+    if (state === "approved")
+      accepted(await followingAbsences(decidePresence)(organiser, id, { decision: "APPROVED", note: "" }, NOW))
+    const before = await asking()
+    const line = (await waitingFor(organiser, later(1))).find((item) => item.id === id || item.code === "seat_to_clear")
+    const search = Object.fromEntries(new URL(line.leadsTo ?? line.href, "http://huiwu.test").searchParams)
+    const input = askedFor(eventId, search, "受委托人").ask
+    const shown = JSON.stringify((await late.desk(input)).lines.told)
+    expect([shown.match(/石磊/g), shown.includes("受委托人")]).toEqual([["石磊"], false])
+    const { changeId, versionId } = accepted(await late.confirm(input))
+    accepted(await confirmUrgent(checker, versionId, later(6)))
+    expect((await late.seats()).石磊).toBe(seats.赵四)
+    expect(await asking()).toMatchObject({
+      id,
+      decision: "APPROVED",
+      substituteId: before.substituteId ?? expect.any(String),
+    })
+    const { people } = (await latestPublished(db(), eventId)).snapshot
+    expect(people.filter(({ name }) => name === "石磊")).toHaveLength(1)
+
+    accepted(await undo(organiser, { eventId, changeId }, later(7)))
+    expect([await late.seats(), (await asking()).decision]).toEqual([seats, before.decision])
+  },
+)

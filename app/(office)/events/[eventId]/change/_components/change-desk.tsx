@@ -67,7 +67,7 @@ export function ChangeDesk(props: ChangeDeskProps) {
   const send = (publish: boolean, ahead = ""): void => {
     if (!preview) return
     // The address holds what the schema reads: days, numbers and parts of the event as plain text.
-    const happened = { ...address, ...typedFor(what, words) } as never
+    const happened = { ...address, ...typedFor(what, words), ...preview.substitute } as never
     const { shown, lines } = preview
     void action
       .run({ eventId, happened, ...choices, places: placesOf(lines.places), shown, publish, ahead })

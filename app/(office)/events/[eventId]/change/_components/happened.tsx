@@ -45,9 +45,16 @@ export function HappenedFields({ eventId, what, address, wanted, preview, words,
         zone={choices.zone}
         name={preview.subject.name}
         request={preview.request}
+        substitute={preview.substitute}
       />
     )
-  const settled = preview?.bar ? t(`barred.${preview.bar}`) : preview?.isOnLeave ? t("onLeave") : null
+  const settled = preview?.bar
+    ? t(`barred.${preview.bar}`)
+    : preview?.isOnLeave
+      ? preview.substitute
+        ? t("substitute.approved", preview.substitute)
+        : t("onLeave")
+      : null
   return (
     <div className="grid gap-3 sm:grid-cols-2 lg:grid-cols-4">
       <Picker

@@ -12,12 +12,13 @@ type Props = {
   zone: string
   name: string
   request: NonNullable<ChangePreview["request"]>
+  substitute: ChangePreview["substitute"]
   words: TypedWords
   onWords: (words: TypedWords) => void
 }
 
-/** A request for leave as it was made, and who approves it. */
-export function RequestFields({ eventId, zone, name, request, words, onWords }: Props) {
+/** A request for leave or a substitute as it was made, and who approves it. */
+export function RequestFields({ eventId, zone, name, request, substitute, words, onWords }: Props) {
   const t = useTranslations("lateChange")
   const notices = useTranslations("notices")
   const locale = useLocale()
@@ -27,8 +28,12 @@ export function RequestFields({ eventId, zone, name, request, words, onWords }: 
   return (
     <div className="grid gap-3 sm:grid-cols-2">
       <div className="break-words">
-        <p className="m-0 font-semibold">{notices("toDo.asksLeave", { name, part })}</p>
-        <p className="m-0 text-ink-2">{t("record.reason", { reason })}</p>
+        <p className="m-0 font-semibold">
+          {substitute
+            ? t("request.substitute", { who: name, ...substitute, part })
+            : notices("toDo.asksLeave", { name, part })}
+        </p>
+        {reason ? <p className="m-0 text-ink-2">{t("record.reason", { reason })}</p> : null}
         <p className="m-0 text-ink-2">{t("request.lead")}</p>
       </div>
       <ApproverField
