@@ -161,23 +161,32 @@ export async function firstTab(home: Home, words: OwnWords, size: TextSize): Pro
   const { events, standing, now, zone } = home
   const { t, locale } = words
   const lines = [...events.flatMap((event) => event.lines), ...home.lines, ...(await unitMeetings(standing, zone, now))]
-  const { next, rest } = arrangeDay(itemsOf(home, lines))
-  const meeting = [next, ...rest].find((item) => item && "entry" in item)
+  const items = itemsOf(home, lines)
+  const { next, rest } = arrangeDay(items)
+  const ofToday = [next, ...rest].find((item) => item && "entry" in item)
+  // A ride or a shift that comes first does not hide the meeting of its day.
+  const day = next && "line" in next && !ofToday ? next.line.day : null
+  const following = arrangeDay(
+    items.filter((item) => "entry" in item && dayOf(new Date(item.entry.startsAt), zone) === day),
+  ).next
+  const meeting = ofToday ?? following
+  const carded = following ?? next
   const hasMeeting = events.some(({ ahead }) => ahead.length > 0)
   const cards = standing ? await (hasMeeting ? currentCardsOf : cardsOfLink)(standing, { locale, now }) : []
   const main = meeting && "event" in meeting ? meeting.event : (events.find(({ current }) => current) ?? events.at(-1))
   const [toDo, card, contact] = await Promise.all([
     toDoRows(home, cards, words, size),
-    next && "entry" in next ? meetingCard(next, words, now) : null,
+    carded && "entry" in carded ? meetingCard(carded, words, now) : null,
     contactFor(main?.delegate.participationId ?? null, standing?.personId ?? null),
   ])
   const stays = (main?.lines ?? []).filter(({ section }) => section === "stay")
-  const requests = leaveRows(events, next, rest, words)
+  const requests = leaveRows(events, carded, rest, words)
   const pages = hasMeeting ? [] : await Promise.all(events.map((event) => pagesOfEvent(home, event, words)))
   return (
     <>
       <ToDoList words={words} {...toDo} />
-      {next && "line" in next ? <LineCard {...{ words, now }} line={next.line} /> : card}
+      {next && "line" in next ? <LineCard {...{ words, now }} line={next.line} /> : null}
+      {card}
       {next ? null : <NothingNext home={home} words={words} />}
       {requests.length > 0 ? (
         <ul aria-label={t("leave.asked")} className="link-rows">

@@ -8,6 +8,7 @@ import type { Locale } from "@/lib/kernel/locale"
 import { clock } from "@/lib/platform/clock"
 import { wordsFor } from "@/lib/platform/messages"
 import { route } from "@/lib/platform/route"
+import { contactFor } from "@/lib/workflows/links/queries/contact"
 
 type Context = { params: Promise<{ token: string }> }
 
@@ -28,6 +29,6 @@ export const POST = route(OFFLINE_ROUTE_LIMITS, async (request: Request, context
   return offlineSync(request, {
     deed: driverDeed,
     take: (entry) => takeDriverEntry(driver, entry, clock.now()),
-    view: (now) => driverView(driver, now),
+    view: async (now) => ({ ...(await driverView(driver, now)), contact: await contactFor(null, driver.personId) }),
   })
 })

@@ -21,7 +21,7 @@ function toggle({ trip, phone }: Props, stops: readonly DriverStop[]): void {
 }
 
 /** `name`: whose number it is, unless that stands beside it. */
-function Call({ number, name }: { number: string; name?: string }) {
+export function Call({ number, name }: { number: string; name?: string }) {
   const t = useTranslations("carAccounts")
   return (
     <a

@@ -6,6 +6,7 @@ import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { DEFAULT_ZONE, dayLabel, dayOf, midnightOf } from "@/lib/kernel/zoned"
 import { OfflineFrame } from "../frame"
 import { useOffline } from "../use-offline"
+import { Call } from "./doors"
 import { TripNews } from "./news"
 import { OpenTrip } from "./open-trip"
 import { CARD, type Phone, TripLine } from "./trip-cards"
@@ -91,6 +92,7 @@ export function DriverPage() {
               isOnline={offline.online}
             />
           ) : null}
+          {view.contact ? <Call number={view.contact.phone} name={view.contact.name} /> : null}
           <ul className="m-0 flex list-none flex-col gap-2 p-0">
             {inOrder(trips.filter((trip) => trip !== shown)).map((trip) => (
               <TripLine

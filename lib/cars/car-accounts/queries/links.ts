@@ -28,10 +28,12 @@ export const linkGuard: LinkGuard = async (tx, actor) => {
 export type LinkedDriver = { readonly id: string; readonly name: string; readonly linkId: string }
 
 /** The driver whose standing link this is. */
-export async function driverOfLink(link: OpenedLink | null): Promise<LinkedDriver | null> {
+export async function driverOfLink(link: OpenedLink | null): Promise<(LinkedDriver & { personId: string }) | null> {
   if (!link?.personId) return null
   const driver = await db().driver.findFirst({ where: { personId: link.personId, retired: false } })
-  return driver && opensNoun(link, "car-accounts") ? { id: driver.id, name: link.name, linkId: link.id } : null
+  return driver && opensNoun(link, "car-accounts")
+    ? { id: driver.id, name: link.name, linkId: link.id, personId: link.personId }
+    : null
 }
 
 /** All that a driver's phone shows. */

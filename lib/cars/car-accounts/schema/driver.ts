@@ -84,7 +84,13 @@ export type DriverTrip = ReadingsInRow & {
   readonly calls: readonly Readonly<{ name: string; phone: string; atDoor?: boolean }>[]
 }
 
-export type DriverView = { readonly name: string; readonly zone: string; readonly trips: readonly DriverTrip[] }
+export type DriverView = {
+  readonly name: string
+  readonly zone: string
+  readonly trips: readonly DriverTrip[]
+  /** Whom to ring in the office. */
+  readonly contact?: { readonly name: string; readonly phone: string } | null
+}
 
 /** A phone shows finished trips of so many days, and all coming ones: one that it no longer has reads as cancelled. */
 export const DAYS_BACK = 3

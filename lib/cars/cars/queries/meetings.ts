@@ -1,10 +1,13 @@
 import { eventFor } from "@/lib/core/events/queries/access"
 import type { Actor } from "@/lib/kernel/actor"
-import { toMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
+import { dayOf } from "@/lib/kernel/zoned"
 import { db, type Tx } from "@/lib/platform/db"
+import { entriesFormat } from "@/lib/session/itineraries/schema/itinerary"
 import { maySeeTrips } from "../policy"
 import { type GivenRequest, timeFields } from "../rules/form"
-import type { MeetingSlot } from "../rules/meeting"
+import { type MeetingSlot, slotKey } from "../rules/meeting"
+import type { Wish } from "../schema/request"
 import { carRuleOf } from "./rule"
 
 /** The slots of those of these meetings that take place, by id. */
@@ -25,6 +28,38 @@ export async function slotsOf(
         : [],
     ),
   )
+}
+
+/** What ties a person's own ride to the one published meeting of theirs that it leads to on that day. Null for none, and for several. */
+export async function meetingAtGoal(
+  tx: Tx,
+  personId: string,
+  { toId, at, backAt }: Pick<Wish, "toId" | "at" | "backAt">,
+): Promise<{ meetingId: string; originKey: string } | null> {
+  const goal = await tx.place.findUniqueOrThrow({ where: { id: toId } })
+  const rows = await tx.$queryRaw<{ entries: unknown; zone: string }[]>`
+    SELECT own.entries, e.zone FROM "Participation" place JOIN "Event" e ON e.id = place."eventId"
+      JOIN "Itinerary" own ON own."participationId" = place.id AND own."versionId" = (
+        SELECT id FROM "PlanVersion" WHERE "eventId" = e.id AND status = 'PUBLISHED' ORDER BY number DESC LIMIT 1)
+    WHERE place."personId" = ${personId} AND e."archivedAt" IS NULL`
+  const thatDay = rows.flatMap(({ entries, zone }) =>
+    entriesFormat
+      .open(entries)
+      .filter(({ cancelled, away }) => !cancelled && !away)
+      .filter(({ startsAt }) => dayOf(new Date(startsAt), zone) === dayOf(fromMinutes(at), zone))
+      .map((entry) => ({ ...entry, from: toMinutes(new Date(entry.startsAt)), to: toMinutes(new Date(entry.endsAt)) }))
+      .filter(({ from }) => at <= from && from < (backAt ?? Infinity)),
+  )
+  const slots = await slotsOf(
+    tx,
+    thatDay.map(({ meetingId }) => meetingId),
+  )
+  const [found, other] = thatDay.flatMap(({ meetingId, venue, from, to }) => {
+    const venueId = slots.get(meetingId)?.venueId
+    const isThere = venueId && (goal.venueId === venueId || goal.name === venue)
+    return isThere ? { meetingId, originKey: slotKey({ from, to, venueId }) } : []
+  })
+  return found && !other ? found : null
 }
 
 /** A meeting that the actor may see and that takes place. */

@@ -2,6 +2,7 @@ import type { Actor, LinkHolder } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
 import { inTransaction, type Tx } from "@/lib/platform/db"
+import { meetingAtGoal } from "../queries/meetings"
 import { carsInUse } from "../queries/own"
 import { usualPayer } from "../queries/usual-payer"
 import { payerOf } from "../rules/form"
@@ -33,7 +34,8 @@ export const askOwnCar = (rider: LinkedRider, fields: JourneyFields, now: Date) 
     const open = { originKind: "link", at: { gt: now }, riders: { some: { personId } } }
     if ((await tx.carRequest.count({ where: open })) >= MOST_OWN_REQUESTS)
       return refuse({ code: "too_many_records", most: MOST_OWN_REQUESTS })
-    const made = await makeRequest(tx, rider, { ...wish, originKind: "link" }, now)
+    const meeting = await meetingAtGoal(tx, personId, wish)
+    const made = await makeRequest(tx, rider, { ...wish, ...meeting, originKind: "link" }, now)
     return made.ok ? accept("asked") : made
   })
 

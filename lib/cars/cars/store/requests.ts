@@ -224,7 +224,7 @@ async function rewriteRequest(
   await writeAudit(tx, actor, { ...record, before: audited(before), after: audited(after) })
   const left = untold.filter((id) => !after.riderIds.includes(id))
   await withdrawAbout(tx, [
-    ...(isLive(before) ? [] : [{ about: requestId }]),
+    { about: requestId },
     ...left.flatMap((personId) => LEGS.map((leg) => ({ about: keyOf({ requestId, leg }), personId }))),
   ])
   const draft = refitted(plan, after)
@@ -259,6 +259,7 @@ export async function cancelRequest(
       where: { id: requestId },
       data: { state: reason ? "RETURNED" : "CANCELLED", returnReason: reason ?? "", revision: { increment: 1 } },
     })
+    await withdrawAbout(tx, [{ about: requestId }])
     const action = reason ? "car_request.return" : "car_request.cancel"
     await writeAudit(tx, actor, { action, subject: requestSubject(request), after: reason ? { reason } : null })
     const rides = ways.filter((ride) => !tripOf(plan.trips, ride))

@@ -14,6 +14,7 @@ import { slotsOf } from "../queries/meetings"
 import { daySpan, planOf } from "../queries/plan"
 import { plainTrip, rideChanges } from "../rules/effects"
 import { judgeDraft } from "../rules/judge"
+import { isForMeeting } from "../rules/meeting"
 import { isLive, requestIn, whoOf } from "../rules/rides"
 import { turnRefusal } from "../rules/turn"
 import type { CarRequest } from "../schema/request"
@@ -81,8 +82,7 @@ async function pointless(tx: Tx, request: CarRequest, aboard: readonly string[])
   if (dead) return { code: "car_rider_dead", name: dead.name }
   const absent = await absentRider(tx, request, aboard)
   if (absent) return { code: "car_rider_absent", name: absent.name }
-  const isOff =
-    aboard.length === 0 && request.originKind === "meeting" && (await slotsOf(tx, [request.meetingId])).size === 0
+  const isOff = aboard.length === 0 && isForMeeting(request) && (await slotsOf(tx, [request.meetingId])).size === 0
   return isOff ? { code: "car_meeting_off", who: whoOf(request) } : null
 }
 
