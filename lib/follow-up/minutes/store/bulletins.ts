@@ -158,9 +158,9 @@ export const answerBulletin = (actor: Actor, input: z.output<typeof answerBullet
         ? { number, confirmedBy: signer, confirmedAt: now, enteredBy: byLink ? "" : actor.name, note: "" }
         : { confirmedBy: "", confirmedAt: null, enteredBy: "", note }
     await tx.bulletin.update({ where: { id: bulletin.id }, data: { ...data, state: answer } })
-    const told = { ...bulletin, groupId: bulletin.groupId ?? "", note }
-    await withdrawAbout(tx, [{ about: aboutOf(told) }])
-    if (answer === "returned" && delegation?.recorder) await tell(answer, [delegation.recorder.id], told)
+    const answered = { ...bulletin, groupId: bulletin.groupId ?? "", note }
+    await withdrawAbout(tx, [{ about: aboutOf(answered) }])
+    if (answer === "returned" && delegation?.recorder) await tell(answer, [delegation.recorder.id], answered)
     await writeAudit(tx, actor, audited(answer === "confirmed" ? "confirm" : "return", bulletin))
     return accept(null)
   })

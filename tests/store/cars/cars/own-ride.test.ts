@@ -88,7 +88,7 @@ test("a home shows the meeting below the ride that comes before it", async () =>
   const { id } = await request()
   await db().carRequest.update({ where: { id }, data: { state: "APPROVED" } })
   accepted(await inTransaction((tx) => dispatchRequests(tx, office.dispatcher, [id], NOW)))
-  expect(await home()).toMatch(/下一项.*号车.*公路座谈会.*报告厅.*请假/s)
+  expect(await home()).toMatch(/下一项.*号车.*下一场.*请假.*公路座谈会.*报告厅/s)
 })
 
 test("a driver's phone is given the number that their home names", async () => {
