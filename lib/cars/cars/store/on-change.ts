@@ -15,13 +15,11 @@ import { fromMinutes, toMinutes } from "@/lib/kernel/interval"
 import { listed } from "@/lib/kernel/listed"
 import { accept, type Outcome } from "@/lib/kernel/outcome"
 import { pick } from "@/lib/kernel/pick"
-import { textIn } from "@/lib/kernel/worded"
-import { dayAndTime, midnightOf } from "@/lib/kernel/zoned"
+import { dayAndTime } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
 import { fleetOf } from "../queries/fleet"
 import { daySpan, planOf } from "../queries/plan"
 import { requestsOf, servedRequests } from "../queries/requests"
-import { carRuleOf } from "../queries/rule"
 import { tripsOf } from "../queries/trips"
 import { judgeDraft } from "../rules/judge"
 import { fallsInLeave } from "../rules/leave"
@@ -33,9 +31,10 @@ import type { CarRequest } from "../schema/request"
 import { followSlot } from "./follow"
 import { lockCars } from "./lock"
 import { keptRequests, vehiclesBack } from "./on-change-trips"
+import { leftBehind, tellOfUntied } from "./on-change-untied"
 import { withoutRider } from "./own"
 import { changeRequest, planAround, requestById } from "./requests"
-import { changingTrips, tellAboutCars, withTripsTold } from "./tell"
+import { changingTrips, withTripsTold } from "./tell"
 import { writeDraft } from "./write"
 
 // Those on the event's list hear of it with the published change. Drivers and other riders are not on that list, and hear at once.
@@ -50,8 +49,6 @@ type Step = {
   /** Null: the request stays as it is. */
   readonly run: ((writing: Applying) => Promise<Outcome<{ toCall: string[] }>>) | null
 }
-
-type Untied = Pick<Step, "request" | "line">
 
 const listedRiders = ({ before, atOnce }: Change, { riderIds }: CarRequest) =>
   atOnce ? [] : before.participants.filter(({ personId }) => riderIds.includes(personId))
@@ -103,35 +100,6 @@ async function following(change: Change, request: CarRequest, all: readonly CarR
       run: ({ tx: writing, actor, now }) => followSlot(writing, actor, { request, slot, untold }, now),
     },
   ]
-}
-
-/** A ride that somebody has asked for themselves may be for a meeting that moves, although nothing ties it to that. */
-async function leftBehind({ before, moved, event, now }: Change, tx: Tx): Promise<Untied[]> {
-  const spans = before.meetings.flatMap(({ id, from, to }) =>
-    from !== null && to !== null && moved.some((other) => other.id === id)
-      ? { at: { gte: midnightOf(fromMinutes(from), event.zone), lte: fromMinutes(to) } }
-      : [],
-  )
-  if (spans.length === 0) return []
-  const own = await requestsOf(tx, { ...LIVE, originKind: "link", meetingId: null, at: { gt: now }, OR: spans })
-  return own
-    .filter(({ riderIds }) => before.participants.some(({ personId }) => riderIds.includes(personId)))
-    .map((request) => {
-      const words = say((t, locale) =>
-        t("change.untied", { who: whoOf(request), when: dayAndTime(fromMinutes(request.at), event.zone, locale) }),
-      )
-      return { request, line: { key: request.id, tone: "warning", words } }
-    })
-}
-
-/** Warns the riders and the dispatcher. */
-async function tellOfUntied({ tx, now }: Writing, untied: readonly Untied[]): Promise<void> {
-  for (const { request, line } of untied) {
-    const dispatcher = await tx.user.findUnique({ where: { id: (await carRuleOf(tx)).dispatcherId ?? "" } })
-    const personIds = [...request.riderIds, ...(dispatcher?.personId ? [dispatcher.personId] : [])]
-    const whole = { about: request.id, until: request.at }
-    await tellAboutCars(tx, { personIds, lines: (locale) => [textIn(line.words, locale)], whole }, now)
-  }
 }
 
 /** Who does not come to a meeting needs no car to it. Their substitute gets the seat. */
