@@ -31,6 +31,7 @@ import type { CarRequest } from "../schema/request"
 import { followSlot } from "./follow"
 import { lockCars } from "./lock"
 import { keptRequests, vehiclesBack } from "./on-change-trips"
+import { leftBehind, tellOfUntied } from "./on-change-untied"
 import { withoutRider } from "./own"
 import { changeRequest, planAround, requestById } from "./requests"
 import { changingTrips, withTripsTold } from "./tell"
@@ -202,13 +203,15 @@ const rides: Responder = {
       ? { at: { gt: now }, riders: { some: { personId: absence.person.personId } } }
       : { meetingId: { in: moved.map(({ id }) => id) } }
     const steps: Step[] = []
+    const untied = await leftBehind(change, tx)
     const requests = await requestsOf(tx, { ...LIVE, ...concerned })
     for (const request of requests)
       steps.push(...(absence ? leaving(change, request) : await following(change, request, requests, tx)))
     return {
-      lines: steps.map(({ line }) => line),
+      lines: [...steps, ...untied].map(({ line }) => line),
       told: steps.flatMap(({ told }) => told),
       async apply(applying) {
+        await tellOfUntied(applying, untied)
         const changing = steps.flatMap(({ request, run }) => (run ? { id: request.id, run } : []))
         if (changing.length === 0) return accept([])
         const done = await withTripsTold(applying, () => runSteps(applying, change, changing))

@@ -1,5 +1,6 @@
 import { writeAudit } from "@/lib/core/audit/store"
 import { ABSENT } from "@/lib/core/holds/schema"
+import { withdrawAbout } from "@/lib/core/notices/store/withdraw"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import { leaderIdsOn } from "@/lib/core/rank/queries/leaders"
 import { inOrderOfRank } from "@/lib/core/rank/rules/order"
@@ -15,7 +16,7 @@ import { ruleWantsApproval } from "../rules/approval"
 import { planAfter, takeOff } from "../rules/moves"
 import { placesOf } from "../rules/onward"
 import { altersDriven, changesBooks, isSameJourney, refitted, withRequest } from "../rules/refit"
-import { dayIn, isLive, tripOf, whoOf } from "../rules/rides"
+import { dayIn, isLive, keyOf, tripOf, whoOf } from "../rules/rides"
 import { wishRefusal } from "../rules/wish"
 import { type CarRequest, LEGS, type Wish } from "../schema/request"
 import type { CarPlan } from "../schema/trip"
@@ -221,6 +222,11 @@ async function rewriteRequest(
   const after = (await requestById(tx, requestId)) ?? before
   const record = { action: "car_request.change", subject: requestSubject(after) }
   await writeAudit(tx, actor, { ...record, before: audited(before), after: audited(after) })
+  const left = untold.filter((id) => !after.riderIds.includes(id))
+  await withdrawAbout(tx, [
+    { about: requestId },
+    ...left.flatMap((personId) => LEGS.map((leg) => ({ about: keyOf({ requestId, leg }), personId }))),
+  ])
   const draft = refitted(plan, after)
   const next = withRequest(plan, after)
   const written = await writeDraft(tx, actor, next, draft, untold)
@@ -253,6 +259,7 @@ export async function cancelRequest(
       where: { id: requestId },
       data: { state: reason ? "RETURNED" : "CANCELLED", returnReason: reason ?? "", revision: { increment: 1 } },
     })
+    await withdrawAbout(tx, [{ about: requestId }])
     const action = reason ? "car_request.return" : "car_request.cancel"
     await writeAudit(tx, actor, { action, subject: requestSubject(request), after: reason ? { reason } : null })
     const rides = ways.filter((ride) => !tripOf(plan.trips, ride))

@@ -2,7 +2,7 @@ import type { AuditRecord } from "@/lib/core/audit/store"
 import { writeAudits } from "@/lib/core/audit/store"
 import type { EventHead } from "@/lib/core/events/schema"
 import { tellPeople } from "@/lib/core/notices/store/tell-people"
-import { withdrawRounds } from "@/lib/core/notices/store/withdraw"
+import { withdrawAbout, withdrawRounds } from "@/lib/core/notices/store/withdraw"
 import type { Actor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
@@ -64,6 +64,9 @@ export const shiftLine = (shift: Shift, { zone }: EventHead, locale: Locale): st
 export const roundsAbout = (what: "late" | "swap", shiftId: string): string =>
   what === "late" ? `duty:${shiftId}:` : `duty:swap:${shiftId}:`
 
+/** With its hours, so that the cancellation of earlier ones is still told. */
+const aboutShift = ({ id, holderId, from, to }: Shift): string => [id, holderId, from, to].join(":")
+
 export const MOST_SHIFTS = 6000
 const audited = (shift?: Shift) =>
   shift && {
@@ -121,6 +124,10 @@ export async function writeShifts(
     ...unasked.map(({ id }) => roundsAbout("swap", id)),
     ...begun.map(({ id }) => roundsAbout("late", id)),
   ])
+  await withdrawAbout(
+    tx,
+    changes.flatMap(({ was }) => (was ? [{ about: aboutShift(was) }, { about: `swap ${was.id}` }] : [])),
+  )
   await writeAudits(
     tx,
     actor,
@@ -140,7 +147,7 @@ export async function writeShifts(
       title: t("changed"),
       body: "",
       lines: own.map(({ text }) => text),
-      about: own.map(({ shift }) => `${shift.role}:${shift.from}:${shift.to}`),
+      about: own.map(({ shift }) => aboutShift(shift)),
       until: own.map(({ shift }) => shift.to),
     }
   }
