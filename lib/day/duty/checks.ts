@@ -5,8 +5,8 @@ import { listedAs } from "@/lib/core/meetings/rules/roster-index"
 import { beginningWithin, scheduledOf } from "@/lib/core/meetings/rules/upcoming"
 import { isPlenary } from "@/lib/core/meetings/schema/kinds"
 import type { Interval } from "@/lib/kernel/interval"
-import { uncovered } from "@/lib/kernel/interval"
 import { hindranceOf } from "./rules/fit"
+import { dutyGaps } from "./rules/gaps"
 import { dutyNow } from "./rules/on-duty"
 import type { DutyFacts, DutyRole, Shift } from "./schema"
 import { DUTY_ROLES } from "./schema"
@@ -33,15 +33,9 @@ export const dutyChecks = detailChecks<Part>("duty", ["plan", "event", "now", "d
     ...place,
     severity: "blocksGate",
     find: ({ duty, plan, now }) =>
-      (duty.shifts.length === 0 ? [] : DUTY_ROLES).flatMap((role) => {
-        const own = duty.shifts.filter((shift) => shift.role === role)
-        const spans = [...(own.length > 0 ? own : duty.shifts), ...scheduledOf(plan.meetings)]
-        const whole = { from: Math.min(...spans.map(({ from }) => from)), to: Math.max(...spans.map(({ to }) => to)) }
-        return uncovered(
-          whole,
-          own.filter(({ holderId }) => holderId),
-        ).flatMap((gap) => (gap.to > now ? { values: valuesOf(role, gap) } : []))
-      }),
+      dutyGaps(duty.shifts, scheduledOf(plan.meetings)).flatMap((gap) =>
+        gap.to > now ? { values: valuesOf(gap.role, gap) } : [],
+      ),
   },
   duty_rule_broken: {
     ...place,

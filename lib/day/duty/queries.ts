@@ -5,7 +5,7 @@ import { presenceOf } from "@/lib/core/presence/queries/presence"
 import type { Prisma } from "@/lib/generated/prisma/client"
 import type { Actor } from "@/lib/kernel/actor"
 import { DAY } from "@/lib/kernel/day-minutes"
-import { toMinutes } from "@/lib/kernel/interval"
+import { type Interval, toMinutes } from "@/lib/kernel/interval"
 import { dayAfter } from "@/lib/kernel/when/days"
 import { instantOf } from "@/lib/kernel/zoned"
 import type { Tx } from "@/lib/platform/db"
@@ -118,13 +118,26 @@ export const openIncidentsOf = (eventId: string, tx: Tx = db()) =>
     orderBy: { id: "asc" },
   })
 
+/** The times of an event's meetings, through which duty is kept. The office's own meetings need none. */
+async function meetingTimes({ id: eventId, kind }: EventHead): Promise<Interval[]> {
+  if (kind === "office") return []
+  const rows = await db().meeting.findMany({
+    where: { eventId, cancelledAt: null },
+    select: { startsAt: true, endsAt: true },
+  })
+  return rows.flatMap(({ startsAt, endsAt }) =>
+    startsAt && endsAt ? { from: toMinutes(startsAt), to: toMinutes(endsAt) } : [],
+  )
+}
+
 /** The roster for a user, or for somebody who works there and has a link. `me`: their participation id. Null when they may not see it. */
 export async function dutyFor(actor: Actor, eventId: string, now: Date) {
   const access = await eventOrOfficeFor(actor, eventId)
   const event = actor.kind === "delegate" ? await eventOfHelper(actor) : mayReadTasks(actor) && access?.event
   if (!event) return null
-  const [facts, incidents, me] = await Promise.all([
+  const [facts, meetings, incidents, me] = await Promise.all([
     dutyFactsOf(event),
+    meetingTimes(event),
     openIncidentsOf(event.id),
     ownPlaceIn(actor, event.id),
   ])
@@ -138,6 +151,7 @@ export async function dutyFor(actor: Actor, eventId: string, now: Date) {
     event,
     membership,
     facts,
+    meetings,
     incidents,
     me,
     now: toMinutes(now),

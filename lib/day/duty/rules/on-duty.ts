@@ -1,8 +1,8 @@
 import type { Say } from "next-intl"
-import { DAY } from "@/lib/kernel/day-minutes"
 import { fingerprint } from "@/lib/kernel/fingerprint"
 import type { DutyRole, Shift } from "../schema"
 import { DUTY_ROLES } from "../schema"
+import { PAUSE } from "./gaps"
 
 /** Minutes before its start from which a shift can be taken over, and after it from which it rings. */
 export const EARLY = 60
@@ -12,11 +12,15 @@ export const RINGS_AFTER = 5
  * Who has a role now. `held`: the shift that was taken over last; it outlasts its end until the next is taken, unless the roster
  * stops for a day or more. `due`: the shifts that can be taken over. `late`: one that should have been.
  */
-export function dutyNow(shifts: readonly Shift[], role: DutyRole, now: number) {
+export function dutyNow<S extends Pick<Shift, "role" | "from" | "to" | "takenAt">>(
+  shifts: readonly S[],
+  role: DutyRole,
+  now: number,
+) {
   const own = shifts.filter((shift) => shift.role === role)
   const at = own.findLastIndex(({ takenAt }) => takenAt !== null)
   const later = own.slice(at + 1)
-  const reach = later.reduce((end, { from, to }) => (from - end < DAY ? to : end), own[at]?.to ?? 0)
+  const reach = later.reduce((end, { from, to }) => (from - end < PAUSE ? to : end), own[at]?.to ?? 0)
   const waiting = later.filter(({ from, to }) => from - EARLY <= now && now < to)
   return {
     held: now < reach ? own[at] : undefined,

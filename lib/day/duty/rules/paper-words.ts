@@ -2,16 +2,17 @@ import type { Say } from "next-intl"
 import { workingDay } from "@/lib/core/office/rules/working-day"
 import { groupedBy } from "@/lib/kernel/grouped"
 import { fromMinutes, type Interval } from "@/lib/kernel/interval"
+import { listed } from "@/lib/kernel/listed"
 import type { Locale } from "@/lib/kernel/locale"
-import { officialClock } from "@/lib/kernel/official/dates"
+import { officialClock, officialDay } from "@/lib/kernel/official/dates"
 import type { PaperGap } from "@/lib/kernel/official/gaps"
 import { dayAfter, isWeekend } from "@/lib/kernel/when/days"
 import { dayLabel, dayOf, shortDay } from "@/lib/kernel/zoned"
 import { reportTable } from "@/lib/session/documents/rules/report"
 import type { ReportTable } from "@/lib/session/documents/schema/report"
 import { DUTY_ROLES } from "../schema"
-import { festivalOn } from "./holidays"
-import type { DutyCalendar, rosterLines } from "./slots"
+import { festivalOn, type HolidaySpan } from "./holidays"
+import { type DutyCalendar, dailyTurns, type RosterLine } from "./slots"
 
 export type RosterWording = DutyCalendar & { readonly t: Say<"duty">; readonly locale: Locale }
 
@@ -36,23 +37,27 @@ export function hoursWords(line: Interval, { zone, t, locale }: RosterWording): 
   return t("span.sameDay", { from, to: `${shortDay(fromMinutes(line.to - 1), zone, locale)} ${to}` })
 }
 
-type Lines = ReturnType<typeof rosterLines>
+type Lines = readonly RosterLine[]
 type Turn = Interval & { readonly holderId?: string | null }
 
-/** The turns of one role in a day's lines. A shift that lasts through several lines is one turn. */
-const turnsOf = (lines: Lines, role: number): Turn[] =>
-  [...groupedBy(lines, (line) => line.shifts[role] ?? line).values()].map((own) => ({
-    from: Math.min(...own.map(({ from }) => from)),
-    to: Math.max(...own.map(({ to }) => to)),
-    holderId: own[0]?.shifts[role]?.holderId,
-  }))
+/** The turns of one role, each from the first of its lines. A shift that lasts through several lines is one turn a day. */
+function turnsOf(lines: Lines, role: number): Turn[] {
+  const turns = lines.flatMap(({ from, to, shifts, vacant }): Turn[] => {
+    const shift = shifts[role]
+    const turn = shift && dailyTurns(shift).find((daily) => daily.to > from)
+    return turn ? [{ from, to: turn.to, holderId: shift.holderId }] : vacant[role] ? [{ from, to }] : []
+  })
+  return turns.filter(({ to }, at) => to !== turns[at - 1]?.to)
+}
 
 /** The roster with one row for each day. Hours that all turns of a role share stand in its heading. */
 export function dayTable(lines: Lines, holder: (id?: string | null) => string, wording: RosterWording): ReportTable {
   const { t } = wording
-  const days = [...groupedBy(lines, (line) => dayOf(fromMinutes(line.from), wording.zone)).values()]
+  const dayAt = ({ from }: Interval): string => dayOf(fromMinutes(from), wording.zone)
+  const days = groupedBy(lines, dayAt)
   const roles = DUTY_ROLES.map((role, at) => {
-    const turns = days.map((day) => turnsOf(day, at))
+    const byDay = groupedBy(turnsOf(lines, at), dayAt)
+    const turns = [...days.keys()].map((day) => byDay.get(day) ?? [])
     const [hours = "", ...others] = new Set(turns.flat().map((turn) => hoursWords(turn, wording)))
     const name = t(`roles.${role}`)
     const isSame = others.length === 0
@@ -60,7 +65,7 @@ export function dayTable(lines: Lines, holder: (id?: string | null) => string, w
     const column = isSame ? ([t("roleWithHours", { name, hours }), 14] as const) : ([name, 20] as const)
     return { column, cells: turns.map((own) => own.map(line).join("\n")) }
   })
-  const rows = days.map(([first], at) => [
+  const rows = [...days.values()].map(([first], at) => [
     first ? dayWords(first, wording) : "",
     ...roles.map(({ cells }) => cells[at] ?? ""),
     "",
@@ -85,13 +90,26 @@ export const lineTable = (
     lines.map((line) => [
       dayWords(line, wording),
       hoursWords(line, wording),
-      ...line.shifts.flatMap((shift) => holder(shift?.holderId)),
+      ...line.shifts.flatMap((shift, role) => (shift || line.vacant[role] ? holder(shift?.holderId) : ["", ""])),
       "",
     ]),
   )
 
-/** The lines still to come in which a post has nobody. */
-export function vacancyGaps(lines: Lines, now: number, href: string, t: Say<"duty">): PaperGap[] {
-  const count = lines.filter(({ to, shifts }) => to > now && shifts.some((shift) => !shift?.holderId)).length
-  return count > 0 ? [{ sentence: t("gaps.vacant", { count }), href }] : []
+/** `lines`: those of `all` that a page or a paper shows. */
+type Shown = Readonly<{ lines: Lines; all: Lines; holidays: readonly HolidaySpan[]; now: number; href: string }>
+
+/** What is still to come and keeps a roster a draft: lines with a gap, and days of these holidays on which no line begins. */
+export function rosterGaps({ lines, all, holidays, now, href }: Shown, { t, zone, locale }: RosterWording): PaperGap[] {
+  const count = lines.filter(({ to, vacant }) => to > now && vacant.includes(true)).length
+  const begun = new Set(all.map(({ from }) => dayOf(fromMinutes(from), zone)))
+  const days = holidays
+    .flatMap(({ first, last }) =>
+      Array.from({ length: (Date.parse(last) - Date.parse(first)) / 86_400_000 + 1 }, (_, nth) => dayAfter(first, nth)),
+    )
+    .filter((day) => !begun.has(day) && day >= dayOf(fromMinutes(now), zone))
+    .map((day) => officialDay(day, locale))
+  return [
+    ...(count > 0 ? [t("gaps.vacant", { count })] : []),
+    ...(days.length > 0 ? [t("gaps.uncovered", { days: listed(days, locale) })] : []),
+  ].map((sentence) => ({ sentence, href }))
 }

@@ -3,7 +3,7 @@ import type { OwnDays } from "@/lib/core/office/schema"
 import { DAY } from "@/lib/kernel/day-minutes"
 import { groupedBy } from "@/lib/kernel/grouped"
 import type { Interval } from "@/lib/kernel/interval"
-import { fromMinutes, interval, toMinutes } from "@/lib/kernel/interval"
+import { fromMinutes, interval, overlaps, toMinutes } from "@/lib/kernel/interval"
 import type { Locale } from "@/lib/kernel/locale"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { accept, refuse } from "@/lib/kernel/outcome"
@@ -12,6 +12,7 @@ import type { Zone } from "@/lib/kernel/zoned"
 import { dayLabel, dayOf, instantOf, minuteOfDay, spanLabel, timeOf } from "@/lib/kernel/zoned"
 import type { DutyRole, DutySlot, RosterWish, Shift } from "../schema"
 import { DUTY_ROLES } from "../schema"
+import { dutyGaps } from "./gaps"
 export type DutyCalendar = { readonly zone: Zone; readonly ownDays: OwnDays }
 
 /** A shift that holds 02:00 is a night (minutes after midnight). */
@@ -85,22 +86,31 @@ export const monthOfShift = ({ from }: Pick<Interval, "from">, zone: Zone): stri
 export const shiftHours = ({ from, to }: Interval, zone: Zone): string =>
   `${timeOf(fromMinutes(from), zone)}–${timeOf(fromMinutes(to), zone)}`
 
-/** The roster as a table: a line from each change of hands to the next, of at most a day, with the shift of each role. Gaps have lines too. */
-export function rosterLines(shifts: readonly Shift[]): (Interval & { shifts: (Shift | undefined)[] })[] {
-  const daily = ({ from, to }: Shift) =>
-    Array.from(
-      { length: Math.min(MOST_DAYS, Math.max(1, Math.round((to - from) / DAY))) },
-      (_, day) => from + day * DAY,
-    )
-  const changes = [...new Set(shifts.flatMap((shift) => [...daily(shift), shift.to]))].sort((a, b) => a - b)
+/** A shift in turns of about a day. */
+export function dailyTurns({ from, to }: Interval): Interval[] {
+  const length = Math.min(MOST_DAYS, Math.max(1, Math.round((to - from) / DAY)))
+  return Array.from({ length }, (_, day) => ({
+    from: from + day * DAY,
+    to: day === length - 1 ? to : from + (day + 1) * DAY,
+  }))
+}
+
+/** For each role, its shift and whether it has a gap. */
+export type RosterLine = Interval & { shifts: (Shift | undefined)[]; vacant: boolean[] }
+
+/** The roster as a table: a line from each change of hands to the next. Gaps have lines too, and the time between two rosters has none. */
+export function rosterLines(shifts: readonly Shift[], meetings: readonly Interval[]): RosterLine[] {
+  const gaps = dutyGaps(shifts, meetings)
+  const turns = shifts.flatMap(dailyTurns)
+  const starts = new Set(turns.map(({ from }) => from))
+  const changes = [...new Set([...turns, ...gaps].flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
   const beginning = groupedBy(shifts, ({ from }) => from)
   let running: Shift[] = []
-  return changes.slice(0, -1).map((from, at) => {
+  return changes.slice(0, -1).flatMap((from, at) => {
     running = [...running.filter(({ to }) => to > from), ...(beginning.get(from) ?? [])]
-    return {
-      from,
-      to: changes[at + 1] ?? from,
-      shifts: DUTY_ROLES.map((role) => running.find((shift) => shift.role === role)),
-    }
+    const line = { from, to: changes[at + 1] ?? from }
+    const vacant = DUTY_ROLES.map((role) => gaps.some((gap) => gap.role === role && overlaps(gap, line)))
+    if (!starts.has(from) && !vacant.includes(true)) return []
+    return { ...line, vacant, shifts: DUTY_ROLES.map((role) => running.find((shift) => shift.role === role)) }
   })
 }

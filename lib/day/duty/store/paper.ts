@@ -5,11 +5,9 @@ import { joinablePersons } from "@/lib/core/people/queries/joinable"
 import { listedPeople } from "@/lib/core/people/queries/participants"
 import type { UserActor } from "@/lib/kernel/actor"
 import { fromMinutes } from "@/lib/kernel/interval"
-import { listed } from "@/lib/kernel/listed"
-import { officialDate, officialDay, officialDays } from "@/lib/kernel/official/dates"
+import { officialDate, officialDays } from "@/lib/kernel/official/dates"
 import type { Outcome } from "@/lib/kernel/outcome"
 import { refuse } from "@/lib/kernel/outcome"
-import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { wordsFor } from "@/lib/platform/messages"
@@ -18,8 +16,8 @@ import type { PrintedFile, PrintRefusal } from "@/lib/session/documents/store/pr
 import type { PrintMoment } from "@/lib/session/documents/store/report"
 import { handOutReport } from "@/lib/session/documents/store/report"
 import { type DutyPageData, dutyCalendar, dutyFor } from "../queries"
-import { type HolidaySpan, holidayAround } from "../rules/holidays"
-import { dayTable, lineTable, vacancyGaps } from "../rules/paper-words"
+import { holidayAround } from "../rules/holidays"
+import { dayTable, lineTable, rosterGaps } from "../rules/paper-words"
 import { rosterPath } from "../rules/places"
 import { monthOfShift, rosterLines } from "../rules/slots"
 import type { dutyPaperInput } from "../schema"
@@ -41,12 +39,6 @@ async function phonesOf(
   return new Map(people.map(({ id, phone }) => [id, phone]))
 }
 
-/** The days of a holiday on which no line of the roster begins. */
-function uncoveredDays({ first, last }: HolidaySpan, days: readonly string[]): string[] {
-  const count = (Date.parse(last) - Date.parse(first)) / 86_400_000 + 1
-  return Array.from({ length: count }, (_, nth) => dayAfter(first, nth)).filter((day) => !days.includes(day))
-}
-
 /** 值班表 of a month, of a holiday or of all days, with phones for those who may see them. Refusals: no_such_event, nothing_to_print. */
 export async function printDuty(
   actor: UserActor,
@@ -61,7 +53,8 @@ export async function printDuty(
   const wording = { ...(await dutyCalendar(event)), t, locale }
   const holiday = dayOff ? holidayAround(dayOff, wording.ownDays) : null
   const dayAt = (minute: number): string => dayOf(fromMinutes(minute), event.zone)
-  const lines = rosterLines(facts.shifts).filter((line) =>
+  const all = rosterLines(facts.shifts, pageData.meetings)
+  const lines = all.filter((line) =>
     holiday
       ? dayAt(line.to - 1) >= holiday.first && dayAt(line.from) <= holiday.last
       : !dayOff && monthOfShift(line, event.zone).startsWith(month),
@@ -76,10 +69,8 @@ export async function printDuty(
   const note: ReportBlock = { kind: "text", text: t("stays") }
   const days = lines.map(({ from }) => dayAt(from))
   const href = rosterPath(event.id)
-  const uncovered = (holiday ? uncoveredDays(holiday, days) : []).map((day) => officialDay(day, locale))
   const gaps = [
-    ...vacancyGaps(lines, pageData.now, href, t),
-    ...(uncovered.length > 0 ? [{ sentence: t("gaps.uncovered", { days: listed(uncovered, locale) }), href }] : []),
+    ...rosterGaps({ lines, all, holidays: holiday ? [holiday] : [], now: pageData.now, href }, wording),
     ...(provisional ? [{ sentence: t("gaps.provisional"), href: "/rooms/settings/holidays" }] : []),
   ]
   const { name: issuer } = await officeSettingsOf()

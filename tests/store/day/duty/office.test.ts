@@ -10,8 +10,10 @@ import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { dutyFactsOf, dutyFor } from "@/lib/day/duty/queries"
 import { officeDutyUntil } from "@/lib/day/duty/queries/today"
+import { waiting } from "@/lib/day/duty/queries/waiting"
+import { handOverSeen } from "@/lib/day/duty/rules/on-duty"
 import { monthAround } from "@/lib/day/duty/rules/places"
-import { askSwap } from "@/lib/day/duty/store/keep"
+import { askSwap, takeOverShift } from "@/lib/day/duty/store/keep"
 import { addOfficePeople, makeOfficeRoster } from "@/lib/day/duty/store/office"
 import { printDuty } from "@/lib/day/duty/store/paper"
 import { setDutyMembers } from "@/lib/day/duty/store/plan"
@@ -209,4 +211,46 @@ test("a shift, and a request to swap it, stay to be told until the shift is over
   expect(await untold("2028-03-20")).toContain("3月25日")
   expect(await untold("2028-03-20")).not.toMatch(/3月10日|换班/)
   expect(await untold("2028-04-02")).toBe("[]")
+})
+
+test("time between two rosters is no gap, and neither are hand-overs at different hours, but a missing shift is", async () => {
+  const { organiser } = await officeOnDuty()
+  const holidays = [
+    { name: "劳动节", off: ["2028-05-01", "2028-05-02"], worked: [] },
+    { name: "国庆节", off: ["2028-10-02", "2028-10-03"], worked: [] },
+  ]
+  const settings = { ownDays: { 2028: holidays } }
+  await db().officeSettings.upsert({ where: { id: "office" }, create: { settings }, update: { settings } })
+  const hours = { leader: "08:30", staff: "08:00" }
+  accepted(await makeOfficeRoster(organiser, { from: "2028-04-29", to: "2028-05-02", ...hours }, EVE))
+  accepted(await makeOfficeRoster(organiser, { from: "2028-09-30", to: "2028-10-03", ...hours }, EVE))
+  const paper = async (asked: { month: string; holiday?: string }) => {
+    const { bytes } = accepted(await printDuty(organiser, { eventId: OFFICE_ID, format: "pdf", ...asked }, when))
+    return (await textInFile(Buffer.from(bytes))).replace(/\s/g, "")
+  }
+  const autumn = { month: "", holiday: "2028-10-02" }
+  expect.soft(await paper(autumn)).toContain("2028年9月30日至10月3日")
+  for (const asked of [autumn, { month: "2028-05" }]) expect.soft(await paper(asked)).not.toMatch(/空缺|待补充/)
+
+  await db().dutyShift.deleteMany({ where: { role: "staff", startsAt: at("2028-10-03", "08:00") } })
+  for (const asked of [autumn, { month: "2028-10" }]) expect(await paper(asked)).toMatch(/尚缺带班领导或值班员.*空缺/)
+})
+
+test("a shift that is not taken over in time waits on Today for the planners and its holder", async () => {
+  const { organiser, clerk } = await officeOnDuty()
+  const { id: shiftId, holder } = await db().dutyShift.findFirstOrThrow({
+    where: { role: "staff", startsAt: at("2028-02-10", "08:00") },
+    include: { holder: { include: { person: true } } },
+  })
+  const today = async (actor: UserActor, time: string, personId: string | null = null) => {
+    const input = { ...when, actor, now: at("2028-02-10", time), zone: "Asia/Shanghai", personId, events: new Map() }
+    return (await waiting(input)).map(({ sentence }) => sentence)
+  }
+  expect(await today(organiser, "08:04")).toEqual([])
+  expect(await today(organiser, "08:40")).toHaveLength(2)
+  expect(await today(clerk, "08:40")).toEqual([])
+  expect(await today(clerk, "08:40", holder?.personId)).toEqual([`${holder?.person.name}逾时未接班`])
+  const taking = { eventId: OFFICE_ID, shiftId, seen: handOverSeen(undefined, []) }
+  accepted(await takeOverShift(organiser, taking, at("2028-02-10", "08:41")))
+  expect(await today(organiser, "08:42")).toHaveLength(1)
 })

@@ -10,7 +10,7 @@ import { Panel } from "@/components/ui/panel"
 import { Tabs } from "@/components/ui/tabs"
 import { dutyCalendar, dutyFor } from "@/lib/day/duty/queries"
 import { holidaysAmong } from "@/lib/day/duty/rules/holidays"
-import { vacancyGaps } from "@/lib/day/duty/rules/paper-words"
+import { rosterGaps } from "@/lib/day/duty/rules/paper-words"
 import { monthAsked, rosterPath } from "@/lib/day/duty/rules/places"
 import { monthOfShift, rosterLines } from "@/lib/day/duty/rules/slots"
 import { DUTY_ROLES } from "@/lib/day/duty/schema"
@@ -19,6 +19,7 @@ import { fromMinutes } from "@/lib/kernel/interval"
 import { dayOf } from "@/lib/kernel/zoned"
 import { requireActor } from "@/lib/platform/auth"
 import { clock } from "@/lib/platform/clock"
+import { currentLocale } from "@/lib/platform/i18n"
 import { PageFindings } from "../page-findings"
 import { BrokenRules, MonthChooser } from "./office-parts"
 import { DutyLeavePanel, OnDutyNow, OpenedShift, ShiftForm, SwapRequests } from "./panels"
@@ -32,7 +33,8 @@ export async function RosterView({ eventId, asked }: Props) {
   const pageData = (await dutyFor(actor, eventId, clock.now())) ?? notFound()
   const t = await getTranslations("duty")
   const { event, facts, now, mayPlan } = pageData
-  const byMonth = groupedBy(rosterLines(facts.shifts), (line) => monthOfShift(line, event.zone))
+  const all = rosterLines(facts.shifts, pageData.meetings)
+  const byMonth = groupedBy(all, (line) => monthOfShift(line, event.zone))
   const months = [...byMonth.keys()]
   const ofOffice = event.kind === "office"
   const month =
@@ -46,7 +48,9 @@ export async function RosterView({ eventId, asked }: Props) {
   const papers = `/api/events/${event.id}/documents/duty`
   const paper = `${papers}?month=${month}`
   const days = lines.map(({ from }) => dayOf(fromMinutes(from), event.zone))
-  const holidays = holidaysAmong(days, (await dutyCalendar(event)).ownDays)
+  const wording = { ...(await dutyCalendar(event)), t, locale: await currentLocale() }
+  const holidays = holidaysAmong(days, wording.ownDays)
+  const href = `${rosterPath(event.id)}${mayPlan ? "/plan" : ""}?month=${month}`
   return (
     <>
       <PageHead
@@ -80,9 +84,7 @@ export async function RosterView({ eventId, asked }: Props) {
             <OnDutyNow key={role} pageData={pageData} post={role} />
           ))}
         </div>
-        <PaperGaps
-          gaps={vacancyGaps(lines, now, `${rosterPath(event.id)}${mayPlan ? "/plan" : ""}?month=${month}`, t)}
-        />
+        <PaperGaps gaps={rosterGaps({ lines, all, holidays: ofOffice ? holidays : [], now, href }, wording)} />
         <SwapRequests pageData={pageData} />
         {ofOffice ? <BrokenRules pageData={pageData} /> : null}
         {opened ? (

@@ -7,7 +7,7 @@ import { List } from "@/components/ui/list/list"
 import { Panel } from "@/components/ui/panel"
 import type { DutyPageData } from "@/lib/day/duty/queries"
 import { dutyLedger, spreadOf } from "@/lib/day/duty/rules/fairness"
-import { type rosterLines, shiftHours } from "@/lib/day/duty/rules/slots"
+import { type RosterLine, shiftHours } from "@/lib/day/duty/rules/slots"
 import type { Shift } from "@/lib/day/duty/schema"
 import { BURDENS, DUTY_ROLES } from "@/lib/day/duty/schema"
 import { fromMinutes } from "@/lib/kernel/interval"
@@ -21,7 +21,7 @@ export function RosterTable({
   pageData: { event, nameOf, me, now },
   lines,
   linkOf,
-}: Props & { lines: ReturnType<typeof rosterLines>; linkOf?: (shift: Shift) => string }) {
+}: Props & { lines: readonly RosterLine[]; linkOf?: (shift: Shift) => string }) {
   const t = useTranslations("duty")
   const locale = useLocale()
   const cell = (shift: Shift | undefined): ReactNode => {
@@ -56,7 +56,7 @@ export function RosterTable({
       cells: [
         date,
         shiftHours(line, event.zone),
-        ...line.shifts.map((shift) => (!shift && line.to <= now ? "—" : cell(shift))),
+        ...line.shifts.map((shift, role) => (!shift && (line.to <= now || !line.vacant[role]) ? "—" : cell(shift))),
       ],
     }
   })

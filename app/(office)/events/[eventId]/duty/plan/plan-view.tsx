@@ -12,7 +12,7 @@ import { DayField } from "@/components/ui/when-field"
 import type { DutyPageData } from "@/lib/day/duty/queries"
 import { dutyFor, rosterProposal } from "@/lib/day/duty/queries"
 import { monthAround, monthAsked, rosterPath } from "@/lib/day/duty/rules/places"
-import { monthOfShift, rosterLines } from "@/lib/day/duty/rules/slots"
+import { monthOfShift, type RosterLine, rosterLines } from "@/lib/day/duty/rules/slots"
 import type { DutyRole, RosterWish } from "@/lib/day/duty/schema"
 import { DUTY_ROLES, rosterWish } from "@/lib/day/duty/schema"
 import { listed } from "@/lib/kernel/listed"
@@ -49,12 +49,26 @@ async function Proposal({ pageData, wish }: { pageData: DutyPageData; wish: Rost
   const { put, drop, after, agreed, seen } = proposal.value
   const open = put.filter(({ holderId }) => !holderId).length
   const proposed = new Set(put.map(({ id }) => id))
+  const lines = rosterLines(after.shifts, pageData.meetings)
+  const isProposed = (line?: RosterLine): boolean =>
+    line?.shifts.some((shift) => proposed.has(shift?.id ?? "")) ?? false
+  // A gap that borders on the proposal is shown with it.
+  const shown = lines.filter(
+    (line, at) =>
+      isProposed(line) ||
+      (line.vacant.includes(true) &&
+        line.to > pageData.now &&
+        [lines[at - 1], lines[at + 1]].some(
+          (next) => isProposed(next) && (next?.to === line.from || next?.from === line.to),
+        )),
+  )
+  const gaps = shown.filter(({ vacant, to }) => to > pageData.now && vacant.includes(true)).length
   const replaced = drop.length + facts.shifts.filter(({ id }) => proposed.has(id)).length
   return (
     <>
       <Callout
-        tone={open > 0 ? "amber" : "pine"}
-        title={t("proposed", { count: put.length, open, replaced, agreed })}
+        tone={open + gaps > 0 ? "amber" : "pine"}
+        title={t("proposed", { count: put.length, open, gaps, replaced, agreed })}
         action={
           put.length > 0 && (
             <TellingButton
@@ -71,12 +85,7 @@ async function Proposal({ pageData, wish }: { pageData: DutyPageData; wish: Rost
       </Callout>
       <div className="grid grid-cols-1 items-start gap-4 lg:grid-cols-[3fr_2fr]">
         <Panel title={t("proposal")}>
-          <RosterTable
-            pageData={pageData}
-            lines={rosterLines(after.shifts).filter(({ shifts }) =>
-              shifts.some((shift) => proposed.has(shift?.id ?? "")),
-            )}
-          />
+          <RosterTable pageData={pageData} lines={shown} />
         </Panel>
         <div className="flex min-w-0 flex-col gap-4">
           <Ledgers pageData={{ ...pageData, facts: after }} />
