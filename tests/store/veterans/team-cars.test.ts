@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { expectedCharge } from "@/app/(office)/cars/_board/prices"
 import { sheetsOf } from "@/lib/cars/car-accounts/queries/sheets"
 import { driverTripOf } from "@/lib/cars/car-accounts/rules/driver"
 import { routeOf } from "@/lib/cars/car-accounts/rules/phone"
@@ -130,10 +131,14 @@ test("the car goes with its team through all areas, and returns from the last", 
     "11:40 县人大机关",
   ])
   expect([clock(trip.to), trip.plannedMetres]).toEqual(["11:40", 70_000])
+  // Of the 140 minutes between the first call and the way back, the car drives 50 and 30.
+  expect([trip.waitingMinutes, trip.rides[0].waitingMinutes]).toEqual([60, 60])
   const wording = { t: wordsFor("zh-CN", "carAccounts"), zone: ZONE, locale: "zh-CN", officeName: "" } as const
   expect(stopWords(trip, trip.stops[1], wording).needs).toBe("车辆随行，再到和平街 → 文昌街")
   expect(routeOf(driverTripOf(trip))).toBe("县人大机关 → 建设街 → 和平街 → 文昌街 → 县人大机关")
   const plan = await planOfDay(db(), "2027-01-11", NOW)
+  const prices = [{ id: "", validFrom: "2027-01-01", kind: "", hired: false, tripFen: 0, kmFen: 0, waitFen: 1500 }]
+  expect(expectedCharge(plan, prices, "2027-01-11", plan.trips, id)).toBe(1500)
   expect(JSON.stringify([...tripArrangements(plan, plan.trips)])).toContain("09:00 建设街 → 和平街 → 11:20 文昌街")
   expect(codeOf(await removePlace(keeper, { placeId: accepted(ids)[0] }))).toBe("place_in_use")
 })

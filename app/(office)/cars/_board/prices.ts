@@ -1,7 +1,7 @@
 import { type Price, priceFor, tripShares } from "@/lib/cars/car-accounts/rules/price"
 import { CAR_TO_HIRE, type Tariffs } from "@/lib/cars/cars/rules/problem"
 import { pickUpsOf, requestIn, stopsOf, tripsWith } from "@/lib/cars/cars/rules/rides"
-import { driveIn, metresOf } from "@/lib/cars/cars/rules/roads"
+import { driveIn, metresOf, minutesAlong } from "@/lib/cars/cars/rules/roads"
 import type { CarPlan, PlannedTrip } from "@/lib/cars/cars/schema/trip"
 
 const TO_HIRE = { id: CAR_TO_HIRE, kind: "SEDAN", hired: true }
@@ -30,11 +30,11 @@ export function expectedCharge(
     const rides = pickUpsOf(trip).map((stop) => {
       const request = requestIn(plan, stop.requestId)
       const arrived =
-        stop.leg === "BACK" && request.shape === "WAIT" ? stopsOf(trip, { ...stop, leg: "OUT" })?.dropOff.at : undefined
+        stop.leg === "BACK" && request.shape === "WAIT" ? stopsOf(trip, { ...stop, leg: "OUT" })?.dropOff : undefined
       return {
         id: request.id,
         metres: driveIn(plan, stop.placeId, stopsOf(trip, stop)?.dropOff.placeId ?? null)?.metres ?? 0,
-        waitingMinutes: stop.at - (arrived ?? stop.at),
+        waitingMinutes: arrived ? Math.max(0, stop.at - arrived.at - minutesAlong(plan, request, arrived)) : 0,
       }
     })
     const waitingMinutes = Math.max(0, ...rides.map((ride) => ride.waitingMinutes))

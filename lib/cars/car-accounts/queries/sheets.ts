@@ -4,10 +4,10 @@ import { holdsIn } from "@/lib/cars/cars/queries/plan"
 import { requestsOf } from "@/lib/cars/cars/queries/requests"
 import { tripsOf } from "@/lib/cars/cars/queries/trips"
 import { failureNote } from "@/lib/cars/cars/rules/breakdown"
-import { onwardFrom } from "@/lib/cars/cars/rules/onward"
+import { onwardFrom, placesOf } from "@/lib/cars/cars/rules/onward"
 import { tickOf } from "@/lib/cars/cars/rules/progress"
 import { dayIn, headsOf, pickUpsOf, stopsOf, whoOf } from "@/lib/cars/cars/rules/rides"
-import { driveIn } from "@/lib/cars/cars/rules/roads"
+import { driveIn, minutesAlong } from "@/lib/cars/cars/rules/roads"
 import { VEHICLE_KINDS } from "@/lib/cars/cars/schema/fleet"
 import type { CarRequest } from "@/lib/cars/cars/schema/request"
 import type { Handover, Stop, Trip } from "@/lib/cars/cars/schema/trip"
@@ -16,7 +16,7 @@ import { keptColumns } from "@/lib/core/imports/schema/kept"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
 import type { Prisma, TripRecord } from "@/lib/generated/prisma/client"
 import { groupedBy } from "@/lib/kernel/grouped"
-import { type Interval, toMinutes, uncovered } from "@/lib/kernel/interval"
+import { type Interval, interval, toMinutes, uncovered } from "@/lib/kernel/interval"
 import { pick } from "@/lib/kernel/pick"
 import type { Tx } from "@/lib/platform/db"
 import { openDoubts } from "../rules/readings"
@@ -38,12 +38,12 @@ function byId<Row extends { id: string }>(rows: readonly Row[]): (id: string) =>
   }
 }
 
-/** From setting the riders down until they start back; null unless the car waits for them. */
-function waitOf({ stops }: Trip, { id, shape }: CarRequest): Interval | null {
-  const own = shape === "WAIT" ? stops.filter(({ requestId }) => requestId === id) : []
-  const from = own.find(({ leg, kind }) => leg === "OUT" && kind === "DROP_OFF")?.at
-  const to = own.find(({ leg, kind }) => leg === "BACK" && kind === "PICK_UP")?.at
-  return from !== undefined && to !== undefined && from < to ? { from, to } : null
+/** From setting the riders down until they start back, less the drives along with them; null unless the car waits for them. */
+function waitOf({ stops }: Trip, request: CarRequest, travel: Travel): Interval | null {
+  const own = request.shape === "WAIT" ? stops.filter(({ requestId }) => requestId === request.id) : []
+  const down = own.find(({ leg, kind }) => leg === "OUT" && kind === "DROP_OFF")
+  const back = own.find(({ leg, kind }) => leg === "BACK" && kind === "PICK_UP")
+  return down && back ? interval(down.at + minutesAlong({ travel }, request, down), back.at) : null
 }
 
 const withoutKept = ({ keptColumns: _, ...record }: TripRecord): TripSheet["record"] => record
@@ -64,8 +64,12 @@ function metresRidden(trip: Trip, request: CarRequest, travel: Travel, resumes: 
     .reduce((sum, metres) => sum + metres, 0)
 }
 
-function rideOf(trip: Trip, request: CarRequest, metres: number, phones: ReadonlyMap<string, string>): SheetRide {
-  const wait = waitOf(trip, request)
+function rideOf(
+  request: CarRequest,
+  metres: number,
+  wait: Interval | null,
+  phones: ReadonlyMap<string, string>,
+): SheetRide {
   return {
     ...pick(request, ["contact", "purpose", "holidayReason", "approvedByName", "selfApproved"]),
     ...pick(request, ["askedById", "riderIds", "originKind", "originKey"]),
@@ -85,13 +89,16 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
   const trips = await tripsOf(tx, where)
   if (trips.length === 0) return []
   const office = await officeSettingsOf(tx)
-  // Distances only weigh the shares of those who rode together.
-  const shared = trips.filter(({ stops }) => stops.some(({ requestId }) => requestId !== stops[0]?.requestId))
-  const travel = await travelBetween(tx, [
-    ...new Set(shared.flatMap(({ stops }) => stops.map(({ placeId }) => placeId))),
-  ])
   const onTrips = { stops: { some: { trip: where } } }
   const ridden = await requestsOf(tx, onTrips)
+  // Drives only weigh the shares of those who rode together, and shorten the wait of a car that went along.
+  const shared = trips.filter(({ stops }) => stops.some(({ requestId }) => requestId !== stops[0]?.requestId))
+  const travel = await travelBetween(tx, [
+    ...new Set([
+      ...shared.flatMap(({ stops }) => stops.map(({ placeId }) => placeId)),
+      ...ridden.filter(({ onwardIds }) => onwardIds?.length).flatMap(placesOf),
+    ]),
+  ])
   const requestOf = byId(ridden)
   const homes = await veteransPlaces(tx, ridden)
   const passed = { id: { in: ridden.flatMap(({ onwardIds = [] }) => onwardIds) } }
@@ -140,7 +147,7 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
           end.placeId === placeId,
       )
     const resumes = (stop: Stop): boolean => breakBefore(stop) !== undefined
-    const waits = requests.flatMap((request) => waitOf(trip, request) ?? [])
+    const waits = requests.flatMap((request) => waitOf(trip, request, travel) ?? [])
     const plannedWait = waits.length > 0 ? minutesOf([trip]) - minutesOf(uncovered(trip, waits)) : 0
     const vehicle = vehicleOf(trip.vehicleId)
     const [stored] = records.get(trip.id) ?? []
@@ -172,7 +179,9 @@ export async function sheetsOf(tx: Tx, where: Prisma.TripWhereInput): Promise<Tr
           ...(broken && { resumes: true, handover: handoverAt(broken) }),
         }
       }),
-      rides: requests.map((request) => rideOf(trip, request, metresRidden(trip, request, travel, resumes), phones)),
+      rides: requests.map((request) =>
+        rideOf(request, metresRidden(trip, request, travel, resumes), waitOf(trip, request, travel), phones),
+      ),
       record: stored ? withoutKept(stored) : null,
       keptColumns: keptColumns.parse(stored?.keptColumns),
       lastKm: reading?.lastKm ?? null,

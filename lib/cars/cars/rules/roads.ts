@@ -1,7 +1,8 @@
 import type { Travel } from "@/lib/cars/dispatch/schema"
 import type { Drive } from "../schema/fleet"
+import type { Wish } from "../schema/request"
 import type { CarPlan, Stop } from "../schema/trip"
-import { wayThrough } from "./onward"
+import { onwardFrom, wayThrough } from "./onward"
 
 /** The drive between two places; null when none is known. */
 export function driveIn({ travel }: { travel: Travel }, fromId: string | null, toId: string | null): Drive | null {
@@ -19,6 +20,12 @@ export function drivesOf(plan: CarPlan, stops: readonly { placeId: string }[]): 
 
 export const metresOf = (plan: CarPlan, stops: readonly Stop[]): number =>
   drivesOf(plan, wayThrough(plan, stops)).reduce((sum, drive) => sum + (drive?.metres ?? 0), 0)
+
+/** The minutes for which the car drives along with its riders after this stop. It does not wait meanwhile. */
+export function minutesAlong(roads: { travel: Travel }, request: Wish, stop: Stop): number {
+  const onward = onwardFrom(request, stop)
+  return onward.reduce((sum, toId, at) => sum + (driveIn(roads, onward[at - 1] ?? stop.placeId, toId)?.minutes ?? 0), 0)
+}
 
 export const placeName = (plan: Pick<CarPlan, "places">, placeId: string | null): string =>
   plan.places.find(({ id }) => id === placeId)?.name ?? ""
