@@ -70,7 +70,6 @@ test("what stands behind the driver of a trip is kept, and a number tells namesa
 })
 
 test.each([
-  ["云A10001|19|贺志刚|", ["car_licence_assumed", "car_licence_low"]],
   ["云A10001|19|贺志刚|B1", ["car_licence_low"]],
   ["云A10001|19|贺志刚|A1", []],
   ["云A10001|19|贺志刚|\n云A10002|4|贺志刚|A1", []],
@@ -78,6 +77,20 @@ test.each([
   const { problems } = readFleet([sheetOf(`车牌号|乘客座位|司机|准驾车型\n${lines}`)])
   expect(problems.filter((code) => code.startsWith("car_licence"))).toEqual(warnings)
 })
+
+test.each(["云A10001|19|贺志刚", "云A10002|4|贺志刚\n云A10001|19|贺志刚"])(
+  "the licence of a bus's driver is asked for, and that of a car's driver is stated: %j",
+  (lines) => {
+    const sheets = [sheetOf(`车牌号|乘客座位|司机\n${lines}\n云A10003|4|吴一凡`)]
+    const { open, writes } = readFleet(sheets)
+    expect(open).toMatchObject([{ code: "car_licence", data: { name: "贺志刚" } }])
+    expect(writes.map(({ driver }) => `${driver.name} ${driver.licence}`)).toEqual(["吴一凡 C1"])
+    const asked = readFleet(sheets).preview.questions.filter(({ code }) => code === "car_licence")
+    const answers = { [asked[0].key]: "A1", [asked[1].key]: "B1" }
+    const answered = readFleet(sheets, { answers }).writes.map(({ driver }) => `${driver.name} ${driver.licence}`)
+    expect([...new Set(answered)]).toEqual(["贺志刚 A1", "吴一凡 B1"])
+  },
+)
 
 test("small readings with a fraction are asked about once, and whole ones beside them follow", () => {
   const sheet = sheetOf("车牌号|乘客座位|当前里程\n云A10001|4|#8\n云A10002|4|#12.6\n云A10003|4|#45210.5")

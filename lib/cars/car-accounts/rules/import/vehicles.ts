@@ -2,6 +2,8 @@ import { licenceFor, mayDrive } from "@/lib/cars/cars/rules/fitness"
 import {
   type Driver,
   type DriverInput,
+  LICENCES,
+  type Licence,
   type Vehicle,
   type VehicleInput,
   type VehicleKind,
@@ -140,8 +142,24 @@ function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
   return { write: { ...input, keptColumns: own.kept }, changes: before ? [...changes, ...own.changes] : [] }
 }
 
+const driverKey = ({ values }: FleetRow): string => `${values.driver} ${mainPhone(values.phone)}`
+
+/** The class of a new driver that the file leaves out. It is asked, unless all that they drive is a small car. */
+function askLicence(row: FleetRow, name: string, drivesBus: boolean): Licence | undefined {
+  const options = LICENCES.map((id) => ({ id, label: id }))
+  const doubt = { key: `car_licence:${driverKey(row)}`, code: "car_licence", data: { name }, options, lasting: [] }
+  const answer = row.ask("driver", drivesBus ? doubt : { ...doubt, assumed: "C1" })
+  return LICENCES.find((known) => known === answer)
+}
+
 /** `vehicle`: that of the same row. Without one, all of the row is about the driver. */
-function driverOf(row: FleetRow, names: PersonNames<Candidate>, vehicle: VehicleInput | null, kept: KeptColumns) {
+function driverOf(
+  row: FleetRow,
+  names: PersonNames<Candidate>,
+  vehicle: VehicleInput | null,
+  kept: KeptColumns,
+  drivesBus: boolean,
+) {
   const { driver: name, licence, licenceUntil, hired, retired, phone: all = [] } = row.values
   const phone = mainPhone(all)
   const further = all.filter((number) => number !== phone)
@@ -149,14 +167,15 @@ function driverOf(row: FleetRow, names: PersonNames<Candidate>, vehicle: Vehicle
   if (name === undefined || person === undefined) return null
   const before = person?.driver
   const values = given({ phone, licence, licenceUntil, ...(!vehicle && { hired, retired }) })
-  if (!before && !licence) row.note("driver", "car_licence_assumed", "warning")
+  const held = before?.licence ?? licence ?? askLicence(row, name, drivesBus)
+  if (!held) return null
   const numbers = further.length > 0 ? [{ heading: "其他电话", text: enumerated(further) }] : []
   const own = updateKept(before?.keptColumns ?? [], joinKept(kept, numbers))
   const { keptColumns: _, ...stored } = before ?? {
     keptColumns: [],
     personId: person?.id ?? "",
     name,
-    licence: "C1" as const,
+    licence: held,
     licenceUntil: "",
     hired: vehicle?.hired ?? false,
     retired: false,
@@ -191,9 +210,16 @@ function takePhoneBeside(row: FleetRow): void {
 
 /** A driver who stands in several rows may have a licence in only one of them. */
 function shareLicences(rows: readonly FleetRow[]): void {
-  const keyOf = ({ values }: FleetRow): string => `${values.driver} ${mainPhone(values.phone)}`
-  const licences = new Map(rows.flatMap((row) => (row.values.licence ? [[keyOf(row), row.values.licence]] : [])))
-  for (const row of rows) if (row.values.driver) row.values.licence ??= licences.get(keyOf(row))
+  const licences = new Map(rows.flatMap((row) => (row.values.licence ? [[driverKey(row), row.values.licence]] : [])))
+  for (const row of rows) if (row.values.driver) row.values.licence ??= licences.get(driverKey(row))
+}
+
+/** Whether the row's vehicle, as the file gives it or as it is stored, needs more than the licence for a small car. */
+function isBus({ values }: FleetRow, garage: Garage): boolean {
+  const { plate = "", vehicle = plate, passengers, capacity, seats } = values
+  const known = garage.byPlate.get(plainKey(plate || vehicle)) ?? garage.byName.get(plainKey(vehicle))
+  const most = passengers ?? (capacity ? capacity - 1 : seats) ?? 0
+  return licenceFor(most) !== "C1" || !mayDrive("C1", known?.licence ?? "C1")
 }
 
 function noteLicence(row: FleetRow, { licence }: DriverInput, vehicle: VehicleInput): void {
@@ -234,6 +260,7 @@ export function planVehicles(rows: readonly FleetRow[], situation: FleetSituatio
   const garage = { byPlate: by("plate"), byName: by("name") }
   for (const row of rows) takePhoneBeside(row)
   shareLicences(rows)
+  const ofBuses = new Set(rows.filter((row) => isBus(row, garage)).map(driverKey))
   const names = candidatesOf(rows, situation)
   let lastVehicle: VehicleInput | undefined
   const writes: FleetWrite[] = []
@@ -248,7 +275,8 @@ export function planVehicles(rows: readonly FleetRow[], situation: FleetSituatio
       row.settle("skipped")
       continue
     }
-    const driver = driverOf(row, names, vehicle?.write ?? null, vehicle ? [] : keptOfDriver(row, isFurther))
+    const kept = vehicle ? [] : keptOfDriver(row, isFurther)
+    const driver = driverOf(row, names, vehicle?.write ?? null, kept, ofBuses.has(driverKey(row)))
     if (!isFurther) lastVehicle = vehicle?.write
     if (row.isStopped) continue
     if (!driver || !vehicle) noteWithoutOwner(row, driver ? "vehicle" : "driver")
