@@ -27,7 +27,7 @@ import { useBoardWords } from "./use-words"
 
 type WhyProps = { desk: Desk; ride: Ride; reason: UnservedReason; withoutOwnDriver: readonly string[] }
 
-function Why({ desk, ride, reason, withoutOwnDriver }: WhyProps) {
+export function Why({ desk, ride, reason, withoutOwnDriver }: WhyProps) {
   const t = useTranslations("dispatch")
   const cars = useTranslations("cars")
   const list = useList()
@@ -46,6 +46,11 @@ function Why({ desk, ride, reason, withoutOwnDriver }: WhyProps) {
     why.code === "may_not_share" && why.requests.every(mayShare)
       ? cars("ways.outOfStep", { others: list([...new Set(why.requests.map(words.who))]) })
       : sentenceText(t, whySentence(why, names), { locale, zone: plan.zone })
+  const withoutDriver = (vehicleId: string): string => {
+    const vehicle = plan.vehicles.find(({ id }) => id === vehicleId)
+    const why = vehicle?.driverId ? whyIdle(plan, vehicle, day) : null
+    return why ? cars("ways.noOtherDriver", { why: refusalWords(why) }) : cars("ways.noFreeDriver")
+  }
   return (
     <div>
       <p className="m-0">{text(reason)}</p>
@@ -55,7 +60,7 @@ function Why({ desk, ride, reason, withoutOwnDriver }: WhyProps) {
             <li key={vehicle}>
               {words.vehicle(vehicle)} ·{" "}
               {obstacle.code === "off_duty" && withoutOwnDriver.includes(vehicle)
-                ? cars("ways.noFreeDriver")
+                ? withoutDriver(vehicle)
                 : obstacle.code === "off_duty" && !isOut(vehicle)
                   ? cars("ways.onOtherTrip")
                   : text(obstacle)}

@@ -1,4 +1,6 @@
+import { createElement } from "react"
 import { beforeAll, expect, onTestFinished, test } from "vitest"
+import { Why } from "@/app/(office)/cars/_board/ways-out"
 import { exportInput } from "@/lib/cars/car-accounts/schema/papers"
 import { grantAllowances } from "@/lib/cars/car-accounts/store/allowances"
 import { exportList } from "@/lib/cars/car-accounts/store/papers"
@@ -46,6 +48,7 @@ import { lateDesk, later, saidBy } from "@/tests/store/workflows/late-change/des
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
 import { at, type CarOffice, carOf, carOffice, LEADERS, ZONE } from "@/tests/support/cars/desk"
 import { freshDatabase } from "@/tests/support/database"
+import { htmlIn } from "@/tests/support/html"
 import { randomOf } from "@/tests/support/random"
 import { textInFile } from "@/tests/support/readers/file-text"
 import { withSelfApproval } from "@/tests/support/self-approval"
@@ -501,6 +504,17 @@ test("a group gets the large car that has no driver of its own, with a driver wh
   const [{ reason }] = planDay(posed.problem).unserved
   expect(reason.cars).toContainEqual({ vehicle: van.id, obstacle: { code: "off_duty" } })
   expect(posed.withoutOwnDriver).toEqual([van.id])
+
+  const driver = plan.drivers.find(({ retired }) => !retired)
+  const unlicensed = {
+    ...plan,
+    drivers: plan.drivers.map((each) => ({ ...each, licence: "C1" })),
+    vehicles: plan.vehicles.map((each) =>
+      each.id === van.id ? { ...each, licence: "A1", driverId: driver.id } : each,
+    ),
+  }
+  const shown = { desk: { board: { plan: unlicensed, day } }, ride: ridesToDispatch(plan, day)[0], reason }
+  expect(htmlIn(createElement(Why, { ...shown, withoutOwnDriver: [van.id] }))).toContain(`${driver.name}持 C1 驾照`)
 })
 
 test("the office pays for an errand, unless the rider has an allowance in that year", async () => {
