@@ -37,7 +37,7 @@ export async function lodgeGuest(writing: LodgingWriting, input: GuestInput): Pr
   // The form shows the days of the latest room.
   const first = reach === "tonight" || arrivesOn === old?.arrivesOn ? lodger?.stays[0] : undefined
   const days = { arrivesOn: first?.arrivesOn ?? arrivesOn, leavesOn }
-  return writeLodging(
+  const written = await writeLodging(
     open,
     {
       rooms: [{ hotel, number, floor: floorOf("", number), beds, stepFree: null, priceFen }],
@@ -57,6 +57,8 @@ export async function lodgeGuest(writing: LodgingWriting, input: GuestInput): Pr
     },
     reach,
   )
+  const lacksSex = !written.ok && !single && "why" in written.refusal && written.refusal.why === "needs_single"
+  return lacksSex ? refuse({ ...written.refusal, why: "no_sex" }) : written
 }
 
 /** The person needs no bed, and has none. The caller has locked the event. */

@@ -234,6 +234,11 @@ test("hosts, beds and cars follow the visit when it changes, is copied, is calle
     )
   }
   expect([await bed(0), await bed(1), await bed(2)].map(({ ok }) => ok)).toEqual([true, false, true])
+  const unknown = { where: { id: visit.visitors[1].personId } }
+  const { sex } = await db().person.findUniqueOrThrow(unknown)
+  await db().person.update({ ...unknown, data: { sex: null } })
+  expect.soft(await bed(1)).toMatchObject({ refusal: { code: "bed_refused", why: "no_sex" } })
+  await db().person.update({ ...unknown, data: { sex } })
   const ride = visitRideInput.parse({
     eventId,
     fromId: "机关",

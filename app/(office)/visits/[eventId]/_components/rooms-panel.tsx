@@ -16,7 +16,7 @@ import { daysText } from "@/lib/logistics/visits/rules/words"
 import { removeVisitRoomAction, saveVisitRoomAction } from "../../actions"
 import { Proposals } from "./fields"
 
-/** A new stay begins as a copy of the last one, in another room. */
+/** A new stay begins as a copy of the last one, in another room with two beds. */
 function RoomDialog({
   pageData: { event, visit, choices },
   stay,
@@ -67,7 +67,7 @@ function RoomDialog({
           max={MOST_BEDS}
           label={t("rooms.beds")}
           hint={t("rooms.bedsHint")}
-          defaultValue={like?.room.beds ?? 2}
+          defaultValue={stay?.room.beds ?? 2}
           required
         />
         <YuanField name="price" label={t("rooms.price")} fen={like?.room.priceFen} required />
