@@ -82,7 +82,7 @@ export async function PastTripDialog({
   register: Register
   payers: readonly NamedPayer[]
 }) {
-  const t = await getTranslations("carAccounts")
+  const [t, cars] = await Promise.all([getTranslations("carAccounts"), getTranslations("cars")])
   return (
     <FormDialog
       wide
@@ -109,6 +109,7 @@ export async function PastTripDialog({
         <TextField name="groupName" maxLength={40} label={t("register.guests")} />
         <TextField name="purpose" maxLength={100} label={t("columns.purpose")} />
         <PayerSelect name="payer" label={t("columns.payer")} payers={payers}>
+          <option value="usual">{cars("request.payerUsual")}</option>
           <option value="riders">{t("payers.riders")}</option>
         </PayerSelect>
       </Pair>

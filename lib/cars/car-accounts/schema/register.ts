@@ -147,7 +147,7 @@ export const withdrawInput = seenTrip.extend({ reason: noteInput.min(1) })
 
 const clockTime = z.string().regex(/^(?:[01]\d|2[0-3]):[0-5]\d$/)
 
-/** A trip that was never dispatched. With the payer "riders" each of them pays an equal share. */
+/** A trip that was never dispatched. With the payer "riders" each of them pays an equal share, and with "usual" each who has an allowance. */
 export const pastTripInput = measures.extend({
   vehicleId: idInput,
   driverId: perhapsId,
@@ -158,7 +158,7 @@ export const pastTripInput = measures.extend({
   riderIds: z.array(idInput).max(MOST_RIDERS).default([]),
   groupName: z.string().trim().max(40).default(""),
   purpose: z.string().trim().max(100).default(""),
-  payer: z.union([z.literal("riders"), payerInput]),
+  payer: z.union([z.enum(["riders", "usual"]), payerInput]),
 })
 
 /** A finished trip that was never dispatched. `from` and `to` are the names of places. `originKey` tells an imported row again. */
@@ -172,6 +172,8 @@ export type PastTrip = Readonly<{
   groupName: string
   purpose: string
   payer: Payer | "riders"
+  /** Those of the riders who pay, where not all do. */
+  sharerIds?: readonly string[]
   record: RecordValues & { readonly keptColumns?: KeptColumns }
   originKey: string
 }>

@@ -1,5 +1,6 @@
 import type { z } from "zod"
 import { mayDispatch } from "@/lib/cars/cars/policy"
+import { personsWithAllowance } from "@/lib/cars/cars/queries/usual-payer"
 import { placeNamed } from "@/lib/cars/cars/store/places"
 import { writeAudit } from "@/lib/core/audit/store"
 import { officeSettingsOf } from "@/lib/core/office/queries/settings"
@@ -19,12 +20,12 @@ import { withAccounts } from "./lock"
 import { postTrips, type Writing } from "./post"
 import { measured, queryDoubts, requestPayer } from "./register"
 
-/** One request for all riders and their payer; or, where the riders pay, one for each of them. Guests ride with the first. */
-function partiesOf({ riderIds, groupName, payer }: PastTrip) {
-  if (payer !== "riders" || riderIds.length === 0)
+/** One request for all riders and their payer; or, where the riders pay, one for each who does. The others ride with the first. */
+function partiesOf({ riderIds, groupName, payer, sharerIds = riderIds }: PastTrip) {
+  if (payer !== "riders" || sharerIds.length === 0)
     return [{ riderIds, groupName, payer: payer === "riders" ? THE_OFFICE : payer }]
-  return riderIds.map((id, at) => ({
-    riderIds: [id],
+  return sharerIds.map((id, at) => ({
+    riderIds: at === 0 ? [id, ...riderIds.filter((other) => !sharerIds.includes(other))] : [id],
     groupName: at === 0 ? groupName : "",
     payer: { kind: "person" as const, id },
   }))
@@ -122,7 +123,8 @@ export const enterPastTrip = (
     const known = await tx.person.count({ where: { id: { in: riderIds }, AND: await joinablePersons(tx, actor) } })
     if (known < riderIds.length) return refuse({ code: "no_such_person" })
     if (riderIds.length === 0 && groupName === "") return refuse({ code: "register_no_rider", input: "groupName" })
-    if (payer !== "riders" && !findPayer(await payersFor(actor, tx), payer)) return refuse({ code: "account_no_payer" })
+    if (typeof payer !== "string" && !findPayer(await payersFor(actor, tx), payer))
+      return refuse({ code: "account_no_payer" })
     const measures = measured(input)
     if (!measures.ok) return measures
     const impossible =
@@ -139,7 +141,8 @@ export const enterPastTrip = (
       return refuse({ code: "register_trip_known", input: "outTime" })
     const writing = { tx, actor, now }
     const record = { ...measures.value, outAt, inAt }
-    const past = {
+    const holders = payer === "usual" ? await personsWithAllowance(tx, day.slice(0, 4)) : null
+    const past: PastTrip = {
       vehicleId,
       driverId: input.driverId || null,
       day,
@@ -148,7 +151,8 @@ export const enterPastTrip = (
       riderIds,
       groupName,
       purpose,
-      payer,
+      payer: payer === "usual" ? "riders" : payer,
+      sharerIds: riderIds.filter((id) => holders?.has(id) ?? true),
       record,
       originKey: "",
     }

@@ -484,3 +484,16 @@ test.each(["pdf", "xlsx"])("the register as %s has only the times that were reco
   const text = await textInFile(await paper({ list: "register", period: "2027-03", format }))
   expect(text.replace(/印制于.*/g, "").match(/\d\d:\d\d/g)).toEqual(["09:05"])
 })
+
+test("a trip entered afterwards is usually paid by its riders who have an allowance, and else by the office", async () => {
+  const { admin, vehicle, gao } = await office()
+  const pei = await db().person.create({ data: { name: "裴建章", keptFor: "" } })
+  const payersOf = async (outTime: string, riderIds: string[]) => {
+    const trip = { day: DAY, outTime, to: "南坪镇", kilometres: 48, vehicleId: vehicle.id, riderIds, payer: "usual" }
+    const { tripId } = accepted(await enterPastTrip(admin, pastTripInput.parse(trip), EVENING))
+    expect(await db().carRider.count({ where: { request: { stops: { some: { tripId } } } } })).toBe(riderIds.length)
+    return (await db().carEntry.findMany({ where: { tripId } })).map(({ personId, fen }) => [personId, Math.abs(fen)])
+  }
+  expect(await payersOf("09:00", [pei.id, gao.id])).toEqual([[gao.id, 7200]])
+  expect(await payersOf("14:00", [pei.id])).toEqual([[null, 7200]])
+})
