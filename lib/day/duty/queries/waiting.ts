@@ -69,6 +69,7 @@ async function lateShifts({ actor, now, locale, personId, events, zone }: Waitin
     role: roleOf(row.role),
     from: toMinutes(row.startsAt),
     to: toMinutes(row.endsAt),
+    takenAt: row.takenAt && toMinutes(row.takenAt),
   }))
   const t = wordsFor(locale, "duty")
   return [...groupedBy(shifts, ({ eventId }) => eventId)].flatMap(([eventId, own]) => {

@@ -27,9 +27,10 @@ async function pathFor(
   return issued.ok ? (issued.value[0]?.path ?? null) : null
 }
 
-/** A message outside any event has no contact of its own, and names the one that the home does. */
-async function signatureOf({ eventId, participationId, personId, words }: HandLine): Promise<string[]> {
-  const found = eventId === OFFICE_ID && words.signature.length < 2 ? await contactFor(participationId, personId) : null
+/** A message outside any event has no contact of its own, and names the one for its kind. */
+async function signatureOf({ eventId, participationId, personId, kind, words }: HandLine): Promise<string[]> {
+  const found =
+    eventId === OFFICE_ID && words.signature.length < 2 ? await contactFor(participationId, personId, kind) : null
   if (!found) return words.signature
   const contact = `${found.name} ${found.phone}`.trim()
   return [...new Set([wordsFor(DEFAULT_LOCALE, "notices")("meeting.contact", { contact }), ...words.signature])]

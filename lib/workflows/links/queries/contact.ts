@@ -1,12 +1,18 @@
+import { OFFICE_ID } from "@/lib/core/events/schema"
 import { db, PREPARED } from "@/lib/platform/db"
 
 type Contact = { readonly role: "liaison" | "contact"; readonly name: string; readonly phone: string }
 
 /**
  * Whom to ring: the liaison of the person's delegation or unit, else the event's contact, else one of its organisers. Outside an event
- * it is the dispatcher for a driver, else the contact of the newest event that names one, else an account of the office.
+ * it is the dispatcher for a driver or `about` cars, whoever made the roster `about` duty, else the contact of the newest event that
+ * names one, else an account of the office. Where no dispatcher is named, the administrators dispatch.
  */
-export async function contactFor(participationId: string | null, personId: string | null): Promise<Contact | null> {
+export async function contactFor(
+  participationId: string | null,
+  personId: string | null,
+  about = "",
+): Promise<Contact | null> {
   const [contact] = await db().$queryRaw<Contact[]>`
     ${PREPARED} WITH place AS (
       SELECT place.id, place."eventId", g.name AS delegation, person.unit FROM "Participation" place
@@ -23,8 +29,11 @@ export async function contactFor(participationId: string | null, personId: strin
       UNION ALL SELECT 2, 'contact', e.settings->>'contactName', e.settings->>'contactPhone' FROM place JOIN "Event" e ON e.id = place."eventId"
       UNION ALL SELECT 3, 'contact', staff.name, staff.phone FROM place JOIN "EventMember" member USING ("eventId")
         JOIN staff ON staff.id = member."userId" AND staff.role IN ('ORGANISER', 'ADMINISTRATOR')
-      UNION ALL SELECT 4, 'contact', staff.name, staff.phone FROM "CarRule" rule JOIN staff ON staff.id = rule."dispatcherId"
-        WHERE EXISTS (SELECT FROM "Driver" WHERE "personId" = ${personId}::text)
+      UNION ALL SELECT 4, 'contact', staff.name, staff.phone FROM staff LEFT JOIN "CarRule" rule ON true
+        WHERE coalesce(staff.id = rule."dispatcherId", staff.role = 'ADMINISTRATOR') AND ${about}::text <> 'duty'
+          AND (${about}::text = 'cars' OR EXISTS (SELECT FROM "Driver" WHERE "personId" = ${personId}::text))
+      UNION ALL SELECT 4, 'contact', name, phone FROM staff WHERE ${about}::text = 'duty' AND id = (
+        SELECT "actorId" FROM "AuditEntry" WHERE "eventId" = ${OFFICE_ID}::text AND action = 'duty.arrange' ORDER BY id DESC LIMIT 1)
       UNION ALL (SELECT 5, 'contact', settings->>'contactName', settings->>'contactPhone' FROM "Event"
         WHERE settings->>'contactPhone' <> '' ORDER BY shared DESC, "createdAt" DESC LIMIT 1)
       UNION ALL SELECT 6, 'contact', name, phone FROM staff WHERE role IN ('ORGANISER', 'ADMINISTRATOR')) known

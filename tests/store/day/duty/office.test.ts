@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { tellAboutCars } from "@/lib/cars/cars/store/tell"
 import { eventsOfLink, standingLinkByToken, standingToken } from "@/lib/core/directory/queries/standing-links"
 import { followStandingLink, issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { eventFor } from "@/lib/core/events/queries/access"
@@ -23,8 +24,10 @@ import { reportIncident } from "@/lib/day/incidents/store/log"
 import { addUsualPlans } from "@/lib/day/incidents/store/plans"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { ownTextOf } from "@/lib/workflows/by-hand/store/own-text"
 import { dueToErase } from "@/lib/workflows/privacy/queries/due"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
@@ -253,4 +256,25 @@ test("a shift that is not taken over in time waits on Today for the planners and
   const taking = { eventId: OFFICE_ID, shiftId, seen: handOverSeen(undefined, []) }
   accepted(await takeOverShift(organiser, taking, at("2028-02-10", "08:41")))
   expect(await today(organiser, "08:42")).toHaveLength(1)
+})
+
+test("a text about duty names who made the roster as its contact, and one about a car the dispatcher", async () => {
+  const { organiser, outsider, persons, wish } = await officeOnDuty()
+  const admin = await makeUser("admin", "ADMINISTRATOR")
+  const names = ["丙排班", "丁审批", "乙调度"]
+  for (const [nth, { id }] of [organiser, outsider, admin].entries())
+    await db().user.update({ where: { id }, data: { person: { create: { name: names[nth], phone: `555010${nth}` } } } })
+  await db().person.updateMany({ data: { email: "" } })
+  await db().handMessage.deleteMany()
+  accepted(await makeOfficeRoster(organiser, { ...wish, ...monthAround("2028-03") }, EVE))
+  await transaction((tx) => tellAboutCars(tx, { personIds: [persons[0]], lines: () => ["九点上车"] }, EVE))
+  const textOf = async (kind: string) => {
+    const { matters } = await untoldFor(admin, EVE, OFFICE_ID)
+    const { round, open } = matters.find((matter) => matter.open[0]?.kind === kind)
+    return accepted(await ownTextOf(admin, { round, participationId: open[0].participationId }, EVE))
+  }
+  expect.soft(await textOf("duty")).toContain("联系人：丙排班")
+  expect.soft(await textOf("cars")).toContain("联系人：乙调度")
+  await db().carRule.create({ data: { id: "office", dispatcherId: outsider.id } })
+  expect(await textOf("cars")).toContain("联系人：丁审批")
 })
