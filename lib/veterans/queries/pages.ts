@@ -3,12 +3,12 @@ import { carRuleOf } from "@/lib/cars/cars/queries/rule"
 import { mayRunDirectory } from "@/lib/core/directory/policy"
 import { officeDay } from "@/lib/core/directory/queries/today"
 import { searchKeyOf } from "@/lib/core/names/rules/search-key"
-import { officeSettingsOf } from "@/lib/core/office/queries/settings"
+import { officeSettingsOf, workingDaysOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import { dayOf, minuteOfDay } from "@/lib/kernel/zoned"
 import { db } from "@/lib/platform/db"
 import { longWaits } from "../rules/alarms"
-import { realDayOf } from "../rules/days"
+import { realDayOf, wishDueDay } from "../rules/days"
 import { type Tally, tallyOf } from "../rules/lines"
 import { nextRound } from "../rules/repeat"
 import { isOnRoll, livingSpouse } from "../rules/roll"
@@ -82,6 +82,7 @@ export async function veteranPage(actor: Actor, personId: string, now: Date) {
     today: dayOf(now, zone),
     places: await placeNames(),
     wishes: await wishesOf(db(), zone, { personId }),
+    wishDue: wishDueDay(dayOf(now, zone), await workingDaysOf(db())),
     stops: stops.map(({ round, day: planned, result, visitedOn, note }) => {
       const day = realDayOf({ day: planned, result, visitedOn })
       return { round: roundOf(round), day, note, result: STOP_RESULTS.find((known) => known === result) ?? "" }
@@ -124,6 +125,7 @@ export async function roundPage(actor: Actor, roundId: string, now: Date) {
     places: await placeNames(),
     next: row.followed ? null : nextRound(pageData.facts.round, context.today, context.works),
     wishes: await wishesOf(db(), pageData.zone, { roundId }),
+    wishDue: wishDueDay(context.today, context.works),
   }
 }
 

@@ -1,5 +1,6 @@
 import { dayAfter, daysBetween } from "@/lib/kernel/when/days"
-import type { Round } from "../schema/round"
+import { workingDayAfter } from "@/lib/kernel/when/period"
+import { type Round, WISH_DAYS } from "../schema/round"
 
 /** "08:30" → 510. */
 export const minutesOf = (time: string): number => Number(time.slice(0, -3)) * 60 + Number(time.slice(-2))
@@ -25,3 +26,7 @@ export const realDayOf = ({ day, result, visitedOn }: Dated): string => (result 
 /** The day of a visit that the office reports without one: the planned day, unless that is still to come or nobody was met on it. */
 export const likelyDayOf = (stop: Dated, today: string): string =>
   stop.result === "notMet" || realDayOf(stop) === "" || realDayOf(stop) > today ? today : realDayOf(stop)
+
+/** The day on which a wish is usually due: `WISH_DAYS` on, or the next working day. */
+export const wishDueDay = (today: string, works: (day: string) => boolean): string =>
+  workingDayAfter(dayAfter(today, WISH_DAYS - 1), 1, works)

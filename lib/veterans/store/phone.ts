@@ -1,12 +1,13 @@
 import type { OpenedLink } from "@/lib/core/directory/queries/standing-links"
+import { workingDaysOf } from "@/lib/core/office/queries/settings"
 import type { Actor } from "@/lib/kernel/actor"
 import type { Received } from "@/lib/kernel/offline"
 import { accept, type Outcome, refuse } from "@/lib/kernel/outcome"
-import { dayAfter } from "@/lib/kernel/when/days"
 import { dayOf } from "@/lib/kernel/zoned"
 import { teamOfLink } from "../queries/own"
 import { roundPageData } from "../queries/round"
-import { type TeamDeed, WISH_DAYS } from "../schema/round"
+import { wishDueDay } from "../rules/days"
+import type { TeamDeed } from "../schema/round"
 import { onRoll } from "./open"
 import { writeResult } from "./stops"
 import { writeWay } from "./ways"
@@ -34,8 +35,10 @@ export async function takeDeed(
     const { round, stops, veterans } = pageData.facts
     const veteran = veterans.find(({ personId }) => personId === deed.personId)
     if (!veteran || !stops.some(({ personId }) => personId === deed.personId)) return refuse({ code: "not_in_round" })
-    if (deed.kind === "wish")
-      return writeWish(open, veteran, { text: deed.text, ownerId, roundId, dueDay: dayAfter(open.today, WISH_DAYS) })
+    if (deed.kind === "wish") {
+      const dueDay = wishDueDay(open.today, await workingDaysOf(open.tx))
+      return writeWish(open, veteran, { text: deed.text, ownerId, roundId, dueDay })
+    }
     if (round.closed) return refuse({ code: "round_closed" })
     if (deed.kind === "way") return writeWay(open, pageData, deed, at)
     return writeResult(open, pageData, { ...deed, day: dayOf(at < now ? at : now, pageData.zone) })

@@ -4,6 +4,7 @@ import { driverTripOf } from "@/lib/cars/car-accounts/rules/driver"
 import { nextDoor, tickedWith } from "@/lib/cars/car-accounts/rules/phone"
 import { takeDriverEntry } from "@/lib/cars/car-accounts/store/driver"
 import { slipsPaper } from "@/lib/cars/car-accounts/templates/slips"
+import { lines as personLines, rows as personRows } from "@/lib/cars/cars/queries/person-lines"
 import { planOfDay } from "@/lib/cars/cars/queries/plan"
 import { carReaderOf } from "@/lib/cars/cars/queries/reader"
 import { requestsOfOrigin } from "@/lib/cars/cars/queries/requests"
@@ -171,6 +172,16 @@ test("each door has its minutes, a wheelchair and an escort their seats, and onl
       small,
     ),
   ).toMatchObject({ code: "car_too_small" })
+  const told = JSON.stringify([
+    await db().outboxMessage.findMany({ select: { payload: true } }),
+    await db().handMessage.findMany({ select: { words: true } }),
+  ])
+  expect.soft(told).toContain("在家门口上车")
+  expect.soft(told).not.toContain("在和平街上车")
+  const own = await db().$queryRaw`SELECT line.* FROM (SELECT id AS "personId" FROM "Person" WHERE name = '李四') place,
+    LATERAL (${personRows(new Date(0))}) line`
+  const [next] = personLines(own, { now: 0 })
+  expect(wordsFor("zh-CN", "cars")(next.brief.key, next.brief.values)).toContain("在家门口上车")
   const sheets = await sheetsOf(db(), { id: his.id })
   expect(driverTripOf(sheets[0]).stops.find(({ who }) => who === "李四")).toMatchObject({
     address: "和平街4号",

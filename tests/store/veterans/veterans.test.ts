@@ -311,9 +311,12 @@ test("a phone's entries count once, a wish is a task of the responsible person, 
     codeOf(await takeDeed(link, teamId, { nonce, at: NOW, deed: teamDeed.parse({ personId, ...deed }) }, NOW))
   const wish = { kind: "wish", text: "李守信希望报纸送到家里" }
   const visit = { kind: "mark", was: "", result: "visited" }
+  // A week on is a day off.
+  const settings = { ...(await db().officeSettings.findFirst())?.settings, ownDays: { "2027-01-12": false } }
+  await db().officeSettings.upsert({ where: { id: "office" }, create: { settings }, update: { settings } })
   expect([await send("a", wish), await send("a", wish), await send("b", visit)]).toEqual(Array(3).fill("accepted"))
   expect((await ownRounds(link, NOW)).wishes).toMatchObject([
-    { text: wish.text, owner: { name: "周海燕" }, dueDay: "2027-01-12" },
+    { text: wish.text, owner: { name: "周海燕" }, dueDay: "2027-01-13" },
   ])
   const visiting = { locale: "zh-CN", now: NOW } as const
   const current = (await cardsOfLink(link, visiting)).filter(({ isCurrent }) => isCurrent)

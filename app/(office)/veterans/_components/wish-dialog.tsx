@@ -6,14 +6,14 @@ import { PersonPicker } from "@/components/core/directory/person-picker"
 import { FormDialog } from "@/components/ui/action-form"
 import { TextAreaField } from "@/components/ui/field"
 import { DayField } from "@/components/ui/when-field"
-import { dayAfter } from "@/lib/kernel/when/days"
 import { LONGEST_WISH } from "@/lib/veterans/schema/phone"
-import { WISH_DAYS, type WishLine } from "@/lib/veterans/schema/round"
+import type { WishLine } from "@/lib/veterans/schema/round"
 import { saveVeteranWishAction } from "../actions"
 
 type Props = {
   veteran: { personId: string; name: string }
-  today: string
+  /** The day that is proposed. */
+  dueDay: string
   /** The wish that is changed. */
   wish?: WishLine
   /** For a new one: the round in which it came up, and the owner who is proposed. */
@@ -24,7 +24,7 @@ type Props = {
 }
 
 /** Makes a task of what a veteran has asked for, or changes it. */
-export function WishDialog({ veteran, today, wish, roundId, owner, onClose }: Props) {
+export function WishDialog({ veteran, dueDay, wish, roundId, owner, onClose }: Props) {
   const t = useTranslations("veterans")
   const [newId, setNewId] = useState(() => crypto.randomUUID())
   const given = wish ? wish.owner : owner && { ...owner, unit: "", post: "" }
@@ -43,12 +43,7 @@ export function WishDialog({ veteran, today, wish, roundId, owner, onClose }: Pr
     >
       <TextAreaField name="text" label={t("wish.text")} defaultValue={wish?.text} maxLength={LONGEST_WISH} required />
       <PersonPicker single name="ownerIds" label={t("wish.owner")} given={given ? [given] : []} />
-      <DayField
-        name="dueDay"
-        label={t("wish.due")}
-        defaultValue={wish?.dueDay || dayAfter(today, WISH_DAYS)}
-        required
-      />
+      <DayField name="dueDay" label={t("wish.due")} defaultValue={dueDay} required />
     </FormDialog>
   )
 }

@@ -33,7 +33,7 @@ function WishActions({ wish, today }: { wish: WishLine; today: string }) {
       >
         <TextAreaField name="result" label={t("wish.result")} maxLength={2000} required />
       </FormDialog>
-      <WishDialog wish={wish} veteran={wish} today={today} />
+      <WishDialog wish={wish} veteran={wish} dueDay={wish.dueDay || today} />
       <FormDialog
         size="sm"
         tone="quiet"

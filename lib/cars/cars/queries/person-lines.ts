@@ -3,6 +3,11 @@ import type { PersonLine, PersonLines } from "@/lib/core/contracts/person-lines"
 import { Prisma } from "@/lib/generated/prisma/client"
 import { inMinutes } from "@/lib/platform/sql-minutes"
 
+import { PRIVATE_ORIGIN } from "../schema/request"
+
+/** Stands for the place of a veteran, which is a whole street or district. The messages word it. */
+const OWN_DOOR = "ownDoor"
+
 const found = z.array(
   z.object({
     key: z.enum(["ride", "drive", "waiting", "unserved", "returned"]),
@@ -24,10 +29,13 @@ const firstPlace = (kind: "PICK_UP" | "DROP_OFF"): Prisma.Sql => Prisma.sql`coal
 
 /** The person's next rides, their requests without a car, and the trips that they drive. */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
-  SELECT 'ride' AS key, ${inMinutes(Prisma.sql`pick.at`)} AS at, start.name AS "from", goal.name AS "to",
+  SELECT 'ride' AS key, ${inMinutes(Prisma.sql`pick.at`)} AS at,
+      CASE WHEN start.home AND request."originKind" = ${PRIVATE_ORIGIN} AND start.id = request."fromId"
+        THEN ${OWN_DOOR} ELSE start.name END AS "from", goal.name AS "to",
       trim(concat_ws(' ', vehicle.name, nullif(vehicle.plate, upper(vehicle.name)))) AS vehicle, coalesce(trim(driving.name || ' ' || driving.phone), '') AS note
     FROM "CarRider" rider JOIN "TripStop" pick ON pick."requestId" = rider."requestId" AND pick.kind = 'PICK_UP'
       JOIN "TripStop" arrival ON (arrival."tripId", arrival."requestId", arrival.leg, arrival.kind) = (pick."tripId", pick."requestId", pick.leg, 'DROP_OFF')
+      JOIN "CarRequest" request ON request.id = rider."requestId"
       JOIN "Trip" trip ON trip.id = pick."tripId" JOIN "Vehicle" vehicle ON vehicle.id = trip."vehicleId"
       JOIN "Place" start ON start.id = pick."placeId" JOIN "Place" goal ON goal.id = arrival."placeId"
       LEFT JOIN "Driver" driver ON driver.id = trip."driverId" LEFT JOIN "Person" driving ON driving.id = driver."personId"

@@ -8,12 +8,13 @@ import {
   type Difference,
   differencesOf,
 } from "@/lib/session/itineraries/rules/arrangements"
+import { PRIVATE_ORIGIN } from "../schema/request"
 import type { CarPlan, ChangeKind, Draft, PlannedTrip, RideKey, Stop } from "../schema/trip"
 import { failureNote } from "./breakdown"
 import { rideChanges } from "./effects"
 import { handoverValues } from "./handover"
 import { ridersOn } from "./judge"
-import { USUAL_DOOR_MINUTES } from "./needs"
+import { isOwnDoor, USUAL_DOOR_MINUTES } from "./needs"
 import { wayThrough } from "./onward"
 import { isLive, keyOf, legsOf, pickUpsOf, requestIn, stopsOf, strandedAt, tripOf, tripsAfter, whoOf } from "./rides"
 import { placeName } from "./roads"
@@ -91,15 +92,13 @@ function partsOf(context: TripContext, trips: readonly PlannedTrip[], trip: Plan
     const dropOff = stopsOf(trip, pickUp)?.dropOff
     if (!dropOff || pickUp.brokenOff || dropOff.at <= context.now) return []
     const way = { from: placeName(context, pickUp.placeId), to: placeName(context, dropOff.placeId) }
-    const key = resumed.includes(pickUp) ? "mail.resumedRide" : "mail.ride"
+    const request = requestIn(context, pickUp.requestId)
+    // The place of a veteran is a whole street or district.
+    const isAtDoor = request.originKind === PRIVATE_ORIGIN && isOwnDoor(request, pickUp)
+    const key = resumed.includes(pickUp) ? "mail.resumedRide" : isAtDoor ? "mail.doorRide" : "mail.ride"
     const arrival: Sentence["values"] = resumed.includes(pickUp) ? { arrives: { time: dropOff.at } } : {}
     const sentence = { key, values: { ...way, when: { dayAndTime: pickUp.at }, vehicle, driver, ...arrival } }
-    return [
-      [
-        { key: keyOf(pickUp), at: pickUp.at, until: dropOff.at, sentence },
-        requestIn(context, pickUp.requestId).riderIds,
-      ],
-    ]
+    return [[{ key: keyOf(pickUp), at: pickUp.at, until: dropOff.at, sentence }, request.riderIds]]
   })
   if (!driving || broken.length > 0) return [...rides, ...broken]
   const route = wayThrough(context, trip.stops)
@@ -134,7 +133,11 @@ function withRequestKept({ requests, zone }: TripContext, personId: string, diff
     isLive(request) &&
     request.riderIds.includes(personId) &&
     legsOf(request).some((leg) => keyOf({ requestId: request.id, leg }) === key)
-  if (news !== "lost" || !["mail.ride", "mail.resumedRide"].includes(sentence.key) || !requests.some(stands))
+  if (
+    news !== "lost" ||
+    !["mail.ride", "mail.doorRide", "mail.resumedRide"].includes(sentence.key) ||
+    !requests.some(stands)
+  )
     return difference
   const kept = { key: "mail.rideSought", values: sentence.values }
   return { ...difference, news: "changed", until: Math.max(until, endOfDayAt(at, zone)), sentence: kept }

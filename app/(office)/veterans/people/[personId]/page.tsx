@@ -170,7 +170,7 @@ export default async function VeteranPage({ params }: { params: Promise<{ person
         </div>
         <Panel
           title={t("parts.wishes")}
-          actions={<WishDialog veteran={{ personId, name: veteran.name }} today={today} />}
+          actions={<WishDialog veteran={{ personId, name: veteran.name }} dueDay={shown.wishDue} />}
         >
           <WishTable wishes={shown.wishes} today={today} />
         </Panel>

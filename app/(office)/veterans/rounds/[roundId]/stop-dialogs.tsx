@@ -18,6 +18,7 @@ type Plan = {
   roundId: string
   checkUp: boolean
   today: string
+  wishDue: string
   firstDay: string
   firstMinute: number
   minute: number
@@ -109,7 +110,7 @@ export function StopDialog({
     <WishDialog
       onClose={onClose}
       veteran={{ personId, name }}
-      today={today}
+      dueDay={plan.wishDue}
       roundId={roundId}
       owner={teams.find(({ id }) => id === stop.teamId)?.leader}
     />

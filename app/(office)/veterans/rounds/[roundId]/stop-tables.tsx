@@ -23,7 +23,7 @@ const TONES: Record<StopState, Tone> = { visited: "pine", arranged: "blue", decl
 
 type Props = ShownRound & { title: string; aside?: string; lines: readonly RoundLine[]; isTour?: boolean }
 
-async function StopTable({ shown: { facts, days, minute: minuteNow }, title, aside, lines, isTour }: Props) {
+async function StopTable({ shown: { facts, days, wishDue, minute: minuteNow }, title, aside, lines, isTour }: Props) {
   const t = await getTranslations("veterans")
   const locale = await getLocale()
   if (lines.length === 0) return null
@@ -39,6 +39,7 @@ async function StopTable({ shown: { facts, days, minute: minuteNow }, title, asi
     roundId: round.id,
     checkUp,
     today,
+    wishDue,
     teams,
     firstDay: days[0] ?? (daysBetween(today, round.fromDay) > 0 ? round.fromDay : today),
     firstMinute: round.startMinute,
