@@ -35,8 +35,8 @@ export function dutyGaps(shifts: readonly Shift[], meetings: readonly Interval[]
         from: reach && reach.from - period.from < STAGGER ? reach.from : period.from,
         to: reach && period.to - reach.to < STAGGER ? reach.to : period.to,
       }
-      const held = own.filter(({ holderId }) => holderId)
-      return uncovered(whole, held).map((gap) => ({ ...gap, role }))
+      const staffed = own.filter(({ holderId }) => holderId)
+      return uncovered(whole, staffed).map((gap) => ({ ...gap, role }))
     }),
   )
 }

@@ -1,8 +1,12 @@
 import { createElement, type ReactNode } from "react"
-import { expect, test, vi } from "vitest"
+import { afterAll, expect, test, vi } from "vitest"
 import { RoomsPanel } from "@/app/(office)/visits/[eventId]/_components/rooms-panel"
 import { htmlIn } from "@/tests/support/html"
 
+vi.hoisted(() => vi.resetModules())
+afterAll(() => {
+  vi.resetModules()
+})
 vi.mock("@/app/(office)/visits/actions", () => ({ removeVisitRoomAction: null, saveVisitRoomAction: null }))
 vi.mock("@/components/core/directory/picker", () => ({ Picker: () => null }))
 vi.mock("@/components/ui/list/list", () => ({ List: () => null }))

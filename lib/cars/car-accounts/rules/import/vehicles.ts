@@ -167,15 +167,15 @@ function driverOf(
   if (name === undefined || person === undefined) return null
   const before = person?.driver
   const values = given({ phone, licence, licenceUntil, ...(!vehicle && { hired, retired }) })
-  const held = before?.licence ?? licence ?? askLicence(row, name, drivesBus)
-  if (!held) return null
+  const firstLicence = before?.licence ?? licence ?? askLicence(row, name, drivesBus)
+  if (!firstLicence) return null
   const numbers = further.length > 0 ? [{ heading: "其他电话", text: enumerated(further) }] : []
   const own = updateKept(before?.keptColumns ?? [], joinKept(kept, numbers))
   const { keptColumns: _, ...stored } = before ?? {
     keptColumns: [],
     personId: person?.id ?? "",
     name,
-    licence: held,
+    licence: firstLicence,
     licenceUntil: "",
     hired: vehicle?.hired ?? false,
     retired: false,
