@@ -30,7 +30,7 @@ const firstPlace = (kind: "PICK_UP" | "DROP_OFF"): Prisma.Sql => Prisma.sql`coal
 /** The person's next rides, their requests without a car, and the trips that they drive. */
 export const rows: PersonLines["rows"] = (now) => Prisma.sql`
   SELECT 'ride' AS key, ${inMinutes(Prisma.sql`pick.at`)} AS at,
-      CASE WHEN start.home AND request."originKind" = ${PRIVATE_ORIGIN} AND start.id = request."fromId"
+      CASE WHEN request."originKind" = ${PRIVATE_ORIGIN} AND start.id = request."fromId" AND (request.shape <> 'ONE_WAY' OR request.arrive)
         THEN ${OWN_DOOR} ELSE start.name END AS "from", goal.name AS "to",
       trim(concat_ws(' ', vehicle.name, nullif(vehicle.plate, upper(vehicle.name)))) AS vehicle, coalesce(trim(driving.name || ' ' || driving.phone), '') AS note
     FROM "CarRider" rider JOIN "TripStop" pick ON pick."requestId" = rider."requestId" AND pick.kind = 'PICK_UP'

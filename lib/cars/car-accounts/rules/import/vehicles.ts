@@ -2,8 +2,6 @@ import { licenceFor, mayDrive } from "@/lib/cars/cars/rules/fitness"
 import {
   type Driver,
   type DriverInput,
-  LICENCES,
-  type Licence,
   type Vehicle,
   type VehicleInput,
   type VehicleKind,
@@ -24,6 +22,7 @@ import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { enumerated } from "@/lib/kernel/listed"
 import { changesTo, given, offeredDriver, phoneBeside, plainKey, saysNoDriver } from "./common"
 import { type FleetColumns, isScrapped } from "./fleet-list"
+import { askLicence, driverKey, noteLicence, shareLicences } from "./licences"
 
 export type FleetRow = ImportRow<ValuesOf<FleetColumns>>
 type Kept = { readonly keptColumns: KeptColumns }
@@ -142,16 +141,6 @@ function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
   return { write: { ...input, keptColumns: own.kept }, changes: before ? [...changes, ...own.changes] : [] }
 }
 
-const driverKey = ({ values }: FleetRow): string => `${values.driver} ${mainPhone(values.phone)}`
-
-/** The class of a new driver that the file leaves out. It is asked, unless all that they drive is a small car. */
-function askLicence(row: FleetRow, name: string, drivesBus: boolean): Licence | undefined {
-  const options = LICENCES.map((id) => ({ id, label: id }))
-  const doubt = { key: `car_licence:${driverKey(row)}`, code: "car_licence", data: { name }, options, lasting: [] }
-  const answer = row.ask("driver", drivesBus ? doubt : { ...doubt, assumed: "C1" })
-  return LICENCES.find((known) => known === answer)
-}
-
 /** `vehicle`: that of the same row. Without one, all of the row is about the driver. */
 function driverOf(
   row: FleetRow,
@@ -208,23 +197,12 @@ function takePhoneBeside(row: FleetRow): void {
   row.show("phone", row.values.phone ?? [])
 }
 
-/** A driver who stands in several rows may have a licence in only one of them. */
-function shareLicences(rows: readonly FleetRow[]): void {
-  const licences = new Map(rows.flatMap((row) => (row.values.licence ? [[driverKey(row), row.values.licence]] : [])))
-  for (const row of rows) if (row.values.driver) row.values.licence ??= licences.get(driverKey(row))
-}
-
 /** Whether the row's vehicle, as the file gives it or as it is stored, needs more than the licence for a small car. */
 function isBus({ values }: FleetRow, garage: Garage): boolean {
   const { plate = "", vehicle = plate, passengers, capacity, seats } = values
   const known = garage.byPlate.get(plainKey(plate || vehicle)) ?? garage.byName.get(plainKey(vehicle))
   const most = passengers ?? (capacity ? capacity - 1 : seats) ?? 0
   return licenceFor(most) !== "C1" || !mayDrive("C1", known?.licence ?? "C1")
-}
-
-function noteLicence(row: FleetRow, { licence }: DriverInput, vehicle: VehicleInput): void {
-  const needed = vehicle.licence || licenceFor(vehicle.seats)
-  if (!mayDrive(licence, needed)) row.note("driver", "car_licence_low", "warning", { licence, needed })
 }
 
 const OF_DRIVER = ["phone", "licence", "licenceUntil"] as const
