@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { tellAboutCars } from "@/lib/cars/cars/store/tell"
 import { eventsOfLink, standingLinkByToken, standingToken } from "@/lib/core/directory/queries/standing-links"
 import { followStandingLink, issueStandingLink } from "@/lib/core/directory/store/standing-links"
 import { eventFor } from "@/lib/core/events/queries/access"
@@ -10,8 +11,10 @@ import { handMessages, stillWaits } from "@/lib/core/notices/queries/by-hand"
 import { keptElsewhere } from "@/lib/core/people/queries/kept-elsewhere"
 import { dutyFactsOf, dutyFor } from "@/lib/day/duty/queries"
 import { officeDutyUntil } from "@/lib/day/duty/queries/today"
+import { waiting } from "@/lib/day/duty/queries/waiting"
+import { handOverSeen } from "@/lib/day/duty/rules/on-duty"
 import { monthAround } from "@/lib/day/duty/rules/places"
-import { askSwap } from "@/lib/day/duty/store/keep"
+import { askSwap, takeOverShift } from "@/lib/day/duty/store/keep"
 import { addOfficePeople, makeOfficeRoster } from "@/lib/day/duty/store/office"
 import { printDuty } from "@/lib/day/duty/store/paper"
 import { setDutyMembers } from "@/lib/day/duty/store/plan"
@@ -21,8 +24,10 @@ import { reportIncident } from "@/lib/day/incidents/store/log"
 import { addUsualPlans } from "@/lib/day/incidents/store/plans"
 import type { UserActor } from "@/lib/kernel/actor"
 import { toMinutes } from "@/lib/kernel/interval"
-import { db } from "@/lib/platform/db"
+import { db, transaction } from "@/lib/platform/db"
 import { personFeed } from "@/lib/session/itineraries/queries/feeds/person"
+import { untoldFor } from "@/lib/workflows/by-hand/queries/list"
+import { ownTextOf } from "@/lib/workflows/by-hand/store/own-text"
 import { dueToErase } from "@/lib/workflows/privacy/queries/due"
 import { snapshotOf } from "@/lib/workflows/readiness/queries/snapshot"
 import { accepted, codeOf } from "@/tests/store/workflows/publishing/flow"
@@ -209,4 +214,67 @@ test("a shift, and a request to swap it, stay to be told until the shift is over
   expect(await untold("2028-03-20")).toContain("3月25日")
   expect(await untold("2028-03-20")).not.toMatch(/3月10日|换班/)
   expect(await untold("2028-04-02")).toBe("[]")
+})
+
+test("time between two rosters is no gap, and neither are hand-overs at different hours, but a missing shift is", async () => {
+  const { organiser } = await officeOnDuty()
+  const holidays = [
+    { name: "劳动节", off: ["2028-05-01", "2028-05-02"], worked: [] },
+    { name: "国庆节", off: ["2028-10-02", "2028-10-03"], worked: [] },
+  ]
+  const settings = { ownDays: { 2028: holidays } }
+  await db().officeSettings.upsert({ where: { id: "office" }, create: { settings }, update: { settings } })
+  const hours = { leader: "08:30", staff: "08:00" }
+  accepted(await makeOfficeRoster(organiser, { from: "2028-04-29", to: "2028-05-02", ...hours }, EVE))
+  accepted(await makeOfficeRoster(organiser, { from: "2028-09-30", to: "2028-10-03", ...hours }, EVE))
+  const paper = async (asked: { month: string; holiday?: string }) => {
+    const { bytes } = accepted(await printDuty(organiser, { eventId: OFFICE_ID, format: "pdf", ...asked }, when))
+    return (await textInFile(Buffer.from(bytes))).replace(/\s/g, "")
+  }
+  const autumn = { month: "", holiday: "2028-10-02" }
+  expect.soft(await paper(autumn)).toContain("2028年9月30日至10月3日")
+  for (const asked of [autumn, { month: "2028-05" }]) expect.soft(await paper(asked)).not.toMatch(/空缺|待补充/)
+
+  await db().dutyShift.deleteMany({ where: { role: "staff", startsAt: at("2028-10-03", "08:00") } })
+  for (const asked of [autumn, { month: "2028-10" }]) expect(await paper(asked)).toMatch(/尚缺带班领导或值班员.*空缺/)
+})
+
+test("a shift that is not taken over in time waits on Today for the planners and its holder", async () => {
+  const { organiser, clerk } = await officeOnDuty()
+  const { id: shiftId, holder } = await db().dutyShift.findFirstOrThrow({
+    where: { role: "staff", startsAt: at("2028-02-10", "08:00") },
+    include: { holder: { include: { person: true } } },
+  })
+  const today = async (actor: UserActor, time: string, personId: string | null = null) => {
+    const input = { ...when, actor, now: at("2028-02-10", time), zone: "Asia/Shanghai", personId, events: new Map() }
+    return (await waiting(input)).map(({ sentence }) => sentence)
+  }
+  expect(await today(organiser, "08:04")).toEqual([])
+  expect(await today(organiser, "08:40")).toHaveLength(2)
+  expect(await today(clerk, "08:40")).toEqual([])
+  expect(await today(clerk, "08:40", holder?.personId)).toEqual([`${holder?.person.name}逾时未接班`])
+  const taking = { eventId: OFFICE_ID, shiftId, seen: handOverSeen(undefined, []) }
+  accepted(await takeOverShift(organiser, taking, at("2028-02-10", "08:41")))
+  expect(await today(organiser, "08:42")).toHaveLength(1)
+})
+
+test("a text about duty names who made the roster as its contact, and one about a car the dispatcher", async () => {
+  const { organiser, outsider, persons, wish } = await officeOnDuty()
+  const admin = await makeUser("admin", "ADMINISTRATOR")
+  const names = ["丙排班", "丁审批", "乙调度"]
+  for (const [nth, { id }] of [organiser, outsider, admin].entries())
+    await db().user.update({ where: { id }, data: { person: { create: { name: names[nth], phone: `555010${nth}` } } } })
+  await db().person.updateMany({ data: { email: "" } })
+  await db().handMessage.deleteMany()
+  accepted(await makeOfficeRoster(organiser, { ...wish, ...monthAround("2028-03") }, EVE))
+  await transaction((tx) => tellAboutCars(tx, { personIds: [persons[0]], lines: () => ["九点上车"] }, EVE))
+  const textOf = async (kind: string) => {
+    const { matters } = await untoldFor(admin, EVE, OFFICE_ID)
+    const { round, open } = matters.find((matter) => matter.open[0]?.kind === kind)
+    return accepted(await ownTextOf(admin, { round, participationId: open[0].participationId }, EVE))
+  }
+  expect.soft(await textOf("duty")).toContain("联系人：丙排班")
+  expect.soft(await textOf("cars")).toContain("联系人：乙调度")
+  await db().carRule.create({ data: { id: "office", dispatcherId: outsider.id } })
+  expect(await textOf("cars")).toContain("联系人：丁审批")
 })

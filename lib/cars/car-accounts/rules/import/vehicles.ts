@@ -22,6 +22,7 @@ import { normalisePhone } from "@/lib/core/names/rules/phone"
 import { enumerated } from "@/lib/kernel/listed"
 import { changesTo, given, offeredDriver, phoneBeside, plainKey, saysNoDriver } from "./common"
 import { type FleetColumns, isScrapped } from "./fleet-list"
+import { askLicence, driverKey, noteLicence, shareLicences } from "./licences"
 
 export type FleetRow = ImportRow<ValuesOf<FleetColumns>>
 type Kept = { readonly keptColumns: KeptColumns }
@@ -141,7 +142,13 @@ function vehicleOf(row: FleetRow, garage: Garage, kept: KeptColumns) {
 }
 
 /** `vehicle`: that of the same row. Without one, all of the row is about the driver. */
-function driverOf(row: FleetRow, names: PersonNames<Candidate>, vehicle: VehicleInput | null, kept: KeptColumns) {
+function driverOf(
+  row: FleetRow,
+  names: PersonNames<Candidate>,
+  vehicle: VehicleInput | null,
+  kept: KeptColumns,
+  drivesBus: boolean,
+) {
   const { driver: name, licence, licenceUntil, hired, retired, phone: all = [] } = row.values
   const phone = mainPhone(all)
   const further = all.filter((number) => number !== phone)
@@ -149,14 +156,15 @@ function driverOf(row: FleetRow, names: PersonNames<Candidate>, vehicle: Vehicle
   if (name === undefined || person === undefined) return null
   const before = person?.driver
   const values = given({ phone, licence, licenceUntil, ...(!vehicle && { hired, retired }) })
-  if (!before && !licence) row.note("driver", "car_licence_assumed", "warning")
+  const firstLicence = before?.licence ?? licence ?? askLicence(row, name, drivesBus)
+  if (!firstLicence) return null
   const numbers = further.length > 0 ? [{ heading: "其他电话", text: enumerated(further) }] : []
   const own = updateKept(before?.keptColumns ?? [], joinKept(kept, numbers))
   const { keptColumns: _, ...stored } = before ?? {
     keptColumns: [],
     personId: person?.id ?? "",
     name,
-    licence: "C1" as const,
+    licence: firstLicence,
     licenceUntil: "",
     hired: vehicle?.hired ?? false,
     retired: false,
@@ -189,16 +197,12 @@ function takePhoneBeside(row: FleetRow): void {
   row.show("phone", row.values.phone ?? [])
 }
 
-/** A driver who stands in several rows may have a licence in only one of them. */
-function shareLicences(rows: readonly FleetRow[]): void {
-  const keyOf = ({ values }: FleetRow): string => `${values.driver} ${mainPhone(values.phone)}`
-  const licences = new Map(rows.flatMap((row) => (row.values.licence ? [[keyOf(row), row.values.licence]] : [])))
-  for (const row of rows) if (row.values.driver) row.values.licence ??= licences.get(keyOf(row))
-}
-
-function noteLicence(row: FleetRow, { licence }: DriverInput, vehicle: VehicleInput): void {
-  const needed = vehicle.licence || licenceFor(vehicle.seats)
-  if (!mayDrive(licence, needed)) row.note("driver", "car_licence_low", "warning", { licence, needed })
+/** Whether the row's vehicle, as the file gives it or as it is stored, needs more than the licence for a small car. */
+function isBus({ values }: FleetRow, garage: Garage): boolean {
+  const { plate = "", vehicle = plate, passengers, capacity, seats } = values
+  const known = garage.byPlate.get(plainKey(plate || vehicle)) ?? garage.byName.get(plainKey(vehicle))
+  const most = passengers ?? (capacity ? capacity - 1 : seats) ?? 0
+  return licenceFor(most) !== "C1" || !mayDrive("C1", known?.licence ?? "C1")
 }
 
 const OF_DRIVER = ["phone", "licence", "licenceUntil"] as const
@@ -234,6 +238,7 @@ export function planVehicles(rows: readonly FleetRow[], situation: FleetSituatio
   const garage = { byPlate: by("plate"), byName: by("name") }
   for (const row of rows) takePhoneBeside(row)
   shareLicences(rows)
+  const ofBuses = new Set(rows.filter((row) => isBus(row, garage)).map(driverKey))
   const names = candidatesOf(rows, situation)
   let lastVehicle: VehicleInput | undefined
   const writes: FleetWrite[] = []
@@ -248,7 +253,8 @@ export function planVehicles(rows: readonly FleetRow[], situation: FleetSituatio
       row.settle("skipped")
       continue
     }
-    const driver = driverOf(row, names, vehicle?.write ?? null, vehicle ? [] : keptOfDriver(row, isFurther))
+    const kept = vehicle ? [] : keptOfDriver(row, isFurther)
+    const driver = driverOf(row, names, vehicle?.write ?? null, kept, ofBuses.has(driverKey(row)))
     if (!isFurther) lastVehicle = vehicle?.write
     if (row.isStopped) continue
     if (!driver || !vehicle) noteWithoutOwner(row, driver ? "vehicle" : "driver")
